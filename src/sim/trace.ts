@@ -281,6 +281,13 @@ export type TraceNote =
       /** 'stopping': the runtime has asked it to end, and it still runs. */
       readonly state: 'created' | 'running' | 'stopping' | 'exited';
       readonly code?: number;
+      /**
+       * 'stand-in': Kubarium does not run the program. 'model': it imitates the program, as with nginx. Absent: it executes the commands.
+       * A second note with the state 'running' follows if a stand-in starts later, for example from a script.
+       */
+      readonly simulated?: 'stand-in' | 'model';
+      /** The ports on which the stand-in answers. */
+      readonly standInPorts?: readonly number[];
     }
   /** A container needs much more memory than before. `container`: its id. */
   | { readonly type: 'memory'; readonly container: string; readonly bytes: number }

@@ -25,6 +25,7 @@ import { contentOf, workerProgram, type ImageContent } from './images/index.ts';
 import type { Logs } from './logs.ts';
 import { decodeContainer, RecordStore, type ContainerRecord } from './records.ts';
 import type { Sandboxes } from './sandboxes.ts';
+import { simulationOf } from './simulation.ts';
 
 /** Time to create a container's snapshot and start its shim. */
 const CREATE_TIME = 20 * MILLISECOND;
@@ -352,7 +353,7 @@ export class Containers {
   }
 
   #note(id: string, state: 'created' | 'running' | 'stopping' | 'exited', code?: number): void {
-    const { config } = this.must(id);
+    const { config, image } = this.must(id);
     const label = (name: string): string => config.labels[`io.kubernetes.${name}`] ?? '';
     this.#env.trace({
       type: 'container',
@@ -363,6 +364,7 @@ export class Containers {
       node: this.#env.host,
       state,
       ...(code === undefined ? {} : { code }),
+      ...simulationOf(this.#parts.images.find(image)?.entry.family),
     });
   }
 }
