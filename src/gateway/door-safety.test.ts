@@ -25,6 +25,28 @@ const TOO_MANY = {
   message: 'Too many requests, please try again later.',
 };
 
+describe('a connection with an unfinished large answer', () => {
+  it.each([8 * 1024, 200 * 1024])(
+    'serves the next request, which has %i bytes in several TLS records',
+    async (size) => {
+      await open();
+      const socket = door.raw(door.head('GET /large'));
+      const { id } = await door.input('request');
+      door.say({ t: 'answer', id, status: 200, headers: {}, body: 'x'.repeat(12 * 1024 * 1024) });
+      socket.setMaxSendFragment(4096);
+      const body = 'y'.repeat(size);
+      socket.write(door.head('POST /now/next', `content-length: ${size}`, 'connection: close') + body);
+      // The door reads the POST before this later request, while the large answer still waits.
+      await othersAreAnswered();
+      let tail = '';
+      socket.on('data', (data: Buffer) => (tail = (tail + data.toString()).slice(-500))).resume();
+      await closed(socket);
+      expect(tail).toMatch(/xHTTP\/1\.1 200 OK\r\n[^]*\/now\/next$/);
+      expect(await door.input('request', ({ method }) => method === 'POST')).toMatchObject({ body });
+    },
+  );
+});
+
 describe('the limits of clients', () => {
   it('refuse more connections than the limit and keep the existing ones', async () => {
     await open({ connections: 3 });

@@ -114,6 +114,7 @@ export class DoorServer {
       this.#sockets.add(socket);
       socket.once('close', () => this.#sockets.delete(socket));
     });
+    this.server.on('secureConnection', parseFromStream);
     this.server.on('request', (request, response) => this.handle(request, response));
     this.server.on('checkContinue', (request, response) => this.handle(request, response));
     this.server.on('clientError', (_error, socket) => socket.destroy());
@@ -272,6 +273,16 @@ export class DoorServer {
     });
     return connection;
   }
+}
+
+/**
+ * Node pauses its HTTP parser when a request arrives before a large answer has left. The TLS layer still passes on the records that it has
+ * read, and the paused parser fails with HPE_PAUSED. After a `data` listener was added, Node feeds the parser from the socket's stream,
+ * which keeps these records until the pause ends.
+ */
+function parseFromStream(socket: Socket): void {
+  const ignore = (): void => {};
+  socket.on('data', ignore).off('data', ignore);
 }
 
 export interface Speaking {
