@@ -18,6 +18,8 @@ export interface BehindOptions {
   readonly hear: (text: string) => void;
   /** For bootUntilReady. */
   readonly notes?: NoteTap;
+  /** At speed 1, the run catches up with this time. */
+  readonly realTime?: () => Micros;
   readonly inputs?: readonly Input[];
   /** Replaces the default programs. */
   readonly programs?: ProgramTable | undefined;
@@ -31,6 +33,7 @@ export function createRun(options: BehindOptions): Session {
     epoch,
     machines: provision(topology, seed, epoch),
     topology: topologyJson(topology),
+    ...(options.realTime === undefined ? {} : { realTime: options.realTime }),
     placement: tapNotes(tapOutput(createInThread(programs), Door.program, hear), notes),
     ...(inputs === undefined ? {} : { inputs }),
   });

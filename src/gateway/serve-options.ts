@@ -11,6 +11,8 @@ export interface ServeOptions {
   readonly kubeconfig: string | undefined;
   /** The file in which the run is saved when it ends. */
   readonly recording: string | undefined;
+  /** Notes for the user about flags without an effect. */
+  readonly notes?: readonly string[];
 }
 
 export const USAGE =
@@ -27,7 +29,10 @@ const NAMES = [
   'speed',
   'kubeconfig',
   'recording',
+  'token',
 ];
+
+const TOKEN_NOTE = '--token is no longer needed and has no effect: the kubeconfig has a client certificate';
 
 /** Reads the command line. Throws an error with a message for the user. */
 export function parseServeOptions(words: readonly string[]): ServeOptions {
@@ -55,6 +60,7 @@ export function parseServeOptions(words: readonly string[]): ServeOptions {
     port: number('port', 0, 65_535),
     kubeconfig: given.get('kubeconfig'),
     recording: given.get('recording'),
+    notes: given.has('token') ? [TOKEN_NOTE] : [],
   };
 }
 

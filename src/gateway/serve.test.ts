@@ -3,11 +3,12 @@ import { mkdtempSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { parseRecording } from '../cluster/recording.ts';
 import { HttpsClient } from './https-client.testing.ts';
 import { listenLocally } from './listen.ts';
 import { parseServeOptions } from './serve-options.ts';
+import { startServing } from './serving.ts';
 
 const RUN = ['scripts/run.mjs', 'src/gateway/serve.ts'];
 const SMALL = ['--control-planes', '1', '--workers', '1'];
@@ -55,7 +56,7 @@ beforeAll(() => void spawnSync(process.execPath, [...RUN, '--none']), 120_000);
 describe('npm run serve', () => {
   it('prints a JSON line when the cluster is ready, ends cleanly on SIGTERM and saves its recording', async () => {
     const [kubeconfig, recording] = [join(folder, 'kubeconfig'), join(folder, 'run.kubarium.json')];
-    const flags = ['--kubeconfig', kubeconfig, '--recording', recording, '--speed', 'max'];
+    const flags = ['--kubeconfig', kubeconfig, '--recording', recording, '--speed', 'max', '--token', 'abc'];
     const serve = new Serve(...SMALL, ...flags);
     const stdout = await serve.said('"ready"');
     const ready = JSON.parse(stdout);
@@ -74,6 +75,7 @@ describe('npm run serve', () => {
     await expect(watch.text()).rejects.toThrow();
     const ended = await serve.ended;
     expect({ code: ended.code, lines: ended.stdout.trim().split('\n').length }).toEqual({ code: 0, lines: 1 });
+    expect(ended.stderr).toContain('--token is no longer needed');
     const saved = readFileSync(recording, 'utf8');
     expect(parseRecording(saved).inputs.length).toBeGreaterThan(1);
     expect(saved).not.toContain('abcdef');
@@ -94,6 +96,24 @@ describe('npm run serve', () => {
     expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
     expect(stderr).toContain(`port ${port} is in use: choose another with --port\n`);
   }, 60_000);
+});
+
+describe('the clock at speed 1', () => {
+  it("catches up with the computer's clock after the run lost time", async () => {
+    const serving = await startServing(parseServeOptions(SMALL));
+    const { epoch } = await serving.session.export();
+    // The run sees a computer that was busy or asleep for two minutes.
+    const later = Date.now() + 120_000;
+    const clock = vi.spyOn(Date, 'now').mockReturnValue(later);
+    const clusterTime = async (): Promise<number> => (epoch + (await serving.session.status()).now) / 1_000;
+    try {
+      await expect.poll(clusterTime, { timeout: 60_000 }).toBeGreaterThanOrEqual(later);
+    } finally {
+      clock.mockRestore();
+      await serving.close();
+      await serving.session.stop();
+    }
+  }, 120_000);
 });
 
 describe('the command line', () => {

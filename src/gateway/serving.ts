@@ -41,7 +41,10 @@ export async function startServing(options: ServingOptions): Promise<Serving> {
   let open = false;
   const { topology, seed, speed, programs } = options;
   const notes: NoteTap = { hear: undefined };
-  const session: Session = createRun({ topology, seed, epoch, programs, notes, hear: (text) => door.hear(text) });
+  // Clients compare the cluster's times with their own clock: ages, leases, and the expiry of tokens and certificates.
+  const follows = speed === 1 ? { realTime: (): Micros => wallNow() - epoch } : {};
+  const hear = (text: string): void => door.hear(text);
+  const session: Session = createRun({ topology, seed, epoch, programs, notes, hear, ...follows });
   const door = new DoorServer({
     send: (input) => {
       if (open) void session.input({ kind: 'text', process: Door.process, text: doorInputText(input) });

@@ -29,6 +29,8 @@ export interface SessionOptions {
   /** Inputs of a recording to replay. */
   readonly inputs?: readonly Input[];
   readonly clock?: WallClock;
+  /** The computer's clock as virtual time. At speed 1, a run that lost time catches up with it. */
+  readonly realTime?: () => Micros;
 }
 
 /**
@@ -97,7 +99,7 @@ class Hub implements Session {
   constructor(options: SessionOptions) {
     this.#options = options;
     this.#clock = options.clock ?? createWallClock(createTurn());
-    this.#pace = new Pace(this.#clock);
+    this.#pace = new Pace(this.#clock, options.realTime);
     this.#kernel = new Kernel(options);
     void this.#drive();
   }

@@ -23,12 +23,15 @@ export function createWallClock(turn: () => Promise<void>): WallClock {
 /** The target of virtual time: a number of virtual seconds per wall second since the anchor. */
 export class Pace {
   readonly #clock: WallClock;
+  readonly #realTime: (() => number) | undefined;
   #speed = 1;
   #wall = 0;
   #virtual = 0;
 
-  constructor(clock: WallClock) {
+  /** At speed 1, the target is never before `realTime`. */
+  constructor(clock: WallClock, realTime?: () => number) {
     this.#clock = clock;
+    this.#realTime = realTime;
   }
 
   get speed(): number {
@@ -45,15 +48,16 @@ export class Pace {
   /** The present target in whole microseconds. Infinity at full speed. */
   due(): number {
     if (this.#speed === Infinity) return Infinity;
-    return this.#virtual + Math.floor((this.#clock.now() - this.#wall) * 1_000 * this.#speed);
+    const paced = this.#virtual + Math.floor((this.#clock.now() - this.#wall) * 1_000 * this.#speed);
+    return this.#speed === 1 ? Math.max(paced, this.#realTime?.() ?? 0) : paced;
   }
 
   /** Milliseconds of wall time until the target reaches this virtual time. */
   until(virtual: number): number {
-    return (virtual - this.#virtual) / (1_000 * this.#speed) - (this.#clock.now() - this.#wall);
+    return (virtual - this.due()) / (1_000 * this.#speed);
   }
 
-  /** If the run is too slow, it continues from here instead of hurrying later. Returns whether it is. */
+  /** If the run is too slow, it continues from here instead of hurrying later, unless it follows real time. Returns whether it is. */
   forgive(horizon: number): boolean {
     const isLate = this.due() - horizon > MAX_LAG_MS * 1_000 * this.#speed;
     if (isLate) this.anchor(horizon, this.#speed);
