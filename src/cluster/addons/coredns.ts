@@ -4,21 +4,47 @@ import type {
   ClusterRoleBinding,
   ConfigMap,
   Deployment,
-  KubeObject,
+  NodeAffinity,
   Service,
   ServiceAccount,
 } from '../../api/types.gen.ts';
+import { controlPlaneMachines, namesOf, workerMachines, type Machine, type Topology } from '../topology.ts';
 import type { Addon } from './addon.ts';
 
 const NAME = 'coredns';
 const LABELS = { 'k8s-app': 'kube-dns' };
 const RBAC = 'rbac.authorization.k8s.io';
+const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
+const REPLICAS = 2;
 const metadata = { name: NAME, namespace: 'kube-system' };
 
-/** Knows the names of Services. Models cmd/kubeadm/app/phases/addons/dns. */
+/**
+ * Knows the names of Services. Models cmd/kubeadm/app/phases/addons/dns. There both pods start on the first Ready node, and an administrator
+ * spreads them later. Here the Deployment gets its full size when two nodes are there, so that the scheduler can keep the pods apart.
+ */
 export const coreDns: Addon = {
   name: NAME,
-  objects: (): readonly KubeObject[] => [account, role, binding, configMap, service, deployment],
+  objects: (topology) => [account, role, binding, configMap, service, deployment(topology)],
+  later: (topology) => ({ nodes: namesOf(candidatesOf(topology).slice(0, REPLICAS)), patches: [fullSize] }),
+};
+
+const fullSize = { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas: REPLICAS } };
+
+/** Workers come before a single control plane: after its loss, no controller removes its pod from the Service. */
+function candidatesOf(topology: Topology): readonly Machine[] {
+  const controlPlanes = topology.controlPlaneNodes ? controlPlaneMachines(topology) : [];
+  return prefersControlPlanes(topology) ? controlPlanes : [...workerMachines(topology), ...controlPlanes];
+}
+
+/** The workers belong to users if the control plane has a node for each pod. */
+function prefersControlPlanes({ controlPlaneNodes, controlPlanes }: Topology): boolean {
+  return controlPlaneNodes && controlPlanes >= REPLICAS;
+}
+
+const onControlPlanes: NodeAffinity = {
+  preferredDuringSchedulingIgnoredDuringExecution: [
+    { weight: 100, preference: { matchExpressions: [{ key: CONTROL_PLANE, operator: 'Exists' }] } },
+  ],
 };
 
 const account: ServiceAccount = { apiVersion: 'v1', kind: 'ServiceAccount', metadata };
@@ -93,12 +119,13 @@ const service: Service = {
   },
 };
 
-const deployment: Deployment = {
+const deployment = (topology: Topology): Deployment => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   metadata: { ...metadata, labels: LABELS },
   spec: {
-    replicas: 2,
+    // Any node suits the first pod, except a single control plane.
+    replicas: prefersControlPlanes(topology) ? 1 : 0,
     strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
     selector: { matchLabels: LABELS },
     template: {
@@ -107,6 +134,7 @@ const deployment: Deployment = {
         priorityClassName: 'system-cluster-critical',
         serviceAccountName: NAME,
         affinity: {
+          ...(prefersControlPlanes(topology) ? { nodeAffinity: onControlPlanes } : {}),
           podAntiAffinity: {
             preferredDuringSchedulingIgnoredDuringExecution: [
               {
@@ -121,7 +149,7 @@ const deployment: Deployment = {
         },
         tolerations: [
           { key: 'CriticalAddonsOnly', operator: 'Exists' },
-          { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' },
+          { key: CONTROL_PLANE, effect: 'NoSchedule' },
         ],
         nodeSelector: { 'kubernetes.io/os': 'linux' },
         containers: [
@@ -159,4 +187,4 @@ const deployment: Deployment = {
       },
     },
   },
-};
+});

@@ -11,9 +11,9 @@ const ADDONS: readonly Addon[] = [coreDns, kindnet, kubeProxy, metricsServer, st
 /** The manifests that `kubeadm` creates on the first control-plane machine, by path. */
 export function addonManifests(topology: Topology): Record<string, string> {
   return Object.fromEntries(
-    ADDONS.map(({ name, objects }) => [
+    ADDONS.map(({ name, objects, later }) => [
       `/etc/kubernetes/addons/${name}.yaml`,
-      JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects(topology) }, null, 2),
+      JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects(topology), later: later?.(topology) }, null, 2),
     ]),
   );
 }

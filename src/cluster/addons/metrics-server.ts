@@ -8,6 +8,7 @@ import type {
   RoleBinding,
   Service,
   ServiceAccount,
+  Toleration,
 } from '../../api/types.gen.ts';
 import type { Topology } from '../topology.ts';
 import type { Addon } from './addon.ts';
@@ -88,6 +89,14 @@ const service: Service = {
   },
 };
 
+/** The only pod leaves a lost node after ten seconds instead of five minutes. Until it is back, autoscalers are blind and namespaces cannot be deleted. */
+const LEAVES_LOST_NODE = ['not-ready', 'unreachable'].map((state): Toleration => ({
+  key: `node.kubernetes.io/${state}`,
+  operator: 'Exists',
+  effect: 'NoExecute',
+  tolerationSeconds: 10,
+}));
+
 /** It runs on the control plane, so that the workers belong to users. */
 const deployment = ({ controlPlaneNodes }: Topology): Deployment => ({
   apiVersion: 'apps/v1',
@@ -137,7 +146,7 @@ const deployment = ({ controlPlaneNodes }: Topology): Deployment => ({
           },
         ],
         nodeSelector: { 'kubernetes.io/os': 'linux', ...(controlPlaneNodes ? { [CONTROL_PLANE]: '' } : {}) },
-        tolerations: [{ key: CONTROL_PLANE, effect: 'NoSchedule' }],
+        tolerations: [{ key: CONTROL_PLANE, effect: 'NoSchedule' }, ...LEAVES_LOST_NODE],
         serviceAccountName: NAME,
         priorityClassName: 'system-cluster-critical',
         volumes: [{ name: 'tmp-dir', emptyDir: {} }],
