@@ -330,6 +330,8 @@ export type TraceNote =
       readonly type: 'visitors';
       readonly visitors: readonly { readonly url: string; readonly every: number; readonly resolve?: string }[];
     }
+  /** A component has started with a setting that Kubarium does not simulate. `setting`: `--flag` or `field`. `text`: a sentence for users. */
+  | { readonly type: 'setting.ignored'; readonly component: string; readonly setting: string; readonly text: string }
   | { readonly type: 'balancer.backend'; readonly backend: string; readonly healthy: boolean }
   /** A load balancer of the cloud has checked a machine. */
   | { readonly type: 'cloud.backend'; readonly balancer: string; readonly backend: string; readonly healthy: boolean };
