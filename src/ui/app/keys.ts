@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import { FAULTS } from '../graph/fault-kinds.ts';
-import { WORKLOADS } from '../graph/workloads.ts';
+import { FAULTS } from '../graph/faults/fault-kinds.ts';
+import { WORKLOADS } from '../graph/apps/workloads.ts';
 import { moveCamera } from '../panels/map/camera.ts';
 import { showBelief, showNextBelief } from '../panels/map/show-belief.ts';
 import { applyFault, armFault, keyboardTarget } from '../panels/palette/fault-drag.ts';

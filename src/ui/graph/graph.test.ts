@@ -4,15 +4,15 @@ import { parseTopology } from '../../cluster/topology.ts';
 import { faults } from '../../sim/faults/index.ts';
 import type { PodView } from '../stores/pods.ts';
 import { createWorld } from '../stores/world.ts';
-import { completeLine } from './complete.ts';
-import { diffObjects } from './diff.ts';
-import { cutsIn, FAULTS, faultsOnLink } from './fault-kinds.ts';
-import { layoutOf, machinesAfter, lifted, type MachineInfo } from './layout.ts';
-import { podGrid } from './pod-grid.ts';
-import { alongPath, cutPoint, roundedPath, routeAlong, routeOf, shareNear, wiresOf } from './routes.ts';
-import { clock, duration, instant, thousands } from './time-text.ts';
-import { scaleOf } from './timeline-lanes.ts';
-import { manifestSchema } from './yaml-schema.ts';
+import { completeLine } from './editing/complete.ts';
+import { diffObjects } from './selectors/diff.ts';
+import { cutsIn, FAULTS, faultsOnLink } from './faults/fault-kinds.ts';
+import { layoutOf, machinesAfter, lifted, type MachineInfo } from './map/layout.ts';
+import { podGrid } from './map/pod-grid.ts';
+import { alongPath, cutPoint, roundedPath, routeAlong, routeOf, shareNear, wiresOf } from './map/routes.ts';
+import { clock, duration, instant, thousands } from './selectors/time-text.ts';
+import { scaleOf } from './selectors/timeline-lanes.ts';
+import { manifestSchema } from './editing/yaml-schema.ts';
 
 function machines(controls: number, workers: number, etcd = 0): MachineInfo[] {
   const some = (count: number, prefix: string, role: MachineInfo['role']): MachineInfo[] =>

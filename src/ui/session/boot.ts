@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/env.ts';
 import type { Recording, Session } from '../../sim/session.ts';
-import type { MachineInfo } from '../graph/layout.ts';
+import type { MachineInfo } from '../graph/map/layout.ts';
 import { PREFIX, readAs } from '../stores/parse.ts';
 import { nodeReady } from '../stores/pods.ts';
 import { useTrace, type TraceState } from '../stores/trace-store.ts';

@@ -6,7 +6,7 @@ import { InvariantChecks } from '../../cluster/invariants/index.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import { createFlights, foldFlights, type Flights } from '../graph/flights.ts';
+import { createFlights, foldFlights, type Flights } from '../graph/map/flights.ts';
 import { belongsInJournal, foldWorld, type Slice } from './fold-world.ts';
 import { createHistory, foldHistory, type History } from './history.ts';
 import { createJournal, record, type Journal } from './journal.ts';

@@ -2,7 +2,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { Icon, Logo } from '../../app/icons.tsx';
 import { toggleAlone, useChoice } from '../../app/frame/frame-store.ts';
 import { chooseTheme } from '../../app/theme.ts';
-import { thousands } from '../../graph/time-text.ts';
+import { thousands } from '../../graph/selectors/time-text.ts';
 import { invariants } from '../../../cluster/invariants/index.ts';
 import { useRun } from '../../session/control.ts';
 import { useTrace } from '../../stores/trace-store.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
-import { clock } from '../../graph/time-text.ts';
+import { clock } from '../../graph/selectors/time-text.ts';
 import { useRun } from '../../session/control.ts';
 import { transport } from '../../session/playhead.ts';
 import { isPast, useTrace } from '../../stores/trace-store.ts';

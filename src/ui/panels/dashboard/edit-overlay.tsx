@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { ApiResource } from '../../../cli/kubectl/discovery.ts';
-import { CHANGED, hasChanged } from '../../graph/edited-version.ts';
+import { CHANGED, hasChanged } from '../../graph/editing/edited-version.ts';
 import { createCode, monaco, type Code } from '../dock/monaco.ts';
 import type { Cluster, Reference } from './cluster.ts';
 import { targetsOf, useDashboard } from './dashboard-store.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Endpoint } from '../../../cluster/topology.ts';
-import { objectWithUid } from '../../graph/edited-version.ts';
+import { objectWithUid } from '../../graph/editing/edited-version.ts';
 import { clusterClient } from '../../session/cluster-client.ts';
 import { refusedInPast, useRun } from '../../session/control.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';

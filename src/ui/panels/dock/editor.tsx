@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { samples } from '../../../cli/terminal/samples/index.ts';
-import { CHANGED, hasChanged, objectWithUid, uidIn } from '../../graph/edited-version.ts';
+import { CHANGED, hasChanged, objectWithUid, uidIn } from '../../graph/editing/edited-version.ts';
 import { control } from '../../session/control.ts';
 import { onEdit } from '../../session/terminal-bus.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
-import { watchersOf } from '../../graph/beliefs.ts';
-import { diffObjects } from '../../graph/diff.ts';
-import { shorten } from '../../graph/log-rows.ts';
-import { describeCause } from '../../graph/why.ts';
+import { watchersOf } from '../../graph/selectors/beliefs.ts';
+import { diffObjects } from '../../graph/selectors/diff.ts';
+import { shorten } from '../../graph/selectors/log-rows.ts';
+import { describeCause } from '../../graph/explanations/why.ts';
 import type { History } from '../../stores/history.ts';
 import { nameOfProcess } from '../../stores/leaders.ts';
 import { useView } from '../../stores/view-store.ts';

@@ -10,8 +10,8 @@ import {
   type RefCallback,
 } from 'react';
 import { Crown } from '../../app/icons.tsx';
-import { logRows, ownLastWrite, type LogRow } from '../../graph/log-rows.ts';
-import { memberRows } from '../../graph/etcd-members.ts';
+import { logRows, ownLastWrite, type LogRow } from '../../graph/selectors/log-rows.ts';
+import { memberRows } from '../../graph/selectors/etcd-members.ts';
 import { useRun } from '../../session/control.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
 import { useTrace } from '../../stores/trace-store.ts';

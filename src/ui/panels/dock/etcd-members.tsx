@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { MemberRow } from '../../graph/etcd-members.ts';
+import type { MemberRow } from '../../graph/selectors/etcd-members.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 
 /** The actions of an operator on the members of etcd. Each action is typed into the terminal in front. */

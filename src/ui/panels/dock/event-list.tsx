@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
 import type { Event } from '../../../api/types.gen.ts';
-import { instant } from '../../graph/time-text.ts';
+import { instant } from '../../graph/selectors/time-text.ts';
 import { PREFIX, readAs } from '../../stores/parse.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
 import type { World } from '../../stores/world.ts';

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
-import { addressesOf, visitOf, type Address } from '../../graph/addresses.ts';
-import { instant, span } from '../../graph/time-text.ts';
+import { addressesOf, visitOf, type Address } from '../../graph/selectors/addresses.ts';
+import { instant, span } from '../../graph/selectors/time-text.ts';
 import { control, useRun } from '../../session/control.ts';
 import { isAnswered } from '../../../api/visitors.ts';
 import { useView } from '../../stores/view-store.ts';

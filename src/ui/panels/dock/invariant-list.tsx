@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { instant } from '../../graph/time-text.ts';
+import { instant } from '../../graph/selectors/time-text.ts';
 import { invariants } from '../../../cluster/invariants/index.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
 import { useTrace } from '../../stores/trace-store.ts';

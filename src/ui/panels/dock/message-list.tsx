@@ -1,6 +1,6 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import { hueOf } from '../../graph/flights.ts';
-import { instant, span } from '../../graph/time-text.ts';
+import { hueOf } from '../../graph/map/flights.ts';
+import { instant, span } from '../../graph/selectors/time-text.ts';
 import type { Message } from '../../stores/history.ts';
 import { nameOfProcess } from '../../stores/leaders.ts';
 import { useSlowTick } from '../../stores/use-world.ts';

@@ -3,7 +3,7 @@ import 'monaco-editor/features/register.all';
 import 'monaco-editor/languages/definitions/yaml/register';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 import { configureMonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
-import { manifestSchema } from '../../graph/yaml-schema.ts';
+import { manifestSchema } from '../../graph/editing/yaml-schema.ts';
 import YamlWorker from './yaml-worker.ts?worker';
 
 export { monaco };

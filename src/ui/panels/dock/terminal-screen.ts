@@ -1,6 +1,6 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
-import { completeLine } from '../../graph/complete.ts';
+import { completeLine } from '../../graph/editing/complete.ts';
 import { control } from '../../session/control.ts';
 import { backToNow } from '../../session/playhead.ts';
 import { joinTerminal } from '../../session/terminal-bus.ts';

@@ -1,8 +1,8 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import { factsOf, type Peer } from '../../graph/facts.ts';
-import { shorten } from '../../graph/pod-grid.ts';
-import type { Subject } from '../../graph/subject.ts';
-import { instant } from '../../graph/time-text.ts';
+import { factsOf, type Peer } from '../../graph/explanations/facts.ts';
+import { shorten } from '../../graph/map/pod-grid.ts';
+import type { Subject } from '../../graph/explanations/subject.ts';
+import { instant } from '../../graph/selectors/time-text.ts';
 import { useRun } from '../../session/control.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { useSlowTick, useWorld } from '../../stores/use-world.ts';

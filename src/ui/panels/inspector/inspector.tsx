@@ -1,7 +1,7 @@
 import { lazy, Suspense, useMemo, type ReactNode } from 'react';
 import { Crown, Icon } from '../../app/icons.tsx';
-import { purposeOf } from '../../graph/purpose.ts';
-import { subjectOf, type Subject } from '../../graph/subject.ts';
+import { purposeOf } from '../../graph/explanations/purpose.ts';
+import { subjectOf, type Subject } from '../../graph/explanations/subject.ts';
 import { useRun } from '../../session/control.ts';
 import { PREFIX } from '../../stores/parse.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';

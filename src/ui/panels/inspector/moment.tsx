@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { instant } from '../../graph/time-text.ts';
+import { instant } from '../../graph/selectors/time-text.ts';
 import { lookAt } from '../../session/playhead.ts';
 import type { Micros } from '../../../sim/env.ts';
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { pathOf } from '../../graph/request-path.ts';
+import { pathOf } from '../../graph/explanations/request-path.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
 import { useTrace } from '../../stores/trace-store.ts';
 import css from './inspector.module.css';

@@ -1,9 +1,9 @@
 import { useMemo, type ReactNode } from 'react';
-import { beliefRows, watchersOf } from '../../graph/beliefs.ts';
-import { printTables } from '../../graph/iptables-text.ts';
-import { isError } from '../../graph/log-severity.ts';
-import type { Subject } from '../../graph/subject.ts';
-import { instant, span } from '../../graph/time-text.ts';
+import { beliefRows, watchersOf } from '../../graph/selectors/beliefs.ts';
+import { printTables } from '../../graph/selectors/iptables-text.ts';
+import { isError } from '../../graph/selectors/log-severity.ts';
+import type { Subject } from '../../graph/explanations/subject.ts';
+import { instant, span } from '../../graph/selectors/time-text.ts';
 import { nameOfProcess } from '../../stores/leaders.ts';
 import { useSlowTick, useTick, useWorld } from '../../stores/use-world.ts';
 import { useTrace } from '../../stores/trace-store.ts';

@@ -1,10 +1,10 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import type { Answer } from '../../graph/answers/answer.ts';
-import type { Missing } from '../../graph/answers/duties.ts';
-import { answerOf } from '../../graph/answers/index.ts';
-import type { Subject } from '../../graph/subject.ts';
-import { duration, instant, sinceText } from '../../graph/time-text.ts';
-import { rowsOf, stepsOf, type Step } from '../../graph/why.ts';
+import type { Answer } from '../../graph/explanations/answers/answer.ts';
+import type { Missing } from '../../graph/explanations/answers/duties.ts';
+import { answerOf } from '../../graph/explanations/answers/index.ts';
+import type { Subject } from '../../graph/explanations/subject.ts';
+import { duration, instant, sinceText } from '../../graph/selectors/time-text.ts';
+import { rowsOf, stepsOf, type Step } from '../../graph/explanations/why.ts';
 import { control, useRun } from '../../session/control.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
 import { useTrace } from '../../stores/trace-store.ts';

@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
 import { stringify } from 'yaml';
-import type { Subject } from '../../graph/subject.ts';
+import type { Subject } from '../../graph/explanations/subject.ts';
 import { parseObject } from '../../stores/parse.ts';
 import css from './inspector.module.css';
 

@@ -1,5 +1,5 @@
 import { useEffect, type RefObject } from 'react';
-import { faultKind } from '../../graph/fault-kinds.ts';
+import { faultKind } from '../../graph/faults/fault-kinds.ts';
 import { useTick } from '../../stores/use-world.ts';
 import { useView } from '../../stores/view-store.ts';
 import { applyFault, befalls, disarm, dragOnto, dragTo, readTarget } from '../palette/fault-drag.ts';

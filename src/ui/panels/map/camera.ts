@@ -1,6 +1,6 @@
 import { useReactFlow } from '@xyflow/react';
 import { useEffect, useState, type RefObject } from 'react';
-import type { Layout } from '../../graph/layout.ts';
+import type { Layout } from '../../graph/map/layout.ts';
 
 export type CameraMove = 'fit' | 'in' | 'out';
 

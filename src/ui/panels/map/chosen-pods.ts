@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { membersOf } from '../../graph/members.ts';
+import { membersOf } from '../../graph/selectors/members.ts';
 import { useSlowTick, useWorld } from '../../stores/use-world.ts';
 import { useView, type Target } from '../../stores/view-store.ts';
 import type { World } from '../../stores/world.ts';

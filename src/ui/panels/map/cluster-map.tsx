@@ -1,11 +1,11 @@
 import '@xyflow/react/dist/base.css';
 import { ReactFlow, ReactFlowProvider, useStore, ViewportPortal, type Node, type NodeProps } from '@xyflow/react';
 import { createContext, lazy, memo, Suspense, useContext, useMemo, useRef, useState, type ReactNode } from 'react';
-import { createBeliefViewer, type BelievedMap } from '../../graph/believed-map.ts';
-import { detailAt } from '../../graph/crowd.ts';
-import { cutsIn } from '../../graph/fault-kinds.ts';
-import { isSmall, opened, type Layout, type Place } from '../../graph/layout.ts';
-import { createMapViewer, type MapView } from '../../graph/map-view.ts';
+import { createBeliefViewer, type BelievedMap } from '../../graph/map/believed-map.ts';
+import { detailAt } from '../../graph/map/crowd.ts';
+import { cutsIn } from '../../graph/faults/fault-kinds.ts';
+import { isSmall, opened, type Layout, type Place } from '../../graph/map/layout.ts';
+import { createMapViewer, type MapView } from '../../graph/map/map-view.ts';
 import { useRun } from '../../session/control.ts';
 import { targetId, useView } from '../../stores/view-store.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';

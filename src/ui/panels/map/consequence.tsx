@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode, RefObject } from 'react';
 import { createPortal } from 'react-dom';
-import { consequenceOf, pullConsequence, type Consequences } from '../../graph/consequence.ts';
-import { faultKind, type FaultKind } from '../../graph/fault-kinds.ts';
+import { consequenceOf, pullConsequence, type Consequences } from '../../graph/faults/consequence.ts';
+import { faultKind, type FaultKind } from '../../graph/faults/fault-kinds.ts';
 import { useRun } from '../../session/control.ts';
 import { useTrace } from '../../stores/trace-store.ts';
 import { useView, type Drag, type Pull } from '../../stores/view-store.ts';

@@ -1,11 +1,11 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useMemo, useRef, type ReactNode } from 'react';
-import type { BelievedMap } from '../../graph/believed-map.ts';
-import type { Look } from '../../graph/draw-card.ts';
-import { createPainter, type CrowdScene } from '../../graph/draw-crowd.ts';
-import { readColours } from '../../graph/draw-pod.ts';
-import type { Layout } from '../../graph/layout.ts';
-import type { MapView } from '../../graph/map-view.ts';
+import type { BelievedMap } from '../../graph/map/believed-map.ts';
+import type { Look } from '../../graph/map/draw-card.ts';
+import { createPainter, type CrowdScene } from '../../graph/map/draw-crowd.ts';
+import { readColours } from '../../graph/map/draw-pod.ts';
+import type { Layout } from '../../graph/map/layout.ts';
+import type { MapView } from '../../graph/map/map-view.ts';
 import { useView } from '../../stores/view-store.ts';
 import css from './map.module.css';
 

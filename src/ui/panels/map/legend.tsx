@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react';
-import type { Hue } from '../../graph/flights.ts';
-import { API_MARKS, REAL_MARKS } from '../../graph/pod-marks.ts';
+import type { Hue } from '../../graph/map/flights.ts';
+import { API_MARKS, REAL_MARKS } from '../../graph/map/pod-marks.ts';
 import type { PodShape } from '../../stores/pods.ts';
 import css from './map.module.css';
 import { PodMark } from './pod-mark.tsx';

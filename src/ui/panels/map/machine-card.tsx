@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react';
 import { Crown, CROWN, Icon, type IconName } from '../../app/icons.tsx';
-import type { ChipView, MachineView, RingView } from '../../graph/map-view.ts';
+import type { ChipView, MachineView, RingView } from '../../graph/map/map-view.ts';
 import { useView, type Target } from '../../stores/view-store.ts';
 import css from './map.module.css';
 import { PodSquares } from './pod-squares.tsx';

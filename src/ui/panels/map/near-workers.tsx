@@ -10,11 +10,11 @@ import {
   workerAt,
   workerBeside,
   type Camera,
-} from '../../graph/crowd.ts';
-import type { Layout, Place } from '../../graph/layout.ts';
-import type { MachineView, MapView } from '../../graph/map-view.ts';
-import { REAL_MARKS } from '../../graph/pod-marks.ts';
-import { wiresOf } from '../../graph/routes.ts';
+} from '../../graph/map/crowd.ts';
+import type { Layout, Place } from '../../graph/map/layout.ts';
+import type { MachineView, MapView } from '../../graph/map/map-view.ts';
+import { REAL_MARKS } from '../../graph/map/pod-marks.ts';
+import { wiresOf } from '../../graph/map/routes.ts';
 import type { PodShape } from '../../stores/pods.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
 import { useView } from '../../stores/view-store.ts';

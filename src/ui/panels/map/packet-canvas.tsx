@@ -1,7 +1,7 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef, type ReactNode } from 'react';
-import { lifted, type Layout } from '../../graph/layout.ts';
-import { drawScene, readInk, type Ink } from '../../graph/draw.ts';
+import { lifted, type Layout } from '../../graph/map/layout.ts';
+import { drawScene, readInk, type Ink } from '../../graph/map/draw.ts';
 import { useRun } from '../../session/control.ts';
 import { useTrace } from '../../stores/trace-store.ts';
 import { useView, type Pull } from '../../stores/view-store.ts';

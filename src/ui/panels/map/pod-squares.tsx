@@ -1,7 +1,7 @@
 import { memo, useMemo, type ReactNode } from 'react';
-import { podGrid, type PodLabel } from '../../graph/pod-grid.ts';
-import { API_MARKS, REAL_MARKS } from '../../graph/pod-marks.ts';
-import { workloadOf } from '../../graph/subject.ts';
+import { podGrid, type PodLabel } from '../../graph/map/pod-grid.ts';
+import { API_MARKS, REAL_MARKS } from '../../graph/map/pod-marks.ts';
+import { workloadOf } from '../../graph/explanations/subject.ts';
 import type { PodShape, PodView } from '../../stores/pods.ts';
 import { useTrace } from '../../stores/trace-store.ts';
 import { useView } from '../../stores/view-store.ts';

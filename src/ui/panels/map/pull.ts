@@ -1,7 +1,7 @@
 import { useReactFlow } from '@xyflow/react';
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import { control, useRun } from '../../session/control.ts';
-import { partitionCommand } from '../../graph/consequence.ts';
+import { partitionCommand } from '../../graph/faults/consequence.ts';
 import { useView, type Pull } from '../../stores/view-store.ts';
 
 const LIFTS_AFTER = 6;

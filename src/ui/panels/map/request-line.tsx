@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import type { Layout } from '../../graph/layout.ts';
-import { pathOf } from '../../graph/request-path.ts';
-import { roundedPath, routeAlong } from '../../graph/routes.ts';
+import type { Layout } from '../../graph/map/layout.ts';
+import { pathOf } from '../../graph/explanations/request-path.ts';
+import { roundedPath, routeAlong } from '../../graph/map/routes.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
 import { useTrace } from '../../stores/trace-store.ts';
 import css from './map.module.css';

@@ -1,4 +1,4 @@
-import { beliefRows, believers, type Believer } from '../../graph/beliefs.ts';
+import { beliefRows, believers, type Believer } from '../../graph/selectors/beliefs.ts';
 import { leaseHolder } from '../../stores/leaders.ts';
 import { useTrace } from '../../stores/trace-store.ts';
 import { useView } from '../../stores/view-store.ts';

@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react';
-import type { Box } from '../../graph/layout.ts';
-import { WAITING_PODS } from '../../graph/subject.ts';
+import type { Box } from '../../graph/map/layout.ts';
+import { WAITING_PODS } from '../../graph/explanations/subject.ts';
 import type { PodView } from '../../stores/pods.ts';
 import { useView } from '../../stores/view-store.ts';
 import css from './map.module.css';

@@ -1,8 +1,8 @@
 import { memo, useMemo, type ReactNode } from 'react';
-import { alongPath, cutPoint, roundedPath, wiresOf, type Wire } from '../../graph/routes.ts';
-import type { CutLink } from '../../graph/fault-kinds.ts';
-import type { Detail } from '../../graph/crowd.ts';
-import type { Layout } from '../../graph/layout.ts';
+import { alongPath, cutPoint, roundedPath, wiresOf, type Wire } from '../../graph/map/routes.ts';
+import type { CutLink } from '../../graph/faults/fault-kinds.ts';
+import type { Detail } from '../../graph/map/crowd.ts';
+import type { Layout } from '../../graph/map/layout.ts';
 import { useView } from '../../stores/view-store.ts';
 import css from './map.module.css';
 

@@ -1,5 +1,5 @@
 import type { PointerEvent as ReactPointerEvent } from 'react';
-import { aimAt, faultKind, type FaultKind } from '../../graph/fault-kinds.ts';
+import { aimAt, faultKind, type FaultKind } from '../../graph/faults/fault-kinds.ts';
 import { control, refusedInPast } from '../../session/control.ts';
 import { useTrace } from '../../stores/trace-store.ts';
 import { targetId, useView, type Drag, type Target } from '../../stores/view-store.ts';

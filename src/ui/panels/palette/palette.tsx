@@ -1,8 +1,8 @@
 import { useState, type MouseEvent, type ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
 import { recall, remember } from '../../app/remembered.ts';
-import { faultKind, FAULTS, type FaultKind } from '../../graph/fault-kinds.ts';
-import { WORKLOADS } from '../../graph/workloads.ts';
+import { faultKind, FAULTS, type FaultKind } from '../../graph/faults/fault-kinds.ts';
+import { WORKLOADS } from '../../graph/apps/workloads.ts';
 import { control, useRun } from '../../session/control.ts';
 import { enterTerminal, runInTerminal } from '../../session/terminal-lines.ts';
 import { useWorld } from '../../stores/use-world.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { duration } from '../../graph/time-text.ts';
+import { duration } from '../../graph/selectors/time-text.ts';
 import { backToNow } from '../../session/playhead.ts';
 import { isOlderThanPackets } from '../../stores/past.ts';
 import { isPast, useTrace } from '../../stores/trace-store.ts';

@@ -1,8 +1,8 @@
 import { memo, useMemo, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
-import { FAULTS } from '../../graph/fault-kinds.ts';
-import { instant, mark } from '../../graph/time-text.ts';
-import { lanesOf, phaseAreas, scaleOf, visitsNear, type Scale } from '../../graph/timeline-lanes.ts';
+import { FAULTS } from '../../graph/faults/fault-kinds.ts';
+import { instant, mark } from '../../graph/selectors/time-text.ts';
+import { lanesOf, phaseAreas, scaleOf, visitsNear, type Scale } from '../../graph/selectors/timeline-lanes.ts';
 import { lookAt } from '../../session/playhead.ts';
 import { isPast, useTrace } from '../../stores/trace-store.ts';
 import { useSlowNow } from '../../stores/use-world.ts';

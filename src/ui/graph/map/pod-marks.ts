@@ -1,0 +1,30 @@
+import type { PodShape } from '../../stores/pods.ts';
+
+/** One mark on the map, in words: a short one for the legend, a sentence for those who ask. */
+export interface PodMarkText {
+  readonly word: string;
+  readonly means: string;
+}
+
+/** Reality: containers as the runtime of their machine has them. */
+export const REAL_MARKS: Readonly<Record<PodShape, PodMarkText>> = {
+  running: { word: 'running', means: 'All its containers run.' },
+  pending: { word: 'starting', means: 'Not all its containers run yet.' },
+  crash: { word: 'crashed', means: 'A container ended with an error.' },
+  terminating: { word: 'stopping', means: 'The runtime has asked its containers to end, and they still run.' },
+  unknown: { word: 'gone', means: 'The API still lists it, but nothing of it runs.' },
+  done: { word: 'ended', means: 'All its containers ended without an error.' },
+};
+
+/** Belief: pods as the API has them, in the words of `kubectl get pods`. */
+export const API_MARKS: Readonly<Record<PodShape, PodMarkText>> = {
+  running: { word: 'Running', means: 'Its phase is Running.' },
+  pending: { word: 'Pending', means: 'Its phase is Pending.' },
+  crash: {
+    word: 'crashing',
+    means: 'Its phase is Failed, or a container ended with an error or waits in CrashLoopBackOff.',
+  },
+  terminating: { word: 'Terminating', means: 'It is marked for deletion.' },
+  unknown: { word: 'unknown', means: 'The control plane has not heard from the kubelet of its node.' },
+  done: { word: 'Completed', means: 'Its phase is Succeeded.' },
+};
