@@ -1,6 +1,5 @@
 import { expose, proxy } from 'comlink';
 import { Door } from '../src/api/door.ts';
-import type { DoorPki } from '../src/api/page-door.ts';
 import { machinesOf } from '../src/cluster/machines.ts';
 import { parseTopology, topologyJson } from '../src/cluster/topology.ts';
 import { programs } from '../src/cluster/programs.ts';
@@ -11,14 +10,15 @@ import { createInThread } from '../src/sim/placement/in-thread.ts';
 import { createPool } from '../src/sim/placement/pool.ts';
 import { createRelay } from '../src/sim/placement/relay.ts';
 import { createSharedPorts } from '../src/sim/placement/shared-ports.ts';
-import { createSpares } from '../src/sim/placement/spares.ts';
+import { createSpares, type Spares } from '../src/sim/placement/spares.ts';
 import { tapOutput } from '../src/sim/placement/tap.ts';
 import { portOf, threadOfWorker } from '../src/sim/placement/thread.ts';
 import { createWorkers, type WorkerFactory, type WorkerPort } from '../src/sim/placement/workers.ts';
 import type { Placement } from '../src/sim/placement/placement.ts';
-import type { Input, Machines, Session } from '../src/sim/session.ts';
+import type { Machines, Session } from '../src/sim/session.ts';
 import { connectDoor, DoorLink } from '../src/ui/session/door-link.ts';
-import { BATCH, type Hub, type OpenOptions } from '../src/ui/session/hub.ts';
+import type { DoorState } from '../src/ui/session/door.ts';
+import { BATCH, type Hub, type HubRun, type OpenOptions } from '../src/ui/session/hub.ts';
 
 type Start = (name: string) => Worker;
 
@@ -50,8 +50,6 @@ function connect(worker: Worker): WorkerPort {
 const perProcess: WorkerFactory = (worker, program) => connect((files[program] ?? machine)(worker));
 const pooled: WorkerFactory = (worker) => connect(everything(worker));
 
-const spares = createSpares(perProcess, (program) => (Object.hasOwn(files, program) ? program : 'machine'));
-
 /** More spares would delay the first machines of a large cluster. */
 const MOST_SPARES = 40;
 
@@ -73,7 +71,7 @@ function programsAtBoot({ hosts }: Machines): string[] {
   ].slice(0, MOST_SPARES);
 }
 
-function placementOf({ placement, fixed }: OpenOptions): Placement {
+function placementOf({ placement, fixed }: OpenOptions, spares: Spares): Placement {
   const processors = Math.max(1, navigator.hardwareConcurrency);
   const common = { answers, parallel: processors, parallelWatched: Math.max(1, processors - 1) };
   const workers = () => createWorkers({ create: spares.create, ...common });
@@ -83,34 +81,24 @@ function placementOf({ placement, fixed }: OpenOptions): Placement {
   return placement === 'workers' ? createRelay({ first: here, next: workers }) : here;
 }
 
-interface Run {
-  readonly session: Session;
-  /** Makes the door's certificates. Undefined: the run has no door. */
-  readonly doorPki: (() => DoorPki) | undefined;
-  /** Those of the recording that it has again. */
-  readonly inputs: readonly Input[];
-}
-
-let current: Run | undefined;
+/** Real clients reach one run of a page at a time. */
 let link: DoorLink | undefined;
+let behindDoor: { readonly session: Session; readonly tell: (state: DoorState) => void } | undefined;
 
 const hub: Hub = {
   async open(options, watch) {
     const recording = options.recording === undefined ? undefined : parseRecording(options.recording);
     const topology = parseTopology(recording?.topology ?? options.topology);
-    const placement = placementOf(options);
-    link?.shut();
-    await current?.session.stop();
-    spares.stop();
+    const spares = createSpares(perProcess, (program) => (Object.hasOwn(files, program) ? program : 'machine'));
+    const placement = placementOf(options, spares);
     // The workers start while the certificates are made.
     if (placement.name === 'workers') spares.prepare(programsAtBoot(machinesOf(topology)));
     const { seed, epoch } = recording ?? options;
     const inputs = recording?.inputs ?? [];
-    // The page ignores output of a run that has ended.
     const hear = (text: string): void => {
-      if (current === run) link?.hear(text);
+      if (behindDoor?.session === session) link?.hear(text);
     };
-    const session = createSession({
+    const session: Session = createSession({
       seed,
       epoch,
       topology: topologyJson(topology),
@@ -118,29 +106,35 @@ const hub: Hub = {
       placement: topology.door ? tapOutput(placement, Door.program, hear) : placement,
       inputs,
     });
-    const run: Run = {
-      session,
-      doorPki: topology.door ? () => doorPki(topology, seed, epoch) : undefined,
-      inputs,
-    };
-    current = run;
     // A new run starts at once, because the page is busy with its first picture now.
     await session.observe(watch, BATCH);
     if (recording === undefined) {
       await session.setSpeed(Infinity);
       await session.resume();
     }
-    return proxy(session);
-  },
-  async openDoor(offer, tell) {
-    if (current === undefined) return;
-    if (current.doorPki === undefined) {
-      link?.leave();
-      tell({ kind: 'without' });
-      return;
-    }
-    link ??= new DoorLink({ tell, connect: (handlers) => connectDoor(offer, handlers) });
-    link.open(current.session, current.inputs, current.doorPki());
+    return proxy<HubRun>({
+      session,
+      async openDoor(offer, tell) {
+        if (!topology.door) {
+          link?.leave();
+          return tell({ kind: 'without' });
+        }
+        behindDoor = { session, tell };
+        link ??= new DoorLink({
+          tell: (state) => behindDoor?.tell(state),
+          connect: (handlers) => connectDoor(offer, handlers),
+        });
+        link.open(session, inputs, doorPki(topology, seed, epoch));
+      },
+      async close() {
+        if (behindDoor?.session === session) {
+          link?.shut();
+          behindDoor = undefined;
+        }
+        await session.stop();
+        spares.stop();
+      },
+    });
   },
   async takeDoor() {
     link?.take();

@@ -5,9 +5,9 @@ import { Inspector } from '../panels/inspector/inspector.tsx';
 import { ClusterMap } from '../panels/map/cluster-map.tsx';
 import { Palette } from '../panels/palette/palette.tsx';
 import { Timeline } from '../panels/timeline/timeline.tsx';
-import { useRun } from '../session/control.ts';
-import { isPast, useTrace } from '../stores/trace-store.ts';
-import { targetName, useView } from '../stores/view-store.ts';
+import { useRunState, useTrace, useView } from '../session/use-run.ts';
+import { isPast } from '../stores/trace-store.ts';
+import { targetName } from '../stores/view-store.ts';
 import css from './app.module.css';
 import { PANELS, STRIP, type Frame } from './frame/frame.ts';
 import { useFrame } from './frame/frame-store.ts';
@@ -21,7 +21,7 @@ export function App(): ReactNode {
   useKeys();
   const dragging = useView((view) => (view.drag !== undefined && view.armed === undefined) || view.pull !== undefined);
   const selected = useView((view) => (view.selected === undefined ? undefined : targetName(view.selected)));
-  const failure = useRun((run) => run.failure);
+  const failure = useRunState((state) => state.failure);
   const past = useTrace(isPast);
   const frame = useFrame();
   return (

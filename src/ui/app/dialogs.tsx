@@ -1,12 +1,12 @@
 import { useState, type ReactNode } from 'react';
 import { parseRecording } from '../../cluster/recording.ts';
 import { limits, parseTopology } from '../../cluster/topology.ts';
-import { exportRecording, openRun, optionsOf, useRun } from '../session/control.ts';
-import { useView } from '../stores/view-store.ts';
+import { optionsOf, optionsOfRecording } from '../session/options.ts';
+import { usePage, useRun, useRunState, useView } from '../session/use-run.ts';
 import css from './app.module.css';
 import { DoorDialog } from './door-dialog.tsx';
 import { closeDialog, complain, download, Modal } from './modal.tsx';
-import { linkTo, optionsOfRecording } from './share-link.ts';
+import { linkTo } from './share-link.ts';
 
 export function Dialogs(): ReactNode {
   const dialog = useView((view) => view.dialog);
@@ -20,8 +20,10 @@ export function Dialogs(): ReactNode {
 const OFFERED = { controlPlanes: [1, 3, 5], workers: 20 } as const;
 
 function ResetDialog(): ReactNode {
-  const options = useRun((run) => run.options);
-  const machines = useRun((run) => run.machines);
+  const page = usePage();
+  const run = useRun();
+  const options = run.options;
+  const machines = useRunState((state) => state.machines);
   const count = (role: string): number => machines.filter((machine) => machine.role === role).length;
   const before = parseTopology(options.topology);
   const [etcd, setEtcd] = useState<string>(before.etcd);
@@ -33,22 +35,26 @@ function ResetDialog(): ReactNode {
   const start = (): void => {
     try {
       const apart: Record<string, string> = etcd === 'stacked' ? {} : { etcd, etcdMembers: String(before.etcdMembers) };
-      const next = optionsOf(Number(seed), {
-        controlPlanes: Number(controlPlanes),
-        workers: Number(workers),
-        zones: Number(zones),
-        cloud,
-        ...(etcd === 'stacked' ? {} : { etcd, etcdMembers: before.etcdMembers }),
-      });
+      const next = optionsOf(
+        Number(seed),
+        {
+          controlPlanes: Number(controlPlanes),
+          workers: Number(workers),
+          zones: Number(zones),
+          cloud,
+          ...(etcd === 'stacked' ? {} : { etcd, etcdMembers: before.etcdMembers }),
+        },
+        page.hasDoor,
+      );
       history.replaceState(
         null,
         '',
         `#${new URLSearchParams({ seed, controlPlanes, workers, zones, cloud: String(cloud), ...apart }).toString()}`,
       );
-      closeDialog();
-      void openRun(next);
+      closeDialog(run);
+      void page.open(next);
     } catch (error) {
-      complain(error);
+      complain(run, error);
     }
   };
   return (
@@ -112,7 +118,7 @@ function ResetDialog(): ReactNode {
           />
         </label>
         <div className={css.row}>
-          <button type="button" className={css.button} onClick={closeDialog}>
+          <button type="button" className={css.button} onClick={() => closeDialog(run)}>
             Cancel
           </button>
           <button type="submit" className={`${css.button} ${css.main}`}>
@@ -127,10 +133,12 @@ function ResetDialog(): ReactNode {
 const FILE = 'run.kubarium.json';
 
 function ShareDialog(): ReactNode {
+  const page = usePage();
+  const run = useRun();
   const [link, setLink] = useState('');
   const [copied, setCopied] = useState(false);
   const share = async (): Promise<void> => {
-    const recording = await exportRecording();
+    const recording = await run.state.getState().session?.export();
     if (recording === undefined) return;
     const made = await linkTo(recording);
     setLink(made);
@@ -141,19 +149,19 @@ function ShareDialog(): ReactNode {
     );
   };
   const save = async (): Promise<void> => {
-    const recording = await exportRecording();
+    const recording = await run.state.getState().session?.export();
     if (recording === undefined) return;
     download(FILE, JSON.stringify(recording, null, 1), 'application/json');
   };
   const load = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return;
-    useView.getState().set({ toast: undefined });
+    run.view.getState().set({ toast: undefined });
     try {
-      const options = optionsOfRecording(parseRecording(await file.text()));
-      closeDialog();
-      await openRun(options);
+      const options = optionsOfRecording(parseRecording(await file.text()), page.hasDoor);
+      closeDialog(run);
+      await page.open(options);
     } catch (error) {
-      complain(error);
+      complain(run, error);
     }
   };
   return (
@@ -184,15 +192,23 @@ function ShareDialog(): ReactNode {
             }}
           />
         </label>
-        <button type="button" className={css.button} onClick={() => void save().catch(complain)}>
+        <button
+          type="button"
+          className={css.button}
+          onClick={() => void save().catch((error: unknown) => complain(run, error))}
+        >
           Save as a file
         </button>
-        <button type="button" className={`${css.button} ${css.main}`} onClick={() => void share().catch(complain)}>
+        <button
+          type="button"
+          className={`${css.button} ${css.main}`}
+          onClick={() => void share().catch((error: unknown) => complain(run, error))}
+        >
           {copied ? 'Copied' : 'Copy a link'}
         </button>
       </div>
       <div className={css.row}>
-        <button type="button" className={css.button} onClick={closeDialog}>
+        <button type="button" className={css.button} onClick={() => closeDialog(run)}>
           Close
         </button>
       </div>

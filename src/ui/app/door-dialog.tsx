@@ -1,12 +1,14 @@
 import { useState, type ReactNode } from 'react';
-import { control, useRun } from '../session/control.ts';
+import { usePage, useRun, useRunState } from '../session/use-run.ts';
 import type { DoorState, OpenDoor } from '../session/door.ts';
 import css from './app.module.css';
 import { closeDialog, complain, download, Modal } from './modal.tsx';
 
 /** Shows how kubectl, helm and client libraries outside the page reach the cluster in it. */
 export function DoorDialog(): ReactNode {
-  const door = useRun((run) => run.door);
+  const page = usePage();
+  const run = useRun();
+  const door = useRunState((state) => state.door);
   return (
     <Modal title="Connect kubectl">
       <div role="status" data-door={door.kind}>
@@ -15,11 +17,11 @@ export function DoorDialog(): ReactNode {
       {(door.kind === 'yours' || door.kind === 'held') && <Address door={door} />}
       <div className={css.row}>
         {(door.kind === 'held' || door.kind === 'lost') && (
-          <button type="button" className={`${css.button} ${css.main}`} onClick={() => void control.takeDoor()}>
+          <button type="button" className={`${css.button} ${css.main}`} onClick={() => page.takeDoor()}>
             {door.kind === 'held' ? 'Take it over' : 'Connect again'}
           </button>
         )}
-        <button type="button" className={css.button} onClick={closeDialog}>
+        <button type="button" className={css.button} onClick={() => closeDialog(run)}>
           Close
         </button>
       </div>
@@ -73,9 +75,13 @@ function quoted(path: string): string {
 }
 
 function Line({ label, text }: { readonly label: string; readonly text: string }): ReactNode {
+  const run = useRun();
   const [copied, setCopied] = useState(false);
   const copy = (): void => {
-    navigator.clipboard.writeText(text).then(() => setCopied(true), complain);
+    navigator.clipboard.writeText(text).then(
+      () => setCopied(true),
+      (error: unknown) => complain(run, error),
+    );
   };
   return (
     <div className={css.copied}>

@@ -4,22 +4,22 @@ import { WORKLOADS } from '../graph/apps/workloads.ts';
 import { moveCamera } from '../panels/map/camera.ts';
 import { showBelief, showNextBelief } from '../panels/map/show-belief.ts';
 import { applyFault, armFault, keyboardTarget } from '../panels/palette/fault-drag.ts';
-import { control } from '../session/control.ts';
-import { backToNow, transport } from '../session/playhead.ts';
+import type { Run } from '../session/run.ts';
+import { useRun } from '../session/use-run.ts';
 import { enterTerminal, runInTerminal } from '../session/terminal-lines.ts';
-import { useView } from '../stores/view-store.ts';
 import { toggleAlone } from './frame/frame-store.ts';
 
 /** Every drag and every button of the bar has a key. Text fields keep their own keys. */
 export function useKeys(): void {
+  const run = useRun();
   useEffect(() => {
     const press = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
-      if (act(event)) event.preventDefault();
+      if (act(run, event)) event.preventDefault();
     };
     addEventListener('keydown', press);
     return () => removeEventListener('keydown', press);
-  }, []);
+  }, [run]);
 }
 
 function isTyping(target: EventTarget | null): boolean {
@@ -29,27 +29,27 @@ function isTyping(target: EventTarget | null): boolean {
   );
 }
 
-function act(event: KeyboardEvent): boolean {
-  const { set } = useView.getState();
+function act(run: Run, event: KeyboardEvent): boolean {
+  const { set } = run.view.getState();
   const onButton = event.target instanceof HTMLElement && event.target.closest('button') !== null;
   switch (event.key) {
     case ' ':
       if (onButton) return false;
-      transport.toggle();
+      run.playhead.toggle();
       return true;
     case '.':
-      transport.step();
+      run.playhead.step();
       return true;
     case ',':
-      transport.stepBack();
+      run.playhead.stepBack();
       return true;
     case 'Escape':
-      backToNow();
+      run.playhead.backToNow();
       return true;
     case 'Enter':
-      return enter(event);
+      return enter(run, event);
     case 'h':
-      void control.fault('heal all');
+      void run.control.fault('heal all');
       return true;
     case '0':
       moveCamera('fit');
@@ -59,8 +59,8 @@ function act(event: KeyboardEvent): boolean {
       moveCamera(event.key === '+' ? 'in' : 'out');
       return true;
     case 'b':
-      if (useView.getState().belief) set({ belief: false });
-      else showBelief();
+      if (run.view.getState().belief) set({ belief: false });
+      else showBelief(run);
       return true;
     case '`':
       return enterTerminal();
@@ -72,34 +72,34 @@ function act(event: KeyboardEvent): boolean {
       return true;
     case '[':
     case ']':
-      showNextBelief(event.key === ']' ? 1 : -1);
+      showNextBelief(run, event.key === ']' ? 1 : -1);
       return true;
     default:
-      return letter(event.key);
+      return letter(run, event.key);
   }
 }
 
 /** A fault's key arms it. Enter applies it to the focused target. */
-function letter(key: string): boolean {
+function letter(run: Run, key: string): boolean {
   const fault = FAULTS.find((one) => one.key === key.toLowerCase());
   if (fault !== undefined) {
-    armFault(fault.name);
+    armFault(run, fault.name);
     return true;
   }
   const workload = WORKLOADS.find((one) => one.key === key);
   if (workload === undefined) return false;
-  runInTerminal(workload.commands);
+  runInTerminal(run, workload.commands);
   return true;
 }
 
-function enter(event: KeyboardEvent): boolean {
-  const { armed } = useView.getState();
+function enter(run: Run, event: KeyboardEvent): boolean {
+  const { armed } = run.view.getState();
   // Enter on a button of a panel presses it.
   const inMap = event.target instanceof Element && event.target.closest('button:not([data-target])') === null;
   if (armed === undefined || !inMap) return false;
-  const target = keyboardTarget();
+  const target = keyboardTarget(run);
   if (target === undefined) return false;
   event.stopPropagation();
-  applyFault(armed, target);
+  applyFault(run, armed, target);
   return true;
 }

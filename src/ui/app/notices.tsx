@@ -1,14 +1,14 @@
 import { useEffect, type ReactNode } from 'react';
-import { openRun, optionsOf, useRun } from '../session/control.ts';
+import { optionsOf } from '../session/options.ts';
+import { usePage, useRun, useRunState, useView } from '../session/use-run.ts';
 import type { Failure } from '../session/hub.ts';
 import { nodeReady } from '../stores/pods.ts';
 import { useSlowTick } from '../stores/use-world.ts';
-import { useTrace } from '../stores/trace-store.ts';
-import { useView } from '../stores/view-store.ts';
 import css from './app.module.css';
 
 export function FailureCard({ failure }: { readonly failure: Failure }): ReactNode {
-  const options = useRun((run) => run.options);
+  const page = usePage();
+  const { options } = useRun();
   const set = useView((view) => view.set);
   return (
     <section className={css.failure} role="alert">
@@ -19,7 +19,7 @@ export function FailureCard({ failure }: { readonly failure: Failure }): ReactNo
         <button
           type="button"
           className={`${css.button} ${css.main}`}
-          onClick={() => void openRun(optionsOf(options.seed, options.topology))}
+          onClick={() => void page.open(optionsOf(options.seed, options.topology, page.hasDoor))}
         >
           Start again
         </button>
@@ -33,10 +33,11 @@ export function FailureCard({ failure }: { readonly failure: Failure }): ReactNo
 
 /** Shows the progress while the cluster boots. */
 export function BootNote(): ReactNode {
+  const run = useRun();
   useSlowTick(2);
-  const machines = useRun((run) => run.machines);
-  const session = useRun((run) => run.session);
-  const { world } = useTrace.getState().live.model;
+  const machines = useRunState((state) => state.machines);
+  const session = useRunState((state) => state.session);
+  const { world } = run.trace.getState().live.model;
   const nodes = machines.filter((machine) => machine.role === 'control-plane' || machine.role === 'worker');
   const ready = nodes.filter((machine) => nodeReady(world, machine.name) !== '').length;
   if (ready === nodes.length) return null;

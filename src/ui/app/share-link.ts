@@ -1,13 +1,13 @@
 import { parseRecording } from '../../cluster/recording.ts';
 import type { PlacementName, Recording } from '../../sim/session.ts';
-import { optionsOf } from '../session/control.ts';
 import type { OpenOptions } from '../session/hub.ts';
+import { optionsOf, optionsOfRecording } from '../session/options.ts';
 
 /** `#seed=7&workers=5&zones=3&cloud=false&etcd=external&placement=pool` starts a run; `#run=…` replays a recorded run. */
-export async function optionsFromUrl(hash: string): Promise<OpenOptions> {
+export async function optionsFromUrl(hash: string, door: boolean): Promise<OpenOptions> {
   const words = new URLSearchParams(hash.replace(/^#/, ''));
   const run = words.get('run');
-  if (run !== null) return optionsOfRecording(parseRecording(await inflate(run)));
+  if (run !== null) return optionsOfRecording(parseRecording(await inflate(run)), door);
   const topology: Record<string, number | string | boolean> = {};
   const etcd = words.get('etcd');
   if (etcd !== null) topology['etcd'] = etcd;
@@ -18,7 +18,7 @@ export async function optionsFromUrl(hash: string): Promise<OpenOptions> {
     if (value !== null) topology[name] = wholeNumber(value, name);
   }
   const seed = words.get('seed');
-  const options = optionsOf(seed === null ? 1 : wholeNumber(seed, 'seed'), topology);
+  const options = optionsOf(seed === null ? 1 : wholeNumber(seed, 'seed'), topology, door);
   const placement = words.get('placement');
   return placement === null ? options : { ...options, placement: placementOf(placement), fixed: true };
 }
@@ -29,12 +29,6 @@ function placementOf(text: string): PlacementName {
   const found = PLACEMENTS.find((name) => name === text);
   if (found === undefined) throw new Error(`placement must be one of ${PLACEMENTS.join(', ')}: got ${text}`);
   return found;
-}
-
-export function optionsOfRecording(recording: Recording): OpenOptions {
-  // Older recordings have no cloud.
-  const topology = { cloud: false, ...recording.topology };
-  return { ...optionsOf(recording.seed, topology), epoch: recording.epoch, recording };
 }
 
 function wholeNumber(text: string, name: string): number {

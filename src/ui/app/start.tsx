@@ -1,46 +1,50 @@
 import './tokens.css';
 import './base.css';
+import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import type { Session } from '../../sim/session.ts';
-import { failed, openRun, setHub, useRun } from '../session/control.ts';
+import { useStore } from 'zustand';
 import { takeOffer } from '../session/door.ts';
 import type { Hub } from '../session/hub.ts';
-import { onEditorWanted } from '../session/terminal-bus.ts';
-import { useView } from '../stores/view-store.ts';
+import { messageOf } from '../session/messages.ts';
+import { createPage, type Page } from '../session/page.ts';
+import { PageContext, RunContext } from '../session/use-run.ts';
 import { App } from './app.tsx';
 import { keepForOffline } from './offline.ts';
 import { optionsFromUrl } from './share-link.ts';
 import { startTheme } from './theme.ts';
 
-/** Shows the page at once and lets the cluster boot behind it. Returns the run that the page shows. */
-export function startPage(hub: Hub | undefined): () => Session | undefined {
+/** Shows the page at once and lets the cluster boot behind it. */
+export function startPage(hub: Hub | undefined): Page {
   startTheme();
+  const page = createPage(hub, takeOffer(document));
   const root = document.getElementById('root');
-  if (root !== null) createRoot(root).render(<App />);
-  boot(hub);
-  return () => useRun.getState().session;
-}
-
-function boot(hub: Hub | undefined): void {
-  if (hub === undefined) {
-    failed({
+  if (root !== null) createRoot(root).render(<Root page={page} />);
+  if (hub !== undefined) void openAddress(page).then(keepForOffline);
+  else
+    page.fail({
       title: 'This browser cannot run threads',
       text: 'The cluster runs in threads of its own. Open the page in a current Firefox, Chrome, Edge or Safari.',
     });
-    return;
+  return page;
+}
+
+function Root({ page }: { readonly page: Page }): ReactNode {
+  const { run, opened } = useStore(page.state);
+  return (
+    <PageContext value={page}>
+      <RunContext value={run}>{run !== undefined && <App key={opened} />}</RunContext>
+    </PageContext>
+  );
+}
+
+async function openAddress(page: Page): Promise<void> {
+  try {
+    await page.open(await optionsFromUrl(location.hash, page.hasDoor));
+  } catch (error) {
+    page.fail({
+      title: 'The link is damaged',
+      text: 'This link contains no valid recording. Ask for it once more, or start a new run.',
+      detail: messageOf(error),
+    });
   }
-  setHub(hub, takeOffer(document));
-  onEditorWanted(() => useView.getState().set({ left: { kind: 'editor' }, edited: true }));
-  void optionsFromUrl(location.hash)
-    .then(
-      (options) => openRun(options),
-      (error: unknown) => {
-        failed({
-          title: 'The link is damaged',
-          text: 'This link contains no valid recording. Ask for it once more, or start a new run.',
-          detail: error instanceof Error ? error.message : String(error),
-        });
-      },
-    )
-    .then(keepForOffline);
 }

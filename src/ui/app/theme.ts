@@ -1,5 +1,10 @@
-import { useView, type Theme } from '../stores/view-store.ts';
+import { create } from 'zustand';
 import { recall, remember } from './remembered.ts';
+
+export type Theme = 'light' | 'dark';
+
+/** All runs of a page have the same theme. */
+export const useTheme = create<Theme>()(() => 'light');
 
 /** The page keeps the user's choice. */
 export function chooseTheme(theme: Theme): void {
@@ -20,5 +25,5 @@ export function startTheme(): void {
 
 function show(theme: Theme): void {
   document.documentElement.dataset['theme'] = theme;
-  useView.getState().set({ theme });
+  useTheme.setState(theme, true);
 }

@@ -2,46 +2,38 @@ import { Dashboard, parseDoorOutput } from '../../api/door.ts';
 import { Endpoint } from '../../cluster/topology.ts';
 import { RpcFailure, type StreamHandlers } from '../../sim/http.ts';
 import { wholeAnswer, type RawClient } from '../panels/dashboard/raw-client.ts';
-import { control, useRun } from './control.ts';
-import { onDashboardOutput } from './dashboard-bus.ts';
 import { highestNumber } from './door-link.ts';
+import type { Run } from './run.ts';
 
-/** Exchanges without their end, by number. */
-const open = new Map<number, StreamHandlers>();
-let last = 0;
-let run = 0;
-
-/** The API of the cluster in the page. Each request is an input of the run, and the laptop sends it. */
-export const clusterClient: RawClient = {
-  raw: (request) => wholeAnswer((handlers) => clusterClient.rawStream(request, handlers)),
-  rawStream({ method, path, headers = {}, body = '' }, handlers) {
-    followRun();
-    const id = ++last;
-    open.set(id, handlers);
-    const agent = { 'user-agent': 'dashboard', accept: 'application/json', ...headers };
-    void control.request({ t: 'request', id, conn: 1, method, path, headers: agent, body }).then((sent) => {
-      if (!sent && open.delete(id)) handlers.fail?.(new RpcFailure('cancelled', true, Endpoint));
-    });
-    return {
-      send: (data, channel = 0) => void control.request({ t: 'data', id, channel, data }),
-      end: () => void control.request({ t: 'end', id }),
-      cancel() {
-        if (open.delete(id)) void control.request({ t: 'cancel', id, why: 'the dashboard needs it no more' });
-      },
-    };
-  },
-};
-
-/** A new run knows nothing of earlier requests. A replayed one has used some numbers. */
-function followRun(): void {
-  const now = useRun.getState();
-  if (now.run === run) return;
-  run = now.run;
-  open.clear();
-  last = Math.max(last, highestNumber(now.options.recording?.inputs ?? [], Dashboard.process));
+/** The API of a run's cluster. Each request is an input of the run, and the laptop sends it. */
+export function createClusterClient({ control, dashboard, options }: Run): RawClient {
+  /** Exchanges without their end, by number. */
+  const open = new Map<number, StreamHandlers>();
+  // A replayed run has used some numbers.
+  let last = highestNumber(options.recording?.inputs ?? [], Dashboard.process);
+  dashboard.add((text) => hear(open, text));
+  const client: RawClient = {
+    raw: (request) => wholeAnswer((handlers) => client.rawStream(request, handlers)),
+    rawStream({ method, path, headers = {}, body = '' }, handlers) {
+      const id = ++last;
+      open.set(id, handlers);
+      const agent = { 'user-agent': 'dashboard', accept: 'application/json', ...headers };
+      void control.request({ t: 'request', id, conn: 1, method, path, headers: agent, body }).then((sent) => {
+        if (!sent && open.delete(id)) handlers.fail?.(new RpcFailure('cancelled', true, Endpoint));
+      });
+      return {
+        send: (data, channel = 0) => void control.request({ t: 'data', id, channel, data }),
+        end: () => void control.request({ t: 'end', id }),
+        cancel() {
+          if (open.delete(id)) void control.request({ t: 'cancel', id, why: 'the dashboard needs it no more' });
+        },
+      };
+    },
+  };
+  return client;
 }
 
-onDashboardOutput((text) => {
+function hear(open: Map<number, StreamHandlers>, text: string): void {
   const output = parseDoorOutput(text);
   if (output === undefined) return;
   if (output.t === 'started') {
@@ -69,4 +61,4 @@ onDashboardOutput((text) => {
       // The process tells the reason in the words of a client. The last argument keeps them.
       return handlers.fail?.(new RpcFailure('reset', output.definite, Endpoint, output.text));
   }
-});
+}

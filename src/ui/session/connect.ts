@@ -1,6 +1,6 @@
 import { proxy, wrap, type Remote } from 'comlink';
 import type { Session } from '../../sim/session.ts';
-import type { Failure, Hub } from './hub.ts';
+import type { Failure, Hub, HubRun } from './hub.ts';
 import { loadAgain } from './load-again.ts';
 
 /** Starts the hub in its own worker. `lost` is called when the worker dies. */
@@ -20,16 +20,20 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub {
   const remote = wrap<Hub>(worker);
   return {
     async open(options, watch) {
-      return localSession(asRemote(await remote.open(options, proxy(watch))));
+      const run = asRemote<HubRun>(await remote.open(options, proxy(watch)));
+      return {
+        session: localSession(asRemote<Session>(run.session)),
+        openDoor: (offer, tell) => run.openDoor(offer, proxy(tell)),
+        close: () => run.close(),
+      };
     },
-    openDoor: (offer, tell) => remote.openDoor(offer, proxy(tell)),
     takeDoor: () => remote.takeDoor(),
   };
 }
 
-/** The type of a session that `proxy` sent through comlink. */
-function asRemote(session: unknown): Remote<Session> {
-  return session as Remote<Session>;
+/** The type of an object that `proxy` sent through comlink. */
+function asRemote<T>(object: unknown): Remote<T> {
+  return object as Remote<T>;
 }
 
 /** The page's interface of a session. Callbacks become proxies. */

@@ -19,12 +19,19 @@ export interface OpenOptions {
 /** Milliseconds between two batches. Drawing more often would cost more than an idle cluster. */
 export const BATCH = 100;
 
-/** The worker that runs the cluster. */
-export interface Hub {
-  /** Ends the previous run. A new one starts at full speed, and a recording waits. `watch` gets the trace from the beginning. */
-  open(options: OpenOptions, watch: Parameters<Session['observe']>[0]): Promise<Session>;
-  /** Connects real clients with the open run. Their requests become its inputs. */
+/** A run in the hub. */
+export interface HubRun {
+  readonly session: Session;
+  /** Ends the run and its workers. */
+  close(): Promise<void>;
+  /** Connects real clients with this run instead of any other. Their requests become its inputs. */
   openDoor(offer: DoorOffer, tell: (state: DoorState) => void): Promise<void>;
+}
+
+/** The worker that runs clusters. */
+export interface Hub {
+  /** A new run starts at full speed, and a recording waits. `watch` gets the trace from the beginning. */
+  open(options: OpenOptions, watch: Parameters<Session['observe']>[0]): Promise<HubRun>;
   /** Takes the door from another page. */
   takeDoor(): Promise<void>;
 }

@@ -1,9 +1,5 @@
-import { create } from 'zustand';
-import { Dashboard } from '../../api/door.ts';
-import { hearDashboard } from '../session/dashboard-bus.ts';
-import { hearTerminal } from '../session/terminal-bus.ts';
+import { createStore, type StoreApi } from 'zustand';
 import { InvariantChecks } from '../../cluster/invariants/index.ts';
-import type { Micros } from '../../sim/env.ts';
 import type { SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { createFlights, foldFlights, type Flights } from '../graph/map/flights.ts';
@@ -26,10 +22,6 @@ export interface Model extends Picture {
   readonly journal: Journal;
   readonly checks: InvariantChecks;
   readonly phases: PhaseLane;
-  /** Receives the terminal's output. */
-  terminal: (text: string, at: Micros) => void;
-  /** Receives the answers to the dashboard's requests. */
-  dashboard: (text: string) => void;
 }
 
 export function createModel(): Model {
@@ -40,8 +32,6 @@ export function createModel(): Model {
     flights: createFlights(),
     checks: new InvariantChecks(),
     phases: createPhaseLane(),
-    terminal: hearTerminal,
-    dashboard: hearDashboard,
   };
 }
 
@@ -55,8 +45,6 @@ export function foldEvent(model: Model, event: TraceEvent): Slice | undefined {
   const slice = foldWorld(model.world, event);
   model.checks.seeOne(event);
   samplePhases(model.phases, model.world);
-  if (event.kind === 'output' && event.process === TERMINAL) model.terminal(event.text, event.at);
-  if (event.kind === 'output' && event.process === Dashboard.process) model.dashboard(event.text);
   return slice;
 }
 
@@ -85,8 +73,9 @@ export interface TraceState {
     past: { readonly model: Picture; readonly status: SessionStatus } | undefined,
     touched?: ReadonlySet<Slice>,
   ): void;
-  reset(): void;
 }
+
+export type TraceStore = StoreApi<TraceState>;
 
 const NO_TICKS: Ticks = { any: 0, machines: 0, raft: 0, objects: 0, pods: 0, faults: 0, beliefs: 0, tables: 0 };
 
@@ -103,9 +92,9 @@ export const NO_STATUS: SessionStatus = {
   hash: '',
 };
 
-export const useTrace = create<TraceState>()((set) => {
+export function createTraceStore(): TraceStore {
   const first = createModel();
-  return {
+  return createStore<TraceState>()((set) => ({
     model: first,
     ticks: NO_TICKS,
     status: NO_STATUS,
@@ -121,13 +110,8 @@ export const useTrace = create<TraceState>()((set) => {
         ...(past ?? { model: live.model, status: live.status }),
         ticks: ticked(ticks, touched ?? EVERYTHING),
       })),
-    reset: () =>
-      set((state) => {
-        const live = { model: createModel(), status: NO_STATUS, beat: 0 };
-        return { model: live.model, status: live.status, live, ticks: ticked(state.ticks, EVERYTHING) };
-      }),
-  };
-});
+  }));
+}
 
 /** The page shows an earlier moment than the present. */
 export function isPast(state: TraceState): boolean {

@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/env.ts';
+import { useRun, useTrace } from '../session/use-run.ts';
 import type { Slice } from './fold-world.ts';
-import { useTrace } from './trace-store.ts';
 import type { World } from './world.ts';
 
 /** The world at the displayed moment. Renders again after a change of one of the slices. */
@@ -24,5 +24,5 @@ const BEATS = 3;
 /** The present virtual time, about three times per second. It is exact while the run is paused. */
 export function useSlowNow(): Micros {
   useTrace(({ live: { status, beat } }) => (status.running ? Math.floor(beat / BEATS) : -status.now));
-  return useTrace.getState().live.status.now;
+  return useRun().trace.getState().live.status.now;
 }

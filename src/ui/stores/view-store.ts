@@ -1,4 +1,4 @@
-import { create } from 'zustand';
+import { createStore, type StoreApi } from 'zustand';
 
 /** A selectable part of the page. */
 export type Target =
@@ -13,7 +13,8 @@ export type Target =
 export type InspectorTab = 'why' | 'yaml' | 'events' | 'logs' | 'belief' | 'rules';
 export type LeftTab = { readonly kind: 'terminal'; readonly session: number } | { readonly kind: 'editor' };
 export type RightTab = 'etcd' | 'dashboard' | 'messages' | 'events' | 'invariants' | 'internet';
-export type Theme = 'light' | 'dark';
+/** The two pictures of a cluster. */
+export type Mode = 'machines' | 'apps';
 
 /** A dragged or armed fault above the map. */
 export interface Drag {
@@ -37,7 +38,7 @@ export interface Pull {
 }
 
 export interface ViewState {
-  readonly theme: Theme;
+  readonly mode: Mode;
   readonly selected?: Target | undefined;
   /** The focused target of fault keys. */
   readonly focused?: Target | undefined;
@@ -65,20 +66,25 @@ export interface ViewState {
   say(text: string): void;
 }
 
-export const useView = create<ViewState>()((set) => ({
-  theme: 'light',
-  tab: 'why',
-  left: { kind: 'terminal', session: 1 },
-  sessions: [1],
-  right: 'etcd',
-  large: false,
-  edited: false,
-  belief: false,
-  said: '',
-  set: (change) => set(change),
-  select: (target) => set(target === undefined ? { selected: undefined } : { selected: target }),
-  say: (text) => set({ said: text }),
-}));
+export type ViewStore = StoreApi<ViewState>;
+
+/** `before`: the view of an earlier run. The new view keeps its choice of tabs. */
+export function createViewStore(before?: ViewState): ViewStore {
+  return createStore<ViewState>()((set) => ({
+    mode: before?.mode ?? 'machines',
+    tab: before?.tab ?? 'why',
+    left: { kind: 'terminal', session: 1 },
+    sessions: [1],
+    right: before?.right ?? 'etcd',
+    large: false,
+    edited: false,
+    belief: false,
+    said: '',
+    set: (change) => set(change),
+    select: (target) => set(target === undefined ? { selected: undefined } : { selected: target }),
+    say: (text) => set({ said: text }),
+  }));
+}
 
 export function sameTarget(a: Target | undefined, b: Target | undefined): boolean {
   return a !== undefined && b !== undefined && targetId(a) === targetId(b);

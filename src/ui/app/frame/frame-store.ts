@@ -1,6 +1,6 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { create } from 'zustand';
-import { useView } from '../../stores/view-store.ts';
+import { useView } from '../../session/use-run.ts';
 import { recall, remember } from '../remembered.ts';
 import { frameOf, parseChoice, withOpen, type Choice, type Frame, type Panel } from './frame.ts';
 

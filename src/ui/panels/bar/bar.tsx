@@ -1,19 +1,17 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { Icon, Logo } from '../../app/icons.tsx';
 import { toggleAlone, useChoice } from '../../app/frame/frame-store.ts';
-import { chooseTheme } from '../../app/theme.ts';
+import { chooseTheme, useTheme } from '../../app/theme.ts';
 import { thousands } from '../../graph/selectors/time-text.ts';
 import { invariants } from '../../../cluster/invariants/index.ts';
-import { useRun } from '../../session/control.ts';
-import { useTrace } from '../../stores/trace-store.ts';
+import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { useSlowNow } from '../../stores/use-world.ts';
-import { useView } from '../../stores/view-store.ts';
 import css from './bar.module.css';
 import { Transport } from './transport.tsx';
 
 export function Bar(): ReactNode {
   const set = useView((view) => view.set);
-  const theme = useView((view) => view.theme);
+  const theme = useTheme();
   return (
     <header className={css.bar}>
       <div className={css.brand}>
@@ -69,7 +67,7 @@ const JUST_ASKED = 2_500;
 
 /** Opens the instructions for kubectl, and counts the clients that are connected or have just asked. */
 function DoorButton(): ReactNode {
-  const door = useRun((run) => run.door);
+  const door = useRunState((state) => state.door);
   const set = useView((view) => view.set);
   const asked = door.kind === 'yours' ? door.asked : 0;
   const [seen, setSeen] = useState(0);
@@ -96,7 +94,7 @@ function DoorButton(): ReactNode {
 }
 
 function RunName(): ReactNode {
-  const machines = useRun((run) => run.machines);
+  const machines = useRunState((state) => state.machines);
   const set = useView((view) => view.set);
   const count = (role: string): number => machines.filter((machine) => machine.role === role).length;
   return (
@@ -120,9 +118,10 @@ function RunName(): ReactNode {
 }
 
 function Gauges(): ReactNode {
+  const run = useRun();
   useSlowNow();
-  const rate = thousands(useTrace.getState().status.eventsPerSecond);
-  const seed = useRun((run) => run.options.seed);
+  const rate = thousands(run.trace.getState().status.eventsPerSecond);
+  const { seed } = run.options;
   const broken = useTrace((state) => state.ticks.any >= 0 && state.model.checks.broken.size);
   const set = useView((view) => view.set);
   return (

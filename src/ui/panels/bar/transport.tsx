@@ -1,9 +1,8 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
 import { clock } from '../../graph/selectors/time-text.ts';
-import { useRun } from '../../session/control.ts';
-import { transport } from '../../session/playhead.ts';
-import { isPast, useTrace } from '../../stores/trace-store.ts';
+import { useRun, useRunState, useTrace } from '../../session/use-run.ts';
+import { isPast } from '../../stores/trace-store.ts';
 import { useTick } from '../../stores/use-world.ts';
 import css from './bar.module.css';
 
@@ -18,10 +17,11 @@ const SPEEDS: readonly (readonly [number, string])[] = [
 
 /** Moves the cluster, or the replay while the page shows the past. */
 export function Transport(): ReactNode {
+  const run = useRun();
   const running = useTrace((state) => state.status.running);
   const speed = useTrace((state) => state.status.speed);
   const past = useTrace(isPast);
-  const ready = useRun((run) => run.session !== undefined);
+  const ready = useRunState((run) => run.session !== undefined);
   const play = running ? 'Pause' : past ? 'Replay' : 'Run';
   return (
     <div className={css.transport}>
@@ -31,7 +31,7 @@ export function Transport(): ReactNode {
         title="Step back (,)"
         aria-label="Step back"
         disabled={!ready}
-        onClick={transport.stepBack}
+        onClick={run.playhead.stepBack}
       >
         <Icon name="stepBack" />
       </button>
@@ -41,7 +41,7 @@ export function Transport(): ReactNode {
         title={`${play} (Space)`}
         aria-label={play}
         disabled={!ready}
-        onClick={transport.toggle}
+        onClick={run.playhead.toggle}
       >
         <Icon name={running ? 'pause' : 'play'} />
       </button>
@@ -51,7 +51,7 @@ export function Transport(): ReactNode {
         title="Step one event (.)"
         aria-label="Step one event"
         disabled={!ready}
-        onClick={transport.step}
+        onClick={run.playhead.step}
       >
         <Icon name="step" />
       </button>
@@ -62,7 +62,7 @@ export function Transport(): ReactNode {
             type="button"
             role="radio"
             aria-checked={speed === value}
-            onClick={() => transport.setSpeed(value)}
+            onClick={() => run.playhead.setSpeed(value)}
           >
             {word}
           </button>
@@ -74,8 +74,9 @@ export function Transport(): ReactNode {
 }
 
 function Clock({ past }: { readonly past: boolean }): ReactNode {
+  const run = useRun();
   useTick('any');
-  const { now } = useTrace.getState().status;
+  const { now } = run.trace.getState().status;
   return (
     <output
       className={`${css.clock} ${past ? css.past : ''}`}

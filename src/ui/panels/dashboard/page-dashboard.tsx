@@ -1,39 +1,38 @@
 import type { ReactNode } from 'react';
 import { Endpoint } from '../../../cluster/topology.ts';
 import { objectWithUid } from '../../graph/editing/edited-version.ts';
-import { clusterClient } from '../../session/cluster-client.ts';
-import { refusedInPast, useRun } from '../../session/control.ts';
+import { createClusterClient } from '../../session/cluster-client.ts';
+import { refusedInPast } from '../../session/messages.ts';
+import type { Run } from '../../session/run.ts';
+import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
-import { isPast, useTrace } from '../../stores/trace-store.ts';
-import { useView } from '../../stores/view-store.ts';
+import { isPast } from '../../stores/trace-store.ts';
 import type { Cluster } from './cluster.ts';
 import { Dashboard } from './dashboard.tsx';
 import css from './dashboard.module.css';
 
-/** The cluster in the page. Each run is another one. */
-const clusters = new Map<number, Cluster>();
+/** The client of a run outlives the panel, because it numbers its requests. */
+const clusters = new WeakMap<Run, Cluster>();
 
-function clusterOf(run: number, epoch: number): Cluster {
+function clusterOf(run: Run): Cluster {
   const known = clusters.get(run);
   if (known !== undefined) return known;
   const made: Cluster = {
-    client: clusterClient,
+    client: createClusterClient(run),
     server: `https://${Endpoint}`,
-    now: () => epoch + useTrace.getState().live.status.now,
+    now: () => run.options.epoch + run.trace.getState().live.status.now,
     edit: () => Promise.resolve(undefined),
-    type: (command) => runInTerminal([command]),
-    select: selectOnMap,
+    type: (command) => runInTerminal(run, [command]),
+    select: (uid) => selectOnMap(run, uid),
   };
-  clusters.clear();
   clusters.set(run, made);
   return made;
 }
 
 /** The dashboard of the cluster in the page. It always shows the present. */
 export function PageDashboard(): ReactNode {
-  const run = useRun((state) => state.run);
-  const options = useRun((state) => state.options);
-  const ready = useRun((state) => state.session !== undefined && !state.replaying);
+  const run = useRun();
+  const ready = useRunState((state) => state.session !== undefined && !state.replaying);
   const past = useTrace(isPast);
   const paused = useTrace((state) => !state.live.status.running);
   const large = useView((view) => view.large);
@@ -44,22 +43,17 @@ export function PageDashboard(): ReactNode {
   return (
     <>
       {paused && <p className={css.paused}>The run is paused: the API server answers after you resume it.</p>}
-      <Dashboard
-        cluster={clusterOf(run, options.recording?.epoch ?? options.epoch)}
-        readOnly={false}
-        roomy={large}
-        leave={() => set({ large: false })}
-      />
+      <Dashboard cluster={clusterOf(run)} readOnly={false} roomy={large} leave={() => set({ large: false })} />
     </>
   );
 }
 
-function selectOnMap(uid: string): void {
-  if (refusedInPast()) return;
-  const { world } = useTrace.getState().live.model;
+function selectOnMap(run: Run, uid: string): void {
+  if (refusedInPast(run)) return;
+  const { world } = run.trace.getState().live.model;
   const stored = objectWithUid(world, uid);
   if (stored === undefined) return;
   const { key, value } = stored;
   const host = /"nodeName":"([^"]+)"/.exec(value)?.[1] ?? '';
-  useView.getState().select(world.pods.has(key) ? { kind: 'pod', uid, key, host } : { kind: 'object', key });
+  run.view.getState().select(world.pods.has(key) ? { kind: 'pod', uid, key, host } : { kind: 'object', key });
 }

@@ -2,13 +2,11 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { samples } from '../../../cli/terminal/samples/index.ts';
 import { CHANGED, hasChanged, objectWithUid, uidIn } from '../../graph/editing/edited-version.ts';
-import { control } from '../../session/control.ts';
-import { onEdit } from '../../session/terminal-bus.ts';
+import { useTheme } from '../../app/theme.ts';
+import { useRun } from '../../session/use-run.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { objectOf } from '../../stores/parse.ts';
-import { useTrace } from '../../stores/trace-store.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
-import { useView } from '../../stores/view-store.ts';
 import css from './dock.module.css';
 import { createCode, defineThemes, monaco, type Code } from './monaco.ts';
 
@@ -25,9 +23,10 @@ const NEW_FILE = 'new.yaml';
 
 /** Edits the laptop's manifests with completion and checks by the API's schema. */
 export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
+  const run = useRun();
   const place = useRef<HTMLDivElement>(null);
   const code = useRef<Code>(undefined);
-  const theme = useView((view) => view.theme);
+  const theme = useTheme();
   const [file, setFile] = useState('web.yaml');
   const [edit, setEdit] = useState<EditRequest>();
   const [tools, setTools] = useState<HTMLElement>();
@@ -47,13 +46,16 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
     shown.current = file;
   }, [file]);
   useEffect(() => {
-    onEdit(({ path, text }, session) => {
-      if (code.current?.getModel()?.uri.path.endsWith(`/${shown.current}`) === true) keep(code.current, shown.current);
-      setEdit({ session, path, text });
-      useView.getState().set({ left: { kind: 'editor' }, edited: true });
-      if (code.current !== undefined) show(code.current, path, text);
+    run.terminals.answerWith({
+      edit({ path, text }, session) {
+        if (code.current?.getModel()?.uri.path.endsWith(`/${shown.current}`) === true)
+          keep(code.current, shown.current);
+        setEdit({ session, path, text });
+        run.view.getState().set({ left: { kind: 'editor' }, edited: true });
+        if (code.current !== undefined) show(code.current, path, text);
+      },
     });
-  }, []);
+  }, [run]);
   useEffect(() => {
     if (place.current !== null) defineThemes(place.current);
   }, [theme]);
@@ -70,15 +72,15 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   const save = async (): Promise<void> => {
     const text = code.current?.getValue() ?? '';
     saved.set(file, text);
-    await control.file(file, text);
+    await run.control.file(file, text);
   };
   const apply = async (): Promise<void> => {
     await save();
-    runInTerminal([`kubectl apply -f ${file}`]);
+    runInTerminal(run, [`kubectl apply -f ${file}`]);
   };
   const finish = (text: string | undefined): void => {
-    if (edit !== undefined) void control.edited(edit.session, text);
-    if (edit !== undefined) useView.getState().set({ left: { kind: 'terminal', session: edit.session } });
+    if (edit !== undefined) void run.control.answer(edit.session, text);
+    if (edit !== undefined) run.view.getState().set({ left: { kind: 'terminal', session: edit.session } });
     setEdit(undefined);
     if (code.current !== undefined) show(code.current, file, saved.get(file) ?? '');
   };
@@ -111,9 +113,10 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
 
 /** Warns if the object of a `kubectl edit` changes meanwhile. */
 function ChangeNote({ text }: { readonly text: string }): ReactNode {
+  const run = useRun();
   useSlowTick(10);
   const uid = uidIn(text);
-  const stored = uid === undefined ? undefined : objectWithUid(useTrace.getState().live.model.world, uid);
+  const stored = uid === undefined ? undefined : objectWithUid(run.trace.getState().live.model.world, uid);
   if (stored === undefined) return null;
   const { generation } = objectOf(stored).metadata ?? {};
   if (!hasChanged(text, { generation, resourceVersion: String(stored.revision) })) return null;

@@ -6,7 +6,7 @@ import { shorten } from '../../graph/selectors/log-rows.ts';
 import { describeCause } from '../../graph/explanations/why.ts';
 import type { History } from '../../stores/history.ts';
 import { nameOfProcess } from '../../stores/leaders.ts';
-import { useView } from '../../stores/view-store.ts';
+import { useRun } from '../../session/use-run.ts';
 import type { Revision, World } from '../../stores/world.ts';
 import css from './etcd-log.module.css';
 
@@ -20,6 +20,7 @@ export function EntryCard({
   readonly history: History;
   readonly index: number | undefined;
 }): ReactNode {
+  const run = useRun();
   const revision = index === undefined ? undefined : history.revisions.items.findLast((one) => one.index === index);
   const entry = index === undefined ? undefined : world.entries.get(index);
   if (index === undefined) return <article className={css.diff} />;
@@ -38,7 +39,7 @@ export function EntryCard({
     <article className={css.diff}>
       <Close />
       <h3>
-        <button type="button" onClick={() => useView.getState().select({ kind: 'object', key: revision.key })}>
+        <button type="button" onClick={() => run.view.getState().select({ kind: 'object', key: revision.key })}>
           {shorten(revision.key)}
         </button>
       </h3>
@@ -84,13 +85,14 @@ export function EntryCard({
 
 /** Returns to the log where the panel has no room for both. */
 function Close(): ReactNode {
+  const run = useRun();
   return (
     <button
       type="button"
       className={css.close}
       title="Back to the log"
       aria-label="Back to the log"
-      onClick={() => useView.getState().set({ entry: undefined })}
+      onClick={() => run.view.getState().set({ entry: undefined })}
     >
       <Icon name="close" />
     </button>

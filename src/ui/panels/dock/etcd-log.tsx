@@ -12,10 +12,8 @@ import {
 import { Crown } from '../../app/icons.tsx';
 import { logRows, ownLastWrite, type LogRow } from '../../graph/selectors/log-rows.ts';
 import { memberRows } from '../../graph/selectors/etcd-members.ts';
-import { useRun } from '../../session/control.ts';
+import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
-import { useTrace } from '../../stores/trace-store.ts';
-import { useView } from '../../stores/view-store.ts';
 import { EntryCard } from './entry-card.tsx';
 import css from './etcd-log.module.css';
 import { MemberActions } from './etcd-members.tsx';
@@ -26,7 +24,7 @@ const ROW_HEIGHT = 0.92;
 
 /** The logs of all members: a column per member, a row per index, with the entry's term. */
 export function EtcdLog(): ReactNode {
-  const { column } = useRun((run) => run.layout);
+  const { column } = useRunState((state) => state.layout);
   const world = useWorld('raft', 'objects', 'machines');
   const tick = useTick('raft', 'objects');
   const history = useTrace((state) => state.model.history);
@@ -146,6 +144,7 @@ interface RowProps {
 
 const Row = memo(
   function Row({ row, last, chosen }: RowProps): ReactNode {
+    const run = useRun();
     const element = useRef<HTMLTableRowElement>(null);
     useEffect(() => {
       if (chosen) element.current?.scrollIntoView({ block: 'nearest' });
@@ -157,7 +156,7 @@ const Row = memo(
         className={look}
         aria-selected={chosen}
         data-index={row.index}
-        onClick={() => useView.getState().set({ entry: chosen ? undefined : row.index })}
+        onClick={() => run.view.getState().set({ entry: chosen ? undefined : row.index })}
       >
         <th className={css.index}>
           {row.index}

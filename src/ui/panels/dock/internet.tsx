@@ -1,10 +1,8 @@
 import { useState, type ReactNode } from 'react';
 import { addressesOf, visitOf, type Address } from '../../graph/selectors/addresses.ts';
 import { instant, span } from '../../graph/selectors/time-text.ts';
-import { control, useRun } from '../../session/control.ts';
+import { useRun, useRunState } from '../../session/use-run.ts';
 import { isAnswered } from '../../../api/visitors.ts';
-import { useView } from '../../stores/view-store.ts';
-import { useTrace } from '../../stores/trace-store.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
 import css from './dock.module.css';
 import { Visitors } from './visitors.tsx';
@@ -13,10 +11,11 @@ const SHOWN = 30;
 
 /** People on the internet open addresses of the cluster. Answers are untrusted, so they are shown as plain text. */
 export function Internet(): ReactNode {
+  const run = useRun();
   useSlowTick(2);
-  const machines = useRun((run) => run.machines);
-  const { world, history } = useTrace.getState().model;
-  const { select } = useView.getState();
+  const machines = useRunState((state) => state.machines);
+  const { world, history } = run.trace.getState().model;
+  const { select } = run.view.getState();
   const answers = history.answers.items.slice(-SHOWN).reverse();
   return (
     <div className={css.scroll}>
@@ -54,6 +53,7 @@ const INTERVALS = [
 ] as const;
 
 function VisitForm({ addresses }: { readonly addresses: readonly Address[] }): ReactNode {
+  const run = useRun();
   const [typed, setUrl] = useState<string>();
   const [every, setEvery] = useState(0);
   const url = typed ?? addresses[0]?.url ?? '';
@@ -64,7 +64,7 @@ function VisitForm({ addresses }: { readonly addresses: readonly Address[] }): R
         event.preventDefault();
         setUrl(url);
         const visit = visitOf(url.trim(), addresses);
-        if (visit.url !== '') void control.visit(every === 0 ? visit : { ...visit, every });
+        if (visit.url !== '') void run.control.visit(every === 0 ? visit : { ...visit, every });
       }}
     >
       <select

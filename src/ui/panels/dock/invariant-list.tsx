@@ -2,13 +2,14 @@ import type { ReactNode } from 'react';
 import { instant } from '../../graph/selectors/time-text.ts';
 import { invariants } from '../../../cluster/invariants/index.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
-import { useTrace } from '../../stores/trace-store.ts';
+import { useRun } from '../../session/use-run.ts';
 import css from './dock.module.css';
 
 /** Rules that always hold in a correct cluster. The page checks them on every record. */
 export function InvariantList(): ReactNode {
+  const run = useRun();
   useSlowTick(3);
-  const { broken } = useTrace.getState().model.checks;
+  const { broken } = run.trace.getState().model.checks;
   return (
     <div className={css.scroll} tabIndex={0} role="region" aria-label="checks">
       <table className={css.list}>

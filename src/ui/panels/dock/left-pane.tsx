@@ -1,7 +1,6 @@
 import { lazy, Suspense, type ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
-import { useRun } from '../../session/control.ts';
-import { useView } from '../../stores/view-store.ts';
+import { useView } from '../../session/use-run.ts';
 import css from './dock.module.css';
 import { leaveByEscape } from './leave-by-escape.ts';
 import { TerminalStatus } from './terminal-status.tsx';
@@ -11,7 +10,6 @@ const Editor = lazy(async () => ({ default: (await import('./editor.tsx')).YamlE
 
 /** Terminals and the editor. All of them stay mounted. */
 export function LeftPane(): ReactNode {
-  const run = useRun((state) => state.run);
   const left = useView((view) => view.left);
   const sessions = useView((view) => view.sessions);
   const edited = useView((view) => view.edited);
@@ -57,17 +55,13 @@ export function LeftPane(): ReactNode {
       <div className={css.body} onKeyDown={leaveByEscape}>
         <Suspense fallback={<p className={css.loading}>Loading</p>}>
           {sessions.map((session) => (
-            <div
-              key={`${run} ${session}`}
-              className={css.fill}
-              hidden={left.kind !== 'terminal' || left.session !== session}
-            >
+            <div key={session} className={css.fill} hidden={left.kind !== 'terminal' || left.session !== session}>
               <Terminal session={session} front={left.kind === 'terminal' && left.session === session} />
             </div>
           ))}
           {edited && (
             <div className={css.fill} hidden={left.kind !== 'editor'}>
-              <Editor key={run} front={left.kind === 'editor'} />
+              <Editor front={left.kind === 'editor'} />
             </div>
           )}
         </Suspense>

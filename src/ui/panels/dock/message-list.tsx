@@ -4,8 +4,7 @@ import { instant, span } from '../../graph/selectors/time-text.ts';
 import type { Message } from '../../stores/history.ts';
 import { nameOfProcess } from '../../stores/leaders.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
-import { useTrace } from '../../stores/trace-store.ts';
-import { useView } from '../../stores/view-store.ts';
+import { useRun, useTrace } from '../../session/use-run.ts';
 import { hostOf } from '../../stores/world.ts';
 import css from './dock.module.css';
 
@@ -20,8 +19,9 @@ function isWanted(message: Message, only: string): boolean {
 
 /** The newest messages, with their sender, receiver and fate. */
 export function MessageList(): ReactNode {
+  const run = useRun();
   const tick = useSlowTick(2);
-  const { select } = useView.getState();
+  const { select } = run.view.getState();
   const [only, setOnly] = useState('');
   const { world, history } = useTrace((state) => state.model);
   const rows = useMemo(() => {

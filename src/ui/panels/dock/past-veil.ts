@@ -1,6 +1,7 @@
 import type { IMarker, Terminal } from '@xterm/xterm';
 import type { Micros } from '../../../sim/env.ts';
-import { isPast, useTrace } from '../../stores/trace-store.ts';
+import type { Run } from '../../session/run.ts';
+import { isPast } from '../../stores/trace-store.ts';
 import css from './terminal.module.css';
 
 interface Mark {
@@ -19,7 +20,7 @@ export interface PastVeil {
 }
 
 /** While the page shows the past, covers what the terminal printed later. */
-export function createPastVeil(terminal: Terminal, place: HTMLElement): PastVeil {
+export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement): PastVeil {
   const marks: Mark[] = [];
   let shownAt: Micros | undefined;
   const veil = document.createElement('p');
@@ -38,7 +39,7 @@ export function createPastVeil(terminal: Terminal, place: HTMLElement): PastVeil
   const lineAt = (at: Micros): number =>
     marks.findLast((one) => one.at <= at && !one.marker.isDisposed)?.marker.line ?? 0;
 
-  const stop = useTrace.subscribe((state) => {
+  const stop = run.trace.subscribe((state) => {
     const at = isPast(state) ? state.status.now : undefined;
     if (at === shownAt) return;
     shownAt = at;

@@ -1,7 +1,7 @@
 import { lazy, Suspense, type ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
-import { useTrace } from '../../stores/trace-store.ts';
-import { useView, type RightTab } from '../../stores/view-store.ts';
+import { useTrace, useView } from '../../session/use-run.ts';
+import type { RightTab } from '../../stores/view-store.ts';
 import css from './dock.module.css';
 import { EtcdLog } from './etcd-log.tsx';
 import { EventList } from './event-list.tsx';

@@ -1,12 +1,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { completeLine } from '../../graph/editing/complete.ts';
-import { control } from '../../session/control.ts';
-import { backToNow } from '../../session/playhead.ts';
-import { joinTerminal } from '../../session/terminal-bus.ts';
-import { setTypist } from '../../session/terminal-lines.ts';
-import { useTrace } from '../../stores/trace-store.ts';
-import { useView } from '../../stores/view-store.ts';
+import type { Run } from '../../session/run.ts';
 import { createPastVeil } from './past-veil.ts';
 import { EMPTY_LINE, insert, type, type LineEffect, type LineState } from '../../../lib/line-editor.ts';
 
@@ -25,7 +20,7 @@ const CONTINUED = '> ';
 const FINISHED = /^[^]*(?:[\n\r]|\x1b\[[\d;]*[A-K])/;
 
 /** An xterm that sends finished lines to the laptop's terminal program and shows its output. */
-export function createScreen(place: HTMLElement, session: number): Screen {
+export function createScreen(run: Run, place: HTMLElement, session: number): Screen {
   const terminal = new Terminal({
     cols: COLUMNS,
     rows: 11,
@@ -86,9 +81,9 @@ export function createScreen(place: HTMLElement, session: number): Screen {
       ahead = [];
       partial = '';
       // The laptop's shell answers for what it holds: a running command or an unfinished line.
-      if (busy || prompt === CONTINUED) void control.interrupt(session);
+      if (busy || prompt === CONTINUED) void run.control.interrupt(session);
       else terminal.write(`^C\n${drawn()}`);
-    } else if (effect.kind === 'eof') void control.endOfInput(session);
+    } else if (effect.kind === 'eof') void run.control.endOfInput(session);
     else if (effect.kind === 'clear') terminal.clear();
     else complete();
   };
@@ -103,7 +98,7 @@ export function createScreen(place: HTMLElement, session: number): Screen {
     setBusy(true);
     prompt = '';
     echoes = [...echoes, text];
-    void control.type(session, text).then((sent) => {
+    void run.control.type(session, text).then((sent) => {
       if (sent) return;
       echoes = [];
       ready(PROMPT);
@@ -144,7 +139,7 @@ export function createScreen(place: HTMLElement, session: number): Screen {
 
   const complete = (): void => {
     if (busy) return;
-    const { world } = useTrace.getState().live.model;
+    const { world } = run.trace.getState().live.model;
     const found = completeLine(line.text.slice(0, line.cursor), world);
     if (found.insert !== '') redraw(() => (line = insert(line, found.insert)));
     else if (found.choices.length > 1)
@@ -175,24 +170,24 @@ export function createScreen(place: HTMLElement, session: number): Screen {
   };
 
   const typing = terminal.onData((data) => {
-    backToNow();
+    run.playhead.backToNow();
     take(data);
   });
-  const past = createPastVeil(terminal, place);
-  const leave = joinTerminal(session, (message, at) => {
+  const past = createPastVeil(run, terminal, place);
+  const leave = run.terminals.join(session, (message, at) => {
     if (message.kind === 'output') output(message.text);
     else if (message.kind === 'echo') echo(message.text);
     else if (message.kind === 'prompt') ready(message.text);
     else if (message.kind === 'exit') {
       ready(PROMPT);
-      closeTerminal(session);
+      closeTerminal(run, session);
     }
     past.mark(at);
   });
   const typist = (lines: readonly string[]): void => {
     ahead = [...ahead, ...lines];
     if (busy)
-      useView.getState().set({ toast: { text: 'It runs when the command in the terminal ends: Ctrl-C', bad: false } });
+      run.view.getState().set({ toast: { text: 'It runs when the command in the terminal ends: Ctrl-C', bad: false } });
     else ready(prompt);
   };
 
@@ -233,10 +228,10 @@ export function createScreen(place: HTMLElement, session: number): Screen {
     toFront(front) {
       if (!front) return;
       size();
-      setTypist(typist);
+      run.terminals.setTypist(typist);
     },
     dispose() {
-      setTypist(undefined);
+      run.terminals.setTypist(undefined);
       watcher.disconnect();
       drawing.dispose();
       place.parentElement?.removeEventListener('scroll', measure);
@@ -254,8 +249,8 @@ function fontSize(): number {
 }
 
 /** Removes the tab of a session that has ended; the last one starts anew. */
-function closeTerminal(session: number): void {
-  const { sessions, set } = useView.getState();
+function closeTerminal(run: Run, session: number): void {
+  const { sessions, set } = run.view.getState();
   const rest = sessions.filter((one) => one !== session);
   if (rest.length > 0) set({ sessions: rest, left: { kind: 'terminal', session: rest.at(-1) ?? 1 } });
 }

@@ -1,11 +1,10 @@
 import type { ReactNode } from 'react';
-import { useRun } from '../../session/control.ts';
-import { useTrace } from '../../stores/trace-store.ts';
+import { useRunState, useTrace } from '../../session/use-run.ts';
 import css from './terminal.module.css';
 
 /** Says what becomes of typed lines, and how the keyboard enters and leaves the terminal. */
 export function TerminalStatus(): ReactNode {
-  const ready = useRun((run) => run.session !== undefined);
+  const ready = useRunState((run) => run.session !== undefined);
   const paused = useTrace((state) => !state.live.status.running);
   return (
     <span className={css.status}>

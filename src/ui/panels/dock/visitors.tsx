@@ -1,9 +1,8 @@
 import type { ReactNode } from 'react';
 import { isAnswered } from '../../../api/visitors.ts';
-import { control } from '../../session/control.ts';
+import { useRun } from '../../session/use-run.ts';
 import type { Answer } from '../../stores/history.ts';
 import type { RegularVisit } from '../../stores/world.ts';
-import { useView } from '../../stores/view-store.ts';
 import css from './dock.module.css';
 
 interface Props {
@@ -17,6 +16,7 @@ const WINDOW = 30_000_000;
 
 /** Everybody who visits the cluster regularly, with the results of the last seconds. */
 export function Visitors({ visitors, answers, now }: Props): ReactNode {
+  const run = useRun();
   if (visitors.length === 0) return null;
   return (
     <ul className={css.visitors} aria-label="regular visits">
@@ -33,13 +33,13 @@ export function Visitors({ visitors, answers, now }: Props): ReactNode {
                 type="button"
                 className={`${css.failures} ${css.lost}`}
                 title="Show why the last one failed"
-                onClick={() => useView.getState().select({ kind: 'request', id: failed.at(-1)?.cause ?? '' })}
+                onClick={() => run.view.getState().select({ kind: 'request', id: failed.at(-1)?.cause ?? '' })}
               >
                 {failed.length} of {recent.length} failed
               </button>
             )}
             in {WINDOW / 1_000_000} s
-            <button type="button" className={css.button} onClick={() => void control.stopVisits(url)}>
+            <button type="button" className={css.button} onClick={() => void run.control.stopVisits(url)}>
               Stop
             </button>
           </li>

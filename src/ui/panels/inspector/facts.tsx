@@ -3,18 +3,17 @@ import { factsOf, type Peer } from '../../graph/explanations/facts.ts';
 import { shorten } from '../../graph/map/pod-grid.ts';
 import type { Subject } from '../../graph/explanations/subject.ts';
 import { instant } from '../../graph/selectors/time-text.ts';
-import { useRun } from '../../session/control.ts';
+import { useRun, useRunState, useTrace } from '../../session/use-run.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { useSlowTick, useWorld } from '../../stores/use-world.ts';
-import { useTrace } from '../../stores/trace-store.ts';
-import { targetId, useView } from '../../stores/view-store.ts';
+import { targetId } from '../../stores/view-store.ts';
 import css from './inspector.module.css';
 
 /** The state of the selected part, and the parts that it works with. */
 export function Facts({ subject }: { readonly subject: Subject }): ReactNode {
   const world = useWorld();
   const tick = useSlowTick(3);
-  const layout = useRun((run) => run.layout);
+  const layout = useRunState((state) => state.layout);
   const history = useTrace((state) => state.model.history);
   const facts = useMemo(
     () => factsOf({ world, history, layout }, subject),
@@ -42,11 +41,10 @@ export function Facts({ subject }: { readonly subject: Subject }): ReactNode {
 
 /** What users can do with a worker that the cloud has rented to them. */
 function Rented({ host }: { readonly host: string }): ReactNode {
-  const rented = useRun(
-    (run) =>
-      run.options.topology['cloud'] === true &&
-      run.machines.some(({ name, role }) => name === host && role === 'worker'),
-  );
+  const run = useRun();
+  const machines = useRunState((state) => state.machines);
+  const rented =
+    run.options.topology['cloud'] === true && machines.some(({ name, role }) => name === host && role === 'worker');
   if (!rented) return null;
   const commands = [
     ['Drain', `kubectl drain ${host} --ignore-daemonsets --delete-emptydir-data`],
@@ -59,7 +57,7 @@ function Rented({ host }: { readonly host: string }): ReactNode {
           key={word}
           type="button"
           title={`Types into the terminal:\n${command}`}
-          onClick={() => runInTerminal([command])}
+          onClick={() => runInTerminal(run, [command])}
         >
           {word}
         </button>
@@ -73,8 +71,9 @@ const FIRST = 6;
 const LONGEST = 15;
 
 function Peers({ peers }: { readonly peers: readonly Peer[] }): ReactNode {
+  const run = useRun();
   const [all, setAll] = useState(false);
-  const { select } = useView.getState();
+  const { select } = run.view.getState();
   const shown = all ? peers : peers.slice(0, FIRST);
   return (
     <span className={css.peers}>
@@ -96,7 +95,8 @@ const NEWEST = 14;
 
 /** The newest requests that an API server answered. */
 function Requests({ subject }: { readonly subject: Subject }): ReactNode {
-  const { items } = useTrace.getState().model.history.requests;
+  const run = useRun();
+  const { items } = run.trace.getState().model.history.requests;
   const own = items.filter((request) => subject.processes.includes(request.source)).slice(-NEWEST);
   if (own.length === 0) return null;
   return (

@@ -2,10 +2,10 @@ import { lazy, Suspense, useMemo, type ReactNode } from 'react';
 import { Crown, Icon } from '../../app/icons.tsx';
 import { purposeOf } from '../../graph/explanations/purpose.ts';
 import { subjectOf, type Subject } from '../../graph/explanations/subject.ts';
-import { useRun } from '../../session/control.ts';
+import { useRunState, useView } from '../../session/use-run.ts';
 import { PREFIX } from '../../stores/parse.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
-import { useView, type InspectorTab } from '../../stores/view-store.ts';
+import type { InspectorTab } from '../../stores/view-store.ts';
 import { eventsOf } from '../dock/event-list.tsx';
 import { PodMark } from '../map/pod-mark.tsx';
 import { Facts } from './facts.tsx';
@@ -60,7 +60,7 @@ export function Inspector(): ReactNode {
     // eslint-disable-next-line react-hooks/exhaustive-deps -- as above
     [world, subject, tick],
   );
-  const machines = useRun((run) => run.machines);
+  const machines = useRunState((state) => state.machines);
   if (subject === undefined) return <Nothing />;
   const tab = hasTab(wanted, subject) ? wanted : 'why';
   const purpose = purposeOf(subject.target, machines, subject.involved?.kind);

@@ -1,14 +1,15 @@
 import type { ReactNode } from 'react';
 import { pathOf } from '../../graph/explanations/request-path.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
-import { useTrace } from '../../stores/trace-store.ts';
+import { useRun } from '../../session/use-run.ts';
 import css from './inspector.module.css';
 import { Moment } from './moment.tsx';
 
 /** The way of a request: first its result, then each hop in the order of its time. */
 export function RequestTab({ id }: { readonly id: string }): ReactNode {
+  const run = useRun();
   useSlowTick(5);
-  const { world, history } = useTrace.getState().model;
+  const { world, history } = run.trace.getState().model;
   const path = pathOf(world, history, id);
   if (path === undefined) return <p className={css.empty}>The packets of this request are no longer recorded.</p>;
   const { title, says, bad, steps } = path;

@@ -6,7 +6,7 @@ import type { Subject } from '../../graph/explanations/subject.ts';
 import { instant, span } from '../../graph/selectors/time-text.ts';
 import { nameOfProcess } from '../../stores/leaders.ts';
 import { useSlowTick, useTick, useWorld } from '../../stores/use-world.ts';
-import { useTrace } from '../../stores/trace-store.ts';
+import { useRun } from '../../session/use-run.ts';
 import { EventTable, eventsOf } from '../dock/event-list.tsx';
 import css from './inspector.module.css';
 
@@ -26,8 +26,9 @@ const LINES = 400;
 
 /** Output of the subject's processes, even if the API server cannot be reached. */
 export function LogsTab({ subject }: Props): ReactNode {
+  const run = useRun();
   useSlowTick(2);
-  const { history, world } = useTrace.getState().model;
+  const { history, world } = run.trace.getState().model;
   const lines = subject.processes
     .flatMap((process) => (history.outputs.get(process)?.items ?? []).map((line) => ({ ...line, process })))
     .filter((line) => line.at <= world.now);

@@ -5,9 +5,8 @@ import { answerOf } from '../../graph/explanations/answers/index.ts';
 import type { Subject } from '../../graph/explanations/subject.ts';
 import { duration, instant, sinceText } from '../../graph/selectors/time-text.ts';
 import { rowsOf, stepsOf, type Step } from '../../graph/explanations/why.ts';
-import { control, useRun } from '../../session/control.ts';
+import { useRun, useTrace } from '../../session/use-run.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
-import { useTrace } from '../../stores/trace-store.ts';
 import css from './inspector.module.css';
 import { Moment } from './moment.tsx';
 import { Verdicts } from './verdicts.tsx';
@@ -16,7 +15,7 @@ import { Verdicts } from './verdicts.tsx';
 export function WhyTab({ subject }: { readonly subject: Subject }): ReactNode {
   const world = useWorld('objects', 'machines', 'raft', 'faults');
   const history = useTrace((state) => state.model.history);
-  const epoch = useRun((run) => run.options.recording?.epoch ?? run.options.epoch);
+  const { epoch } = useRun().options;
   const answer = answerOf(world, history, subject, epoch);
   return (
     <>
@@ -72,13 +71,14 @@ function Detail({ text }: { readonly text: string }): ReactNode {
 }
 
 function ProvideImage({ image }: { readonly image: NonNullable<Answer['image']> }): ReactNode {
+  const run = useRun();
   const [provided, setProvided] = useState(false);
   if (provided) return <p>The registry has this image now. The kubelet soon tries again.</p>;
   return (
     <button
       type="button"
       className={css.link}
-      onClick={() => void control.provide(image).then((done) => setProvided(done))}
+      onClick={() => void run.control.provide(image).then((done) => setProvided(done))}
     >
       Provide this image: a web server on port {image.ports.join(', ')}
     </button>

@@ -1,34 +1,35 @@
 import { useEffect, type RefObject } from 'react';
 import { faultKind } from '../../graph/faults/fault-kinds.ts';
 import { useTick } from '../../stores/use-world.ts';
-import { useView } from '../../stores/view-store.ts';
+import { useRun, useView } from '../../session/use-run.ts';
 import { applyFault, befalls, disarm, dragOnto, dragTo, readTarget } from '../palette/fault-drag.ts';
 
 /** While a fault is armed, the map previews it on what the pointer or the keyboard is on, and a click puts it there. */
 export function useArmed(pane: RefObject<HTMLElement | null>): void {
+  const run = useRun();
   const armed = useView((view) => view.armed);
   useEffect(() => {
     const map = pane.current;
     if (map === null || armed === undefined) return undefined;
-    const { set } = useView.getState();
-    const point = (event: PointerEvent): void => set({ drag: dragTo(armed, event.clientX, event.clientY) });
+    const { set } = run.view.getState();
+    const point = (event: PointerEvent): void => set({ drag: dragTo(run, armed, event.clientX, event.clientY) });
     const leave = (): void => set({ drag: undefined });
     const focus = (event: FocusEvent): void => {
       const target = isMarked(event.target) ? readTarget(event.target) : undefined;
-      if (target !== undefined) set({ drag: dragOnto(armed, target) });
+      if (target !== undefined) set({ drag: dragOnto(run, armed, target) });
     };
     const click = (event: MouseEvent): void => {
-      const { over, refused } = dragTo(armed, event.clientX, event.clientY);
+      const { over, refused } = dragTo(run, armed, event.clientX, event.clientY);
       const target = over ?? refused;
       if (target === undefined) return;
       event.stopPropagation();
       event.preventDefault();
-      applyFault(armed, target);
+      applyFault(run, armed, target);
     };
     const key = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape') return;
       event.stopPropagation();
-      disarm();
+      disarm(run);
     };
     map.setAttribute('data-armed', armed);
     map.addEventListener('pointermove', point);
@@ -44,25 +45,26 @@ export function useArmed(pane: RefObject<HTMLElement | null>): void {
       map.removeEventListener('click', click, true);
       removeEventListener('keydown', key, true);
     };
-  }, [pane, armed]);
+  }, [run, pane, armed]);
   useMarks(pane);
 }
 
 /** Marks everything that accepts the armed or dragged fault. */
 function useMarks(pane: RefObject<HTMLElement | null>): void {
+  const run = useRun();
   const name = useView((view) => view.armed ?? view.drag?.fault);
   const tick = useTick('machines');
   useEffect(() => {
     const fault = name === undefined ? undefined : faultKind(name);
     if (fault === undefined) return undefined;
     const marked = [...(pane.current?.querySelectorAll('[data-target]') ?? [])].filter(
-      (element) => isMarked(element) && befalls(fault, element),
+      (element) => isMarked(element) && befalls(run, fault, element),
     );
     for (const element of marked) element.setAttribute('data-accepts', fault.name);
     return () => {
       for (const element of marked) element.removeAttribute('data-accepts');
     };
-  }, [pane, name, tick]);
+  }, [run, pane, name, tick]);
 }
 
 function isMarked(element: EventTarget | null): element is HTMLElement | SVGElement {

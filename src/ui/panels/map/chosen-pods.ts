@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 import { membersOf } from '../../graph/selectors/members.ts';
 import { useSlowTick, useWorld } from '../../stores/use-world.ts';
-import { useView, type Target } from '../../stores/view-store.ts';
+import { useView } from '../../session/use-run.ts';
+import type { Target } from '../../stores/view-store.ts';
 import type { World } from '../../stores/world.ts';
 
 /** Uids of the selected pod, or of all pods of the selected workload or Service. The set stays the same while its content does. */

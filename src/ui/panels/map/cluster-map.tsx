@@ -6,10 +6,9 @@ import { detailAt } from '../../graph/map/crowd.ts';
 import { cutsIn } from '../../graph/faults/fault-kinds.ts';
 import { isSmall, opened, type Layout, type Place } from '../../graph/map/layout.ts';
 import { createMapViewer, type MapView } from '../../graph/map/map-view.ts';
-import { useRun } from '../../session/control.ts';
-import { targetId, useView } from '../../stores/view-store.ts';
+import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
+import { targetId } from '../../stores/view-store.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
-import { useTrace } from '../../stores/trace-store.ts';
 import type { World } from '../../stores/world.ts';
 import { moveCamera, useCamera } from './camera.ts';
 import { useChosenPods } from './chosen-pods.ts';
@@ -47,8 +46,8 @@ export function ClusterMap(): ReactNode {
 }
 
 function Flow(): ReactNode {
-  const layout = useRun((run) => run.layout);
-  const machines = useRun((run) => run.machines);
+  const layout = useRunState((state) => state.layout);
+  const machines = useRunState((state) => state.machines);
   const belief = useView((view) => view.belief);
   const pull = useView((view) => view.pull);
   const selected = useView((view) => (view.selected === undefined ? '' : targetId(view.selected)));
@@ -199,7 +198,7 @@ function elementPlaces({ places, crowd }: Layout): Place[] {
 /** In the view of belief: the map as the chosen component knows it. */
 function useBelieved(world: World, real: MapView): BelievedMap | undefined {
   const believer = useView((view) => (view.belief ? view.believer : undefined));
-  const machines = useRun((run) => run.machines);
+  const machines = useRunState((state) => state.machines);
   const history = useTrace((state) => state.model.history);
   const tick = useTick('beliefs', 'objects');
   const [beliefOf] = useState(createBeliefViewer);
@@ -231,7 +230,7 @@ function Machine({ host }: { readonly host: string }): ReactNode {
   );
   const believer = useView((state) => state.belief && state.believer?.host === host);
   const onPointerDown = usePull(host);
-  const layout = useRun((run) => run.layout);
+  const layout = useRunState((state) => state.layout);
   const place = layout.places.get(host);
   if (view === undefined || place === undefined) return null;
   const small = isSmall(place);
@@ -270,6 +269,7 @@ function partOf(target: { readonly kind: string; readonly host?: string }, host:
 const NODE_TYPES = { machine: MachineNode };
 
 function ViewSwitch(): ReactNode {
+  const run = useRun();
   const belief = useView((view) => view.belief);
   const believer = useView((view) => view.believer);
   const set = useView((view) => view.set);
@@ -289,7 +289,7 @@ function ViewSwitch(): ReactNode {
         role="tab"
         title="What the selected component knows about the cluster, which can be old"
         aria-selected={belief}
-        onClick={showBelief}
+        onClick={() => showBelief(run)}
       >
         {belief && believer !== undefined
           ? `Belief: ${believer.program.replace(/^kube-/, '')} on ${believer.host}`

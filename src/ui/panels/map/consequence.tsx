@@ -2,9 +2,8 @@ import type { CSSProperties, ReactNode, RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import { consequenceOf, pullConsequence, type Consequences } from '../../graph/faults/consequence.ts';
 import { faultKind, type FaultKind } from '../../graph/faults/fault-kinds.ts';
-import { useRun } from '../../session/control.ts';
-import { useTrace } from '../../stores/trace-store.ts';
-import { useView, type Drag, type Pull } from '../../stores/view-store.ts';
+import { useRunState, useTrace, useView } from '../../session/use-run.ts';
+import type { Drag, Pull } from '../../stores/view-store.ts';
 import { Icon } from '../../app/icons.tsx';
 import { useArmed } from './armed.ts';
 import css from './map.module.css';
@@ -82,8 +81,8 @@ function Card({ text, style }: { readonly text: Consequences; readonly style: CS
 }
 
 function Pulled({ pull }: { readonly pull: Pull }): ReactNode {
-  const layout = useRun((run) => run.layout);
-  const machines = useRun((run) => run.machines);
+  const layout = useRunState((state) => state.layout);
+  const machines = useRunState((state) => state.machines);
   const world = useTrace((state) => state.model.world);
   const names = machines.map((machine) => machine.name);
   return (

@@ -6,7 +6,8 @@ import { createPainter, type CrowdScene } from '../../graph/map/draw-crowd.ts';
 import { readColours } from '../../graph/map/draw-pod.ts';
 import type { Layout } from '../../graph/map/layout.ts';
 import type { MapView } from '../../graph/map/map-view.ts';
-import { useView } from '../../stores/view-store.ts';
+import { useTheme } from '../../app/theme.ts';
+import { useView } from '../../session/use-run.ts';
 import css from './map.module.css';
 
 interface Props {
@@ -32,7 +33,7 @@ const BELIEVED: Look = { ...PLAIN, belief: 'believed' };
 export function CrowdCanvas({ layout, view, believed, chosen }: Props): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null);
   const flow = useStoreApi();
-  const theme = useView((state) => state.theme);
+  const theme = useTheme();
   const lifted = useView((state) => state.pull?.host);
   const base = believed === undefined ? PLAIN : BELIEVED;
   const plain = useMemo(() => ({ ...base, chosen }), [base, chosen]);

@@ -1,7 +1,9 @@
 import { memo, type ReactNode } from 'react';
 import { Crown, CROWN, Icon, type IconName } from '../../app/icons.tsx';
 import type { ChipView, MachineView, RingView } from '../../graph/map/map-view.ts';
-import { useView, type Target } from '../../stores/view-store.ts';
+import type { Run } from '../../session/run.ts';
+import { useRun } from '../../session/use-run.ts';
+import type { Target } from '../../stores/view-store.ts';
 import css from './map.module.css';
 import { PodSquares } from './pod-squares.tsx';
 
@@ -48,8 +50,8 @@ const WORDS: Readonly<Record<MachineView['state'], string>> = {
   waiting: 'not yet powered on',
 };
 
-function selectMachine(view: MachineView): void {
-  useView.getState().select({ kind: 'machine', host: view.machine.name });
+function selectMachine(run: Run, view: MachineView): void {
+  run.view.getState().select({ kind: 'machine', host: view.machine.name });
 }
 
 /** `worker-1, worker, on, 2 pods` */
@@ -63,7 +65,10 @@ function nameOf({ machine: { name, role }, changing, headline, state, pods }: Ma
   ].join(', ');
 }
 
-export function machineProps({ view }: Pick<Props, 'view'>): {
+export function machineProps(
+  run: Run,
+  { view }: Pick<Props, 'view'>,
+): {
   tabIndex: number;
   role: 'group';
   'aria-label': string;
@@ -79,14 +84,14 @@ export function machineProps({ view }: Pick<Props, 'view'>): {
     'aria-label': nameOf(view),
     'data-target': `machine:${view.machine.name}`,
     'data-state': view.state,
-    onClick: () => selectMachine(view),
+    onClick: () => selectMachine(run, view),
     onKeyDown: (event) => {
-      if (event.target === event.currentTarget && event.key === 'Enter' && useView.getState().armed === undefined)
-        selectMachine(view);
+      if (event.target === event.currentTarget && event.key === 'Enter' && run.view.getState().armed === undefined)
+        selectMachine(run, view);
     },
     onFocus: (event) => {
       if (event.target === event.currentTarget)
-        useView.getState().set({ focused: { kind: 'machine', host: view.machine.name } });
+        run.view.getState().set({ focused: { kind: 'machine', host: view.machine.name } });
     },
   };
 }
@@ -102,11 +107,12 @@ const POD_AREA = {
 const MARK = 16;
 
 function ComputerCard(props: Props): ReactNode {
+  const run = useRun();
   const { view, selected, aimed, small } = props;
   const { role } = view.machine;
   const control = role === 'control-plane';
   return (
-    <div className={classes(props, look(view), small ? css.brief : '')} {...machineProps(props)}>
+    <div className={classes(props, look(view), small ? css.brief : '')} {...machineProps(run, props)}>
       {view.ring !== undefined && (
         <>
           {control && <i className={css.hair} />}
@@ -214,13 +220,13 @@ const STATE_WORDS: Readonly<Record<ChipView['state'], string>> = {
 const WIDE = new Set(['kube-controller-manager', 'cloud-controller-manager']);
 const SMALL = new Set(['kubelet', 'kube-proxy', 'containerd']);
 
-function partHandlers(target: Target): { onClick: (event: React.MouseEvent) => void; onFocus: () => void } {
+function partHandlers(run: Run, target: Target): { onClick: (event: React.MouseEvent) => void; onFocus: () => void } {
   return {
     onClick: (event) => {
       event.stopPropagation();
-      useView.getState().select(target);
+      run.view.getState().select(target);
     },
-    onFocus: () => useView.getState().set({ focused: target }),
+    onFocus: () => run.view.getState().set({ focused: target }),
   };
 }
 
@@ -231,6 +237,7 @@ function Chip({
   selected,
   aimed,
 }: PartProps & { readonly chip: ChipView; readonly control: boolean }): ReactNode {
+  const run = useRun();
   const id = `component:${host}/${chip.program}`;
   const look = [
     css.chip,
@@ -248,7 +255,7 @@ function Chip({
       data-target={id}
       data-state={chip.state}
       {...(control ? { 'data-leads': chip.leads } : {})}
-      {...partHandlers({ kind: 'component', host, program: chip.program })}
+      {...partHandlers(run, { kind: 'component', host, program: chip.program })}
     >
       {chip.label}
       {chip.leads && <Crown className={css.crownMark} />}
@@ -258,6 +265,7 @@ function Chip({
 
 /** An etcd member. The leader has a closed ring with a crown. The canvas draws a follower's moving arc. */
 function Ring({ ring, host, selected, aimed }: PartProps & { readonly ring: RingView }): ReactNode {
+  const run = useRun();
   const id = `component:${host}/etcd`;
   const alive = ring.state === 'running';
   return (
@@ -271,10 +279,10 @@ function Ring({ ring, host, selected, aimed }: PartProps & { readonly ring: Ring
         data-target={id}
         data-state={ring.state}
         data-leads={ring.leads}
-        {...partHandlers({ kind: 'component', host, program: 'etcd' })}
+        {...partHandlers(run, { kind: 'component', host, program: 'etcd' })}
         onKeyDown={(event) => {
-          if (event.key === 'Enter' && useView.getState().armed === undefined)
-            useView.getState().select({ kind: 'component', host, program: 'etcd' });
+          if (event.key === 'Enter' && run.view.getState().armed === undefined)
+            run.view.getState().select({ kind: 'component', host, program: 'etcd' });
         }}
       >
         <circle className={css.focus} cx={33} cy={47} r={26} />
@@ -307,10 +315,11 @@ const SITES: Readonly<Record<string, { readonly icon: IconName; readonly name?: 
 };
 
 function SiteCard(props: Props): ReactNode {
+  const run = useRun();
   const { view } = props;
   const site = SITES[view.machine.role];
   return (
-    <div className={classes(props, css.site, props.unseen ? css.unseen : '')} {...machineProps(props)}>
+    <div className={classes(props, css.site, props.unseen ? css.unseen : '')} {...machineProps(run, props)}>
       {site !== undefined && <Icon name={view.state === 'off' ? 'power' : site.icon} />}
       <b>{site?.name ?? view.machine.name}</b>
       {site?.under !== undefined && <span>{site.under}</span>}

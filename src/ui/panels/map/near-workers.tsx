@@ -17,7 +17,7 @@ import { REAL_MARKS } from '../../graph/map/pod-marks.ts';
 import { wiresOf } from '../../graph/map/routes.ts';
 import type { PodShape } from '../../stores/pods.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
-import { useView } from '../../stores/view-store.ts';
+import { useRun, useView } from '../../session/use-run.ts';
 import { machineProps } from './machine-card.tsx';
 import css from './map.module.css';
 import { Hit, isOffered } from './wires.tsx';
@@ -150,6 +150,7 @@ interface FarProps {
 
 /** A machine too small for a card: what users point at, above its picture, and its name. */
 function FarWorker({ place, view, layout, map }: FarProps): ReactNode {
+  const run = useRun();
   const [x, y, zoom] = useStore((state) => state.transform);
   if (view === undefined) return null;
   const camera: Camera = { x, y, zoom, ratio: devicePixelRatio };
@@ -159,7 +160,7 @@ function FarWorker({ place, view, layout, map }: FarProps): ReactNode {
   const { name } = view.machine;
   const under = place.row < 3;
   return (
-    <div className={css.far} {...machineProps({ view })}>
+    <div className={css.far} {...machineProps(run, { view })}>
       {pack.size / camera.ratio >= SMALLEST_TARGET &&
         view.pods.map((pod, i) => {
           const at = placeInPack(pack, i);
@@ -176,7 +177,7 @@ function FarWorker({ place, view, layout, map }: FarProps): ReactNode {
               data-shape={pod.shape}
               onClick={(event) => {
                 event.stopPropagation();
-                useView.getState().select({ kind: 'pod', uid: pod.uid, key: pod.key, host: name });
+                run.view.getState().select({ kind: 'pod', uid: pod.uid, key: pod.key, host: name });
               }}
             />
           );

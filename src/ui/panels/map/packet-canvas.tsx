@@ -2,9 +2,9 @@ import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef, type ReactNode } from 'react';
 import { lifted, type Layout } from '../../graph/map/layout.ts';
 import { drawScene, readInk, type Ink } from '../../graph/map/draw.ts';
-import { useRun } from '../../session/control.ts';
-import { useTrace } from '../../stores/trace-store.ts';
-import { useView, type Pull } from '../../stores/view-store.ts';
+import { useTheme } from '../../app/theme.ts';
+import { useRun } from '../../session/use-run.ts';
+import type { Pull } from '../../stores/view-store.ts';
 import css from './map.module.css';
 
 /**
@@ -12,6 +12,7 @@ import css from './map.module.css';
  * batch of records. Packets that a person caused move in every frame. A paused run draws nothing.
  */
 export function PacketCanvas(): ReactNode {
+  const run = useRun();
   const canvas = useRef<HTMLCanvasElement>(null);
   const flow = useStoreApi();
   useEffect(() => {
@@ -25,8 +26,9 @@ export function PacketCanvas(): ReactNode {
     const reduced = matchMedia('(prefers-reduced-motion: reduce)');
     const draw = (wall: number): void => {
       frame = undefined;
-      const { model, status } = useTrace.getState();
-      const { theme, belief, pull } = useView.getState();
+      const { model, status } = run.trace.getState();
+      const { belief, pull } = run.view.getState();
+      const theme = useTheme.getState();
       if (inkOf !== theme) {
         ink = readInk(element);
         inkOf = theme;
@@ -39,7 +41,7 @@ export function PacketCanvas(): ReactNode {
       context.setTransform(zoom * ratio, 0, 0, zoom * ratio, x * ratio, y * ratio);
       if (ink === undefined) return;
       drawScene(context, {
-        layout: shownLayout(useRun.getState().layout, pull),
+        layout: shownLayout(run.state.getState().layout, pull),
         model,
         ink,
         wall,
@@ -56,13 +58,13 @@ export function PacketCanvas(): ReactNode {
       request();
     });
     watcher.observe(element);
-    const stops = [useTrace, useView, useRun, flow].map((store) => store.subscribe(request));
+    const stops = [run.trace, run.view, run.state, useTheme, flow].map((store) => store.subscribe(request));
     return () => {
       for (const stop of stops) stop();
       watcher.disconnect();
       if (frame !== undefined) cancelAnimationFrame(frame);
     };
-  }, [flow]);
+  }, [run, flow]);
   return <canvas ref={canvas} className={css.canvas} aria-hidden="true" />;
 }
 

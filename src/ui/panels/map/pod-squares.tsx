@@ -3,8 +3,7 @@ import { podGrid, type PodLabel } from '../../graph/map/pod-grid.ts';
 import { API_MARKS, REAL_MARKS } from '../../graph/map/pod-marks.ts';
 import { workloadOf } from '../../graph/explanations/subject.ts';
 import type { PodShape, PodView } from '../../stores/pods.ts';
-import { useTrace } from '../../stores/trace-store.ts';
-import { useView } from '../../stores/view-store.ts';
+import { useRun, useView } from '../../session/use-run.ts';
 import css from './map.module.css';
 import { PodMark } from './pod-mark.tsx';
 
@@ -97,10 +96,11 @@ function Names({ pods, marks }: Pick<Props, 'pods'> & { readonly marks: typeof R
 
 /** The name of a workload under its pods. */
 function Label({ label, host }: { readonly label: PodLabel; readonly host: string }): ReactNode {
+  const run = useRun();
   const { text, x, y, pods, owner } = label;
   const choose = (): void => {
-    const target = workloadOf(useTrace.getState().model.world, pods, host);
-    if (target !== undefined) useView.getState().select(target);
+    const target = workloadOf(run.trace.getState().model.world, pods, host);
+    if (target !== undefined) run.view.getState().select(target);
   };
   const name = `${owner ?? 'several workloads'}, ${pods.length === 1 ? '1 pod' : `${pods.length} pods`}${host === '' ? '' : ` on ${host}`}`;
   return (
@@ -116,7 +116,7 @@ function Label({ label, host }: { readonly label: PodLabel; readonly host: strin
         choose();
       }}
       onKeyDown={(event) => {
-        if (event.key === 'Enter' && useView.getState().armed === undefined) choose();
+        if (event.key === 'Enter' && run.view.getState().armed === undefined) choose();
       }}
     >
       <title>{name}</title>
@@ -153,6 +153,7 @@ const Square = memo(function Square({
   frame,
   stale,
 }: SquareProps): ReactNode {
+  const run = useRun();
   return (
     <g
       transform={`translate(${x} ${y})`}
@@ -164,7 +165,7 @@ const Square = memo(function Square({
       data-frame={frame}
       onClick={(event) => {
         event.stopPropagation();
-        useView.getState().select({ kind: 'pod', uid, key: podKey, host });
+        run.view.getState().select({ kind: 'pod', uid, key: podKey, host });
       }}
     >
       <title>{`${name}: ${word}`}</title>

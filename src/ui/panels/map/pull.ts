@@ -1,8 +1,8 @@
 import { useReactFlow } from '@xyflow/react';
 import type { PointerEvent as ReactPointerEvent } from 'react';
-import { control, useRun } from '../../session/control.ts';
+import { useRun } from '../../session/use-run.ts';
 import { partitionCommand } from '../../graph/faults/consequence.ts';
-import { useView, type Pull } from '../../stores/view-store.ts';
+import type { Pull } from '../../stores/view-store.ts';
 
 const LIFTS_AFTER = 6;
 /** Dragging a machine this far (in screen pixels) cuts it off. */
@@ -10,14 +10,15 @@ const CUTS_AFTER = 56;
 
 /** Dragging a machine away from the others cuts it off when it is let go; Shift and Alt cut one direction only, Escape puts it back. */
 export function usePull(host: string): (event: ReactPointerEvent) => void {
+  const run = useRun();
   const { screenToFlowPosition } = useReactFlow();
   return (event) => {
-    const { armed, drag } = useView.getState();
+    const { armed, drag } = run.view.getState();
     if (event.button !== 0 || armed !== undefined || drag !== undefined) return;
     const start = { x: event.clientX, y: event.clientY };
     // The map fills the page while a machine is dragged. The pointer stays at the same point of the card.
     const grip = screenToFlowPosition(start);
-    const { set } = useView.getState();
+    const { set } = run.view.getState();
     let lifted = false;
     let far = 0;
     const move = (moved: {
@@ -39,15 +40,15 @@ export function usePull(host: string): (event: ReactPointerEvent) => void {
       removeEventListener('pointerup', up);
       removeEventListener('pointercancel', back);
       removeEventListener('keydown', key, true);
-      const { pull } = useView.getState();
+      const { pull } = run.view.getState();
       set({ pull: undefined });
       if (!lifted) return;
       swallowClick();
       if (cut && pull?.far === true)
-        void control.fault(
+        void run.control.fault(
           partitionCommand(
             pull,
-            useRun.getState().machines.map((machine) => machine.name),
+            run.state.getState().machines.map((machine) => machine.name),
           ),
         );
     };
@@ -59,7 +60,7 @@ export function usePull(host: string): (event: ReactPointerEvent) => void {
         back();
         return;
       }
-      const { pull } = useView.getState();
+      const { pull } = run.view.getState();
       if (pull !== undefined) set({ pull: { ...pull, direction: directionOf(pressed) } });
     };
     addEventListener('pointermove', move);

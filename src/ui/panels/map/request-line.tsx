@@ -3,13 +3,14 @@ import type { Layout } from '../../graph/map/layout.ts';
 import { pathOf } from '../../graph/explanations/request-path.ts';
 import { roundedPath, routeAlong } from '../../graph/map/routes.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
-import { useTrace } from '../../stores/trace-store.ts';
+import { useRun } from '../../session/use-run.ts';
 import css from './map.module.css';
 
 /** The way of the selected request, above the links. */
 export function RequestLine({ layout, id }: { readonly layout: Layout; readonly id: string }): ReactNode {
+  const run = useRun();
   useSlowTick(5);
-  const { world, history } = useTrace.getState().model;
+  const { world, history } = run.trace.getState().model;
   const lines = pathOf(world, history, id)?.lines ?? [];
   return (
     <svg className={css.wires} width={layout.width} height={layout.height}>

@@ -1,12 +1,11 @@
 import { beliefRows, believers, type Believer } from '../../graph/selectors/beliefs.ts';
 import { leaseHolder } from '../../stores/leaders.ts';
-import { useTrace } from '../../stores/trace-store.ts';
-import { useView } from '../../stores/view-store.ts';
+import type { Run } from '../../session/run.ts';
 
 /** Belief starts with the selected component, then the one chosen before, the leading scheduler, or the component that watches most kinds. */
-export function showBelief(): void {
-  const { world } = useTrace.getState().model;
-  const { selected, believer: chosen, set } = useView.getState();
+export function showBelief(run: Run): void {
+  const { world } = run.trace.getState().model;
+  const { selected, believer: chosen, set } = run.view.getState();
   const all = believers(world);
   const wanted =
     selected?.kind === 'component'
@@ -20,18 +19,18 @@ export function showBelief(): void {
       (a, b) => beliefRows(world, b.host, b.program).length - beliefRows(world, a.host, a.program).length,
     )[0];
   if (believer === undefined) set({ belief: true });
-  else believe(believer);
+  else believe(run, believer);
 }
 
 /** Shows the belief of the next component, or of the one before (-1). */
-export function showNextBelief(step: 1 | -1): void {
-  const all = believers(useTrace.getState().model.world);
-  const { believer } = useView.getState();
+export function showNextBelief(run: Run, step: 1 | -1): void {
+  const all = believers(run.trace.getState().model.world);
+  const { believer } = run.view.getState();
   const at = all.findIndex((one) => one.host === believer?.host && one.program === believer.program);
   const next = all[(at + step + all.length) % Math.max(1, all.length)];
-  if (next !== undefined) believe(next);
+  if (next !== undefined) believe(run, next);
 }
 
-function believe(believer: Believer): void {
-  useView.getState().set({ belief: true, believer, selected: { kind: 'component', ...believer }, tab: 'belief' });
+function believe(run: Run, believer: Believer): void {
+  run.view.getState().set({ belief: true, believer, selected: { kind: 'component', ...believer }, tab: 'belief' });
 }

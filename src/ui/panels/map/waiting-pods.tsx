@@ -2,7 +2,7 @@ import { memo, type ReactNode } from 'react';
 import type { Box } from '../../graph/map/layout.ts';
 import { WAITING_PODS } from '../../graph/explanations/subject.ts';
 import type { PodView } from '../../stores/pods.ts';
-import { useView } from '../../stores/view-store.ts';
+import { useRun, useView } from '../../session/use-run.ts';
 import css from './map.module.css';
 import { PodSquares } from './pod-squares.tsx';
 
@@ -17,6 +17,7 @@ const HEAD = 18;
 
 /** Pods without a machine stand between the schedulers and the workers. */
 export const WaitingPods = memo(function WaitingPods({ pods, box, stale, chosen }: Props): ReactNode {
+  const run = useRun();
   const selected = useView((view) => view.selected?.kind === 'object' && view.selected.key === WAITING_PODS);
   if (pods.length === 0) return null;
   const { x, y, width, height } = box;
@@ -26,7 +27,7 @@ export const WaitingPods = memo(function WaitingPods({ pods, box, stale, chosen 
         type="button"
         aria-pressed={selected}
         title="Pods that no scheduler has placed on a machine yet"
-        onClick={() => useView.getState().select({ kind: 'object', key: WAITING_PODS })}
+        onClick={() => run.view.getState().select({ kind: 'object', key: WAITING_PODS })}
       >
         {pods.length} Pending
       </button>

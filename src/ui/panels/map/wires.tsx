@@ -3,7 +3,7 @@ import { alongPath, cutPoint, roundedPath, wiresOf, type Wire } from '../../grap
 import type { CutLink } from '../../graph/faults/fault-kinds.ts';
 import type { Detail } from '../../graph/map/crowd.ts';
 import type { Layout } from '../../graph/map/layout.ts';
-import { useView } from '../../stores/view-store.ts';
+import { useRun } from '../../session/use-run.ts';
 import css from './map.module.css';
 
 interface Props {
@@ -84,8 +84,9 @@ export function Hit({
   readonly aimed: string;
   readonly layout: Layout;
 }): ReactNode {
+  const run = useRun();
   const id = `link:${wire.a}|${wire.b}`;
-  const { select, set } = useView.getState();
+  const { select, set } = run.view.getState();
   return (
     <path
       className={`${css.hit} ${selected === id ? css.chosen : ''} ${aimed === id ? css.aim : ''}`}
@@ -97,7 +98,7 @@ export function Hit({
       onClick={() => select({ kind: 'link', a: wire.a, b: wire.b })}
       onFocus={() => set({ focused: { kind: 'link', a: wire.a, b: wire.b } })}
       onKeyDown={(event) => {
-        if (event.key === 'Enter' && useView.getState().armed === undefined)
+        if (event.key === 'Enter' && run.view.getState().armed === undefined)
           select({ kind: 'link', a: wire.a, b: wire.b });
       }}
     />

@@ -1,23 +1,23 @@
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import { aimAt, faultKind, type FaultKind } from '../../graph/faults/fault-kinds.ts';
-import { control, refusedInPast } from '../../session/control.ts';
-import { useTrace } from '../../stores/trace-store.ts';
-import { targetId, useView, type Drag, type Target } from '../../stores/view-store.ts';
+import { refusedInPast } from '../../session/messages.ts';
+import type { Run } from '../../session/run.ts';
+import { targetId, type Drag, type Target } from '../../stores/view-store.ts';
 
 const STARTS_AFTER = 5;
 
 /** Carries a fault from the palette to the target where it is dropped. Works for mouse, pen and touch. */
-export function startFaultDrag(fault: string, event: ReactPointerEvent<HTMLElement>): void {
+export function startFaultDrag(run: Run, fault: string, event: ReactPointerEvent<HTMLElement>): void {
   if (event.button !== 0) return;
   const start = { x: event.clientX, y: event.clientY };
   const source = event.currentTarget;
-  const { set } = useView.getState();
+  const { set } = run.view.getState();
   let moving = false;
   const move = (moved: PointerEvent): void => {
     if (!moving && Math.hypot(moved.clientX - start.x, moved.clientY - start.y) < STARTS_AFTER) return;
     if (!moving) source.blur();
     moving = true;
-    set({ armed: undefined, drag: dragTo(fault, moved.clientX, moved.clientY) });
+    set({ armed: undefined, drag: dragTo(run, fault, moved.clientX, moved.clientY) });
   };
   const stop = (): void => {
     removeEventListener('pointermove', move);
@@ -27,14 +27,14 @@ export function startFaultDrag(fault: string, event: ReactPointerEvent<HTMLEleme
     if (moving) set({ drag: undefined });
   };
   const up = (): void => {
-    const { drag } = useView.getState();
+    const { drag } = run.view.getState();
     stop();
     if (!moving) return;
     const swallow = (click: MouseEvent): void => click.stopPropagation();
     source.addEventListener('click', swallow, { capture: true, once: true });
     setTimeout(() => source.removeEventListener('click', swallow, { capture: true }), 50);
     const target = drag?.over ?? drag?.refused;
-    if (target !== undefined) applyFault(fault, target);
+    if (target !== undefined) applyFault(run, fault, target);
   };
   const key = (pressed: KeyboardEvent): void => {
     if (pressed.key !== 'Escape') return;
@@ -48,64 +48,64 @@ export function startFaultDrag(fault: string, event: ReactPointerEvent<HTMLEleme
 }
 
 /** Arms a fault: the next click or Enter on the map applies it. The focused target shows its preview at once. */
-export function armFault(name: string): void {
+export function armFault(run: Run, name: string): void {
   const fault = faultKind(name);
-  if (fault === undefined || refusedInPast()) return;
-  const target = keyboardTarget();
-  useView.getState().set({
+  if (fault === undefined || refusedInPast(run)) return;
+  const target = keyboardTarget(run);
+  run.view.getState().set({
     armed: name,
-    drag: target === undefined ? undefined : dragOnto(name, target),
+    drag: target === undefined ? undefined : dragOnto(run, name, target),
     toast: undefined,
   });
 }
 
-export function disarm(): void {
-  useView.getState().set({ armed: undefined, drag: undefined });
+export function disarm(run: Run): void {
+  run.view.getState().set({ armed: undefined, drag: undefined });
 }
 
 /** Applies a fault to a target, or explains why it is impossible. */
-export function applyFault(name: string, target: Target): void {
+export function applyFault(run: Run, name: string, target: Target): void {
   const fault = faultKind(name);
-  if (fault === undefined || refusedInPast()) return;
-  const aim = aimAt(useTrace.getState().model.world, fault, target);
+  if (fault === undefined || refusedInPast(run)) return;
+  const aim = aimAt(run.trace.getState().model.world, fault, target);
   if (aim.command === undefined) {
-    useView.getState().set({ said: aim.reason, toast: { text: aim.reason, bad: true } });
+    run.view.getState().set({ said: aim.reason, toast: { text: aim.reason, bad: true } });
     return;
   }
-  disarm();
-  void control.fault(aim.command);
+  disarm(run);
+  void run.control.fault(aim.command);
 }
 
 /** Moves a fault to a point of the screen. Selects the innermost target that accepts it, or the innermost that refuses it. */
-export function dragTo(name: string, x: number, y: number): Drag {
+export function dragTo(run: Run, name: string, x: number, y: number): Drag {
   const fault = faultKind(name);
   const found = document.elementsFromPoint(x, y).flatMap((element) => {
     const marked = element.closest<HTMLElement | SVGElement>('[data-target]');
     return marked === null ? [] : (readTarget(marked) ?? []);
   });
-  const over = fault === undefined ? undefined : found.find((target) => accepts(fault, target));
+  const over = fault === undefined ? undefined : found.find((target) => accepts(run, fault, target));
   if (fault !== undefined && over !== undefined) return { fault: name, x, y, over: befallen(fault, over) };
   const [refused] = found;
   return { fault: name, x, y, ...(refused === undefined ? {} : { refused }) };
 }
 
 /** The same for a target that the keyboard is on. */
-export function dragOnto(name: string, target: Target): Drag {
+export function dragOnto(run: Run, name: string, target: Target): Drag {
   const fault = faultKind(name);
   const box = elementOf(target)?.getBoundingClientRect();
   const at = { fault: name, x: (box?.left ?? 0) + (box?.width ?? 0) / 2, y: box?.bottom ?? 0 };
-  if (fault !== undefined && accepts(fault, target)) return { ...at, over: befallen(fault, target) };
+  if (fault !== undefined && accepts(run, fault, target)) return { ...at, over: befallen(fault, target) };
   return { ...at, refused: target };
 }
 
-function accepts(fault: FaultKind, target: Target): boolean {
-  return aimAt(useTrace.getState().model.world, fault, target).command !== undefined;
+function accepts(run: Run, fault: FaultKind, target: Target): boolean {
+  return aimAt(run.trace.getState().model.world, fault, target).command !== undefined;
 }
 
 /** The fault affects this element's own target and not its machine. */
-export function befalls(fault: FaultKind, element: HTMLElement | SVGElement): boolean {
+export function befalls(run: Run, fault: FaultKind, element: HTMLElement | SVGElement): boolean {
   const target = readTarget(element);
-  return target !== undefined && befallen(fault, target) === target && accepts(fault, target);
+  return target !== undefined && befallen(fault, target) === target && accepts(run, fault, target);
 }
 
 /** Some faults affect the whole machine, whichever part is the target. */
@@ -115,8 +115,8 @@ function befallen({ described }: FaultKind, target: Target): Target {
 }
 
 /** The focused target, or the selected one. */
-export function keyboardTarget(): Target | undefined {
-  const { selected } = useView.getState();
+export function keyboardTarget(run: Run): Target | undefined {
+  const { selected } = run.view.getState();
   const { activeElement } = document;
   // A machine's pods are one stop of the Tab key: the arrow keys select among them.
   if (selected?.kind === 'pod' && activeElement?.contains(elementOf(selected)) === true) return selected;

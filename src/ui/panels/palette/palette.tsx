@@ -3,15 +3,16 @@ import { Icon } from '../../app/icons.tsx';
 import { recall, remember } from '../../app/remembered.ts';
 import { faultKind, FAULTS, type FaultKind } from '../../graph/faults/fault-kinds.ts';
 import { WORKLOADS } from '../../graph/apps/workloads.ts';
-import { control, useRun } from '../../session/control.ts';
+import type { Run } from '../../session/run.ts';
+import { useRun, useView } from '../../session/use-run.ts';
 import { enterTerminal, runInTerminal } from '../../session/terminal-lines.ts';
 import { useWorld } from '../../stores/use-world.ts';
-import { useView } from '../../stores/view-store.ts';
 import { armFault, disarm, startFaultDrag } from './fault-drag.ts';
 import css from './palette.module.css';
 
 /** Everything that can be done to the cluster: click it and then a target, drag it onto the map, or press its key. */
 export function Palette(): ReactNode {
+  const run = useRun();
   return (
     <nav className={css.palette} aria-label="palette">
       <Faults />
@@ -26,7 +27,7 @@ export function Palette(): ReactNode {
               aria-keyshortcuts={workload.key}
               aria-label={workload.label}
               title={['Types into the terminal:', ...workload.commands].join('\n')}
-              onClick={(event) => typeCommands(workload.commands, event)}
+              onClick={(event) => typeCommands(run, workload.commands, event)}
             >
               <Icon name={workload.icon} />
               <span>{workload.label}</span>
@@ -41,8 +42,8 @@ export function Palette(): ReactNode {
 }
 
 /** After a click, people type the next command. Elsewhere, its letters would be keys of the page: a space pauses the run. */
-function typeCommands(lines: readonly string[], { nativeEvent }: MouseEvent): void {
-  runInTerminal(lines);
+function typeCommands(run: Run, lines: readonly string[], { nativeEvent }: MouseEvent): void {
+  runInTerminal(run, lines);
   if (nativeEvent instanceof PointerEvent && nativeEvent.pointerType === 'mouse') requestAnimationFrame(enterTerminal);
 }
 
@@ -50,7 +51,8 @@ const ADD_MACHINE = 'cloud machine create';
 
 /** What the cloud provider rents out. A worker's own card in the inspector returns it. */
 function Cloud(): ReactNode {
-  const cloud = useRun((run) => run.options.topology['cloud'] === true);
+  const run = useRun();
+  const cloud = run.options.topology['cloud'] === true;
   if (!cloud) return null;
   return (
     <>
@@ -61,7 +63,7 @@ function Cloud(): ReactNode {
             type="button"
             className={`${css.item} ${css.plain}`}
             title={`Types into the terminal:\n${ADD_MACHINE}`}
-            onClick={(event) => typeCommands([ADD_MACHINE], event)}
+            onClick={(event) => typeCommands(run, [ADD_MACHINE], event)}
           >
             <Icon name="plus" />
             <span>Add machine</span>
@@ -98,6 +100,7 @@ function Faults(): ReactNode {
 }
 
 function FaultButton({ fault }: { readonly fault: FaultKind }): ReactNode {
+  const run = useRun();
   const armed = useView((view) => (view.armed ?? view.drag?.fault) === fault.name);
   const key = fault.key.toUpperCase();
   return (
@@ -109,8 +112,8 @@ function FaultButton({ fault }: { readonly fault: FaultKind }): ReactNode {
       aria-keyshortcuts={key}
       title={`${fault.label}: click it and then ${fault.accepts}, or drag it there`}
       data-fault={fault.name}
-      onPointerDown={(event) => startFaultDrag(fault.name, event)}
-      onClick={() => (armed ? disarm() : armFault(fault.name))}
+      onPointerDown={(event) => startFaultDrag(run, fault.name, event)}
+      onClick={() => (armed ? disarm(run) : armFault(run, fault.name))}
     >
       <Icon name={fault.icon} />
       <span>{fault.label}</span>
@@ -124,6 +127,7 @@ const FIT = 5;
 
 /** The active faults. A click heals one. */
 function Broken(): ReactNode {
+  const run = useRun();
   const world = useWorld('faults');
   const [all, setAll] = useState(false);
   const faults = [...world.faults.values()];
@@ -140,7 +144,7 @@ function Broken(): ReactNode {
               className={`${css.item} ${css.plain} ${css.live}`}
               title={`${text}. Click to heal it`}
               aria-label={`Heal: ${text}`}
-              onClick={() => void control.fault(`heal ${id}`)}
+              onClick={() => void run.control.fault(`heal ${id}`)}
             >
               <Icon name={faultKind(command.split(/\s/)[0] ?? '')?.icon ?? 'heal'} />
               <span>{text}</span>
@@ -159,7 +163,7 @@ function Broken(): ReactNode {
             type="button"
             className={`${css.item} ${css.plain}`}
             aria-keyshortcuts="H"
-            onClick={() => void control.fault('heal all')}
+            onClick={() => void run.control.fault('heal all')}
           >
             <Icon name="heal" />
             <span>Heal all</span>

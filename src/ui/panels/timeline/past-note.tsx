@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react';
 import { duration } from '../../graph/selectors/time-text.ts';
-import { backToNow } from '../../session/playhead.ts';
+import { useRun, useTrace } from '../../session/use-run.ts';
 import { isOlderThanPackets } from '../../stores/past.ts';
-import { isPast, useTrace } from '../../stores/trace-store.ts';
+import { isPast } from '../../stores/trace-store.ts';
 import css from './timeline.module.css';
 
 /** Says that the page shows an earlier moment, and how far behind the present it is. */
 export function PastNote(): ReactNode {
+  const run = useRun();
   const past = useTrace(isPast);
   const replaying = useTrace((state) => state.status.running);
   const behind = useTrace((state) => duration(state.live.status.now - state.status.now));
@@ -20,7 +21,7 @@ export function PastNote(): ReactNode {
         {behind} ago
         {!packets && ' · packets no longer stored'}
       </span>
-      <button type="button" onClick={backToNow} aria-keyshortcuts="Escape">
+      <button type="button" onClick={run.playhead.backToNow} aria-keyshortcuts="Escape">
         Back to now
       </button>
     </div>

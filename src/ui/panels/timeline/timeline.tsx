@@ -3,8 +3,8 @@ import { Icon } from '../../app/icons.tsx';
 import { FAULTS } from '../../graph/faults/fault-kinds.ts';
 import { instant, mark } from '../../graph/selectors/time-text.ts';
 import { lanesOf, phaseAreas, scaleOf, visitsNear, type Scale } from '../../graph/selectors/timeline-lanes.ts';
-import { lookAt } from '../../session/playhead.ts';
-import { isPast, useTrace } from '../../stores/trace-store.ts';
+import { useRun, useTrace } from '../../session/use-run.ts';
+import { isPast } from '../../stores/trace-store.ts';
 import { useSlowNow } from '../../stores/use-world.ts';
 import { PastNote } from './past-note.tsx';
 import css from './timeline.module.css';
@@ -48,7 +48,8 @@ const TERM = [css.t0, css.t1, css.t2, css.t3];
 
 /** Draws at most four times per second of virtual time. */
 const Lanes = memo(function Lanes({ end }: { readonly end: number; readonly second: number }): ReactNode {
-  const { model, status } = useTrace.getState().live;
+  const run = useRun();
+  const { model, status } = run.trace.getState().live;
   const lanes = lanesOf(model.history, status.now, end);
   const areas = phaseAreas(model.phases, status.now, end);
   return (
@@ -135,9 +136,10 @@ function Now(): ReactNode {
 
 /** The playhead and the present. Dragging or the arrow keys move the playhead to the past. */
 function Heads({ scale, now }: { readonly scale: Scale; readonly now: number }): ReactNode {
+  const run = useRun();
   const moment = useTrace((state) => (isPast(state) ? state.status.now : undefined));
   const at = moment ?? now;
-  const visits = (moment: number): string => visitsNear(useTrace.getState().live.model.history, moment, scale.end);
+  const visits = (moment: number): string => visitsNear(run.trace.getState().live.model.history, moment, scale.end);
   const scrub = (event: PointerEvent<HTMLElement>): void => {
     const { currentTarget: heads, pointerId } = event;
     const box = heads.getBoundingClientRect();
@@ -147,7 +149,7 @@ function Heads({ scale, now }: { readonly scale: Scale; readonly now: number }):
       heads.title = visits(pointed);
       return;
     }
-    lookAt(pointed);
+    run.playhead.lookAt(pointed);
   };
   const key = (event: KeyboardEvent): void => {
     const step = event.shiftKey ? 10_000_000 : 500_000;
@@ -162,7 +164,7 @@ function Heads({ scale, now }: { readonly scale: Scale; readonly now: number }):
     if (to === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    lookAt(to);
+    run.playhead.lookAt(to);
   };
   return (
     <div

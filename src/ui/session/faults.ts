@@ -1,0 +1,52 @@
+import { LOOKAHEAD, type Micros } from '../../sim/env.ts';
+import { newsAt } from '../graph/faults/fault-news.ts';
+import type { RunStores } from '../stores/run-state.ts';
+import type { TraceStore } from '../stores/trace-store.ts';
+import { inputs } from './inputs.ts';
+import { messageOf, REPLAYING } from './messages.ts';
+
+/** The state of the cluster after a fault, or the reason why nothing happened. */
+export interface FaultResult {
+  readonly text: string;
+  readonly bad: boolean;
+}
+
+/** All faults and heals use this function. `command`: the words after `fault`. */
+export async function injectFault({ state, trace }: RunStores, command: string): Promise<FaultResult> {
+  const { session, replaying } = state.getState();
+  if (session === undefined) return { text: 'The cluster is still starting', bad: true };
+  if (replaying) return { text: REPLAYING, bad: true };
+  try {
+    const { at } = await session.input(inputs.fault(command));
+    const news = await faultNews(trace, at);
+    if (news !== '') return { text: news, bad: false };
+    // The page shows faults with a delay, so only the run knows whether something is broken.
+    return command === 'heal all'
+      ? { text: 'Nothing is broken', bad: false }
+      : { text: 'Nothing happened: the target was gone by then', bad: true };
+  } catch (error) {
+    return { text: messageOf(error), bad: true };
+  }
+}
+
+export function tellFault({ view }: RunStores, command: string, { text, bad }: FaultResult): void {
+  const shown = bad || command.startsWith('heal') ? text : `${text} (fault ${command})`;
+  view.getState().set({ said: text, toast: { text: shown, bad } });
+}
+
+/** Resolves when the records of an instant have arrived, which contain the fault's result. */
+function faultNews(trace: TraceStore, at: Micros): Promise<string> {
+  return new Promise((resolve) => {
+    const look = (): boolean => {
+      const { model, status } = trace.getState().live;
+      // The records of an instant are complete after LOOKAHEAD, or when the run is paused.
+      if (status.now <= (status.running ? at + LOOKAHEAD : at)) return false;
+      resolve(newsAt(model.history, model.world, at));
+      return true;
+    };
+    if (look()) return;
+    const stop = trace.subscribe(() => {
+      if (look()) stop();
+    });
+  });
+}

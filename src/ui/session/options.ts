@@ -1,0 +1,28 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { parseTopology } from '../../cluster/topology.ts';
+import type { JsonObject } from '../../sim/env.ts';
+import type { Recording } from '../../sim/session.ts';
+import type { OpenOptions } from './hub.ts';
+import { placementFor } from './placement.ts';
+
+/** The options of a new run. `door`: the page's server can connect real clients. */
+export function optionsOf(seed: number, topology: JsonObject, door: boolean): OpenOptions {
+  const parsed = parseTopology({ cloud: true, door, ...topology, secret: door ? newSecret() : '' });
+  return {
+    seed,
+    topology: { ...parsed },
+    placement: placementFor(parsed, navigator.hardwareConcurrency),
+    epoch: Date.now() * 1_000,
+  };
+}
+
+export function optionsOfRecording(recording: Recording, door: boolean): OpenOptions {
+  // Older recordings have no cloud.
+  const topology = { cloud: false, ...recording.topology };
+  return { ...optionsOf(recording.seed, topology, door), epoch: recording.epoch, recording };
+}
+
+/** Real clients can reach the run, so its private keys must be secret. */
+function newSecret(): string {
+  return bytesToHex(crypto.getRandomValues(new Uint8Array(32)));
+}

@@ -1,0 +1,40 @@
+import { createRunState, type RunStores } from '../stores/run-state.ts';
+import { createTraceStore } from '../stores/trace-store.ts';
+import { createViewStore, type ViewState } from '../stores/view-store.ts';
+import { createControl, type Control } from './control.ts';
+import { clone, download } from './download.ts';
+import { injectFault, tellFault } from './faults.ts';
+import type { OpenOptions } from './hub.ts';
+import { createPlayhead, type Playhead } from './playhead.ts';
+import { Terminals } from './terminals.ts';
+
+/** One run of a cluster, as the page knows it. Runs share no state, so a page can hold several. */
+export interface Run extends RunStores {
+  readonly options: OpenOptions;
+  readonly control: Control;
+  readonly playhead: Playhead;
+  readonly terminals: Terminals;
+  /** Listeners for the output of the laptop's dashboard process. */
+  readonly dashboard: Set<(text: string) => void>;
+}
+
+/** `before`: the view of an earlier run. The new run keeps the user's choice of tabs. */
+export function createRun(options: OpenOptions, before?: ViewState): Run {
+  const stores = { state: createRunState(options), trace: createTraceStore(), view: createViewStore(before) };
+  const control = createControl(stores);
+  const terminals = new Terminals(stores.view);
+  terminals.playsRecording(options.recording !== undefined);
+  terminals.answerWith({
+    // The terminal prints the error message, if there is one.
+    async fault({ text }, session) {
+      const result = await injectFault(stores, text);
+      if (!result.bad) tellFault(stores, text, result);
+      await control.answer(session, result.bad ? result.text : undefined);
+    },
+    async download(request, session) {
+      const found = request.kind === 'clone' ? await clone(request) : await download(request.url);
+      await control.answer(session, found && JSON.stringify(found));
+    },
+  });
+  return { ...stores, options, control, terminals, playhead: createPlayhead(stores, control), dashboard: new Set() };
+}

@@ -1,0 +1,36 @@
+import { createContext, useContext } from 'react';
+import { useStore } from 'zustand';
+import { assert } from '../../lib/assert.ts';
+import type { RunState } from '../stores/run-state.ts';
+import type { TraceState } from '../stores/trace-store.ts';
+import type { ViewState } from '../stores/view-store.ts';
+import type { Page } from './page.ts';
+import type { Run } from './run.ts';
+
+export const PageContext = createContext<Page | undefined>(undefined);
+/** Components show the run of the nearest context. */
+export const RunContext = createContext<Run | undefined>(undefined);
+
+export function usePage(): Page {
+  const page = useContext(PageContext);
+  assert(page !== undefined, 'the component is outside of a page');
+  return page;
+}
+
+export function useRun(): Run {
+  const run = useContext(RunContext);
+  assert(run !== undefined, 'the component is outside of a run');
+  return run;
+}
+
+export function useRunState<T>(select: (state: RunState) => T): T {
+  return useStore(useRun().state, select);
+}
+
+export function useTrace<T>(select: (state: TraceState) => T): T {
+  return useStore(useRun().trace, select);
+}
+
+export function useView<T>(select: (state: ViewState) => T): T {
+  return useStore(useRun().view, select);
+}

@@ -1,0 +1,59 @@
+import { createStore, type StoreApi } from 'zustand';
+import { machinesOf } from '../../cluster/machines.ts';
+import { parseTopology } from '../../cluster/topology.ts';
+import type { Session } from '../../sim/session.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
+import { layoutOf, machinesAfter, type Layout, type MachineInfo } from '../graph/map/layout.ts';
+import type { DoorState } from '../session/door.ts';
+import type { Failure, OpenOptions } from '../session/hub.ts';
+import type { TraceStore } from './trace-store.ts';
+import type { ViewStore } from './view-store.ts';
+
+/** The machines of a run, and its connection to the hub. */
+export interface RunState {
+  readonly layout: Layout;
+  readonly machines: readonly MachineInfo[];
+  readonly session?: Session;
+  readonly failure?: Failure;
+  /** A recording is playing. Users can act after its end. */
+  readonly replaying: boolean;
+  readonly door: DoorState;
+}
+
+/** The three stores of a run. */
+export interface RunStores {
+  readonly state: StoreApi<RunState>;
+  readonly trace: TraceStore;
+  readonly view: ViewStore;
+}
+
+export function createRunState({ topology, recording }: OpenOptions): StoreApi<RunState> {
+  const { hosts } = machinesOf(parseTopology(recording?.topology ?? topology));
+  const machines = hosts.map(({ name, ip, role, zone }) => ({ name, ip, role, zone }));
+  return createStore<RunState>()(() => ({
+    machines,
+    layout: layoutOf(machines),
+    replaying: recording !== undefined,
+    door: { kind: 'none' },
+  }));
+}
+
+/** The cloud adds machines and takes them away. The map has a place for a machine from its order on. */
+export function followMachine(state: StoreApi<RunState>, event: TraceEvent): void {
+  const changed = machineIn(event);
+  if (changed === undefined) return;
+  const before = state.getState().machines;
+  if (before.some(({ name }) => name === changed.name) === changed.exists) return;
+  const machines = machinesAfter(before, changed, changed.exists ? 'created' : 'deleted');
+  state.setState({ machines, layout: layoutOf(machines) });
+}
+
+function machineIn(event: TraceEvent): (MachineInfo & { readonly exists: boolean }) | undefined {
+  if (event.kind === 'machine') {
+    const { host: name, ip, role, zone, state } = event;
+    return { name, ip, role, zone, exists: state === 'created' };
+  }
+  if (event.kind !== 'note' || event.note.type !== 'instance') return undefined;
+  const { machine: name, ip, zone, state } = event.note;
+  return { name, ip, role: 'worker', zone, exists: state !== 'deleted' };
+}
