@@ -156,6 +156,7 @@ describe('pods in a card', () => {
       node: 'w',
       owner: `owner-${i % owners}`,
       controller: '',
+      revision: '',
       old: false,
       shape: 'running',
       createdAt: i,

@@ -1,5 +1,6 @@
 import { kindPrefix, PREFIX } from './parse.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
+import { assignColour } from './colours.ts';
 import { foldRaft } from './fold-raft.ts';
 import { putProcess, putSandbox, residentsOf } from './residents.ts';
 import {
@@ -206,7 +207,9 @@ function foldApply(
       createdAt: before?.createdAt ?? at,
     };
     world.objects.set(key, stored);
-    if (key.startsWith(PREFIX.pods)) world.pods.set(key, stored);
+    if (!key.startsWith(PREFIX.pods)) continue;
+    world.pods.set(key, stored);
+    if (version === 1) assignColour(world, stored);
   }
   return 'objects';
 }

@@ -1,5 +1,6 @@
 import type { ContainerStatus, Pod } from '../../api/types.gen.ts';
 import type { Micros } from '../../sim/env.ts';
+import { revisionOf } from './colours.ts';
 import { PREFIX, readAs } from './parse.ts';
 import { residentsOf, type Residents } from './residents.ts';
 import { isOutdated, versionsOf, type Versions } from './versions.ts';
@@ -19,6 +20,8 @@ export interface PodView {
   readonly owner: string;
   /** Uid of the object that controls it, or ''. */
   readonly controller: string;
+  /** The template that it was made from. `colourOf` gives its colour. */
+  readonly revision: string;
   /** Its workload has a newer template: a rollout will replace it. */
   readonly old: boolean;
   readonly shape: PodShape;
@@ -211,6 +214,7 @@ function identityOf(stored: StoredObject): Identity {
     node: pod.spec?.nodeName ?? '',
     owner: ownerName(pod),
     controller: pod.metadata?.ownerReferences?.find((reference) => reference.controller === true)?.uid ?? '',
+    revision: revisionOf(pod),
     hash: pod.metadata?.labels?.['controller-revision-hash'] ?? '',
     createdAt: stored.createdAt,
     hasChip: pod.metadata?.annotations?.['kubernetes.io/config.mirror'] !== undefined || isKubeProxy(stored.key),
@@ -241,6 +245,7 @@ function orphanOf(world: World, sandbox: SandboxState): PodView {
     node: sandbox.node,
     owner: withoutHashes(name),
     controller: '',
+    revision: '',
     old: false,
     createdAt: sandbox.createdAt,
     hasChip: isStaticName(name, sandbox.node) || isKubeProxy(PREFIX.pods + sandbox.pod),

@@ -18,6 +18,8 @@ export interface World {
   objects: Map<string, StoredObject>;
   /** The pods among them. */
   pods: Map<string, StoredObject>;
+  /** The colour of each revision of an application (`stores/colours`). */
+  colours: Map<string, number>;
   revision: number;
   /** The revision of each kind's last change, deletions included, by the prefix of its keys. */
   changed: Map<string, number>;
@@ -182,6 +184,7 @@ export function createWorld(): World {
     entries: new Map(),
     objects: new Map(),
     pods: new Map(),
+    colours: new Map(),
     revision: 0,
     changed: new Map(),
     applied: new Map(),
@@ -208,6 +211,7 @@ export function copyWorld(world: World): World {
     entries: new Map(world.entries),
     objects: new Map(world.objects),
     pods: new Map(world.pods),
+    colours: new Map(world.colours),
     changed: new Map(world.changed),
     applied: new Map(world.applied),
     sandboxes: new Map(world.sandboxes),
