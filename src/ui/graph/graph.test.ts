@@ -161,6 +161,7 @@ describe('pods in a card', () => {
       shape: 'running',
       createdAt: i,
       hasChip: false,
+      standIn: false,
     }));
 
   it('all stay inside it', () => {

@@ -257,6 +257,8 @@ function foldContainer(world: World, at: number, note: Extract<TraceNote, { type
   const stopping = note.state === 'stopping' || (old?.id === id && old.stopping === true) ? { stopping: true } : {};
   const state = note.state === 'stopping' ? 'running' : note.state;
   const code = note.code === undefined ? {} : { code: note.code };
-  const containers = new Map(before.containers).set(name, { id, state, at, ...stopping, ...code });
+  const { simulated, standInPorts } = note.simulated === undefined && old?.id === id ? old : note;
+  const simulation = simulated === undefined ? {} : { simulated, standInPorts };
+  const containers = new Map(before.containers).set(name, { id, state, at, ...stopping, ...code, ...simulation });
   putSandbox(world, { ...before, containers });
 }

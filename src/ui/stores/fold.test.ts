@@ -91,11 +91,52 @@ describe('pods', () => {
   const power = (at: number, state: 'on' | 'off'): TraceEvent =>
     event(at, 'worker-1', { kind: 'host', host: 'worker-1', state });
 
+  const reported = (container: object, status: object, report: object): TraceEvent[] =>
+    put(
+      4,
+      3,
+      POD,
+      {
+        ...pod(),
+        spec: { nodeName: 'worker-1', containers: [{ name: 'c', ...container }] },
+        status: { ...status, containerStatuses: [{ name: 'c', ...report }] },
+      },
+      2,
+    );
+  const probed = { readinessProbe: {} };
+  const notReady = { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }] };
+  const waits = (reason: string): TraceEvent[] => [
+    ...bound,
+    sandbox(2, 'ready'),
+    ...reported({}, { phase: 'Pending' }, { state: { waiting: { reason } } }),
+  ];
+
+  it('are stand-ins from the note that says so until the container is replaced', () => {
+    const standIn = note(4, 'worker-1/containerd', { ...running, simulated: 'stand-in', standInPorts: [80] });
+    const seen = (events: readonly TraceEvent[]): boolean[] => {
+      const { world } = fold(events);
+      return [...podsOf(world), ...podsInApi(world)].map((view) => view.standIn);
+    };
+    expect(seen(up)).toEqual([false, false]);
+    expect(seen([...up, standIn, container(5, 'stopping')])).toEqual([true, true]);
+    expect(seen([...up, standIn, note(5, 'worker-1/containerd', { ...running, id: 'y' })])).toEqual([false, false]);
+  });
+
   it.each<[string, readonly TraceEvent[], real: string, api: string]>([
     ['without a machine', put(1, 2, POD, pod()), 'pending', 'pending'],
     ['bound to a machine that does nothing about it', bound, 'pending', 'running'],
     ['whose container is created', up.slice(0, -1), 'pending', 'running'],
     ['that runs', up, 'running', 'running'],
+    ['whose probe fails', [...up, ...reported(probed, notReady, { ready: false })], 'unready', 'unready'],
+    [
+      'that only the API calls not Ready',
+      [...up, ...reported(probed, notReady, { ready: true })],
+      'running',
+      'unready',
+    ],
+    ['whose image is on its way', waits('ContainerCreating'), 'pending', 'pending'],
+    ['whose image cannot be pulled', waits('ImagePullBackOff'), 'pull', 'pull'],
+    ['whose image has a bad name', waits('InvalidImageName'), 'pull', 'pull'],
     [
       'that runs under a silent kubelet',
       [...up, ...put(4, 3, '/registry/minions/worker-1', node('Unknown'))],

@@ -24,7 +24,16 @@ export function createPhaseLane(): PhaseLane {
 export function samplePhases(lane: PhaseLane, world: World): void {
   if (world.now < lane.nextAt) return;
   lane.nextAt = world.now + lane.every;
-  const counts: Record<PodShape, number> = { running: 0, pending: 0, crash: 0, terminating: 0, unknown: 0, done: 0 };
+  const counts: Record<PodShape, number> = {
+    running: 0,
+    pending: 0,
+    unready: 0,
+    pull: 0,
+    crash: 0,
+    terminating: 0,
+    unknown: 0,
+    done: 0,
+  };
   for (const pod of podsOf(world)) if (!pod.hasChip) counts[pod.shape]++;
   lane.samples.push({ at: world.now, counts });
   if (lane.samples.length < LIMIT) return;

@@ -1,4 +1,4 @@
-import type { ContainerStatus, Pod } from '../../api/types.gen.ts';
+import type { ContainerStatus, Pod, PodCondition } from '../../api/types.gen.ts';
 import type { Micros } from '../../sim/env.ts';
 import { revisionOf } from './colours.ts';
 import { PREFIX, readAs } from './parse.ts';
@@ -6,8 +6,8 @@ import { residentsOf, type Residents } from './residents.ts';
 import { isOutdated, versionsOf, type Versions } from './versions.ts';
 import type { ContainerState, MachineState, SandboxState, StoredObject, World } from './world.ts';
 
-/** Fill and shape of a pod's square. `graph/pod-marks.ts` says what each means in Reality and in Belief. */
-export type PodShape = 'running' | 'pending' | 'crash' | 'terminating' | 'unknown' | 'done';
+/** Fill and shape of a pod's square. `graph/map/pod-marks.ts` says what each means in Reality and in Belief. */
+export type PodShape = 'running' | 'pending' | 'unready' | 'pull' | 'crash' | 'terminating' | 'unknown' | 'done';
 
 export interface PodView {
   readonly uid: string;
@@ -28,6 +28,8 @@ export interface PodView {
   readonly createdAt: Micros;
   /** It runs a component that the map already shows as a chip. */
   readonly hasChip: boolean;
+  /** Kubarium does not run the program of one of its containers. This is no state of the cluster, so Belief shows it too. */
+  readonly standIn: boolean;
 }
 
 /** Reality: pods as the runtimes of their machines have them, and pods without a machine. */
@@ -139,8 +141,10 @@ function viewsOf(world: World, host: string, pods: readonly StoredObject[]): Pod
   for (const stored of pods) {
     const identity = identityOf(stored);
     known.add(identity.uid);
-    const shape = realShape(world, identity, world.sandboxes.get(identity.uid));
-    views.push({ ...identity, old: isOutdated(versions, identity.controller, identity.hash), shape });
+    const sandbox = world.sandboxes.get(identity.uid);
+    const old = isOutdated(versions, identity.controller, identity.hash);
+    const shape = withReport(realShape(world, identity, sandbox), readAs('pods', stored));
+    views.push({ ...identity, old, shape, standIn: hasStandIn(sandbox) });
   }
   for (const sandbox of residentsOf(world, host).sandboxes)
     if (sandbox.state === 'ready' && !known.has(sandbox.uid) && !isMirrored(world, sandbox))
@@ -154,7 +158,8 @@ export function samePods(a: readonly PodView[], b: readonly PodView[]): boolean 
 }
 
 function samePod(a: PodView, b: PodView | undefined): boolean {
-  return a.uid === b?.uid && a.shape === b.shape && a.old === b.old && a.key === b.key && a.createdAt === b.createdAt;
+  if (a.uid !== b?.uid || a.key !== b.key || a.createdAt !== b.createdAt) return false;
+  return a.shape === b.shape && a.old === b.old && a.standIn === b.standIn;
 }
 
 /** The same pods as the API has them, whatever their machines do. */
@@ -169,7 +174,7 @@ export function podsInApiOn(world: World, host: string): readonly PodView[] {
   if (pods === undefined) {
     const ready = nodeReady(world, host);
     pods = storedOn(world, projection, host)
-      .map((stored) => viewInApi(stored, ready, versionsOf(world)))
+      .map((stored) => viewInApi(stored, ready, versionsOf(world), world.sandboxes))
       .sort(byAge);
     projection.inApi.set(host, pods);
   }
@@ -179,13 +184,19 @@ export function podsInApiOn(world: World, host: string): readonly PodView[] {
 const viewsInApi = new WeakMap<StoredObject, PodView>();
 
 /** A pod as the API has it. `ready`: the condition of its node. */
-export function viewInApi(stored: StoredObject, ready: string, versions: Versions): PodView {
+export function viewInApi(
+  stored: StoredObject,
+  ready: string,
+  versions: Versions,
+  sandboxes?: World['sandboxes'],
+): PodView {
   const shape = apiShape(readAs('pods', stored), ready);
   const identity = identityOf(stored);
   const old = isOutdated(versions, identity.controller, identity.hash);
   const known = viewsInApi.get(stored);
-  if (known?.shape === shape && known.old === old) return known;
-  const view = { ...identity, old, shape };
+  const standIn = hasStandIn(sandboxes?.get(identity.uid));
+  if (known?.shape === shape && known.old === old && known.standIn === standIn) return known;
+  const view = { ...identity, old, shape, standIn };
   viewsInApi.set(stored, view);
   return view;
 }
@@ -193,7 +204,7 @@ export function viewInApi(stored: StoredObject, ready: string, versions: Version
 export const byAge = (a: PodView, b: PodView): number =>
   a.createdAt - b.createdAt || (a.key < b.key ? -1 : a.key > b.key ? 1 : 0);
 
-interface Identity extends Omit<PodView, 'shape' | 'old'> {
+interface Identity extends Omit<PodView, 'shape' | 'old' | 'standIn'> {
   /** The label of its version, if a StatefulSet or DaemonSet controls it. */
   readonly hash: string;
   readonly containers: readonly string[];
@@ -251,7 +262,11 @@ function orphanOf(world: World, sandbox: SandboxState): PodView {
     hasChip: isStaticName(name, sandbox.node) || isKubeProxy(PREFIX.pods + sandbox.pod),
     containers: [...sandbox.containers.keys()],
   };
-  return { ...identity, shape: realShape(world, identity, sandbox) };
+  return { ...identity, shape: realShape(world, identity, sandbox), standIn: hasStandIn(sandbox) };
+}
+
+function hasStandIn(sandbox: SandboxState | undefined): boolean {
+  return [...(sandbox?.containers.values() ?? [])].some(({ simulated }) => simulated === 'stand-in');
 }
 
 function isStaticName(name: string, node: string): boolean {
@@ -281,6 +296,35 @@ function realShape(world: World, pod: Pick<Identity, 'node' | 'containers'>, san
   return running === pod.containers.length ? 'running' : 'pending';
 }
 
+/** A runtime knows nothing of probes and keeps no failed pulls. The last report of the kubelet adds them. */
+function withReport(shape: PodShape, pod: Partial<Pod>): PodShape {
+  if (shape === 'pending') return statusesOf(pod).some(cannotPull) ? 'pull' : shape;
+  if (shape !== 'running') return shape;
+  // Not the Ready condition itself: the control plane turns that off for a silent node, whose pods may work well.
+  if (readyCondition(pod)?.reason === 'ReadinessGatesNotReady') return 'unready';
+  const reports = statusesOf(pod);
+  const sidecars = (pod.spec?.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
+  const fails = [...sidecars, ...(pod.spec?.containers ?? [])].some(
+    ({ name, readinessProbe, startupProbe }) =>
+      (readinessProbe ?? startupProbe) !== undefined && reports.find((report) => report.name === name)?.ready !== true,
+  );
+  return fails ? 'unready' : shape;
+}
+
+function statusesOf({ status }: Partial<Pod>): ContainerStatus[] {
+  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+}
+
+function readyCondition({ status }: Partial<Pod>): PodCondition | undefined {
+  return status?.conditions?.find(({ type }) => type === 'Ready');
+}
+
+const PULL_FAILURES = new Set(['ErrImagePull', 'ImagePullBackOff', 'ErrImageNeverPull', 'InvalidImageName']);
+
+function cannotPull({ state }: ContainerStatus): boolean {
+  return PULL_FAILURES.has(state?.waiting?.reason ?? '');
+}
+
 function isPowerless(world: World, node: string): boolean {
   return world.machines.get(node)?.state === 'off';
 }
@@ -306,11 +350,13 @@ function apiShape(pod: Partial<Pod>, ready: string): PodShape {
   if (phase === 'Failed') return 'crash';
   if ((pod.spec?.nodeName ?? '') === '') return 'pending';
   if (ready === 'Unknown') return 'unknown';
-  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
+  const statuses = statusesOf(pod);
   const isCrashing = ({ state }: ContainerStatus): boolean =>
     state?.waiting?.reason === 'CrashLoopBackOff' || (state?.terminated?.exitCode ?? 0) !== 0;
   if (statuses.some(isCrashing)) return 'crash';
-  return phase === 'Running' ? 'running' : 'pending';
+  if (statuses.some(cannotPull)) return 'pull';
+  if (phase !== 'Running') return 'pending';
+  return readyCondition(pod)?.status === 'False' ? 'unready' : 'running';
 }
 
 /** The node's Ready condition, as the API has it: True, False, Unknown, or '' if there is no such node. */

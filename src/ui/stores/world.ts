@@ -126,6 +126,9 @@ export interface ContainerState {
   readonly stopping?: boolean;
   readonly code?: number;
   readonly at: Micros;
+  /** See the trace note 'container'. */
+  readonly simulated?: 'stand-in' | 'model' | undefined;
+  readonly standInPorts?: readonly number[] | undefined;
 }
 
 export interface FaultState {

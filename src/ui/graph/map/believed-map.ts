@@ -63,7 +63,7 @@ function believedMap(
     if (!late.has(host) && ready === nodeReady(world, host)) return now;
     const known = now.flatMap(({ key }) => (latePods.has(key) ? [] : (world.pods.get(key) ?? [])));
     return [...known, ...(late.get(host) ?? [])]
-      .map((stored) => viewInApi(stored, ready, versionsOf(world)))
+      .map((stored) => viewInApi(stored, ready, versionsOf(world), world.sandboxes))
       .sort(byAge);
   };
   const stale = new Set<string>();

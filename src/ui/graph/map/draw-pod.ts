@@ -82,6 +82,8 @@ export function drawPod(context: Context, colours: Colours, shape: PodShape, { x
       context.lineTo(x, y + size);
       return context.fill();
     }
+    case 'unready':
+    case 'pull':
     case 'pending':
       context.strokeStyle = running;
       context.lineWidth = Math.min(2, size / 4);
@@ -130,6 +132,8 @@ const STRENGTH: Readonly<Record<PodShape, number>> = {
   crash: 1,
   terminating: 0.6,
   pending: 0.45,
+  unready: 0.45,
+  pull: 1,
   unknown: 0.3,
   done: 0.3,
 };

@@ -10,6 +10,8 @@ export interface PodMarkText {
 export const REAL_MARKS: Readonly<Record<PodShape, PodMarkText>> = {
   running: { word: 'running', means: 'All its containers run.' },
   pending: { word: 'starting', means: 'Not all its containers run yet.' },
+  unready: { word: 'not Ready', means: 'All its containers run, but its kubelet does not report it Ready.' },
+  pull: { word: 'pull failed', means: 'Its kubelet cannot pull the image of a container.' },
   crash: { word: 'crashed', means: 'A container ended with an error.' },
   terminating: { word: 'stopping', means: 'The runtime has asked its containers to end, and they still run.' },
   unknown: { word: 'gone', means: 'The API still lists it, but nothing of it runs.' },
@@ -20,6 +22,8 @@ export const REAL_MARKS: Readonly<Record<PodShape, PodMarkText>> = {
 export const API_MARKS: Readonly<Record<PodShape, PodMarkText>> = {
   running: { word: 'Running', means: 'Its phase is Running.' },
   pending: { word: 'Pending', means: 'Its phase is Pending.' },
+  unready: { word: 'not Ready', means: 'Its phase is Running, and its Ready condition is False.' },
+  pull: { word: 'pull failed', means: 'A container waits for an image that cannot be pulled.' },
   crash: {
     word: 'crashing',
     means: 'Its phase is Failed, or a container ended with an error or waits in CrashLoopBackOff.',

@@ -125,7 +125,7 @@ export interface Area {
   readonly path: string;
 }
 
-const ORDER: readonly PodShape[] = ['running', 'unknown', 'terminating', 'crash', 'pending'];
+const ORDER: readonly PodShape[] = ['running', 'unknown', 'terminating', 'crash', 'pull', 'unready', 'pending'];
 
 /** Pods by phase over time, as stacked steps. */
 export function phaseAreas(lane: PhaseLane, now: Micros, end: Micros): Area[] {

@@ -5,6 +5,8 @@ import css from './map.module.css';
 const CLASS: Readonly<Record<PodShape, string | undefined>> = {
   running: css.podRunning,
   pending: css.podPending,
+  unready: css.podPending,
+  pull: css.podPending,
   crash: css.podCrash,
   terminating: css.podTerminating,
   unknown: css.podUnknown,
