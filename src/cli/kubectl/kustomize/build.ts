@@ -6,27 +6,50 @@ import { hashed } from '../append-hash.ts';
 import { CliError } from '../errors.ts';
 import type { KubectlIo } from '../io.ts';
 import { parseManifest, flatten } from '../manifest.ts';
-import { list, nameOf, record, str, strings, withValue } from '../object.ts';
+import { list, nameOf, namespaceOf, record, splitApiVersion, str, strings, withValue } from '../object.ts';
 import type { Obj } from '../server.ts';
+import { fieldSpecsOf, kindSelectorOf, type FieldSpec } from './field-spec.ts';
 import { generate } from './generators.ts';
+import { NAMESPACE_FIELDS } from './namespace.ts';
 import { patchResources } from './patches.ts';
+import { runPlugin } from './plugins.ts';
+import { REFERENCE_FIELDS, type ReferenceFields } from './reference-fields.ts';
+import { updateReferences } from './references.ts';
 import { replaceValues } from './replacements.ts';
-import { rename } from './references.ts';
-import { idOf, kindOf, resourceOf, within, type Resource } from './resource.ts';
+import { append, idOf, kindOf, rememberId, resourceOf, withCurrentId, within, type Resource } from './resource.ts';
 import { setCountsAndImages, transform } from './transformers.ts';
 
 const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+/** Marks an object that only serves the build. */
+const LOCAL_CONFIG = 'config.kubernetes.io/local-config';
 /** Working directory of the laptop's shell. */
 const HOME = '/home/user';
+
+/** The resources of a kustomization, and the fields that its `configurations` add to the built-in ones. */
+interface Built {
+  readonly resources: Resource[];
+  readonly namespaceFields: FieldSpec[];
+  readonly references: ReferenceFields[];
+}
+
+const nothingBuilt = (): Built => ({ resources: [], namespaceFields: [], references: [] });
 
 /** Returns the objects of a kustomization in output order. Models api/krusty. */
 export function buildKustomization(io: KubectlIo, directory: string, restricted = true): Obj[] {
   const root = absolute(HOME, directory);
   if (io.files.list(root) === undefined) throw notDirectory(directory, root);
-  const resources: Resource[] = [];
-  new Builder(io, restricted).build(root, resources);
-  rename(resources, ({ object, needsHash }) => nameOf(needsHash ? hashed(object, true) : object));
-  return resources.map(({ object }) => withTextAnnotations(object)).sort(inOrder);
+  const built = nothingBuilt();
+  new Builder(io, restricted).build(root, built);
+  const { resources, references } = built;
+  for (const resource of resources.filter(({ needsHash }) => needsHash)) {
+    rememberId(resource);
+    resource.object = hashed(resource.object, true);
+  }
+  updateReferences(resources, [...REFERENCE_FIELDS, ...references]);
+  return resources
+    .filter(({ object }) => ['', 'false'].includes(str(object, 'metadata', 'annotations', LOCAL_CONFIG)))
+    .map(({ object }) => withTextAnnotations(object))
+    .sort(inOrder);
 }
 
 /** kustomize removes its own annotations at the end and writes the others as texts. */
@@ -68,8 +91,11 @@ function rank(kind: string): number {
 }
 
 function inOrder(a: Obj, b: Obj): number {
-  const key = (object: Obj): string =>
-    [str(object, 'apiVersion'), kindOf(object), str(object, 'metadata', 'namespace'), nameOf(object)].join('|');
+  // `~` sorts the core group and objects without a namespace last.
+  const key = (object: Obj): string => {
+    const { group, version } = splitApiVersion(str(object, 'apiVersion'));
+    return `${group || '~G'}_${version}_${kindOf(object)} ${namespaceOf(object) || '~X'}|${nameOf(object)}`;
+  };
   return rank(kindOf(a)) - rank(kindOf(b)) || compareStrings(key(a), key(b));
 }
 
@@ -91,7 +117,14 @@ const FIELDS = [
   ...['configurations', 'generators', 'transformers', 'validators', 'buildMetadata'],
 ];
 
+const NOT_SIMULATED = [
+  ...['openapi', 'vars', 'sortOptions', 'crds', 'helmGlobals', 'helmCharts', 'helmChartInflationGenerator'],
+  ...['validators', 'buildMetadata'],
+];
+
 class Builder {
+  /** The directories whose builds have not ended. */
+  private readonly open: string[] = [];
   private readonly io: KubectlIo;
   private readonly restricted: boolean;
 
@@ -101,22 +134,54 @@ class Builder {
   }
 
   /** Adds the resources of a directory's kustomization. A component also changes the earlier ones. */
-  build(directory: string, resources: Resource[]): void {
+  build(directory: string, built: Built): void {
+    if (this.open.includes(directory))
+      throw new CliError(`cycle detected: candidate root '${directory}' contains visited root '${directory}'`);
+    this.open.push(directory);
+    const { resources } = built;
     const kustomization = this.load(directory);
     for (const path of [...strings(kustomization, 'resources'), ...strings(kustomization, 'bases')])
-      this.accumulate(directory, path, resources);
-    for (const path of strings(kustomization, 'components')) this.build(absolute(directory, path), resources);
+      this.accumulate(directory, path, built);
     const read = (path: string): string => this.file(directory, path);
+    for (const path of strings(kustomization, 'configurations')) this.configure(path, read(path), built);
     const options = record(kustomization, 'generatorOptions');
     for (const each of list(kustomization, 'configMapGenerator')) generate(resources, 'ConfigMap', each, options, read);
     for (const each of list(kustomization, 'secretGenerator')) generate(resources, 'Secret', each, options, read);
+    for (const each of this.plugins(directory, strings(kustomization, 'generators'))) runPlugin(resources, each, read);
+    for (const path of strings(kustomization, 'components')) this.build(absolute(directory, path), built);
     for (const each of strings(kustomization, 'patchesStrategicMerge'))
       patchResources(resources, each.includes('\n') ? each : read(each));
     this.patch(directory, list(kustomization, 'patches'), resources);
-    transform(resources, kustomization);
+    transform(resources, kustomization, [...NAMESPACE_FIELDS, ...built.namespaceFields]);
     this.patch(directory, list(kustomization, 'patchesJson6902'), resources);
     setCountsAndImages(resources, kustomization);
-    replaceValues(resources, list(kustomization, 'replacements'));
+    replaceValues(resources, list(kustomization, 'replacements'), read);
+    for (const each of this.plugins(directory, strings(kustomization, 'transformers')))
+      runPlugin(resources, each, read);
+    this.open.pop();
+  }
+
+  private configure(path: string, text: string, built: Built): void {
+    const configuration = record(parsed(text));
+    built.namespaceFields.push(...fieldSpecsOf(configuration, 'namespace'));
+    for (const each of list(configuration, 'nameReference'))
+      built.references.push({ target: kindSelectorOf(each), fields: fieldSpecsOf(each, 'fieldSpecs') });
+    for (const field of Object.keys(configuration))
+      if (field !== 'namespace' && field !== 'nameReference') this.warnIgnored(field, path);
+  }
+
+  private warnIgnored(field: string, file: string): void {
+    this.io.stderr(`# Warning: Kubarium does not simulate '${field}' and ignores it in ${file}.\n`);
+  }
+
+  /** The configurations of plugins. An entry is a file, a directory or the configuration itself. */
+  private plugins(directory: string, entries: readonly string[]): Obj[] {
+    return entries.flatMap((entry) => {
+      if (entry.includes('\n')) return parseManifest(directory, entry).map(({ value }) => record(value));
+      const built = nothingBuilt();
+      this.accumulate(directory, entry, built);
+      return built.resources.map(({ object }) => object);
+    });
   }
 
   private patch(directory: string, patches: readonly Obj[], resources: Resource[]): void {
@@ -143,8 +208,11 @@ class Builder {
       );
     const text = this.io.files.read(`${directory}/${name}`) ?? '';
     if (text.trim() === '') throw new CliError(`${name} is empty`);
-    const value = parsed(text);
-    if (!isObject(value)) throw new CliError('invalid Kustomization: json: cannot unmarshal');
+    const given = parsed(text);
+    if (!isObject(given)) throw new CliError('invalid Kustomization: json: cannot unmarshal');
+    // Go ignores the case of field names.
+    const spelled = (key: string): string => FIELDS.find((each) => each.toLowerCase() === key.toLowerCase()) ?? key;
+    const value = Object.fromEntries(Object.entries(given).map(([key, each]) => [spelled(key), each]));
     const unknown = Object.keys(value).find((key) => !FIELDS.includes(key));
     if (unknown !== undefined) throw new CliError(`invalid Kustomization: json: unknown field "${unknown}"`);
     for (const [field, instead] of DEPRECATED)
@@ -152,16 +220,21 @@ class Builder {
         this.io.stderr(
           `# Warning: '${field}' is deprecated. Please use '${instead}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.\n`,
         );
+    for (const field of NOT_SIMULATED) if (value[field] !== undefined) this.warnIgnored(field, name);
     return value as Obj;
   }
 
   /** A file of objects, or a directory with a kustomization. */
-  private accumulate(directory: string, path: string, resources: Resource[]): void {
+  private accumulate(directory: string, path: string, built: Built): void {
     const full = absolute(directory, path);
     if (this.io.files.list(full) !== undefined) {
-      const own: Resource[] = [];
-      this.build(full, own);
-      resources.push(...own);
+      const own = nothingBuilt();
+      const where = `accumulating resources: accumulation err='accumulating resources from '${path}': '${full}' must resolve to a file'`;
+      within(`${where}: recursed accumulation of path '${full}'`, () => this.build(full, own));
+      for (const each of own.resources)
+        within(`${where}: recursed merging from path '${full}'`, () => append(built.resources, each));
+      built.namespaceFields.push(...own.namespaceFields);
+      built.references.push(...own.references);
       return;
     }
     const missing = (why: string, then: string): CliError =>
@@ -177,11 +250,11 @@ class Builder {
       throw missing(`security; file '${full}' is not in or below '${directory}'`, `'${full}': file is not directory`);
     for (const { value } of parseManifest(full, text))
       for (const object of flatten(value as Obj)) {
-        if (resources.some((each) => idOf(each.object) === idOf(object)))
+        if (withCurrentId(built.resources, object).length > 0)
           throw new CliError(
             `accumulating resources: accumulation err='merging resources from '${path}': may not add resource with an already registered id: ${idOf(object)}': must build at directory: '${full}': file is not directory`,
           );
-        resources.push(resourceOf(object));
+        built.resources.push(resourceOf(object));
       }
   }
 

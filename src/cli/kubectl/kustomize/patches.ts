@@ -5,9 +5,9 @@ import { hasType } from '../../../api/schema.ts';
 import { matchesLabels, parseSelector } from '../../../api/selector.ts';
 import { parseYaml, splitYamlDocuments } from '../../../lib/yaml-parse.ts';
 import { CliError } from '../errors.ts';
-import { annotationsOf, bool, labelsOf, nameOf, namespaceOf, splitApiVersion, str } from '../object.ts';
+import { annotationsOf, bool, labelsOf, nameOf, namespaceOf, str, withValue } from '../object.ts';
 import type { Obj } from '../server.ts';
-import { hasName, idOf, kindOf, type Resource } from './resource.ts';
+import { currentId, idOf, kindOf, originalId, rememberId, withAnyId, type Resource } from './resource.ts';
 
 /** Applies a patch: a list of operations or parts of objects. Models builtins.PatchTransformer. */
 export function patchResources(resources: Resource[], text: string, target?: Obj, options: Obj = {}): void {
@@ -20,6 +20,7 @@ export function patchResources(resources: Resource[], text: string, target?: Obj
     const chosen =
       target === undefined ? [targetOf(resources, patch as Obj)] : resources.filter((each) => isTarget(each, target));
     for (const resource of chosen) {
+      if (operations || bool(options, 'allowNameChange') || bool(options, 'allowKindChange')) rememberId(resource);
       if (operations) resource.object = applyJsonPatch(resource.object, patch) as Obj;
       else if ((patch as Obj)['$patch'] === 'delete') resources.splice(resources.indexOf(resource), 1);
       else resource.object = merged(resource.object, patch as Obj, target !== undefined, options);
@@ -27,25 +28,18 @@ export function patchResources(resources: Resource[], text: string, target?: Obj
   }
 }
 
-/** A patched object keeps its kind. It also keeps its name if a target selected it. */
+/** A patched object keeps its kind and its namespace. It also keeps its name if a target selected it. */
 function merged(object: Obj, patch: Obj, chosen: boolean, options: Obj): Obj {
   const kind = kindOf(object);
   const result = (hasType(kind) ? applyStrategicPatch(object, patch, kind) : applyMergePatch(object, patch)) as Obj;
   const name = bool(options, 'allowNameChange') ? nameOf(result) || nameOf(object) : nameOf(object);
-  const metadata = { ...(result['metadata'] as Obj), name };
+  const metadata = withValue({ ...(result['metadata'] as Obj), name }, ['namespace'], namespaceOf(object) || undefined);
   if (bool(options, 'allowKindChange')) return { ...result, metadata };
   return chosen ? { ...result, apiVersion: object['apiVersion'] ?? '', kind, metadata } : { ...result, metadata };
 }
 
 function targetOf(resources: readonly Resource[], patch: Obj): Resource {
-  const { group } = splitApiVersion(str(patch, 'apiVersion'));
-  const found = resources.filter(
-    (each) =>
-      kindOf(each.object) === kindOf(patch) &&
-      splitApiVersion(str(each.object, 'apiVersion')).group === group &&
-      hasName(each, nameOf(patch)) &&
-      (namespaceOf(patch) === '' || namespaceOf(patch) === namespaceOf(each.object)),
-  );
+  const found = withAnyId(resources, patch);
   const [only] = found;
   if (only !== undefined && found.length === 1) return only;
   const id = idOf(patch);
@@ -59,16 +53,19 @@ function fitsWhole(wanted: string, ...values: readonly string[]): boolean {
 }
 
 /** Names are regular expressions that must match the whole name. Models types.Selector. */
-export function isTarget({ object, names }: Resource, target: Obj, fits = fitsWhole): boolean {
-  const { group, version } = splitApiVersion(str(object, 'apiVersion'));
+function isTarget(resource: Resource, target: Obj): boolean {
+  const [original, current] = [originalId(resource), currentId(resource.object)];
+  return (
+    (['group', 'version', 'kind'] as const).every((field) => fitsWhole(str(target, field), current[field])) &&
+    (['name', 'namespace'] as const).every((field) => fitsWhole(str(target, field), original[field], current[field])) &&
+    hasSelectedMetadata(resource.object, target)
+  );
+}
+
+export function hasSelectedMetadata(object: Obj, target: Obj): boolean {
   const selected = (selector: string, labels: Readonly<Record<string, string>>): boolean =>
     selector === '' || matchesLabels(parseSelector(selector), labels);
   return (
-    fits(str(target, 'group'), group) &&
-    fits(str(target, 'version'), version) &&
-    fits(str(target, 'kind'), kindOf(object)) &&
-    fits(str(target, 'name'), nameOf(object), ...names) &&
-    fits(str(target, 'namespace'), namespaceOf(object)) &&
     selected(str(target, 'labelSelector'), labelsOf(object)) &&
     selected(str(target, 'annotationSelector'), annotationsOf(object))
   );

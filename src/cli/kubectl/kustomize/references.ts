@@ -1,96 +1,100 @@
 import { isObject } from '../../../lib/json.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
-import { nameOf, namespaceOf, str } from '../object.ts';
-import type { Obj } from '../server.ts';
-import { change, kindOf, type Resource } from './resource.ts';
+import { CliError } from '../errors.ts';
+import { at, list, nameOf, namespaceOf, str } from '../object.ts';
+import { changeField, isOfKind, type FieldSpec, type KindSelector } from './field-spec.ts';
+import type { ReferenceFields } from './reference-fields.ts';
+import { currentId, idOf, isNamespaced, kindOf, originalId, within, type Resource } from './resource.ts';
 
-/**
- * Fields that refer to other objects by name: the path ([] means each item of a list) and the kind. Fields of pods apply to every pod spec.
- * Models api/internal/konfig/builtinpluginconsts/namereference.go.
- */
-const IN_PODS: readonly (readonly [string, string])[] = [
-  ...['containers', 'initContainers'].flatMap((field): [string, string][] => [
-    [`${field}.[].envFrom.[].configMapRef.name`, 'ConfigMap'],
-    [`${field}.[].env.[].valueFrom.configMapKeyRef.name`, 'ConfigMap'],
-    [`${field}.[].envFrom.[].secretRef.name`, 'Secret'],
-    [`${field}.[].env.[].valueFrom.secretKeyRef.name`, 'Secret'],
-  ]),
-  ['volumes.[].configMap.name', 'ConfigMap'],
-  ['volumes.[].projected.sources.[].configMap.name', 'ConfigMap'],
-  ['volumes.[].secret.secretName', 'Secret'],
-  ['volumes.[].projected.sources.[].secret.name', 'Secret'],
-  ['volumes.[].persistentVolumeClaim.claimName', 'PersistentVolumeClaim'],
-  ['imagePullSecrets.[].name', 'Secret'],
-  ['serviceAccountName', 'ServiceAccount'],
-  ['priorityClassName', 'PriorityClass'],
-];
-
-const ELSEWHERE: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
-  ServiceAccount: [
-    ['secrets.[].name', 'Secret'],
-    ['imagePullSecrets.[].name', 'Secret'],
-  ],
-  Ingress: [
-    ['spec.rules.[].http.paths.[].backend.service.name', 'Service'],
-    ['spec.defaultBackend.service.name', 'Service'],
-    ['spec.tls.[].secretName', 'Secret'],
-  ],
-  StatefulSet: [['spec.serviceName', 'Service']],
-};
-
-const POD_SPECS = ['spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec'];
-
-/** Renames resources and updates references to them. */
-export function rename(resources: readonly Resource[], newName: (resource: Resource) => string): void {
-  const renamed = new Map<string, string>();
-  for (const resource of resources) {
-    const [old, name] = [nameOf(resource.object), newName(resource)];
-    if (old === name) continue;
-    renamed.set(`${kindOf(resource.object)}/${old}`, name);
-    resource.names.push(old);
-    change(resource, ['metadata', 'name'], name);
-  }
-  if (renamed.size === 0) return;
-  for (const resource of resources) resource.object = withReferences(resource.object, renamed);
+/** One field of a resource that may name another resource. */
+interface Reference {
+  readonly referrer: Resource;
+  readonly field: FieldSpec;
+  readonly target: KindSelector;
+  readonly visible: readonly Resource[];
 }
 
-function withReferences(object: Obj, renamed: ReadonlyMap<string, string>): Obj {
-  const target =
-    (kind: string) =>
-    (value: Json): Json =>
-      typeof value === 'string' ? (renamed.get(`${kind}/${value}`) ?? value) : value;
-  let result: Json = object;
-  for (const spec of POD_SPECS)
-    for (const [path, kind] of IN_PODS) result = mapped(result, `${spec}.${path}`.split('.'), target(kind));
-  for (const [path, kind] of ELSEWHERE[kindOf(object)] ?? []) result = mapped(result, path.split('.'), target(kind));
-  if (kindOf(object).endsWith('RoleBinding')) {
-    result = mapped(result, ['roleRef', 'name'], target(str(object, 'roleRef', 'kind')));
-    // Accounts with the same name in other namespaces are different accounts.
-    const namespace = namespaceOf(object);
-    result = mapped(result, ['subjects', '[]'], (subject) =>
-      ['', namespace].includes(str(subject, 'namespace')) ? named(renamed)(subject) : subject,
-    );
+/** Makes references follow the resources that got another name or namespace. Models api/filters/nameref. */
+export function updateReferences(resources: readonly Resource[], table: readonly ReferenceFields[]): void {
+  for (const referrer of resources) {
+    const visible = visibleTo(referrer, resources);
+    const id = originalId(referrer);
+    for (const { target, fields } of table)
+      for (const field of fields.filter((each) => isOfKind(id, each)))
+        within(
+          `updating name reference in '${field.path}' field of '${idOf(referrer.object)}': considering field '${field.path}' of object ${idOf(referrer.object)}`,
+          () =>
+            changeField(referrer, { path: field.path }, (value) =>
+              updated(value, { referrer, field, target, visible }),
+            ),
+        );
   }
-  result = mapped(result, ['spec', 'scaleTargetRef'], named(renamed));
-  return result as Obj;
 }
 
-/** A reference with its kind: `{kind, name}`. */
-function named(renamed: ReadonlyMap<string, string>): (value: Json) => Json {
-  return (value) => {
-    const name = renamed.get(`${str(value, 'kind')}/${str(value, 'name')}`);
-    return name === undefined ? value : { ...(value as JsonObject), name };
+/** An object sees its own namespace and the objects without one. A RoleBinding also sees the namespaces of its accounts. */
+function visibleTo({ object }: Resource, resources: readonly Resource[]): readonly Resource[] {
+  if (!isNamespaced(object)) return resources;
+  const { namespace } = currentId(object);
+  const ofAccounts = (kindOf(object) === 'RoleBinding' ? list(object, 'subjects') : [])
+    .filter((subject) => str(subject, 'kind') === 'ServiceAccount')
+    .map((subject) => at(subject, 'namespace'));
+  if (ofAccounts.includes(null)) throw new CliError(`Invalid Input: namespace is blank for resource "${idOf(object)}"`);
+  return resources.filter(
+    (each) =>
+      !isNamespaced(each.object) ||
+      currentId(each.object).namespace === namespace ||
+      ofAccounts.includes(namespaceOf(each.object)),
+  );
+}
+
+/** A reference is a name, an object with a name and a namespace, or a list of these. */
+function updated(value: Json, reference: Reference): Json {
+  if (Array.isArray(value)) return value.map((each: Json) => updated(each, reference));
+  if (!isObject(value)) {
+    const found = referredTo(str(value), reference.visible, reference, ({ object }) => nameOf(object));
+    return found === undefined ? value : nameOf(found.object);
+  }
+  const candidates = 'namespace' in value ? inNamespace(reference.visible, str(value, 'namespace')) : reference.visible;
+  const found = referredTo(str(value, 'name'), candidates, reference, ({ object }) => idOf(object));
+  if (found === undefined) return value;
+  const namespace = namespaceOf(found.object);
+  return { ...(value as JsonObject), name: nameOf(found.object), ...(namespace === '' ? {} : { namespace }) };
+}
+
+function inNamespace(resources: readonly Resource[], namespace: string): Resource[] {
+  const original = resources.filter((each) => originalId(each).namespace === namespace);
+  return original.length > 0 ? original : resources.filter((each) => currentId(each.object).namespace === namespace);
+}
+
+/** The resource that had this name. Several matches are no error if `result` is the same for all. */
+function referredTo(
+  name: string,
+  candidates: readonly Resource[],
+  reference: Reference,
+  result: (resource: Resource) => string,
+): Resource | undefined {
+  const { referrer } = reference;
+  let found = candidates.filter((each) => each.previous.some((id) => id.name === name) && fits(each, reference));
+  // Two overlays of one base have the same original names. The referrer went through the same overlay as its target.
+  if (found.length > 1) found = found.filter((each) => hasSameAffixes(each, referrer, true));
+  if (found.length > 1) found = found.filter((each) => hasSameAffixes(each, referrer, false));
+  if (new Set(found.map(result)).size <= 1) return found[0];
+  throw new CliError(`found multiple possible referrals: ${found.map(({ object }) => idOf(object)).join(', ')}`);
+}
+
+function fits({ object, previous }: Resource, { referrer, field, target }: Reference): boolean {
+  const wasOfKind = (kind: KindSelector): boolean => previous.some((id) => isOfKind(id, kind));
+  const role = { group: str(referrer.object, 'roleRef', 'apiGroup'), kind: str(referrer.object, 'roleRef', 'kind') };
+  if (!wasOfKind(target) || (field.path.endsWith('roleRef/name') && !wasOfKind(role))) return false;
+  if (!isNamespaced(referrer.object) || !isNamespaced(object) || kindOf(object) === 'ServiceAccount') return true;
+  return currentId(object).namespace === currentId(referrer.object).namespace;
+}
+
+function hasSameAffixes(a: Resource, b: Resource, noneFitsAll: boolean): boolean {
+  const endAlike = (ours: readonly string[], theirs: readonly string[]): boolean => {
+    const shared = Math.min(ours.length, theirs.length);
+    if (shared === 0) return noneFitsAll || ours.length === theirs.length;
+    return ours.slice(-shared).join() === theirs.slice(-shared).join();
   };
-}
-
-/** Returns the value with changes at a path. Ignores missing fields. */
-export function mapped(value: Json, path: readonly string[], work: (value: Json) => Json): Json {
-  const [first, ...rest] = path;
-  if (first === undefined) return work(value);
-  if (first === '[]') return Array.isArray(value) ? value.map((each: Json) => mapped(each, rest, work)) : value;
-  if (!isObject(value)) return value;
-  const inner = (value as JsonObject)[first];
-  return inner === undefined || inner === null
-    ? value
-    : { ...(value as JsonObject), [first]: mapped(inner, rest, work) };
+  return endAlike(a.prefixes, b.prefixes) && endAlike(a.suffixes, b.suffixes);
 }

@@ -1,19 +1,24 @@
 import { isObject } from '../../../lib/json.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { CliError } from '../errors.ts';
+import { parseManifest } from '../manifest.ts';
 import { at, bool, list, num, record, str, strings } from '../object.ts';
 import type { Obj } from '../server.ts';
-import { isTarget } from './patches.ts';
-import type { Resource } from './resource.ts';
+import { isOfKind, kindSelectorOf } from './field-spec.ts';
+import type { ReadFile } from './generators.ts';
+import { hasSelectedMetadata } from './patches.ts';
+import { allIds, type Resource } from './resource.ts';
 
 /** Copies values from one resource into others. Models api/filters/replacement. */
-export function replaceValues(resources: readonly Resource[], replacements: readonly Obj[]): void {
-  for (const replacement of replacements) {
+export function replaceValues(resources: readonly Resource[], replacements: readonly Obj[], read: ReadFile): void {
+  const inFile = (path: string): Obj[] =>
+    parseManifest(path, read(path)).flatMap(({ value }) => (Array.isArray(value) ? list(value) : [record(value)]));
+  for (const replacement of replacements.flatMap((each) => (str(each, 'path') ? inFile(str(each, 'path')) : each))) {
     const source = record(replacement, 'source');
-    const found = resources.filter((each) => isTarget(each, source, exactly));
+    const found = resources.filter((each) => isSelected(each, source));
     const [from] = found;
-    if (from === undefined || found.length > 1)
-      throw new CliError(`${found.length === 0 ? 'nothing' : 'multiple matches'} selected by ${selectText(source)}`);
+    if (from === undefined) throw new CliError(`nothing selected by ${selectText(source)}`);
+    if (found.length > 1) throw new CliError(`multiple matches for selector ${selectText(source)}`);
     const path = str(source, 'fieldPath') || 'metadata.name';
     const whole = at(from.object, ...fieldsOf(path));
     if (whole === undefined)
@@ -21,8 +26,8 @@ export function replaceValues(resources: readonly Resource[], replacements: read
     const value = part(whole, record(source, 'options'));
     for (const target of list(replacement, 'targets'))
       for (const resource of resources) {
-        const rejected = list(target, 'reject').some((each) => isTarget(resource, each, exactly));
-        if (!isTarget(resource, record(target, 'select'), exactly) || rejected) continue;
+        const rejected = list(target, 'reject').some((each) => isSelected(resource, each));
+        if (!isSelected(resource, record(target, 'select')) || rejected) continue;
         const paths = strings(target, 'fieldPaths');
         for (const each of paths.length === 0 ? ['metadata.name'] : paths)
           resource.object = put(resource.object, fieldsOf(each), value, record(target, 'options')) as Obj;
@@ -30,9 +35,15 @@ export function replaceValues(resources: readonly Resource[], replacements: read
   }
 }
 
-/** Selectors of replacements match names exactly. */
-function exactly(wanted: string, ...values: readonly string[]): boolean {
-  return wanted === '' || values.includes(wanted);
+/** Selectors of replacements match exactly: the resource's present id or an earlier one. */
+function isSelected(resource: Resource, selector: Obj): boolean {
+  const fits = (field: string, value: string): boolean => ['', value].includes(str(selector, field));
+  return (
+    hasSelectedMetadata(resource.object, selector) &&
+    allIds(resource).some(
+      (id) => isOfKind(id, kindSelectorOf(selector)) && fits('name', id.name) && fits('namespace', id.namespace),
+    )
+  );
 }
 
 function selectText(source: Obj): string {

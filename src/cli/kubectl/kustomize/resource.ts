@@ -1,31 +1,101 @@
 import { CliError } from '../errors.ts';
-import { nameOf, splitApiVersion, str, withValue } from '../object.ts';
+import { nameOf, namespaceOf, splitApiVersion, str, withValue } from '../object.ts';
 import type { Obj } from '../server.ts';
+
+/** Identifies an object. Models resid.ResId. */
+export interface ResourceId {
+  readonly group: string;
+  readonly version: string;
+  readonly kind: string;
+  readonly name: string;
+  /** `default` if the object names none, and NO_NAMESPACE if its kind has none. */
+  readonly namespace: string;
+}
 
 /** An object during the build of a kustomization. */
 export interface Resource {
   object: Obj;
-  /** Earlier names, oldest first. */
-  readonly names: string[];
+  /** The ids before each change of the name or the namespace, oldest first. */
+  readonly previous: ResourceId[];
+  /** The parts that kustomizations added to the name, innermost first. */
+  readonly prefixes: string[];
+  readonly suffixes: string[];
   /** A generator created the object. Its name will get a hash of its content. */
   needsHash: boolean;
 }
 
 export function resourceOf(object: Obj, needsHash = false): Resource {
-  return { object, names: [nameOf(object)], needsHash };
+  return { object, previous: [], prefixes: [], suffixes: [], needsHash };
 }
 
-/** Kinds without a namespace. */
-const CLUSTER_WIDE = [
-  ...['APIService', 'CSIDriver', 'CSINode', 'CertificateSigningRequest', 'ClusterRole', 'ClusterRoleBinding'],
-  ...['ComponentStatus', 'CustomResourceDefinition', 'FlowSchema', 'IngressClass', 'MutatingWebhookConfiguration'],
-  ...['Namespace', 'Node', 'PersistentVolume', 'PriorityClass', 'PriorityLevelConfiguration', 'RuntimeClass'],
-  ...['StorageClass', 'ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding', 'VolumeAttachment'],
-  'ValidatingWebhookConfiguration',
-];
+export const NO_NAMESPACE = '_non_namespaceable_';
+
+/** The kinds without a namespace that kustomize v5.7 knows, by group. It gives a namespace to all other kinds. */
+const CLUSTER_WIDE: Readonly<Record<string, readonly string[]>> = {
+  '': ['ComponentStatus', 'Namespace', 'Node', 'PersistentVolume'],
+  'admissionregistration.k8s.io': ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'],
+  'apiextensions.k8s.io': ['CustomResourceDefinition'],
+  'apiregistration.k8s.io': ['APIService'],
+  'certificates.k8s.io': ['CertificateSigningRequest'],
+  'networking.k8s.io': ['IngressClass'],
+  'node.k8s.io': ['RuntimeClass'],
+  policy: ['PodSecurityPolicy'],
+  'rbac.authorization.k8s.io': ['ClusterRole', 'ClusterRoleBinding'],
+  'scheduling.k8s.io': ['PriorityClass'],
+  'storage.k8s.io': ['CSIDriver', 'CSINode', 'StorageClass', 'VolumeAttachment'],
+};
 
 export function isNamespaced(object: Obj): boolean {
-  return !CLUSTER_WIDE.includes(str(object, 'kind'));
+  const { group, version } = splitApiVersion(str(object, 'apiVersion'));
+  const isKnown = Object.hasOwn(CLUSTER_WIDE, group) && ['v1', 'v1beta1'].includes(version);
+  return !(isKnown && CLUSTER_WIDE[group]?.includes(kindOf(object)));
+}
+
+export function currentId(object: Obj): ResourceId {
+  const { group, version } = splitApiVersion(str(object, 'apiVersion'));
+  const namespace = isNamespaced(object) ? namespaceOf(object) || 'default' : NO_NAMESPACE;
+  return { group, version, kind: kindOf(object), name: nameOf(object), namespace };
+}
+
+export function originalId({ object, previous }: Resource): ResourceId {
+  return previous[0] ?? currentId(object);
+}
+
+export function allIds({ object, previous }: Resource): ResourceId[] {
+  return [...previous, currentId(object)];
+}
+
+/** Call this before a change of the name or the namespace, so that references and patches still find the resource. */
+export function rememberId(resource: Resource): void {
+  resource.previous.push(currentId(resource.object));
+}
+
+export function isSameId(a: ResourceId, b: ResourceId): boolean {
+  return (
+    a.name === b.name &&
+    a.namespace === b.namespace &&
+    a.kind === b.kind &&
+    a.group === b.group &&
+    a.version === b.version
+  );
+}
+
+/** The resources that have the id of this object now. */
+export function withCurrentId(resources: readonly Resource[], object: Obj): Resource[] {
+  const id = currentId(object);
+  return resources.filter((each) => isSameId(currentId(each.object), id));
+}
+
+/** The resources that have or had the id of this object. */
+export function withAnyId(resources: readonly Resource[], object: Obj): Resource[] {
+  const id = currentId(object);
+  return resources.filter((each) => allIds(each).some((other) => isSameId(other, id)));
+}
+
+export function append(resources: Resource[], resource: Resource): void {
+  if (withCurrentId(resources, resource.object).length > 0)
+    throw new CliError(`may not add resource with an already registered id: ${idOf(resource.object)}`);
+  resources.push(resource);
 }
 
 /** Adds the location to an error. */
@@ -41,16 +111,20 @@ export function kindOf(object: Obj): string {
   return str(object, 'kind');
 }
 
-/** `Deployment.v1.apps/web.[noNs]`: the object in error messages. Models resid.ResId. */
-export function idOf(object: Obj): string {
+/** `Deployment.v1.apps` */
+export function kindText(object: Obj): string {
   const { group, version } = splitApiVersion(str(object, 'apiVersion'));
-  const namespace = str(object, 'metadata', 'namespace') || '[noNs]';
-  return `${[kindOf(object), version, group || '[noGrp]'].join('.')}/${nameOf(object)}.${namespace}`;
+  return [kindOf(object) || '[noKind]', version || '[noVer]', group || '[noGrp]'].join('.');
+}
+
+/** `Deployment.v1.apps/web.[noNs]`: the object in error messages. */
+export function idOf(object: Obj): string {
+  return `${kindText(object)}/${nameOf(object) || '[noName]'}.${namespaceOf(object) || '[noNs]'}`;
 }
 
 /** Whether the resource has or had this name. */
 export function hasName(resource: Resource, name: string): boolean {
-  return nameOf(resource.object) === name || resource.names.includes(name);
+  return allIds(resource).some((id) => id.name === name);
 }
 
 export function change(resource: Resource, path: readonly string[], value: unknown): void {

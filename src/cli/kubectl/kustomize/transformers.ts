@@ -1,23 +1,28 @@
 import type { Json } from '../../../lib/json.ts';
 import { CliError } from '../errors.ts';
-import { at, bool, list, nameOf, num, record, str, stringMap } from '../object.ts';
+import { bool, list, num, record, str, stringMap } from '../object.ts';
 import type { Obj } from '../server.ts';
-import { mapped, rename } from './references.ts';
-import { change, hasName, isNamespaced, kindOf, type Resource } from './resource.ts';
+import { changeField, fieldSpecsOf, isOfKind, type FieldSpec } from './field-spec.ts';
+import { ALL_LABELS, ANNOTATIONS, OWN_LABELS, TEMPLATE_LABELS } from './label-fields.ts';
+import { setNamespace } from './namespace.ts';
+import { change, hasName, kindOf, originalId, rememberId, type Resource } from './resource.ts';
 
 /** Applies the changes for all resources in upstream's order. */
-export function transform(resources: readonly Resource[], kustomization: Obj): void {
-  setNamespace(resources, str(kustomization, 'namespace'));
-  const [prefix, suffix] = [str(kustomization, 'namePrefix'), str(kustomization, 'nameSuffix')];
-  rename(resources, ({ object }) =>
-    NAMES_KEPT.includes(kindOf(object)) ? nameOf(object) : `${prefix}${nameOf(object)}${suffix}`,
-  );
+export function transform(
+  resources: readonly Resource[],
+  kustomization: Obj,
+  namespaceFields: readonly FieldSpec[],
+): void {
+  setNamespace(resources, str(kustomization, 'namespace'), { fields: namespaceFields });
+  addAffix(resources, 'prefix', str(kustomization, 'namePrefix'), [{ path: NAME }]);
+  addAffix(resources, 'suffix', str(kustomization, 'nameSuffix'), [{ path: NAME }]);
   for (const each of list(kustomization, 'labels')) {
-    const selectors = bool(each, 'includeSelectors');
-    addLabels(resources, stringMap(each, 'pairs'), selectors, selectors || bool(each, 'includeTemplates'));
+    const own = bool(each, 'includeTemplates') ? TEMPLATE_LABELS : OWN_LABELS;
+    const fields = [...(bool(each, 'includeSelectors') ? ALL_LABELS : own), ...fieldSpecsOf(each, 'fields')];
+    addPairs(resources, stringMap(each, 'pairs'), fields);
   }
-  addLabels(resources, stringMap(kustomization, 'commonLabels'), true, true);
-  addAnnotations(resources, stringMap(kustomization, 'commonAnnotations'));
+  addPairs(resources, stringMap(kustomization, 'commonLabels'), ALL_LABELS);
+  addPairs(resources, stringMap(kustomization, 'commonAnnotations'), ANNOTATIONS);
 }
 
 /** Applies the last changes, which find resources by any earlier name. */
@@ -36,84 +41,40 @@ export function setCountsAndImages(resources: readonly Resource[], kustomization
     for (const resource of resources)
       for (const spec of TEMPLATES)
         for (const field of ['containers', 'initContainers'])
-          resource.object = mapped(resource.object, [...spec, 'spec', field, '[]', 'image'], work) as Obj;
+          changeField(resource, { path: [...spec, 'spec', field, 'image'].join('/') }, work);
   }
 }
 
+const NAME = 'metadata/name';
 const NAMES_KEPT = ['APIService', 'CustomResourceDefinition', 'Namespace'];
 const SCALED = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'];
 const TEMPLATES = [[], ['spec', 'template'], ['spec', 'jobTemplate', 'spec', 'template']];
 
-function setNamespace(resources: readonly Resource[], namespace: string): void {
-  if (namespace === '') return;
-  rename(resources, ({ object }) => (kindOf(object) === 'Namespace' ? namespace : nameOf(object)));
+export function addAffix(
+  resources: readonly Resource[],
+  side: 'prefix' | 'suffix',
+  affix: string,
+  fields: readonly FieldSpec[],
+): void {
+  if (affix === '') return;
   for (const resource of resources) {
-    if (isNamespaced(resource.object)) change(resource, ['metadata', 'namespace'], namespace);
-    resource.object = mapped(resource.object, ['subjects', '[]'], (subject) => {
-      const account = str(subject, 'kind') === 'ServiceAccount';
-      const known =
-        str(subject, 'name') === 'default' ||
-        resources.some(
-          ({ object }) =>
-            kindOf(object) === 'ServiceAccount' &&
-            nameOf(object) === str(subject, 'name') &&
-            ['', namespace].includes(str(subject, 'namespace')),
-        );
-      return account && known ? { ...(subject as Obj), namespace } : subject;
-    }) as Obj;
+    const id = originalId(resource);
+    if (NAMES_KEPT.includes(id.kind)) continue;
+    for (const field of fields.filter((each) => isOfKind(id, each))) {
+      if (field.path === NAME) {
+        rememberId(resource);
+        (side === 'prefix' ? resource.prefixes : resource.suffixes).push(affix);
+      }
+      changeField(resource, field, (value) => (side === 'prefix' ? affix + str(value) : str(value) + affix));
+    }
   }
 }
 
-/** The path of a workload's pod selector. */
-function selectorPath(object: Obj): readonly string[] | undefined {
-  switch (kindOf(object)) {
-    case 'Service':
-    case 'ReplicationController':
-      return ['spec', 'selector'];
-    case 'DaemonSet':
-    case 'Deployment':
-    case 'ReplicaSet':
-    case 'StatefulSet':
-      return ['spec', 'selector', 'matchLabels'];
-    case 'NetworkPolicy':
-      return ['spec', 'podSelector', 'matchLabels'];
-    case 'PodDisruptionBudget':
-      return at(object, 'spec', 'selector', 'matchLabels') === undefined
-        ? undefined
-        : ['spec', 'selector', 'matchLabels'];
-    default:
-      return undefined;
-  }
-}
-
-type Labels = Readonly<Record<string, string>>;
-
-function addTo(resource: Resource, path: readonly string[], labels: Labels): void {
-  change(resource, path, { ...record(resource.object, ...path), ...labels });
-}
-
-function addLabels(resources: readonly Resource[], labels: Labels, selectors: boolean, templates: boolean): void {
-  if (Object.keys(labels).length === 0) return;
-  for (const resource of resources) {
-    addTo(resource, ['metadata', 'labels'], labels);
-    const selector = selectors ? selectorPath(resource.object) : undefined;
-    // A service without a selector stays without one.
-    if (selector !== undefined && (kindOf(resource.object) !== 'Service' || at(resource.object, ...selector)))
-      addTo(resource, selector, labels);
-    if (!templates) continue;
-    for (const path of TEMPLATES.slice(1))
-      if (at(resource.object, ...path) !== undefined) addTo(resource, [...path, 'metadata', 'labels'], labels);
-  }
-}
-
-function addAnnotations(resources: readonly Resource[], annotations: Labels): void {
-  if (Object.keys(annotations).length === 0) return;
-  for (const resource of resources) {
-    addTo(resource, ['metadata', 'annotations'], annotations);
-    for (const path of TEMPLATES.slice(1))
-      if (at(resource.object, ...path) !== undefined)
-        addTo(resource, [...path, 'metadata', 'annotations'], annotations);
-  }
+/** Adds labels or annotations to the fields. */
+export function addPairs(resources: readonly Resource[], pairs: Obj, fields: readonly FieldSpec[]): void {
+  if (Object.keys(pairs).length === 0) return;
+  for (const resource of resources)
+    for (const field of fields) changeField(resource, field, (value) => ({ ...record(value), ...pairs }));
 }
 
 /** Models api/internal/image. */
