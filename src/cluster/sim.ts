@@ -3,6 +3,7 @@
 // sim -- --etcd --seed N [--seconds S]`: runs etcd alone under constant faults. `npm run sim -- --recording FILE [--placement
 // in-thread|pool]`: replays a saved run and exits with code 1 if the result differs.
 import { readFileSync } from 'node:fs';
+import { decodeText } from '../lib/decode-text.ts';
 import { parseFlags } from '../lib/flags.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import type { Placement } from '../sim/placement/placement.ts';
@@ -60,7 +61,7 @@ async function runEtcd(): Promise<boolean> {
 
 async function replayFile(file: string): Promise<boolean> {
   try {
-    const recording = parseRecording(readFileSync(file, 'utf8'));
+    const recording = parseRecording(decodeText(readFileSync(file)));
     const report = await replayRecording(recording, placementOf(flags.get('placement') ?? 'in-thread'));
     console.log(JSON.stringify(report));
     if (!report.same) console.error(`the recording says ${recording.hash}: it is of another version, or was changed`);

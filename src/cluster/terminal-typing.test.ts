@@ -90,6 +90,26 @@ describe('typing into a terminal', () => {
     expect(screen()).toContain('Receiving objects: 100% (1/1), done.\nkind: Pod\n');
   });
 
+  it.each([
+    ['$ echo hi', 'the leading "$" is the prompt'],
+    ['ls “my file”', 'smart quotes'],
+    ['cat ‘notes.txt’', 'smart quotes'],
+    ['ls –l', 'a long dash'],
+    ['kubectl version —client', 'a long dash'],
+    ['ls\u00a0-l', 'a no-break space'],
+    ['ls\u200b', 'an invisible character'],
+  ])('gives one hint after the pasted line %j fails', async (line, hint) => {
+    await type(line);
+    expect(screen().match(/^hint: .*/gm)).toEqual([expect.stringContaining(hint)]);
+  });
+
+  it('gives no hint after a success, an ordinary failure or Ctrl-C', async () => {
+    await type('echo “a” –b\u00a0c', 'ls missing', 'echo “a”; sleep 60');
+    tell({ kind: 'interrupt' });
+    await type();
+    expect(screen()).not.toContain('hint:');
+  });
+
   it('ends with exit or Ctrl-D, and begins anew with the next line', async () => {
     await type('X=2', 'exit', 'echo "$X."');
     expect(screen()).toBe('X=2\nlaptop:~$ exit\n[exit]echo "$X."\n.\nlaptop:~$ ');

@@ -18,3 +18,8 @@ const MARK = /^(?:\ufeff|\udcff\udcfe|\udcfe\udcff)/;
 export function decodeFileText(content: string): string {
   return MARK.test(content) ? decodeText(textToBytes(content)) : content;
 }
+
+/** The text of a simulated file with LF at the end of each line. */
+export function normalText(content: string): string {
+  return decodeFileText(content).replaceAll(/\r\n?/g, '\n');
+}

@@ -1,5 +1,6 @@
 import { isAlias, isMap, isScalar, isSeq, parseDocument } from 'yaml';
 import type { Document, Node, YAMLError } from 'yaml';
+import { normalText } from './decode-text.ts';
 import { isObject, setOwn } from './json.ts';
 import { resolvePlain } from './yaml-scalar.ts';
 
@@ -9,7 +10,8 @@ export class YamlError extends Error {
 }
 
 /** Reads one YAML document as sigs.k8s.io/yaml does: YAML 1.1, with all keys as strings. */
-export function parseYaml(text: string): unknown {
+export function parseYaml(content: string): unknown {
+  const text = normalText(content);
   const tab = leadingTab(text);
   if (tab !== undefined) throw new YamlError(located(tab, 'found character that cannot start any token', true));
   const document = parseDocument(text, {
@@ -27,7 +29,7 @@ export function parseYaml(text: string): unknown {
 
 /** Splits a stream at lines that start with `---`, as kubectl does before it parses each document. */
 export function splitYamlDocuments(text: string): string[] {
-  return text.split(/^---(?=[ \t]*(?:#.*)?$)[^\n]*\n?/m);
+  return normalText(text).split(/^---(?=[ \t]*(?:#.*)?$)[^\n]*\n?/m);
 }
 
 function toData(node: Node, document: Document, open: Set<Node>): unknown {

@@ -1,3 +1,4 @@
+import { isObject, type Json } from '../../lib/json.ts';
 import { parseJson } from '../../lib/json-int64.ts';
 import { createThreeWayMergePatch } from '../../api/patch/merge-patch.ts';
 import { createThreeWayPatch } from '../../api/patch/strategic-diff.ts';
@@ -21,6 +22,19 @@ export function withLastApplied(object: Obj): Obj {
 export function withLastAppliedAsMade(object: Obj): Obj {
   const annotations = { ...annotationsOf(object), [LAST_APPLIED]: `${goJson(object)}\n` };
   return withValue(object, ['metadata', 'annotations'], annotations);
+}
+
+/** In a patch, null removes a key. So apply also leaves such keys out when it creates an object. */
+export function withoutNulls(object: Obj): Obj {
+  const pruned = (value: Json): Json => {
+    if (Array.isArray(value)) return value.map(pruned);
+    return isObject(value) ? withoutNulls(value as Obj) : value;
+  };
+  return Object.fromEntries(
+    Object.entries(object).flatMap(([key, value]) =>
+      value === null || value === undefined ? [] : [[key, pruned(value)]],
+    ),
+  );
 }
 
 export function lastApplied(object: Obj): Obj | undefined {

@@ -1,3 +1,4 @@
+import { decodeFileText } from '../../lib/decode-text.ts';
 import { isObject } from '../../lib/json.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { sortedStrings } from '../../lib/order.ts';
@@ -78,7 +79,7 @@ function globbed(io: KubectlIo, pattern: string): string[] {
 /** All documents of a text. Throws CliError with kubectl's text. */
 export function parseManifest(source: string, text: string): Document[] {
   const documents: Document[] = [];
-  for (const value of parseDocuments(source, text)) {
+  for (const value of parseDocuments(source, decodeFileText(text))) {
     if (value === null || value === undefined) continue;
     documents.push({ source, value });
   }

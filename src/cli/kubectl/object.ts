@@ -48,7 +48,7 @@ export function record(value: unknown, ...path: readonly (string | number)[]): J
 
 export function stringMap(value: unknown, ...path: readonly (string | number)[]): Readonly<Record<string, string>> {
   const result: Record<string, string> = {};
-  for (const [key, each] of Object.entries(record(value, ...path))) setOwn(result, key, String(each));
+  for (const [key, each] of Object.entries(record(value, ...path))) setOwn(result, key, String(each ?? ''));
   return result;
 }
 

@@ -15,6 +15,7 @@ import type { CacheEntry } from '../kubectl/io.ts';
 import { sessionCommands } from './commands.ts';
 import { ETCD_PKI, HOME } from './home.ts';
 import type { TerminalOutput, TerminalRequest } from './messages.ts';
+import { pasteHint } from './paste-hint.ts';
 import { PROFILE } from './profile.ts';
 
 const HISTORY_LIMIT = 500;
@@ -137,13 +138,15 @@ export class Session {
     this.#running = running;
     env.because(env.step({ by: 'terminal', line: script }), () =>
       env.spawn(async () => {
-        await runTask(shell.task, async () => {
+        const code = await runTask(shell.task, async () => {
           if (!shell.functions.has('dirs')) await shell.runScript(PROFILE);
           return shell.runScript(faultWords(script));
         });
         if (this.#running !== running) return;
         this.#running = undefined;
         this.#shell = shell;
+        const hint = pasteHint(script, code);
+        if (hint !== '') this.#send({ session: this.id, kind: 'output', text: hint });
         this.#showPrompt();
         this.#typedAhead(input.takeRest());
       }),

@@ -7,6 +7,7 @@ import { RpcFailure, type HttpClient } from '../../sim/http.ts';
 import { runOnMachine, type Outcome, type RunRequest } from '../../unix/machine-shell.ts';
 import { readAll } from '../../unix/pipe.ts';
 import type { Task } from '../../unix/task.ts';
+import { pasteHint } from './paste-hint.ts';
 import type { Session } from './session.ts';
 
 const SSH_TIMEOUT = 10 * SECOND;
@@ -144,7 +145,10 @@ class Machine {
       this.#session.prompt(`${this.#name}:${cwd.replace(/^\/root(?=\/|$)/, '~')}# `);
       const line = await task.wait(task.stdin.readLine());
       if (line === undefined || /^\s*(exit|logout)\s*$/.test(line)) break;
-      if (line.trim() !== '') ({ code, cwd } = await this.run({ command: line.trim(), cwd }));
+      if (line.trim() === '') continue;
+      ({ code, cwd } = await this.run({ command: line.trim(), cwd }));
+      const hint = code === FAILED ? '' : pasteHint(line, code);
+      if (hint !== '') await task.printError(hint);
     }
     if (code !== FAILED) await task.print(`Connection to ${this.#name} closed.\n`);
     return code;

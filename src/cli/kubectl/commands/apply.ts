@@ -1,5 +1,12 @@
 import { stringifyJson } from '../../../lib/json-int64.ts';
-import { applyPatch, isBeingDeleted, isEmptyPatch, LAST_APPLIED, withLastApplied } from '../apply-object.ts';
+import {
+  applyPatch,
+  isBeingDeleted,
+  isEmptyPatch,
+  LAST_APPLIED,
+  withLastApplied,
+  withoutNulls,
+} from '../apply-object.ts';
 import type { Command, Context } from '../command.ts';
 import { ALL_FLAG, CASCADE_FLAG, fieldManagerFlag, FILE_FLAGS, SELECTOR_FLAG } from '../common-flags.ts';
 import { deleteOptions, propagationOf } from '../deletion.ts';
@@ -172,7 +179,7 @@ function retrievingError(error: Error, prefix: string): Error {
 }
 
 async function createOne(context: Context, target: Target, dryRun: DryRun): Promise<Obj> {
-  const body = withLastApplied(recorded(context, target.object ?? {}));
+  const body = withoutNulls(withLastApplied(recorded(context, target.object ?? {})));
   if (dryRun === 'client') return body;
   const query = {
     dryRun: dryRunQuery(dryRun),

@@ -1,3 +1,4 @@
+import { decodeFileText } from '../../../lib/decode-text.ts';
 import { parseJson, stringifyJson } from '../../../lib/json-int64.ts';
 import { applyJsonPatch } from '../../../api/patch/json-patch.ts';
 import { applyMergePatch } from '../../../api/patch/merge-patch.ts';
@@ -94,8 +95,9 @@ function patchText(context: Context): string {
   if (file === '' && given === '')
     throw new CliError('must specify --patch or --patch-file containing the contents of the patch');
   if (file !== '' && given !== '') throw new CliError('cannot specify --patch and --patch-file together');
-  const text = file === '' ? given : context.io.files.read(file);
-  if (text === undefined) throw new CliError(`unable to read patch file: open ${file}: no such file or directory`);
+  const content = file === '' ? given : context.io.files.read(file);
+  if (content === undefined) throw new CliError(`unable to read patch file: open ${file}: no such file or directory`);
+  const text = decodeFileText(content);
   if (/^\s*[{[]/.test(text)) return text;
   try {
     return stringifyJson(parseYaml(text));

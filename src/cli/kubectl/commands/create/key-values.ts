@@ -1,5 +1,7 @@
 import { configMapKey, envVarName } from '../../../../api/names.ts';
+import { textToBytes } from '../../../../lib/byte-text.ts';
 import type { Context } from '../../command.ts';
+import { envLines, isUtf8 } from '../../env-lines.ts';
 import { CliError } from '../../errors.ts';
 import type { FlagSpec } from '../../flags.ts';
 import { goQuote } from '../../../text/go-quote.ts';
@@ -74,10 +76,14 @@ function fromFile(context: Context, source: string, add: Add): void {
 function fromEnvFile(context: Context, path: string, add: Add): void {
   const text = context.io.files.read(path);
   if (text === undefined) throw new CliError(`error reading ${path}: no such file or directory`);
-  for (const raw of text.split('\n')) {
+  for (const [index, raw] of envLines(text).entries()) {
+    if (!isUtf8(raw))
+      throw new CliError(
+        `env file ${path} contains invalid utf8 bytes at line ${index + 1}: [${textToBytes(raw).join(' ')}]`,
+      );
     const line = raw.trimStart();
     if (line === '' || line.startsWith('#')) continue;
-    const [, key = '', value] = /^([^=]*)(?:=(.*))?$/.exec(line) ?? [];
+    const [, key = '', value] = /^([^=]*)(?:=(.*))?$/s.exec(line) ?? [];
     const problems = envVarName(key);
     if (problems.length > 0) throw new CliError(`${goQuote(key)} is not a valid key name: ${problems.join(';')}`);
     // The value of a name alone is kubectl's own variable, and it has none here.

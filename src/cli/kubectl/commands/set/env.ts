@@ -1,4 +1,5 @@
 // Models kubectl/pkg/cmd/set/set_env.go.
+import { envLines } from '../../env-lines.ts';
 import { decodeBase64 } from '../../../../api/base64.ts';
 import { deepEqual } from '../../../../lib/json.ts';
 import { metadataField } from '../../../../api/field-refs.ts';
@@ -54,7 +55,7 @@ async function runEnv(context: Context): Promise<void> {
     throw new CliError('one or more resources must be specified as <resource> <name> or <resource>/<name>');
   if (context.flags.string('from') === '' && context.flags.list('keys').length > 0)
     throw new CliError('when specifying --keys, a configmap or secret must be provided with --from');
-  const lines = words.includes('-') ? (await context.io.stdin.readAll()).split('\n') : [];
+  const lines = words.includes('-') ? envLines(await context.io.stdin.readAll()) : [];
   const typed = changesOf([...words.filter((word) => word !== '-'), ...lines.filter((line) => line.includes('='))]);
   const from = context.flags.string('from');
   const changes = from === '' ? typed : { ...typed, set: [...typed.set, ...(await variablesFrom(context, from))] };
