@@ -19,6 +19,8 @@ export interface BuildStep {
   readonly output: string;
   /** The name or number of its stage. */
   readonly stage: string;
+  /** The reason why the builder did not execute the step, or not all of it. */
+  readonly notExecuted?: string;
 }
 
 export interface BuildAnswer {
@@ -27,6 +29,8 @@ export interface BuildAnswer {
   readonly image?: { readonly image: string };
   /** The size of its layers. */
   readonly bytes?: number;
+  /** The reason why a stand-in replaces the image's program. */
+  readonly standIn?: string;
   readonly problem?: string;
 }
 

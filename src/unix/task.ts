@@ -68,10 +68,21 @@ export interface ContainerContext {
   /** The name of the image's content, and the programs of another image: copies of programs need them. */
   readonly program?: string;
   programsOf?(program: string): Promise<CommandTable | undefined>;
+  /** The pod and image of a container, with the ports that both declare. A stand-in shows and uses them. */
+  readonly workload?: Workload;
+  /** A build learns that Kubarium did not execute a program. */
+  onNotExecuted?(reason: string): void;
   readonly tasks: Map<number, Task>;
   /** Measures and limits what the processes use. The machine's own processes have none. */
   readonly group?: ControlGroup;
   nextPid: number;
+}
+
+export interface Workload {
+  readonly pod: string;
+  readonly image: string;
+  readonly imagePorts?: string;
+  readonly podPorts: readonly number[];
 }
 
 export interface TaskStart {

@@ -99,6 +99,7 @@ export async function containerConfig(
       [CONTAINER_ANNOTATION.messagePath]: container.terminationMessagePath ?? '/dev/termination-log',
       [CONTAINER_ANNOTATION.messagePolicy]: container.terminationMessagePolicy ?? 'File',
       [CONTAINER_ANNOTATION.grace]: String(pod.spec.terminationGracePeriodSeconds ?? 30),
+      ...(container.ports === undefined ? {} : { [CONTAINER_ANNOTATION.ports]: JSON.stringify(container.ports) }),
     },
     ...(container.stdin === true ? { stdin: true } : {}),
     ...(container.tty === true ? { tty: true } : {}),

@@ -25,6 +25,7 @@ export const CONTAINER_ANNOTATION = {
   messagePath: 'io.kubernetes.container.terminationMessagePath',
   messagePolicy: 'io.kubernetes.container.terminationMessagePolicy',
   grace: 'io.kubernetes.pod.terminationGracePeriod',
+  ports: 'io.kubernetes.container.ports',
   preStop: 'io.kubernetes.container.preStopHandler',
 } as const;
 

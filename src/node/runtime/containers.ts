@@ -22,10 +22,11 @@ import type { ImageStore } from './image-store.ts';
 import { mountPoints, unpack } from './image-volumes.ts';
 import type { ImageFamily } from './images/image.ts';
 import { contentOf, workerProgram, type ImageContent } from './images/index.ts';
+import { announcedPorts } from './images/stand-in/notice.ts';
 import type { Logs } from './logs.ts';
 import { decodeContainer, RecordStore, type ContainerRecord } from './records.ts';
 import type { Sandboxes } from './sandboxes.ts';
-import { simulationOf } from './simulation.ts';
+import { simulationOf, workloadOf } from './simulation.ts';
 
 /** Time to create a container's snapshot and start its shim. */
 const CREATE_TIME = 20 * MILLISECOND;
@@ -207,9 +208,19 @@ export class Containers {
       exit: (status) => this.#exited(id, logPath, status),
       output: (text, stream) => {
         this.#parts.logs.write(logPath, text, stream);
+        this.#noteStandIn(id, announcedPorts(text));
         for (const on of this.#outputHandlers.get(id) ?? []) on(text, stream);
       },
     });
+  }
+
+  /** A script may start a stand-in at any time. Its first log line tells the runtime. */
+  #noteStandIn(id: string, standInPorts: readonly number[] | undefined): void {
+    const record = standInPorts && this.#records.get(id);
+    if (standInPorts === undefined || record?.state !== 'CONTAINER_RUNNING') return;
+    if (String(record.standInPorts) === String(standInPorts)) return;
+    this.#records.put({ ...record, standInPorts });
+    this.#note(id, 'running');
   }
 
   #exited(id: string, logPath: string, status: ExitStatus): void {
@@ -353,7 +364,7 @@ export class Containers {
   }
 
   #note(id: string, state: 'created' | 'running' | 'stopping' | 'exited', code?: number): void {
-    const { config, image } = this.must(id);
+    const { config, image, standInPorts } = this.must(id);
     const label = (name: string): string => config.labels[`io.kubernetes.${name}`] ?? '';
     this.#env.trace({
       type: 'container',
@@ -364,7 +375,7 @@ export class Containers {
       node: this.#env.host,
       state,
       ...(code === undefined ? {} : { code }),
-      ...simulationOf(this.#parts.images.find(image)?.entry.family),
+      ...simulationOf(this.#parts.images.find(image)?.entry.family, standInPorts),
     });
   }
 }
@@ -425,6 +436,7 @@ function containerArgs(
     version: release.version,
     ...(distribution === undefined ? {} : { distribution }),
     program: family.program,
+    workload: workloadOf(record, image, hostname),
     root: rootOf(record.id),
     mounts,
     files: image.files ?? {},

@@ -28,6 +28,8 @@ export interface ContainerRecord {
   readonly exitCode: number;
   readonly reason: string;
   readonly message: string;
+  /** The ports that a stand-in in the container has announced. */
+  readonly standInPorts?: readonly number[];
 }
 
 export interface ImageRecord {

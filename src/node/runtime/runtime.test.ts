@@ -165,6 +165,23 @@ describe('containerd', () => {
     expect(out).toBe('{"stdout":"up\\n","stderr":"no\\n","exitCode":4}\n5 CONTAINER_EXITED 137 Error\n');
   });
 
+  it.each<[image: string, command: string[], last: object]>([
+    ['busybox', ['sleep', '999'], {}],
+    ['nginx', [], { simulated: 'model' }],
+    ['rancher/rancher', [], { simulated: 'stand-in', standInPorts: [80, 443] }],
+    ['golang', ['sh', '-c', 'sleep 1; go run .'], { simulated: 'stand-in', standInPorts: [8080] }],
+  ])('notes how it simulates %s', async (image, command, last) => {
+    const sim = machine({ story: async (_env, call) => void (await start(call, image, command)) });
+    await sim.runFor(SECOND);
+    sim.input('node/storyteller', 'story');
+    await sim.runFor(20 * SECOND);
+    const notes = sim.trace.flatMap((event) =>
+      event.kind === 'note' && event.note.type === 'container' ? event.note : [],
+    );
+    const { state, simulated, standInPorts } = notes.at(-1) ?? {};
+    expect({ state, simulated, standInPorts }).toEqual({ state: 'running', ...last });
+  });
+
   it('refuses to start a program that the image lacks', async () => {
     const out = await tell({ story: async (_env, call) => void (await start(call, 'busybox', ['foo'])) });
     expect(out).toContain('exec: \\"foo\\": executable file not found in $PATH: unknown');

@@ -1,6 +1,5 @@
 import { lateCommand } from '../late-command.ts';
 import type { Command, CommandTable } from '../task.ts';
-import { findHost } from './find-host.ts';
 import { ifconfig } from './interfaces.ts';
 import { ip, podIp } from './ip.ts';
 import { bindLookup, nslookup } from './name-lookup.ts';
@@ -23,21 +22,7 @@ export const NETWORK_COMMANDS: CommandTable = {
   wget: lateCommand(async () => (await import('./wget.ts')).wget),
 };
 
-/** `getent hosts NAME` */
-const getent: Command = async (task) => {
-  const [, database, ...names] = task.argv;
-  if (database !== 'hosts' && database !== 'ahosts') {
-    await task.printError(`Unknown database: ${database ?? ''}\n`);
-    return 1;
-  }
-  let code = 0;
-  for (const name of names) {
-    const ip = await findHost(task, name);
-    if (ip === undefined) code = 2;
-    else await task.print(`${ip.padEnd(15)} ${name}\n`);
-  }
-  return code;
-};
+export const getent = lateCommand(async () => (await import('./getent.ts')).getent);
 
 export const CURL_COMMANDS: CommandTable = {
   curl: lateCommand(async () => (await import('./curl.ts')).curl),

@@ -70,6 +70,12 @@ const line = (text: string, took: number): string => {
   return ` => ${text.length > room - 5 ? `${text.slice(0, room - 8)}...` : text}`.padEnd(room) + `${seconds}\n`;
 };
 
+/** BuildKit hides the output of successful steps. Users must still see what Kubarium left out. */
+function remarksOn({ notExecuted, output }: BuildStep): readonly string[] {
+  if (notExecuted !== undefined) return [` => => NOT EXECUTED: ${notExecuted}\n`];
+  return output.split('\n').flatMap((text) => (/^Kubarium (?:ignores|installs) /.test(text) ? ` => => ${text}\n` : []));
+}
+
 /** Models BuildKit's progress at its end. */
 function report(steps: readonly BuildStep[], name: string, id: string, failed: boolean): string {
   const took = steps.reduce((sum, step) => sum + step.took, 0);
@@ -86,7 +92,7 @@ function report(steps: readonly BuildStep[], name: string, id: string, failed: b
     `${head.padEnd(WIDTH - 14)}docker:default\n`,
     line('[internal] load build definition from Dockerfile', 0),
     line('[internal] load build context', 0),
-    ...steps.map(({ took: time }, i) => line(titles[i] ?? '', time)),
+    ...steps.flatMap((step, i) => [line(titles[i] ?? '', step.took), ...remarksOn(step)]),
     ...(failed
       ? []
       : [line('exporting to image', 0), line(`=> writing image sha256:${id}`, 0), line(`=> naming to ${name}`, 0)]),
@@ -120,7 +126,7 @@ export async function build(task: Task, words: readonly string[]): Promise<Local
   };
   const answer = await askRegistry(task, { method: 'POST', path: BUILD_PATH, body: JSON.stringify(request) });
   if (answer === undefined) return undefined;
-  const { steps, image, bytes = 0, problem }: BuildAnswer = JSON.parse(answer.body);
+  const { steps, image, bytes = 0, standIn, problem }: BuildAnswer = JSON.parse(answer.body);
   const id = task.env.random.hex(64);
   await task.printError(report(steps, name, id, image === undefined));
   if (image === undefined) {
@@ -130,6 +136,10 @@ export async function build(task: Task, words: readonly string[]): Promise<Local
     await task.printError(`ERROR: failed to build: ${problem ?? ''}\n`);
     return undefined;
   }
+  if (standIn !== undefined)
+    await task.printError(
+      `WARNING: This image is a stand-in, because ${standIn}.\nIts containers answer on their ports, but your program does not run.\n`,
+    );
   const made = { id, bytes, createdAt: task.env.now() };
   const images = [name, ...others].map((one): LocalImage => ({
     ...made,

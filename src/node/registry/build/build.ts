@@ -20,6 +20,7 @@ import { customEntry } from '../../runtime/images/custom/definition.ts';
 import { formatReference, parseReference, type ImageConfig } from '../../runtime/images/image.ts';
 import { contentOf } from '../../runtime/images/index.ts';
 import { findRelease, type CatalogueEntry } from '../../runtime/images/releases.ts';
+import { STAND_IN } from '../../runtime/images/stand-in/notice.ts';
 import type { Uploads } from '../uploads.ts';
 import { DockerfileError, expand, pairsOf, parseDockerfile, type Instruction } from './dockerfile.ts';
 import { matching } from './context-files.ts';
@@ -36,7 +37,11 @@ interface Stage {
   readonly files: Readonly<Record<string, string>>;
   readonly root: string;
   readonly vars: Map<string, string>;
+  /** Commands of the base image that start a stand-in. */
+  readonly standIns: readonly string[];
   config: ImageConfig;
+  /** A step of the stage was not executed, so files may be missing. */
+  incomplete: boolean;
 }
 
 class BuildError extends Error {
@@ -55,6 +60,7 @@ export async function build(env: Env, uploads: Uploads, request: BuildRequest): 
       const output: string[] = [];
       const isLayer = LAYERS.has(instruction.name);
       if (isLayer) builder.title = instruction.line;
+      builder.notExecuted = undefined;
       const last = builder.stages.at(-1);
       if (request.target !== undefined && instruction.name === 'FROM' && last?.name === request.target) break;
       try {
@@ -62,12 +68,16 @@ export async function build(env: Env, uploads: Uploads, request: BuildRequest): 
       } finally {
         if (isLayer) {
           const stage = builder.stages.at(-1)?.name ?? '0';
-          steps.push({ title: builder.title, took: env.uptime() - startedAt, output: output.join(''), stage });
+          const { title, notExecuted } = builder;
+          const step = { title, took: env.uptime() - startedAt, output: output.join(''), stage };
+          steps.push(notExecuted === undefined ? step : { ...step, notExecuted });
         }
       }
     }
     const image = builder.image(request.image);
-    return { steps, image, bytes: image.release.layers.reduce((sum, size) => sum + size, 0) };
+    const bytes = image.release.layers.reduce((sum, size) => sum + size, 0);
+    const standIn = builder.standIn();
+    return { steps, image, bytes, ...(standIn === undefined ? {} : { standIn }) };
   } catch (error) {
     if (!(error instanceof BuildError || error instanceof DockerfileError || error instanceof FileError)) throw error;
     return { steps, problem: error.message };
@@ -84,6 +94,8 @@ const RATE = 50_000_000;
 class Builder {
   readonly stages: Stage[] = [];
   title = '';
+  /** The reason why the present step was not executed. */
+  notExecuted: string | undefined;
   readonly #env: Env;
   readonly #uploads: Uploads;
   readonly #files: ReadonlyMap<string, string>;
@@ -110,6 +122,11 @@ class Builder {
     const stage = this.stages.at(-1);
     if (stage === undefined) throw new BuildError('no build stage in current context');
     return stage;
+  }
+
+  #skip(reason: string): void {
+    this.notExecuted ??= reason;
+    this.#stage.incomplete = true;
   }
 
   async follow(instruction: Instruction, say: (text: string) => void): Promise<void> {
@@ -149,6 +166,12 @@ class Builder {
         // The base image's arguments belong to its own entry point.
         const { cmd: _, ...rest } = stage.config;
         stage.config = { ...rest, entrypoint: words ?? shell(text) };
+        return;
+      }
+      case 'EXPOSE': {
+        const ports = value.split(/\s+/).flatMap((word) => /^(\d+)(?:\/tcp)?$/.exec(word)?.[1] ?? []);
+        const earlier = stage.config.ports?.replace(/^(?:-|ends)$/, '') ?? '${PORT}';
+        stage.config = { ...stage.config, ports: [earlier, ...ports].join(' ') };
         return;
       }
       case 'USER':
@@ -205,11 +228,13 @@ class Builder {
       commands: { ...own, ...earlier?.context.commands },
       program,
       programsOf: async (other) => (await contentOf(env, other))?.commands,
+      onNotExecuted: (reason) => this.#skip(reason),
       tasks: new Map(),
       // The first process of a container ends with it.
       nextPid: 7,
     };
-    this.stages.push({ name, entry, context, own, files, root, vars, config: settings });
+    const rest = { standIns: content?.standIns ?? [], config: settings, incomplete: earlier?.incomplete ?? false };
+    this.stages.push({ name, entry, context, own, files, root, vars, ...rest });
   }
 
   #entry(image: string): CatalogueEntry {
@@ -238,7 +263,8 @@ class Builder {
     const { fs } = context;
     const found = lookUp(context.commands, fs, argv[0] ?? '', '/');
     const line = argv.join(' ');
-    const fail = (code: number): never => {
+    const fail = (code: number): void => {
+      if (stage.incomplete) return this.#skip(`it failed with exit code ${code}, and may need an earlier step`);
       throw new BuildError(`failed to solve: process "${line}" did not complete successfully: exit code: ${code}`);
     };
     if ('error' in found) return fail(127);
@@ -256,7 +282,7 @@ class Builder {
       tty: false,
     });
     const code = await runTask(task, found.command);
-    if (code !== 0) return fail(code);
+    if (code !== 0) fail(code);
     // Installed packages belong to the image.
     for (const name of Object.keys(context.commands))
       if (!Object.hasOwn(stage.own, name) && !name.includes('/'))
@@ -276,10 +302,13 @@ class Builder {
     if (document !== undefined) return put(place, document);
     const from = flags.get('from');
     const source = from === undefined ? this.#files : this.#filesFrom(from);
+    const isIncomplete = from !== undefined && this.#isIncomplete(from);
+    stage.incomplete ||= isIncomplete;
     for (const pattern of parts.slice(0, -1)) {
-      if (/^https?:/.test(pattern)) continue;
       const { isFolder, found } = matching(source, pattern);
-      if (found.length === 0)
+      if (/^https?:/.test(pattern)) this.#skip('Kubarium does not download files for a build');
+      else if (found.length === 0 && isIncomplete) this.#skip(`the stage "${from}" did not make ${pattern}`);
+      else if (found.length === 0)
         throw new BuildError(
           `failed to solve: failed to compute cache key: failed to calculate checksum of ref: "/${pattern.replace(/^\.?\//, '')}": not found`,
         );
@@ -293,8 +322,17 @@ class Builder {
     }
   }
 
+  #stageNamed(name: string): Stage | undefined {
+    return this.stages.find((one, i) => one.name === name || String(i) === name);
+  }
+
+  /** Whether a stage or an image may lack files that the real one has. */
+  #isIncomplete(name: string): boolean {
+    return this.#stageNamed(name)?.incomplete ?? /^(?:stand-in|languages\/)/.test(this.#entry(name).family.program);
+  }
+
   #filesFrom(name: string): ReadonlyMap<string, string> {
-    const stage = this.stages.find((one, i) => one.name === name || String(i) === name);
+    const stage = this.#stageNamed(name);
     const files =
       stage === undefined
         ? Object.entries(this.#entry(name).family.config.files ?? {})
@@ -302,9 +340,19 @@ class Builder {
     return new Map(files.map(([path, text]) => [path.replace(/^\//, ''), text]));
   }
 
+  /** The reason why a stand-in replaces the program of the last stage. */
+  standIn(): string | undefined {
+    const { config, entry, incomplete, standIns } = this.#stage;
+    if (incomplete) return 'Kubarium did not execute all of its steps';
+    if (entry?.family.program === STAND_IN) return 'Kubarium does not run the programs of its base image';
+    const words = [...(config.entrypoint ?? []), ...(config.cmd ?? [])].flatMap((word) => word.split(' '));
+    const started = words.find((word) => word !== '' && standIns.includes(word.replace(/^\/usr\/.*\//, '')));
+    return started && `Kubarium does not run "${started}"`;
+  }
+
   /** The last stage as an image. */
   image(name: string): BuiltImage {
-    const { config, entry, files: base } = this.#stage;
+    const { config, entry, files: base, incomplete } = this.#stage;
     const written = filesIn(this.#stage);
     const files = [
       ...Object.entries(base).filter(([path]) => !written.some(([mark]) => mark === whiteoutOf(path))),
@@ -315,7 +363,7 @@ class Builder {
     return {
       image: name,
       family: {
-        program: entry?.family.program ?? 'scratch',
+        program: incomplete ? STAND_IN : (entry?.family.program ?? 'scratch'),
         ...(entry?.family.usage === undefined ? {} : { usage: entry.family.usage }),
         config: { ...config, files: Object.fromEntries(files.filter(([path]) => !path.includes(`/${WHITEOUT}`))) },
       },

@@ -17,6 +17,7 @@ import {
   type CommandTable,
   type ContainerContext,
   type SignalName,
+  type Workload,
 } from '../../../unix/task.ts';
 
 import { processUser } from './user.ts';
@@ -33,6 +34,7 @@ export interface ContainerArgs {
   readonly distribution?: readonly [string, string];
   /** The image's content, as in ImageFamily. */
   readonly program: string;
+  readonly workload: Workload;
   readonly root: string;
   readonly mounts: readonly MountPoint[];
   readonly files: Readonly<Record<string, string>>;
@@ -111,6 +113,7 @@ export function runContainer(
     commands: content.commands,
     program: args.program,
     programsOf,
+    workload: args.workload,
     tasks,
     group,
     nextPid: pidNamespace !== undefined ? env.pid : args.argv.length === 0 ? 2 : 1,

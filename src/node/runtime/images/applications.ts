@@ -10,7 +10,7 @@ interface Details extends Partial<Omit<TagRule, 'versions'>> {
 }
 
 /** `program` is a service of a file in `apps/`: `bookinfo/details`. A text is a command line without quotes. */
-function image(
+export function image(
   repository: string,
   program: string,
   versions: string,
@@ -72,11 +72,8 @@ const emojivoto = (name: string): ImageFamily =>
     exact: true,
   });
 
-const sample = (name: string, program: string, versions: string, cmd: string): ImageFamily =>
+export const sample = (name: string, program: string, versions: string, cmd: string): ImageFamily =>
   image(`gcr.io/google-samples/${name}`, program, versions, cmd, { exact: true });
-
-const book = (name: string, versions: string): ImageFamily =>
-  image(`docker.io/nigelpoulton/${name}`, 'demos/k8sbook', versions, 'node ./app.js', { exact: true });
 
 /** A programming language without an interpreter: its images mostly run shell scripts. */
 const language = (name: string, program: string, versions: string, cmd = 'bash'): ImageFamily =>
@@ -85,7 +82,7 @@ const language = (name: string, program: string, versions: string, cmd = 'bash')
     exact: versions.endsWith('latest'),
   });
 
-/** Images of public demo applications and tutorials. Their programs load when the first container starts. */
+/** Images of public demo applications and of programming languages. Their programs load when the first container starts. */
 export const applications: readonly ImageFamily[] = [
   bookinfo('details-v1', 'ruby details.rb 9080', 30),
   bookinfo('productpage-v1', 'python productpage.py 9080', 45),
@@ -147,14 +144,6 @@ export const applications: readonly ImageFamily[] = [
   ...voting('result', 'node server.js'),
   ...voting('vote', 'gunicorn app:app -b 0.0.0.0:80'),
   ...voting('worker', 'dotnet Worker.dll'),
-
-  image(
-    'ghcr.io/stefanprodan/podinfo',
-    'podinfo/podinfo',
-    '0.* 1.* 2.* 3.* 4.0.0..6 5.0.0..3 5.1.0..4 5.2.0..1 6.0.0..4 6.1.0..8 6.2.0..3 6.3.0..6 6.4.0..1 6.5.0..4 6.6.0..3 6.7.0..1 6.8.0 6.9.0..4 6.10.0..2 6.11.0..2 6.12.0 6.13.0 6.14.0..1',
-    { cmd: ['./podinfo'], workingDir: '/home/app', user: '100' },
-    { usage: { memory: 18 } },
-  ),
 
   image(
     'docker.io/library/wordpress',
@@ -226,32 +215,12 @@ export const applications: readonly ImageFamily[] = [
   ),
 
   sample('gb-frontend', 'guestbook/frontend', 'v1..6 localredis latest', 'apache2-foreground'),
-  sample('hello-frontend', 'demos/hello-frontend', '1.0', 'nginx'),
-  sample('hello-go-gke', 'demos/hello-backend', '1.0', '/usr/bin/hello-go'),
   ...['collect', 'probe'].map((name) =>
     image(`docker.io/calico/star-${name}`, `stars/${name}`, 'v0.1.0', name, {
       exact: true,
       names: { latest: 'v0.1.0', multiarch: 'v0.1.0' },
     }),
   ),
-  image('docker.io/kodekloud/random-error', 'demos/random-error', 'latest', '/app', { exact: true }),
-  image('docker.io/kodekloud/throw-dice', 'demos/throw-dice', 'latest', '/app', { exact: true }),
-  image('gcr.io/heptio-images/ks-guestbook-demo', 'demos/ks-guestbook', '0.1..2', 'apache2-foreground', {
-    exact: true,
-  }),
-
-  book('getting-started-k8s', '1.0 2.0'),
-  book('k8sbook', 'edge 1.0 2.0 latest'),
-  book('qsk-book', '1.0..1'),
-  image('docker.io/dgkanatsios/simpleapp', 'demos/simpleapp', 'latest', 'node server.js', { exact: true }),
-  image(
-    'docker.io/luksa/kubia',
-    'demos/kubia',
-    'v1 v2 latest',
-    { entrypoint: ['node', 'app.js'] },
-    { exact: true, size: 260 },
-  ),
-
   image(
     'docker.io/library/caddy',
     'caddy',
@@ -259,40 +228,6 @@ export const applications: readonly ImageFamily[] = [
     'caddy run --config /etc/caddy/Caddyfile --adapter caddyfile',
     { suffixes: ['alpine'], size: 15 },
   ),
-  ...['quay.io/rhdevelopers/myboot', 'quay.io/burrsutter/myboot', 'docker.io/burrsutter/myboot'].map((repository) =>
-    image(repository, 'myboot/server', 'v1..4 latest', 'java -jar /app/boot-demo-0.0.1.jar', {
-      exact: true,
-      size: 200,
-      usage: { memory: 180 },
-    }),
-  ),
-  ...['docker/whalesay', 'grycap/cowsay', 'rancher/cowsay', 'chuanwen/cowsay'].map((repository) =>
-    image(`docker.io/${repository}`, 'demos/cowsay', 'latest', '/bin/bash', { exact: true }),
-  ),
-  image('docker.io/library/hello-world', 'demos/hello-world', 'latest linux', '/hello', {
-    exact: true,
-    size: 0,
-    usage: { memory: 1 },
-  }),
-  ...[
-    'registry.k8s.io/cuda-vector-add',
-    'registry.k8s.io/e2e-test-images/cuda-vector-add',
-    'nvcr.io/nvidia/k8s/cuda-sample',
-    'nvidia/samples',
-  ].map((name) =>
-    image(
-      name.startsWith('nvidia/') ? `docker.io/${name}` : name,
-      'demos/vector-add',
-      'v0.1 1.0 2.* vectoradd-cuda10.* vectoradd-cuda11.* vectoradd-cuda12.*',
-      './vectorAdd',
-      { exact: true },
-    ),
-  ),
-  image('registry.k8s.io/goproxy', 'demos/goproxy', '0.1', '/goproxy', { exact: true, usage: { memory: 4 }, size: 4 }),
-  image('registry.k8s.io/hpa-example', 'demos/hpa-example', 'latest', 'apache2-foreground', { exact: true, size: 180 }),
-  image('registry.k8s.io/e2e-test-images/kitten', 'demos/kitten', '1.0..8', '/test-webserver', { exact: true }),
-  image('registry.k8s.io/e2e-test-images/nautilus', 'demos/nautilus', '1.0..8', '/test-webserver', { exact: true }),
-
   image(
     'docker.io/library/node',
     'languages/node',
@@ -369,12 +304,6 @@ export const applications: readonly ImageFamily[] = [
     ),
     config: { cmd: [start], workingDir },
   })),
-  language('gcr.io/kodekloud/customimage/jekyll', 'ruby', 'latest', 'bundle exec jekyll serve'),
-  {
-    ...language('gcr.io/kodekloud/customimage/jekyll-serve', 'ruby', 'latest'),
-    config: { cmd: ['bundle', 'exec', 'jekyll', 'serve', '--host', '0.0.0.0'], workingDir: '/site' },
-  },
-  language('docker.io/jekyll/jekyll', 'ruby', '3.* 4.* stable latest', 'jekyll serve'),
   language('ruby', 'ruby', '1.* 2.* 3.*', 'irb'),
   language('rust', 'rustc', '1.*'),
 ];

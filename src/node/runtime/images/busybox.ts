@@ -1,6 +1,6 @@
 import { FILE_COMMANDS } from '../../../unix/commands/files.ts';
 import { FILTER_COMMANDS } from '../../../unix/commands/filters.ts';
-import { CURL_COMMANDS, NETWORK_COMMANDS } from '../../../unix/commands/network.ts';
+import { CURL_COMMANDS, getent, NETWORK_COMMANDS } from '../../../unix/commands/network.ts';
 import { SYSTEM_COMMANDS } from '../../../unix/commands/system.ts';
 import type { CommandTable } from '../../../unix/task.ts';
 import { lateCommand } from '../../../unix/late-command.ts';
@@ -49,12 +49,13 @@ const managers = (...names: readonly Manager[]): CommandTable =>
     names.map((name) => [name, lateCommand(async () => (await import('./packages.ts')).MANAGERS[name])]),
   );
 
-export const ALPINE_COMMANDS: CommandTable = { ...BUSYBOX_COMMANDS, ...managers('apk') };
+export const ALPINE_COMMANDS: CommandTable = { ...BUSYBOX_COMMANDS, getent, ...managers('apk') };
 /** Commands of Debian and images based on it. Images for other distributions share them. */
 export const DEBIAN_COMMANDS: CommandTable = {
   ...SHELL_COMMANDS,
   ...CURL_COMMANDS,
   bash: sh,
+  getent,
   ps: lateCommand(async () => (await import('../../../unix/commands/procps.ts')).ps),
   tar: lateCommand(async () => (await import('../../../unix/commands/archive.ts')).gnuTar),
   ...managers('apk', 'apt', 'apt-get', 'dnf', 'microdnf', 'yum'),

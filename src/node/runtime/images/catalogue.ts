@@ -5,11 +5,10 @@ import { busybox, kubernetesBusybox, testBusybox } from './busybox.ts';
 import { cockroach } from './cockroach/image.ts';
 import { controlPlane } from './control-plane.ts';
 import { crash } from './crash.ts';
+import { dataServices } from './data-services/image.ts';
 import { databases } from './databases.ts';
 import { draExampleDriver } from './dra-example-driver.ts';
-import { echoserver, httpEcho } from './echo-servers.ts';
 import { endToEnd } from './end-to-end.ts';
-import { bootcamp, bootcamp2, helloApp, nodeHello } from './google-samples.ts';
 import { httpd } from './httpd.ts';
 import { envoyImages } from './envoy/image.ts';
 import { haproxy, haproxyIngress } from './haproxy/image.ts';
@@ -20,9 +19,8 @@ import { ingressNginx } from './ingress-nginx/image.ts';
 import { logAgents } from './log-agents/image.ts';
 import { monitoring } from './prometheus/image.ts';
 import { proportionalAutoscaler } from './proportional-autoscaler/image.ts';
-import { sites } from './sites/index.ts';
+import { standIns } from './stand-in/image.ts';
 import { httpsNginx, nginx, nginxSlim, testNginx } from './nginx.ts';
-import { nginxPages } from './nginx-pages.ts';
 import { nonewprivs } from './nonewprivs.ts';
 import { perl } from './perl.ts';
 import { pause } from './pause.ts';
@@ -30,8 +28,8 @@ import { progriumStress, stress, stressNg } from './stress.ts';
 import { vishStress } from './vish-stress.ts';
 import { unprivilegedNginx } from './unprivileged-nginx.ts';
 import { traefik } from './traefik/image.ts';
+import { tutorials } from './tutorials.ts';
 import { vault } from './vault/image.ts';
-import { whoami } from './whoami.ts';
 
 /** All images by repository. */
 export const CATALOGUE: readonly ImageFamily[] = sortBy(
@@ -40,34 +38,28 @@ export const CATALOGUE: readonly ImageFamily[] = sortBy(
     ...applications,
     artifact,
     bash,
-    bootcamp,
-    bootcamp2,
     busybox,
     cockroach,
     ...controlPlane,
     crash,
     curl,
+    ...dataServices,
     ...databases,
     debian,
     dnsutils,
     draExampleDriver,
-    echoserver,
     ...endToEnd,
     ...envoyImages,
     fedora,
     ...haproxy,
     ...haproxyIngress,
-    helloApp,
-    httpEcho,
     httpd,
     httpsNginx,
     ingressNginx,
     ...kongImages,
     kubernetesBusybox,
     nginx,
-    ...nginxPages,
     nginxSlim,
-    nodeHello,
     nonewprivs,
     ...otherLinux,
     pause,
@@ -77,17 +69,17 @@ export const CATALOGUE: readonly ImageFamily[] = sortBy(
     ...logAgents,
     ...monitoring,
     proportionalAutoscaler,
-    ...sites.map(({ family }) => family),
+    ...standIns,
     stress,
     ...stressNg,
     testBusybox,
     testNginx,
     traefik,
+    ...tutorials,
     ubuntu,
     ...unprivilegedNginx,
     ...vault,
     vishStress,
-    whoami,
   ],
   (family) => family.repository,
 );

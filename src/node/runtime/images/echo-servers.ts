@@ -18,13 +18,15 @@ export const echoserver: ImageFamily = {
   tags: { versions: '1.0..10 2.0..5', names: { latest: '1.10' }, exact: true, variants: [{ layers: [43_300_000] }] },
 };
 
+/** Source: hashicorp/http-echo, main.go and handlers.go. */
 const runHttpEcho: Command = async (task) => {
   const text = flag(task, 'text', task.vars.get('ECHO_TEXT') ?? '');
   if (text === '') {
-    await task.printError('Missing -text option!\n');
+    await task.printError('Missing -text option or ECHO_TEXT env var!\n');
     return 127;
   }
   const port = Number(flag(task, 'listen', ':5678').split(':').at(-1));
+  const status = Number(flag(task, 'status-code', '200')) || 200;
   const stamp = (): string => {
     const [date = '', time = ''] = logTime(task.env.now()).replace(':', ' ').split(' ');
     return `${date.split('/').reverse().join('/')} ${time}`;
@@ -34,16 +36,18 @@ const runHttpEcho: Command = async (task) => {
     task,
     port,
     (exchange) => {
-      exchange.respond(200, `${text}\n`, {
+      const isHealth = exchange.request.path === '/health';
+      exchange.respond(isHealth ? 200 : status, isHealth ? '{"status":"ok"}\n' : `${text}\n`, {
         'x-app-name': 'http-echo',
         'x-app-version': '1.0.0',
         date: formatHttpDate(task.env.now()),
         'content-type': 'text/plain; charset=utf-8',
       });
+      if (isHealth) return;
       const { method, path, headers } = exchange.request;
       task.env.spawn(() =>
         task.print(
-          `${stamp()} ${headers['host'] ?? ''} ${exchange.peer} "${method} ${path} HTTP/1.1" 200 ${text.length + 1} "${headers['user-agent'] ?? ''}" 12.3µs\n`,
+          `${stamp()} ${headers['host'] ?? ''} ${exchange.peer} "${method} ${path} HTTP/1.1" ${status} ${text.length + 1} "${headers['user-agent'] ?? ''}" 12.3µs\n`,
         ),
       );
     },
@@ -51,6 +55,7 @@ const runHttpEcho: Command = async (task) => {
   );
 };
 
+/** Source: the image's answer as the tutorials of minikube print it. */
 const runEchoserver: Command = async (task) => {
   const port = 8080;
   return serveUntilStopped(

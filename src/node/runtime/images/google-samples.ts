@@ -50,6 +50,7 @@ function serve(task: Task, port: number, text: () => string, log: (path: string)
   );
 }
 
+/** Source: GoogleCloudPlatform/kubernetes-engine-samples, quickstarts/hello-app/main.go. */
 const runHelloApp: Command = async (task) => {
   const port = Number(task.vars.get('PORT') ?? 8080);
   await logLine(task, `Server listening on port ${port}`);
@@ -62,6 +63,7 @@ const runHelloApp: Command = async (task) => {
   );
 };
 
+/** Source: server.js of the tutorial "Hello Minikube". */
 const runNodeHello: Command = (task) =>
   serve(
     task,
@@ -70,6 +72,7 @@ const runNodeHello: Command = (task) =>
     (path) => task.print(`Received request for URL: ${path}\n`),
   );
 
+/** Source: published copies of the image's server.js. */
 const runBootcamp: Command = async (task) => {
   const { hostname, version = 'v1' } = task.context;
   const started = task.env.uptime();

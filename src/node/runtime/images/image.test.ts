@@ -1,10 +1,15 @@
 import { describe, expect, it } from 'vitest';
+import { SECOND, type Disk } from '../../../sim/env.ts';
+import { createSim } from '../../../sim/testing.ts';
+import { FileSystem } from '../../../unix/file-system.ts';
+import { lookUp } from '../../../unix/task.ts';
 import { CATALOGUE, familyOf } from './catalogue.ts';
 import { contentOf, PROGRAMS, workerProgram } from './index.ts';
 import { formatReference, parseReference } from './image.ts';
 import { digitsOfPi } from './perl.ts';
 import { findRelease, manifestsOf } from './releases.ts';
 import { releasesOf } from './tags.ts';
+import { tutorials } from './tutorials.ts';
 
 describe('references', () => {
   const digest = `sha256:${'0'.repeat(64)}`;
@@ -104,16 +109,35 @@ describe('the catalogue', () => {
 });
 
 describe('programs', () => {
+  it('have own answers for at most 40 tutorial images', () => {
+    expect(tutorials.length).toBeLessThanOrEqual(40);
+    const demos = CATALOGUE.filter(({ program }) => program.startsWith('demos/'));
+    expect(demos.filter((family) => !tutorials.includes(family))).toEqual([]);
+  });
+
   it('have the command that their image starts', async () => {
+    const disks: Disk[] = [];
+    const sim = createSim({
+      hosts: [{ name: 'box', run: { keep: {} } }],
+      programs: { keep: (env) => void disks.push(env.disk) },
+    });
+    await sim.runFor(SECOND);
+    const [disk] = disks;
+    if (disk === undefined) throw new Error('the program did not start');
     const started = CATALOGUE.filter(
       ({ config, ownWorker }) => ownWorker === undefined && (config.entrypoint ?? config.cmd) !== undefined,
     );
     for (const { repository, program, config } of started) {
       const content = await contentOf({ load: (get) => get() }, program);
       const [word = ''] = [...(config.entrypoint ?? []), ...(config.cmd ?? [])];
-      const name = word.startsWith('./') ? `${config.workingDir ?? ''}/${word.slice(2)}` : word;
-      const known = [name, name.split('/').at(-1) ?? ''].some((one) => Object.hasOwn(content?.commands ?? {}, one));
-      expect(known, `${repository}: ${word}`).toBe(true);
+      const files = new Map(Object.entries({ ...content?.files, ...config.files }));
+      const found = lookUp(
+        content?.commands ?? {},
+        new FileSystem(disk, '', files, []),
+        word,
+        config.workingDir ?? '/',
+      );
+      expect.soft(found, `${repository}: ${word}`).toHaveProperty('command');
     }
   });
 });

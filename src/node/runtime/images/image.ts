@@ -42,6 +42,8 @@ export interface ImageConfig {
   readonly stopSignal?: SignalName;
   /** Directories that get an own volume unless the pod mounts one. */
   readonly volumes?: readonly string[];
+  /** The ports of a stand-in, in the form of `stand-in/table.ts`. */
+  readonly ports?: string;
   /** Files besides those of the program. */
   readonly files?: Readonly<Record<string, string>>;
 }

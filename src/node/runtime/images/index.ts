@@ -27,6 +27,8 @@ export interface ImageContent {
   readonly files?: Readonly<Record<string, string>>;
   /** The user of its server in /etc/passwd: `mysql:999`. */
   readonly account?: string;
+  /** Commands that start a stand-in instead of a program. */
+  readonly standIns?: readonly string[];
 }
 
 /** Contents by program name, as in ImageFamily. Control-plane programs have their own workers. */
@@ -59,13 +61,13 @@ const APPS: Readonly<Record<string, () => Services>> = {
   boutique: () => import('./apps/boutique.ts'),
   cassandra: () => import('./apps/cassandra.ts'),
   components: () => import('./components/tools.ts'),
+  'data-services': () => import('./data-services/program.ts'),
   demos: () => import('./apps/demos.ts'),
   emojivoto: () => import('./apps/emojivoto.ts'),
   guestbook: () => import('./apps/guestbook.ts'),
   languages: () => import('./apps/languages.ts'),
   myboot: () => import('./apps/myboot.ts'),
   podinfo: () => import('./apps/podinfo.ts'),
-  sites: () => import('./sites/program.ts'),
   'sock-shop': () => import('./apps/sock-shop.ts'),
   stars: () => import('./apps/stars.ts'),
   voting: () => import('./apps/voting.ts'),
@@ -121,6 +123,7 @@ const LATE: Readonly<Record<string, () => Promise<{ readonly content: ImageConte
   provisioner: () => import('./provisioner/program.ts'),
   rabbitmq: () => import('./rabbitmq/rabbitmq.ts'),
   redis: () => import('./redis/redis.ts'),
+  'stand-in': () => import('./stand-in/program.ts'),
   toolbox: () => import('./toolbox.ts'),
   traefik: () => import('./traefik/traefik.ts'),
   vault: () => import('./vault/server.ts'),

@@ -45,15 +45,16 @@ const starter: Command = (task) =>
 
 /** Packages without a command that Kubarium has. */
 const OTHERS =
-  'bsdmainutils build-essential build-base cifs-utils cron dialog file findutils g++ gawk gcc gettext gettext-base git-lfs gpg groff iperf iperf3 kmod lib32gcc-s1 libpq-dev locales lsb-release lsof ltrace make man-db mtr musl-dev nfs-common nfs-utils nmap openssh openssh-client openssh-server openssl psmisc python3-dev python3-venv rsync screen shadow socat software-properties-common strace sysstat tar tcpdump tmux traceroute tzdata unzip util-linux xz-utils zip zsh';
+  'bsdmainutils libc6-compat libffi-dev libssl-dev libstdc++ linux-headers build-essential build-base cifs-utils cron dialog file findutils g++ gawk gcc gettext gettext-base git-lfs gpg groff iperf iperf3 kmod lib32gcc-s1 libpq-dev locales lsb-release lsof ltrace make man-db mtr musl-dev nfs-common nfs-utils nmap openssh openssh-client openssh-server openssl psmisc python3-dev python3-venv rsync screen shadow socat software-properties-common strace sysstat tar tcpdump tmux traceroute tzdata unzip util-linux xz-utils zip zsh';
 
 const PACKAGES: Readonly<Record<string, Package>> = {
-  ...Object.fromEntries(OTHERS.split(' ').map((name) => [name, ['1.0.2'] as const])),
+  ...Object.fromEntries(OTHERS.split(' ').map((name) => [name, ['stand-in'] as const])),
   apache2: ['2.4.65', httpd],
   git: ['2.47.3', git],
   httpd: ['2.4.62', httpd],
   nodejs: ['20.19.2', () => languages('node')],
   npm: ['10.9.2', () => languages('node')],
+  'py3-pip': ['25.1.1', () => languages('python')],
   python3: ['3.13.5', () => languages('python')],
   'python3-pip': ['25.1.1', () => languages('python')],
   'apache2-utils': ['2.4.65', { ab }],
@@ -121,6 +122,11 @@ export async function everyPackage(): Promise<ImageContent> {
 /** Adds the commands to the container. They end with it, as its other changes do. */
 async function install(task: Task, names: readonly string[]): Promise<readonly Chosen[]> {
   const chosen: Chosen[] = [];
+  const empty = names.filter(
+    (name) => PACKAGES[name]?.[1] === undefined && !Object.hasOwn(task.context.commands, name),
+  );
+  if (empty.length > 0)
+    await task.printError(`Kubarium installs no files for these packages. They are stand-ins: ${empty.join(', ')}\n`);
   for (const name of names) {
     const [version = '', commands = {}] = PACKAGES[name] ?? [];
     const content = typeof commands === 'function' ? await task.env.load(commands) : { commands };
@@ -136,10 +142,22 @@ async function install(task: Task, names: readonly string[]): Promise<readonly C
 
 /** The words after the action, without options. */
 const wordsOf = (task: Task): readonly string[] => task.argv.slice(1).filter((word) => !word.startsWith('-'));
-/** Libraries have no commands, and there are too many for a list. */
+/** Names that look like libraries. There are too many for a list. */
 const LIBRARY = /^(?:lib|fonts-|ttf-|php|python3?-|py3-|linux-)|-(?:dev|devel|headers|libs|data|common)$/;
+
 const unknownOf = (names: readonly string[]): readonly string[] =>
-  names.filter((name) => !Object.hasOwn(PACKAGES, name) && !LIBRARY.test(name));
+  names.filter((name) => !Object.hasOwn(PACKAGES, name));
+
+/** Explains a failed installation, because the real package may exist. A build continues without libraries. */
+async function explainUnknown(task: Task, names: readonly string[]): Promise<void> {
+  const unknown = unknownOf(names);
+  if (unknown.length === 0) return;
+  if (unknown.every((name) => LIBRARY.test(name)))
+    task.context.onNotExecuted?.(`Kubarium does not have the package ${unknown.join(', ')}`);
+  await task.printError(
+    `Kubarium has only a few packages. It cannot tell whether these exist: ${unknown.join(', ')}\n`,
+  );
+}
 
 const LISTS = '/var/lib/apt/lists/deb.debian.org';
 
@@ -173,6 +191,7 @@ const apt: Command = async (task) => {
   const missing = task.fs.kind(LISTS) === 'file' ? unknownOf(names) : names;
   if (missing.length > 0) {
     await task.printError(missing.map((name) => `E: Unable to locate package ${name}\n`).join(''));
+    await explainUnknown(task, names);
     return 100;
   }
   if (failure !== undefined) {
@@ -214,6 +233,7 @@ const apk: Command = async (task) => {
   if (missing.length > 0) {
     const lines = missing.map((name) => `  ${name} (no such package):\n    required by: world[${name}]\n`);
     await task.printError(`ERROR: unable to select packages:\n${lines.join('')}`);
+    await explainUnknown(task, names);
     return missing.length;
   }
   const chosen = await install(task, names);
@@ -242,6 +262,7 @@ const yum: Command = async (task) => {
     await task.printError(
       `No match for argument: ${missing.join(' ')}\nError: Unable to find a match: ${missing.join(' ')}\n`,
     );
+    await explainUnknown(task, names);
     return 1;
   }
   const chosen = await install(task, names);

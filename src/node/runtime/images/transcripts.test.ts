@@ -14,7 +14,7 @@ import { imagePrograms } from './programs.ts';
 
 /**
  * Images on one machine without a cluster. Every container has its own address, and /etc/hosts knows its name. Commands:
- * `run NAME IMAGE [KEY=VALUE …] [-v VOLUME:PATH] [-- ARGUMENT …]`, `exec NAME COMMAND …` (or the command on the next line, for a shell),
+ * `run NAME IMAGE [KEY=VALUE …] [-v VOLUME:PATH] [--command] [-- ARGUMENT …]`, `exec NAME COMMAND …` (or the command on the next line, for a shell),
  * `logs NAME`, `stop NAME` and `after 5s`.
  */
 const docker: Program = (env) => {
@@ -50,8 +50,8 @@ const docker: Program = (env) => {
       metadata: { name, attempt: 0 },
       logPath: '0.log',
       image,
-      command: [],
-      args: words.slice(dashes + 1),
+      command: options.includes('--command') ? words.slice(dashes + 1) : [],
+      args: options.includes('--command') ? [] : words.slice(dashes + 1),
       envs: options.flatMap((word) => {
         const [, key, value = ''] = /^([\w.]+)=(.*)$/.exec(word) ?? [];
         return key === undefined ? [] : [{ key, value }];

@@ -4,7 +4,7 @@ import type { CommandTable } from '../../../unix/task.ts';
 import type { ImageFamily } from './image.ts';
 import { flag, logLine, serveUntilStopped } from './server.ts';
 
-/** Answers with its own name and addresses, and with the request. */
+/** Answers with its own name and addresses, and with the request. Source: traefik/whoami, app.go. */
 export const whoami: ImageFamily = {
   repository: 'docker.io/traefik/whoami',
   program: 'whoami',

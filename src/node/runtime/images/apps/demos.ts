@@ -1,11 +1,16 @@
-import { MILLISECOND } from '../../../../sim/env.ts';
+import { headerName } from '../../../../lib/http-text.ts';
+import { MILLISECOND, SECOND } from '../../../../sim/env.ts';
 import type { Command } from '../../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../busybox.ts';
 import type { ImageContent } from '../index.ts';
-import { html, json, serviceImage, type ServiceSpec } from './service.ts';
+import { flag } from '../server.ts';
+import { SHELL_TOOLS, standInPage } from '../stand-in/program.ts';
+import { errorPage } from './error-pages.ts';
+import { html, json, portFrom, serviceImage, webService, type Page, type ServiceSpec, type Visit } from './service.ts';
 
-/** Small images of tutorials. */
+// Small images of tutorials. Each comment names the source of the answers.
 
+/** Source: docker-library/hello-world. */
 const HELLO = `
 Hello from Docker!
 This message shows that your installation appears to be working correctly.
@@ -48,63 +53,34 @@ const WHALE = `
         \\    \\        __/
           \\____\\______/
 `;
-const COW = `
-        \\   ^__^
-         \\  (oo)\\_______
-            (__)\\       )\\/\\
-                ||----w |
-                ||     ||
-`;
 
-/** `cowsay hello` in Docker's image shows a whale. */
-const cowsay: Command = async (task) => {
-  const [option, ...rest] = task.argv.slice(1);
-  const text = (option === '-f' ? rest.slice(1) : task.argv.slice(1)).join(' ');
+/** Source: docker/whalesay, docker.cow. The published image has an earlier drawing. */
+const whalesay: Command = async (task) => {
+  const text = task.argv.slice(1).join(' ');
   const line = (edge: string): string => ` ${edge.repeat(text.length + 2)} \n`;
-  await task.print(`${line('_')}< ${text} >\n${line('-').trimEnd()}${task.name === 'cowsay' ? WHALE : COW}`);
+  await task.print(`${line('_')}< ${text} >\n${line('-').trimEnd()}${WHALE}`);
   return 0;
 };
 
-/** A course uses it for Jobs that fail sometimes. */
-const throwDice: Command = async (task) => {
-  const face = 1 + task.env.random.below(6);
-  await task.print(`${face}\n`);
-  return face === 6 ? 0 : 1;
-};
+/** Source: luksa/kubernetes-in-action, Chapter02/kubia, Chapter04/kubia-unhealthy and Chapter09/v2. */
+const kubia =
+  (healthyRequests: number): Command =>
+  (task) => {
+    const { version, hostname } = task.context;
+    let requests = 0;
+    const answer = (): Page | string => {
+      if (++requests > healthyRequests) return { status: 500, text: "I'm not well. Please restart me!" };
+      return version === 'v2' ? `This is v2 running in pod ${hostname}\n` : `You've hit ${hostname}\n`;
+    };
+    return webService({
+      port: 8080,
+      ready: () => ['Kubia server starting...'],
+      log: ({ peer }) => `Received request from ::ffff:${peer.replace(/:\d+$/, '')}`,
+      routes: { '*': answer },
+    })(task);
+  };
 
-const randomError: Command = async (task) => {
-  if (task.env.random.below(2) === 0) return 0;
-  await task.printError('Error: something went wrong\n');
-  return 1;
-};
-
-/** NVIDIA's sample program. It needs a graphics processor. */
-const vectorAdd: Command = async (task) => {
-  if (task.fs.kind('/dev/nvidia0') === undefined) {
-    await task.print('[Vector addition of 50000 elements]\n');
-    await task.printError('Failed to allocate device vector A (error code no CUDA-capable device is detected)!\n');
-    return 1;
-  }
-  await task.print(
-    '[Vector addition of 50000 elements]\nCopy input data from the host memory to the CUDA device\nCUDA kernel launch with 196 blocks of 256 threads\nCopy output data from the CUDA device to the host memory\nTest PASSED\nDone\n',
-  );
-  return 0;
-};
-
-/** The application of "Kubernetes in Action". */
-const kubia: ServiceSpec = {
-  port: 8080,
-  ready: () => ['Kubia server starting...'],
-  log: ({ peer }) => `Received request from ::ffff:${peer.replace(/:\d+$/, '')}`,
-  routes: {
-    '*': ({ task }) =>
-      task.context.version === 'v2'
-        ? `This is v2 running in pod ${task.context.hostname}\n`
-        : `You've hit ${task.context.hostname}\n`,
-  },
-};
-
-/** The autoscaler's tutorial: each request computes for a while. */
+/** Each request computes for a while. Source: index.php in the walkthrough of the HorizontalPodAutoscaler. */
 const phpApache: ServiceSpec = {
   port: 80,
   ready: () => ['AH00163: Apache/2.4.10 (Debian) PHP/5.6.14 configured -- resuming normal operations'],
@@ -116,7 +92,7 @@ const phpApache: ServiceSpec = {
   },
 };
 
-/** Forwards requests to the host in their URL. */
+/** Forwards requests to the host in their URL. Source: the handler of elazarl/goproxy for other requests. */
 const goproxy: ServiceSpec = {
   port: 8080,
   routes: {
@@ -129,28 +105,16 @@ const goproxy: ServiceSpec = {
   },
 };
 
-const page = (title: string, text: string): ServiceSpec => ({
-  port: 8080,
-  routes: { '/': ({ task }) => html(title, `<h1>${text}</h1>\n<p>Hosted by ${task.context.hostname}</p>`) },
-});
-
-const simpleApp: ServiceSpec = {
-  port: 8080,
-  routes: { '*': ({ task }) => `Hello world from ${task.context.hostname} and version 2.0\n` },
-};
-
-const staticPage = (title: string): ServiceSpec => ({
-  port: 80,
-  routes: { '/': () => html(title, `<h1>${title}</h1>`) },
-});
-
-/** The rolling update demo of upstream's tests. */
+/** Source: kubernetes/kubernetes, html/data.json in test/images/kitten and test/images/nautilus. */
 const updateDemo = (image: string): ServiceSpec => ({
   port: 80,
-  routes: { '/data.json': () => json({ image }), '/': () => html('Update demo', image) },
+  routes: {
+    '/data.json': () => ({ type: 'application/json', text: `${JSON.stringify({ image }, null, 2)}\n` }),
+    '/': ({ task }) => standInPage(task, 'Kubarium has only /data.json of this image. This page is a stand-in.'),
+  },
 });
 
-/** The tutorial "Connect a Frontend to a Backend". */
+/** Source: the task "Connect a Frontend to a Backend Using Services" and its frontend-nginx.conf. */
 const helloBackend: ServiceSpec = { port: 80, routes: { '*': () => json({ message: 'Hello' }) } };
 const helloFrontend: ServiceSpec = {
   port: 80,
@@ -158,20 +122,82 @@ const helloFrontend: ServiceSpec = {
   routes: { '*': async (visit) => ({ type: 'application/json', text: await visit.call('hello', visit.path) }) },
 };
 
+const COLORS: ReadonlyMap<string, string> = new Map([
+  ['red', '#e74c3c'],
+  ['green', '#16a085'],
+  ['blue', '#2980b9'],
+  ['blue2', '#30336b'],
+  ['pink', '#be2edd'],
+  ['darkblue', '#130f40'],
+]);
+
+/** Source: mmumshad/simple-webapp-color, app.py and templates/hello.html, and its later version with `--color`. */
+const webappColor: Command = async (task) => {
+  const names = [...COLORS.keys()];
+  const chosen = flag(task, 'color', task.vars.get('APP_COLOR') || (names[task.env.random.below(names.length)] ?? ''));
+  const code = COLORS.get(chosen);
+  if (code === undefined) {
+    await task.print(`Color not supported. Received '${chosen}' expected one of ${names.join(',')}\n`);
+    return 1;
+  }
+  const text = `<!doctype html>\n<title>Hello from Flask</title>\n<body style="background: ${code};">\n<h1>Hello from ${task.context.hostname}!</h1>\n</body>\n`;
+  return webService({ port: 8080, routes: { '/': () => ({ type: 'text/html; charset=utf-8', text }) } })(task);
+};
+
+/** Source: jmalloc/echo-server, cmd/echo-server/main.go. minikube publishes it as kicbase/echo-server. */
+const echoServer: ServiceSpec = {
+  port: portFrom('PORT', 8080),
+  ready: (_, port) => [`Echo server listening on port ${port}.`],
+  log: ({ peer, method, target }) => `${peer} | ${method} ${target}`,
+  routes: {
+    '*': ({ task, method, target, body, headers: { host = '', ...others } }) => {
+      const lines = Object.entries(others).map(([name, value]) => `${headerName(name)}: ${value}\n`);
+      const request = `${method} ${target} HTTP/1.1\n\nHost: ${host}\n${lines.sort().join('')}`;
+      return `Request served by ${task.context.hostname}\n\n${request}${body === '' ? '' : `\n${body}`}`;
+    },
+  },
+};
+
+/** Source: istio/istio, samples/helloworld/src/app.py. */
+const helloworld: ServiceSpec = {
+  port: 5000,
+  routes: {
+    '/hello': ({ task }) => `Hello version: ${task.vars.get('SERVICE_VERSION')}, instance: ${task.context.hostname}\n`,
+    '/health': 'Helloworld is healthy',
+  },
+};
+
+/** It is healthy for ten seconds. Source: kubernetes/kubernetes, test/images/agnhost/liveness/server.go. */
+function liveness({ task }: Visit): Page | string {
+  const age = task.env.uptime() - task.startedAt;
+  return age > 10 * SECOND ? { status: 500, text: `error: ${age / SECOND}` } : 'ok';
+}
+
+/** Source: kubernetes/ingress-gce, cmd/404-server/server.go. */
+const defaultBackend: ServiceSpec = {
+  port: (task) => Number(flag(task, 'port', '8080')),
+  routes: { '/healthz': 'ok', '*': () => ({ status: 404, text: 'default backend - 404' }) },
+};
+
 export const services: Readonly<Record<string, ImageContent>> = {
-  cowsay: serviceImage('cowsay /usr/games/cowsay', cowsay, DEBIAN_COMMANDS),
+  defaultbackend: serviceImage('/server', defaultBackend, SHELL_TOOLS),
+  'echo-server': serviceImage('/bin/echo-server', echoServer, SHELL_TOOLS),
+  'error-pages': serviceImage(
+    '/custom-error-pages /nginx-errors',
+    { port: 8080, routes: { '/healthz': '', '*': errorPage } },
+    SHELL_TOOLS,
+  ),
   goproxy: serviceImage('/goproxy', goproxy),
   'hello-backend': serviceImage('/usr/bin/hello-go', helloBackend),
   'hello-frontend': serviceImage('nginx', helloFrontend, DEBIAN_COMMANDS),
   'hello-world': serviceImage('/hello', hello),
+  helloworld: serviceImage('python gunicorn', helloworld, SHELL_TOOLS),
   'hpa-example': serviceImage('apache2-foreground', phpApache, DEBIAN_COMMANDS),
-  k8sbook: serviceImage('node', page('K8s rocks!', 'Kubernetes Rocks!'), DEBIAN_COMMANDS),
   kitten: serviceImage('/test-webserver', updateDemo('kitten.jpg')),
-  'ks-guestbook': serviceImage('apache2-foreground', staticPage('Guestbook'), DEBIAN_COMMANDS),
-  kubia: serviceImage('node', kubia, DEBIAN_COMMANDS),
+  kubia: serviceImage('node', kubia(Infinity), DEBIAN_COMMANDS),
+  'kubia-unhealthy': serviceImage('node', kubia(5), DEBIAN_COMMANDS),
+  liveness: serviceImage('/server', { port: 8080, routes: { '/healthz': liveness } }, SHELL_TOOLS),
   nautilus: serviceImage('/test-webserver', updateDemo('nautilus.jpg')),
-  'random-error': serviceImage('/app', randomError),
-  simpleapp: serviceImage('node', simpleApp, DEBIAN_COMMANDS),
-  'vector-add': serviceImage('./vectorAdd vectorAdd /vectorAdd', vectorAdd, DEBIAN_COMMANDS),
-  'throw-dice': serviceImage('/app', throwDice),
+  'webapp-color': serviceImage('python python3', webappColor, SHELL_TOOLS),
+  whalesay: serviceImage('cowsay /usr/games/cowsay', whalesay, DEBIAN_COMMANDS),
 };

@@ -5,37 +5,16 @@ import { DEBIAN_COMMANDS } from '../busybox.ts';
 import type { ImageContent } from '../index.ts';
 import { accessLine, TYPES } from '../web-server.ts';
 import { Unsupported } from '../python/lexer.ts';
-import { runPython } from '../python/python.ts';
+import { canParsePython, runPython } from '../python/python.ts';
 import { serveUntilStopped } from '../server.ts';
-import { compiled, dotnetBuild, goBuild, javaBuild } from './compile.ts';
-import { pip, readFlask, serveFlask } from './flask.ts';
-import { readServer } from './node-server.ts';
-import { manage, NODE_TOOLS, nodeProgram, PHP_TOOLS, PYTHON_SERVERS, pythonProgram } from './frameworks.ts';
-import { npm } from './npm.ts';
-import { serveWebProgram } from './web-source.ts';
+import { notRun, standIn } from '../stand-in/program.ts';
+import { npm, pip } from './installers.ts';
 import { PHP_COMMANDS } from './php.ts';
 
-/** Python runs short scripts, and Node the one-line programs of tutorials. Kubarium has no interpreter for more. */
+// Images of programming languages. Kubarium interprets short scripts in Python and PHP. A stand-in replaces other servers, and other tools fail.
 
-/** `print("a")`, `console.log('a')`: the printed texts, or undefined if the program does anything else. */
-function printed(program: string, call: RegExp): readonly string[] | undefined {
-  const texts: string[] = [];
-  for (const statement of program.split(/[;\n]/).map((part) => part.trim())) {
-    if (statement === '') continue;
-    const [, argument = ''] = call.exec(statement) ?? [];
-    const text = /^(["'])((?:(?!\1)[^\\]|\\.)*)\1$/.exec(argument)?.[2] ?? /^\d+(?:\.\d+)?$/.exec(argument)?.[0];
-    if (text === undefined) return undefined;
-    texts.push(text.replace(/\\n/g, '\n').replace(/\\(.)/g, '$1'));
-  }
-  return texts;
-}
-
-async function refuse(task: Task): Promise<number> {
-  await task.printError(
-    `${task.name}: Kubarium cannot run this program. It understands only short scripts and one-line servers. Use the image of a web server, or a shell script.\n`,
-  );
-  return 1;
-}
+const named = (names: string, command: Command): CommandTable =>
+  Object.fromEntries(names.split(' ').map((name) => [name, command]));
 
 /** `python -m http.server 8000`: serves the working directory. */
 async function httpServer(task: Task, args: readonly string[]): Promise<number> {
@@ -67,187 +46,143 @@ async function httpServer(task: Task, args: readonly string[]): Promise<number> 
   });
 }
 
-const WEB_FRAMEWORKS = /\b(?:Flask|FastAPI|Bottle|Sanic|Starlette|HTTPServer|tornado|uvicorn)\b/;
-/** Modules that Kubarium's Python does not have. */
-const FOREIGN_MODULES =
-  /^\s*(?:import|from)\s+(?!(?:datetime|flask|json|logging|os|platform|random|socket|sys|time)\b)\w+/m;
+const PYTHON_TOOLS: CommandTable = {
+  ...named('celery daphne flask gunicorn hypercorn streamlit uvicorn waitress-serve', standIn),
+  ...named('pipenv poetry pytest', notRun),
+  pip,
+  pip3: pip,
+};
 
 const python: Command = async (task) => {
-  // `python -m flask run` is `flask run`.
-  const tool = task.argv[1] === '-m' ? PYTHON_SERVERS[task.argv[2] ?? ''] : undefined;
-  if (tool !== undefined) {
-    task.argv = task.argv.slice(2);
-    return tool(task);
+  const words = task.argv.slice(1);
+  while (words[0] === '-u') words.shift();
+  const [option, program = '', ...rest] = words;
+  if (option === '-m') {
+    if (program === 'http.server' || program === 'SimpleHTTPServer') return httpServer(task, rest);
+    // `python -m flask run` is `flask run`.
+    task.argv = words.slice(1);
+    return (Object.hasOwn(PYTHON_TOOLS, program) ? (PYTHON_TOOLS[program] ?? notRun) : notRun)(task);
   }
-  const [option, program = '', ...rest] = task.argv.slice(1);
-  if (option === '-m' && (program === 'http.server' || program === 'SimpleHTTPServer')) return httpServer(task, rest);
   if (option === '--version' || option === '-V') {
     await task.print(`Python ${task.vars.get('PYTHON_VERSION') ?? '3'}\n`);
     return 0;
   }
-  // Without a terminal, the interactive interpreter reads an empty program.
-  if (option === undefined && !task.tty) return 0;
-  const path = task.path(option ?? '');
+  if (option === undefined || option === '-') return interactive(task);
+  const path = task.path(option);
   const source = option === '-c' ? program : task.fs.kind(path) === 'file' ? task.fs.read(path) : undefined;
   if (source === undefined) {
     await task.printError(`${task.name}: can't open file '${path}': [Errno 2] No such file or directory\n`);
     return 2;
   }
-  if (source.includes('execute_from_command_line(')) return manage(task);
-  const routes = readFlask(source);
-  const isServer = option !== '-c' && WEB_FRAMEWORKS.test(source);
-  if (isServer && FOREIGN_MODULES.test(source)) return serveWebProgram(task, pythonProgram(task));
+  if (option !== '-c' && !canParsePython(task, source)) return standIn(task);
   try {
-    return await (routes === undefined ? runPython(task, source) : serveFlask(task, routes));
+    return await runPython(task, source);
   } catch (error) {
     if (!(error instanceof Unsupported)) throw error;
-    return isServer ? serveWebProgram(task, pythonProgram(task)) : refuse(task);
-  }
-};
-
-const FOREIGN_PACKAGES = /(?:require\(|\bfrom )\s*["'](?!(?:node:)?(?:express|http|os|fs|path|url|util)["'])/;
-
-const node: Command = async (task) => {
-  const [option, given = ''] = task.argv.slice(1);
-  if (option === '--version' || option === '-v') {
-    await task.print(`v${task.vars.get('NODE_VERSION') ?? ''}\n`);
-    return 0;
-  }
-  if (option === undefined && !task.tty) return 0;
-  const inline = option === '-e' || option === '--eval';
-  const file = task.path(option ?? '');
-  if (!inline && option !== undefined && task.fs.kind(file) !== 'file') {
+    task.context.onNotExecuted?.('Kubarium runs only short Python scripts');
     await task.printError(
-      `node:internal/modules/cjs/loader:1423\n  throw err;\n  ^\n\nError: Cannot find module '${file}'\n`,
+      `${task.name}: Kubarium cannot run this program. It runs only short scripts, and it does not understand "${error.message}".\n`,
     );
     return 1;
   }
-  if (!inline && option === undefined) return refuse(task);
-  const program = inline ? given : task.fs.read(file);
-  const isServer = !inline && /\.listen\(|NestFactory/.test(program);
-  const serveProgram = (): Promise<number> => {
-    const served = nodeProgram(task);
-    return serveWebProgram(task, served, Number(task.vars.get('PORT') ?? served.port));
-  };
-  if (isServer && FOREIGN_PACKAGES.test(program)) return serveProgram();
-  const server = readServer(task, program);
-  if (server !== undefined) {
-    for (const line of server.lines) await task.print(`${line}\n`);
-    return serveUntilStopped(task, server.port, (exchange) => {
-      const { status, text, log } = server.answer(exchange);
-      exchange.respond(status, text, { date: formatHttpDate(task.env.now()) });
-      task.env.spawn(async () => {
-        for (const line of log) await task.print(`${line}\n`);
-      });
-    });
-  }
-  const texts = printed(program, /^console\.log\((.*)\)$/);
-  if (texts === undefined && isServer) return serveProgram();
-  if (texts === undefined) return refuse(task);
-  for (const line of texts) await task.print(`${line}\n`);
-  return 0;
 };
 
-/** Knows its version, and reads no programs. */
-const compiler =
-  (options: string, text: string): Command =>
+/** An interpreter without a terminal ends at once if its input is empty. */
+const interactive: Command = async (task) =>
+  !task.tty && (await task.wait(task.stdin.readLine())) === undefined ? 0 : notRun(task);
+
+/** The one JavaScript program whose result is certain without an interpreter. */
+const PRINTS_TEXT = /^console\.log\((?:"([^"\\\n]*)"|'([^'\\\n]*)')\);?$/;
+
+const node: Command = async (task) => {
+  const [option, program = ''] = task.argv.slice(1);
+  if (option === '--version' || option === '-v') {
+    await task.print(`v${task.vars.get('NODE_VERSION') ?? task.context.version ?? ''}\n`);
+    return 0;
+  }
+  if (option === undefined) return interactive(task);
+  const printed = option === '-e' || option === '--eval' ? PRINTS_TEXT.exec(program.trim()) : null;
+  if (printed !== null) {
+    await task.print(`${printed[1] ?? printed[2]}\n`);
+    return 0;
+  }
+  if (/^(?:-c|--check|--test|-p|--print)$/.test(option)) return notRun(task);
+  const file = task.path(option);
+  if (option.startsWith('-') || [file, `${file}.js`].some((path) => task.fs.kind(path) !== undefined))
+    return standIn(task);
+  await task.printError(
+    `node:internal/modules/cjs/loader:1423\n  throw err;\n  ^\n\nError: Cannot find module '${file}'\n`,
+  );
+  return 1;
+};
+
+/** A tool that knows its version. A stand-in replaces it if its arguments match `starts`. */
+const tool =
+  (options: string, version: string, starts: RegExp): Command =>
   async (task) => {
     const [, option] = task.argv;
-    if (option === undefined) return task.tty ? refuse(task) : 0;
-    if (!options.split(' ').includes(option)) return refuse(task);
-    await task.print(`${text.replace('VERSION', task.context.version ?? '')}\n`);
+    if (option === undefined) return interactive(task);
+    if (!options.split(' ').includes(option))
+      return starts.test(task.argv.slice(1).join(' ')) ? standIn(task) : notRun(task);
+    await task.print(`${version.replace('VERSION', task.context.version ?? '')}\n`);
     return 0;
   };
-const javaVersion = compiler('-version --version version', 'openjdk version "VERSION"');
-const goVersion = compiler('version env', 'go version goVERSION linux/amd64');
 
-/** Files that a compiler has written run. Each tool first looks for its own actions. */
-const isCompiled = (task: Task, word: string | undefined): boolean =>
-  word !== undefined && task.fs.kind(task.path(word)) === 'file' && task.fs.read(task.path(word)).startsWith('\x7fELF');
-
-const java: Command = async (task) => {
-  const jar = task.argv.find((word) => /\.jar$/.test(word));
-  if (isCompiled(task, jar)) return compiled(task);
-  const wrapper = /(gradle|maven)\.wrapper/.exec(task.argv.join(' '))?.[1];
-  return wrapper === undefined ? javaVersion(task) : buildJava(wrapper === 'gradle' ? 'gradle' : 'maven')(task);
-};
-const buildJava =
-  (tool: 'maven' | 'gradle'): Command =>
-  async (task) => {
-    if (task.argv.length === 1 || /^--?v/.test(task.argv[1] ?? '')) return javaVersion(task);
-    if (task.argv.some((word) => /^(?:package|install|verify|build|assemble|bootJar|jar)$/.test(word)))
-      await javaBuild(task, tool);
-    return 0;
-  };
-const go: Command = async (task) => {
-  const [, action = ''] = task.argv;
-  if (action === 'build' || action === 'install') goBuild(task);
-  else if (action === 'run') {
-    task.argv = ['go', 'build', '-o', '/tmp/program'];
-    goBuild(task);
-    task.argv = ['/tmp/program'];
-    return compiled(task);
-  } else if (!/^(?:mod|get|vet|test|fmt|generate)$/.test(action) && !(action === 'env' && task.argv.length > 2))
-    return goVersion(task);
-  return 0;
-};
-const ruby = compiler('-v --version', 'ruby VERSION');
-const rustc = compiler('-V --version', 'rustc VERSION');
-const dotnetVersion = compiler('--version --info', 'VERSION');
-const dotnet: Command = async (task) => {
-  const [, action = ''] = task.argv;
-  if (isCompiled(task, action)) return compiled(task);
-  if (action === 'publish' || action === 'build') dotnetBuild(task);
-  else if (!/^(?:restore|test|tool)$/.test(action)) return dotnetVersion(task);
+/** Settings of Apache and PHP. The model has a fixed set of extensions. */
+const ignoredSetting: Command = async (task) => {
+  await task.printError(`Kubarium ignores ${task.name}: its model of Apache and PHP has no modules to change.\n`);
   return 0;
 };
 
-/** Makes and serves a blog. */
-const jekyll: Command = async (task) => {
-  const args = task.argv.filter((word) => !/^(?:bundle|exec|jekyll)$|^-/.test(word));
-  if (args[0] !== 'new') return httpServer(task, ['4000']);
-  const folder = task.path(args[1] ?? '.');
-  task.fs.makeDirectory(`${folder}/_posts`);
-  const files = {
-    '_config.yml': 'title: Your awesome title\ntheme: minima\n',
-    Gemfile: 'source "https://rubygems.org"\ngem "jekyll"\n',
-    'index.html': '<!DOCTYPE html>\n<title>Your awesome title</title>\n<h1>Your awesome title</h1>\n',
-  };
-  for (const [name, text] of Object.entries(files)) task.fs.write(`${folder}/${name}`, text);
-  await task.print(`New jekyll site installed in ${folder}.\n`);
-  return 0;
-};
-const tools = (commands: CommandTable): ImageContent => ({ commands: { ...DEBIAN_COMMANDS, ...commands } });
+/** `standIns`: the commands that start a stand-in. */
+const tools = (commands: CommandTable, standIns = ''): ImageContent => ({
+  commands: { ...DEBIAN_COMMANDS, make: notRun, ...commands },
+  standIns: standIns.split(' '),
+});
+
+const NODE = 'node nodejs /nodejs/bin/node nodemon ts-node tsx';
 
 export const services: Readonly<Record<string, ImageContent>> = {
-  compiled: { commands: { program: compiled } },
-  dotnet: tools({ dotnet }),
-  go: tools({ go }),
-  java: tools({
-    java,
-    javac: java,
-    jshell: java,
-    mvn: buildJava('maven'),
-    gradle: buildJava('gradle'),
-    groovy: java,
-  }),
-  node: {
-    commands: {
-      ...DEBIAN_COMMANDS,
-      ...NODE_TOOLS,
-      node,
-      'ts-node': node,
-      tsx: node,
-      nodejs: node,
-      nodemon: node,
-      npm,
-      pnpm: npm,
-      yarn: npm,
+  dotnet: tools({ dotnet: tool('--version', 'VERSION', /^run\b|^\S+\.dll\b/) }, 'dotnet'),
+  go: tools({ go: tool('version', 'go version goVERSION linux/amd64', /^run /), gofmt: notRun }, 'go'),
+  java: tools(
+    {
+      java: tool('-version --version', 'openjdk version "VERSION"', /(?:^| )-(?:jar|cp) /),
+      jshell: interactive,
+      ...named('gradle groovy jar javac mvn', notRun),
     },
-  },
-  other: tools({}),
-  php: tools({ ...PHP_TOOLS, ...PHP_COMMANDS }),
-  python: { commands: { ...DEBIAN_COMMANDS, ...PYTHON_SERVERS, pip, pip3: pip, python, python3: python } },
-  ruby: tools({ bundle: jekyll, irb: ruby, jekyll, ruby }),
-  rustc: tools({ cargo: rustc, rustc }),
+    'java',
+  ),
+  node: tools(
+    {
+      ...named(NODE, node),
+      ...named('npm pnpm yarn', npm),
+      ...named('http-server serve', standIn),
+      ...named('corepack nest next ng npx tsc vite webpack', notRun),
+    },
+    `${NODE} npm pnpm yarn http-server serve`,
+  ),
+  other: tools(
+    named(
+      'bun cabal clojure composer conda dart deno elixir erl g++ gcc ghc julia lein mix mono R Rscript swift',
+      notRun,
+    ),
+  ),
+  php: tools({
+    ...named('a2enconf a2enmod a2ensite install-php-extensions', ignoredSetting),
+    ...named('docker-php-ext-configure docker-php-ext-enable docker-php-ext-install', ignoredSetting),
+    ...named('composer pecl', notRun),
+    ...PHP_COMMANDS,
+  }),
+  python: tools({ ...PYTHON_TOOLS, python, python3: python }, 'flask gunicorn uvicorn'),
+  ruby: tools(
+    {
+      bundle: (task) => (task.argv[1] === 'exec' ? standIn(task) : notRun(task)),
+      gem: notRun,
+      irb: interactive,
+      ruby: tool('-v --version', 'ruby VERSION', /^\S+\.rb\b/),
+    },
+    'bundle ruby',
+  ),
+  rustc: tools({ cargo: notRun, rustc: tool('-V --version', 'rustc VERSION', /^$/) }),
 };

@@ -6,7 +6,8 @@ import { machineMemory } from '../../../../unix/virtual-files.ts';
 import type { ImageContent } from '../index.ts';
 import { serviceImage, type Page, type ServiceSpec, type Visit } from './service.ts';
 
-/** Red Hat's tutorial breaks this Spring Boot application on purpose: its probes fail, it needs too much memory, and it writes a file. */
+// Red Hat's tutorial breaks this Spring Boot application on purpose: its probes fail, it needs too much memory, and it writes a file.
+// Source: redhat-scholars/kubernetes-tutorial, apps/helloworld/springboot (MyRESTController.java).
 
 interface State {
   count: number;
@@ -45,7 +46,7 @@ const myboot: ServiceSpec = {
   routes: {
     '/': (visit) => {
       const state = stateOf(visit);
-      return `${greeting(visit)} from Spring Boot! ${state.count++} on ${visit.task.context.hostname}\n`;
+      return `${greeting(visit)} from Spring Boot! ${++state.count} on ${visit.task.context.hostname}\n`;
     },
     '/health': (visit) => (stateOf(visit).behaves ? 'I am fine, thank you\n' : unavailable('Bad')),
     '/misbehave': (visit) => {
@@ -57,7 +58,7 @@ const myboot: ServiceSpec = {
       return "Ain't Misbehaving";
     },
     '/alive': (visit) =>
-      stateOf(visit).lives ? "It's Alive! (Frankenstein)\n" : unavailable('All dead, not mostly dead'),
+      stateOf(visit).lives ? "It's Alive! (Frankenstein)\n" : unavailable('All dead, not mostly dead (Princess Bride)'),
     '/shot': (visit) => {
       stateOf(visit).lives = false;
       return 'I have been shot in the head';

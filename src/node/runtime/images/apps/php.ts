@@ -14,6 +14,7 @@ async function render(task: Task, page: string, exchange?: Exchange): Promise<st
     return await renderPhp(task, page, exchange && { ...exchange.request, peer: exchange.peer });
   } catch (error) {
     if (!(error instanceof Unsupported)) throw error;
+    task.context.onNotExecuted?.('Kubarium runs only short PHP scripts');
     await task.printError(`Kubarium cannot run this program: it understands no "${error.message}".\n`);
     return undefined;
   }

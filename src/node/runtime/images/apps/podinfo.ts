@@ -8,7 +8,7 @@ import { CURL_COMMANDS } from '../../../../unix/commands/network.ts';
 import { flag, serveBeside } from '../server.ts';
 import { json, serviceImage, webService, type ServiceSpec } from './service.ts';
 
-/** Stefan Prodan's demo of a well-behaved service. */
+/** Stefan Prodan's demo of a well-behaved service. Source: stefanprodan/podinfo, pkg/api/http/server.go and cmd/podinfo/main.go. */
 const podinfo: Command = (task) => {
   const version = task.context.version ?? '';
   let ready = true;

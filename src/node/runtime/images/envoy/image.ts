@@ -1,5 +1,5 @@
 import type { ImageFamily } from '../image.ts';
-import { site } from '../sites/site.ts';
+import { family } from '../families.ts';
 
 /** The configuration that the image has: it shows Envoy's website. */
 const DEFAULT = `admin:
@@ -33,19 +33,15 @@ static_resources:
               socket_address: {address: www.envoyproxy.io, port_value: 443}
 `;
 
-const envoy = (name: string): ImageFamily => ({
-  ...site(name, 'v1.* distroless-v1.* distroless-dev latest', '', '', {
+const envoy = (name: string): ImageFamily =>
+  family(name, 'envoy', 'v1.* distroless-v1.* distroless-dev latest', {
     run: '/docker-entrypoint.sh -- envoy -c /etc/envoy/envoy.yaml',
     files: { '/etc/envoy/envoy.yaml': DEFAULT },
     memory: 20,
-  }).family,
-  program: 'envoy',
-});
+  });
 
-const contour = (name: string): ImageFamily => ({
-  ...site(name, 'v1.* main latest', '', '', { run: '/bin/contour', memory: 30 }).family,
-  program: 'contour',
-});
+const contour = (name: string): ImageFamily =>
+  family(name, 'contour', 'v1.* main latest', { run: '/bin/contour', memory: 30 });
 
 /** The proxy, and the ingress controller Contour that configures it. */
 export const envoyImages: readonly ImageFamily[] = [

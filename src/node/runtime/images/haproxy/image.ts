@@ -1,18 +1,14 @@
-import { site } from '../sites/site.ts';
+import { family } from '../families.ts';
 import type { ImageFamily } from '../image.ts';
 
-const controller = (name: string, run: string): ImageFamily => ({
-  ...site(name, 'v0.* 0.* 1.* 3.* latest', '', '', { run, memory: 40 }).family,
-  program: 'haproxy-ingress',
-});
+const controller = (name: string, run: string): ImageFamily =>
+  family(name, 'haproxy-ingress', 'v0.* 0.* 1.* 3.* latest', { run, memory: 40 });
 
-const proxy = (name: string): ImageFamily => ({
-  ...site(name, 'lts*.* 1.* 2.* 3.* s6*.* latest', '', '', {
+const proxy = (name: string): ImageFamily =>
+  family(name, 'haproxy', 'lts*.* 1.* 2.* 3.* s6*.* latest', {
     run: 'docker-entrypoint.sh -- haproxy -f /usr/local/etc/haproxy/haproxy.cfg',
     memory: 10,
-  }).family,
-  program: 'haproxy',
-});
+  });
 
 export const haproxy: readonly ImageFamily[] = [
   proxy('haproxy'),

@@ -1,20 +1,16 @@
-import { site } from '../sites/site.ts';
+import { family } from '../families.ts';
 import type { ImageFamily } from '../image.ts';
 
-const kong = (name: string): ImageFamily => ({
-  ...site(name, '0.* 1.* 2.* 3.* latest', '', '', { run: '/docker-entrypoint.sh -- kong docker-start', memory: 150 })
-    .family,
-  program: 'kong',
-});
+const kong = (name: string): ImageFamily =>
+  family(name, 'kong', '0.* 1.* 2.* 3.* latest', { run: '/docker-entrypoint.sh -- kong docker-start', memory: 150 });
 
 /** The API gateway and its ingress controller. */
 export const kongImages: readonly ImageFamily[] = [
   kong('kong'),
   kong('kong/kong'),
   kong('kong/kong-gateway'),
-  {
-    ...site('kong/kubernetes-ingress-controller', '0.* 1.* 2.* 3.* latest', '', '', { run: '/manager', memory: 40 })
-      .family,
-    program: 'kong-controller',
-  },
+  family('kong/kubernetes-ingress-controller', 'kong-controller', '0.* 1.* 2.* 3.* latest', {
+    run: '/manager',
+    memory: 40,
+  }),
 ];

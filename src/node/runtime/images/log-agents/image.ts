@@ -1,5 +1,5 @@
 import type { ImageFamily } from '../image.ts';
-import { families } from '../sites/site.ts';
+import { families } from '../families.ts';
 
 /** Sends the logs of all containers to Elasticsearch. */
 const DAEMON_SET = `<source>

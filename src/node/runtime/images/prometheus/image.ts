@@ -1,5 +1,5 @@
 import type { ImageFamily } from '../image.ts';
-import { families } from '../sites/site.ts';
+import { families } from '../families.ts';
 
 const CONFIG = `global:
   scrape_interval: 15s

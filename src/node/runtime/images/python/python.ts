@@ -36,6 +36,17 @@ export async function runPython(task: Task, source: string): Promise<number> {
   }
 }
 
+/** Whether the interpreter knows all statements and modules of a program. */
+export function canParsePython(task: Task, source: string): boolean {
+  try {
+    new Parser(task, tokenize(source)).program();
+    return true;
+  } catch (error) {
+    if (error instanceof Unsupported) return false;
+    throw error;
+  }
+}
+
 /** Turns tokens into functions. */
 class Parser {
   readonly #task: Task;

@@ -1,10 +1,7 @@
-import { site } from '../sites/site.ts';
+import { family } from '../families.ts';
 
 /** The proxy and ingress controller Traefik. */
-export const traefik = {
-  ...site('traefik', 'v1.* v2.* v3.* 1.* 2.* 3.* latest', '', '', {
-    run: '/entrypoint.sh -- traefik',
-    memory: 35,
-  }).family,
-  program: 'traefik',
-};
+export const traefik = family('traefik', 'traefik', 'v1.* v2.* v3.* 1.* 2.* 3.* latest', {
+  run: '/entrypoint.sh -- traefik',
+  memory: 35,
+});

@@ -234,4 +234,4 @@ const mc = async (task: Task): Promise<number> => {
   }
 };
 
-export const minio: Protocol = { answer, hasRoot: true, commands: { mc, '/usr/bin/mc': mc } };
+export const minio: Protocol = { answer, commands: { mc, '/usr/bin/mc': mc } };

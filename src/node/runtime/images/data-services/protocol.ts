@@ -11,8 +11,6 @@ export interface Protocol {
   readonly commands: CommandTable;
   /** Runs beside the server. */
   begin?(task: Task): Promise<void>;
-  /** It also answers requests for the first page if they have credentials. */
-  readonly hasRoot?: boolean;
 }
 
 export const PROTOCOLS = { consul, elasticsearch, etcd, kafka, minio } as const satisfies Readonly<

@@ -1,17 +1,17 @@
 // The pages of the image nginx-errors for the errors of other servers. Models images/custom-error-pages of ingress-nginx.
-import type { Page, Visit } from '../apps/service.ts';
+import type { Page, Visit } from './service.ts';
 
 const FOLDER = '/www';
 /** The image's own files. A volume hides them. */
 const FILES: Readonly<Record<string, string>> = {
   '404.html': "<span>The page you're looking for could not be found.</span>\n",
   '404.json': '{ "message": "The page you\'re looking for could not be found" }\n',
-  '4xx.html': '<span>4xx html</span>\n',
-  '4xx.json': '{ "message": "4xx" }\n',
-  '500.html': '<span>500 html</span>\n',
-  '500.json': '{ "message": "500" }\n',
-  '5xx.html': '<span>5xx html</span>\n',
-  '5xx.json': '{ "message": "5xx" }\n',
+  '4xx.html': '4xx html',
+  '4xx.json': '4xx json',
+  '500.html': '500 html',
+  '500.json': '500 json',
+  '5xx.html': '5xx html',
+  '5xx.json': '5xx json',
 };
 
 export function errorPage({ task: { fs, path }, headers }: Visit): Page {
