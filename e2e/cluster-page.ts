@@ -14,7 +14,7 @@ export interface ClusterPage {
 export const SMALL = '#controlPlanes=1&workers=2&placement=in-thread';
 
 /** Opens the page and waits until every node is Ready. Fails after an error or a request to another origin. */
-export async function openCluster(page: Page, hash = ''): Promise<ClusterPage> {
+export async function openCluster(page: Page, hash = '#seed=1'): Promise<ClusterPage> {
   const problems: string[] = [];
   page.on('pageerror', (error) => problems.push(error.message));
   page.on('request', (request) => {

@@ -20,18 +20,28 @@ const edge = (name: string) => page.getByRole('separator', { name });
 const map = () => page.getByRole('main');
 const width = async (of: ReturnType<typeof edge>): Promise<number> => (await boxOf(of)).width;
 
-test('one line tells a newcomer about help, goes with the first command and does not come back', async () => {
-  const line = page.getByText('This is a whole Kubernetes cluster');
-  await expect(line).toContainText('help');
-  await run(cluster, 'help');
-  for (const text of ['kubectl create deployment', 'open an address'])
-    await expect(cluster.terminal).toContainText(text);
-  await expect(line).toHaveCount(0);
-  expect(await page.evaluate(() => localStorage.getItem('kubarium.welcomed'))).not.toBeNull();
+test('the map has half of the window, and the inspector comes and goes with the selection', async () => {
+  const inspector = page.getByRole('complementary', { name: 'inspector' });
+  const whole = await boxOf(map());
+  expect(whole.width * whole.height).toBeGreaterThan((1280 * 720) / 2);
+  await expect(inspector).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'etcd log' })).toBeVisible();
+  await expect(page.getByText(/checks pass|events\/s/)).toHaveCount(0);
+  const scheduler = cluster.target('component:cp-1/kube-scheduler');
+  const button = page.getByRole('button', { name: 'Close the inspector' });
+  for (const close of [() => page.keyboard.press('Escape'), () => button.click()]) {
+    await scheduler.click();
+    await expect(inspector).toContainText('scheduler');
+    await close();
+    await expect(inspector).toHaveCount(0);
+    await expect(scheduler).toBeFocused();
+    expect(await boxOf(map())).toEqual(whole);
+  }
 });
 
 test('panels are resized by mouse and keyboard, collapse and come back', async () => {
   const inspector = page.getByRole('complementary', { name: 'inspector' });
+  await cluster.target('component:cp-1/kube-scheduler').click();
   const before = await boxOf(inspector);
   await page.mouse.move(before.x, before.y + 40);
   await page.mouse.down();

@@ -60,6 +60,7 @@ test.describe('a highly available cluster', () => {
     await expect(page.getByText('you typed')).toBeVisible();
     await page.getByText('3 of 6 nodes fit').click();
     await expect(page.getByRole('complementary').getByRole('table')).toContainText('worker-3');
+    await page.getByRole('tab', { name: 'Checks' }).click();
     await expect(page.getByText(/^\d+ checks pass$/)).toBeVisible();
   });
 

@@ -34,17 +34,17 @@ test('the past is a recorded broadcast: it replays and steps while the cluster g
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
   await expect(past()).toContainText(/^\d+:\d\d ago/);
-  await expect(clock()).toHaveText('00:00:01.000');
+  await expect(clock()).toHaveText('0:01.000');
   await expect(page.getByText(`committed ${present} `)).toHaveCount(0);
   const before = await statusOf(page);
   expect(before.running).toBe(true);
   await expect.poll(async () => (await statusOf(page)).now).toBeGreaterThan(before.now);
 
   await page.getByRole('button', { name: 'Step one event' }).click();
-  await expect(clock()).toHaveText(/^00:00:01\.0/);
+  await expect(clock()).toHaveText(/^0:01\.0/);
   await page.getByRole('button', { name: 'Replay' }).click();
   await expect(past()).toContainText('replaying');
-  await expect(clock()).not.toHaveText(/^00:00:01\./);
+  await expect(clock()).not.toHaveText(/^0:01\./);
   await page.getByTitle('Pause (Space)').click();
   await expect(past()).not.toContainText('replaying');
   expect((await statusOf(page)).running).toBe(true);

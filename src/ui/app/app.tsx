@@ -9,13 +9,12 @@ import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { isPast } from '../stores/trace-store.ts';
 import { targetName } from '../stores/view-store.ts';
 import css from './app.module.css';
-import { PANELS, STRIP, type Frame } from './frame/frame.ts';
+import { hasLanes, PANELS, type Frame } from './frame/frame.ts';
 import { useFrame } from './frame/frame-store.ts';
 import { PanelBox } from './frame/panel-box.tsx';
 import { BootNote, FailureCard, Toast } from './notices.tsx';
 import { Dialogs } from './dialogs.tsx';
 import { useKeys } from './keys.ts';
-import { Welcome } from './welcome.tsx';
 
 export function App(): ReactNode {
   useKeys();
@@ -27,16 +26,17 @@ export function App(): ReactNode {
   return (
     <div className={`${css.app} ${dragging ? css.dragging : ''}`} style={sizesOf(frame)}>
       <Bar />
-      <Welcome />
       <PanelBox panel="palette" frame={frame.palette}>
         <Palette />
       </PanelBox>
       <ClusterMap />
-      <PanelBox panel="inspector" frame={frame.inspector} label={selected}>
-        <Inspector />
-      </PanelBox>
+      {selected !== undefined && (
+        <PanelBox panel="inspector" frame={frame.inspector} label={selected}>
+          <Inspector />
+        </PanelBox>
+      )}
       <PanelBox panel="timeline" frame={frame.timeline} label={past ? 'Timeline: the page shows the past' : undefined}>
-        <Timeline />
+        <Timeline lanes={hasLanes(frame.timeline)} />
       </PanelBox>
       <PanelBox panel="dock" frame={frame.dock}>
         <Dock records={frame.records} />
@@ -54,9 +54,7 @@ export function App(): ReactNode {
 
 /** `--palette-size` and so on, for the grid and for panels that align with it. */
 function sizesOf(frame: Frame): CSSProperties {
-  return Object.fromEntries(
-    PANELS.map((panel) => [`--${panel}-size`, `${frame[panel].open ? frame[panel].size : STRIP}rem`]),
-  );
+  return Object.fromEntries(PANELS.map((panel) => [`--${panel}-size`, `${frame[panel].taken}rem`]));
 }
 
 /** Tells screen readers what changes on the map. */

@@ -7,6 +7,8 @@ import { applyFault, armFault, keyboardTarget } from '../panels/palette/fault-dr
 import type { Run } from '../session/run.ts';
 import { useRun } from '../session/use-run.ts';
 import { enterTerminal, runInTerminal } from '../session/terminal-lines.ts';
+import { isPast } from '../stores/trace-store.ts';
+import { closeInspector } from './frame/close-inspector.tsx';
 import { toggleAlone } from './frame/frame-store.ts';
 
 /** Every drag and every button of the bar has a key. Text fields keep their own keys. */
@@ -44,7 +46,7 @@ function act(run: Run, event: KeyboardEvent): boolean {
       run.playhead.stepBack();
       return true;
     case 'Escape':
-      run.playhead.backToNow();
+      escape(run);
       return true;
     case 'Enter':
       return enter(run, event);
@@ -62,6 +64,9 @@ function act(run: Run, event: KeyboardEvent): boolean {
       if (run.view.getState().belief) set({ belief: false });
       else showBelief(run);
       return true;
+    case 'g':
+      set({ mode: run.view.getState().mode === 'apps' ? 'machines' : 'apps' });
+      return true;
     case '`':
       return enterTerminal();
     case 'm':
@@ -77,6 +82,14 @@ function act(run: Run, event: KeyboardEvent): boolean {
     default:
       return letter(run, event.key);
   }
+}
+
+/** Each press undoes one thing: a pane that fills the page, the past, then the selection. */
+function escape(run: Run): void {
+  const { large, set } = run.view.getState();
+  if (large) set({ large: false });
+  else if (isPast(run.trace.getState())) run.playhead.backToNow();
+  else closeInspector(run);
 }
 
 /** A fault's key arms it. Enter applies it to the focused target. */

@@ -10,7 +10,7 @@ import { cutsIn, FAULTS, faultsOnLink } from './faults/fault-kinds.ts';
 import { layoutOf, machinesAfter, lifted, type MachineInfo } from './map/layout.ts';
 import { podGrid } from './map/pod-grid.ts';
 import { alongPath, cutPoint, roundedPath, routeAlong, routeOf, shareNear, wiresOf } from './map/routes.ts';
-import { clock, duration, instant, thousands } from './selectors/time-text.ts';
+import { duration, instant, thousands } from './selectors/time-text.ts';
 import { scaleOf } from './selectors/timeline-lanes.ts';
 import { manifestSchema } from './editing/yaml-schema.ts';
 
@@ -315,7 +315,6 @@ describe('completion', () => {
 
 describe('times', () => {
   it('have the format of a clock', () => {
-    expect(clock(134_350_000)).toBe('00:02:14.350');
     expect(instant(134_350_999)).toBe('2:14.350');
     expect(duration(3_667_000_000)).toBe('1:01:07');
     expect(thousands(1_284_000)).toBe('1,284,000');

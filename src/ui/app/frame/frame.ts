@@ -22,6 +22,8 @@ export interface Choice {
 export interface PanelFrame {
   readonly open: boolean;
   readonly size: number;
+  /** Its room in the grid: its size, a strip or nothing. */
+  readonly taken: number;
   readonly least: number;
   readonly most: number;
 }
@@ -29,29 +31,34 @@ export interface PanelFrame {
 export type Frame = Readonly<Record<Panel, PanelFrame>>;
 
 /** A collapsed panel leaves a strip with its name. */
-export const STRIP = 1.25;
+export const STRIP = 1.5;
 /** In narrower windows, the map needs the panel's space. */
 const PALETTE_FITS = 60;
-const INSPECTOR_FITS = 68;
+/** The heights of the timeline. */
+export const TIMELINE = { line: 2.25, someLanes: 3.25, allLanes: 7.5 } as const;
 
 /** Where each panel ends in this window, for these choices. The map takes the rest. */
 export function frameOf({ width, height }: Size, { sizes, open, alone }: Choice, selected: boolean): Frame {
   const panel = (name: Panel, usual: number, least: number, most: number, fits = true): PanelFrame => {
     const upTo = Math.max(least, most);
-    return {
-      open: alone === undefined ? (open[name] ?? fits) : (alone[name] ?? false),
-      size: Math.min(upTo, Math.max(least, sizes[name] ?? usual)),
-      least,
-      most: upTo,
-    };
+    const isOpen = alone === undefined ? (open[name] ?? fits) : (alone[name] ?? false);
+    const size = Math.min(upTo, Math.max(least, sizes[name] ?? usual));
+    return { open: isOpen, size, taken: isOpen ? size : STRIP, least, most: upTo };
   };
+  const inspector = panel('inspector', Math.max(18.5, width / 4), 12, width / 2);
   return {
-    palette: panel('palette', 10.5, 8, width / 4, width >= PALETTE_FITS),
-    inspector: panel('inspector', width >= 78 ? 21.25 : 16, 12, width / 2, width >= INSPECTOR_FITS || selected),
-    timeline: panel('timeline', height >= 40 ? 5.75 : 3.25, 3.25, height / 4),
-    dock: panel('dock', height * 0.275, 6, height * 0.6),
+    palette: panel('palette', 9.25, 8, width / 4, width >= PALETTE_FITS),
+    inspector: selected ? inspector : { ...inspector, open: false, taken: 0 },
+    timeline: panel('timeline', TIMELINE.line, TIMELINE.line, height / 4),
+    // The map keeps the larger part of any further height.
+    dock: panel('dock', Math.max(height / 5, 9 + (height - 45) * 0.4), 6, height * 0.6),
     records: panel('records', width / 2, 14, width - 14),
   };
+}
+
+/** A low timeline is one line. */
+export function hasLanes({ size }: PanelFrame): boolean {
+  return size >= TIMELINE.someLanes;
 }
 
 export function withOpen(choice: Choice, panel: Panel, open: boolean): Choice {

@@ -2,12 +2,6 @@ import type { Micros } from '../../../sim/env.ts';
 
 const two = (n: number): string => String(n).padStart(2, '0');
 
-/** `00:02:14.350` */
-export function clock(at: Micros): string {
-  const ms = Math.floor(at / 1_000);
-  return `${two(Math.floor(ms / 3_600_000))}:${two(Math.floor(ms / 60_000) % 60)}:${two(Math.floor(ms / 1_000) % 60)}.${String(ms % 1_000).padStart(3, '0')}`;
-}
-
 /** `2:14.350`, `1:02:14.350` */
 export function instant(at: Micros): string {
   const ms = Math.floor(at / 1_000);

@@ -64,7 +64,7 @@ export function lanesOf(history: History, now: Micros, end: Micros): Lanes {
   };
 }
 
-function shortText(verb: string, command: string, targets: readonly string[]): string {
+export function shortText(verb: string, command: string, targets: readonly string[]): string {
   const [first = ''] = targets;
   switch (verb) {
     case 'power-off':
@@ -94,7 +94,7 @@ function writeBars(history: History, end: Micros): Lanes['writes'] {
   return [...bars].map(([bar, count]) => ({ x: bar * 2, height: Math.max(1.5, 15 * Math.sqrt(count / most)) }));
 }
 
-function visitBars(history: History, end: Micros): Lanes['visits'] {
+export function visitBars(history: History, end: Micros): Lanes['visits'] {
   const bars = new Map<number, VisitCount>();
   const per = end / BARS;
   for (const [bucket, count] of history.visits) {

@@ -1,12 +1,10 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import { Icon, Logo } from '../../app/icons.tsx';
-import { toggleAlone, useChoice } from '../../app/frame/frame-store.ts';
+import { Icon, Logo, type IconName } from '../../app/icons.tsx';
+import { openPanel, toggleAlone, useChoice } from '../../app/frame/frame-store.ts';
 import { chooseTheme, useTheme } from '../../app/theme.ts';
-import { thousands } from '../../graph/selectors/time-text.ts';
-import { invariants } from '../../../cluster/invariants/index.ts';
-import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
-import { useSlowNow } from '../../stores/use-world.ts';
+import { useRunState, useTrace, useView } from '../../session/use-run.ts';
 import css from './bar.module.css';
+import { BeliefSwitch, ModeSwitch } from './switches.tsx';
 import { Transport } from './transport.tsx';
 
 export function Bar(): ReactNode {
@@ -18,10 +16,11 @@ export function Bar(): ReactNode {
         <Logo className={css.logo} />
         <h1>Kubarium</h1>
       </div>
-      <RunName />
+      <ModeSwitch />
+      <BeliefSwitch />
       <Transport />
-      <Gauges />
-      <AloneButton />
+      <FailedChecks />
+      <NewCluster />
       <DoorButton />
       <button
         type="button"
@@ -30,8 +29,9 @@ export function Bar(): ReactNode {
         aria-label="Share or save this run"
         onClick={() => set({ dialog: 'share' })}
       >
-        <Icon name="share" />
+        <Label icon="share">Share</Label>
       </button>
+      <AloneButton />
       <button
         type="button"
         className={css.tool}
@@ -76,7 +76,7 @@ function DoorButton(): ReactNode {
     return () => clearTimeout(timer);
   }, [asked]);
   const clients = door.kind === 'yours' ? Math.max(door.clients, asked > seen ? 1 : 0) : 0;
-  const words = clients > 0 ? `, ${clients} connected` : door.kind === 'held' ? ', another page has the door' : '';
+  const words = clients > 0 ? `, ${clients} connected` : door.kind === 'held' ? ', another page is connected' : '';
   return (
     <button
       type="button"
@@ -87,63 +87,52 @@ function DoorButton(): ReactNode {
       data-clients={clients}
       onClick={() => set({ dialog: 'door' })}
     >
-      <Icon name="plug" />
+      <Label icon="plug">Connect</Label>
       {clients > 0 && <b>{clients}</b>}
     </button>
   );
 }
 
-function RunName(): ReactNode {
+function NewCluster(): ReactNode {
   const machines = useRunState((state) => state.machines);
   const set = useView((view) => view.set);
   const count = (role: string): number => machines.filter((machine) => machine.role === role).length;
   return (
     <button
       type="button"
-      className={css.run}
+      className={`${css.tool} ${css.extra}`}
       title={`New cluster. This one has ${count('control-plane')} control-plane machines and ${count('worker')} workers`}
+      aria-label="New cluster"
       onClick={() => set({ dialog: 'reset' })}
     >
-      <span>
-        {count('etcd') > 0 && (
-          <>
-            <b>{count('etcd')}</b> +{' '}
-          </>
-        )}
-        <b>{count('control-plane')}</b> + <b>{count('worker')}</b> machines
-      </span>
-      <Icon name="reset" />
+      <Label icon="reset">New cluster</Label>
     </button>
   );
 }
 
-function Gauges(): ReactNode {
-  const run = useRun();
-  useSlowNow();
-  const rate = thousands(run.trace.getState().status.eventsPerSecond);
-  const { seed } = run.options;
-  const broken = useTrace((state) => state.ticks.any >= 0 && state.model.checks.broken.size);
-  const set = useView((view) => view.set);
+/** A word, or its icon where the bar has no room. */
+function Label({ icon, children }: { readonly icon: IconName; readonly children: string }): ReactNode {
   return (
-    <dl className={css.gauges}>
-      <div className={css.rate}>
-        <dt>events/s</dt>
-        <dd>{rate}</dd>
-      </div>
-      <div className={css.seed}>
-        <dt>seed</dt>
-        <dd>{seed}</dd>
-      </div>
-      <div className={broken === 0 ? css.hold : css.broken}>
-        <dt>
-          <Icon name={broken === 0 ? 'check' : 'kill'} />
-        </dt>
-        <dd>
-          <button type="button" onClick={() => set({ right: 'invariants' })}>
-            {broken === 0 ? `${invariants.length} checks pass` : `${Number(broken)} checks fail`}
-          </button>
-        </dd>
-      </div>
-    </dl>
+    <>
+      <Icon name={icon} className={css.short} />
+      <span className={css.word}>{children}</span>
+    </>
+  );
+}
+
+/** The checks are about the simulation and not about the cluster's health, so the bar shows only failures. */
+function FailedChecks(): ReactNode {
+  const broken = useTrace((state) => state.model.checks.broken.size);
+  const set = useView((view) => view.set);
+  if (broken === 0) return null;
+  const show = (): void => {
+    openPanel('dock', true);
+    openPanel('records', true);
+    set({ right: 'invariants' });
+  };
+  return (
+    <button type="button" className={`${css.tool} ${css.broken}`} onClick={show}>
+      {broken === 1 ? '1 check fails' : `${broken} checks fail`}
+    </button>
   );
 }

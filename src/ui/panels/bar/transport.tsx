@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
-import { clock } from '../../graph/selectors/time-text.ts';
+import { duration, instant } from '../../graph/selectors/time-text.ts';
 import { useRun, useRunState, useTrace } from '../../session/use-run.ts';
 import { isPast } from '../../stores/trace-store.ts';
 import { useTick } from '../../stores/use-world.ts';
@@ -27,7 +27,7 @@ export function Transport(): ReactNode {
     <div className={css.transport}>
       <button
         type="button"
-        className={css.tool}
+        className={`${css.tool} ${css.extra}`}
         title="Step back (,)"
         aria-label="Step back"
         disabled={!ready}
@@ -43,11 +43,11 @@ export function Transport(): ReactNode {
         disabled={!ready}
         onClick={run.playhead.toggle}
       >
-        <Icon name={running ? 'pause' : 'play'} />
+        {play}
       </button>
       <button
         type="button"
-        className={css.tool}
+        className={`${css.tool} ${css.extra}`}
         title="Step one event (.)"
         aria-label="Step one event"
         disabled={!ready}
@@ -83,7 +83,8 @@ function Clock({ past }: { readonly past: boolean }): ReactNode {
       title={past ? 'the earlier moment that the page shows' : 'virtual time'}
       aria-live="off"
     >
-      {clock(now)}
+      {duration(now)}
+      <small>{instant(now).slice(-4)}</small>
     </output>
   );
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { instant } from '../../graph/selectors/time-text.ts';
+import { instant, thousands } from '../../graph/selectors/time-text.ts';
 import { invariants } from '../../../cluster/invariants/index.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
 import { useRun } from '../../session/use-run.ts';
@@ -9,9 +9,20 @@ import css from './dock.module.css';
 export function InvariantList(): ReactNode {
   const run = useRun();
   useSlowTick(3);
-  const { broken } = run.trace.getState().model.checks;
+  const { model, live } = run.trace.getState();
+  const { broken } = model.checks;
   return (
     <div className={css.scroll} tabIndex={0} role="region" aria-label="checks">
+      <p className={css.summary}>
+        <b className={broken.size === 0 ? css.holds : css.fails}>
+          {broken.size === 0
+            ? `${invariants.length} checks pass`
+            : `${broken.size} of ${invariants.length} checks fail`}
+        </b>
+        <span>{thousands(live.status.eventsPerSecond)} events/s</span>
+        <span>seed {run.options.seed}</span>
+        <span>The checks test the simulation. They also pass when the cluster is broken.</span>
+      </p>
       <table className={css.list}>
         <tbody>
           {invariants.map((invariant) => {

@@ -245,7 +245,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
 
 /** In pixels. It follows the size of the window, as all text does. */
 function fontSize(): number {
-  return parseFloat(getComputedStyle(document.documentElement).fontSize) * 0.6875;
+  return parseFloat(getComputedStyle(document.documentElement).fontSize) * 0.75;
 }
 
 /** Removes the tab of a session that has ended; the last one starts anew. */

@@ -1,9 +1,9 @@
 import { lazy, Suspense, useMemo, type ReactNode } from 'react';
+import { CloseInspector } from '../../app/frame/close-inspector.tsx';
 import { Crown, Icon } from '../../app/icons.tsx';
 import { purposeOf } from '../../graph/explanations/purpose.ts';
 import { subjectOf, type Subject } from '../../graph/explanations/subject.ts';
 import { useRunState, useView } from '../../session/use-run.ts';
-import { PREFIX } from '../../stores/parse.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
 import type { InspectorTab } from '../../stores/view-store.ts';
 import { eventsOf } from '../dock/event-list.tsx';
@@ -61,7 +61,7 @@ export function Inspector(): ReactNode {
     [world, subject, tick],
   );
   const machines = useRunState((state) => state.machines);
-  if (subject === undefined) return <Nothing />;
+  if (subject === undefined) return null;
   const tab = hasTab(wanted, subject) ? wanted : 'why';
   const purpose = purposeOf(subject.target, machines, subject.involved?.kind);
   return (
@@ -72,6 +72,7 @@ export function Inspector(): ReactNode {
           <h2 title={subject.title}>{subject.title}</h2>
           <p>{subject.under}</p>
         </div>
+        <CloseInspector />
       </header>
       {purpose !== undefined && <p className={css.purpose}>{purpose}</p>}
       <div className={css.tabs} role="tablist" aria-label="about it">
@@ -132,22 +133,4 @@ function Glyph({ subject }: { readonly subject: Subject }): ReactNode {
     );
   if (subject.leads) return <Crown label="leader" />;
   return <Icon name={subject.icon} className={css.glyph} />;
-}
-
-function Nothing(): ReactNode {
-  const { pods } = useWorld('pods');
-  const used = [...pods.keys()].some((key) => !key.startsWith(`${PREFIX.pods}kube-system/`));
-  return (
-    <aside className={css.inspector} aria-label="inspector">
-      <div className={css.welcome}>
-        {!used && (
-          <p>
-            <b>Run something first:</b> press <kbd>1</kbd> for nginx × 6 and watch its pods find their machines.
-          </p>
-        )}
-        <p>Choose a pod, a machine, a component or an entry of the etcd log: here it says why it is as it is.</p>
-        <p>Drag a fault onto the map, or drag a machine away from the others to cut it off.</p>
-      </div>
-    </aside>
-  );
 }

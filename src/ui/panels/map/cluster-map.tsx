@@ -6,7 +6,7 @@ import { detailAt } from '../../graph/map/crowd.ts';
 import { cutsIn } from '../../graph/faults/fault-kinds.ts';
 import { isSmall, opened, type Layout, type Place } from '../../graph/map/layout.ts';
 import { createMapViewer, type MapView } from '../../graph/map/map-view.ts';
-import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
+import { useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { targetId } from '../../stores/view-store.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
 import type { World } from '../../stores/world.ts';
@@ -20,7 +20,6 @@ import css from './map.module.css';
 import { NearWorkers } from './near-workers.tsx';
 import { PacketCanvas } from './packet-canvas.tsx';
 import { usePull } from './pull.ts';
-import { showBelief } from './show-belief.ts';
 import { WaitingPods } from './waiting-pods.tsx';
 import { Threatened, Wires } from './wires.tsx';
 
@@ -98,7 +97,6 @@ function Flow(): ReactNode {
       className={`${css.map} ${belief ? css.believes : ''} ${pull === undefined ? '' : css.whole}`}
       aria-label="map of the cluster"
     >
-      <ViewSwitch />
       <Shown value={believed ?? shown}>
         <Chosen value={chosen}>
           {layout.crowd.length > 0 && (
@@ -267,34 +265,3 @@ function partOf(target: { readonly kind: string; readonly host?: string }, host:
 }
 
 const NODE_TYPES = { machine: MachineNode };
-
-function ViewSwitch(): ReactNode {
-  const run = useRun();
-  const belief = useView((view) => view.belief);
-  const believer = useView((view) => view.believer);
-  const set = useView((view) => view.set);
-  return (
-    <div className={css.head} role="tablist" aria-label="view">
-      <button
-        type="button"
-        role="tab"
-        title="What really runs on the machines"
-        aria-selected={!belief}
-        onClick={() => set({ belief: false })}
-      >
-        Reality
-      </button>
-      <button
-        type="button"
-        role="tab"
-        title="What the selected component knows about the cluster, which can be old"
-        aria-selected={belief}
-        onClick={() => showBelief(run)}
-      >
-        {belief && believer !== undefined
-          ? `Belief: ${believer.program.replace(/^kube-/, '')} on ${believer.host}`
-          : 'Belief'}
-      </button>
-    </div>
-  );
-}

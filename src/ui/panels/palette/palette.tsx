@@ -17,7 +17,7 @@ export function Palette(): ReactNode {
     <nav className={css.palette} aria-label="palette">
       <Faults />
       <Broken />
-      <h2>Workloads</h2>
+      <h2>Add</h2>
       <ul>
         {WORKLOADS.map((workload) => (
           <li key={workload.label}>
@@ -35,13 +35,13 @@ export function Palette(): ReactNode {
             </button>
           </li>
         ))}
+        <AddMachine />
       </ul>
-      <Cloud />
     </nav>
   );
 }
 
-/** After a click, people type the next command. Elsewhere, its letters would be keys of the page: a space pauses the run. */
+/** After a click, people type the next command. */
 function typeCommands(run: Run, lines: readonly string[], { nativeEvent }: MouseEvent): void {
   runInTerminal(run, lines);
   if (nativeEvent instanceof PointerEvent && nativeEvent.pointerType === 'mouse') requestAnimationFrame(enterTerminal);
@@ -50,27 +50,23 @@ function typeCommands(run: Run, lines: readonly string[], { nativeEvent }: Mouse
 const ADD_MACHINE = 'cloud machine create';
 
 /** What the cloud provider rents out. A worker's own card in the inspector returns it. */
-function Cloud(): ReactNode {
+function AddMachine(): ReactNode {
   const run = useRun();
   const cloud = run.options.topology['cloud'] === true;
   if (!cloud) return null;
   return (
-    <>
-      <h2>Cloud</h2>
-      <ul>
-        <li>
-          <button
-            type="button"
-            className={`${css.item} ${css.plain}`}
-            title={`Types into the terminal:\n${ADD_MACHINE}`}
-            onClick={(event) => typeCommands(run, [ADD_MACHINE], event)}
-          >
-            <Icon name="plus" />
-            <span>Add machine</span>
-          </button>
-        </li>
-      </ul>
-    </>
+    <li>
+      <button
+        type="button"
+        className={`${css.item} ${css.plain}`}
+        aria-label="Add machine"
+        title={`Types into the terminal:\n${ADD_MACHINE}`}
+        onClick={(event) => typeCommands(run, [ADD_MACHINE], event)}
+      >
+        <Icon name="plus" />
+        <span>machine</span>
+      </button>
+    </li>
   );
 }
 
@@ -84,7 +80,7 @@ function Faults(): ReactNode {
   };
   return (
     <>
-      <h2>Faults</h2>
+      <h2>Drag a fault</h2>
       <ul>
         {FAULTS.filter((fault) => fault.common || open).map((fault) => (
           <li key={fault.name}>

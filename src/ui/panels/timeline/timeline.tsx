@@ -1,4 +1,6 @@
 import { memo, useMemo, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
+import { TIMELINE } from '../../app/frame/frame.ts';
+import { resizePanel } from '../../app/frame/frame-store.ts';
 import { Icon } from '../../app/icons.tsx';
 import { FAULTS } from '../../graph/faults/fault-kinds.ts';
 import { instant, mark } from '../../graph/selectors/time-text.ts';
@@ -6,26 +8,34 @@ import { lanesOf, phaseAreas, scaleOf, visitsNear, type Scale } from '../../grap
 import { useRun, useTrace } from '../../session/use-run.ts';
 import { isPast } from '../../stores/trace-store.ts';
 import { useSlowNow } from '../../stores/use-world.ts';
+import { Line, percent } from './line.tsx';
 import { PastNote } from './past-note.tsx';
 import css from './timeline.module.css';
 
 /** The whole run up to the present. Selecting an earlier moment shows the cluster at that time. */
-export function Timeline(): ReactNode {
+export function Timeline({ lanes }: { readonly lanes: boolean }): ReactNode {
   const now = useSlowNow();
   const scale = useMemo(() => scaleOf(now), [now]);
+  const second = Math.floor(now / 250_000);
   return (
     <>
-      <section className={css.timeline} aria-label="timeline">
-        <Axis end={scale.end} step={scale.step} />
-        <Lanes end={scale.end} second={Math.floor(now / 250_000)} />
+      <section className={`${css.timeline} ${lanes ? '' : css.low}`} aria-label="timeline">
+        {lanes && <Axis end={scale.end} step={scale.step} />}
+        {lanes ? <Lanes end={scale.end} second={second} /> : <Line end={scale.end} second={second} />}
         <Heads scale={scale} now={now} />
+        <button
+          type="button"
+          className={css.expand}
+          aria-expanded={lanes}
+          onClick={() => resizePanel('timeline', lanes ? TIMELINE.line : TIMELINE.allLanes)}
+        >
+          {lanes ? 'One line' : 'All lanes'}
+        </button>
       </section>
       <PastNote />
     </>
   );
 }
-
-const percent = (at: number, end: number): string => `${((at / end) * 100).toFixed(3)}%`;
 
 const Axis = memo(function Axis({ end, step }: { readonly end: number; readonly step: number }): ReactNode {
   const marks: number[] = [];
