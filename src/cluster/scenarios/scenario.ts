@@ -5,30 +5,25 @@ import { parseDuration } from '../../lib/duration.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { parseTime } from '../../lib/time.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
-import { Cluster, DEFAULT_EPOCH, isReady, podsOf, readyNodes } from '../cluster.ts';
+import { Cluster, DEFAULT_EPOCH, readyNodes } from '../cluster.ts';
+import { parseCondition } from '../conditions/index.ts';
 import type { GodView } from '../god-view.ts';
 import { InvariantChecks } from '../invariants/index.ts';
+import { NoticeFinder } from '../notices/finder.ts';
+import type { Notice } from '../notices/notice.ts';
 import { parseTopology } from '../topology.ts';
-
-/** Conditions that a scenario can wait for. */
-const conditions: Readonly<Record<string, (view: GodView, words: readonly string[]) => boolean>> = {
-  'ready-nodes': (view, [count]) => readyNodes(view).length === Number(count),
-  'ready-pods': (view, [count]) => podsOf(view, 'default').filter(isReady).length === Number(count),
-  pods: (view, [count]) => podsOf(view, 'default').length === Number(count),
-  'not-ready': (view, [node = '']) => !readyNodes(view).includes(node),
-  evicted: (view, [node = '']) =>
-    podsOf(view, 'default').every((pod) => pod.spec.nodeName !== node || pod.metadata.deletionTimestamp !== undefined),
-};
 
 /**
  * A cluster that a transcript drives. Commands: `boot SEED [epoch="2026-03-29T00:58:00Z"] [cloud=true …]` with the start of virtual time and parts of the topology, `kubectl …`, `ssh …`, `docker …` and others (on the laptop), `save FILE` (with the
  * following lines), `fault …`, `run 60s`, `wait CONDITION … within 90s`, `visit …` (with a URL alone, it prints the
- * page's title), `node NAME` (its Ready condition and taints) and
+ * page's title), `node NAME` (its Ready condition and taints), `notices` (those since the last such command) and
  * `invariants`.
  */
 export class Scenario {
   #cluster: Cluster | undefined;
   readonly #checks = new InvariantChecks();
+  readonly #notices: Notice[] = [];
+  readonly #finder = new NoticeFinder((notice) => this.#notices.push(notice));
 
   async run(command: string, words: readonly string[], input: string): Promise<string> {
     if (command === 'boot') return this.#boot(words);
@@ -68,6 +63,13 @@ export class Scenario {
           : cluster.type([command, ...words].join(' '));
       case 'node':
         return nodeText(cluster.view.get<Node>(`/registry/minions/${words[0] ?? ''}`));
+      case 'notices':
+        return (
+          this.#notices
+            .splice(0)
+            .map(({ severity, kind, text }) => `${severity} ${kind}: ${text}`)
+            .join('\n') || 'none'
+        );
       case 'invariants':
         return this.#checks.violations.map(({ invariant, text }) => `${invariant}: ${text}`).join('\n') || 'all hold';
       default:
@@ -83,7 +85,10 @@ export class Scenario {
       seed: Number(seed),
       topology: parseTopology(parts),
       epoch: parseTime(String(epoch)) ?? DEFAULT_EPOCH,
-      onTrace: (events) => this.#checks.see(events),
+      onTrace: (events) => {
+        this.#checks.see(events);
+        for (const event of events) this.#finder.see(event);
+      },
     });
     const ready = await this.#cluster.boot();
     // The load balancer finishes its first checks before the first command.
@@ -93,12 +98,16 @@ export class Scenario {
 
   async #wait(cluster: Cluster, words: readonly string[]): Promise<string> {
     const within = words.indexOf('within');
-    const [name = '', ...args] = words.slice(0, within);
-    const holds = conditions[name];
-    if (within < 0 || holds === undefined)
-      throw new Error(`wait for one of ${Object.keys(conditions).join(', ')} … within 60s`);
+    if (within < 0) throw new Error('usage: wait CONDITION within 60s');
+    const holds = parseCondition(words.slice(0, within).join(' '));
+    let checked = -1;
+    const hasCome = (view: GodView): boolean => {
+      if (view.revision === checked) return false;
+      checked = view.revision;
+      return holds(view);
+    };
     const from = cluster.now;
-    const came = await cluster.runUntil((view) => holds(view, args), parseDuration(words[within + 1] ?? ''));
+    const came = await cluster.runUntil(hasCome, parseDuration(words[within + 1] ?? ''));
     return came ? `after ${Math.round((cluster.now - from) / SECOND)} s` : 'did not come';
   }
 }

@@ -1,5 +1,6 @@
 import { Dashboard } from '../../api/door.ts';
 import { isAnswered } from '../../api/visitors.ts';
+import type { Notice } from '../../cluster/notices/notice.ts';
 import type { CloseReason, Micros, ProcessId } from '../../sim/env.ts';
 import type { PacketRecord, RuleHit, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { createRing, push, type Ring } from './ring.ts';
@@ -22,6 +23,7 @@ export interface History {
   readonly losses: Ring<Loss>;
   readonly faults: Ring<FaultSpan>;
   readonly elections: Ring<ElectionSpan>;
+  readonly notices: Ring<Notice>;
   readonly requests: Ring<ApiRequest>;
   /** Writes per bucket of virtual time. */
   readonly writes: Map<number, number>;
@@ -135,6 +137,7 @@ export function createHistory(): History {
     losses: createRing(3_000),
     faults: createRing(500),
     elections: createRing(500),
+    notices: createRing(1_000),
     requests: createRing(2_000),
     writes: new Map(),
     visits: new Map(),

@@ -85,6 +85,7 @@ function historyAt(history: History, at: Micros): History {
     requests: cut(history.requests, at),
     faults: cutSpans(history.faults, at),
     elections: cutSpans(history.elections, at),
+    notices: cut(history.notices, at),
     writes: new Map([...history.writes].filter(([bucket]) => bucket * WRITE_BUCKET <= at)),
     visits: new Map([...history.visits].filter(([bucket]) => bucket * WRITE_BUCKET <= at)),
     // Few panels ask for these, and they can be long.

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand';
 import { InvariantChecks } from '../../cluster/invariants/index.ts';
+import { NoticeFinder } from '../../cluster/notices/finder.ts';
 import type { SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { createFlights, foldFlights, type Flights } from '../graph/map/flights.ts';
@@ -7,6 +8,7 @@ import { belongsInJournal, foldWorld, type Slice } from './fold-world.ts';
 import { createHistory, foldHistory, type History } from './history.ts';
 import { createJournal, record, type Journal } from './journal.ts';
 import { createPhaseLane, samplePhases, type PhaseLane } from './phase-lane.ts';
+import { push } from './ring.ts';
 import { createWorld, type World } from './world.ts';
 
 /** One moment of the run, as the panels draw it. Mutable: `ticks` say when a part of it is worth looking at again. */
@@ -22,16 +24,20 @@ export interface Model extends Picture {
   readonly journal: Journal;
   readonly checks: InvariantChecks;
   readonly phases: PhaseLane;
+  /** Adds to `history.notices`. */
+  readonly finder: NoticeFinder;
 }
 
 export function createModel(): Model {
+  const history = createHistory();
   return {
     world: createWorld(),
-    history: createHistory(),
+    history,
     journal: createJournal(),
     flights: createFlights(),
     checks: new InvariantChecks(),
     phases: createPhaseLane(),
+    finder: new NoticeFinder((notice) => push(history.notices, notice)),
   };
 }
 
@@ -44,6 +50,7 @@ export function foldEvent(model: Model, event: TraceEvent): Slice | undefined {
   if (belongsInJournal(event)) record(model.journal, model.world, event);
   const slice = foldWorld(model.world, event);
   model.checks.seeOne(event);
+  model.finder.see(event);
   samplePhases(model.phases, model.world);
   return slice;
 }

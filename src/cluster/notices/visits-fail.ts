@@ -1,0 +1,23 @@
+import { isAnswered } from '../../api/visitors.ts';
+import { SECOND } from '../../sim/env.ts';
+import type { NoticeRule } from './notice.ts';
+
+/** Visits count as served again when none has failed for this time. It is longer than a visitor waits for an answer. */
+export const RECOVERY = 15 * SECOND;
+
+export const visitsFail: NoticeRule = {
+  kind: 'visits-fail',
+  severity: 'error',
+  label: 'visits fail',
+  quiet: RECOVERY,
+  reads: ['internet'],
+  watch: () => ({
+    record(event) {
+      if (event.kind !== 'note' || event.note.type !== 'internet') return undefined;
+      const { regular, url, status } = event.note;
+      if (regular !== true || isAnswered(event.note)) return undefined;
+      const text = `Visitors of ${url} get ${status === undefined ? 'no answer' : `the error ${status}`}.`;
+      return { subject: { kind: 'request', id: event.cause ?? '' }, text, topic: url };
+    },
+  }),
+};

@@ -1,0 +1,82 @@
+import type {
+  Deployment,
+  EndpointSlice,
+  HorizontalPodAutoscaler,
+  Job,
+  Node,
+  ObjectMeta,
+  Pod,
+  Service,
+} from '../api/types.gen.ts';
+import { isObject } from '../lib/json.ts';
+
+/** A value in etcd. A new version is a new object. */
+export interface Stored {
+  readonly key: string;
+  readonly value: string;
+}
+
+/** The committed objects by etcd key. The tests' `GodView` and the page's `World` both have them. */
+export interface Objects {
+  readonly objects: ReadonlyMap<string, Stored>;
+}
+
+interface Kinds {
+  readonly pods: Pod;
+  readonly nodes: Node;
+  readonly services: Service;
+  readonly endpointslices: EndpointSlice;
+  readonly deployments: Deployment;
+  readonly jobs: Job;
+  readonly autoscalers: HorizontalPodAutoscaler;
+  readonly any: { readonly metadata: ObjectMeta };
+}
+
+export const KEYS = {
+  pods: '/registry/pods/',
+  nodes: '/registry/minions/',
+  services: '/registry/services/specs/',
+  endpointslices: '/registry/endpointslices/',
+  deployments: '/registry/deployments/',
+  replicasets: '/registry/replicasets/',
+  statefulsets: '/registry/statefulsets/',
+  daemonsets: '/registry/daemonsets/',
+  controllers: '/registry/controllers/',
+  jobs: '/registry/jobs/',
+  autoscalers: '/registry/horizontalpodautoscalers/',
+} as const;
+
+const cache = new WeakMap<Stored, object>();
+
+/** Parses a value once. A missing value, and one that is no JSON object, read as an empty object. */
+export function read<K extends keyof Kinds>(_kind: K, stored: Stored | undefined): Partial<Kinds[K]> {
+  if (stored === undefined) return {};
+  const object = cache.get(stored) ?? parse(stored.value);
+  cache.set(stored, object);
+  return object as Partial<Kinds[K]>;
+}
+
+function parse(text: string): object {
+  try {
+    const value: unknown = JSON.parse(text);
+    return isObject(value) ? value : {};
+  } catch {
+    return {};
+  }
+}
+
+/** The objects of a kind, or those of one namespace. */
+export function list<K extends keyof Kinds & keyof typeof KEYS>(
+  { objects }: Objects,
+  kind: K,
+  namespace?: string,
+): Partial<Kinds[K]>[] {
+  const prefix = namespace === undefined ? KEYS[kind] : `${KEYS[kind]}${namespace}/`;
+  const found: Partial<Kinds[K]>[] = [];
+  for (const stored of objects.values()) if (stored.key.startsWith(prefix)) found.push(read(kind, stored));
+  return found;
+}
+
+export function nameIn(key: string): string {
+  return key.slice(key.lastIndexOf('/') + 1);
+}
