@@ -136,6 +136,8 @@ export interface ContainerConfig {
   /** Bytes. Absent: no limit. */
   readonly memoryLimit?: number;
   readonly cpuLimit?: number;
+  /** `cpu.weight`. Absent: the smallest. */
+  readonly cpuWeight?: number;
   readonly securityContext?: SecurityContext;
   /** Names of devices in the Container Device Interface. */
   readonly cdiDevices?: readonly string[];
@@ -255,7 +257,7 @@ export interface CriMethods {
   removeContainer: { request: { readonly containerId: string }; response: Record<string, never> };
   updateContainerResources: {
     /** An absent limit is removed. */
-    request: { readonly containerId: string; readonly cpuLimit?: number; readonly memoryLimit?: number };
+    request: { readonly containerId: string } & Pick<ContainerConfig, 'cpuLimit' | 'cpuWeight' | 'memoryLimit'>;
     response: Record<string, never>;
   };
   listContainers: {

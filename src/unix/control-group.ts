@@ -1,9 +1,18 @@
 // The control groups of a machine's containers: their limits and their use of processor and memory.
+import { ln } from '../lib/ln.ts';
 import { MEMORY_SIZE } from '../sim/hardware.ts';
 import { MILLISECOND, SECOND, type Disk, type Env, type Micros } from '../sim/env.ts';
 
+export const CGROUP_MOUNT = '/sys/fs/cgroup';
+export const CGROUP_CONTROLLERS = 'cpuset cpu io memory hugetlb pids';
+/** The weight of a container that requests no processor time. */
+export const MIN_WEIGHT = 1;
+const MAX_WEIGHT = 10_000;
+/** Thousandths of a core. Linux takes no quota below a millisecond in each period. */
+export const MIN_CPU_LIMIT = 10;
+
 /** Linux keeps these files in memory. Like other files of a machine, the kubelet and containerd read them without asking the container. */
-const ROOT = '/sys/fs/cgroup/kubepods';
+const ROOT = `${CGROUP_MOUNT}/kubepods`;
 /** Limits on processor time apply to each of these periods. */
 const PERIOD = 100 * MILLISECOND;
 /** Memory and processor time of Linux, systemd, containerd and the kubelet. */
@@ -31,11 +40,36 @@ export interface GroupLimits {
   readonly cpu?: number | undefined;
   /** Bytes. */
   readonly memory?: number | undefined;
+  /** `cpu.weight`. Absent: MIN_WEIGHT. The simulation shows it, but never divides busy processors by it. */
+  readonly weight?: number | undefined;
 }
 
 const usagePath = (id: string): string => `${ROOT}/${id}/usage`;
 const cpuPath = (id: string): string => `${ROOT}/${id}/cpu.max`;
 const memoryPath = (id: string): string => `${ROOT}/${id}/memory.max`;
+const weightPath = (id: string): string => `${ROOT}/${id}/cpu.weight`;
+
+/**
+ * The weight for a request in thousandths of a core. The kubelet converts the request to shares of cgroup v1. runc maps 2, 1024 and 262144
+ * shares to the weights 1, 100 and 10000, with a parabola through their logarithms.
+ */
+export function cpuWeight(request: number): number {
+  const bits = ln(Math.max(2, Math.floor((request * 1_024) / 1_000))) / ln(2);
+  // The margin keeps rounding errors from raising an exact weight.
+  const wanted = ((bits * bits + 125 * bits) / 612 - 7 / 34) * ln(10) - 1e-12;
+  let [low, high] = [MIN_WEIGHT, MAX_WEIGHT];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (ln(middle) < wanted) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** The line of `cpu.max`: the quota and its period. */
+export function cpuMaxText(cpu: number | undefined): string {
+  return `${cpu === undefined ? 'max' : (Math.max(MIN_CPU_LIMIT, cpu) * PERIOD) / 1_000} ${PERIOD}`;
+}
 
 /** Creates a container's group. Programs in their own worker never change its use. */
 export function createGroup(disk: Disk, id: string, usage: Usage, limits: GroupLimits): void {
@@ -44,22 +78,25 @@ export function createGroup(disk: Disk, id: string, usage: Usage, limits: GroupL
 }
 
 export function removeGroup(disk: Disk, id: string): void {
-  for (const path of [usagePath(id), cpuPath(id), memoryPath(id)]) disk.remove(path);
+  for (const path of [usagePath(id), cpuPath(id), memoryPath(id), weightPath(id)]) disk.remove(path);
 }
 
-export function setLimits(disk: Disk, id: string, { cpu, memory }: GroupLimits): void {
+export function setLimits(disk: Disk, id: string, { cpu, memory, weight }: GroupLimits): void {
   const put = (path: string, text: string | undefined): void => {
     if (text === undefined) disk.remove(path);
     else disk.write(path, text, 'memory');
   };
-  put(cpuPath(id), cpu === undefined ? undefined : `${Math.max(1_000, (cpu * PERIOD) / 1_000)} ${PERIOD}\n`);
+  put(cpuPath(id), cpu === undefined ? undefined : `${cpuMaxText(cpu)}\n`);
+  put(weightPath(id), weight === undefined ? undefined : `${weight}\n`);
   put(memoryPath(id), memory === undefined ? undefined : `${memory}\n`);
 }
 
 export function limitsOf(disk: Disk, id: string): GroupLimits {
   const [quota, period] = (disk.read(cpuPath(id)) ?? '').split(' ').map(Number);
   const memory = disk.read(memoryPath(id));
+  const weight = disk.read(weightPath(id));
   return {
+    ...(weight === undefined ? {} : { weight: Number(weight) }),
     ...(quota === undefined || period === undefined ? {} : { cpu: (quota * 1_000) / period }),
     ...(memory === undefined ? {} : { memory: Number(memory) }),
   };

@@ -1,4 +1,5 @@
 // Files that every Linux distribution has. Manifests mount them, and people read them to see what they are on.
+import { CGROUP_CONTROLLERS, CGROUP_MOUNT } from './control-group.ts';
 import { DIRECTORY_MARK } from './attributes.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -131,6 +132,7 @@ export const MACHINE_FILES: Files = {
   '/etc/fstab': 'UUID=0b1c5c0e-7a1f-4f0c-9a57-6f3f0d0c8f11 / ext4 rw,discard,errors=remount-ro 0 1\n',
   '/etc/localtime': zone('UTC', 0),
   '/etc/timezone': 'Etc/UTC\n',
+  [`${CGROUP_MOUNT}/cgroup.controllers`]: `${CGROUP_CONTROLLERS}\n`,
   '/sys/kernel/mm/transparent_hugepage/enabled': 'always [madvise] never\n',
   ...Object.fromEntries(Object.entries(ZONES).map(([name, text]) => [`/usr/share/zoneinfo/${name}`, text])),
   ...Object.fromEntries(DIRECTORIES.map((path) => [`${path}/${DIRECTORY_MARK}`, ''])),

@@ -350,7 +350,8 @@ export class FileSystem {
   }
 
   #isReadOnly(path: string): boolean {
-    return this.#mountOf(path)?.readonly ?? (this.#readOnlyRoot && !/^\/dev(\/|$)/.test(path));
+    const isOwnCgroup = this.#upper !== '' && /^\/sys\/fs\/cgroup(\/|$)/.test(path);
+    return this.#mountOf(path)?.readonly ?? (isOwnCgroup || (this.#readOnlyRoot && !/^\/dev(\/|$)/.test(path)));
   }
 
   /** Files of a tmpfs need memory instead of room on the disk. */

@@ -1,3 +1,4 @@
+import { CORES } from '../sim/hardware.ts';
 import { maskOf } from './capabilities.ts';
 import type { Task } from './task.ts';
 
@@ -28,6 +29,7 @@ export function processStatus(task: Task, pid: string): string | undefined {
     ['CapAmb', NO_RIGHTS],
     ['NoNewPrivs', noNewPrivs === true ? '1' : '0'],
     ['Seccomp', seccomp === true ? '2' : '0'],
+    ['Cpus_allowed_list', `0-${CORES - 1}`],
   ];
   return rows.map(([name, value]) => `${name}:\t${value}\n`).join('');
 }

@@ -86,23 +86,12 @@ const FILES: Readonly<Record<string, Make>> = {
       `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`;
     return `${row('MemTotal', total)}${row('MemFree', free)}${row('MemAvailable', available)}${row('Buffers', 0)}${row('Cached', cached)}${row('SwapTotal', 0)}${row('SwapFree', 0)}`;
   },
+  '/proc/self/cgroup': ({ context }) => (context.group === undefined ? '0::/user.slice\n' : '0::/\n'),
   '/proc/uptime': ({ env }) => {
     const hundredths = Math.floor(env.uptime() / 10_000);
     return `${Math.floor(hundredths / 100)}.${String(hundredths % 100).padStart(2, '0')} 0.00\n`;
   },
   '/proc/version': () => `Linux version ${KERNEL_RELEASE} (debian-kernel@lists.debian.org) #1 SMP PREEMPT_DYNAMIC\n`,
-  '/sys/fs/cgroup/cpu.max': ({ context }) => {
-    if (context.group === undefined) return undefined;
-    const { cpu } = context.group.limits;
-    return `${cpu === undefined ? 'max' : cpu * 100} 100000\n`;
-  },
-  '/sys/fs/cgroup/cpu.stat': ({ context }) =>
-    context.group === undefined ? undefined : `usage_usec ${context.group.usage.cpu}\n`,
-  '/sys/fs/cgroup/memory.current': ({ context }) =>
-    context.group === undefined ? undefined : `${context.group.usage.memory}\n`,
-  '/sys/fs/cgroup/memory.max': ({ context }) =>
-    context.group === undefined ? undefined : `${context.group.limits.memory ?? 'max'}\n`,
-  '/sys/fs/cgroup/pids.current': ({ context }) => (context.group === undefined ? undefined : `${context.tasks.size}\n`),
 };
 
 export interface MachineMemory {

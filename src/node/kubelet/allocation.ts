@@ -6,9 +6,9 @@ import { deepEqual } from '../../lib/json.ts';
 import { formatTime } from '../../lib/time.ts';
 import { limitsOf, type GroupLimits } from '../../unix/control-group.ts';
 import { requestsOf } from './admission.ts';
-import { groupLimits } from './container-config.ts';
+import { criResources, groupLimits } from './container-config.ts';
 import type { Kubelet } from './context.ts';
-import { podRef, uidOf } from './format.ts';
+import { isRestartableInit, podRef, uidOf } from './format.ts';
 import { killContainer } from './run-pod.ts';
 import { findContainer, type RuntimeStatus } from './runtime-status.ts';
 
@@ -165,7 +165,7 @@ function needsRestart(container: Container, has: GroupLimits, wants: GroupLimits
   return (container.resizePolicy ?? []).some(
     ({ resourceName, restartPolicy }) =>
       restartPolicy === 'RestartContainer' &&
-      (resourceName === 'cpu' ? has.cpu !== wants.cpu : has.memory !== wants.memory),
+      (resourceName === 'cpu' ? has.cpu !== wants.cpu || has.weight !== wants.weight : has.memory !== wants.memory),
   );
 }
 
@@ -173,25 +173,21 @@ function needsRestart(container: Container, has: GroupLimits, wants: GroupLimits
 export async function resizeContainers(kubelet: Kubelet, pod: Pod, runtime: RuntimeStatus): Promise<void> {
   const { env, cri } = kubelet;
   let isComplete = true;
-  for (const container of pod.spec.containers) {
+  for (const container of [...(pod.spec.initContainers ?? []).filter(isRestartableInit), ...pod.spec.containers]) {
     const current = findContainer(runtime, container.name);
     if (current?.state !== 'CONTAINER_RUNNING') {
       isComplete = false;
       continue;
     }
-    const [has, wants] = [limitsOf(env.disk, current.id), groupLimits(container)];
-    if (has.cpu === wants.cpu && has.memory === wants.memory) continue;
+    const [has, wants] = [limitsOf(env.disk, current.id), groupLimits(container, pod)];
+    if (has.cpu === wants.cpu && has.memory === wants.memory && has.weight === wants.weight) continue;
     if (needsRestart(container, has, wants)) {
       isComplete = false;
       const message = `Container ${container.name} resize requires restart`;
       await killContainer(kubelet, pod, runtime, current.id, { name: container.name, message, reason: 'Unknown' });
       continue;
     }
-    await cri.call('updateContainerResources', {
-      containerId: current.id,
-      ...(wants.cpu === undefined ? {} : { cpuLimit: wants.cpu }),
-      ...(wants.memory === undefined ? {} : { memoryLimit: wants.memory }),
-    });
+    await cri.call('updateContainerResources', { containerId: current.id, ...criResources(wants) });
   }
   if (isComplete) kubelet.allocations.complete(kubelet, pod);
 }

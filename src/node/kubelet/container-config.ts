@@ -2,7 +2,7 @@ import type { ContainerConfig, PodSandboxConfig } from '../../api/cri.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import { changeEntry, splitPath } from '../../unix/attributes.ts';
-import type { GroupLimits } from '../../unix/control-group.ts';
+import { cpuWeight, MIN_CPU_LIMIT, type GroupLimits } from '../../unix/control-group.ts';
 import { containerLogName, podLogDirectory } from './container-logs.ts';
 import type { Kubelet } from './context.ts';
 import { expandReferences, makeEnvironment, type PodFacts } from './environment.ts';
@@ -48,12 +48,30 @@ function hostNamesOf({ config }: Kubelet, { metadata, spec }: Pod): { hostname: 
   return { hostname, domain };
 }
 
-/** The limits of a container in the units of its control group. */
-export function groupLimits({ resources }: Container): GroupLimits {
-  const { cpu, memory } = resources?.limits ?? {};
+/** The resources of a container in the units of its control group. A container without a limit, or with the limit 0, gets its pod's. */
+export function groupLimits({ resources }: Container, pod?: Pod): GroupLimits {
+  const [own, ofPod] = [resources?.limits, pod?.spec.resources?.limits];
+  const cpu = quantityMilliValue(own?.['cpu'] ?? '0') || quantityMilliValue(ofPod?.['cpu'] ?? '0');
+  const memory = quantityValue(own?.['memory'] ?? '0') || quantityValue(ofPod?.['memory'] ?? '0');
+  const request = resources?.requests?.['cpu'];
+  const share = request === undefined ? cpu : quantityMilliValue(request);
   return {
-    ...(cpu === undefined ? {} : { cpu: quantityMilliValue(cpu) }),
-    ...(memory === undefined ? {} : { memory: quantityValue(memory) }),
+    ...(cpu === 0 ? {} : { cpu: Math.max(MIN_CPU_LIMIT, cpu) }),
+    ...(memory === 0 ? {} : { memory }),
+    ...(share === 0 ? {} : { weight: cpuWeight(share) }),
+  };
+}
+
+/** The same resources for the runtime. */
+export function criResources({
+  cpu,
+  memory,
+  weight,
+}: GroupLimits): Pick<ContainerConfig, 'cpuLimit' | 'cpuWeight' | 'memoryLimit'> {
+  return {
+    ...(memory === undefined ? {} : { memoryLimit: memory }),
+    ...(cpu === undefined ? {} : { cpuLimit: cpu }),
+    ...(weight === undefined ? {} : { cpuWeight: weight }),
   };
 }
 
@@ -70,7 +88,6 @@ export async function containerConfig(
   const envs = await makeEnvironment(kubelet, pod, container, facts);
   const known = new Map(envs.map(({ key, value }) => [key, value]));
   const namespace = pod.metadata.namespace ?? 'default';
-  const limits = groupLimits(container);
   const securityContext = await securityContextOf(kubelet, pod, container, image);
   const cdiDevices = kubelet.dra.devicesOf(pod, container);
   return {
@@ -103,8 +120,7 @@ export async function containerConfig(
     },
     ...(container.stdin === true ? { stdin: true } : {}),
     ...(container.tty === true ? { tty: true } : {}),
-    ...(limits.memory === undefined ? {} : { memoryLimit: limits.memory }),
-    ...(limits.cpu === undefined ? {} : { cpuLimit: limits.cpu }),
+    ...criResources(groupLimits(container, pod)),
     ...(securityContext === undefined ? {} : { securityContext }),
     ...(cdiDevices.length === 0 ? {} : { cdiDevices }),
   };

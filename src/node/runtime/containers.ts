@@ -183,7 +183,7 @@ export class Containers {
     const wanted = (usage.memory ?? 1) * 1024 * 1024;
     const most = usage.adapts === true ? Math.floor((config.memoryLimit ?? Infinity) * 0.8) : Infinity;
     const idle = { rate: usage.cpu ?? 0, memory: Math.min(wanted, most), processes: 1 };
-    const limits = { cpu: config.cpuLimit, memory: config.memoryLimit };
+    const limits = { cpu: config.cpuLimit, memory: config.memoryLimit, weight: config.cpuWeight };
     createGroup(this.#env.disk, id, { ...idle, at: this.#env.uptime(), cpu: 0, outOfMemory: false }, limits);
   }
 
@@ -272,10 +272,10 @@ export class Containers {
   }
 
   /** Sets the limits of a running container. */
-  update({ containerId, cpuLimit, memoryLimit }: CriMethods['updateContainerResources']['request']): void {
+  update({ containerId, cpuLimit, cpuWeight, memoryLimit }: CriMethods['updateContainerResources']['request']): void {
     const record = this.must(containerId);
     if (record.state === 'CONTAINER_RUNNING')
-      setLimits(this.#env.disk, record.id, { cpu: cpuLimit, memory: memoryLimit });
+      setLimits(this.#env.disk, record.id, { cpu: cpuLimit, memory: memoryLimit, weight: cpuWeight });
   }
 
   remove(containerId: string): void {

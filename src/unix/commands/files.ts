@@ -1,6 +1,7 @@
 import { formatListedTime, formatMicroTime, SECOND } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
 import { FileError, WriteError } from '../file-system.ts';
+import { CGROUP_MOUNT } from '../control-group.ts';
 import { deviceSource, isEndless, readForever } from '../devices.ts';
 import { NULL_SINK, readAll } from '../pipe.ts';
 import { lateCommand } from '../late-command.ts';
@@ -264,8 +265,16 @@ const mv: Command = async (task) => {
   );
 };
 
+/** The name that `stat -f` prints. */
+function fileSystemType(task: Task, path: string): string {
+  if (`${path}/`.startsWith(`${CGROUP_MOUNT}/`)) return 'cgroup2fs';
+  const type = task.fs.typeOf(path);
+  if (type === 'tmpfs') return type;
+  return type === 'ext4' || task.context.group === undefined ? 'ext2/ext3' : 'overlayfs';
+}
+
 const stat: Command = async (task) => {
-  const { values, operands } = parseOptions(task.argv.slice(1), 'Lft', 'c');
+  const { flags, values, operands } = parseOptions(task.argv.slice(1), 'Lft', 'c');
   const format = values.get('c');
   return eachOperand(
     task,
@@ -285,6 +294,7 @@ const stat: Command = async (task) => {
         G: groupName(task, gid),
         n: operand,
         s: String(size),
+        ...(flags.has('f') ? { T: fileSystemType(task, task.path(operand)) } : {}),
         u: String(uid),
         U: userName(task, uid),
         y: time,

@@ -2,6 +2,7 @@
 import { sortBy } from '../../lib/order.ts';
 import { attachedDisks } from '../block-devices.ts';
 import type { Command, CommandTable, Task } from '../task.ts';
+import { CGROUP_MOUNT } from '../control-group.ts';
 import { machineMemory } from '../virtual-files.ts';
 import { eachOperand } from './files.ts';
 import { parseOptions } from './options.ts';
@@ -82,7 +83,8 @@ function placeOf(places: readonly string[], path: string): string {
 }
 
 const mount: Command = async (task) => {
-  if (task.argv.length > 1) {
+  const listing = /^(?:-l ?)?(?:(?:-t ?|--types[= ])(\S+))?$/.exec(task.argv.slice(1).join(' '));
+  if (listing === null) {
     await task.printError(
       task.context.capabilities?.effective.has('SYS_ADMIN') !== false
         ? `mount: mounting ${task.argv.slice(-2).join(' on ')} failed: No such device\n`
@@ -90,17 +92,28 @@ const mount: Command = async (task) => {
     );
     return 1;
   }
-  const type = isMachine(task) ? 'ext4' : 'overlay';
-  await task.print(`${isMachine(task) ? '/dev/vda1' : type} on / type ${type} (rw,relatime)\n`);
-  await task.print('proc on /proc type proc (rw,nosuid,nodev,noexec,relatime)\n');
-  for (const { containerPath, readonly } of task.fs.mounts) {
-    const kind = task.fs.typeOf(containerPath);
-    const size = kind === 'tmpfs' ? `,size=${task.fs.space(containerPath).size / KIBIBYTE}k` : '';
-    const mode = readonly ? 'ro' : 'rw';
-    await task.print(`${deviceOf(task, containerPath)} on ${containerPath} type ${kind} (${mode},relatime${size})\n`);
-  }
+  for (const [device, path, type, options] of mountTable(task))
+    if (listing[1]?.split(',').includes(type) !== false)
+      await task.print(`${device} on ${path} type ${type} (${options})\n`);
   return 0;
 };
+
+/** Device, directory, type and options of each mounted file system. */
+function mountTable(task: Task): (readonly [string, string, string, string])[] {
+  const kernel = 'nosuid,nodev,noexec,relatime';
+  return [
+    isMachine(task) ? ['/dev/vda1', '/', 'ext4', 'rw,relatime'] : ['overlay', '/', 'overlay', 'rw,relatime'],
+    ['proc', '/proc', 'proc', `rw,${kernel}`],
+    isMachine(task)
+      ? ['cgroup2', CGROUP_MOUNT, 'cgroup2', `rw,${kernel}`]
+      : ['cgroup', CGROUP_MOUNT, 'cgroup2', `ro,${kernel}`],
+    ...task.fs.mounts.map(({ containerPath, readonly }) => {
+      const kind = task.fs.typeOf(containerPath);
+      const size = kind === 'tmpfs' ? `,size=${task.fs.space(containerPath).size / KIBIBYTE}k` : '';
+      return [deviceOf(task, containerPath), containerPath, kind, `${readonly ? 'ro' : 'rw'},relatime${size}`] as const;
+    }),
+  ];
+}
 
 const du: Command = async (task) => {
   const { flags, values, operands } = parseOptions(task.argv.slice(1), 'aschkmx', 'd');

@@ -6,6 +6,7 @@ import { DIRECTORY_MARK, MACHINE_DIRECTORIES } from '../../../unix/attributes.ts
 import { capabilitiesOf } from '../../../unix/capabilities.ts';
 import { ACCOUNT_FILES, distributionFiles } from '../../../unix/distribution.ts';
 import { FileSystem, type MountPoint } from '../../../unix/file-system.ts';
+import { FilesWithCgroup } from '../../../unix/cgroup-files.ts';
 import { ControlGroup } from '../../../unix/control-group.ts';
 import { SharedFileSystem } from '../../../unix/process-roots.ts';
 import { callbackSink, Pipe, type Source } from '../../../unix/pipe.ts';
@@ -97,12 +98,13 @@ export function runContainer(
     capabilities: capabilities.effective,
     onMemory: (change: number) => group.holdFiles(change),
   };
+  const files = new FilesWithCgroup(lower, group, tasks);
   const context: ContainerContext = {
     env: metered(env, group, args.requestTime),
     fs:
       pidNamespace === undefined
-        ? new FileSystem(env.disk, args.root, lower, args.mounts, options)
-        : new SharedFileSystem(env.disk, args.root, lower, args.mounts, { ...options, pidNamespace }),
+        ? new FileSystem(env.disk, args.root, files, args.mounts, options)
+        : new SharedFileSystem(env.disk, args.root, files, args.mounts, { ...options, pidNamespace }),
     hostname: args.hostname,
     version: args.version,
     capabilities,

@@ -2,7 +2,9 @@ import { CURL_COMMANDS, DNS_COMMANDS } from '../../../../unix/commands/network.t
 import { BUSYBOX_COMMANDS } from '../busybox.ts';
 import type { ImageContent } from '../index.ts';
 import { AGNHOST_COMMANDS } from './agnhost.ts';
+import { localhostCertificate } from './localhost-certificate.ts';
 
 export const content: ImageContent = {
   commands: { ...BUSYBOX_COMMANDS, ...CURL_COMMANDS, ...DNS_COMMANDS, ...AGNHOST_COMMANDS },
+  files: localhostCertificate(),
 };
