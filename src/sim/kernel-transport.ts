@@ -350,6 +350,8 @@ export function recordDrop(
   world.hash.text(blocked.why);
   if (!world.trace.observed) return;
   const { where, why } = blocked;
+  const { began, dialled, path, protocol, rules, cause } = end.connection;
+  const dial = { began, dialled, path: path.map((host) => host.name), protocol, rules, cause };
   world.trace.record(end.process.id, {
     kind: 'drop',
     connection: end.connection.id,
@@ -357,6 +359,7 @@ export function recordDrop(
     where,
     why,
     ...(retryAt === undefined ? {} : { retryAt }),
+    ...(packet === 0 ? { dial } : {}),
   });
 }
 

@@ -97,6 +97,8 @@ export type KernelRecord =
       readonly where: readonly [string, string];
       readonly why: DropReason;
       readonly retryAt?: Micros;
+      /** The packet was to open the connection. A client that gives up by itself leaves no other record of its attempt. */
+      readonly dial?: DialRecord;
     }
   | {
       readonly kind: 'output';
@@ -130,6 +132,15 @@ export type KernelRecord =
 
 /** route: a machine has no route to the packet's destination, or the next one has none back. rule: a packet filter dropped it. */
 export type DropReason = 'loss' | 'cut' | 'down' | 'duplicate' | 'route' | 'rule';
+
+export interface DialRecord {
+  readonly began: Micros;
+  readonly dialled: string;
+  readonly path: readonly string[];
+  readonly protocol: Protocol;
+  readonly rules: readonly RuleHit[];
+  readonly cause?: string | undefined;
+}
 
 /** A rule that decided where the first packet of a connection goes. `chains`: the way to the rule, from the built-in chain on. */
 export interface RuleHit {
@@ -332,12 +343,19 @@ export type TraceNote =
     }
   /** A component has started with a setting that Kubarium does not simulate. `setting`: `--flag` or `field`. `text`: a sentence for users. */
   | { readonly type: 'setting.ignored'; readonly component: string; readonly setting: string; readonly text: string }
+  /** The use of each node, as metrics-server has measured it: millicores and bytes. The next note comes after `every`. */
+  | { readonly type: 'usage'; readonly every: Micros; readonly nodes: Readonly<Record<string, NodeUsage>> }
   | { readonly type: 'balancer.backend'; readonly backend: string; readonly healthy: boolean }
   /** A load balancer of the cloud has checked a machine. */
   | { readonly type: 'cloud.backend'; readonly balancer: string; readonly backend: string; readonly healthy: boolean };
 
 /** A watch starts with a list and continues with events. Bookmarks and etcd's progress notifications report that nothing changed. */
 export type WatchStep = 'list' | 'event' | 'bookmark';
+
+export interface NodeUsage {
+  readonly cpu: number;
+  readonly memory: number;
+}
 
 export interface EtcdMemberNote {
   readonly id: string;

@@ -42,6 +42,7 @@ export const metricsServer: Program = (env) => {
     env.spawn(async () => {
       sources.storage.store(await scrape());
       finishedAt = env.uptime();
+      env.trace({ type: 'usage', every: resolution, nodes: sources.storage.nodeUsages() });
     });
   };
   informers.whenSynced(tick);

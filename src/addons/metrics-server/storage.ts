@@ -1,6 +1,7 @@
 // Computes usage from two measurements. Models metrics-server/pkg/storage.
-import { formatQuantity } from '../../api/quantity.ts';
+import { formatQuantity, quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import type { NodeUsage } from '../../sim/trace.ts';
 import type { Batch, Point } from './scrape.ts';
 
 /** A container without an earlier measurement counts from its start if it is at least this old. */
@@ -53,6 +54,16 @@ export class Storage {
   node(name: string): Usage | undefined {
     const pair = this.#nodes.get(name);
     return pair === undefined ? undefined : usageOf(pair);
+  }
+
+  /** The usage of all nodes in numbers. */
+  nodeUsages(): Record<string, NodeUsage> {
+    const all: Record<string, NodeUsage> = {};
+    for (const name of this.#nodes.keys()) {
+      const usage = this.node(name)?.usage;
+      if (usage !== undefined) all[name] = { cpu: quantityMilliValue(usage.cpu), memory: quantityValue(usage.memory) };
+    }
+    return all;
   }
 
   /** The usage of each container, or undefined if that of any is unknown. */

@@ -2,6 +2,7 @@ import { kindPrefix, PREFIX } from './parse.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { assignColour } from './colours.ts';
 import { foldRaft } from './fold-raft.ts';
+import { foldDial, foldVisit } from './fold-traffic.ts';
 import { putProcess, putSandbox, residentsOf } from './residents.ts';
 import {
   hostOf,
@@ -13,7 +14,7 @@ import {
 } from './world.ts';
 
 /** Parts of the world that panels watch for changes. */
-export type Slice = 'machines' | 'raft' | 'objects' | 'pods' | 'faults' | 'beliefs' | 'tables';
+export type Slice = 'machines' | 'raft' | 'objects' | 'pods' | 'faults' | 'beliefs' | 'tables' | 'traffic';
 
 const KEPT_ENTRIES = 2_000;
 
@@ -53,6 +54,8 @@ const NOTES: { readonly [type in TraceNote['type']]?: true } = {
   disk: true,
   instance: true,
   visitors: true,
+  internet: true,
+  usage: true,
 };
 
 /** Applies one record to the world and returns the changed part. */
@@ -80,9 +83,13 @@ function changed(world: World, event: TraceEvent): Slice | undefined {
       return 'tables';
     case 'connection':
       world.connections += event.state === 'open' ? 1 : -1;
-      return undefined;
+      return foldDial(world, event) ? 'traffic' : undefined;
+    case 'drop':
+      return foldDial(world, event) ? 'traffic' : undefined;
     case 'note':
-      return foldNote(world, event.at, event.source, event.note);
+      if (event.note.type !== 'internet') return foldNote(world, event.at, event.source, event.note);
+      foldVisit(world, event, event.note);
+      return 'traffic';
     default:
       return undefined;
   }
@@ -158,6 +165,9 @@ function foldNote(world: World, at: number, source: string, note: TraceNote): Sl
     case 'visitors':
       world.visitors = note.visitors;
       return 'machines';
+    case 'usage':
+      world.usage = { nodes: note.nodes, until: at + 2 * note.every };
+      return 'traffic';
     case 'raft.append':
       for (const entry of note.entries)
         if (entry.text !== undefined || !world.entries.has(entry.index)) world.entries.set(entry.index, entry);

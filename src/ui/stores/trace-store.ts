@@ -84,7 +84,17 @@ export interface TraceState {
 
 export type TraceStore = StoreApi<TraceState>;
 
-const NO_TICKS: Ticks = { any: 0, machines: 0, raft: 0, objects: 0, pods: 0, faults: 0, beliefs: 0, tables: 0 };
+const NO_TICKS: Ticks = {
+  any: 0,
+  machines: 0,
+  raft: 0,
+  objects: 0,
+  pods: 0,
+  faults: 0,
+  beliefs: 0,
+  tables: 0,
+  traffic: 0,
+};
 
 export const NO_STATUS: SessionStatus = {
   now: 0,
@@ -133,6 +143,7 @@ const EVERYTHING: ReadonlySet<Slice> = new Set([
   'faults',
   'beliefs',
   'tables',
+  'traffic',
 ] as const);
 
 /** A jump in time counts as many ticks, so that panels with a slow tick redraw, too. */

@@ -1,7 +1,7 @@
 import type { Action } from '../../sim/action.ts';
 import type { Json, Micros, ProcessId } from '../../sim/env.ts';
 import type { Outage } from '../../sim/faults/fault.ts';
-import type { EtcdMemberNote, RaftEntryNote, SchedulerVerdict, TraceNote } from '../../sim/trace.ts';
+import type { EtcdMemberNote, NodeUsage, RaftEntryNote, SchedulerVerdict, TraceNote } from '../../sim/trace.ts';
 import type { Residents } from './residents.ts';
 
 /**
@@ -43,6 +43,39 @@ export interface World {
   connections: number;
   /** Everybody who visits the cluster regularly. */
   visitors: readonly RegularVisit[];
+  /** The results of all visits so far, by URL. */
+  visits: Map<string, VisitTotal>;
+  /** The newest connections of pods and visitors. */
+  dials: readonly Dial[];
+  /** The last connection from each revision of an application to each address. */
+  calls: Map<string, Dial>;
+  /** The last measurement of metrics-server, and the time at which it is out of date. */
+  usage?: { readonly nodes: Readonly<Record<string, NodeUsage>>; readonly until: Micros };
+}
+
+export interface VisitTotal {
+  readonly served: number;
+  readonly failed: number;
+  /** The last visit that failed. `result`: its status, or 0 if it got no answer. */
+  readonly lastFailure?: { readonly at: Micros; readonly cause: string; readonly status: number };
+}
+
+/** An attempt to open a connection. */
+export interface Dial {
+  readonly at: Micros;
+  readonly connection: string;
+  readonly cause: string | undefined;
+  readonly from: ProcessId;
+  /** Uids of the pod that dials, and of the pod to which the packet rules lead. */
+  readonly caller: string | undefined;
+  readonly callee: string | undefined;
+  /** The caller's revision (`stores/colours`), which outlives the pod. */
+  readonly revision: string;
+  readonly dialled: string;
+  /** 'barred': a NetworkPolicy drops it. 'lost': nothing answers. */
+  readonly result: 'open' | 'refused' | 'barred' | 'lost';
+  /** The side whose policy drops it. */
+  readonly barrier?: 'ingress' | 'egress';
 }
 
 export type RegularVisit = Extract<TraceNote, { readonly type: 'visitors' }>['visitors'][number];
@@ -202,6 +235,9 @@ export function createWorld(): World {
     changing: new Map(),
     connections: 0,
     visitors: [],
+    visits: new Map(),
+    dials: [],
+    calls: new Map(),
   };
 }
 
@@ -226,6 +262,8 @@ export function copyWorld(world: World): World {
     backends: new Map(world.backends),
     disks: new Map(world.disks),
     changing: new Map(world.changing),
+    visits: new Map(world.visits),
+    calls: new Map(world.calls),
   };
 }
 

@@ -99,7 +99,7 @@ function truthOf(world: World, history: History, key: string): string {
 }
 
 /** A component's outdated view of objects of a kind that have changed since. Undefined: it knows no such object. */
-function lateObjects(
+export function lateObjects(
   world: World,
   { revisions, byKey }: History,
   prefix: string,

@@ -1,0 +1,84 @@
+import { isAnswered } from '../../api/visitors.ts';
+import type { ProcessId } from '../../sim/env.ts';
+import type { DialRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
+import { revisionOf } from './colours.ts';
+import { PREFIX, readAs } from './parse.ts';
+import { residentsOf } from './residents.ts';
+import { hostOf, type Dial, type SandboxState, type World } from './world.ts';
+
+const MAX_DIALS = 60;
+const MAX_CALLS = 1_000;
+const MAX_URLS = 200;
+
+type Attempt = DialRecord & { readonly from: ProcessId; readonly to?: ProcessId; readonly result: Dial['result'] };
+
+/** Notes an attempt of a pod or a visitor to connect. Returns whether the record describes one. */
+export function foldDial(world: World, event: Extract<TraceEvent, { kind: 'connection' | 'drop' }>): boolean {
+  const attempt = attemptOf(event);
+  if (attempt?.protocol !== 'pod') return false;
+  const { from, to, dialled, rules, cause, began } = attempt;
+  const caller = podOfProcess(world, from);
+  const stored = caller === undefined ? undefined : world.pods.get(PREFIX.pods + caller.pod);
+  const address = rules.findLast(({ does }) => does.startsWith('DNAT'))?.does.replace('DNAT to ', '') ?? dialled;
+  const side = rules.map(({ comment = '' }) => /^no policy allows this (\w+)/.exec(comment)?.[1]).find(Boolean);
+  const dial: Dial = {
+    at: began,
+    connection: event.connection,
+    cause,
+    from,
+    caller: caller?.uid,
+    callee: (to === undefined ? podAt(world, address) : podOfProcess(world, to))?.uid,
+    revision: stored === undefined ? '' : revisionOf(readAs('pods', stored)),
+    dialled,
+    result: side === undefined ? attempt.result : 'barred',
+    ...(side === undefined ? {} : { barrier: side === 'egress' ? 'egress' : 'ingress' }),
+  };
+  // A lost packet is sent again, and the newest record tells how the attempt stands.
+  const others = world.dials.filter(({ connection }) => connection !== dial.connection);
+  if (event.kind !== 'drop' || event.at - began < 500_000) world.dials = [...others.slice(1 - MAX_DIALS), dial];
+  const key = `${dial.revision} ${dialled}`;
+  if (dial.revision !== '' && (world.calls.get(key)?.at ?? 0) <= began) putNewest(world.calls, key, dial, MAX_CALLS);
+  return true;
+}
+
+function attemptOf(event: Extract<TraceEvent, { kind: 'connection' | 'drop' }>): Attempt | undefined {
+  if (event.kind === 'drop')
+    return event.dial?.protocol === 'pod' ? { ...event.dial, from: event.source, result: 'lost' } : undefined;
+  if (event.state === 'open') return event.protocol === 'pod' ? { ...event, result: 'open' } : undefined;
+  const { attempt, reason, from, to: dialled, cause } = event;
+  // The record of the lost packet has told about a time-out already.
+  if (attempt === undefined || reason === 'timeout') return undefined;
+  return { ...attempt, from, dialled, cause, result: 'refused' };
+}
+
+/** The pod in which a process runs. */
+export function podOfProcess(world: World, process: ProcessId): SandboxState | undefined {
+  const host = hostOf(process);
+  const id = process.slice(host.length + 1);
+  return residentsOf(world, host).sandboxes.findLast(({ containers }) => {
+    for (const container of containers.values()) if (container.id === id) return true;
+    return false;
+  });
+}
+
+/** The last pod that had an address. */
+function podAt(world: World, address: string): SandboxState | undefined {
+  const ip = address.replace(/:\d+$/, '');
+  let last: SandboxState | undefined;
+  for (const sandbox of world.sandboxes.values()) if (sandbox.ip === ip) last = sandbox;
+  return last;
+}
+
+export function foldVisit(world: World, { at, cause = '' }: TraceHead, note: Extract<TraceNote, { type: 'internet' }>) {
+  const before = world.visits.get(note.url) ?? { served: 0, failed: 0 };
+  const after = isAnswered(note)
+    ? { ...before, served: before.served + 1 }
+    : { ...before, failed: before.failed + 1, lastFailure: { at, cause, status: note.status ?? 0 } };
+  putNewest(world.visits, note.url, after, MAX_URLS);
+}
+
+function putNewest<T>(map: Map<string, T>, key: string, value: T, limit: number): void {
+  map.delete(key);
+  map.set(key, value);
+  if (map.size > limit) map.delete(map.keys().next().value ?? '');
+}
