@@ -28,7 +28,7 @@ export interface KubectlIo {
   /** Opens the user's editor. Resolves to undefined if the user closes it without saving. */
   edit(name: string, text: string): Promise<string | undefined>;
   /** Reads a file of the internet. Resolves to undefined if its host has no address. */
-  download(url: string): Promise<Download | undefined>;
+  download(url: string): Promise<Download | DownloadFailure | undefined>;
   /** This io with connections to a server. Without credentials it is anonymous, unless its requests carry a token. */
   connect(server: string, tls: ClientTls): KubectlIo;
   /** Local servers of port-forward and proxy. */
@@ -46,6 +46,13 @@ export interface Download {
   /** `404 Not Found` */
   readonly statusText: string;
   readonly body: string;
+}
+
+/** The page could not or may not read from the internet. */
+export interface DownloadFailure {
+  readonly failure: 'timeout' | 'too-large' | 'refused' | 'not-found' | 'no-branch' | 'server';
+  /** The cause, for the user. */
+  readonly text: string;
 }
 
 export interface CacheEntry {

@@ -36,6 +36,7 @@ export async function readManifests(io: KubectlIo, paths: readonly string[], rec
 async function download(io: KubectlIo, url: string): Promise<string> {
   const answer = await io.download(url);
   if (answer === undefined) throw new CliError(`unable to read URL ${goQuote(url)}, server reported no such host`);
+  if ('failure' in answer) throw new CliError(`unable to read URL ${goQuote(url)}: ${answer.text}`);
   const { status, statusText, body } = answer;
   if (status === 200) return body;
   throw new CliError(`unable to read URL ${goQuote(url)}, server reported ${statusText}, status code=${status}`);

@@ -6,7 +6,7 @@ import { resolveHost } from '../../unix/commands/find-host.ts';
 import { FileError } from '../../unix/file-system.ts';
 import { readAll } from '../../unix/pipe.ts';
 import { Killed, lookUp, runTask, Task, type Command } from '../../unix/task.ts';
-import type { CacheEntry, Download, KubeConfigFile, KubectlIo } from './io.ts';
+import type { CacheEntry, Download, DownloadFailure, KubeConfigFile, KubectlIo } from './io.ts';
 import { kubeConfig } from './kube-config.ts';
 import { kubectl } from './kubectl.ts';
 
@@ -21,7 +21,7 @@ export interface Installation {
   readonly cache: Map<string, CacheEntry>;
   /** Opens the editor of users without $EDITOR. Default: vi. */
   readonly edit?: (path: string, text: string) => Promise<string | undefined>;
-  readonly download?: (url: string) => Promise<Download | undefined>;
+  readonly download?: (url: string) => Promise<Download | DownloadFailure | undefined>;
 }
 
 /** Where the kubelet mounts a pod's service account. */

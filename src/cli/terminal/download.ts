@@ -2,17 +2,18 @@ import { curl as ownCurl } from '../openssl/curl.ts';
 import { wget as ownWget } from '../../unix/commands/wget.ts';
 import { parseOptions, withLetters, type Options } from '../../unix/commands/options.ts';
 import type { Command } from '../../unix/task.ts';
-import type { Download } from '../kubectl/io.ts';
+import type { Download, DownloadFailure } from '../kubectl/io.ts';
+import { parseDownload } from './download-answers.ts';
 import type { Session } from './session.ts';
 
 /** Sites with files that tutorials use. The page can read them, because they allow it to all pages. */
 const FILES =
   /^https?:\/\/(?:raw\.githubusercontent\.com|gist\.githubusercontent\.com|github\.com\/[^/]+\/[^/]+\/(?:raw|blob)|k8s\.io\/examples|kubernetes\.io\/examples)\//;
 
-export async function download(session: Session, url: string): Promise<Download | undefined> {
+export async function download(session: Session, url: string): Promise<Download | DownloadFailure | undefined> {
   if (!FILES.test(url)) return undefined;
   const answer = await session.ask({ kind: 'download', url });
-  return answer === undefined ? undefined : JSON.parse(answer);
+  return answer === undefined ? undefined : parseDownload(answer);
 }
 
 interface Tool {
@@ -22,6 +23,8 @@ interface Tool {
   readonly target: (args: readonly string[], name: string) => string | undefined;
   /** The error for a host without an address. */
   readonly lost: (host: string) => Failure;
+  /** The error for a download that did not end, or did not start. */
+  readonly failed: (failure: DownloadFailure) => Failure;
   /** The error for an answer with another status than 200. Undefined: the tool prints the answer's text. */
   readonly refused: (args: readonly string[], answer: Download) => Failure | undefined;
 }
@@ -33,18 +36,21 @@ interface Failure {
 
 /** `curl -LO URL` and `wget URL` for these files. */
 const reader =
-  (session: Session, { other, target, lost, refused }: Tool): Command =>
+  (session: Session, { other, target, lost, failed, refused }: Tool): Command =>
   async (task) => {
     const args = task.argv.slice(1);
     const url = args.find((word) => FILES.test(word));
     if (url === undefined) return other(task);
     const answer = await task.wait(download(session, url));
     const { host, pathname } = new URL(url);
-    const failure = answer === undefined ? lost(host) : answer.status === 200 ? undefined : refused(args, answer);
-    if (answer === undefined || failure !== undefined) {
-      await task.printError(`${task.name}: ${failure?.text ?? ''}\n`);
-      return failure?.code ?? 1;
-    }
+    const fail = async ({ code, text }: Failure): Promise<number> => {
+      await task.printError(`${task.name}: ${text}\n`);
+      return code;
+    };
+    if (answer === undefined) return fail(lost(host));
+    if ('failure' in answer) return fail(failed(answer));
+    const refusal = answer.status === 200 ? undefined : refused(args, answer);
+    if (refusal !== undefined) return fail(refusal);
     const file = target(args, pathname.split('/').at(-1) ?? '');
     if (file === undefined) await task.print(answer.body);
     else task.fs.write(task.path(file), answer.body);
@@ -62,6 +68,10 @@ export const curl = (session: Session): Command =>
       return values.get('o') ?? (flags.has('O') ? name : undefined);
     },
     lost: (host) => ({ code: 6, text: `(6) Could not resolve host: ${host}` }),
+    failed({ failure, text }) {
+      const code = failure === 'timeout' ? 28 : failure === 'too-large' ? 63 : 7;
+      return { code, text: `(${code}) ${text}` };
+    },
     refused: (args, { status }) =>
       curlOptions(args).flags.has('f')
         ? { code: 22, text: `(22) The requested URL returned error: ${status}` }
@@ -77,5 +87,6 @@ export const wget = (session: Session): Command =>
       return file === '-' ? undefined : file;
     },
     lost: (host) => ({ code: 1, text: `bad address '${host}'` }),
+    failed: ({ text }) => ({ code: 1, text }),
     refused: (_, { statusText }) => ({ code: 1, text: `server returned error: HTTP/1.1 ${statusText}` }),
   });

@@ -1,42 +1,92 @@
-import type { Command } from '../../unix/task.ts';
+import type { Command, Task } from '../../unix/task.ts';
+import type { DownloadFailure } from '../kubectl/io.ts';
+import { parseClone, type Clone, type MissingFiles } from './download-answers.ts';
 import type { Session } from './session.ts';
+
+const FATAL = 128;
+const GITHUB = /^(?:\w+:\/\/)?(?:[^@/]*@)?(?:www\.)?github\.com[/:]([\w-]+\/[\w.-]+?)(?:\.git)?\/?$/;
 
 /** `git clone https://github.com/owner/name`: the page reads the repository's texts. Other actions need a repository. */
 export const git =
   (session: Session): Command =>
   async (task) => {
     const [action = '', ...args] = task.argv.slice(1);
+    const fatal = async (text: string): Promise<number> => {
+      await task.printError(`fatal: ${text}\n`);
+      return FATAL;
+    };
     if (action === '--version' || action === 'version') {
       await task.print('git version 2.47.3\n');
       return 0;
     }
-    if (action !== 'clone') {
-      await task.printError('fatal: not a git repository (or any of the parent directories): .git\n');
-      return 128;
-    }
-    const at = args.findIndex((word) => word === '-b' || word === '--branch');
-    const branch = at < 0 ? 'HEAD' : (args.splice(at, 2)[1] ?? 'HEAD');
-    const [url = '', folder] = args.filter((word) => !/^(?:-.*|\d+)$/.test(word));
-    const [, repository] = /github\.com[/:]([^/]+\/[^/]+?)(?:\.git)?\/?$/.exec(url) ?? [];
-    const name = folder ?? repository?.split('/')[1] ?? url;
+    if (action !== 'clone') return fatal('not a git repository (or any of the parent directories): .git');
+    const { url, folder, branch } = parseArguments(args);
+    if (url === undefined) return fatal('You must specify a repository to clone.');
+    const repository = GITHUB.exec(url)?.[1];
+    if (repository === undefined)
+      return fatal(`unable to access '${url}': Kubarium clones only from https://github.com/OWNER/NAME`);
+    const name = folder ?? repository.split('/')[1] ?? '';
     const target = task.path(name);
-    if (task.fs.kind(target) !== undefined) {
-      await task.printError(`fatal: destination path '${name}' already exists and is not an empty directory.\n`);
-      return 128;
-    }
+    const kind = task.fs.kind(target);
+    if (kind === 'file' || (kind === 'directory' && task.fs.list(target).length > 0))
+      return fatal(`destination path '${name}' already exists and is not an empty directory.`);
     await task.printError(`Cloning into '${name}'...\n`);
-    const answer =
-      repository === undefined ? undefined : await task.wait(session.ask({ kind: 'clone', repository, branch }));
-    if (answer === undefined) {
-      const [, host = url] = /^(?:\w+:\/\/)?(?:[^@/]*@)?([^/:]+)/.exec(url) ?? [];
-      await task.printError(`fatal: unable to access '${url}/': Could not resolve host: ${host}\n`);
-      return 128;
-    }
-    const files = Object.entries(JSON.parse(answer) as Record<string, string>);
-    for (const [path, text] of files) {
-      task.fs.makeDirectory(`${target}/${path}`.replace(/\/[^/]*$/, ''));
-      task.fs.write(`${target}/${path}`, text);
-    }
-    await task.printError(`Receiving objects: 100% (${files.length}/${files.length}), done.\n`);
-    return 0;
+    const answer = await task.wait(session.ask({ kind: 'clone', repository, branch }));
+    if (answer === undefined) return fatal(`unable to access '${url}/': Could not resolve host: github.com`);
+    const clone = parseClone(answer);
+    return 'failure' in clone ? fatal(failureText(clone, url, branch)) : checkOut(task, target, clone);
   };
+
+const TAKES_VALUE = /^(?:-[bcjo]|--(?:branch|config|depth|filter|jobs|origin))$/;
+
+function parseArguments(args: readonly string[]): {
+  url?: string | undefined;
+  folder?: string | undefined;
+  branch: string;
+} {
+  const operands: string[] = [];
+  let branch = 'HEAD';
+  for (let i = 0; i < args.length; i++) {
+    const word = args[i] ?? '';
+    const value = TAKES_VALUE.test(word) ? args[++i] : /^(?:-b|--branch=)(.+)$/.exec(word)?.[1];
+    if (/^(?:-b|--branch)/.test(word)) branch = value ?? branch;
+    else if (!word.startsWith('-')) operands.push(word);
+  }
+  return { url: operands[0], folder: operands[1], branch };
+}
+
+function failureText({ failure, text }: DownloadFailure, url: string, branch: string): string {
+  if (failure === 'no-branch') return `Remote branch ${branch} not found in upstream origin`;
+  return failure === 'not-found' ? `repository '${url}/' not found: ${text}` : `unable to access '${url}/': ${text}`;
+}
+
+async function checkOut(task: Task, target: string, { files, missing, truncated }: Clone): Promise<number> {
+  const entries = Object.entries(files);
+  if (entries.length === 0) task.fs.makeDirectory(target);
+  for (const [path, text] of entries) {
+    task.fs.makeDirectory(`${target}/${path}`.replace(/\/[^/]*$/, ''));
+    task.fs.write(`${target}/${path}`, text);
+  }
+  const total = missing.reduce((sum, { count }) => sum + count, entries.length);
+  if (total === entries.length && !truncated) {
+    await task.printError(
+      total === 0
+        ? 'warning: You appear to have cloned an empty repository.\n'
+        : `Receiving objects: 100% (${total}/${total}), done.\n`,
+    );
+    return 0;
+  }
+  await task.printError(
+    `Received ${entries.length} of ${truncated ? 'more than ' : ''}${filesText(total)}. The clone is incomplete.\n`,
+  );
+  if (truncated) await task.printError('warning: the repository is so large that GitHub truncated its list of files\n');
+  for (const each of missing) await task.printError(missingText(each));
+  return missing.some(({ failed }) => failed) ? 1 : 0;
+}
+
+const filesText = (count: number): string => `${count} ${count === 1 ? 'file' : 'files'}`;
+
+function missingText({ reason, failed, count, examples }: MissingFiles): string {
+  const what = failed ? `error: could not download ${filesText(count)}` : `warning: left out ${filesText(count)}`;
+  return `${what} (${reason}): ${examples.join(', ')}${count > examples.length ? ', ...' : ''}\n`;
+}

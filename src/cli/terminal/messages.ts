@@ -16,9 +16,9 @@ export type TerminalRequest =
   | { readonly kind: 'edit'; readonly path: string; readonly text: string }
   /** Injects or heals a fault. The answer is the error message, if there is one. */
   | { readonly kind: 'fault'; readonly text: string }
-  /** Reads a file of the real internet. The answer is a Download as JSON. There is none if the host has no address. */
+  /** Reads a file of the real internet. download-answers.ts describes the answer. There is none if the host has no address. */
   | { readonly kind: 'download'; readonly url: string }
-  /** Reads the texts of a repository, such as `owner/name`. The answer has them by path, as JSON. */
+  /** Reads the files of a repository, such as `owner/name`, in the same way. */
   | { readonly kind: 'clone'; readonly repository: string; readonly branch: string };
 
 /** The terminal prints these on its standard output, one line of JSON each. */
@@ -28,6 +28,9 @@ export type TerminalOutput =
   /** The shell has ended, and the session with it. */
   | { readonly session: number; readonly kind: 'exit' }
   | ({ readonly session: number } & TerminalRequest);
+
+/** The output after Ctrl-C. The terminal then waits for no answer. */
+export const INTERRUPTED = '^C\n';
 
 /** Undefined: not a message. */
 export function parseInput(json: string): TerminalInput | undefined {

@@ -14,7 +14,7 @@ import { runTask, Task, type ContainerContext } from '../../unix/task.ts';
 import type { CacheEntry } from '../kubectl/io.ts';
 import { sessionCommands } from './commands.ts';
 import { ETCD_PKI, HOME } from './home.ts';
-import type { TerminalOutput, TerminalRequest } from './messages.ts';
+import { INTERRUPTED, type TerminalOutput, type TerminalRequest } from './messages.ts';
 import { pasteHint } from './paste-hint.ts';
 import { PROFILE } from './profile.ts';
 
@@ -48,6 +48,7 @@ export class Session {
   #unfinished = '';
   /** The page's answer to the request of a program. */
   #answer: Deferred<string | undefined> | undefined;
+  #interrupts = 0;
   #exited = false;
   readonly #ended: () => void;
 
@@ -175,7 +176,8 @@ export class Session {
 
   /** Ctrl-C. As on every terminal, it also discards the lines that were typed ahead. */
   interrupt(): void {
-    this.#send({ session: this.id, kind: 'output', text: '^C\n' });
+    this.#send({ session: this.id, kind: 'output', text: INTERRUPTED });
+    this.#interrupts++;
     this.answered(undefined);
     if (this.#running === undefined) {
       this.#unfinished = '';
@@ -185,8 +187,11 @@ export class Session {
     this.#running.task.kill('INT');
   }
 
-  /** Asks the page for what only it can do, and waits for its answer. */
-  ask(request: TerminalRequest): Promise<string | undefined> {
+  /** Asks the page for what only it can do, and waits for its answer. Answers name no request, so requests go one at a time. */
+  async ask(request: TerminalRequest): Promise<string | undefined> {
+    const interrupts = this.#interrupts;
+    while (this.#answer !== undefined) await this.#answer.promise;
+    if (interrupts !== this.#interrupts) return undefined;
     this.#answer = this.laptop.env.deferred<string | undefined>();
     this.#send({ session: this.id, ...request });
     return this.#answer.promise;

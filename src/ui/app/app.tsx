@@ -14,6 +14,7 @@ import { useFrame } from './frame/frame-store.ts';
 import { PanelBox } from './frame/panel-box.tsx';
 import { BootNote, FailureCard, Toast } from './notices.tsx';
 import { Dialogs } from './dialogs.tsx';
+import { DownloadConsent } from './download-consent.tsx';
 import { useKeys } from './keys.ts';
 
 export function App(): ReactNode {
@@ -46,6 +47,7 @@ export function App(): ReactNode {
       </footer>
       {failure === undefined ? <BootNote /> : <FailureCard failure={failure} />}
       <Toast />
+      <DownloadConsent />
       <Dialogs />
       <Narrator />
     </div>

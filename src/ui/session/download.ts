@@ -1,57 +1,63 @@
-import type { Download } from '../../cli/kubectl/io.ts';
+import type { Download, DownloadFailure } from '../../cli/kubectl/io.ts';
+import { ByteDecoder } from '../../lib/byte-text.ts';
 
-const RAW = 'https://raw.githubusercontent.com';
+export const RAW = 'https://raw.githubusercontent.com';
 /** Addresses of files, and where GitHub lets every page read them. The page's policy allows no other host. */
 const PLACES: readonly (readonly [RegExp, string])[] = [
   [/^https?:\/\/(?:k8s|kubernetes)\.io\/examples\//, `${RAW}/kubernetes/website/main/content/en/examples/`],
   [/^https?:\/\/github\.com\/([^/]+\/[^/]+)\/(?:raw|blob)\//, `${RAW}/$1/`],
+  [/^http:/, 'https:'],
 ];
 
 export const readableUrl = (url: string): string =>
   PLACES.reduce((address, [pattern, place]) => address.replace(pattern, place), url);
 
-/** Reads a file that a command in the terminal wants. Undefined: this computer has no connection. */
-export async function download(url: string): Promise<Download | undefined> {
+/** The time for a whole answer, with its body. */
+const TIMEOUT_SECONDS = 30;
+const MAX_MB = 10;
+/** HTTP/2 sends no reason with a status. */
+const REASONS: Readonly<Record<number, string>> = { 403: 'Forbidden', 404: 'Not Found', 429: 'Too Many Requests' };
+
+/** Reads a file that a command in the terminal wants. Undefined: this computer has no connection, or the signal ended the download. */
+export async function download(
+  url: string,
+  signal?: AbortSignal,
+  maxMegabytes = MAX_MB,
+): Promise<Download | DownloadFailure | undefined> {
+  const controller = new AbortController();
+  const abort = (): void => controller.abort();
+  const timer = setTimeout(abort, TIMEOUT_SECONDS * 1_000);
+  signal?.addEventListener('abort', abort);
   try {
-    const response = await fetch(readableUrl(url));
+    const response = await fetch(readableUrl(url), { signal: controller.signal, referrerPolicy: 'no-referrer' });
     const { status, statusText } = response;
-    const reason = statusText || (status === 404 ? 'Not Found' : '');
-    return { status, statusText: `${status} ${reason}`.trim(), body: await response.text() };
+    const body = await readBody(response, maxMegabytes * 1_000_000);
+    if (body === undefined)
+      return { failure: 'too-large', text: `the file is larger than Kubarium's limit of ${maxMegabytes} MB` };
+    return { status, statusText: `${status} ${statusText || (REASONS[status] ?? '')}`.trim(), body };
   } catch {
-    return undefined;
+    if (!controller.signal.aborted || signal?.aborted === true) return undefined;
+    return { failure: 'timeout', text: `the download timed out after ${TIMEOUT_SECONDS} s` };
+  } finally {
+    clearTimeout(timer);
+    signal?.removeEventListener('abort', abort);
   }
 }
 
-/** Tutorials need only the texts of a repository. Pictures and programs stay on GitHub. */
-const TEXTS =
-  /(?:\.(?:ya?ml|json|conf|cfg|ini|env|sh|sql|txt|html|css|js|py|php|md|properties|toml|tpl)|file|\/\.env)$/i;
-const MOST_FILES = 300;
-const AT_ONCE = 8;
-
-/** Reads the texts of a repository, manifests first. Undefined: there is no such repository, or no connection. */
-export async function clone({
-  repository,
-  branch,
-}: {
-  readonly repository: string;
-  readonly branch: string;
-}): Promise<Readonly<Record<string, string>> | undefined> {
-  const list = await download(`https://api.github.com/repos/${repository}/git/trees/${branch}?recursive=1`);
-  if (list?.status !== 200) return undefined;
-  const { tree }: { tree: readonly { path: string; type: string; size?: number }[] } = JSON.parse(list.body);
-  const isManifest = (path: string): boolean => /\.(?:ya?ml|json)$/.test(path);
-  const paths = tree
-    .filter(({ path, type, size = 0 }) => type === 'blob' && size < 200_000 && TEXTS.test(path))
-    .map(({ path }) => path)
-    .sort((a, b) => Number(isManifest(b)) - Number(isManifest(a)))
-    .slice(0, MOST_FILES);
-  const files: Record<string, string> = {};
-  const worker = async (): Promise<void> => {
-    for (let path = paths.shift(); path !== undefined; path = paths.shift()) {
-      const file = await download(`${RAW}/${repository}/${branch}/${encodeURI(path)}`);
-      if (file?.status === 200) files[path] = file.body;
+/** Counts the bytes as they arrive, because Content-Length may be absent or count compressed bytes. Undefined: there are too many. */
+async function readBody({ body }: Response, maxBytes: number): Promise<string | undefined> {
+  if (body === null) return '';
+  const reader = body.getReader();
+  const decoder = new ByteDecoder();
+  let text = '';
+  let size = 0;
+  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+    size += piece.value.length;
+    if (size > maxBytes) {
+      await reader.cancel();
+      return undefined;
     }
-  };
-  await Promise.all(Array.from({ length: AT_ONCE }, worker));
-  return files;
+    text += decoder.decode(piece.value);
+  }
+  return text + decoder.end();
 }

@@ -2,7 +2,7 @@ import { createRunState, type RunStores } from '../stores/run-state.ts';
 import { createTraceStore } from '../stores/trace-store.ts';
 import { createViewStore, type ViewState } from '../stores/view-store.ts';
 import { createControl, type Control } from './control.ts';
-import { clone, download } from './download.ts';
+import { Downloads } from './downloads.ts';
 import { injectFault, tellFault } from './faults.ts';
 import type { OpenOptions } from './hub.ts';
 import { createPlayhead, type Playhead } from './playhead.ts';
@@ -14,6 +14,7 @@ export interface Run extends RunStores {
   readonly control: Control;
   readonly playhead: Playhead;
   readonly terminals: Terminals;
+  readonly downloads: Downloads;
   /** Listeners for the output of the laptop's dashboard process. */
   readonly dashboard: Set<(text: string) => void>;
 }
@@ -23,6 +24,7 @@ export function createRun(options: OpenOptions, before?: ViewState): Run {
   const stores = { state: createRunState(options), trace: createTraceStore(), view: createViewStore(before) };
   const control = createControl(stores);
   const terminals = new Terminals(stores.view);
+  const downloads = new Downloads(options.recording !== undefined, control.answer);
   terminals.playsRecording(options.recording !== undefined);
   terminals.answerWith({
     // The terminal prints the error message, if there is one.
@@ -31,10 +33,16 @@ export function createRun(options: OpenOptions, before?: ViewState): Run {
       if (!result.bad) tellFault(stores, text, result);
       await control.answer(session, result.bad ? result.text : undefined);
     },
-    async download(request, session) {
-      const found = request.kind === 'clone' ? await clone(request) : await download(request.url);
-      await control.answer(session, found && JSON.stringify(found));
-    },
+    download: (request, session) => downloads.request(request, session),
+    cancel: (session) => downloads.cancel(session),
   });
-  return { ...stores, options, control, terminals, playhead: createPlayhead(stores, control), dashboard: new Set() };
+  return {
+    ...stores,
+    options,
+    control,
+    terminals,
+    downloads,
+    playhead: createPlayhead(stores, control),
+    dashboard: new Set(),
+  };
 }

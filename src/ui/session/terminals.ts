@@ -1,4 +1,4 @@
-import type { TerminalOutput, TerminalRequest } from '../../cli/terminal/messages.ts';
+import { INTERRUPTED, type TerminalOutput, type TerminalRequest } from '../../cli/terminal/messages.ts';
 import { isObject } from '../../lib/json.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { ViewStore } from '../stores/view-store.ts';
@@ -15,6 +15,8 @@ export interface Answerers {
   edit?: Answerer<'edit'>;
   fault?: Answerer<'fault'>;
   download?: Answerer<'clone' | 'download'>;
+  /** After Ctrl-C, the terminal waits for no answer. */
+  cancel?: (session: number) => void;
 }
 
 /** Types lines into a terminal's screen. */
@@ -83,6 +85,7 @@ export class Terminals {
         this.#answerAll();
         continue;
       }
+      if (message.kind === 'output' && message.text === INTERRUPTED) this.#answerers.cancel?.(session);
       const listener = this.#listeners.get(session);
       if (listener !== undefined) listener(message, at);
       else this.#keep(message, at);

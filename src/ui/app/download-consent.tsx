@@ -1,0 +1,44 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Consent, DownloadRequest } from '../session/downloads.ts';
+import { useRun } from '../session/use-run.ts';
+import app from './app.module.css';
+import css from './download-consent.module.css';
+
+const CHOICES: readonly (readonly [Consent, string])[] = [
+  ['refuse', 'Refuse'],
+  ['once', 'Download'],
+  ['all', 'Allow all in this run'],
+];
+
+/** Asks before a recorded run uses the real internet. It does not take the focus, so a key meant for the terminal never answers. */
+export function DownloadConsent(): ReactNode {
+  const { downloads } = useRun();
+  const question = useStore(downloads.questions, (all) => all[0]);
+  if (question === undefined) return null;
+  return (
+    <section className={css.card} role="alert" aria-label="Allow this download?">
+      <h2>Allow this download?</h2>
+      <p>This run comes from a link or a recording. A command in its terminal wants to read from the real internet:</p>
+      <code>{addressOf(question.request)}</code>
+      <p>GitHub then sees this request and your IP address.</p>
+      <div>
+        {CHOICES.map(([consent, label]) => (
+          <button
+            key={consent}
+            type="button"
+            className={app.button}
+            onClick={() => downloads.decide(question, consent)}
+          >
+            {label}
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function addressOf(request: DownloadRequest): string {
+  if (request.kind === 'download') return request.url;
+  return `https://github.com/${request.repository}${request.branch === 'HEAD' ? '' : ` (branch ${request.branch})`}`;
+}

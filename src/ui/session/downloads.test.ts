@@ -1,0 +1,212 @@
+// Commands of a simulated terminal, with the page's downloads and a mock of GitHub.
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { Cluster } from '../../cluster/cluster.ts';
+import { SECOND } from '../../sim/env.ts';
+import type { InputAction } from '../../sim/session.ts';
+import { createViewStore } from '../stores/view-store.ts';
+import { Downloads, type Consent } from './downloads.ts';
+import { inputs } from './inputs.ts';
+import { Terminals } from './terminals.ts';
+
+const FILE = 'https://raw.githubusercontent.com/a/b/HEAD/';
+const CLONE = 'rm -rf b; git clone https://github.com/a/b';
+
+const terminals = new Terminals(createViewStore());
+const cluster = new Cluster({
+  seed: 3,
+  topology: { controlPlanes: 1, workers: 0 },
+  onTrace(events) {
+    for (const event of events)
+      if (event.kind === 'output' && event.process === 'laptop/terminal') terminals.hear(event.text, event.at);
+  },
+});
+let screen = '';
+let downloads: Downloads;
+let asked: string[] = [];
+
+type Server = (url: string, signal: AbortSignal) => Response | Promise<Response>;
+
+function connect(server: Server, needsConsent = false): void {
+  asked = [];
+  vi.stubGlobal('fetch', async (url: string, { signal }: { signal: AbortSignal }) => {
+    asked.push(url);
+    return server(url, signal);
+  });
+  downloads = new Downloads(needsConsent, (session, text) => cluster.input(inputs.answer(session, text)));
+  terminals.answerWith({
+    download: (request, session) => downloads.request(request, session),
+    cancel: (session) => downloads.cancel(session),
+  });
+}
+
+async function send(input: InputAction): Promise<void> {
+  cluster.input(input);
+  await cluster.runFor(SECOND / 100);
+}
+
+function start(line: string): Promise<void> {
+  screen = '';
+  return send(inputs.line(1, `${line}; echo "[$?]"`));
+}
+
+/** The output and the exit code of the running line. */
+async function result(): Promise<string> {
+  await vi.waitUntil(() => cluster.runFor(SECOND / 100).then(() => /\[\d+\]\n$/.test(screen)), {
+    timeout: 30_000,
+    interval: 1,
+  });
+  return screen.replace("Cloning into 'b'...\n", '').trimEnd();
+}
+
+const run = (line: string): Promise<string> => start(line).then(result);
+
+function repository(
+  entries: readonly (string | object)[],
+  file: Server = (url) => new Response(url),
+  more = {},
+): Server {
+  const tree = entries.map((entry) => (typeof entry === 'string' ? { path: entry, type: 'blob', size: 9 } : entry));
+  return (url, signal) => (url.includes('/git/trees/') ? Response.json({ tree, ...more }) : file(url, signal));
+}
+
+const status =
+  (code: number, body = ''): Server =>
+  () =>
+    new Response(body, { status: code });
+const silent: Server = (_, signal) =>
+  new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('aborted'))));
+const neverEnds: Server = (_, signal) =>
+  new Response(new ReadableStream({ start: (body) => signal.addEventListener('abort', () => body.error()) }));
+const endless: Server = () =>
+  new Response(new ReadableStream({ pull: (body) => body.enqueue(new Uint8Array(1 << 20)) }));
+
+beforeAll(async () => {
+  terminals.join(1, (message) => (screen += message.kind === 'output' ? message.text : ''));
+  await cluster.runFor(SECOND);
+}, 60_000);
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+describe('git clone', () => {
+  it('brings source files of every language', async () => {
+    connect(repository(['main.go', 'src/a #1.ts', 'go.mod', { path: 'src', type: 'tree' }]));
+    expect(await run(`${CLONE} --depth 1 --branch=v1; cat b/src/*`)).toBe(
+      'Receiving objects: 100% (3/3), done.\nhttps://raw.githubusercontent.com/a/b/v1/src/a%20%231.ts[0]',
+    );
+  });
+
+  it('says which files it leaves out, and takes manifests first', async () => {
+    const many = Array.from({ length: 303 }, (_, index) => `${index}.go`);
+    const odd = [{ path: 'big.sql', type: 'blob', size: 2e6 }, { path: 'vendor', type: 'commit' }, 'logo.png'];
+    connect(repository([...many, ...odd, 'web.yaml'], undefined, { truncated: true }));
+    expect((await run(`${CLONE} && ls b/web.yaml`)).split('\n')).toEqual([
+      'Received 300 of more than 307 files. The clone is incomplete.',
+      'warning: the repository is so large that GitHub truncated its list of files',
+      "warning: left out 1 file (over Kubarium's limit of 1 MB for a file): big.sql",
+      "warning: left out 4 files (over Kubarium's limit of 300 files): 299.go, 300.go, 301.go, ...",
+      'warning: left out 1 file (Kubarium clones no links or submodules): vendor',
+      'warning: left out 1 file (Kubarium clones no pictures, archives or programs): logo.png',
+      'b/web.yaml',
+      '[0]',
+    ]);
+  });
+
+  it('fails if a download fails, and keeps the other files', async () => {
+    connect(repository(['a', 'c'], (url) => new Response('x', { status: url.endsWith('/c') ? 500 : 200 })));
+    expect(await run(CLONE)).toBe(
+      'Received 1 of 2 files. The clone is incomplete.\nerror: could not download 1 file (GitHub answered 500): c\n[1]',
+    );
+    expect(await run('cat b/a')).toBe('x[0]');
+  });
+
+  it.each<[string, Server, string]>([
+    ['', status(404), "repository 'https://github.com/a/b/' not found: GitHub has no public repository"],
+    [
+      ' -b dev',
+      (url) => new Response('', { status: url.includes('trees') ? 404 : 200 }),
+      'Remote branch dev not found',
+    ],
+    ['', status(403, '{"message":"API rate limit exceeded"}'), "GitHub's rate limit"],
+    ['', status(429), "GitHub's rate limit"],
+    ['', status(502), 'GitHub answered 502'],
+    ['', status(200, '<html>Log in to this network'), 'no list of files'],
+    ['', () => Promise.reject(new TypeError('offline')), 'Could not resolve host: github.com'],
+  ])('%#: names the cause when it gets nothing', async (flags, server, cause) => {
+    connect(server);
+    const shown = await run(CLONE + flags);
+    expect(shown).toContain(cause);
+    expect(shown).toMatch(/^fatal: .*\n\[128\]$/);
+  });
+});
+
+describe('a download', () => {
+  it.each([
+    [`curl ${FILE}x`, "curl: (63) the file is larger than Kubarium's limit of 10 MB\n[63]"],
+    [`wget ${FILE}x`, "wget: the file is larger than Kubarium's limit of 10 MB\n[1]"],
+    [
+      `kubectl label --local -f ${FILE}x a=b`,
+      `error: unable to read URL "${FILE}x": the file is larger than Kubarium's limit of 10 MB\n[1]`,
+    ],
+  ])('has a size limit: %s', async (line, shown) => {
+    connect(endless);
+    expect(await run(line)).toBe(shown);
+  });
+
+  it.each([silent, neverEnds])('%#: times out before the head or inside the body', async (server) => {
+    connect(server);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    await start(`curl ${FILE}x`);
+    vi.advanceTimersByTime(30_000);
+    vi.useRealTimers();
+    expect(await result()).toBe('curl: (28) the download timed out after 30 s\n[28]');
+  });
+
+  it('gives each command its own file, also in a pipe and after Ctrl-C', async () => {
+    const late: (() => void)[] = [];
+    connect((url) => {
+      if (url.endsWith('slow')) return new Promise((resolve) => late.push(() => resolve(new Response('slow'))));
+      late.pop()?.();
+      return new Response(url.slice(FILE.length));
+    });
+    await start(`curl ${FILE}slow`);
+    await send(inputs.interrupt(1));
+    expect(await run(`curl -o one ${FILE}1 | curl -o two ${FILE}2; cat one two`)).toBe('12[0]');
+  });
+});
+
+describe('a run from a recording', () => {
+  const decide = (consent: Consent): void => {
+    for (const question of downloads.questions.getState()) downloads.decide(question, consent);
+  };
+
+  it('asks before each download, until the user allows all', async () => {
+    connect(() => new Response('text'), true);
+    await start(CLONE);
+    decide('refuse');
+    expect(await result()).toContain('you did not allow this download\n[128]');
+    await start(`curl ${FILE}x`);
+    await send(inputs.interrupt(1));
+    expect({ asked, questions: downloads.questions.getState() }).toEqual({ asked: [], questions: [] });
+    for (const consent of ['once', 'all'] as const) {
+      await start(`curl ${FILE}x`);
+      expect(downloads.questions.getState()).toHaveLength(1);
+      decide(consent);
+      expect(await result()).toBe('text[0]');
+    }
+    expect(await run(`curl ${FILE}x`)).toBe('text[0]');
+  });
+
+  it.each([
+    ['{"version":"1.0","files":"x"}', 'Receiving objects: 100% (2/2), done.\n[0]'],
+    ['{"version":2,"files":{"a":"x"},"missing":[],"truncated":false}', 'Receiving objects: 100% (1/1), done.\n[0]'],
+    ['{"version":2,"failure":"no-branch","text":""}', 'fatal: Remote branch HEAD not found in upstream origin\n[128]'],
+    ['{', "fatal: unable to access 'https://github.com/a/b/': the recording has a damaged answer\n[128]"],
+  ])('reads the stored answer %s', async (answer, shown) => {
+    connect(silent, true);
+    await start(CLONE);
+    await send(inputs.answer(1, answer));
+    expect(await result()).toBe(shown);
+  });
+});

@@ -1,0 +1,71 @@
+import { createStore } from 'zustand/vanilla';
+import type { DownloadFailure } from '../../cli/kubectl/io.ts';
+import { answerText } from '../../cli/terminal/download-answers.ts';
+import type { TerminalRequest } from '../../cli/terminal/messages.ts';
+import { clone } from './clone.ts';
+import { download } from './download.ts';
+
+export type DownloadRequest = Extract<TerminalRequest, { readonly kind: 'clone' | 'download' }>;
+
+/** A download that waits for the user's consent. */
+export interface Question {
+  readonly session: number;
+  readonly request: DownloadRequest;
+}
+
+/** `all`: this download and every later one of the run. */
+export type Consent = 'once' | 'all' | 'refuse';
+
+const REFUSED: DownloadFailure = { failure: 'refused', text: 'you did not allow this download' };
+
+/** Carries out the downloads of one run's terminals. Each terminal has at most one at a time. */
+export class Downloads {
+  /** Oldest first. */
+  readonly questions = createStore<readonly Question[]>(() => []);
+  readonly #running = new Map<number, AbortController>();
+  readonly #answer: (session: number, text: string | undefined) => unknown;
+  #needsConsent: boolean;
+
+  /**
+   * `needsConsent`: the run comes from a recording. Its loops, aliases and late inputs can ask for a download long after the replay, so the
+   * need lasts for the whole run.
+   */
+  constructor(needsConsent: boolean, answer: (session: number, text: string | undefined) => unknown) {
+    this.#needsConsent = needsConsent;
+    this.#answer = answer;
+  }
+
+  request(request: DownloadRequest, session: number): void {
+    this.cancel(session);
+    if (this.#needsConsent) this.questions.setState((all) => [...all, { session, request }], true);
+    else void this.#start({ session, request });
+  }
+
+  decide(question: Question, consent: Consent): void {
+    const open = this.questions.getState();
+    if (!open.includes(question)) return;
+    if (consent === 'all') this.#needsConsent = false;
+    for (const each of consent === 'all' ? open : [question]) {
+      this.cancel(each.session);
+      if (consent === 'refuse') this.#answer(each.session, answerText(REFUSED));
+      else void this.#start(each);
+    }
+  }
+
+  /** The terminal waits no longer. A late answer would reach its next command. */
+  cancel(session: number): void {
+    this.#running.get(session)?.abort();
+    this.#running.delete(session);
+    this.questions.setState((all) => all.filter((each) => each.session !== session), true);
+  }
+
+  async #start({ session, request }: Question): Promise<void> {
+    const controller = new AbortController();
+    const { signal } = controller;
+    this.#running.set(session, controller);
+    const found = await (request.kind === 'clone' ? clone(request, signal) : download(request.url, signal));
+    if (signal.aborted) return;
+    this.#running.delete(session);
+    this.#answer(session, found && answerText(found));
+  }
+}
