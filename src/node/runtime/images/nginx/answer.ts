@@ -3,12 +3,12 @@ import { SECOND, type Micros } from '../../../../sim/env.ts';
 import { createHttpClient } from '../../../../sim/http-client.ts';
 import { RpcFailure } from '../../../../sim/http.ts';
 import { inCidr } from '../../../../sim/netfilter.ts';
-import { findHost } from '../../../../unix/commands/find-host.ts';
 import type { Task } from '../../../../unix/task.ts';
 import { userOf } from '../basic-auth.ts';
 import { findLocation, findServer, named, patternOf, type Configuration, type Location } from './configuration.ts';
 import type { Directive } from './directives.ts';
 import { errorPage, type Answer } from './pages.ts';
+import { resolveAtRuntime, resolverHosts } from './resolver.ts';
 import type { Visit } from './visit.ts';
 
 /** `to`: the search for a location begins again with another path or name. */
@@ -223,8 +223,25 @@ function timeOf(value: string | undefined): Micros {
   return Number(number) * ({ ms: SECOND / 1000, s: SECOND, m: 60 * SECOND, h: 3600 * SECOND }[unit] ?? SECOND);
 }
 
+/** nginx looks up fixed names once, at its start, and names from variables for each request. */
+async function addressOf(
+  server: Server,
+  visit: Visit,
+  name: string,
+  isVariable: boolean,
+): ReturnType<typeof resolveAtRuntime> {
+  const known = isVariable ? undefined : server.hosts.get(name);
+  if (known !== undefined) return { ip: known };
+  const hosts = resolverHosts(settings(server, visit, 'resolver').at(-1)?.words ?? []);
+  return resolveAtRuntime(
+    server.task,
+    name,
+    hosts.map((host) => server.hosts.get(host) ?? host),
+  );
+}
+
 async function proxy(server: Server, visit: Visit, pass: Directive, location: Location | undefined): Promise<Answer> {
-  const { task, configuration, turns, hosts } = server;
+  const { task, configuration, turns } = server;
   const template = pass.words[0] ?? '';
   const [, scheme = 'http', authority = '', uri] = /^(?:(\w+):\/\/)?([^/]*)(\/.*)?$/.exec(visit.expand(template)) ?? [];
   const { method, headers, body, path: asked } = visit.exchange.request;
@@ -247,12 +264,17 @@ async function proxy(server: Server, visit: Visit, pass: Directive, location: Lo
     const turn = turns.get(authority) ?? 0;
     turns.set(authority, turn + 1);
     const [name = '', port = scheme === 'https' ? '443' : '80'] = (group[turn % group.length] ?? '').split(':');
-    const ip = hosts.get(name) ?? (await findHost(task, name));
-    if (ip === undefined) {
-      server.complain(visit, `${name} could not be resolved (3: Host not found)`);
+    const target = await addressOf(
+      server,
+      visit,
+      name,
+      template.includes('$') && !configuration.upstreams.has(authority),
+    );
+    if ('problem' in target) {
+      server.complain(visit, target.problem);
       return fail(server, visit, 502);
     }
-    const address = `${ip}:${port}`;
+    const address = `${target.ip}:${port}`;
     const startedAt = task.env.uptime();
     const client = createHttpClient(task.env, address, {
       protocol: 'pod',

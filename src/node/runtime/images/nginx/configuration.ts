@@ -2,6 +2,7 @@
 import { regexpOf } from '../../../../lib/regexp.ts';
 import type { FileSystem } from '../../../../unix/file-system.ts';
 import { ConfigurationError, readConfiguration, type Directive } from './directives.ts';
+import { resolverHosts } from './resolver.ts';
 
 export interface Listener {
   /** Undefined: all addresses. */
@@ -117,6 +118,7 @@ function hostsOf(
   const visit = (directives: readonly Directive[]): void => {
     for (const { name, words, block = [], place } of directives) {
       if (/^(proxy|fastcgi)_pass$/.test(name)) add(words[0] ?? '', place);
+      if (name === 'resolver') for (const host of resolverHosts(words)) add(host, place);
       if (name === 'upstream') for (const server of named(block, 'server')) add(server.words[0] ?? '', server.place);
       else if (name !== 'types' && name !== 'map') visit(block);
     }

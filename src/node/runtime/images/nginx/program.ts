@@ -4,6 +4,7 @@ import type { Credentials } from '../../../../sim/env.ts';
 import { serveHttp } from '../../../../sim/http-server.ts';
 import type { HttpServer } from '../../../../sim/http.ts';
 import { findHost } from '../../../../unix/commands/find-host.ts';
+import { resolverOf } from '../../../../unix/commands/name-lookup.ts';
 import type { Command, Task } from '../../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../busybox.ts';
 import type { ImageContent } from '../index.ts';
@@ -27,6 +28,8 @@ const entrypoint: Command = async (task) => {
   await launch(listen);
   for (const text of aboutDefaultConf(task)) await task.print(`${listen}: info: ${text}\n`);
   await say('Sourcing /docker-entrypoint.d/15-local-resolvers.envsh');
+  if (task.vars.get('NGINX_ENTRYPOINT_LOCAL_RESOLVERS'))
+    task.vars.set('NGINX_LOCAL_RESOLVERS', resolverOf(task).servers.join(' '));
   const substitute = '20-envsubst-on-templates.sh';
   await launch(substitute);
   for (const name of fs.kind(TEMPLATES) === 'directory' ? fs.list(TEMPLATES) : []) {
