@@ -173,6 +173,7 @@ async function login(task: Task, words: readonly string[]): Promise<number> {
     await task.wait(task.stdin.readLine());
     await task.print('\n');
   }
+  await task.printError('Kubarium does not check this login: its registries accept every push.\n');
   return say(task, 'Login Succeeded\n');
 }
 

@@ -5,14 +5,15 @@ import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../..
 import { sizeOf } from '../../../api/volume-binding.ts';
 import { PersistentVolumeClaims, PersistentVolumes } from '../../../client/resources.ts';
 import type { Disk } from '../../../sim/env.ts';
-import { changeEntry, entriesOf } from '../../../unix/attributes.ts';
+import { changeEntry, DIRECTORY_MARK, entriesOf } from '../../../unix/attributes.ts';
 import type { Kubelet } from '../context.ts';
 import { isApiFailure, podRef } from '../format.ts';
 
 /** Gives an empty disk a file system of its size. */
 export function formatDisk(disk: Disk, path: string, volume: PersistentVolume): void {
-  if (entriesOf(disk, path)['.']?.ext4 === undefined)
-    changeEntry(disk, path, '.', { ext4: quantityValue(sizeOf(volume)) });
+  if (entriesOf(disk, path)['.']?.ext4 !== undefined) return;
+  changeEntry(disk, path, '.', { ext4: quantityValue(sizeOf(volume)) });
+  disk.write(`${path}/lost+found/${DIRECTORY_MARK}`, '');
 }
 
 /** Lets the file system fill a disk that has grown. The pod's next sync tries again if the API does not answer. */

@@ -33,10 +33,14 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'no database selected': () => 'no database specified',
   'no table': (name) => `relation "${name}" does not exist`,
   'no user': (name) => `role/user "${name}" does not exist`,
+  'not simulated': (what) => `Kubarium does not simulate ${what}`,
   'null value': (name) => `null value in column "${name}" violates not-null constraint`,
   'read only': () => 'cannot execute statement in a read-only transaction',
   syntax: (_, word) => `at or near "${word === '' ? 'EOF' : word}": syntax error`,
   'table exists': (name) => `relation "${name}" already exists`,
+  'too long': (_, type) => `value too long for type ${type.toUpperCase()}`,
+  'user exists': (name) => `a role/user named ${name} already exists`,
+  'wrong value': (value, column) => `could not parse "${value}" as type ${column.replace(/^\S+ /, '')}`,
 };
 
 export class Node {

@@ -6,6 +6,7 @@ import type { Task } from '../../../../unix/task.ts';
 import type { Page, Visit } from '../apps/service.ts';
 import { ask } from '../client.ts';
 import { parameter } from '../server.ts';
+import { NotSimulated, search } from './elasticsearch-search.ts';
 import type { Protocol } from './protocol.ts';
 
 /** Indices with JSON documents. Each node of a cluster has all of them, and sends its changes to the others. */
@@ -17,7 +18,7 @@ interface Index {
   /** The number of old documents that the simulation has removed. */
   forgotten?: number;
 }
-type Indices = Record<string, Index>;
+export type Indices = Record<string, Index>;
 
 /** The simulation keeps only the newest documents of an index. Logs grow without end. */
 const MOST_DOCUMENTS = 1_000;
@@ -190,32 +191,6 @@ const failure = (type: string, reason: string, index: string): object => ({
   status: 404,
 });
 
-/** Documents that contain all words of `?q=` or of a query's `match`. */
-function search(visit: Visit, names: readonly string[], indices: Indices): object {
-  const query = /"(?:match|term|query_string)"\s*:\s*\{[^}]*?:\s*(?:\{[^}]*?:\s*)?"([^"]*)"/.exec(visit.body)?.[1];
-  const words = (parameter(visit.target, 'q') || query || '')
-    .replace(/^[\w.]+:/, '')
-    .toLowerCase()
-    .split(/\s+/);
-  const hits = names.flatMap((name) =>
-    Object.entries(indices[name]?.documents ?? {})
-      .filter(([, { source }]) => words.every((word) => JSON.stringify(source).toLowerCase().includes(word)))
-      .map(([id, { source }]) => ({ _index: name, _id: id, _score: 1, _source: source })),
-  );
-  // Documents are in the order of their arrival.
-  const newestFirst = parameter(visit.target, 'sort').endsWith(':desc');
-  return {
-    took: 1,
-    timed_out: false,
-    _shards: { total: names.length, successful: names.length, skipped: 0, failed: 0 },
-    hits: {
-      total: { value: hits.length, relation: 'eq' },
-      max_score: hits.length === 0 ? null : 1,
-      hits: (newestFirst ? hits.reverse() : hits).slice(0, Number(parameter(visit.target, 'size') || 10)),
-    },
-  };
-}
-
 interface Written extends Readonly<Record<string, unknown>> {
   readonly _id: string;
   readonly result: string;
@@ -244,7 +219,7 @@ function bulk(visit: Visit, indices: Indices, name: string): object {
   while (lines.length > 0) {
     const [action = '', target = {}] =
       Object.entries(JSON.parse(lines.shift() ?? '{}') as Record<string, { _index?: string; _id?: string }>)[0] ?? [];
-    if (action === 'delete') continue;
+    if (action !== 'index' && action !== 'create') throw new NotSimulated(`the bulk action ${action}`);
     const result = put(visit.task, indices, target._index ?? name, target._id ?? '', JSON.parse(lines.shift() ?? '{}'));
     items.push({ [action]: { ...result, status: 201 } });
   }
@@ -345,7 +320,10 @@ async function answer(visit: Visit): Promise<Page | string> {
     await replicate(visit, result._id);
     return json(visit, result, result.result === 'created' ? 201 : 200);
   }
-  if (method === 'PUT' && kind === '') {
+  if (!['', '_count', '_refresh', '_search'].includes(action) || (method === 'DELETE' && action !== ''))
+    throw new NotSimulated(`${method} ${action}`);
+  if (method === 'PUT' && action === '') {
+    if (/\w/.test(body)) throw new NotSimulated('settings and mappings of an index');
     indices[name] ??= { uuid: task.env.random.hex(22), documents: {} };
     write(task, indices);
     await replicate(visit);
@@ -361,6 +339,8 @@ async function answer(visit: Visit): Promise<Page | string> {
     return json(visit, { acknowledged: true });
   }
   if (action === '_search') return json(visit, search(visit, names, indices));
+  if (action === '_count' && (/\w/.test(body) || parameter(visit.target, 'q') !== ''))
+    throw new NotSimulated('_count with a query');
   if (action === '_count')
     return json(visit, {
       count: names.reduce((sum, each) => sum + (indices[each] === undefined ? 0 : countOf(indices[each])), 0),
@@ -372,7 +352,12 @@ async function answer(visit: Visit): Promise<Page | string> {
 /** A body that is no JSON gets the server's error. */
 async function checked(visit: Visit): Promise<Page | string> {
   const isBad = visit.body.split('\n').some((line) => line.trim() !== '' && readJson(line) === undefined);
-  if (!isBad || readJson(visit.body) !== undefined) return answer(visit);
+  if (!isBad || readJson(visit.body) !== undefined)
+    return answer(visit).catch((error: unknown) => {
+      if (!(error instanceof NotSimulated)) throw error;
+      const cause = { type: 'illegal_argument_exception', reason: `Kubarium does not simulate ${error.message}` };
+      return json(visit, { error: { root_cause: [cause], ...cause }, status: 400 }, 400);
+    });
   const cause = { type: 'json_parse_exception', reason: 'Unexpected character in the body: expected a valid value' };
   return json(visit, { error: { root_cause: [cause], ...cause }, status: 400 }, 400);
 }

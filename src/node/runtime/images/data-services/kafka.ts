@@ -151,10 +151,20 @@ async function refuse(task: Task, kind: string, text: string): Promise<number> {
   return 1;
 }
 
+async function notSimulated(task: Task, what: string): Promise<number> {
+  await task.printError(`Kubarium does not simulate ${what}.\n`);
+  return 1;
+}
+
 const topics: Command = async (task) => {
   const options = optionsOf(task);
   const { topic = '' } = options;
+  if (options['alter'] !== undefined) return notSimulated(task, '--alter');
   if (options['create'] !== undefined) {
+    if (Number(options['partitions'] ?? 1) !== 1 || options['config'] !== undefined)
+      await task.printError(
+        'Kubarium ignores --partitions and --config: each topic has one partition and no settings.\n',
+      );
     const reply = await call(task, 'PUT', `/topics/${topic}`);
     if (reply === undefined) return 1;
     if (reply.status === 409) return refuse(task, 'TopicExistsException', `Topic '${topic}' already exists.`);
@@ -196,6 +206,7 @@ const producer: Command = async (task) => {
 
 const consumer: Command = async (task) => {
   const options = optionsOf(task);
+  if (['group', 'offset'].some((name) => name in options)) return notSimulated(task, 'consumer groups and offsets');
   const most = Number(options['max-messages'] ?? Infinity);
   const patience = Number(options['timeout-ms'] ?? Infinity) * MILLISECOND;
   const read = async (): Promise<readonly string[] | undefined> => {
@@ -227,7 +238,7 @@ const versions: Command = async (task) => {
   return 0;
 };
 
-const groups: Command = async (task) => ((await call(task, 'GET', '/topics')) === undefined ? 1 : 0);
+const groups: Command = (task) => notSimulated(task, 'consumer groups');
 
 const FOLDERS = ['', '/opt/kafka/bin/', '/opt/bitnami/kafka/bin/', '/usr/bin/'];
 const TOOLS = {

@@ -97,6 +97,11 @@ const id = (name: string): string =>
     .toString(16)
     .padStart(16, 'a');
 
+async function notSimulated(task: Task, what: string): Promise<number> {
+  await task.printError(`Error: Kubarium does not simulate "${task.name} ${what}" in this image.\n`);
+  return 1;
+}
+
 const etcdctl: Command = async (task) => {
   const address = flag(task, 'endpoints', task.vars.get('ETCDCTL_ENDPOINTS') ?? '127.0.0.1:2379');
   const [verb = '', key = '', value] = wordsOf(task);
@@ -106,6 +111,10 @@ const etcdctl: Command = async (task) => {
     await task.print(text);
     return 0;
   };
+  const lacking = ['count-only', 'from-key', 'lease', 'limit', 'order', 'prev-kv', 'rev', 'sort-by'].find(has);
+  if (lacking !== undefined) return notSimulated(task, `--${lacking}`);
+  if ((verb === 'member' && key !== 'list') || (verb === 'endpoint' && key !== 'health') || (verb !== 'put' && value))
+    return notSimulated(task, wordsOf(task).join(' '));
   switch (verb) {
     case 'put': {
       const text = value ?? (await task.wait(task.stdin.readLine())) ?? '';
@@ -157,7 +166,7 @@ const consulCommand: Command = async (task) => {
   const address = flag(task, 'http-addr', task.vars.get('CONSUL_HTTP_ADDR') ?? '127.0.0.1:8500');
   const [verb = '', action = '', key = '', value = ''] = wordsOf(task);
   const path = `/v1/kv/${encodeURI(key)}`;
-  if (verb === 'members' || verb === 'operator') {
+  if (verb === 'members') {
     const reply = await request(task, address, 'GET', '/v1/agent/members');
     if (reply === undefined) return 1;
     const members: readonly Member[] = JSON.parse(reply.body);
@@ -193,10 +202,8 @@ const consulCommand: Command = async (task) => {
     await task.print(`Consul v${task.context.version ?? ''}\n`);
     return 0;
   }
-  if (verb !== 'kv') {
-    const reply = await request(task, address, 'GET', '/v1/agent/self');
-    return reply === undefined ? 1 : 0;
-  }
+  if (verb !== 'kv' || !['delete', 'get', 'put'].includes(action))
+    return notSimulated(task, `${verb} ${action}`.trim());
   const method = action === 'put' ? 'PUT' : action === 'delete' ? 'DELETE' : 'GET';
   const reply = await request(task, address, method, action === 'get' ? `${path}?raw` : path, value);
   if (reply === undefined) return 1;

@@ -54,6 +54,8 @@ export class MongoError extends Error {
   override readonly name = 'MongoError';
 }
 
+export const notSimulated = (what: string): MongoError => new MongoError(`Kubarium does not simulate ${what}`);
+
 export function matches(document: Document, filter: Document): boolean {
   return Object.entries(filter).every(([path, wanted]) => {
     if (path === '$or' || path === '$and') {
@@ -62,13 +64,14 @@ export function matches(document: Document, filter: Document): boolean {
         ? filters.some((one) => matches(document, one))
         : filters.every((one) => matches(document, one));
     }
+    if (path.startsWith('$')) throw notSimulated(path);
     const value = at(document, path);
     const names = isDocument(wanted) ? Object.keys(wanted) : [];
     if (!names.some((name) => name.startsWith('$') && name !== '$oid'))
       return same(value, wanted) || (Array.isArray(value) && value.some((one) => same(one, wanted)));
     return names.every((name) => {
       const test = Object.hasOwn(TESTS, name) ? TESTS[name] : undefined;
-      if (test === undefined) throw new MongoError(`unknown operator: ${name}`);
+      if (test === undefined) throw notSimulated(`the operator ${name}`);
       return test(value, isDocument(wanted) ? (wanted[name] ?? null) : null);
     });
   });
@@ -87,9 +90,13 @@ export function updated(document: Document, update: Document): Document {
   let next = document;
   for (const [name, fields] of Object.entries(update)) {
     const change = Object.hasOwn(CHANGES, name) ? CHANGES[name] : undefined;
+    if (change === undefined && name.startsWith('$')) throw notSimulated(`the operator ${name}`);
     if (change === undefined) throw new MongoError('Update document requires atomic operators');
-    for (const [path, by] of Object.entries(isDocument(fields) ? fields : {}))
+    for (const [path, by] of Object.entries(isDocument(fields) ? fields : {})) {
+      const modifier = Object.keys(isDocument(by) ? by : {}).find((key) => key.startsWith('$') && key !== '$oid');
+      if (modifier !== undefined || path.includes('$')) throw notSimulated(`${name} with ${modifier ?? path}`);
       next = changed(next, path.split('.'), change(at(next, path), by));
+    }
   }
   return next;
 }

@@ -6,7 +6,16 @@ import type { Command, Task } from '../../../../unix/task.ts';
 import { flag, serveUntilStopped, sync } from '../server.ts';
 import { setting } from '../sql/server.ts';
 import { ReplicaSet } from './replica-set.ts';
-import { isDocument, matches, MongoError, sorted, updated, type Document, type Value } from './documents.ts';
+import {
+  isDocument,
+  matches,
+  MongoError,
+  notSimulated,
+  sorted,
+  updated,
+  type Document,
+  type Value,
+} from './documents.ts';
 
 /** One command for a collection, and the options of `find`. */
 export interface Operation {
@@ -74,6 +83,7 @@ const COMMANDS: Readonly<Record<string, (documents: readonly Document[], operati
   countDocuments: (documents, { args }) => ({
     value: documents.filter((one) => matches(one, documentOf(args[0]))).length,
   }),
+  createCollection: (documents) => ({ value: { ok: 1 }, documents }),
   deleteMany: remove,
   deleteOne: remove,
   drop: () => ({ value: true, documents: [] }),
@@ -93,6 +103,17 @@ const COMMANDS: Readonly<Record<string, (documents: readonly Document[], operati
   updateOne: update,
 };
 
+/** Refuses projections, validators and other options that a command would ignore. */
+function refuseOptions({ name, args, collection }: Operation): void {
+  const isUpdate = name.startsWith('update');
+  const [option] = Object.keys(documentOf(args[isUpdate ? 2 : 1])).filter((key) => !isUpdate || key !== 'upsert');
+  if (option !== undefined) throw notSimulated(name.startsWith('find') ? 'projections' : `the option ${option}`);
+  const { roles } = documentOf(args[0]);
+  const names = Array.isArray(roles) ? roles.map((role) => String(isDocument(role) ? role['role'] : role)) : [];
+  if (collection === USERS.collection && names.length > 0 && names.every((role) => /^read(?:AnyDatabase)?$/.test(role)))
+    throw notSimulated('users who may only read');
+}
+
 /** Runs a command on the data. Returns whether it changed them. */
 function execute(databases: Databases, operation: Operation): { readonly value: Value; readonly wrote: boolean } {
   const { name, database, collection } = operation;
@@ -106,7 +127,8 @@ function execute(databases: Databases, operation: Operation): { readonly value: 
       return { value: { ok: 1, dropped: database }, wrote: databases.delete(database) };
   }
   const run = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
-  if (run === undefined) throw new MongoError(`no such command: '${name}'`);
+  if (run === undefined) throw notSimulated(`the command ${name}`);
+  refuseOptions(operation);
   const { value, documents } = run(collections.get(collection) ?? [], operation);
   if (documents === undefined) return { value, wrote: false };
   if (name === 'drop') collections.delete(collection);
@@ -222,7 +244,7 @@ export const mongod: Command = async (task) => {
     if (accounts.user !== '' && headers['user'] === undefined)
       return reply({ error: `Command ${operation.name} requires authentication` });
     try {
-      if (replicaSet?.isPrimary === false && /^(?:insert|update|delete|drop)/.test(operation.name))
+      if (replicaSet?.isPrimary === false && /^(?:create|insert|update|delete|drop)/.test(operation.name))
         throw new MongoError('not primary');
       const { value, wrote } = execute(databases, operation);
       if (wrote) {

@@ -118,8 +118,10 @@ function operationOf(line: string, database: string): Operation | undefined {
   const [, method = '', given = ''] = /^(?:rs|db)\.(\w+)\(([\s\S]*)\)(?:\.ok)?$/.exec(line) ?? [];
   const replication = Object.hasOwn(REPLICATION, method) ? REPLICATION[method] : undefined;
   if (replication !== undefined) return { ...plain, name: replication, args: parseValues(given) };
-  // A database has no list of empty collections.
-  if (method === 'createCollection') return { ...plain, name: 'ping' };
+  if (method === 'createCollection') {
+    const args = parseValues(given);
+    return { database, name: method, collection: String(args[0]), args };
+  }
   if (method === 'createUser') return { ...plain, name: 'createUser', args: parseValues(given) };
   if (line === 'db.dropDatabase()') return { ...plain, name: 'dropDatabase' };
   const [, collection = '', name = '', args = '', rest = ''] =

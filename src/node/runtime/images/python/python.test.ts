@@ -52,6 +52,9 @@ it.each<[source: string, out: string, code?: number]>([
   ],
   ['print(1 / 0)', '', 1],
   ['import numpy', '', 99],
+  ['print(1, end="")', '', 99],
+  ['print(f"{1.5:.2f}")', '', 99],
+  ['print(range(0, 9, 3))', '', 99],
   ['def f(): pass', '', 99],
 ])('%s', async (source, out, code = 0) => {
   const init = [{ program: 'python', name: 'python', args: { source }, restartAfter: 1_000 * SECOND }];

@@ -285,8 +285,9 @@ class Parser {
   #list(end: string): readonly Expression[] {
     const values: Expression[] = [];
     while (!this.#take(end)) {
-      // `flush=True` and other names change nothing here.
       const isNamed = this.#next.kind === 'name' && this.#tokens[this.#at + 1]?.text === '=';
+      // `flush=True` changes nothing here.
+      if (isNamed && !this.#is('flush')) throw new Unsupported(`${this.#next.text}=`);
       if (isNamed) this.#at += 2;
       const value = this.#expression();
       if (!isNamed) values.push(value);
@@ -325,7 +326,8 @@ class Parser {
   #formatted(text: string): Expression {
     const parts = text.split(/\{([^{}]*)\}/).map((part, index): Expression => {
       if (index % 2 === 0) return async () => part;
-      return new Parser(this.#task, tokenize(part.replace(/:[^:]*$/, '')), this.#names).#expression();
+      if (/[:!][^'"=]*$/.test(part)) throw new Unsupported(`{${part}}`);
+      return new Parser(this.#task, tokenize(part), this.#names).#expression();
     });
     return async () => (await all(parts)).map(textOf).join('');
   }
@@ -485,7 +487,13 @@ function builtIns(task: Task): Map<string, Value> {
     ['float', ([value = 0]) => new Float(typeof value === 'string' ? Number(value) : toNumber(value))],
     ['str', ([value = '']) => textOf(value)],
     ['len', ([value = '']) => (value instanceof Map ? value.size : itemsOf(value).length)],
-    ['range', ([from = 0, to]) => rangeOf(to === undefined ? 0 : toNumber(from), toNumber(to ?? from))],
+    [
+      'range',
+      ([from = 0, to, step = 1]) => {
+        if (step !== 1) throw new Unsupported('range with a step');
+        return rangeOf(to === undefined ? 0 : toNumber(from), toNumber(to ?? from));
+      },
+    ],
     ['exit', exit],
     ['quit', exit],
     ['Exception', raise('Exception')],

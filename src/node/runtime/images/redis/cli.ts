@@ -111,8 +111,11 @@ export const cli: Command = async (task) => {
     if (word === '-h') session.host = args.shift() ?? '';
     else if (word === '-p') session.port = args.shift() ?? '';
     else if (word === '-a' || word === '--pass') session.password = args.shift() ?? '';
-    else if (word === '-n') args.shift();
-    else if (word === '--raw') session.raw = true;
+    else if (word === '-n') {
+      if (args.shift() === '0') continue;
+      await task.printError('Kubarium simulates only the database 0.\n');
+      return 1;
+    } else if (word === '--raw') session.raw = true;
     else if (word === '-c') session.follows = true;
     else if (word === '--cluster') return manageCluster(task, sender(task, session), args);
     else if (word !== '--no-auth-warning' && word !== '--no-raw') {

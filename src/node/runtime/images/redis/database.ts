@@ -22,6 +22,8 @@ interface Rule {
   readonly args: number;
   /** Changes data, so replicas and the append-only file get it. */
   readonly write?: true;
+  /** Options of the real command that Kubarium lacks, and the position of the first argument that may be one. */
+  readonly lacks?: readonly [options: RegExp, from: number];
   run(db: Database, args: readonly string[]): Reply;
 }
 
@@ -145,7 +147,7 @@ const config = (db: Database, [command = '', name = '', value = '']: readonly st
       return OK;
     case 'RESETSTAT':
     case 'REWRITE':
-      return OK;
+      return { error: `ERR Kubarium does not simulate CONFIG ${command.toUpperCase()}` };
     default:
       return { error: `ERR unknown subcommand '${command}'. Try CONFIG HELP.` };
   }
@@ -212,6 +214,7 @@ const COMMANDS: Readonly<Record<string, Rule>> = {
   EXISTS: { args: -1, run: (db, args) => args.filter((key) => get(db, key) !== undefined).length },
   EXPIRE: {
     args: -2,
+    lacks: [/^/, 2],
     write: true,
     run: (db, [key = '', seconds]) => {
       if (get(db, key) === undefined) return 0;
@@ -315,7 +318,8 @@ const COMMANDS: Readonly<Record<string, Rule>> = {
   RPUSH: { args: -2, write: true, run: (db, args) => push(db, args, 'right') },
   SCAN: {
     args: -1,
-    run: (db, [, match = '', pattern = '*']) => ['0', keys(db).filter(matches(match === '' ? '*' : pattern))],
+    lacks: [/^TYPE$/i, 1],
+    run: (db, args) => ['0', keys(db).filter(matches(args.find((_, i) => /^MATCH$/i.test(args[i - 1] ?? '')) ?? '*'))],
   },
   SADD: {
     args: -2,
@@ -328,8 +332,8 @@ const COMMANDS: Readonly<Record<string, Rule>> = {
     },
   },
   SCARD: { args: 1, run: (db, [key = '']) => itemsOf(db, key, 'set').length },
-  SELECT: { args: 1, run: () => OK },
-  SET: { args: -2, write: true, run: set },
+  SELECT: { args: 1, lacks: [/^(?!0$)/, 0], run: () => OK },
+  SET: { args: -2, lacks: [/^(?!(?:NX|XX|EX|PX|\d+)$)/i, 2], write: true, run: set },
   SMEMBERS: { args: 1, run: (db, [key = '']) => itemsOf(db, key, 'set') },
   SETEX: {
     args: 3,
@@ -355,10 +359,10 @@ const COMMANDS: Readonly<Record<string, Rule>> = {
   TYPE: { args: 1, run: (db, [key = '']) => ({ status: typeOf(get(db, key)) }) },
   ZADD: {
     args: -3,
+    lacks: [/^(?:NX|XX|GT|LT|CH|INCR)$/i, 1],
     write: true,
-    run: (db, [key = '', ...words]) => {
+    run: (db, [key = '', ...pairs]) => {
       const items = itemsOf(db, key, 'zset', true);
-      const pairs = words.filter((word) => !/^(?:nx|xx|gt|lt|ch)$/i.test(word));
       const before = items.length;
       for (let i = 0; i + 1 < pairs.length; i += 2) {
         const [score = '', member = ''] = pairs.slice(i, i + 2);
@@ -380,7 +384,7 @@ const COMMANDS: Readonly<Record<string, Rule>> = {
       return score;
     },
   },
-  ZRANGE: { args: -3, run: ranks },
+  ZRANGE: { args: -3, lacks: [/^(?!(?:REV|WITHSCORES)$)/i, 3], run: ranks },
   ZREVRANGE: { args: -3, run: (db, args) => ranks(db, args, true) },
   ZSCORE: {
     args: 2,
@@ -407,6 +411,8 @@ export function execute(db: Database, [name = '', ...args]: readonly string[]): 
   const least = Math.abs(rule.args);
   if (args.length < least || (rule.args > 0 && args.length > least))
     return { error: `ERR wrong number of arguments for '${name.toLowerCase()}' command` };
+  const lacking = args.slice(rule.lacks?.[1]).find((word) => rule.lacks?.[0].test(word));
+  if (lacking !== undefined) return { error: `ERR Kubarium does not simulate ${known} with ${lacking}` };
   try {
     return rule.run(db, args);
   } catch (error) {

@@ -8,10 +8,14 @@ export type SqlProblem =
   | 'no database selected'
   | 'no table'
   | 'no user'
+  | 'not simulated'
   | 'null value'
   | 'read only'
   | 'syntax'
-  | 'table exists';
+  | 'table exists'
+  | 'too long'
+  | 'user exists'
+  | 'wrong value';
 
 export class SqlError extends Error {
   override readonly name = 'SqlError';
@@ -36,6 +40,22 @@ export interface Token {
 
 const TOKEN =
   /(?<skip>\s+|--[^\n]*|#[^\n]*|\/\*[\s\S]*?\*\/)|'(?<text>(?:[^'\\]|\\[\s\S]|'')*)'|"(?<double>(?:[^"\\]|\\[\s\S]|"")*)"|`(?<quoted>[^`]+)`|(?<number>\d+(?:\.\d+)?)|(?<word>@{0,2}[\p{L}_][\p{L}\p{N}_$]*)|(?<sign><>|<=|>=|!=|\|\||::|[^\s])/guy;
+
+/** These words begin parts of SQL that Kubarium does not have. */
+const MISSING = new Set(
+  'CASE CROSS EXCEPT FOR FULL HAVING ILIKE INNER INTERSECT JOIN LEFT NATURAL ON OVER RETURNING RIGHT UNION USING WITH'.split(
+    ' ',
+  ),
+);
+/** Words that name a statement or a clause in a message. */
+const KEYWORDS = new Set([
+  ...MISSING,
+  ...`ADD ALTER ALWAYS AS BEGIN CALL CHECK COLUMN COMMENT COMMIT CONFLICT CONNECTION CONSTRAINT COPY CREATE DATABASE DEFERRABLE DO DROP
+  DUPLICATE EXCLUDE EXPLAIN EXTENSION FOREIGN FROM FULLTEXT FUNCTION GENERATED IGNORE INDEX INHERITS INSERT KEY LIKE LIMIT LOCK MATERIALIZED
+  MERGE NOCREATEDB NOCREATEROLE NOLOGIN NOSUPERUSER OR PARTITION POLICY PREPARE PROCEDURE REFERENCES RENAME REPLACE REQUIRE REVOKE ROLLBACK
+  SAVEPOINT SCHEMA SELECT SEQUENCE SET SHOW START TABLE TABLES TEMP TEMPLATE TEMPORARY TRANSACTION TRIGGER TYPE UNIQUE UNLOCK UPDATE VALID
+  VIEW WHERE`.split(/\s+/),
+]);
 
 /** Reads one statement from left to right. */
 export class Cursor {
@@ -95,6 +115,20 @@ export class Cursor {
     if (this.token.kind !== 'end') throw this.problem();
   }
 
+  /** Refuses further clauses before a statement takes effect. */
+  finish(): void {
+    if (this.token.kind !== 'end') throw this.notSimulated();
+  }
+
+  /** Names the keywords from a token on. Without a keyword there, the statement has a wrong syntax. */
+  notSimulated(token: Token = this.token): SqlError {
+    const rest = this.#tokens.filter(({ at }) => at >= token.at).slice(0, 4);
+    const end = rest.findIndex(({ kind, text }) => kind !== 'word' || !KEYWORDS.has(text.toUpperCase()));
+    const words = rest.slice(0, end < 0 ? undefined : end).map(({ text }) => text.toUpperCase());
+    if (words.length === 0) return new SqlError('syntax', this.text.slice(token.at), token.text);
+    return new SqlError('not simulated', words.join(' '));
+  }
+
   name(): string {
     const token = this.take();
     if (token.kind !== 'word' && token.kind !== 'quoted') throw this.problem(token);
@@ -126,6 +160,7 @@ export class Cursor {
   }
 
   problem(token: Token = this.token): SqlError {
+    if (token.kind === 'word' && MISSING.has(token.text.toUpperCase())) return this.notSimulated(token);
     return new SqlError('syntax', this.text.slice(token.at), token.text);
   }
 }
@@ -141,3 +176,10 @@ export function statementsOf(script: string): readonly string[] {
   const parts = script.match(/(?:'(?:[^'\\]|\\[\s\S])*'|"(?:[^"\\]|\\[\s\S])*"|--[^\n]*|[^;'"-]|-)+/g) ?? [];
   return parts.map((part) => part.trim().replace(/^(?:--[^\n]*(?:\n\s*|$))+/, '')).filter((part) => part !== '');
 }
+
+/** Locks change nothing while a client restores a dump. */
+export const isLock = (sql: string): boolean => /^(?:UN)?LOCK\s+TABLES\b/i.test(sql);
+
+/** The statements of a script for a new database. It has no other clients, and an error ends it, so transactions and locks change nothing. */
+export const initStatementsOf = (script: string): readonly string[] =>
+  statementsOf(script).filter((sql) => !isLock(sql) && !/^(?:BEGIN|START\s+TRANSACTION|COMMIT)$/i.test(sql));

@@ -48,6 +48,7 @@ function mysqlTable({ name, columns, rows }: Described): string {
     return `  \`${field}\` ${type}${optional === 'NO' ? ' NOT NULL' : ''}${counts ? ' AUTO_INCREMENT' : optional === 'NO' && initial === null ? '' : ` DEFAULT ${value}`}`;
   });
   if (key !== undefined) lines.push(`  PRIMARY KEY (\`${key}\`)`);
+  for (const [field, , , kind] of columns) if (kind === 'UNI') lines.push(`  UNIQUE KEY \`${field}\` (\`${field}\`)`);
   const values = rows.map((row) => `(${row.map(mysqlText).join(',')})`).join(',');
   return `${heading(`Table structure for table \`${name}\``)}DROP TABLE IF EXISTS \`${name}\`;
 CREATE TABLE \`${name}\` (
@@ -108,14 +109,14 @@ const copied = (cell: Cell): string =>
 
 /** Models pg_dump's plain format. */
 function postgresTable({ name, columns, rows }: Described, owner: string, typeName: (type: string) => string): string {
-  const lines = columns.map(([field, type, optional, , initial = null]) => {
+  const lines = columns.map(([field, type, optional, kind, initial = null]) => {
     const counts = String(type).includes('serial');
     const value = counts
       ? ` DEFAULT nextval('public.${name}_${field}_seq'::regclass)`
       : initial === null
         ? ''
         : ` DEFAULT ${typeof initial === 'number' || initial === 'CURRENT_TIMESTAMP' ? initial : `'${initial}'`}`;
-    return `    ${field} ${typeName(String(type))}${value}${optional === 'NO' ? ' NOT NULL' : ''}`;
+    return `    ${field} ${typeName(String(type))}${value}${optional === 'NO' ? ' NOT NULL' : ''}${kind === 'UNI' ? ' UNIQUE' : ''}`;
   });
   const key = columns.find(([, , , kind]) => kind === 'PRI')?.[0];
   const about = (kind: string): string => heading(`Name: ${name}; Type: ${kind}; Schema: public; Owner: ${owner}`);

@@ -1,16 +1,12 @@
+import { alterUser, createUser, dropUser, grant, type User } from './accounts.ts';
+import { acceptsOption, readColumns, readNames } from './columns.ts';
 import { Cursor, SqlError } from './cursor.ts';
 import { expressionReader, type Cell, type Row, type Scope } from './expression.ts';
 import { readCondition, select } from './select.ts';
 import { systemTable } from './system-tables.ts';
-import { insert, readColumns, update, type Table } from './table.ts';
+import { insert, update, type Table } from './table.ts';
 
 type Tables = Map<string, Table>;
-
-export interface User {
-  password: string;
-  /** Databases with all rights. `*` means every one. */
-  readonly granted: string[];
-}
 
 /** All data of a database server. */
 export interface Store {
@@ -69,8 +65,9 @@ class Statement {
   }
 
   use(database: string | undefined): void {
-    if (database !== undefined && database !== 'public' && this.store.namesDatabases)
-      this.session = { ...this.session, database };
+    if (database === undefined || database === 'public') return;
+    if (!this.store.namesDatabases) throw new SqlError('not simulated', `the schema ${database}`);
+    this.session = { ...this.session, database };
   }
 
   tableOf(name: string): Table {
@@ -93,59 +90,87 @@ class Statement {
   }
 }
 
-const listed = (column: string, names: Iterable<string>): Result => ({
-  tag: 'SHOW',
-  columns: [column],
-  rows: [...names].sort().map((name) => [name]),
-});
+function listed(cursor: Cursor, column: string, names: Iterable<string>): Result {
+  cursor.finish();
+  return { tag: 'SHOW', columns: [column], rows: [...names].sort().map((name) => [name]) };
+}
 
 function describe(statement: Statement): Result {
   const { columns } = statement.tableOf(statement.tableName());
+  statement.cursor.finish();
   return {
     tag: 'SHOW',
     columns: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'],
-    rows: columns.map(({ name, type, required, key, initial, counts }) => [
+    rows: columns.map(({ name, type, required, key, unique, initial, counts }) => [
       name,
       type,
       required || key ? 'NO' : 'YES',
-      key ? 'PRI' : '',
+      key ? 'PRI' : unique ? 'UNI' : '',
       initial === 'now' ? 'CURRENT_TIMESTAMP' : initial,
       counts ? 'auto_increment' : '',
     ]),
   };
 }
 
-/** `CREATE USER 'name'@'%' IDENTIFIED BY 'secret'`, or `CREATE USER name WITH PASSWORD 'secret'`. */
-function setPassword({ cursor, store }: Statement): Result {
-  cursor.accepts('IF', 'NOT', 'EXISTS');
-  const name = cursor.take().text;
-  while (cursor.token.kind !== 'end' && !cursor.accepts('BY') && !cursor.accepts('PASSWORD')) cursor.take();
-  const user = store.users.get(name);
-  const password = cursor.take().text;
-  if (user === undefined) store.users.set(name, { password, granted: [] });
-  else user.password = password;
-  return { tag: 'CREATE ROLE', changed: 0 };
+function createTable(statement: Statement): Result {
+  const { cursor } = statement;
+  const optional = cursor.accepts('IF', 'NOT', 'EXISTS');
+  const name = statement.tableName();
+  const columns = readColumns(cursor, statement.scope());
+  let next = 1;
+  while (cursor.token.kind !== 'end')
+    if (cursor.accepts('AUTO_INCREMENT', '=')) next = Number(cursor.take().text) || 1;
+    else if (!acceptsOption(cursor)) throw cursor.notSimulated();
+  if (!statement.tables.has(name)) statement.tables.set(name, { columns, rows: [], next });
+  else if (!optional) throw new SqlError('table exists', name);
+  return { tag: 'CREATE TABLE', changed: 0 };
 }
 
-function dropUser({ cursor, store }: Statement): Result {
-  const optional = cursor.accepts('IF', 'EXISTS');
-  const name = cursor.take().text;
-  if (!store.users.delete(name) && !optional) throw new SqlError('no user', name);
-  return { tag: 'DROP ROLE', changed: 0 };
+/** An index without a constraint only makes queries faster. */
+function createIndex(statement: Statement): Result {
+  const { cursor } = statement;
+  const optional = cursor.accepts('IF', 'NOT', 'EXISTS');
+  const name = cursor.sees('ON') ? undefined : cursor.name();
+  cursor.expect('ON');
+  const table = statement.tableOf(statement.tableName());
+  if (!cursor.sees('(')) throw cursor.notSimulated();
+  for (const column of readNames(cursor)) statement.scope(table).column(column);
+  cursor.finish();
+  const { indexes = [] } = table;
+  if (name !== undefined && indexes.includes(name) && !optional) throw new SqlError('table exists', name);
+  if (name !== undefined) table.indexes = [...indexes, name];
+  return { tag: 'CREATE INDEX', changed: 0 };
 }
 
-/** `GRANT ALL ON shop.* TO 'name'@'%'`. All privileges count as one. */
-function grant({ cursor, store }: Statement): Result {
-  while (cursor.token.kind !== 'end' && !cursor.accepts('ON')) cursor.take();
-  cursor.accepts('DATABASE');
-  const database = cursor.take().text;
-  while (cursor.token.kind !== 'end' && !cursor.accepts('TO')) cursor.take();
-  const name = cursor.take().text;
-  const user = store.users.get(name);
-  if (user === undefined) throw new SqlError('no user', name);
-  user.granted.push(database);
-  return { tag: 'GRANT', changed: 0 };
+/** Every user of PostgreSQL may use every database and table, so an owner only has to exist. */
+function readOwner({ cursor, store }: Statement): void {
+  const name = cursor.name();
+  if (!store.users.has(name)) throw new SqlError('no user', name);
 }
+
+function alterTable(statement: Statement): Result {
+  const { cursor } = statement;
+  cursor.accepts('ONLY');
+  statement.tableOf(statement.tableName());
+  if (!cursor.accepts('OWNER', 'TO')) throw new SqlError('not simulated', 'ALTER TABLE');
+  readOwner(statement);
+  cursor.finish();
+  return { tag: 'ALTER TABLE' };
+}
+
+/** Dumps contain these settings. Each value is Kubarium's behaviour, or it changes no answer. */
+const SETTINGS =
+  /^\s*SET\s+(?:NAMES\s+'?utf8\w*'?|(?:client_encoding|character_set_client)\s*=\s*'?utf8\w*'?|\w+_timeout\s*=\s*0|standard_conforming_strings\s*=\s*on|search_path\s*(?:=|TO)\s*public|time_zone\s*=\s*["']\+00:00["']|sql_mode\s*=\s*["']NO_AUTO_VALUE_ON_ZERO["']|(?:check_function_bodies|client_min_messages|default_table_access_method|foreign_key_checks|row_security|xmloption)\s*=\s*\w+|default_tablespace\s*=\s*'')\s*$/i;
+
+/** Housekeeping of PostgreSQL, which changes no answer. */
+const maintain =
+  (tag: string) =>
+  (statement: Statement): Result => {
+    while (['FULL', 'ANALYZE'].some((word) => statement.cursor.accepts(word)));
+    if (statement.cursor.token.kind !== 'end') statement.tableOf(statement.tableName());
+    statement.cursor.finish();
+    return { tag };
+  };
 
 function insertRows(statement: Statement): Result {
   const { cursor } = statement;
@@ -155,7 +180,7 @@ function insertRows(statement: Statement): Result {
   const named = cursor.accepts('(');
   const targets = named ? cursor.list(() => scope.column(cursor.name())) : table.columns.map((_, i) => i);
   if (named) cursor.expect(')');
-  if (!cursor.accepts('VALUES')) cursor.expect('VALUE');
+  if (!cursor.accepts('VALUES') && !cursor.accepts('VALUE')) throw cursor.notSimulated();
   const read = expressionReader(cursor, statement.scope());
   const rows = cursor.list(() => {
     cursor.expect('(');
@@ -216,13 +241,18 @@ const STATEMENTS: Readonly<Record<string, (statement: Statement) => Result>> = {
     const answer = select(statement.cursor, table, statement.scope(table));
     return { tag: `SELECT ${answer.rows.length}`, ...answer };
   },
-  'SHOW DATABASES': ({ store }) => listed('Database', store.databases.keys()),
-  'SHOW TABLES': ({ session, tables }) => listed(`Tables_in_${session.database}`, tables.keys()),
+  'SHOW DATABASES': ({ cursor, store }) => listed(cursor, 'Database', store.databases.keys()),
+  'SHOW TABLES': ({ cursor, session, tables }) => listed(cursor, `Tables_in_${session.database}`, tables.keys()),
   DESCRIBE: describe,
   DESC: describe,
-  'CREATE DATABASE': ({ cursor, store }) => {
+  'CREATE DATABASE': (statement) => {
+    const { cursor, store } = statement;
     const optional = cursor.accepts('IF', 'NOT', 'EXISTS');
     const name = cursor.name();
+    cursor.accepts('WITH');
+    while (cursor.token.kind !== 'end')
+      if (cursor.accepts('OWNER', '=') || cursor.accepts('OWNER')) readOwner(statement);
+      else if (!acceptsOption(cursor)) throw cursor.notSimulated();
     if (!store.databases.has(name)) store.databases.set(name, new Map());
     else if (!optional) throw new SqlError('database exists', name);
     return { tag: 'CREATE DATABASE', changed: 1 };
@@ -230,37 +260,48 @@ const STATEMENTS: Readonly<Record<string, (statement: Statement) => Result>> = {
   'DROP DATABASE': ({ cursor, store }) => {
     const optional = cursor.accepts('IF', 'EXISTS');
     const name = cursor.name();
+    cursor.finish();
     if (!store.databases.delete(name) && !optional) throw new SqlError('no database', name);
     return { tag: 'DROP DATABASE', changed: 0 };
   },
-  'CREATE TABLE': (statement) => {
-    const optional = statement.cursor.accepts('IF', 'NOT', 'EXISTS');
-    const name = statement.tableName();
-    const columns = readColumns(statement.cursor, statement.scope());
-    if (!statement.tables.has(name)) statement.tables.set(name, { columns, rows: [], next: 1 });
-    else if (!optional) throw new SqlError('table exists', name);
-    return { tag: 'CREATE TABLE', changed: 0 };
-  },
+  'CREATE TABLE': createTable,
+  'CREATE INDEX': createIndex,
+  'ALTER TABLE': alterTable,
   'DROP TABLE': (statement) => {
-    const optional = statement.cursor.accepts('IF', 'EXISTS');
-    for (const name of statement.cursor.list(() => statement.tableName()))
-      if (!statement.tables.delete(name) && !optional) throw new SqlError('no table', name, statement.session.database);
+    const { cursor } = statement;
+    const optional = cursor.accepts('IF', 'EXISTS');
+    const names = cursor.list(() => statement.tableName());
+    // No object can depend on a table.
+    cursor.accepts('CASCADE');
+    cursor.finish();
+    if (!optional) for (const name of names) statement.tableOf(name);
+    for (const name of names) statement.tables.delete(name);
     return { tag: 'DROP TABLE', changed: 0 };
   },
   TRUNCATE: (statement) => {
-    statement.cursor.accepts('TABLE');
+    const { cursor, store } = statement;
+    cursor.accepts('TABLE');
     const table = statement.tableOf(statement.tableName());
+    const restarts = !store.standard || cursor.accepts('RESTART', 'IDENTITY');
+    cursor.accepts('CASCADE');
+    cursor.finish();
     table.rows = [];
-    table.next = 1;
+    if (restarts) table.next = 1;
     return { tag: 'TRUNCATE TABLE', changed: 0 };
   },
-  'CREATE USER': setPassword,
-  'CREATE ROLE': setPassword,
-  'ALTER USER': setPassword,
-  'ALTER ROLE': setPassword,
+  SET: ({ cursor }) => {
+    if (!SETTINGS.test(cursor.text)) throw new SqlError('not simulated', `SET ${cursor.token.text}`);
+    return { tag: 'SET' };
+  },
+  ANALYZE: maintain('ANALYZE'),
+  VACUUM: maintain('VACUUM'),
+  'CREATE USER': createUser,
+  'CREATE ROLE': createUser,
+  'ALTER USER': alterUser,
+  'ALTER ROLE': alterUser,
   'DROP USER': dropUser,
   'DROP ROLE': dropUser,
-  'SHOW USERS': ({ store }) => listed('User', store.users.keys()),
+  'SHOW USERS': ({ cursor, store }) => listed(cursor, 'User', store.users.keys()),
   GRANT: grant,
   /** Passwords and rights always apply at once. */
   'FLUSH PRIVILEGES': () => ({ tag: 'FLUSH' }),
@@ -277,17 +318,11 @@ const STATEMENTS: Readonly<Record<string, (statement: Statement) => Result>> = {
   },
 };
 
-/** Scripts that prepare a database contain these. They change nothing that a query of one table shows. */
-const WITHOUT_EFFECT =
-  /^\s*((?:CREATE|DROP|ALTER)\s+(?:OR\s+REPLACE\s+|UNIQUE\s+)?(?:EXTENSION|FUNCTION|INDEX|PROCEDURE|SCHEMA|SEQUENCE|TRIGGER|TYPE|VIEW|DATABASE|TABLE)|ANALYZE|BEGIN|COMMENT|COMMIT|LOCK\s+TABLES|REVOKE|SET|START\s+TRANSACTION|UNLOCK\s+TABLES|VACUUM)\b/i;
-
 /** Runs one statement. Throws SqlError. */
 export function execute(store: Store, session: Session, text: string): Result {
   const statement = new Statement(store, session, text);
   const words = Object.keys(STATEMENTS).find((start) => statement.cursor.accepts(...start.split(' ')));
   const run = words === undefined ? undefined : STATEMENTS[words];
-  const [, tag] = run === undefined ? (WITHOUT_EFFECT.exec(text) ?? []) : [];
-  if (tag !== undefined) return { tag: tag.toUpperCase().replace(/\s+(?:OR\s+REPLACE\s+|UNIQUE\s+)?/g, ' ') };
-  if (run === undefined) throw statement.cursor.problem();
+  if (run === undefined) throw statement.cursor.notSimulated();
   return run(statement);
 }

@@ -1,5 +1,5 @@
 import { formatTime } from '../../../../lib/time.ts';
-import type { Cursor } from './cursor.ts';
+import { SqlError, type Cursor } from './cursor.ts';
 
 export type Cell = string | number | null;
 export type Row = readonly Cell[];
@@ -105,8 +105,8 @@ export function timestamp(now: number): string {
   return formatTime(now).slice(0, 19).replace('T', ' ');
 }
 
-/** Reads expressions with the usual precedence of their operators. */
-export function expressionReader(cursor: Cursor, scope: Scope): () => Expression {
+/** Reads expressions with the usual precedence of their operators. An `operand` has no comparison, so `NOT NULL` may follow it. */
+export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand'): () => Expression {
   let aggregate = false;
 
   const binary = (inner: () => Value, signs: readonly string[], apply: (sign: string, a: Cell, b: Cell) => Cell) => {
@@ -133,7 +133,7 @@ export function expressionReader(cursor: Cursor, scope: Scope): () => Expression
       };
     }
     const run = Object.hasOwn(FUNCTIONS, name) ? FUNCTIONS[name] : undefined;
-    if (run === undefined) throw cursor.problem();
+    if (run === undefined) throw new SqlError('not simulated', `the function ${name.toLowerCase()}()`);
     const values = cursor.sees(')') ? [] : cursor.list(() => either());
     cursor.expect(')');
     return (group) =>
@@ -156,6 +156,8 @@ export function expressionReader(cursor: Cursor, scope: Scope): () => Expression
       return (group) => -Number(inner(group));
     }
     const word = token.kind === 'word' ? token.text.toUpperCase() : '';
+    if (word === 'SELECT' || word === 'CASE')
+      throw new SqlError('not simulated', word === 'CASE' ? word : 'subqueries');
     if (word === 'NULL') return constant(null);
     if (word === 'TRUE' || word === 'FALSE') return constant(truth(word === 'TRUE'));
     if (word === 'CURRENT_TIMESTAMP' && !cursor.sees('(')) return constant(timestamp(scope.now));
@@ -200,6 +202,7 @@ export function expressionReader(cursor: Cursor, scope: Scope): () => Expression
       return (group) =>
         truth((compare(left(group), low(group)) >= 0 && compare(left(group), high(group)) <= 0) !== not);
     }
+    if (not) throw cursor.problem();
     const sign = Object.keys(COMPARISONS).find((word) => cursor.accepts(word));
     if (sign === undefined) return left;
     const right = total();
@@ -219,7 +222,7 @@ export function expressionReader(cursor: Cursor, scope: Scope): () => Expression
   return () => {
     const from = cursor.token.at;
     aggregate = false;
-    const value = either();
+    const value = kind === 'operand' ? total() : either();
     return { value, aggregate, text: cursor.text.slice(from, cursor.token.at).trim() };
   };
 }

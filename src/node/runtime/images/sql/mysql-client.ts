@@ -1,7 +1,7 @@
 import { isDecimal } from './expression.ts';
 import type { Command, Task } from '../../../../unix/task.ts';
 import { query, type Answer, type Login } from './client.ts';
-import { statementsOf } from './cursor.ts';
+import { isLock, statementsOf } from './cursor.ts';
 import { mysqldump } from './dump.ts';
 import type { Cell, Row } from './expression.ts';
 
@@ -151,7 +151,7 @@ export const mysqlClient: Command = async (task) => {
     pending += line;
     if (!/;\s*$|\\[Gg]\s*$|^\s*(?:use|\\u)\s/i.test(pending)) continue;
     for (const sql of statementsOf(pending.replace(/\\g\s*$/, '')))
-      if (!(await run(sql, task.tty)) && !task.tty) return 1;
+      if ((task.tty || !isLock(sql)) && !(await run(sql, task.tty)) && !task.tty) return 1;
     pending = '';
   }
 };

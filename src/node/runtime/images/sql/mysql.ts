@@ -5,7 +5,7 @@ import { DEBIAN_COMMANDS } from '../busybox.ts';
 import type { ImageContent } from '../index.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../server.ts';
 import type { Refusal } from './client.ts';
-import { SqlError, statementsOf } from './cursor.ts';
+import { initStatementsOf, SqlError } from './cursor.ts';
 import type { Result } from './engine.ts';
 import { mysqlClient, mysqladmin, mysqldumpClient } from './mysql-client.ts';
 import { Replication } from './replication.ts';
@@ -71,12 +71,22 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
     'The MySQL server is running with the --super-read-only option so it cannot execute this statement',
   ],
   'no user': () => ['1410 (42000)', 'You are not allowed to create a user with GRANT'],
+  'not simulated': (what) => ['1235 (42000)', `Kubarium does not simulate ${what}`],
   'null value': (name) => ['1048 (23000)', `Column '${name}' cannot be null`],
   syntax: (rest) => [
     '1064 (42000)',
     `You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${rest}' at line 1`,
   ],
   'table exists': (name) => ['1050 (42S01)', `Table '${name}' already exists`],
+  'too long': (name) => ['1406 (22001)', `Data too long for column '${name}' at row 1`],
+  'user exists': (name, host) => ['1396 (HY000)', `Operation CREATE USER failed for '${name}'@'${host}'`],
+  'wrong value': (value, column) => {
+    const [name, type = ''] = column.split(/[ (]/);
+    const kind = type.includes('int') ? 'integer' : type;
+    return kind === 'integer' && /^-?[\d.]+$/.test(value)
+      ? ['1264 (22003)', `Out of range value for column '${name}' at row 1`]
+      : ['1366 (HY000)', `Incorrect ${kind} value: '${value}' for column '${name}' at row 1`];
+  },
 };
 
 function describe({ problem, subject, detail }: SqlError): Refusal {
@@ -114,8 +124,9 @@ function serverOf(task: Task, administer?: (sql: string) => Result | undefined):
     describe,
     refuse(store, { user, password, database, ip }) {
       const account = store.users.get(user);
-      const name = `'${user}'@'${ip === '127.0.0.1' ? 'localhost' : ip}'`;
-      if (account?.password !== password)
+      const host = ip === '127.0.0.1' ? 'localhost' : ip;
+      const name = `'${user}'@'${host}'`;
+      if (account?.password !== password || !account.hosts.some((one) => one === '%' || one === host))
         return {
           code: '1045 (28000)',
           text: `Access denied for user ${name} (using password: ${password === '' ? 'NO' : 'YES'})`,
@@ -185,7 +196,7 @@ const prepare =
         (file) => log(`/usr/local/bin/docker-entrypoint.sh: running ${file}`),
         async (script) => {
           let used = database;
-          for (const sql of statementsOf(script)) {
+          for (const sql of initStatementsOf(script)) {
             const next = /^use\s+`?([\w-]+)`?$/i.exec(sql)?.[1];
             if (next === undefined) await run(sql, used);
             else used = next;

@@ -5,8 +5,8 @@ import { DEBIAN_COMMANDS } from '../busybox.ts';
 import type { ImageContent } from '../index.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../server.ts';
 import type { Refusal } from './client.ts';
-import { SqlError, statementsOf } from './cursor.ts';
-import { changeDatabases, pgDumpClient, pgIsReady, psql } from './psql.ts';
+import { initStatementsOf, SqlError } from './cursor.ts';
+import { changeDatabases, pgDumpClient, pgIsReady, psql, typeName } from './psql.ts';
 import { runInitFiles, setting, SqlServer } from './server.ts';
 
 const NO_PASSWORD = `Error: Database is uninitialized and superuser password is not specified.
@@ -32,10 +32,15 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'no database selected': () => 'no database selected',
   'no table': (name) => `relation "${name}" does not exist`,
   'no user': (name) => `role "${name}" does not exist`,
+  'not simulated': (what) => `Kubarium does not simulate ${what}`,
   'read only': () => 'cannot execute statement in a read-only transaction',
   'null value': (name, table) => `null value in column "${name}" of relation "${table}" violates not-null constraint`,
   syntax: (rest, word) => (rest === '' ? 'syntax error at end of input' : `syntax error at or near "${word}"`),
   'table exists': (name) => `relation "${name}" already exists`,
+  'too long': (_, type) => `value too long for type ${type.replace('varchar', 'character varying')}`,
+  'user exists': (name) => `role "${name}" already exists`,
+  'wrong value': (value, column) =>
+    `invalid input syntax for type ${typeName(column.replace(/^\S+ /, ''))}: "${value}"`,
 };
 
 /** Points at the wrong word as psql does. */
@@ -96,7 +101,7 @@ function serverOf(task: Task): SqlServer {
       const account = store.users.get(user);
       // The image trusts connections inside the container.
       const trusted = trusts || ip === '127.0.0.1';
-      if (!trusted && account?.password !== password)
+      if (!trusted && (password === '' || account?.password !== password))
         return {
           code: 'FATAL',
           text: password === '' ? 'no password supplied' : `password authentication failed for user "${user}"`,
@@ -135,9 +140,10 @@ async function prepare(task: Task): Promise<number | undefined> {
     `The files belonging to this database system will be owned by user "postgres".\nThis user must also own the server process.\n\n`,
   );
   if (task.fs.kind(data) === 'directory' && task.fs.list(data).length > 0) {
-    await task.printError(
-      `initdb: error: directory "${data}" exists but is not empty\ninitdb: hint: If you want to create a new database system, either remove or empty the directory "${data}" or run initdb with an argument other than "${data}".\n`,
-    );
+    const advice = task.fs.list(data).every((name) => name === 'lost+found')
+      ? 'initdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.\ninitdb: hint: Using a mount point directly as the data directory is not recommended.\nCreate a subdirectory under the mount point.'
+      : `initdb: hint: If you want to create a new database system, either remove or empty the directory "${data}" or run initdb with an argument other than "${data}".`;
+    await task.printError(`initdb: error: directory "${data}" exists but is not empty\n${advice}\n`);
     return 1;
   }
   await task.print(`fixing permissions on existing directory ${data} ... ok\n`);
@@ -159,7 +165,8 @@ async function prepare(task: Task): Promise<number | undefined> {
       task,
       (file) => task.print(`/usr/local/bin/docker-entrypoint.sh: running ${file}\n`),
       async (script) => {
-        for (const sql of statementsOf(script)) await task.print(`${(await server.run(user, database, sql)).tag}\n`);
+        for (const sql of initStatementsOf(script))
+          await task.print(`${(await server.run(user, database, sql)).tag}\n`);
         await task.print('\n\n');
       },
       5432,

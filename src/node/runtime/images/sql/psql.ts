@@ -121,7 +121,7 @@ async function report(task: Task, login: Login, answer: Awaited<ReturnType<typeo
 const SUPERUSER = 'Superuser, Create role, Create DB, Replication, Bypass RLS';
 
 /** The standard's names of types. */
-const typeName = (type: string): string =>
+export const typeName = (type: string): string =>
   type
     .replace(/^(?:int|int4|serial)\b/, 'integer')
     .replace(/^(?:bigserial|int8)\b/, 'bigint')
@@ -188,7 +188,8 @@ export const psql: Command = async (task) => {
         ]);
       case '\\timing':
       case '\\x':
-        return 0;
+        await task.printError(`Kubarium does not simulate ${command}\n`);
+        return 1;
       case '\\d':
       case '\\d+':
         return argument === '' ? relations() : describeTable(argument);

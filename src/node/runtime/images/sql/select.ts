@@ -56,7 +56,7 @@ export function select(
   const [skip, limit] = readLimit(cursor);
   cursor.end();
 
-  const rows = table === undefined ? [[]] : table.rows.filter(where);
+  const rows = (table?.rows ?? [[]]).filter(where);
   const whole = keys === undefined && items.some((item) => item.aggregate);
   const groups = whole ? [rows] : keys === undefined ? rows.map((row) => [row]) : group(rows, keys);
   const sorted = groups.toSorted((a, b) => {
@@ -95,9 +95,13 @@ function group(rows: readonly Row[], keys: readonly Expression[]): readonly (rea
 /** `LIMIT count OFFSET skip`, or MySQL's `LIMIT skip, count`. */
 function readLimit(cursor: Cursor): readonly [skip: number, limit: number] {
   if (!cursor.accepts('LIMIT')) return [0, Infinity];
-  const first = Number(cursor.take().text);
-  if (cursor.accepts(',')) return [first, Number(cursor.take().text)];
-  return [cursor.accepts('OFFSET') ? Number(cursor.take().text) : 0, first];
+  const count = (): number => {
+    if (cursor.token.kind !== 'number') throw cursor.problem();
+    return Number(cursor.take().text);
+  };
+  const first = count();
+  if (cursor.accepts(',')) return [first, count()];
+  return [cursor.accepts('OFFSET') ? count() : 0, first];
 }
 
 export function readCondition(cursor: Cursor, scope: Scope): (row: Row) => boolean {

@@ -49,8 +49,7 @@ export class SqlServer {
     if (fs.kind(this.#settings.journal) !== 'file') return;
     for (const line of fs.read(this.#settings.journal).split('\n')) {
       if (line === '') continue;
-      const entry: { session: Session; sql: string } = JSON.parse(line);
-      execute(this.store, entry.session, entry.sql);
+      this.#redo(line);
       this.position++;
     }
   }
@@ -66,14 +65,19 @@ export class SqlServer {
     for (const replica of this.#replicas) replica.send(line);
   }
 
-  /** Repeats a statement of another server. */
-  repeat(line: string): void {
+  /** A replica may already have the databases and users that an entry creates. */
+  #redo(line: string): void {
     const entry: { session: Session; sql: string } = JSON.parse(line);
     try {
       execute(this.store, entry.session, entry.sql);
     } catch (error) {
       if (!(error instanceof SqlError)) throw error;
     }
+  }
+
+  /** Repeats a statement of another server. */
+  repeat(line: string): void {
+    this.#redo(line);
     this.#append(line);
   }
 
@@ -111,8 +115,7 @@ export class SqlServer {
     const reply = (answer: { result: Result } | { error: Refusal }): void =>
       exchange.respond(200, JSON.stringify(answer));
     const { user = '', password = '' } = headers;
-    const peer = exchange.peer.replace(/:\d+$/, '');
-    const ip = peer === this.#task.env.ip ? '127.0.0.1' : peer;
+    const ip = exchange.peer.replace(/:\d+$/, '');
     const error = this.#settings.refuse(this.store, { user, password, database, ip });
     if (error !== undefined) return reply({ error });
     if (exchange.request.method === 'BINLOG') return this.#feed(exchange);

@@ -1,5 +1,6 @@
-import { SqlError, type Cursor } from './cursor.ts';
-import { expressionReader, timestamp, type Cell, type Row, type Scope } from './expression.ts';
+import { stored } from './columns.ts';
+import { SqlError } from './cursor.ts';
+import { timestamp, type Cell, type Row } from './expression.ts';
 
 export interface Column {
   readonly name: string;
@@ -10,18 +11,16 @@ export interface Column {
   readonly unique: boolean;
   readonly required: boolean;
   readonly initial: Cell | 'now';
+  /** The column belongs to PostgreSQL or CockroachDB. */
+  readonly standard?: boolean;
 }
 
 export interface Table {
   readonly columns: readonly Column[];
   rows: readonly Row[];
   next: number;
-}
-
-/** A column of the type `decimal(8,2)` keeps two digits after the point. */
-function stored({ type }: Column, cell: Cell): Cell {
-  const digits = /^(?:decimal|numeric)\s*\(\s*\d+\s*,\s*(\d+)/.exec(type)?.[1];
-  return digits === undefined || cell === null ? cell : Number(cell).toFixed(Number(digits));
+  /** The names of its indexes. They change no answer. */
+  indexes?: readonly string[];
 }
 
 /** Adds rows: values by the position of their column. Adds none if one of them breaks a constraint. */
@@ -68,48 +67,4 @@ function check(table: string, columns: readonly Column[], rows: readonly Row[], 
     if ((key || unique) && row[i] !== null && rows.some((other) => String(other[i]) === String(row[i])))
       throw new SqlError('duplicate key', String(row[i]), `${table}.${name}.${key ? 'primary' : 'unique'}`);
   }
-}
-
-/** Reads `(id INT AUTO_INCREMENT PRIMARY KEY, name VARCHAR(20) NOT NULL DEFAULT 'x', …)`. */
-export function readColumns(cursor: Cursor, scope: Scope): readonly Column[] {
-  const keys = new Set<string>();
-  const ends = (): boolean => cursor.sees(',') || cursor.sees(')') || cursor.token.kind === 'end';
-  cursor.expect('(');
-  const columns = cursor.list((): Column | undefined => {
-    if (cursor.accepts('CONSTRAINT')) cursor.name();
-    if (cursor.accepts('PRIMARY', 'KEY')) {
-      cursor.expect('(');
-      const names = cursor.list(() => cursor.name());
-      cursor.expect(')');
-      if (names.length === 1) keys.add(names[0] ?? '');
-      return undefined;
-    }
-    if (['KEY', 'INDEX', 'UNIQUE', 'CHECK', 'FOREIGN'].some((word) => cursor.sees(word))) {
-      while (!ends()) cursor.skip();
-      return undefined;
-    }
-    const name = cursor.name();
-    const from = cursor.token.at;
-    cursor.name();
-    cursor.accepts('VARYING');
-    if (cursor.sees('(')) cursor.skip();
-    const type = cursor.text.slice(from, cursor.token.at).trim().toLowerCase();
-    const column = { name, type, counts: type.includes('serial'), key: false, unique: false, required: false };
-    let initial: Column['initial'] = null;
-    while (!ends()) {
-      if (cursor.accepts('PRIMARY', 'KEY')) column.key = true;
-      else if (cursor.accepts('UNIQUE')) column.unique = true;
-      else if (cursor.accepts('NOT', 'NULL')) column.required = true;
-      else if (cursor.accepts('AUTO_INCREMENT')) column.counts = true;
-      else if (cursor.accepts('DEFAULT', 'CURRENT_TIMESTAMP') || cursor.accepts('DEFAULT', 'NOW')) initial = 'now';
-      else if (cursor.accepts('DEFAULT', 'NEXTVAL')) column.counts = true;
-      else if (cursor.accepts('DEFAULT')) initial = expressionReader(cursor, scope)().value([]);
-      else cursor.skip();
-    }
-    return { ...column, initial };
-  });
-  cursor.expect(')');
-  return columns.flatMap((column) =>
-    column === undefined ? [] : [{ ...column, key: column.key || keys.has(column.name) }],
-  );
 }

@@ -38,6 +38,10 @@ function ends({ name, argv, context }: Task): boolean {
   return !words.some((word) => SERVING.test(word)) && words.some((word) => PREPARING.test(word));
 }
 
+/** `pytest`, `npm test` and `python manage.py test`, but not `--profile test`. */
+const isTest = ({ name, argv }: Task): boolean =>
+  name === 'pytest' || argv.slice(1, 3).some((word, i) => word === 'test' && argv[i]?.startsWith('-') !== true);
+
 function ignored({ argv }: Task): string {
   if (argv[0] !== STAND_IN_ENTRYPOINT) return ` It ignores the command ${JSON.stringify(argv.join(' '))}.`;
   return argv.length === 1 ? '' : ` It ignores the arguments ${JSON.stringify(argv.slice(1).join(' '))}.`;
@@ -52,7 +56,7 @@ export function standInPage({ context }: Task, notice: string): string {
 
 /** Replaces the container's program. It gives no verdict for tests. */
 export const standIn: Command = async (task) => {
-  if (!isMainProcess(task) || task.name === 'pytest' || task.argv.includes('test')) return notRun(task);
+  if (!isMainProcess(task) || isTest(task)) return notRun(task);
   if (ends(task)) {
     await task.printError(`${NOT_RUN} A stand-in does nothing and ends.${ignored(task)}\n`);
     return 0;

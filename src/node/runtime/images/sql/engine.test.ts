@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+import { initStatementsOf, SqlError, statementsOf } from './cursor.ts';
+import { execute, type Store } from './engine.ts';
+
+const TABLE = "CREATE USER ann; CREATE TABLE t (id int PRIMARY KEY, name varchar(3)); INSERT INTO t VALUES (1, 'a')";
+
+/** The rows or the tag of the last statement, or the first error. */
+function run(standard: boolean, script: string): string {
+  const store: Store = {
+    databases: new Map([['db', new Map()]]),
+    users: new Map(),
+    standard,
+    namesDatabases: !standard,
+  };
+  const session = { now: 0, version: '', user: 'ann', database: 'db' };
+  try {
+    const last = statementsOf(`${TABLE}; ${script}`)
+      .map((sql) => execute(store, session, sql))
+      .at(-1);
+    return last?.rows === undefined ? (last?.tag ?? '') : JSON.stringify(last.rows);
+  } catch (error) {
+    if (error instanceof SqlError) return error.message;
+    throw error;
+  }
+}
+
+describe.each([
+  ['PostgreSQL', true],
+  ['MySQL', false],
+])('%s', (_, standard) => {
+  it.each([
+    ['CREATE UNIQUE INDEX i ON t (name)', 'CREATE UNIQUE INDEX'],
+    ['CREATE VIEW v AS SELECT 1', 'CREATE VIEW'],
+    ['CREATE OR REPLACE FUNCTION f()', 'CREATE OR REPLACE FUNCTION'],
+    ['CREATE TRIGGER x', 'CREATE TRIGGER'],
+    ['CREATE SCHEMA s', 'CREATE SCHEMA'],
+    ['CREATE EXTENSION pgcrypto', 'CREATE EXTENSION'],
+    ['DROP INDEX i', 'DROP INDEX'],
+    ['ALTER TABLE t ADD COLUMN x int', 'ALTER TABLE'],
+    ['ALTER DATABASE db RENAME TO x', 'ALTER DATABASE'],
+    ['BEGIN', 'BEGIN'],
+    ['START TRANSACTION', 'START TRANSACTION'],
+    ['ROLLBACK', 'ROLLBACK'],
+    ['LOCK TABLES t WRITE', 'LOCK TABLES'],
+    ['REVOKE ALL ON t FROM ann', 'REVOKE'],
+    ['GRANT SELECT ON t TO ann', 'GRANT SELECT. Only GRANT ALL works'],
+    ['SET autocommit = 0', 'SET autocommit'],
+    ['SET statement_timeout = 5', 'SET statement_timeout'],
+    ['CREATE TABLE u (a int CHECK (a > 0))', 'CHECK'],
+    ['CREATE TABLE u (a int, CHECK (a > 0))', 'CHECK'],
+    ['CREATE TABLE u (a int REFERENCES t (id))', 'REFERENCES'],
+    ['CREATE TABLE u (a int, CONSTRAINT f FOREIGN KEY (a) REFERENCES t (id))', 'FOREIGN KEY'],
+    ['CREATE TABLE u (a int, b int, PRIMARY KEY (a, b))', 'keys with several columns'],
+    ['CREATE TABLE u (a timestamp ON UPDATE CURRENT_TIMESTAMP)', 'ON UPDATE'],
+    ["CREATE TABLE u (a enum('x'))", "the type enum('x')"],
+    ['CREATE TABLE u (a int) PARTITION BY HASH (a)', 'PARTITION'],
+    ['CREATE DATABASE copy TEMPLATE db', 'TEMPLATE'],
+    ['ALTER USER ann NOLOGIN', 'NOLOGIN'],
+    ["SHOW TABLES LIKE 'x'", 'LIKE'],
+    ['SELECT * FROM t JOIN t ON 1 = 1', 'JOIN'],
+    ['SELECT (SELECT 1)', 'subqueries'],
+    ['SELECT md5(name) FROM t', 'the function md5()'],
+    ["INSERT INTO t VALUES (1, 'b') ON CONFLICT DO NOTHING", 'ON CONFLICT DO'],
+  ])('refuses %s', (sql, what) => expect(run(standard, sql)).toBe(`not simulated: ${what}`));
+
+  it.each([
+    ['CREATE TABLE u (a int, UNIQUE (a)); INSERT INTO u VALUES (1), (1)', 'duplicate key: 1'],
+    ['CREATE TABLE u (a int DEFAULT 0 NOT NULL); INSERT INTO u VALUES (NULL)', 'null value: a'],
+    ["INSERT INTO t VALUES (2, 'long')", 'too long: name'],
+    ["UPDATE t SET id = 'x'", 'wrong value: x'],
+    ['CREATE TABLE u (a smallint); INSERT INTO u VALUES (40000)', 'wrong value: 40000'],
+    ["CREATE TABLE u (a date); INSERT INTO u VALUES ('soon')", 'wrong value: soon'],
+    ['CREATE USER ann', 'user exists: ann'],
+    ['CREATE INDEX i ON t (name)', 'CREATE INDEX'],
+    ['CREATE INDEX i ON t (none)', 'no column: none'],
+    ['CREATE INDEX i ON none (id)', 'no table: none'],
+    ['SELECT 1 WHERE 1 = 2', '[]'],
+    ["SET client_encoding = 'UTF8'", 'SET'],
+    ['SELEC 1', 'syntax: SELEC 1'],
+  ])('obeys %s', (sql, result) => expect(run(standard, sql)).toBe(result));
+});
+
+it('refuses other schemas of PostgreSQL', () => {
+  expect(run(true, 'SELECT * FROM other.t')).toBe('not simulated: the schema other');
+});
+
+it('runs the script of a new database without its transactions and locks', () => {
+  const script = 'START TRANSACTION; LOCK TABLES t WRITE; DELETE FROM t; UNLOCK TABLES; COMMIT; ROLLBACK';
+  expect(initStatementsOf(script)).toEqual(['DELETE FROM t', 'ROLLBACK']);
+});
