@@ -127,7 +127,11 @@ describe('programs', () => {
     const started = CATALOGUE.filter(
       ({ config, ownWorker }) => ownWorker === undefined && (config.entrypoint ?? config.cmd) !== undefined,
     );
-    for (const { repository, program, config } of started) {
+    // Most images start the same stand-in.
+    const kinds = new Map(
+      started.map((one) => [[one.program, one.config.entrypoint, one.config.cmd, one.config.workingDir].join(), one]),
+    );
+    for (const { repository, program, config } of kinds.values()) {
       const content = await contentOf({ load: (get) => get() }, program);
       const [word = ''] = [...(config.entrypoint ?? []), ...(config.cmd ?? [])];
       const files = new Map(Object.entries({ ...content?.files, ...config.files }));
