@@ -3,6 +3,7 @@ import type {
   EndpointSlice,
   HorizontalPodAutoscaler,
   Job,
+  NetworkPolicy,
   Node,
   ObjectMeta,
   Pod,
@@ -29,6 +30,7 @@ interface Kinds {
   readonly deployments: Deployment;
   readonly jobs: Job;
   readonly autoscalers: HorizontalPodAutoscaler;
+  readonly networkpolicies: NetworkPolicy;
   readonly any: { readonly metadata: ObjectMeta };
 }
 

@@ -4,6 +4,7 @@ import { Dock } from '../panels/dock/dock.tsx';
 import { Inspector } from '../panels/inspector/inspector.tsx';
 import { ClusterMap } from '../panels/map/cluster-map.tsx';
 import { Palette } from '../panels/palette/palette.tsx';
+import { StoryBar } from '../panels/story/story-bar.tsx';
 import { Timeline } from '../panels/timeline/timeline.tsx';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { isPast } from '../stores/trace-store.ts';
@@ -36,6 +37,7 @@ export function App(): ReactNode {
           <Inspector />
         </PanelBox>
       )}
+      <StoryBar />
       <PanelBox panel="timeline" frame={frame.timeline} label={past ? 'Timeline: the page shows the past' : undefined}>
         <Timeline lanes={hasLanes(frame.timeline)} />
       </PanelBox>

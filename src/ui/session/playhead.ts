@@ -7,6 +7,7 @@ import type { RunStores } from '../stores/run-state.ts';
 import { isPast, type TraceStore } from '../stores/trace-store.ts';
 import type { Control } from './control.ts';
 import { browser, createPump } from './pump.ts';
+import { createSkip, nextNotice } from './skip.ts';
 
 /**
  * The past is a recorded broadcast. Looking at it, replaying it and stepping through it never touch the cluster, which goes
@@ -24,17 +25,25 @@ export interface Playhead {
   step(): void;
   stepBack(): void;
   setSpeed(speed: Speed): void;
+  /** To the next notice, or to a time if no notice comes before it. */
+  skip(until: Micros | undefined): void;
+  stopSkip(): void;
 }
 
 /** The speed `max` of a replay: virtual seconds per second. */
 const FASTEST = 1_000;
+
+/** The direct consequences of a notice have happened by then. */
+const AFTER_NOTICE: Micros = 1_000_000;
 
 interface Replay {
   speed: Speed;
   stop(): void;
 }
 
-export function createPlayhead({ trace }: RunStores, control: Control): Playhead {
+export function createPlayhead(run: RunStores, control: Control): Playhead {
+  const { trace } = run;
+  const skip = createSkip(run);
   let replay: Replay | undefined;
   const stopReplay = (): void => {
     replay?.stop();
@@ -58,14 +67,14 @@ export function createPlayhead({ trace }: RunStores, control: Control): Playhead
     backToNow,
     toggle() {
       const { status } = trace.getState();
-      if (!isPast(trace.getState())) void control.toggle();
+      if (!isPast(trace.getState())) void (run.state.getState().skipping ? skip.stop(true) : control.toggle());
       else if (status.running) lookAt(status.now);
       else replay = startReplay(trace, backToNow);
     },
     step() {
       const { live, status } = trace.getState();
       if (isPast(trace.getState())) lookAt(neighbour(live.model, status.now, 1) ?? Infinity);
-      else void control.step();
+      else void skip.stop(true).then(() => control.step());
     },
     stepBack() {
       const { live, status } = trace.getState();
@@ -73,10 +82,17 @@ export function createPlayhead({ trace }: RunStores, control: Control): Playhead
     },
     setSpeed(speed) {
       const { model, status, show } = trace.getState();
-      if (!isPast(trace.getState())) void control.setSpeed(speed);
+      if (!isPast(trace.getState())) void skip.stop().then(() => control.setSpeed(speed));
       else if (replay !== undefined) replay.speed = speed;
       else show({ model, status: { ...status, speed } });
     },
+    skip(until) {
+      const { now, running } = trace.getState().status;
+      if (!isPast(trace.getState())) return void skip.start(until);
+      lookAt((nextNotice(trace, now, until)?.at ?? until ?? Infinity) + AFTER_NOTICE);
+      if (running && isPast(trace.getState())) replay = startReplay(trace, backToNow);
+    },
+    stopSkip: () => void skip.stop(),
   };
 }
 

@@ -63,6 +63,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
     async stop() {
       stopped = true;
       pump.stop();
+      run.playhead.stopSkip();
       run.playhead.backToNow();
       await opening.then((opened) => opened.close()).catch(() => undefined);
     },

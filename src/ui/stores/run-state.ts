@@ -17,6 +17,8 @@ export interface RunState {
   readonly failure?: Failure;
   /** A recording is playing. Users can act after its end. */
   readonly replaying: boolean;
+  /** The run goes at full speed to the next notice. */
+  readonly skipping: boolean;
   readonly door: DoorState;
 }
 
@@ -34,6 +36,7 @@ export function createRunState({ topology, recording }: OpenOptions): StoreApi<R
     machines,
     layout: layoutOf(machines),
     replaying: recording !== undefined,
+    skipping: false,
     door: { kind: 'none' },
   }));
 }

@@ -1,10 +1,14 @@
 import type { Outage } from '../../../sim/faults/index.ts';
-import { TAINT_UNREACHABLE, tolerates } from '../../../api/taints.ts';
+import { SECOND, type Micros } from '../../../sim/env.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../stores/leaders.ts';
 import { PREFIX, readAs } from '../../stores/parse.ts';
-import { nodeReady, podsOf } from '../../stores/pods.ts';
+import { nodeReady } from '../../stores/pods.ts';
 import type { World } from '../../stores/world.ts';
+import { counted, listed, podsText } from '../selectors/words.ts';
+import { evictsFrom, fatesOf, gracePeriodOf, MANAGER, type PodGroup } from './node-loss.ts';
+import { reachOf, type Reach } from './reach.ts';
+import { lacksRoom } from './room.ts';
 
 /** A reaction of the cluster to an outage. The page predicts only certain ones. */
 export type Reaction =
@@ -13,15 +17,20 @@ export type Reaction =
   | { readonly kind: 'api-lost' }
   | { readonly kind: 'lease-passes'; readonly component: string; readonly from: string }
   | { readonly kind: 'no-leader'; readonly component: string }
-  | { readonly kind: 'node-silent'; readonly node: string; readonly pods: number };
+  | { readonly kind: 'unnoticed' }
+  | { readonly kind: 'node-silent'; readonly nodes: readonly string[]; readonly after: Micros }
+  | { readonly kind: 'no-eviction' }
+  | ({ readonly kind: 'pods' } & PodGroup)
+  | { readonly kind: 'no-room' };
 
 export function textOf(reaction: Reaction): string {
   switch (reaction.kind) {
     case 'quorum': {
       const { together, members, holds } = reaction;
+      if (members === 1) return 'etcd has no other member: every write fails, and no pod is replaced.';
       return holds
         ? `${together} of ${members} etcd members stay together: writes go on.`
-        : `Only ${together} of ${members} etcd members stay together: every write fails.`;
+        : `Only ${together} of ${members} etcd members stay together: every write fails, and no pod is replaced.`;
     }
     case 'etcd-election':
       return `${reaction.from} leads etcd: the others elect a new leader.`;
@@ -31,17 +40,46 @@ export function textOf(reaction: Reaction): string {
       return `The ${COMPONENTS[reaction.component] ?? reaction.component} on ${reaction.from} leads: its lease expires after 15 s, and another one takes over.`;
     case 'no-leader':
       return `No other ${COMPONENTS[reaction.component] ?? reaction.component} can take over.`;
+    case 'unnoticed':
+      return 'No controller manager works, so no node becomes NotReady and no pod is replaced.';
     case 'node-silent': {
-      const { node, pods } = reaction;
-      const after =
-        pods === 0
-          ? ''
-          : ` Services stop using its ${pods === 1 ? 'pod' : `${pods} pods`} then, and 5 minutes later the cluster replaces ${pods === 1 ? 'it' : 'them'}.`;
-      return `The node ${node} becomes NotReady after about 50 s.${after}`;
+      const { nodes, after } = reaction;
+      const who = nodes.length === 1 ? `The node ${listed(nodes)} becomes` : `The nodes ${listed(nodes)} become`;
+      return `${who} NotReady after about ${after / SECOND} s. Services then stop using the pods there.`;
     }
+    case 'no-eviction':
+      return 'Too many nodes are silent: the cluster suspects its network and evicts nothing.';
+    case 'pods':
+      return fateText(reaction);
+    case 'no-room':
+      return 'The other nodes cannot take all of the new pods: some stay Pending.';
   }
 }
 
+function fateText({ fate, pods, tolerates }: PodGroup): string {
+  const names = podsText(pods);
+  const seconds = tolerates / SECOND;
+  const wait = seconds % 60 === 0 ? counted(seconds / 60, 'minute') : `${seconds} s`;
+  const evicts = `${seconds === 0 ? 'At once' : `${wait} later`} the cluster evicts ${names}`;
+  const [it, is] = pods.length === 1 ? ['it', 'is'] : ['them', 'are'];
+  switch (fate) {
+    case 'replaced':
+      return `${evicts} and replaces ${it}.`;
+    case 'retried':
+      return `${evicts}. A Job counts that as a failure, and tries again within its backoff limit.`;
+    case 'held':
+      return `${evicts}, but does not replace ${it} while the node is silent: a second copy might run.`;
+    case 'lost':
+      return `${evicts}. No controller replaces ${it}.`;
+    case 'unknown':
+      return `${evicts}. The owner decides whether to replace ${it}.`;
+    case 'stays':
+      return `${names} ${is} neither evicted nor replaced.`;
+  }
+}
+
+/** A lease of 15 s expires, and the next leader starts its controllers. */
+const TAKEOVER = 20 * SECOND;
 const ELECTED = ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'];
 
 export function reactionsTo(world: World, outage: Outage): Reaction[] {
@@ -58,67 +96,27 @@ export function reactionsTo(world: World, outage: Outage): Reaction[] {
   for (const component of ELECTED) {
     const from = leaseHolder(world, component);
     if (from === undefined || !before.serves(from, component) || after.serves(from, component)) continue;
-    const others = [...world.members.keys()].some((host) => after.serves(host, component));
+    const others = [...world.machines.keys()].some((host) => after.serves(host, component));
     reactions.push(others ? { kind: 'lease-passes', component, from } : { kind: 'no-leader', component });
   }
-  const nodes = [...world.machines.keys()].filter((host) => nodeReady(world, host) === 'True');
-  const silent = nodes.filter((node) => before.serves(node, 'kubelet') && !after.serves(node, 'kubelet'));
-  // If no node reports, the controller manager assumes a failure of its own connection and evicts nothing.
-  if (silent.length === nodes.length) return reactions;
-  for (const node of silent) {
-    const pods = podsOf(world).filter((pod) => pod.node === node && !pod.hasChip && isEvicted(world, pod.key)).length;
-    reactions.push({ kind: 'node-silent', node, pods });
-  }
-  return reactions;
+  return [...reactions, ...nodeReactions(world, before, after)];
 }
 
-/** Pods of a DaemonSet tolerate an unreachable node without a limit. */
-function isEvicted(world: World, key: string): boolean {
-  const stored = world.pods.get(key);
-  if (stored === undefined) return false;
-  const taint = { key: TAINT_UNREACHABLE, effect: 'NoExecute' };
-  const tolerations = readAs('pods', stored).spec?.tolerations ?? [];
-  return !tolerations.some((one) => tolerates(one, taint) && one.tolerationSeconds === undefined);
-}
-
-interface Reach {
-  readonly quorum: { readonly together: number; readonly members: number; readonly holds: boolean };
-  /** The load balancer works and leads to an API server. */
-  readonly api: boolean;
-  canLead(member: string): boolean;
-  /** The program runs there and reaches the API. */
-  serves(host: string, program: string): boolean;
-}
-
-/** The components that reach each other, now or after an outage. */
-function reachOf(world: World, outage?: Outage): Reach {
-  const stopped = new Set(outage?.stopped);
-  const cut = new Set<string>();
-  for (const { cuts } of [
-    ...[...world.faults.values()].flatMap((fault) => fault.outage ?? []),
-    ...(outage === undefined ? [] : [outage]),
-  ])
-    for (const { from, to } of cuts) for (const a of from) for (const b of to) cut.add(`${a}>${b}`);
-  const runs = (host: string, program: string): boolean => {
-    const process = processOf(world, host, program);
-    const works = world.machines.get(host)?.state === 'on' && !stopped.has(host);
-    return works && process?.state === 'running' && !stopped.has(process.id);
-  };
-  const linked = (a: string, b: string): boolean => a === b || !(cut.has(`${a}>${b}`) || cut.has(`${b}>${a}`));
-  const members = [...world.members.keys()];
-  const majority = Math.floor(members.length / 2) + 1;
-  const peers = (member: string): number =>
-    runs(member, 'etcd') ? members.filter((other) => runs(other, 'etcd') && linked(member, other)).length : 0;
-  const together = Math.max(0, ...members.map(peers));
-  const balancer = [...world.machines.keys()].find((host) => runs(host, 'load-balancer'));
-  const reachable = (host: string): boolean => balancer !== undefined && linked(host, balancer);
-  const api = [...world.machines.keys()].some((host) => runs(host, 'kube-apiserver') && reachable(host));
-  return {
-    quorum: { together, members: members.length, holds: together >= majority },
-    api,
-    canLead: (member) => peers(member) >= majority,
-    serves: (host, program) => api && runs(host, program) && reachable(host),
-  };
+/** Only a controller manager notices a silent node and evicts its pods. */
+function nodeReactions(world: World, before: Reach, after: Reach): Reaction[] {
+  const ready = [...world.machines.keys()].filter((host) => nodeReady(world, host) === 'True');
+  const silent = ready.filter((node) => before.serves(node, 'kubelet') && !after.serves(node, 'kubelet'));
+  if (silent.length === 0) return [];
+  if (![...world.machines.keys()].some((host) => after.serves(host, MANAGER))) return [{ kind: 'unnoticed' }];
+  const takeover = after.serves(leaseHolder(world, MANAGER) ?? '', MANAGER) ? 0 : TAKEOVER;
+  const reactions: Reaction[] = [{ kind: 'node-silent', nodes: silent, after: gracePeriodOf(world) + takeover }];
+  const left = ready.filter((node) => after.serves(node, 'kubelet'));
+  const evicting = silent.filter((node) => evictsFrom(world, node, left));
+  if (evicting.length < silent.length) reactions.push({ kind: 'no-eviction' });
+  const groups = fatesOf(world, evicting);
+  reactions.push(...groups.map((group): Reaction => ({ kind: 'pods', ...group })));
+  const moving = groups.flatMap(({ fate, pods }) => (fate === 'replaced' ? pods : []));
+  return lacksRoom(world, moving, left) ? [...reactions, { kind: 'no-room' }] : reactions;
 }
 
 /** Describes what restarts a killed process. */
@@ -133,7 +131,10 @@ export function restartOf(world: World, id: string): string {
   );
   const stored = sandbox === undefined ? undefined : world.pods.get(`${PREFIX.pods}${sandbox.pod}`);
   const pod: Partial<Pod> | undefined = stored === undefined ? undefined : readAs('pods', stored);
-  return pod?.spec?.restartPolicy === 'Never'
-    ? 'Its pod asks for no restart: it has failed.'
+  if (pod?.metadata?.deletionTimestamp !== undefined) return 'Its pod is being deleted, so it does not start again.';
+  const { containers = [], initContainers = [], restartPolicy } = pod?.spec ?? {};
+  const own = [...containers, ...initContainers].find((one) => sandbox?.containers.get(one.name)?.id === name);
+  return (own?.restartPolicy ?? restartPolicy) === 'Never'
+    ? 'Its pod asks for no restart, so it does not start again.'
     : 'The kubelet starts it again, later each time.';
 }

@@ -1,0 +1,72 @@
+import { isConditionTrue } from '../../../api/conditions.ts';
+import { nextTime, parseSchedule, ScheduleError } from '../../../api/cron-schedule.ts';
+import { nameIn } from '../../../cluster/stored.ts';
+import { parseTime } from '../../../lib/time.ts';
+import { timeZone } from '../../../lib/time-zone.ts';
+import { SECOND } from '../../../sim/env.ts';
+import { PREFIX, readAs } from '../../stores/parse.ts';
+import type { StoredObject } from '../../stores/world.ts';
+import { storedUnder } from '../selectors/stored-under.ts';
+import { counted } from '../selectors/words.ts';
+import { object, Rank, sentences, type Countdown, type Moment, type Story, type Teller } from './story.ts';
+
+/** The progress of Jobs, and the next run of CronJobs. */
+export const jobs: Teller = (moment) => {
+  const waiting = storedUnder(moment.world, PREFIX.cronjobs).flatMap((stored): Story[] => {
+    const next = nextRun(moment, stored);
+    const says = `The CronJob ${nameIn(stored.key)} waits for its schedule, ${readAs('cronjobs', stored).spec?.schedule ?? ''}.`;
+    return next === undefined
+      ? []
+      : [{ topic: 'cron', rank: Rank.routine, bad: false, says, next, subject: object(stored.key) }];
+  });
+  return [
+    ...storedUnder(moment.world, PREFIX.jobs).flatMap((stored) => ofJob(moment, stored) ?? []),
+    ...waiting.sort((a, b) => (a.next?.at ?? 0) - (b.next?.at ?? 0)),
+  ];
+};
+
+function ofJob(moment: Moment, stored: StoredObject): Story | undefined {
+  const { spec, status } = readAs('jobs', stored);
+  if (spec?.suspend === true || ['Complete', 'Failed'].some((type) => isConditionTrue(status?.conditions, type)))
+    return undefined;
+  const { succeeded = 0, active = 0, failed = 0 } = status ?? {};
+  const next = nextRunAfter(moment, stored);
+  return {
+    topic: 'job',
+    rank: Rank.progress,
+    bad: false,
+    says: `The Job ${nameIn(stored.key)} has ${succeeded} of ${counted(spec?.completions ?? 1, 'completion')}.`,
+    more: sentences(
+      `${counted(active, 'pod')} ${active === 1 ? 'works' : 'work'} on it.`,
+      failed > 0 && `${failed} failed, and its backoff limit is ${spec?.backoffLimit ?? 6}.`,
+      next !== undefined && 'A CronJob started it.',
+    ),
+    subject: object(stored.key),
+    waits: true,
+  };
+}
+
+/** The next run of the CronJob that owns a Job. */
+export function nextRunAfter(moment: Moment, job: StoredObject): Countdown | undefined {
+  const { namespace = '', ownerReferences } = readAs('jobs', job).metadata ?? {};
+  const owner = ownerReferences?.find(({ kind }) => kind === 'CronJob');
+  const stored = owner && moment.world.objects.get(`${PREFIX.cronjobs}${namespace}/${owner.name}`);
+  return stored && nextRun(moment, stored);
+}
+
+function nextRun({ now, epoch }: Moment, stored: StoredObject): Countdown | undefined {
+  const { spec, status } = readAs('cronjobs', stored);
+  const zone = timeZone(spec?.timeZone ?? '');
+  if (spec === undefined || spec.suspend === true || zone === undefined) return undefined;
+  if (spec.concurrencyPolicy === 'Forbid' && (status?.active ?? []).length > 0) return undefined;
+  try {
+    const schedule = parseSchedule(spec.schedule);
+    // An interval counts from the last run.
+    const last = parseTime(status?.lastScheduleTime ?? '') ?? epoch + stored.createdAt;
+    const at = nextTime(schedule, 'every' in schedule ? last : epoch + now, zone);
+    return at === undefined ? undefined : { text: 'The next Job starts', at: at - epoch, margin: 2 * SECOND };
+  } catch (error) {
+    if (error instanceof ScheduleError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,96 @@
+import { isRolledOut } from '../../../cluster/notices/deployments.ts';
+import type { Notice } from '../../../cluster/notices/notice.ts';
+import { nameIn, read } from '../../../cluster/stored.ts';
+import { SECOND } from '../../../sim/env.ts';
+import { readAs } from '../../stores/parse.ts';
+import { podsOf } from '../../stores/pods.ts';
+import type { StoredObject } from '../../stores/world.ts';
+import { reachOf } from '../faults/reach.ts';
+import { counted } from '../selectors/words.ts';
+import { useOf } from './autoscalers.ts';
+import { nextRunAfter } from './jobs.ts';
+import { storyOfPod } from './pods.ts';
+import { newestRevision } from './rollouts.ts';
+import { noticesSince, Rank, sentences, type Moment, type Story, type Teller } from './story.ts';
+import { visitsText } from './visits.ts';
+
+/** The last notice that leaves no state behind to tell about. It stays until it is old, or until the next problem. */
+export const news: Teller = (moment) => {
+  const { history, now, fresh } = moment;
+  const faultAt = history.faults.items.at(-1)?.at ?? 0;
+  const notices = noticesSince(moment, Math.max(now - fresh, faultAt));
+  // The stories of nodes and drains tell about evicted pods.
+  const evictions = noticesSince(moment, now - fresh - 2 * SECOND).filter(({ kind }) => kind === 'pod-evicted');
+  for (const notice of notices) {
+    const { at, kind, severity, subject, text } = notice;
+    const tell = NEWS[kind];
+    const bad = severity === 'warning' || severity === 'error';
+    if (tell === undefined && bad && kind !== 'visits-fail') return [];
+    if (kind.startsWith('pod-') && evictions.some((one) => Math.abs(at - one.at) < 2 * SECOND)) continue;
+    const told = tell?.(moment, notice, subject.kind === 'object' ? moment.world.objects.get(subject.key) : undefined);
+    if (told !== undefined) return [{ topic: kind, rank: Rank.news, bad, says: text, subject, ...told }];
+  }
+  return [];
+};
+
+/** Adds the present state to a notice. Undefined: the notice is outdated. `stored`: its subject. */
+type Tell = (moment: Moment, notice: Notice, stored: StoredObject | undefined) => Partial<Story> | undefined;
+
+const asItIs: Tell = () => ({});
+
+const NEWS: Readonly<Record<string, Tell>> = {
+  'address-assigned': (_, __, stored) =>
+    stored && { more: 'A load balancer of the cloud leads visitors from there to its pods.' },
+  autoscaled: ({ history }, { at }, stored) => {
+    // The measurement that led to the change.
+    const value = history.byKey.get(stored?.key ?? '')?.findLast((revision) => revision.at <= at)?.value;
+    return value === undefined ? undefined : { more: useOf(read('autoscalers', { key: '', value })), waits: true };
+  },
+  'disk-moved': ({ world }, { subject, text }) => {
+    const pod = podsOf(world).findLast(({ node, key }) => {
+      const stored = subject.kind === 'machine' && node === subject.host ? world.pods.get(key) : undefined;
+      return stored !== undefined && readAs('pods', stored).spec?.volumes?.some((one) => one.persistentVolumeClaim);
+    });
+    return {
+      says: pod === undefined ? text : text.replace('its pod', pod.name),
+      more: 'The pod keeps its name and its data.',
+    };
+  },
+  'endpoints-back': (moment, _, stored) =>
+    stored && { rank: Rank.lasting, more: visitsText(moment, 'Visitors are served.') },
+  'job-complete': (moment, _, stored) =>
+    stored && {
+      says: `The Job ${nameIn(stored.key)} is complete: ${counted(readAs('jobs', stored).status?.succeeded ?? 0, 'pod')} succeeded.`,
+      next: nextRunAfter(moment, stored),
+      rank: Rank.progress,
+    },
+  'job-failed': asItIs,
+  'leader-elected': ({ world }) => {
+    const { together, members } = reachOf(world).quorum;
+    return {
+      more: members === 1 ? 'Writes go on.' : `${together} of ${members} members are a majority, so writes go on.`,
+    };
+  },
+  'node-ready': asItIs,
+  'pod-lost': asItIs,
+  'pod-replaced': (moment, _, stored) => {
+    const pod = podsOf(moment.world).findLast(({ key }) => key === stored?.key);
+    if (pod === undefined || pod.old) return undefined;
+    if (pod.shape === 'running') return { more: `The new pod ${pod.name} runs on ${pod.node} and is Ready.` };
+    if (storyOfPod(moment, pod, 1)?.bad !== false) return undefined;
+    return { more: `The new pod ${pod.name} is starting${pod.node === '' ? '' : ` on ${pod.node}`}.`, waits: true };
+  },
+  'rollout-done': (moment, _, stored) => {
+    const revision = stored && newestRevision(moment.world, stored);
+    if (stored === undefined || revision === undefined || !isRolledOut(readAs('deployments', stored))) return undefined;
+    const count = revision.set.status?.readyReplicas ?? 0;
+    return {
+      says: `${nameIn(stored.key)} has rolled ${revision.isRollback ? 'back to' : 'out'} ${revision.name}.`,
+      more: sentences(
+        count === 1 ? 'Its pod is Ready.' : `All ${count} pods are Ready.`,
+        visitsText(moment, 'Visitors are served.'),
+      ),
+    };
+  },
+  'setting-ignored': asItIs,
+};
