@@ -157,7 +157,7 @@ describe('the cluster reacts as predicted', () => {
       true,
     );
     expect(predicted(run, 'power-off worker-2').at(-1)).toEqual({ kind: 'no-room' });
-    await run.type('kubectl uncordon worker-1');
+    await run.type('kubectl uncordon worker-1', 'sleep 1');
     expect(predicted(run, 'power-off worker-2').map(textOf).sort()).toEqual([
       '1 pod of agent is neither evicted nor replaced.',
       '10 s later the cluster evicts bare. No controller replaces it.',

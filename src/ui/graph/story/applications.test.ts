@@ -47,8 +47,8 @@ describe('the story of applications', () => {
     await run.type('kubectl set image deployment/shop main=nginx:1.28');
     await run.until(/^shop rolls out nginx:1\.28, a few pods at a time\. 1 of 3 pods are Ready with it\./);
     await run.until(/^shop has rolled out nginx:1\.28\. All 3 pods are Ready\./);
-    await run.type('kubectl set image deployment/shop main=nginx:1.28-typo');
-    await run.until(/^The rollout of shop is stuck: .*nginx:1\.28-typo.* 3 old pods still serve\./);
+    await run.type('kubectl set image deployment/shop main=nginx:1.27-typo');
+    await run.until(/^The rollout of shop is stuck: .*nginx:1\.27-typo.* 3 old pods still serve\./);
     await run.type('kubectl rollout undo deployment/shop');
     await run.until(/^shop has rolled back to nginx:1\.28\./);
   });
@@ -66,7 +66,7 @@ describe('the story of applications', () => {
     await run.type(`kubectl run till --image=busybox -- sh -c 'while true; do wget -T 2 -qO- shop; sleep 1; done'`);
     const spec = { podSelector: { matchLabels: { app: 'shop' } } };
     await run.apply({ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'closed' }, spec });
-    await run.until(/^A NetworkPolicy drops calls from till to shop\. No rule of closed allows them/);
+    await run.until(/^A NetworkPolicy drops calls from till to shop\. No rule of the policy closed allows them/);
     await run.type('kubectl delete networkpolicy closed');
     await run.until(/^All is well/, 2);
     await run.type('kubectl -n kube-system scale deployment coredns --replicas=0');

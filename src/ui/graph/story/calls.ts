@@ -1,12 +1,11 @@
 import { labelSelector, matchesLabels } from '../../../api/selector.ts';
+import type { Pod } from '../../../api/types.gen.ts';
 import { applicationOf } from '../../../cluster/notices/pods.ts';
 import { nameIn, read } from '../../../cluster/stored.ts';
 import { SECOND } from '../../../sim/env.ts';
-import type { Trip } from '../../stores/history.ts';
 import { PREFIX, readAs } from '../../stores/parse.ts';
 import { podsOf } from '../../stores/pods.ts';
-import { residentsOf } from '../../stores/residents.ts';
-import { hostOf, type StoredObject, type World } from '../../stores/world.ts';
+import { hostOf, type World } from '../../stores/world.ts';
 import { storedUnder } from '../selectors/stored-under.ts';
 import { listed } from '../selectors/words.ts';
 import { object, Rank, sentences, type Moment, type Story, type Teller } from './story.ts';
@@ -42,10 +41,8 @@ function ofDns(moment: Moment): Story | undefined {
 }
 
 const POLICIES = '/registry/networkpolicies/';
-const DROPPED = /^no policy allows this (ingress|egress) of pod (\S+)$/;
-/** The trace has a dropped call only when its client gives up. */
-const RECENT = 30 * SECOND;
-const MAX_TRIPS = 300;
+/** A dropped call matters for this time. */
+const RECENT = 60 * SECOND;
 
 function ofPolicies({ world, history, now }: Moment): Story | undefined {
   const policies = storedUnder(world, POLICIES);
@@ -53,50 +50,34 @@ function ofPolicies({ world, history, now }: Moment): Story | undefined {
   // Calls from before the last change say nothing about the present policies.
   const changedAt = history.byRevision.get(world.changed.get(POLICIES) ?? 0)?.[0]?.at ?? 0;
   const since = Math.max(now - RECENT, changedAt);
-  for (const trip of history.trips.items.slice(-MAX_TRIPS).reverse()) {
-    if (trip.failed === undefined || trip.at < since) continue;
-    const [, direction, key] = DROPPED.exec(trip.rules.at(-1)?.comment ?? '') ?? [];
-    const guarded = world.pods.get(`${PREFIX.pods}${key ?? ''}`);
-    if (guarded === undefined) continue;
-    const pod = readAs('pods', guarded);
-    const names = policies
-      .filter((stored) => {
-        const { metadata, spec } = read('networkpolicies', stored);
-        const applies = spec?.policyTypes?.some((type) => type.toLowerCase() === direction) === true;
-        const selects = matchesLabels(labelSelector(spec?.podSelector ?? {}), pod.metadata?.labels);
-        return applies && selects && metadata?.namespace === pod.metadata?.namespace;
-      })
-      .map((stored) => nameIn(stored.key));
-    const to = direction === 'ingress' ? applicationOf(pod) : calleeOf(world, trip);
-    return {
-      topic: 'dropped',
-      rank: Rank.traffic,
-      bad: true,
-      says: `A NetworkPolicy drops calls from ${callerOf(world, trip)} to ${to}.`,
-      more: `No rule of ${listed(names)} allows them, so they time out.`,
-      subject: { kind: 'request', id: trip.connection },
-    };
-  }
-  return undefined;
+  const dial = [...world.dials, ...world.calls.values()].findLast(
+    ({ result, at }) => result === 'barred' && at >= since,
+  );
+  if (dial === undefined) return undefined;
+  const [caller, callee] = [podOf(world, dial.caller), podOf(world, dial.callee)];
+  const guarded = dial.barrier === 'egress' ? caller : callee;
+  const deciding = policies.filter((stored) => {
+    const { metadata, spec } = read('networkpolicies', stored);
+    const applies = spec?.policyTypes?.some((type) => type.toLowerCase() === dial.barrier) === true;
+    const selects = matchesLabels(labelSelector(spec?.podSelector ?? {}), guarded?.metadata?.labels);
+    return applies && selects && metadata?.namespace === guarded?.metadata?.namespace;
+  });
+  const [first] = deciding;
+  if (first === undefined) return undefined;
+  const outside = dial.from.startsWith('internet/') ? 'visitors' : hostOf(dial.from);
+  const from = caller === undefined ? outside : applicationOf(caller);
+  const to = callee === undefined ? dial.dialled : applicationOf(callee);
+  return {
+    topic: 'dropped',
+    rank: Rank.traffic,
+    bad: true,
+    says: `A NetworkPolicy drops calls from ${from} to ${to}.`,
+    more: `No rule of the policy ${listed(deciding.map(({ key }) => nameIn(key)))} allows them, so they time out.`,
+    subject: object(first.key),
+  };
 }
 
-const nameOf = (stored: StoredObject | undefined): string | undefined =>
-  stored && applicationOf(readAs('pods', stored));
-
-function callerOf(world: World, { from }: Trip): string {
-  const ip = world.processes.get(from)?.ip;
-  const sandbox = residentsOf(world, hostOf(from)).sandboxes.findLast((one) => one.ip === ip);
-  return (
-    nameOf(world.pods.get(`${PREFIX.pods}${sandbox?.pod ?? ''}`)) ??
-    (from.startsWith('internet/') ? 'visitors' : hostOf(from))
-  );
-}
-
-function calleeOf(world: World, { dialled }: Trip): string {
-  const ip = dialled.replace(/:\d+$/, '');
-  const service = storedUnder(world, PREFIX.services).find(
-    (stored) => readAs('services', stored).spec?.clusterIP === ip,
-  );
-  if (service !== undefined) return nameIn(service.key);
-  return nameOf([...world.pods.values()].find((stored) => readAs('pods', stored).status?.podIP === ip)) ?? dialled;
+function podOf({ pods, sandboxes }: World, uid = ''): Partial<Pod> | undefined {
+  const stored = pods.get(`${PREFIX.pods}${sandboxes.get(uid)?.pod ?? ''}`);
+  return stored && readAs('pods', stored);
 }

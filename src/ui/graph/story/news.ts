@@ -1,7 +1,7 @@
 import { isRolledOut } from '../../../cluster/notices/deployments.ts';
 import type { Notice } from '../../../cluster/notices/notice.ts';
 import { nameIn, read } from '../../../cluster/stored.ts';
-import { SECOND } from '../../../sim/env.ts';
+import { SECOND, type Micros } from '../../../sim/env.ts';
 import { readAs } from '../../stores/parse.ts';
 import { podsOf } from '../../stores/pods.ts';
 import type { StoredObject } from '../../stores/world.ts';
@@ -14,24 +14,34 @@ import { newestRevision } from './rollouts.ts';
 import { noticesSince, Rank, sentences, type Moment, type Story, type Teller } from './story.ts';
 import { visitsText } from './visits.ts';
 
-/** The last notice that leaves no state behind to tell about. It stays until it is old, or until the next problem. */
+/** Notices that leave no state behind to tell about. They stay until they are old, or until the next problem or action. */
 export const news: Teller = (moment) => {
-  const { history, now, fresh } = moment;
-  const faultAt = history.faults.items.at(-1)?.at ?? 0;
-  const notices = noticesSince(moment, Math.max(now - fresh, faultAt));
+  const { now, fresh } = moment;
   // The stories of nodes and drains tell about evicted pods.
   const evictions = noticesSince(moment, now - fresh - 2 * SECOND).filter(({ kind }) => kind === 'pod-evicted');
-  for (const notice of notices) {
+  const stories: Story[] = [];
+  for (const notice of noticesSince(moment, Math.max(now - fresh, lastAction(moment))).slice(0, MAX_NEWS)) {
     const { at, kind, severity, subject, text } = notice;
     const tell = NEWS[kind];
     const bad = severity === 'warning' || severity === 'error';
-    if (tell === undefined && bad && kind !== 'visits-fail') return [];
+    if (tell === undefined && bad && !SIDE_EFFECTS.includes(kind)) break;
     if (kind.startsWith('pod-') && evictions.some((one) => Math.abs(at - one.at) < 2 * SECOND)) continue;
     const told = tell?.(moment, notice, subject.kind === 'object' ? moment.world.objects.get(subject.key) : undefined);
-    if (told !== undefined) return [{ topic: kind, rank: Rank.news, bad, says: text, subject, ...told }];
+    if (told !== undefined) stories.push({ topic: kind, rank: Rank.news, bad, says: text, subject, ...told });
   }
-  return [];
+  return stories;
 };
+
+const MAX_NEWS = 10;
+/** These problems also follow from the loss of a single pod, so they do not end the news of it. */
+const SIDE_EFFECTS = ['visits-fail', 'no-endpoints', 'endpoint-left'];
+
+/** The start of the user's last fault or write. */
+function lastAction({ history }: Moment): Micros {
+  const write = history.requests.items.findLast(({ user, code }) => code < 300 && !user.startsWith('system:'));
+  // A command can write several times.
+  return Math.max(history.faults.items.at(-1)?.at ?? 0, write === undefined ? 0 : write.at - write.took - SECOND / 10);
+}
 
 /** Adds the present state to a notice. Undefined: the notice is outdated. `stored`: its subject. */
 type Tell = (moment: Moment, notice: Notice, stored: StoredObject | undefined) => Partial<Story> | undefined;
@@ -56,8 +66,11 @@ const NEWS: Readonly<Record<string, Tell>> = {
       more: 'The pod keeps its name and its data.',
     };
   },
-  'endpoints-back': (moment, _, stored) =>
-    stored && { rank: Rank.lasting, more: visitsText(moment, 'Visitors are served.') },
+  'endpoints-back': (moment, _, stored) => {
+    const more = visitsText(moment, 'Visitors are served.');
+    if (stored?.key.endsWith('/kube-system/kube-dns')) return { rank: Rank.lasting, says: 'DNS works again.', more };
+    return stored === undefined || stored.key.includes('/kube-system/') ? undefined : { rank: Rank.lasting, more };
+  },
   'job-complete': (moment, _, stored) =>
     stored && {
       says: `The Job ${nameIn(stored.key)} is complete: ${counted(readAs('jobs', stored).status?.succeeded ?? 0, 'pod')} succeeded.`,

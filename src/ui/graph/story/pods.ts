@@ -1,9 +1,10 @@
 import { conditionOf } from '../../../api/conditions.ts';
 import { includesLabels } from '../../../api/selector.ts';
+import { TAINT_CONTROL_PLANE } from '../../../api/taints.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { applicationOf, waitingFor } from '../../../cluster/notices/pods.ts';
 import { nameIn } from '../../../cluster/stored.ts';
-import { SECOND } from '../../../sim/env.ts';
+import { MINUTE, SECOND } from '../../../sim/env.ts';
 import { PREFIX, readAs } from '../../stores/parse.ts';
 import { podsOf, type PodView } from '../../stores/pods.ts';
 import type { StoredObject, World } from '../../stores/world.ts';
@@ -20,21 +21,36 @@ const MAX_PODS = 12;
 /** A new container may need this time to become Ready. */
 const START = 20 * SECOND;
 
+/** After this time, a problem no longer hides the progress of other applications. */
+const OLD = 3 * MINUTE;
+
 /** Pods that do not work, or not yet. */
 export const pods: Teller = (moment) => {
-  const waiting = podsOf(moment.world).filter(isWaiting);
-  const owners = new Map(
-    waiting.map((view) => [`${view.controller || view.uid} ${view.shape} ${view.node === ''}`, view]),
-  );
-  return [...owners.values()]
-    .slice(-MAX_PODS)
-    .reverse()
-    .flatMap((view) => {
-      const alike = waiting.filter((one) => one.controller === view.controller && one.shape === view.shape);
-      const count = view.controller === '' ? 1 : alike.filter((one) => (one.node === '') === (view.node === '')).length;
-      return storyOfPod(moment, view, count) ?? [];
-    });
+  const groups = new Map<string, { readonly view: PodView; readonly count: number }>();
+  for (const view of podsOf(moment.world)) {
+    if (!isWaiting(view)) continue;
+    const key = `${view.controller || view.uid} ${view.shape} ${view.node === ''}`;
+    groups.set(key, { view, count: (groups.get(key)?.count ?? 0) + 1 });
+  }
+  const newest = [...groups.values()].slice(-MAX_PODS).reverse();
+  return [...newest.flatMap(({ view, count }) => storyOfPod(moment, view, count) ?? []), ...betweenCrashes(moment)];
 };
+
+/** A pod in a crash loop runs for some seconds at each attempt. */
+function betweenCrashes(moment: Moment): Story[] {
+  const { world, history, now } = moment;
+  const { subject } = history.notices.items.findLast(({ kind }) => kind === 'crash-loop') ?? {};
+  const stored = subject?.kind === 'object' ? world.pods.get(subject.key) : undefined;
+  if (stored === undefined) return [];
+  const { metadata, status } = readAs('pods', stored);
+  const isAttempt = status?.containerStatuses?.some(
+    ({ state, restartCount }) => restartCount > 0 && now - (timeOf(moment, state?.running?.startedAt) ?? now) < START,
+  );
+  if (isAttempt !== true || metadata?.deletionTimestamp !== undefined) return [];
+  const says = `The pod ${nameIn(stored.key)} crashes again and again.`;
+  const rank = now - stored.createdAt > OLD ? Rank.lasting : Rank.pods;
+  return [{ topic: 'crash', rank, bad: true, says, more: 'The kubelet has started it once more.', subject }];
+}
 
 export function isWaiting({ shape, hasChip }: PodView): boolean {
   return !hasChip && (shape === 'pending' || shape === 'unready' || shape === 'pull' || shape === 'crash');
@@ -52,7 +68,11 @@ export function storyOfPod(moment: Moment, view: PodView, count: number): Story 
   const verb = (one: string, many: string): string => `${who} ${count === 1 ? one : many}`;
   const subject = { kind: 'pod', uid: view.uid, key: view.key, host: view.node } as const;
   const told = problemOf(moment, view, stored, verb);
-  if (told !== undefined) return { rank: Rank.pods, bad: true, subject, ...told };
+  const isSystem = view.namespace === 'kube-system';
+  const since = timeOf(moment, conditionOf(pod.status?.conditions, 'Ready')?.lastTransitionTime) ?? view.createdAt;
+  const isOld = moment.now - (view.shape === 'unready' ? since : view.createdAt) > OLD;
+  if (told !== undefined) return { rank: isSystem || isOld ? Rank.lasting : Rank.pods, bad: true, subject, ...told };
+  if (isSystem) return undefined;
   const says = `${verb('is', 'are')} starting.`;
   const more = view.shape === 'unready' ? 'A pod gets requests only when it is Ready.' : undefined;
   return { topic: 'starting', rank: Rank.progress, bad: false, says, more, subject, waits: true };
@@ -67,7 +87,7 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
   if (view.node === '') {
     const { bad, says } = answerOfWaitingPod(world, history, pod);
     const waits = bad || (pod.spec?.schedulingGates ?? []).length > 0;
-    return waits ? { topic: 'pending', bad, says: `${verb('is', 'are')} Pending.`, more: says } : undefined;
+    return waits ? { topic: 'pending', bad, says: `${verb('is', 'are')} Pending.`, more: shortened(says) } : undefined;
   }
   const image = waitingFor(pod, 'ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull')?.image;
   if (image !== undefined)
@@ -76,11 +96,23 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
   const answer = answerOfPod(world, history, stored, epoch);
   if (pod.status?.phase === 'Failed')
     return { topic: 'failed', rank: Rank.lasting, says: `${verb('has', 'have')} failed.`, more: answer.says };
-  if (view.shape === 'crash' && waitingFor(pod, 'CreateContainerConfigError') === undefined) {
-    const next = answer.next && { text: 'The kubelet tries again', at: answer.next.at, margin: 3 * SECOND };
+  const hasEnded = pod.status?.containerStatuses?.some(
+    ({ state, lastState }) => state?.terminated ?? lastState?.terminated,
+  );
+  if (
+    view.shape === 'crash'
+      ? !waitingFor(pod, 'CreateContainerConfigError')
+      : hasEnded === true && answer.says.includes('exit code')
+  ) {
+    // The kubelet looks at a failing pod every 10 to 15 s.
+    const next = answer.next && {
+      text: 'The kubelet tries again',
+      at: answer.next.at + 7 * SECOND,
+      margin: 10 * SECOND,
+    };
     const isLoop = pod.status?.containerStatuses?.some(({ restartCount }) => restartCount > 0) === true;
     const says = isLoop ? `${verb('crashes', 'crash')} again and again.` : `${verb('has', 'have')} crashed.`;
-    return { topic: 'crash', says, next, more: answer.bad ? answer.says : undefined, waits: true };
+    return { topic: 'crash', says, next, more: answer.bad && hasEnded === true ? answer.says : undefined, waits: true };
   }
   if (!answer.bad) return undefined;
   const [detail = answer.says] = answer.details ?? [];
@@ -96,13 +128,23 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
   return { topic: 'cannot-start', says: `${verb('cannot', 'cannot')} start.`, more: detail, waits: true };
 }
 
+/** The two most frequent reasons of the scheduler, without the usual taint of control planes. */
+function shortened(reasons: string): string {
+  const parts = reasons.replace(/\.$/, '').split(/, (?=\d+ nodes?: )/);
+  const unusual = parts.filter((part, i) => i === 0 || !part.includes(TAINT_CONTROL_PLANE));
+  return `${unusual.slice(0, 2).join(', ').replaceAll('node.kubernetes.io/', '')}.`;
+}
+
 function notReady(moment: Moment, pod: Partial<Pod>, verb: Verb): Told | undefined {
   const { world, now } = moment;
   const ready = conditionOf(pod.status?.conditions, 'Ready');
   const starts = (pod.status?.containerStatuses ?? []).map(({ state }) => timeOf(moment, state?.running?.startedAt));
   const started = Math.max(0, ...starts.map((at) => at ?? now));
   const wasReady = (timeOf(moment, ready?.lastTransitionTime) ?? 0) > started;
-  if (ready?.status === 'True' || (!wasReady && now - started < START)) return undefined;
+  // metrics-server needs two measurements.
+  const isStarting =
+    pod.metadata?.namespace === 'kube-system' ? now - started < 3 * START : !wasReady && now - started < START;
+  if (ready?.status === 'True' || isStarting) return undefined;
   const says = `${verb('runs, but is', 'run, but are')} not Ready.`;
   const service = serviceOf(world, pod);
   if (service === undefined) return { topic: 'not-ready', says };

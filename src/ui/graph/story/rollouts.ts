@@ -69,7 +69,15 @@ function ofDeployment(moment: Moment, stored: StoredObject): Story | undefined {
   if (problem !== undefined) {
     const cause = CAUSES[problem.topic]?.(revision.name) ?? 'its new pods cannot start';
     const more = sentences(serve, failedVisits(moment) || 'Nothing rolls it back by itself.');
-    return { ...base, topic: 'rollout-stuck', bad: true, says: `The rollout of ${name} is stuck: ${cause}.`, more };
+    const rank = problem.rank === Rank.lasting ? Rank.lasting : Rank.rollout;
+    return {
+      ...base,
+      rank,
+      topic: 'rollout-stuck',
+      bad: true,
+      says: `The rollout of ${name} is stuck: ${cause}.`,
+      more,
+    };
   }
   const more = `${ready} of ${spec?.replicas ?? 0} pods are Ready with it. ${serve}`;
   if (spec?.paused === true)
