@@ -62,21 +62,20 @@ export function pathOf(kind: Kind, namespace?: string, name?: string, subresourc
 export function selectableFieldOf(kind: Kind, object: FieldSelectorView, field: string): string {
   if (field === 'metadata.name') return object.metadata.name;
   if (field === 'metadata.namespace') return kind.namespaced ? (object.metadata.namespace ?? '') : '';
-  return kind.selectableFields.includes(field) ? valueAt(object, field) : '';
+  if (!kind.selectableFields.includes(field)) return '';
+  // An event of the newer API has no source.
+  return field === 'source'
+    ? valueAt(object, 'source.component') || valueAt(object, 'reportingComponent')
+    : valueAt(object, field);
 }
 
 function valueAt(object: object, path: string): string {
   let value: unknown = object;
-  for (const part of aliasOf(path).split('.')) value = (value as Readonly<Record<string, unknown>> | undefined)?.[part];
+  for (const part of path.split('.')) value = (value as Readonly<Record<string, unknown>> | undefined)?.[part];
   if (typeof value === 'boolean' || typeof value === 'number') return String(value);
   return typeof value === 'string'
     ? value
     : path === 'spec.unschedulable' || path === 'spec.hostNetwork'
       ? 'false'
       : '';
-}
-
-/** Two selectable names differ from their paths: an event's `source` and a pod's `status.podIPs`. */
-function aliasOf(path: string): string {
-  return path === 'source' ? 'source.component' : path;
 }

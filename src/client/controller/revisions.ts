@@ -5,7 +5,7 @@ import type { ControllerRevision, Int64, KubeObject, PodTemplateSpec } from '../
 import { fnv132 } from '../../lib/fnv.ts';
 import { int64 } from '../../lib/json-int64.ts';
 import type { JsonObject } from '../../lib/json.ts';
-import { deepEqual, stableStringify } from '../../lib/json.ts';
+import { deepEqual, sortKeys, stableStringify } from '../../lib/json.ts';
 import { sortBy } from '../../lib/order.ts';
 import { ControllerRevisions } from '../resources.ts';
 import type { Cache } from './cache.ts';
@@ -73,7 +73,8 @@ export function newRevision(owner: Owner, hash: string, hashLabel: string, revis
       ...(annotations === undefined ? {} : { annotations }),
       ownerReferences: [controllerReference(owner)],
     },
-    data: patchOf(template),
+    // Upstream's clients compare the bytes with a patch of their own, which has sorted keys.
+    data: sortKeys(patchOf(template)) as JsonObject,
     revision,
   };
 }
