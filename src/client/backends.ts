@@ -9,6 +9,8 @@ const CONNECT_TIMEOUT = 3 * SECOND;
 export interface HealthCheck {
   readonly port: number;
   readonly path: string;
+  /** The statuses of a healthy server. Default: 200. */
+  readonly statuses?: readonly number[];
   readonly interval: Micros;
   /** The interval while the server is down. */
   readonly downInterval: Micros;
@@ -91,9 +93,9 @@ export class Backends {
   }
 
   async #probe(client: HttpClient): Promise<boolean> {
-    const { path, timeout } = this.#options.check;
+    const { path, statuses = [200], timeout } = this.#options.check;
     try {
-      return (await client.request({ method: 'GET', path }, { timeout })).status === 200;
+      return statuses.includes((await client.request({ method: 'GET', path }, { timeout })).status);
     } catch (error) {
       if (!(error instanceof RpcFailure)) throw error;
       client.close();

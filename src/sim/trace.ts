@@ -170,7 +170,14 @@ export interface PacketRecord {
 export type TraceNote =
   // etcd: each member reports its own state
   /** A member has read its disk. A new id means that it was replaced. A new cluster means that the old one is gone. */
-  | { readonly type: 'etcd.start'; readonly member: string; readonly id: string; readonly cluster: string }
+  | {
+      readonly type: 'etcd.start';
+      readonly member: string;
+      readonly id: string;
+      readonly cluster: string;
+      /** With `--force-new-cluster`, the member continues alone from its own commit index. */
+      readonly forced?: boolean;
+    }
   | {
       readonly type: 'raft.role';
       readonly member: string;

@@ -1,6 +1,16 @@
+import { Cloud } from '../../api/cloud.ts';
+import type { Settings } from '../../client/command-line/settings.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import type { Env, Micros } from '../../sim/env.ts';
+
+export const SETTINGS: Settings = {
+  component: 'cluster-autoscaler',
+  flags: `
+    cloud-config:file max-graceful-termination-sec nodes scale-down-delay-after-add:duration scale-down-enabled:bool
+    scale-down-unneeded-time:duration scale-down-utilization-threshold:float scan-interval:period
+    cloud-provider=${Cloud.provider} v=0`,
+};
 
 /** Upstream's flags and defaults. */
 export interface Options {
@@ -29,6 +39,6 @@ export function parseOptions(env: Env): Options {
     delayAfterAdd: duration('scale-down-delay-after-add', '10m'),
     unneededTime: duration('scale-down-unneeded-time', '10m'),
     utilizationThreshold: Number(flags.get('scale-down-utilization-threshold') ?? '0.5'),
-    maxGracefulTermination: duration('max-graceful-termination-sec', '600s'),
+    maxGracefulTermination: parseDuration((flags.get('max-graceful-termination-sec') ?? '600').replace(/\d$/, '$&s')),
   };
 }

@@ -6,6 +6,7 @@ import { TAINT_CONTROL_PLANE, TAINT_TO_BE_DELETED } from '../../api/taints.ts';
 import type { ConfigMap, Node, Pod } from '../../api/types.gen.ts';
 import { ApiError, type Client } from '../../client/client.ts';
 import { createCloudClient, isCloudFailure, type CloudClient } from '../../client/cloud-client.ts';
+import { checked } from '../../client/command-line/checked.ts';
 import { inClusterClient } from '../../client/component-client.ts';
 import type { EventRecorder, Informer } from '../../client/contract.ts';
 import { isGone } from '../../client/controller/refusals.ts';
@@ -19,7 +20,7 @@ import { uuidText } from '../../lib/uuid.ts';
 import { SECOND, type Env, type Micros } from '../../sim/env.ts';
 import { RpcFailure } from '../../sim/http.ts';
 import { roomOf } from './capacity.ts';
-import { parseOptions, type Options } from './options.ts';
+import { parseOptions, SETTINGS, type Options } from './options.ts';
 import { planScaleUp } from './scale-up.ts';
 import { unneededNodes, type Unneeded } from './scale-down.ts';
 import { statusText } from './status.ts';
@@ -27,7 +28,9 @@ import { statusText } from './status.ts';
 const NAMESPACE = 'kube-system';
 const STATUS = 'cluster-autoscaler-status';
 
-export function run(env: Env): void {
+export const run = checked(SETTINGS, start);
+
+function start(env: Env): void {
   const connection = inClusterClient(env, { userAgent: 'cluster-autoscaler' });
   const client = recordedClient(env, connection, 'cluster-autoscaler');
   const informers = createInformers(env, client);

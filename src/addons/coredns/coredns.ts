@@ -2,18 +2,20 @@
 import { ClusterDefaults } from '../../api/ports.ts';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { checked } from '../../client/command-line/checked.ts';
 import { inClusterClient } from '../../client/component-client.ts';
 import { createInformers } from '../../client/informers.ts';
 import { DurationError, formatDuration, parseDuration } from '../../lib/duration.ts';
-import { argvOf } from '../../lib/flags.ts';
+import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { compareStrings } from '../../lib/order.ts';
 import type { DnsAnswer } from '../../sim/dns.ts';
 import { serveDns } from '../../sim/dns-server.ts';
-import { SECOND, type Env, type Micros, type Program } from '../../sim/env.ts';
+import { SECOND, type Env, type Micros } from '../../sim/env.ts';
 import { CorefileError, isInZone, parseCorefile, reloadText, type FindFiles, type ServerBlock } from './corefile.ts';
 import { Metrics } from './metrics.ts';
 import type { Handler, Next, Question, Setup } from './plugin.ts';
 import { BUILT_IN, PLUGINS } from './plugins/index.ts';
+import { reportIgnoredParts, SETTINGS } from './settings.ts';
 
 /** The plugin `reload` looks for a new Corefile after this time. The jitter makes it a little longer or shorter. */
 const RELOAD = 30 * SECOND;
@@ -21,10 +23,14 @@ const JITTER = 15 * SECOND;
 const BANNER = `CoreDNS-${ClusterDefaults.coreDnsVersion}\nlinux/amd64, go1.25.2, 1db4568\n`;
 const REFUSED: Next = async () => ({ code: 'REFUSED', records: [] });
 
-/** Flags: -conf. */
-export const coredns: Program = (env) => {
-  const words = argvOf(env.args);
-  const path = words[words.indexOf('-conf') + 1] ?? 'Corefile';
+export const coredns = checked(SETTINGS, (env) => {
+  const path = parseFlags(argvOf(env.args)).get('conf');
+  if (path === undefined || env.disk.read(path) !== undefined) return serve(env, path ?? 'Corefile');
+  env.print(`loading Caddyfile via flag: open ${path}: no such file or directory\n`, 'stderr');
+  env.exit(1);
+});
+
+function serve(env: Env, path: string): void {
   const informers = createInformers(env, inClusterClient(env, { userAgent: 'coredns' }));
   const find = (pattern: string): ReturnType<FindFiles> => filesOf(env, path, pattern);
   const metrics = new Metrics();
@@ -88,7 +94,7 @@ export const coredns: Program = (env) => {
     });
   }
   if (running.interval !== undefined) watch();
-};
+}
 
 /** `/etc/coredns/custom/*.server`: only the name of a file may contain an asterisk. Other paths begin at the Corefile's folder. */
 function filesOf({ disk }: Env, corefile: string, pattern: string): ReturnType<FindFiles> {
@@ -159,6 +165,7 @@ function prepare(
       stops.push(stop);
     });
   }
+  starts.push(() => reportIgnoredParts(env, blocks));
   const checksum = checksumOf(blocks);
   const interval = intervalOf(env, blocks);
   if (interval !== undefined)

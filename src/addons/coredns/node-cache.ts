@@ -1,19 +1,20 @@
 // NodeLocal DNSCache: a name server on each machine, at the address that pods ask anyway. Models kubernetes/dns/cmd/node-cache.
-import { argvOf } from '../../lib/flags.ts';
-import type { Program, Rule, TableChanges } from '../../sim/env.ts';
+import { checked } from '../../client/command-line/checked.ts';
+import { argvOf, parseFlags } from '../../lib/flags.ts';
+import type { Rule, TableChanges } from '../../sim/env.ts';
 import { coredns } from './coredns.ts';
+import { SETTINGS } from './settings.ts';
 
 const TEMPLATE = '/etc/coredns/Corefile.base';
 
-/** Flags: -localip, -conf, -upstreamsvc. */
-export const nodeCache: Program = (env) => {
-  const words = argvOf(env.args);
-  const flag = (name: string, fallback: string): string => words[words.indexOf(name) + 1] ?? fallback;
-  const addresses = flag('-localip', '')
+export const nodeCache = checked({ ...SETTINGS, component: 'node-cache', flags: 'conf localip upstreamsvc' }, (env) => {
+  const flags = parseFlags(argvOf(env.args));
+  const flag = (name: string, fallback: string): string => flags.get(name) ?? fallback;
+  const addresses = flag('localip', '')
     .split(',')
     .filter((ip) => ip !== '');
-  const path = flag('-conf', '/etc/Corefile');
-  const service = flag('-upstreamsvc', 'kube-dns').toUpperCase().replaceAll('-', '_');
+  const path = flag('conf', '/etc/Corefile');
+  const service = flag('upstreamsvc', 'kube-dns').toUpperCase().replaceAll('-', '_');
   const variables = env.args['env'] as Readonly<Record<string, string>> | undefined;
   const upstream = variables?.[`${service}_SERVICE_HOST`] ?? '';
   const log = (text: string): void => env.print(`[INFO] ${text}\n`);
@@ -37,7 +38,7 @@ export const nodeCache: Program = (env) => {
       env.exit(code);
     },
   });
-};
+});
 
 /** Packets to these addresses skip the translation of Services. The real program sets NOTRACK in the table raw for this. */
 function untranslated(addresses: readonly string[], how: 'first' | 'without'): TableChanges {

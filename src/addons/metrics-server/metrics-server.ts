@@ -3,6 +3,8 @@ import { SelectorError } from '../../api/selector.ts';
 import { FieldSelectorError } from '../../api/field-selector.ts';
 import { ApiError, badRequest } from '../../api/status.ts';
 import type { Node } from '../../api/types.gen.ts';
+import { checked } from '../../client/command-line/checked.ts';
+import { reportIgnored, type Settings } from '../../client/command-line/settings.ts';
 import { inClusterClient } from '../../client/component-client.ts';
 import { DelegatedAccess } from '../../client/delegated-access.ts';
 import { createInformers } from '../../client/informers.ts';
@@ -11,7 +13,7 @@ import { errorText, RequestFailure } from '../../client/request-failure.ts';
 import { Nodes, Pods } from '../../client/resources.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
-import { MINUTE, SECOND, type Env, type Micros, type Program } from '../../sim/env.ts';
+import { MINUTE, SECOND, type Env, type Micros } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/http-client.ts';
 import { serveHttp } from '../../sim/http-server.ts';
 import { RpcFailure, type Exchange, type HttpClient } from '../../sim/http.ts';
@@ -22,9 +24,24 @@ import { Storage } from './storage.ts';
 const TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 const KUBELET_TIMEOUT = 10 * SECOND;
 
-/** Flags: --metric-resolution, --secure-port. */
-export const metricsServer: Program = (env) => {
+const SETTINGS: Settings = {
+  component: 'metrics-server',
+  flags: `
+    kubelet-insecure-tls:bool metric-resolution:duration secure-port:count
+
+    cert-dir=/tmp kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname|InternalIP
+    kubelet-use-node-status-port:bool=true v=0`,
+};
+
+export const metricsServer = checked(SETTINGS, (env) => {
   const flags = parseFlags(argvOf(env.args));
+  if (!flags.bool('kubelet-insecure-tls', false))
+    reportIgnored(
+      env,
+      SETTINGS,
+      '--kubelet-insecure-tls=false',
+      'In Kubarium it never checks the certificates of kubelets.',
+    );
   const resolution = parseDuration(flags.get('metric-resolution') ?? '60s') || MINUTE;
   const client = inClusterClient(env, { userAgent: 'metrics-server' });
   const informers = createInformers(env, client);
@@ -53,7 +70,7 @@ export const metricsServer: Program = (env) => {
   const address = `0.0.0.0:${flags.int('secure-port', 10250)}`;
   serveHttp(env, address, (exchange) => route(env, exchange, access, sources, isTimely), { protocol: 'api' });
   logInfo(env, 'secure_serving.go:211', 'Serving securely on', { address });
-};
+});
 
 /** Asks all kubelets at once. A kubelet that does not answer is left out. */
 function createScraper(env: Env, nodes: () => readonly Node[]): () => Promise<ReadonlyMap<string, Batch>> {

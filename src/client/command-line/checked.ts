@@ -1,23 +1,38 @@
 import { argvOf } from '../../lib/flags.ts';
 import type { Program } from '../../sim/env.ts';
+import { fieldsOf, flagsOf, isSimulated, parseTable, type Settings } from './settings.ts';
 
 /**
- * A component that ends with upstream's message if its command line is wrong. `usual`: the flags that kubeadm sets. The code that looks for
- * mistakes loads only if there are other flags, or if a file is missing.
+ * A component that ends with upstream's message if a setting is wrong, and warns of each setting that has no effect. The program gets every
+ * flag as `--name=value`. The code that reviews settings loads only if one is not plainly simulated. `parse` reads the configuration file.
+ * Without it, such a file always needs the review.
  */
-export function checked(component: string, usual: string, program: Program): Program {
-  const known = new Set(usual.split(' '));
+export function checked(settings: Settings, program: Program, parse?: (text: string) => unknown): Program {
+  const flagTable = parseTable(settings.flags);
+  const fieldTable = parseTable(settings.fields ?? '');
   return (env) => {
-    const argv = argvOf(env.args);
-    const isUsual = (word: string): boolean => {
-      const [, name = '', value = ''] = /^--([^=]+)=?(.*)$/.exec(word) ?? [];
-      return known.has(name) && (!value.startsWith('/') || (env.disk.read(value) ?? '') !== '');
-    };
-    if (argv.every(isUsual)) return program(env);
+    if (env.args['argv'] === undefined) return program(env);
+    const { flags, strays } = flagsOf(argvOf(env.args), flagTable);
+    const argv = flags.map(({ name, value }) => `--${name}=${value}`);
+    const start = (): void => program({ ...env, args: { ...env.args, argv } });
+    const path = settings.fields === undefined ? undefined : flags.findLast(({ name }) => name === 'config')?.value;
+    const text = path === undefined ? undefined : env.disk.read(path);
+    const givenWith = (read: (text: string) => unknown) => [...flags, ...fieldsOf(configIn(text, read), fieldTable)];
+    const given = parse === undefined ? (text === undefined ? flags : undefined) : givenWith(parse);
+    if (strays.length === 0 && given?.every((setting) => isSimulated(env, setting)) === true) return start();
     env.spawn(async () => {
-      const { reportMistake } = await env.load(() => import('./mistakes.ts'));
-      if (reportMistake(env, component, argv)) env.exit(1);
-      else program(env);
+      const { review, readYaml } = await env.load(() => import('./review.ts'));
+      if (review(env, settings, givenWith(readYaml), strays)) start();
+      else env.exit(1);
     });
   };
+}
+
+/** The component itself reports a file that is missing or broken. */
+function configIn(text: string | undefined, read: (text: string) => unknown): unknown {
+  try {
+    return text === undefined ? undefined : read(text);
+  } catch {
+    return undefined;
+  }
 }

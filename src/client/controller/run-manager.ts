@@ -1,12 +1,12 @@
 import { ClusterDefaults } from '../../api/ports.ts';
-import { parseDuration } from '../../lib/duration.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import type { Flags } from '../../lib/flags.ts';
 import { uuidText } from '../../lib/uuid.ts';
-import { SECOND } from '../../sim/env.ts';
-import type { Env, Micros } from '../../sim/env.ts';
+import type { Env } from '../../sim/env.ts';
 import { serveHttp } from '../../sim/http-server.ts';
-import type { EventRecorder, Limits, RestClient } from '../contract.ts';
+import { electionOf, healthAddressOf, limitsOf } from '../command-line/leader-flags.ts';
+import { reportIgnored } from '../command-line/settings.ts';
+import type { EventRecorder, RestClient } from '../contract.ts';
 import { createEventRecorder } from '../events.ts';
 import { createInformers } from '../informers.ts';
 import { logError, logInfo, logText } from '../klog.ts';
@@ -16,6 +16,7 @@ import { recordedClient } from '../recorded-client.ts';
 import { createRestClient } from '../rest-client.ts';
 import { clientOfAccount } from './account-clients.ts';
 import { createCache } from './cache.ts';
+import { chooseControllers } from './controller-choice.ts';
 import type { ControllerProgram } from './controller.ts';
 
 /** A program that runs controllers while it is the leader. */
@@ -35,12 +36,16 @@ export function runControllerManager(env: Env, manager: ControllerManager): void
   const flags = parseFlags(argvOf(env.args));
   logInfo(env, 'controllermanager.go:189', 'Starting', { version: ClusterDefaults.kubernetesVersion });
   const servers = serversOf(env.disk, flags);
-  const limits: Limits = { qps: flags.int('kube-api-qps', 20), burst: flags.int('kube-api-burst', 30) };
+  const limits = limitsOf(flags, { qps: 20, burst: 30 });
+  const election = electionOf(flags, name);
+  const { enabled, unknown } = chooseControllers(controllers, flags.list('controllers'));
+  for (const item of unknown)
+    reportIgnored(env, { component: name }, `"${item}" in --controllers`, 'Kubarium has no such controller.');
   const { authorities, credentials } = tlsIn(env.disk, flags.get('kubeconfig'));
   const anyone = { servers, userAgent: name, limits, authorities };
   const options = { ...anyone, credentials };
   const client = createRestClient(env, options);
-  const elector = createRestClient(env, { ...options, timeout: renewDeadline(flags) / 2 });
+  const elector = createRestClient(env, { ...options, timeout: election.renewDeadline / 2 });
   const anonymous = createRestClient(env, anyone);
   const informers = createInformers(env, client);
   const cache = createCache(informers);
@@ -55,14 +60,13 @@ export function runControllerManager(env: Env, manager: ControllerManager): void
   }
 
   function run(): void {
-    const enabled = controllers.filter((controller) => isEnabled(flags, controller.name));
-    if (flags.bool('use-service-account-credentials', false)) return env.spawn(() => runAsAccounts(enabled));
+    if (flags.bool('use-service-account-credentials', false)) return env.spawn(runAsAccounts);
     for (const controller of enabled) start(controller, client);
     informers.start();
   }
 
   /** Each controller has the permissions of its own service account. */
-  async function runAsAccounts(enabled: readonly ControllerProgram[]): Promise<void> {
+  async function runAsAccounts(): Promise<void> {
     const owner = client.withLimits(limits);
     const clients = enabled.map((controller) =>
       controller.asManager === true
@@ -74,12 +78,8 @@ export function runControllerManager(env: Env, manager: ControllerManager): void
   }
   if (!flags.bool('leader-elect', true)) return run();
   runLeaderElection(env, elector, {
-    lease: flags.get('leader-elect-resource-name') ?? name,
-    namespace: flags.get('leader-elect-resource-namespace') ?? 'kube-system',
+    ...election,
     identity: `${env.host}_${uuid(env)}`,
-    leaseDuration: duration(flags, 'leader-elect-lease-duration', 15 * SECOND),
-    renewDeadline: renewDeadline(flags),
-    retryPeriod: duration(flags, 'leader-elect-retry-period', 2 * SECOND),
     recorder: createEventRecorder(env, client, { component: name }),
     onStartedLeading: run,
     onStoppedLeading() {
@@ -89,24 +89,8 @@ export function runControllerManager(env: Env, manager: ControllerManager): void
   });
 }
 
-function duration(flags: Flags, name: string, fallback: Micros): Micros {
-  const given = flags.get(name);
-  return given === undefined ? fallback : parseDuration(given);
-}
-
-function renewDeadline(flags: Flags): Micros {
-  return duration(flags, 'leader-elect-renew-deadline', 10 * SECOND);
-}
-
-/** `--controllers=*,-taint-eviction-controller`. */
-function isEnabled(flags: Flags, name: string): boolean {
-  const listed = flags.list('controllers');
-  if (listed.includes(`-${name}`)) return false;
-  return listed.length === 0 || listed.includes('*') || listed.includes(name);
-}
-
 function serveHealth(env: Env, flags: Flags, port: number): void {
-  const address = `${flags.get('bind-address') ?? '0.0.0.0'}:${flags.int('secure-port', port)}`;
+  const address = healthAddressOf(flags, port);
   logText(env, 'I', 'secure_serving.go:211', `Serving securely on ${address}`);
   serveHttp(env, address, (exchange) => {
     const path = exchange.request.path.split('?')[0] ?? '';

@@ -94,6 +94,8 @@ export class InvariantChecks {
   #history = new History();
   #deliveries = new Deliveries();
   #hearers = hearers();
+  /** They outlast a history. */
+  readonly #faults: TraceEvent[] = [];
 
   /** Checks the records and returns new violations. */
   see(events: readonly TraceEvent[]): readonly Violation[] {
@@ -103,7 +105,9 @@ export class InvariantChecks {
   }
 
   seeOne(event: TraceEvent): void {
-    if (event.kind === 'note' && event.note.type === 'etcd.start') this.#started(event.note.cluster);
+    if (event.kind === 'note' && event.note.type === 'etcd.start')
+      this.#started(event.note.cluster, event.note.forced === true);
+    if (event.kind === 'fault') this.#faults.push(event);
     const heard = heardAs(event);
     if (heard === undefined) return;
     const commit = this.#history.next(event);
@@ -118,13 +122,14 @@ export class InvariantChecks {
     this.#logs.fold(event);
   }
 
-  /** A cluster restored from a snapshot has a new history. */
-  #started(cluster: string): void {
-    if (this.#cluster !== '' && this.#cluster !== cluster) {
+  /** A cluster restored from a snapshot, or forced out of one member, has a new history. */
+  #started(cluster: string, forced: boolean): void {
+    if (forced || (this.#cluster !== '' && this.#cluster !== cluster)) {
       this.#logs = new RaftLogs();
       this.#history = new History();
       this.#deliveries = new Deliveries();
       this.#hearers = hearers();
+      for (const fault of this.#faults.splice(0)) this.seeOne(fault);
     }
     this.#cluster = cluster;
   }

@@ -1,15 +1,25 @@
-import { Ports } from '../../api/ports.ts';
+import { Cloud } from '../../api/cloud.ts';
+import { ClusterDefaults, Ports } from '../../api/ports.ts';
 import { createCloudClient } from '../../client/cloud-client.ts';
+import { checked } from '../../client/command-line/checked.ts';
+import { leaderFlags } from '../../client/command-line/leader-flags.ts';
+import type { Settings } from '../../client/command-line/settings.ts';
 import { runControllerManager } from '../../client/controller/run-manager.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
-import type { Env } from '../../sim/env.ts';
 import { cloudNodeController } from './cloud-node-controller.ts';
 import { cloudNodeLifecycleController } from './cloud-node-lifecycle-controller.ts';
 import { routeController } from './route-controller.ts';
 import { serviceLbController } from './service-lb-controller.ts';
 
+const SETTINGS: Settings = {
+  component: 'cloud-controller-manager',
+  flags: `${leaderFlags('/etc/kubernetes/cloud-controller-manager.conf')}
+    cloud-config:file configure-cloud-routes:bool controllers use-service-account-credentials:bool
+    cloud-provider=${Cloud.provider} cluster-name=${ClusterDefaults.clusterName}`,
+};
+
 /** Models DefaultInitFuncConstructors of cloud-provider/app. */
-export function run(env: Env): void {
+export const run = checked(SETTINGS, (env) => {
   const flags = parseFlags(argvOf(env.args));
   const cloud = createCloudClient(env, 'cloud-controller-manager', flags.get('cloud-config'));
   runControllerManager(env, {
@@ -28,4 +38,4 @@ export function run(env: Env): void {
       'service-lb-controller': 'service-controller',
     },
   });
-}
+});

@@ -50,7 +50,10 @@ describe('the user of a request', async () => {
   });
 
   it('is anonymous without credentials', async () => {
-    expect(nameOf(await ask({}))).toBe('system:anonymous');
+    // The mode AlwaysAllow would refuse the request.
+    const { call } = await createHarness({ flags: ['--authorization-mode=RBAC'] });
+    const { body } = await call('POST', WHO_AM_I, {}, { 'x-remote-user': '' });
+    expect(body.message).toContain('User "system:anonymous" cannot create');
   });
 });
 

@@ -24,6 +24,7 @@ const FILES: Readonly<Record<string, string>> = {
   '/sa.key': keyText(deriveKey('00', 'service accounts')),
 };
 const FILE_FLAGS = [
+  '--allow-privileged=true',
   '--client-ca-file=/ca.crt',
   '--requestheader-client-ca-file=/front-proxy-ca.crt',
   '--service-account-signing-key-file=/sa.key',

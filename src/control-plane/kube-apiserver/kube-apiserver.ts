@@ -1,5 +1,6 @@
 import { ClusterDefaults } from '../../api/ports.ts';
 import { checked } from '../../client/command-line/checked.ts';
+import { reportIgnored } from '../../client/command-line/settings.ts';
 import { logError, logText } from '../../client/klog.ts';
 import { SECOND, type Env } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/http-client.ts';
@@ -13,23 +14,20 @@ import { createServer } from './create-server.ts';
 import { handleExchange } from './handle.ts';
 import type { Options } from './options.ts';
 import { parseOptions } from './options.ts';
+import { SETTINGS } from './settings.ts';
 import { createEtcdClient, type EtcdClient } from './storage/etcd-client.ts';
-
-const USUAL_FLAGS =
-  'advertise-address allow-privileged authorization-mode client-ca-file enable-admission-plugins enable-aggregator-routing enable-bootstrap-token-auth etcd-cafile ' +
-  'etcd-certfile etcd-keyfile etcd-servers kubelet-client-certificate kubelet-client-key kubelet-preferred-address-types proxy-client-cert-file proxy-client-key-file ' +
-  'requestheader-allowed-names requestheader-client-ca-file requestheader-extra-headers-prefix requestheader-group-headers ' +
-  'requestheader-username-headers secure-port service-account-issuer service-account-key-file service-account-signing-key-file service-cluster-ip-range ' +
-  'tls-cert-file tls-private-key-file';
 
 /** Models storagebackend/factory/etcd3.go: a server that does not reach etcd in this time ends. */
 const DIAL_TIMEOUT = 20 * SECOND;
 /** The exit code of klog.Fatal. */
 const FATAL = 255;
+const ANONYMOUS_RESET =
+  'AnonymousAuth is not allowed with the AlwaysAllow authorizer. Resetting AnonymousAuth to false. You should use a different authorizer';
 
 /** The API server. It is stateless and reads everything from etcd. See options.ts for its arguments. */
-export const kubeApiserver = checked('kube-apiserver', USUAL_FLAGS, (env) => {
+export const kubeApiserver = checked(SETTINGS, (env) => {
   const options = parseOptions(env);
+  if (options.anonymous === 'reset') logText(env, 'W', 'authentication.go:841', ANONYMOUS_RESET);
   logText(env, 'I', 'server.go:150', `Version: ${ClusterDefaults.kubernetesVersion}`);
   const { admissionConfigFile, audit, enabledPlugins, disabledPlugins, encryptionConfigFile } = options;
   const isAudited = audit.policyFile !== '' && audit.path !== '';
@@ -37,12 +35,15 @@ export const kubeApiserver = checked('kube-apiserver', USUAL_FLAGS, (env) => {
   if (admissionConfigFile === '' && encryptionConfigFile === '' && !isAudited && hasUsualPlugins)
     return serve(env, options, {});
   env.spawn(async () => {
-    const { choosePlugins } = await env.load(() => import('./admission/optional/index.ts'));
+    const { choosePlugins, ignoredPlugins } = await env.load(() => import('./admission/optional/index.ts'));
     const admission = choosePlugins(enabledPlugins, disabledPlugins);
     if (typeof admission === 'string') return fail(env, admission);
     const configuration =
       admissionConfigFile === '' ? undefined : await readAdmissionConfiguration(env, admissionConfigFile);
     if (typeof configuration === 'string') return fail(env, `failed to read plugin config: ${configuration}`);
+    for (const name of ignoredPlugins(enabledPlugins)) reportIgnored(env, SETTINGS, `the admission plugin ${name}`);
+    for (const name of configuration?.ignored ?? [])
+      reportIgnored(env, SETTINGS, `the configuration of the admission plugin ${name}`);
     const log = isAudited ? (await env.load(() => import('./audit/audit-log.ts'))).openAuditLog(env, audit) : undefined;
     if (typeof log === 'string') return fail(env, log);
     const encrypt =

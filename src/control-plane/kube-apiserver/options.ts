@@ -2,7 +2,7 @@ import type { ClientTls, Credentials, Env, Micros } from '../../sim/env.ts';
 import type { AuthorizationMode } from './auth/authorizer.ts';
 import { ClusterDefaults, Ports } from '../../api/ports.ts';
 import { parseDuration } from '../../lib/duration.ts';
-import { argvOf, parseFlags } from '../../lib/flags.ts';
+import { argvOf, parseFlags, type Flags } from '../../lib/flags.ts';
 import { MINUTE, SECOND } from '../../lib/time.ts';
 
 /** The command line: `{ "argv": ["--advertise-address=10.0.0.11", "--etcd-servers=https://127.0.0.1:2379", …] }` with upstream's flags. */
@@ -40,6 +40,11 @@ export interface Options {
   /** Shown to kubelets. */
   readonly kubeletCredentials: Credentials;
   readonly authorizationModes: readonly AuthorizationMode[];
+  /** Requests without credentials. `reset`: upstream refuses them together with the mode AlwaysAllow. */
+  readonly anonymous: 'allowed' | 'refused' | 'reset';
+  readonly allowPrivileged: boolean;
+  /** Pods stay on a node with such a taint for this many seconds, unless they say otherwise. */
+  readonly tolerationSeconds: { readonly notReady: number; readonly unreachable: number };
   /** Requests served at once: those that read, and those that write. */
   readonly maxRequestsInFlight: number;
   readonly maxMutatingRequestsInFlight: number;
@@ -106,7 +111,13 @@ export function parseOptions(env: Env): Options {
     enabledPlugins: flags.list('enable-admission-plugins'),
     disabledPlugins: flags.list('disable-admission-plugins'),
     admissionConfigFile: flags.get('admission-control-config-file') ?? '',
-    authorizationModes: modesOf(flags.list('authorization-mode')),
+    authorizationModes: modesOf(flags),
+    anonymous: anonymousOf(flags),
+    allowPrivileged: flags.bool('allow-privileged', false),
+    tolerationSeconds: {
+      notReady: flags.int('default-not-ready-toleration-seconds', 300),
+      unreachable: flags.int('default-unreachable-toleration-seconds', 300),
+    },
   };
 }
 
@@ -121,7 +132,13 @@ function parsePortRange(text: string | undefined): { from: number; to: number } 
 
 const MODES: readonly AuthorizationMode[] = ['AlwaysAllow', 'AlwaysDeny', 'Node', 'RBAC'];
 
-function modesOf(names: readonly string[]): readonly AuthorizationMode[] {
-  const modes = MODES.filter((mode) => names.includes(mode)).sort((a, b) => names.indexOf(a) - names.indexOf(b));
-  return modes.length === 0 ? ['AlwaysAllow'] : modes;
+function modesOf(flags: Flags): readonly AuthorizationMode[] {
+  const names = flags.list('authorization-mode');
+  return names.length === 0 ? ['AlwaysAllow'] : names.flatMap((name) => MODES.filter((mode) => mode === name));
+}
+
+/** A server without an authority for clients could serve nobody without anonymous requests, so it keeps them. */
+function anonymousOf(flags: Flags): Options['anonymous'] {
+  if (!flags.bool('anonymous-auth', true)) return 'refused';
+  return modesOf(flags).includes('AlwaysAllow') && flags.get('client-ca-file') !== undefined ? 'reset' : 'allowed';
 }

@@ -1,5 +1,7 @@
-import { Ports } from '../../api/ports.ts';
+import { ClusterDefaults, Ports } from '../../api/ports.ts';
 import { checked } from '../../client/command-line/checked.ts';
+import { leaderFlags } from '../../client/command-line/leader-flags.ts';
+import type { Settings } from '../../client/command-line/settings.ts';
 import { runControllerManager } from '../../client/controller/run-manager.ts';
 import { CONTROLLERS } from './controllers/index.ts';
 
@@ -31,20 +33,25 @@ const ACCOUNTS: Readonly<Record<string, string>> = {
   'token-cleaner-controller': 'token-cleaner',
 };
 
-const USUAL_FLAGS =
-  'allocate-node-cidrs authentication-kubeconfig authorization-kubeconfig bind-address client-ca-file cluster-cidr cluster-name cluster-signing-cert-file cluster-signing-key-file controllers ' +
-  'enable-hostpath-provisioner kube-api-burst kube-api-qps kubeconfig leader-elect requestheader-client-ca-file root-ca-file service-account-private-key-file ' +
-  'service-cluster-ip-range use-service-account-credentials';
+const SETTINGS: Settings = {
+  component: 'kube-controller-manager',
+  flags: `${leaderFlags('/etc/kubernetes/controller-manager.conf')}
+    allocate-node-cidrs:bool cluster-cidr:cidr cluster-signing-cert-file:file cluster-signing-duration:period
+    cluster-signing-key-file:file controllers enable-hostpath-provisioner:bool
+    horizontal-pod-autoscaler-cpu-initialization-period:duration horizontal-pod-autoscaler-downscale-stabilization:duration
+    horizontal-pod-autoscaler-initial-readiness-delay:duration horizontal-pod-autoscaler-sync-period:period
+    horizontal-pod-autoscaler-tolerance:float large-cluster-size-threshold:int node-cidr-mask-size:count
+    node-eviction-rate:float node-monitor-grace-period:duration node-monitor-period:period
+    node-startup-grace-period:duration root-ca-file:file secondary-node-eviction-rate:float
+    service-account-private-key-file:file terminated-pod-gc-threshold:int unhealthy-zone-threshold:float
+    use-service-account-credentials:bool
 
-/**
- * Arguments: `{ "argv": ["--flag=value", …] }` with upstream's flags and defaults: --master (host:port of the API,
- * several separated by commas; default: that of --kubeconfig), --kubeconfig, --controllers (`*`, `-name`), --leader-elect and its durations,
- * --kube-api-qps, --kube-api-burst, --cluster-cidr, --allocate-node-cidrs, --node-cidr-mask-size, --node-monitor-period,
- * --node-monitor-grace-period, --node-startup-grace-period, --node-eviction-rate, --secondary-node-eviction-rate,
- * --unhealthy-zone-threshold, --large-cluster-size-threshold, --terminated-pod-gc-threshold, --cluster-signing-duration,
- * --enable-hostpath-provisioner, --secure-port.
- */
-export const kubeControllerManager = checked('kube-controller-manager', USUAL_FLAGS, (env) => {
+    cloud-provider=external| cluster-name=${ClusterDefaults.clusterName} enable-garbage-collector:bool=true
+    service-cluster-ip-range=${ClusterDefaults.serviceCidr}`,
+};
+
+/** Arguments: `{ "argv": ["--flag=value", …] }` with upstream's flags and defaults. `--master` can list several servers. */
+export const kubeControllerManager = checked(SETTINGS, (env) => {
   runControllerManager(env, {
     name: 'kube-controller-manager',
     port: Ports.controllerManager,

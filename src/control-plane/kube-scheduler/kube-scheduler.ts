@@ -1,9 +1,11 @@
 import { ClusterDefaults, Ports } from '../../api/ports.ts';
-import { argvOf, parseFlags } from '../../lib/flags.ts';
+import { argvOf, parseFlags, type Flags } from '../../lib/flags.ts';
 import { uuidText } from '../../lib/uuid.ts';
 import { logError, logInfo, logText } from '../../client/klog.ts';
 import type { Client } from '../../client/client.ts';
 import { checked } from '../../client/command-line/checked.ts';
+import { electionOf, healthAddressOf, leaderFlags, limitsOf } from '../../client/command-line/leader-flags.ts';
+import type { Settings } from '../../client/command-line/settings.ts';
 import { recordedClient } from '../../client/recorded-client.ts';
 import { serversOf, tlsIn } from '../../client/kube-config.ts';
 import { createRestClient } from '../../client/rest-client.ts';
@@ -15,48 +17,30 @@ import { serveHttp } from '../../sim/http-server.ts';
 import { DEFAULT_PROFILE, ProfileError, type Profile } from './configuration/profile.ts';
 import { createScheduler } from './scheduler.ts';
 
-const USUAL_FLAGS =
-  'authentication-kubeconfig authorization-kubeconfig bind-address kube-api-burst kube-api-qps kubeconfig leader-elect';
+const SETTINGS: Settings = {
+  component: 'kube-scheduler',
+  flags: `${leaderFlags('/etc/kubernetes/scheduler.conf')} config`,
+  fields: `
+    clientConnection.burst:count clientConnection.kubeconfig:file clientConnection.qps:rate leaderElection.leaderElect:bool
+    leaderElection.leaseDuration:period leaderElection.renewDeadline:period leaderElection.resourceName
+    leaderElection.resourceNamespace leaderElection.retryPeriod:period profiles.pluginConfig profiles.plugins
+    profiles.schedulerName
 
-/**
- * The scheduler. Several run, but only the holder of the Lease kube-system/kube-scheduler schedules. Flags: --master (list), --kubeconfig,
- * --config, --leader-elect, --leader-elect-lease-duration …, --bind-address.
- */
-export const kubeScheduler = checked('kube-scheduler', USUAL_FLAGS, (env) => {
+    enableProfiling=false leaderElection.resourceLock=leases podInitialBackoffSeconds=1 podMaxBackoffSeconds=10`,
+};
+
+/** The scheduler. Several run, but only the holder of the Lease kube-system/kube-scheduler schedules. */
+export const kubeScheduler = checked(SETTINGS, (env) => {
   const flags = parseFlags(argvOf(env.args));
   logInfo(env, 'server.go:175', 'Starting Kubernetes Scheduler', { version: ClusterDefaults.kubernetesVersion });
-  const limits = { qps: flags.int('kube-api-qps', 50), burst: flags.int('kube-api-burst', 100) };
-  const connection = createRestClient(env, {
-    servers: serversOf(env.disk, flags),
-    ...tlsIn(env.disk, flags.get('kubeconfig')),
-    userAgent: 'kube-scheduler',
-  });
-  const createClient = (): Client => recordedClient(env, connection.withLimits(limits), 'scheduler');
-  const start = (profiles: readonly Profile[]): void => {
-    const client = createClient();
-    const informers = createInformers(env, client);
-    const recorderOf = (name: string) => createEventRecorderV1(env, createClient(), name);
-    const scheduler = createScheduler(env, client, informers, recorderOf, profiles);
-    serveHealth(env, Ports.scheduler);
-    informers.start();
-    if (!flags.bool('leader-elect', true)) return informers.whenSynced(() => scheduler.start());
-    runLeaderElection(env, createClient(), {
-      lease: 'kube-scheduler',
-      namespace: 'kube-system',
-      identity: `${env.host}_${uuidText(env.random.hex(32))}`,
-      onStartedLeading: () => informers.whenSynced(() => scheduler.start()),
-      onStoppedLeading: () => {
-        logError(env, 'server.go:325', 'Leaderelection lost', undefined);
-        env.exit(1);
-      },
-    });
-  };
   const config = flags.get('config');
-  if (config === undefined) return start([DEFAULT_PROFILE]);
+  if (config === undefined) return start(env, flags, [DEFAULT_PROFILE]);
   env.spawn(async () => {
-    const { readConfiguration } = await env.load(() => import('./configuration/read-configuration.ts'));
+    const { readConfiguration, withConfiguration } = await env.load(
+      () => import('./configuration/read-configuration.ts'),
+    );
     try {
-      start(readConfiguration(env.disk, config));
+      start(env, withConfiguration(flags, env.disk, config), readConfiguration(env.disk, config));
     } catch (error) {
       if (!(error instanceof ProfileError)) throw error;
       logError(env, 'run.go:72', 'command failed', error.message);
@@ -65,8 +49,33 @@ export const kubeScheduler = checked('kube-scheduler', USUAL_FLAGS, (env) => {
   });
 });
 
-function serveHealth(env: Env, port: number): void {
-  const address = `127.0.0.1:${port}`;
+function start(env: Env, flags: Flags, profiles: readonly Profile[]): void {
+  const limits = limitsOf(flags, { qps: 50, burst: 100 });
+  const connection = createRestClient(env, {
+    servers: serversOf(env.disk, flags),
+    ...tlsIn(env.disk, flags.get('kubeconfig')),
+    userAgent: 'kube-scheduler',
+  });
+  const createClient = (): Client => recordedClient(env, connection.withLimits(limits), 'scheduler');
+  const client = createClient();
+  const informers = createInformers(env, client);
+  const recorderOf = (name: string) => createEventRecorderV1(env, createClient(), name);
+  const scheduler = createScheduler(env, client, informers, recorderOf, profiles);
+  serveHealth(env, healthAddressOf(flags, Ports.scheduler));
+  informers.start();
+  if (!flags.bool('leader-elect', true)) return informers.whenSynced(() => scheduler.start());
+  runLeaderElection(env, createClient(), {
+    ...electionOf(flags, 'kube-scheduler'),
+    identity: `${env.host}_${uuidText(env.random.hex(32))}`,
+    onStartedLeading: () => informers.whenSynced(() => scheduler.start()),
+    onStoppedLeading: () => {
+      logError(env, 'server.go:325', 'Leaderelection lost', undefined);
+      env.exit(1);
+    },
+  });
+}
+
+function serveHealth(env: Env, address: string): void {
   logText(env, 'I', 'secure_serving.go:211', `Serving securely on ${address}`);
   serveHttp(env, address, (exchange) => {
     const path = exchange.request.path.split('?')[0];

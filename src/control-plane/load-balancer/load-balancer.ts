@@ -8,6 +8,8 @@ import { splitAddress } from '../../sim/netfilter.ts';
 /** HAProxy's inter, downinter, timeout check and fall. */
 const CHECK: Omit<HealthCheck, 'port'> = {
   path: '/readyz',
+  // The check has no credentials, so a server with `--anonymous-auth=false` refuses it.
+  statuses: [200, 401],
   interval: 5 * SECOND,
   downInterval: SECOND,
   timeout: 3 * SECOND,

@@ -1,8 +1,20 @@
 import { ClusterDefaults } from '../../api/ports.ts';
+import type { Settings } from '../../client/command-line/settings.ts';
 import { DurationError, parseDuration } from '../../lib/duration.ts';
 import { isObject } from '../../lib/json.ts';
 import { readYaml } from '../../lib/read-yaml.ts';
 import { SECOND, type Disk, type Micros } from '../../sim/env.ts';
+
+export const SETTINGS: Settings = {
+  component: 'kube-proxy',
+  flags: 'config hostname-override v=0',
+  fields: `
+    clientConnection.kubeconfig:file clusterCIDR:cidr iptables.minSyncPeriod iptables.syncPeriod
+
+    bindAddress=0.0.0.0 bindAddressHardFail=false detectLocalMode=ClusterCIDR enableProfiling=false featureGates=
+    healthzBindAddress=0.0.0.0:10256 iptables.localhostNodePorts=true iptables.masqueradeAll=false
+    iptables.masqueradeBit=14 metricsBindAddress=127.0.0.1:10249 mode=iptables`,
+};
 
 /** The fields of a KubeProxyConfiguration that have an effect here. */
 export interface Config {

@@ -1,14 +1,16 @@
 import { ClusterDefaults } from '../../api/ports.ts';
 import { TAINT_TO_BE_DELETED } from '../../api/taints.ts';
 import type { Node } from '../../api/types.gen.ts';
+import { checked } from '../../client/command-line/checked.ts';
 import { clientWithConfig } from '../../client/component-client.ts';
 import { createInformer } from '../../client/create-informer.ts';
 import { createInformers } from '../../client/informers.ts';
 import { EndpointSlices, Nodes, Services } from '../../client/resources.ts';
 import { logError, logInfo } from '../../client/klog.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
-import { MINUTE, SECOND, type Micros, type Program } from '../../sim/env.ts';
-import { readConfig } from './config.ts';
+import { readYaml } from '../../lib/read-yaml.ts';
+import { MINUTE, SECOND, type Env, type Micros } from '../../sim/env.ts';
+import { readConfig, SETTINGS } from './config.ts';
 import { CANARY, changesOf, ruleSet, type RuleSet } from './rules.ts';
 import { HealthChecks } from './health-checks.ts';
 import { servicePorts } from './service-ports.ts';
@@ -22,9 +24,11 @@ const FULL_SYNC_PERIOD: Micros = 60 * MINUTE;
 
 /**
  * Writes the node's network rules for Services. Models pkg/proxy/iptables. It writes changes at most once a second, and all rules at its
- * start, every hour, and within 30 s after somebody removed its chains. Flags: --config, --hostname-override.
+ * start, every hour, and within 30 s after somebody removed its chains.
  */
-export const kubeProxy: Program = (env) => {
+export const kubeProxy = checked(SETTINGS, start, readYaml);
+
+function start(env: Env): void {
   const flags = parseFlags(argvOf(env.args));
   const node = flags.get('hostname-override') ?? env.host;
   const config = readConfig(env.disk, flags.get('config') ?? '');
@@ -151,7 +155,7 @@ export const kubeProxy: Program = (env) => {
     });
     monitor();
   });
-};
+}
 
 function changedPorts(before: RuleSet | undefined, now: RuleSet): ReadonlySet<string> {
   const changed = new Set<string>();

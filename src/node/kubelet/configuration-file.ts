@@ -5,7 +5,7 @@ import { readYaml } from '../../lib/read-yaml.ts';
 import type { Disk } from '../../sim/env.ts';
 
 /** The file's fields and the flags that do the same. Upstream has no flag for some of them. */
-const FLAGS: readonly (readonly [field: string, flag: string])[] = [
+export const FLAGS_OF_FIELDS: readonly (readonly [field: string, flag: string])[] = [
   ['allowedUnsafeSysctls', 'allowed-unsafe-sysctls'],
   ['authentication.anonymous.enabled', 'anonymous-auth'],
   ['authentication.x509.clientCAFile', 'client-ca-file'],
@@ -27,6 +27,7 @@ const FLAGS: readonly (readonly [field: string, flag: string])[] = [
   ['maxParallelImagePulls', 'max-parallel-image-pulls'],
   ['maxPods', 'max-pods'],
   ['podsPerCore', 'pods-per-core'],
+  ['registerNode', 'register-node'],
   ['registryBurst', 'registry-burst'],
   ['registryPullQPS', 'registry-qps'],
   ['serializeImagePulls', 'serialize-image-pulls'],
@@ -50,9 +51,10 @@ export function withConfigurationFile(disk: Pick<Disk, 'read'>, flags: Flags): F
   if (path === undefined) return flags;
   const config = read(disk, path);
   const values = new Map<string, readonly string[]>();
-  for (const [field, flag] of FLAGS) {
+  for (const [field, flag] of FLAGS_OF_FIELDS) {
     const value = field.split('.').reduce<unknown>((at, name) => (isObject(at) ? at[name] : undefined), config);
-    if (value !== undefined && flags.get(flag) === undefined)
+    // A duration of zero means the default. kubeadm writes many of them.
+    if (value !== undefined && value !== null && value !== '0s' && flags.get(flag) === undefined)
       values.set(
         flag,
         Array.isArray(value) ? value.map(String) : isObject(value) ? pairsOf(value, '=') : [String(value)],

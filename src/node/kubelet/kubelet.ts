@@ -13,10 +13,12 @@ import { ConfigMaps, Nodes, Pods, Secrets, Services, type Resource } from '../..
 import type { Client } from '../../client/client.ts';
 import { deepEqual } from '../../lib/json.ts';
 import { formatTime } from '../../lib/time.ts';
-import { SECOND, type Env, type Micros, type Program, type TableChanges } from '../../sim/env.ts';
+import { SECOND, type Env, type Micros, type TableChanges } from '../../sim/env.ts';
 import { admit, admitSysctls } from './admission.ts';
 import { Allocations } from './allocation.ts';
 import { BackOff } from './back-off.ts';
+import { checked } from '../../client/command-line/checked.ts';
+import { readYaml } from '../../lib/read-yaml.ts';
 import { keepCertificate } from './certificates/keep.ts';
 import { parseConfig, type KubeletConfig } from './config.ts';
 import { ConfigurationError } from './configuration-file.ts';
@@ -38,6 +40,7 @@ import { PodStore } from './pod-store.ts';
 import { PodWorkers } from './pod-workers.ts';
 import { Probes } from './probes.ts';
 import { serveKubelet } from './server/server.ts';
+import { SETTINGS } from './settings.ts';
 import { StaticPods } from './static-pods.ts';
 import { StatusManager } from './status-manager.ts';
 import { podHandlers } from './sync-pod.ts';
@@ -45,12 +48,10 @@ import { podHandlers } from './sync-pod.ts';
 /** `kubeAPIQPS` and `kubeAPIBurst`; events have as much again. */
 const LIMITS: Limits = { qps: 50, burst: 100 };
 
-/**
- * The node agent. `argv` contains upstream's flags: --hostname-override (or --node-name), --node-ip, --kubeconfig, --pod-manifest-path,
- * --node-labels, --register-with-taints, --register-node, --cluster-dns, --cluster-domain, --max-pods, and the values that cAdvisor would
- * measure: --capacity-cpu, --capacity-memory, --capacity-ephemeral-storage.
- */
-export const kubelet: Program = (env) => {
+/** The node agent. `argv` contains upstream's flags (settings.ts), and the values that cAdvisor would measure: `--capacity-cpu` and others. */
+export const kubelet = checked(SETTINGS, start, readYaml);
+
+function start(env: Env): void {
   const config = configOf(env);
   if (config === undefined) return env.exit(1);
   logInfo(env, 'server.go:525', 'Kubelet version', { kubeletVersion: ClusterDefaults.kubernetesVersion });
@@ -59,7 +60,7 @@ export const kubelet: Program = (env) => {
     const { bootstrap } = await env.load(() => import('./certificates/bootstrap.ts'));
     if (await bootstrap(env, config)) run(env, config);
   });
-};
+}
 
 /** Undefined: the kubelet cannot start with this configuration. */
 function configOf(env: Env): KubeletConfig | undefined {

@@ -4,11 +4,12 @@ import { sortedStrings } from '../../../lib/order.ts';
 import type { Address, Env } from '../../../sim/env.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Restored } from '../raft/types.ts';
+import { forceNewCluster } from './force-new-cluster.ts';
 import { parseWelcome, type ClusterInfo, type Hello } from './greeting.ts';
 import { identify } from './identity.ts';
 import { log } from './log.ts';
 import { addressOf, type EtcdOptions } from './options.ts';
-import { Storage } from './storage.ts';
+import { Storage, type Metadata } from './storage.ts';
 import { clientTls, type Identity } from './tls.ts';
 
 const ASK_TIMEOUT = SECOND;
@@ -22,6 +23,8 @@ export interface Bootstrapped {
   readonly initial: readonly Member[];
   /** Addresses of existing members for a new one. */
   readonly remotes: readonly Member[];
+  /** The member has removed the others without their consent. */
+  readonly forced?: boolean;
 }
 
 /** etcd cannot start for this reason. */
@@ -33,6 +36,7 @@ export async function bootstrap(env: Env, options: EtcdOptions, identity: Identi
   const storage = new Storage(env.disk, options.dataDir);
   const restored = storage.load((message, fields) => log(env, 'info', 'wal/repair.go:39', message, fields));
   const { owner } = storage;
+  if (owner !== undefined && options.forceNewCluster) return forced(env, owner, storage, restored);
   if (owner !== undefined) return { ...owner, storage, restored, initial: [], remotes: [] };
   if (!options.initialCluster.has(options.name))
     throw new BootstrapError(`couldn't find local name "${options.name}" in the initial cluster configuration`);
@@ -40,6 +44,22 @@ export async function bootstrap(env: Env, options: EtcdOptions, identity: Identi
   if (!storage.create({ memberId: found.memberId, clusterId: found.clusterId }))
     throw new BootstrapError(`write ${storage.walPath}: no space left on device`);
   return { ...found, storage, restored };
+}
+
+async function forced(env: Env, owner: Metadata, storage: Storage, before: Restored): Promise<Bootstrapped> {
+  const { added, ...restored } = forceNewCluster(before, owner.memberId);
+  if (!storage.save(restored.hardState, added))
+    throw new BootstrapError(`write ${storage.walPath}: no space left on device`);
+  const durable = env.deferred<void>();
+  env.disk.fsync(() => durable.resolve());
+  await durable.promise;
+  log(env, 'info', 'etcdserver/bootstrap.go:591', 'forcing restart member', {
+    'cluster-id': owner.clusterId,
+    'local-member-id': owner.memberId,
+    'wal-commit-index': before.hardState.commit,
+    'commit-index': restored.hardState.commit,
+  });
+  return { ...owner, storage, restored, initial: [], remotes: [], forced: added.length > 0 };
 }
 
 type Found = Pick<Bootstrapped, 'memberId' | 'clusterId' | 'initial' | 'remotes'>;

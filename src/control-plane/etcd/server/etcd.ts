@@ -1,7 +1,8 @@
 // One member of etcd, which stores the cluster's state. options.ts has its flags.
 import { ClusterDefaults } from '../../../api/ports.ts';
+import { checked } from '../../../client/command-line/checked.ts';
 import { formatDuration } from '../../../lib/duration.ts';
-import type { Env, Program } from '../../../sim/env.ts';
+import type { Env } from '../../../sim/env.ts';
 import { serveHttp } from '../../../sim/http-server.ts';
 import { serveClients } from './api.ts';
 import { bootstrap, BootstrapError, type Bootstrapped } from './bootstrap.ts';
@@ -9,11 +10,13 @@ import { EtcdServer } from './etcd-server.ts';
 import { LeaseApi } from './lease-api.ts';
 import { log, type Fields } from './log.ts';
 import { parseOptions, type EtcdOptions } from './options.ts';
+import { reportVariables, SETTINGS } from './settings.ts';
 import { loadIdentity, serverTls, type Identity } from './tls.ts';
 import { WalError } from './wal.ts';
 import { WatchStreams } from './watch-stream.ts';
 
-export const etcd: Program = (env) => {
+export const etcd = checked(SETTINGS, (env) => {
+  reportVariables(env);
   const options = parseOptions(env.args);
   log(env, 'info', 'embed/etcd.go:323', 'starting an etcd server', startFields(options));
   const identities = identitiesOf(env, options);
@@ -32,7 +35,7 @@ export const etcd: Program = (env) => {
     serve(env, options, server, identities.client);
     server.start();
   });
-};
+});
 
 function startFields(options: EtcdOptions): Fields {
   return {

@@ -17,6 +17,8 @@ export interface EtcdOptions {
   /** Peer URL by name of every member. */
   readonly initialCluster: ReadonlyMap<string, string>;
   readonly initialClusterState: 'new' | 'existing';
+  /** The member removes all others from the cluster at its start. */
+  readonly forceNewCluster: boolean;
   readonly clusterToken: string;
   readonly strictReconfigCheck: boolean;
   readonly maxLearners: number;
@@ -52,7 +54,7 @@ export function parseOptions(args: JsonObject): EtcdOptions {
   const words = Array.isArray(argv)
     ? argv.map(String)
     : Object.entries(args).map(([name, value]) => `--${name}=${String(value)}`);
-  const given = parseFlags(joined(words));
+  const given = parseFlags(words);
   const name = given.get('name') ?? 'default';
   const ownPeer = given.get('initial-advertise-peer-urls') ?? PEER_URL;
   const defaults = {
@@ -81,6 +83,7 @@ export function parseOptions(args: JsonObject): EtcdOptions {
       flags.get('advertise-client-urls') === undefined ? clientUrls : flags.list('advertise-client-urls'),
     initialCluster: new Map(members),
     initialClusterState: flags.get('initial-cluster-state') === 'existing' ? 'existing' : 'new',
+    forceNewCluster: flags.bool('force-new-cluster', false),
     clusterToken: flags.get('initial-cluster-token') ?? 'etcd-cluster',
     strictReconfigCheck: flags.bool('strict-reconfig-check', true),
     maxLearners: flags.int('max-learners', 1),
@@ -97,17 +100,6 @@ export function parseOptions(args: JsonObject): EtcdOptions {
     maxRequestBytes: flags.int('max-request-bytes', 1.5 * 1024 * 1024),
     preVote: flags.bool('pre-vote', true),
   };
-}
-
-/** `--name value` → `--name=value` */
-function joined(words: readonly string[]): readonly string[] {
-  const result: string[] = [];
-  for (const word of words) {
-    const last = result.at(-1) ?? '';
-    if (!word.startsWith('-') && /^--?[^=]+$/.test(last)) result[result.length - 1] = `${last}=${word}`;
-    else result.push(word);
-  }
-  return result;
 }
 
 /** 0 means the default, a negative number no limit. */

@@ -78,7 +78,7 @@ export class RaftNode {
     this.clusterId = from.clusterId;
     this.storage = from.storage;
     this.trace = new RaftTrace(env, options, this.id, (id) => machine.membership.get(id));
-    this.trace.start(from.clusterId);
+    this.trace.start(from.clusterId, from.forced === true);
     const { restored } = from;
     this.snapshotIndex = restored.snapshot?.index ?? 0;
     if (restored.snapshot !== undefined) machine.restore(restored.snapshot);

@@ -42,8 +42,8 @@ export class RaftTrace {
     return this.#options.name;
   }
 
-  start(cluster: string): void {
-    this.#env.trace({ type: 'etcd.start', member: this.#member, id: this.#id, cluster });
+  start(cluster: string, forced: boolean): void {
+    this.#env.trace({ type: 'etcd.start', member: this.#member, id: this.#id, cluster, ...(forced && { forced }) });
   }
 
   observe(event: RaftEvent): void {

@@ -17,6 +17,8 @@ export interface PodSecurityConfiguration {
 
 export interface AdmissionConfiguration {
   readonly podSecurity: PodSecurityConfiguration;
+  /** The other plugins that the file configures. */
+  readonly ignored?: readonly string[];
 }
 
 const NO_EXEMPTIONS = { usernames: [], runtimeClasses: [], namespaces: [] };
@@ -53,5 +55,6 @@ export async function readAdmissionConfiguration(env: Env, path: string): Promis
   const { defaults = {}, exemptions = {} } = (value ?? {}) as PodSecurityFile;
   const { policy, errors } = readPolicy(defaults, NO_POLICY, (key) => `defaults.${key}`);
   if (errors.length > 0) return errors.map(({ field, message }) => `${field}: ${message}`).join(', ');
-  return { podSecurity: { defaults: policy, exemptions: { ...NO_EXEMPTIONS, ...exemptions } } };
+  const ignored = plugins.map(({ name }) => name).filter((name) => name !== 'PodSecurity');
+  return { podSecurity: { defaults: policy, exemptions: { ...NO_EXEMPTIONS, ...exemptions } }, ignored };
 }

@@ -5,12 +5,9 @@ import { POD } from '../../../api/kinds/index.ts';
 import { TAINT_NOT_READY, TAINT_UNREACHABLE } from '../../../api/taints.ts';
 import { asPod } from '../resources/pod.ts';
 
-/** `--default-not-ready-toleration-seconds` and `--default-unreachable-toleration-seconds` */
-const SECONDS = 300;
-
 export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',
-  admit(_server, { operation, kind, subresource }, object) {
+  admit({ options }, { operation, kind, subresource }, object) {
     if (kind !== POD || subresource !== '' || (operation !== 'CREATE' && operation !== 'UPDATE')) return object;
     const pod = asPod(object);
     const tolerations = pod.spec?.tolerations ?? [];
@@ -18,7 +15,13 @@ export const defaultTolerationSeconds: AdmissionPlugin = {
       (key) => !tolerations.some((each) => covers(each, key)),
     );
     if (missing.length === 0 || pod.spec === undefined) return object;
-    const added = missing.map((key) => ({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: SECONDS }));
+    const { notReady, unreachable } = options.tolerationSeconds;
+    const added = missing.map((key) => ({
+      key,
+      operator: 'Exists',
+      effect: 'NoExecute',
+      tolerationSeconds: key === TAINT_NOT_READY ? notReady : unreachable,
+    }));
     return { ...pod, spec: { ...pod.spec, tolerations: [...tolerations, ...added] } };
   },
 };

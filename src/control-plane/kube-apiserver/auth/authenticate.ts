@@ -14,7 +14,7 @@ type Found = Pick<User, 'name' | 'groups' | 'uid' | 'extra'> | undefined;
 
 /**
  * Asks each kind of credentials in turn; the first valid ones decide. Credentials of which none is valid are refused,
- * a request without any is anonymous. Models authentication/request/union and pkg/kubeapiserver/authenticator.
+ * a request without any is anonymous if the server allows that. Models authentication/request/union and pkg/kubeapiserver/authenticator.
  */
 export class Authenticator {
   readonly #clients: ClientCertificates;
@@ -49,7 +49,7 @@ export class Authenticator {
         refused = true;
       }
     }
-    return refused ? undefined : ANONYMOUS;
+    return refused || server.options.anonymous !== 'allowed' ? undefined : ANONYMOUS;
   }
 
   /** Models authentication/request/headerrequest: a proxy with a certificate of its own authority names the user. */

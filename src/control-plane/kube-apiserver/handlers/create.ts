@@ -17,6 +17,7 @@ import { writeOptions } from '../request-options.ts';
 import { withMetadata } from '../storage/objects.ts';
 import { newUid } from '../uid.ts';
 import { respondForm } from './read.ts';
+import { validatePrivileged } from './privileged.ts';
 
 export type ManagedFields = NonNullable<KubeObject['metadata']['managedFields']>;
 
@@ -111,7 +112,7 @@ async function createNamed(
   const { kind, rules } = resource;
   const plain = prepareForCreate(kind, object);
   const prepared = rules.stamp?.(plain, formatTime(server.env.now()), attributes.user) ?? plain;
-  reject(validateCreate(kind, prepared));
+  reject(validateCreate(kind, prepared) ?? validatePrivileged(server, kind, prepared));
   const reservation = await rules.reserveForCreate?.(server, prepared, dryRun);
   const complete = reservation?.object ?? prepared;
   try {

@@ -23,6 +23,7 @@ import type { ManagedFields } from './create.ts';
 import { inNamespace, reject } from './create.ts';
 import { respondForm } from './read.ts';
 import { rulesOfUpdate } from './update-rules.ts';
+import { validatePrivileged } from './privileged.ts';
 
 export interface UpdatePlan {
   readonly namespace: string;
@@ -176,6 +177,7 @@ class Update {
     const prepared = this.#prepare(admitted, current);
     const complete = await this.#reserve(prepared, current);
     reject(rulesOfUpdate(this.#plan.subresource).validate(kind, complete, current));
+    if (this.#plan.subresource !== 'status') reject(validatePrivileged(this.#server, kind, complete));
     if (specChanged(complete, current)) this.#warn(complete);
     await checkAdmission(this.#server, this.#attributes('UPDATE'), complete, current);
     if (this.#nothingKeeps(complete, current))
@@ -202,7 +204,7 @@ class Update {
       resourceVersion: undefined,
     });
     const prepared = prepareForCreate(kind, identified);
-    reject(validateCreate(kind, prepared));
+    reject(validateCreate(kind, prepared) ?? validatePrivileged(this.#server, kind, prepared));
     this.reservation = await this.#resource.rules.reserveForCreate?.(this.#server, prepared, this.#plan.dryRun);
     const complete = this.reservation?.object ?? prepared;
     this.#warn(complete);

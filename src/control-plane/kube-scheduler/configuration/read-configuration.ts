@@ -1,4 +1,5 @@
 // The scheduler loads this file only with the flag --config, because it needs the YAML parser.
+import type { Flags } from '../../../lib/flags.ts';
 import { isObject } from '../../../lib/json.ts';
 import { readYaml } from '../../../lib/read-yaml.ts';
 import type { Disk } from '../../../sim/env.ts';
@@ -18,9 +19,7 @@ const ARGUMENTS: Readonly<Record<string, readonly string[]>> = {
 
 /** Reads the profiles of a KubeSchedulerConfiguration. Throws a ProfileError with upstream's text. */
 export function readConfiguration(disk: Disk, path: string): readonly Profile[] {
-  const text = disk.read(path);
-  if (text === undefined) throw new ProfileError(`open ${path}: no such file or directory`);
-  const config = parsed(text);
+  const config = parsed(disk, path);
   if (config['apiVersion'] !== VERSION || config['kind'] !== 'KubeSchedulerConfiguration')
     throw new ProfileError(
       `no kind "${String(config['kind'])}" is registered for version "${String(config['apiVersion'])}" in scheme "pkg/scheduler/apis/config/scheme/scheme.go:30"`,
@@ -33,7 +32,35 @@ export function readConfiguration(disk: Disk, path: string): readonly Profile[] 
   return profiles.length === 0 ? [DEFAULT_PROFILE] : profiles;
 }
 
-function parsed(text: string): PluginArgs {
+/** Fields of the file, and the flags that do the same. */
+const FLAGS = [
+  ['clientConnection', 'burst', 'kube-api-burst'],
+  ['clientConnection', 'kubeconfig', 'kubeconfig'],
+  ['clientConnection', 'qps', 'kube-api-qps'],
+  ['leaderElection', 'leaderElect', 'leader-elect'],
+  ['leaderElection', 'leaseDuration', 'leader-elect-lease-duration'],
+  ['leaderElection', 'renewDeadline', 'leader-elect-renew-deadline'],
+  ['leaderElection', 'resourceName', 'leader-elect-resource-name'],
+  ['leaderElection', 'resourceNamespace', 'leader-elect-resource-namespace'],
+  ['leaderElection', 'retryPeriod', 'leader-elect-retry-period'],
+] as const;
+
+/** Adds the file's values to the flags. The file decides about the connection, and the flags about the election, as in upstream. */
+export function withConfiguration(flags: Flags, disk: Disk, path: string): Flags {
+  const config = parsed(disk, path);
+  const values = new Map<string, readonly string[]>();
+  for (const [section, field, flag] of FLAGS) {
+    const part = config[section];
+    const value = String((isObject(part) ? part[field] : undefined) ?? '');
+    if (['', '0', '0s'].includes(value)) continue;
+    if (section === 'clientConnection' || flags.get(flag) === undefined) values.set(flag, [value]);
+  }
+  return flags.with(values);
+}
+
+function parsed(disk: Disk, path: string): PluginArgs {
+  const text = disk.read(path);
+  if (text === undefined) throw new ProfileError(`open ${path}: no such file or directory`);
   let value: unknown;
   try {
     value = readYaml(text);

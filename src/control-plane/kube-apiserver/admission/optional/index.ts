@@ -39,3 +39,9 @@ export function choosePlugins(
   ];
   return sortBy(all, ({ name }) => ADMISSION_PLUGIN_NAMES.indexOf(name));
 }
+
+/** The enabled plugins that Kubarium lacks. AlwaysAdmit does nothing in upstream either. */
+export function ignoredPlugins(enabled: readonly string[]): readonly string[] {
+  const simulated = ['AlwaysAdmit', ...[...ADMISSION_PLUGINS, ...OPTIONAL].map(({ name }) => name)];
+  return enabled.filter((name) => !simulated.includes(name));
+}
