@@ -80,3 +80,19 @@ export async function boxOf(locator: Locator): Promise<Box> {
   if (box === null) throw new Error('it is not on the page');
   return box;
 }
+
+/** The controls around the map that are smaller than so many pixels. The marks of the map follow its zoom. */
+export function smallTargets(page: Page, pixels: number): Promise<string[]> {
+  return page.evaluate((least) => {
+    const controls = [
+      ...document.querySelectorAll('button, select, input, summary, tr[aria-selected], tr[aria-current]'),
+    ];
+    return controls
+      .filter((one) => one.checkVisibility() && one.closest('[data-target], .xterm, .monaco-editor') === null)
+      .filter((one) => {
+        const { width, height } = (one.closest('label') ?? one).getBoundingClientRect();
+        return Math.min(width, height) < least - 0.5;
+      })
+      .map((one) => one.outerHTML.slice(0, 120));
+  }, pixels);
+}

@@ -63,7 +63,8 @@ test('a heal says what is true now, and what is still broken', async () => {
 test('a heal also repairs a fault that the page does not show yet', async () => {
   await page.evaluate(async () => {
     await window.kubarium.session()?.input({ kind: 'fault', command: 'power-off worker-2' });
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'h', bubbles: true }));
+    // Any other key ends the wait for a word.
+    for (const key of ['h', 'Tab']) document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
   });
   await expect(toast('worker-2 is powered on again. Everything is healed.')).toBeVisible();
   await page.keyboard.press('h');
@@ -97,8 +98,10 @@ test('the terminal lists the faults with the same words, and the page says what 
     await page.locator('.xterm:visible').click();
     await page.keyboard.type(`${line}\n`);
   };
+  await page.getByRole('button', { name: 'Enlarge the terminal' }).click();
   await type('fault');
   for (const label of ['Power off', 'Cut network', 'Slow disk']) await expect(cluster.terminal).toContainText(label);
+  await page.getByRole('button', { name: 'Shrink the terminal' }).click();
   await type('clear');
   await type('fault burn cp-1');
   await expect(cluster.terminal).toContainText('unknown fault "burn"');

@@ -1,7 +1,7 @@
 // The page's frame at every size, on one page that stays open from test to test.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, openCluster, run, RUNNING_PODS, type ClusterPage } from './cluster-page.ts';
+import { boxOf, openCluster, run, RUNNING_PODS, smallTargets, type ClusterPage } from './cluster-page.ts';
 
 test.describe.configure({ mode: 'serial' });
 
@@ -87,7 +87,7 @@ test('one key and one button show the map alone; a fault, the selection and the 
 
 test('the etcd log hides lease renewals, and one click finds your last write', async () => {
   const log = page.getByRole('region', { name: 'etcd log' });
-  const renewal = log.getByRole('row').filter({ hasText: /leases\/kube-/ });
+  const renewal = log.getByRole('row').filter({ hasText: /Lease .* renewed/ });
   await run(cluster, 'kubectl create deployment many --image=nginx --replicas=12');
   // By then its pods have written more than the log shows.
   await expect(page.locator(RUNNING_PODS)).toHaveCount(12);
@@ -102,7 +102,11 @@ test('the etcd log hides lease renewals, and one click finds your last write', a
   await expect.poll(() => log.getByRole('row').count()).toBeGreaterThan(inView);
   await page.getByRole('button', { name: 'Your last write' }).click();
   await expect(own).toBeInViewport();
-  await expect(own).toContainText('deployments/default/many');
+  await expect(own).toContainText('Deployment many created by you');
+  const note = page.getByText('Your last command wrote nothing');
+  await expect(note).toHaveCount(0);
+  await run(cluster, 'kubectl create deployment many --image=nginx');
+  await expect(note).toBeVisible();
   await page.getByRole('checkbox', { name: 'Lease renewals' }).uncheck();
   await page.getByRole('button', { name: 'Your last write' }).click();
 });
@@ -122,6 +126,27 @@ test('events and beliefs are readable at 1280, with names instead of ids', async
   await page.getByRole('tablist', { name: 'records' }).getByRole('tab', { name: 'etcd log' }).click();
 });
 
+test('the timeline is one line with flags, and expands to all lanes', async () => {
+  const timeline = page.getByRole('region', { name: 'timeline' });
+  await expect(timeline.locator('[data-kind="fault"]')).toHaveCount(1);
+  await expect(timeline.getByText('elections')).toHaveCount(0);
+  await timeline.getByRole('button', { name: 'All lanes' }).click();
+  await expect(timeline.getByText('elections')).toBeVisible();
+  await timeline.getByRole('button', { name: 'One line' }).click();
+  expect((await boxOf(timeline)).height).toBeLessThan(40);
+});
+
+test('the editor fills the window, and Escape gives the map back', async () => {
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.getByRole('button', { name: 'Enlarge the editor' }).click();
+  const editor = page.locator('.monaco-editor').first();
+  await expect.poll(async () => (await boxOf(editor)).height).toBeGreaterThan(600);
+  expect(await width(editor)).toBe(1280);
+  await page.keyboard.press('Escape');
+  await expect.poll(() => width(editor)).toBeLessThan(700);
+  await page.getByRole('tab', { name: 'Terminal 1' }).click();
+});
+
 /** The last two are 1280×720 and 1024×768 at 150 % zoom. */
 const SIZES = ['1024x768', '1280x720', '1920x1080', '853x480', '683x512', '390x844'];
 
@@ -135,6 +160,7 @@ for (const theme of ['light', 'dark'])
       await expect.poll(() => cutAt(page), { message: size }).toEqual([]);
     }
     await page.setViewportSize({ width: 1280, height: 720 });
+    expect(await smallTargets(page, 24)).toEqual([]);
     // Separators lie between the landmarks.
     const axe = new AxeBuilder({ page }).exclude('.xterm').exclude('.monaco-editor').exclude('[role=separator]');
     const { violations } = await axe.analyze();

@@ -114,7 +114,7 @@ test.describe('a highly available cluster', () => {
   test('a recording of all this and of six faults at arbitrary times replays in Node to the same hash', async () => {
     const { page } = cluster;
     // The API server's worker fetches these texts at first use. This must not change the run.
-    await run(cluster, 'kubectl explain deployment.spec.strategy.type');
+    await run(cluster, 'kubectl explain deployment.spec.strategy.type | grep enum');
     await expect(cluster.terminal).toContainText('Possible enum values:');
     await sixFaults(cluster);
     await page.getByRole('radio', { name: '10×', exact: true }).click();

@@ -68,6 +68,8 @@ test('the past refuses faults and workloads; a typed command goes back to the pr
   await expect(page.getByText('To change the cluster, go back to now first')).toHaveCount(2);
   await page.keyboard.press('1');
   await page.keyboard.press('h');
+  // Any other key ends the wait for a word.
+  await page.keyboard.press('Tab');
   expect((await recordingOf(page)).inputs).toEqual(inputs);
 
   await run(cluster, 'echo from the present');
@@ -102,7 +104,7 @@ test('the keyboard leaves terminal and editor with Escape, and reaches the etcd 
   await expect(page.getByRole('region', { name: 'etcd log' })).toBeFocused();
   await page.keyboard.press('`');
   await page.keyboard.press('Shift+Tab');
-  await expect(page.getByRole('button', { name: 'New terminal' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Enlarge the terminal' })).toBeFocused();
   await page.getByRole('tab', { name: 'Editor' }).click();
   await page.getByLabel('manifest').first().focus();
   await page.keyboard.press('Escape');

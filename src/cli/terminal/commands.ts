@@ -105,14 +105,13 @@ function tool(name: keyof typeof TOOLS): Command {
   return lateCommand(async () => (await import('./tools.ts')).TOOLS[name]);
 }
 
-/** It fits into the page's terminal on a small screen. */
-const HELP = `  kubectl create deployment web --image=nginx   run a web server
-  kubectl scale deployment web --replicas=3     run three copies of it
-  kubectl get pods -o wide                      see on which machine each copy runs
-  fault power-off worker-1                      break something, and watch the map
-  fault heal all                                repair everything
-This laptop also has ssh, etcdctl, minikube, docker, git, scp, curl, jq, watch,
-cloud (rents machines) and visit (lets somebody on the internet open an address).
+/** It fits into the page's terminal on a small screen. The palette and the samples use other names. */
+const HELP = `  kubectl create deployment my-app --image=nginx   run a web server
+  kubectl scale deployment my-app --replicas=3     run three copies of it
+  kubectl get pods -o wide                         see where each copy runs
+  fault power-off worker-1                         break something, and watch the map
+  fault heal all                                   repair everything
+More: visit (open an address), cloud, ssh, etcdctl, minikube, docker, git, curl, jq
 `;
 
 /** Opens a file in the page's editor. */

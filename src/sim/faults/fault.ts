@@ -67,7 +67,9 @@ export class UsageError extends Error {
 export function hostNamed<H extends SceneHost>(scene: { readonly hosts: ReadonlyMap<string, H> }, name: string): H {
   const host = scene.hosts.get(name);
   if (host !== undefined) return host;
-  throw new UsageError(`unknown machine "${name}"; there are: ${[...scene.hosts.keys()].join(', ')}`);
+  // The host of outside clients has another name on the map.
+  const names = [...scene.hosts.keys()].filter((host) => host !== 'door');
+  throw new UsageError(`unknown machine "${name}"; there are: ${names.join(', ')}`);
 }
 
 /** A machine that has power. */

@@ -1,42 +1,96 @@
 import { useEffect } from 'react';
 import { FAULTS } from '../graph/faults/fault-kinds.ts';
-import { WORKLOADS } from '../graph/apps/workloads.ts';
+import { commandsOf, WORKLOADS } from '../graph/apps/workloads.ts';
 import { moveCamera } from '../panels/map/camera.ts';
 import { showBelief, showNextBelief } from '../panels/map/show-belief.ts';
-import { applyFault, armFault, keyboardTarget } from '../panels/palette/fault-drag.ts';
+import { applyFault, armFault, disarm, keyboardTarget } from '../panels/palette/fault-drag.ts';
 import type { Run } from '../session/run.ts';
 import { useRun } from '../session/use-run.ts';
 import { enterTerminal, runInTerminal } from '../session/terminal-lines.ts';
 import { isPast } from '../stores/trace-store.ts';
 import { closeInspector } from './frame/close-inspector.tsx';
 import { toggleAlone } from './frame/frame-store.ts';
+import { typingOf } from './page-typing.ts';
+import type { Meaning, Typing } from './typing.ts';
 
-/** Every drag and every button of the bar has a key. Text fields keep their own keys. */
+const TEXT_FIELDS = 'input:not([type="checkbox"]), textarea, [contenteditable], dialog, .xterm, .monaco-editor';
+const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsLock']);
+
+const isIn = ({ target }: Event, selector: string): boolean =>
+  target instanceof Element && target.closest(selector) !== null;
+const isChord = (event: KeyboardEvent): boolean => event.ctrlKey || event.metaKey || event.altKey;
+
+/** Every drag and every button of the bar has a key. Text fields keep their own keys, and typed words go to the terminal. */
 export function useKeys(): void {
   const run = useRun();
   useEffect(() => {
-    const press = (event: KeyboardEvent): void => {
-      if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
-      if (act(run, event)) event.preventDefault();
+    const typing = typingOf(run);
+    const end = (): void => typing.end();
+    const read = (event: KeyboardEvent): void => {
+      if (MODIFIERS.has(event.key)) return;
+      if (isChord(event) || isIn(event, TEXT_FIELDS)) return end();
+      const meaning = meaningOf(event);
+      const isHeldDown = event.repeat && (meaning === 'fault' || meaning === 'other');
+      if (!isHeldDown && !typing.takes(event.key, meaning, event.timeStamp)) return;
+      event.preventDefault();
+      event.stopPropagation();
     };
+    const press = (event: KeyboardEvent): void => {
+      if (!isChord(event) && !isIn(event, `${TEXT_FIELDS}, select`) && act(run, event)) event.preventDefault();
+    };
+    addEventListener('keydown', read, true);
+    addEventListener('pointerdown', end, true);
     addEventListener('keydown', press);
-    return () => removeEventListener('keydown', press);
+    return () => {
+      removeEventListener('keydown', read, true);
+      removeEventListener('pointerdown', end, true);
+      removeEventListener('keydown', press);
+    };
   }, [run]);
 }
 
-function isTyping(target: EventTarget | null): boolean {
-  return (
-    target instanceof HTMLElement &&
-    target.closest('input, textarea, select, [contenteditable], dialog, .xterm, .monaco-editor') !== null
-  );
+function meaningOf(event: KeyboardEvent): Meaning {
+  // A letter would choose an option, and some options run commands.
+  if (isIn(event, 'select')) return 'none';
+  if (isIn(event, '[data-own-keys]')) return 'list';
+  const key = event.key.toLowerCase();
+  return FAULTS.some((fault) => fault.key === key) ? 'fault' : LETTERS.has(key) ? 'other' : 'none';
 }
 
+/** Any letter can begin a command. So its action waits, or it says how to undo it. */
+const LETTERS = new Map<string, (run: Run, typing: Typing) => void>([
+  ['h', (run, typing) => typing.hold(() => void run.control.fault('heal all'))],
+  ['u', (run, typing) => typing.hold(() => run.view.getState().set({ dialog: 'door' }))],
+  [
+    'b',
+    (run, typing) => {
+      const { belief, believer, selected, tab, set } = run.view.getState();
+      if (belief) set({ belief: false });
+      else showBelief(run);
+      typing.undoWith(() => set({ belief, believer, selected, tab }));
+    },
+  ],
+  [
+    'g',
+    (run, typing) => {
+      const { mode, set } = run.view.getState();
+      set({ mode: mode === 'apps' ? 'machines' : 'apps' });
+      typing.undoWith(() => set({ mode }));
+    },
+  ],
+  [
+    'm',
+    (_, typing) => {
+      toggleAlone();
+      typing.undoWith(toggleAlone);
+    },
+  ],
+]);
+
 function act(run: Run, event: KeyboardEvent): boolean {
-  const { set } = run.view.getState();
-  const onButton = event.target instanceof HTMLElement && event.target.closest('button') !== null;
   switch (event.key) {
     case ' ':
-      if (onButton) return false;
+      if (isIn(event, 'button, summary, input')) return false;
       run.playhead.toggle();
       return true;
     case '.':
@@ -50,9 +104,6 @@ function act(run: Run, event: KeyboardEvent): boolean {
       return true;
     case 'Enter':
       return enter(run, event);
-    case 'h':
-      void run.control.fault('heal all');
-      return true;
     case '0':
       moveCamera('fit');
       return true;
@@ -60,21 +111,8 @@ function act(run: Run, event: KeyboardEvent): boolean {
     case '-':
       moveCamera(event.key === '+' ? 'in' : 'out');
       return true;
-    case 'b':
-      if (run.view.getState().belief) set({ belief: false });
-      else showBelief(run);
-      return true;
-    case 'g':
-      set({ mode: run.view.getState().mode === 'apps' ? 'machines' : 'apps' });
-      return true;
     case '`':
       return enterTerminal();
-    case 'm':
-      toggleAlone();
-      return true;
-    case 'u':
-      set({ dialog: 'door' });
-      return true;
     case '[':
     case ']':
       showNextBelief(run, event.key === ']' ? 1 : -1);
@@ -86,8 +124,8 @@ function act(run: Run, event: KeyboardEvent): boolean {
 
 /** Each press undoes one thing: a pane that fills the page, the past, then the selection. */
 function escape(run: Run): void {
-  const { large, set } = run.view.getState();
-  if (large) set({ large: false });
+  const { large, largeLeft, set } = run.view.getState();
+  if (large || largeLeft) set({ large: false, largeLeft: false });
   else if (isPast(run.trace.getState())) run.playhead.backToNow();
   else closeInspector(run);
 }
@@ -97,11 +135,17 @@ function letter(run: Run, key: string): boolean {
   const fault = FAULTS.find((one) => one.key === key.toLowerCase());
   if (fault !== undefined) {
     armFault(run, fault.name);
+    typingOf(run).undoWith(() => disarm(run));
+    return true;
+  }
+  const action = LETTERS.get(key.toLowerCase());
+  if (action !== undefined) {
+    action(run, typingOf(run));
     return true;
   }
   const workload = WORKLOADS.find((one) => one.key === key);
   if (workload === undefined) return false;
-  runInTerminal(run, workload.commands);
+  runInTerminal(run, commandsOf(workload, run.trace.getState().live.model.world));
   return true;
 }
 

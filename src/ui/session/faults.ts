@@ -4,6 +4,7 @@ import type { RunStores } from '../stores/run-state.ts';
 import type { TraceStore } from '../stores/trace-store.ts';
 import { inputs } from './inputs.ts';
 import { messageOf, REPLAYING } from './messages.ts';
+import { shownNames } from '../stores/shown-names.ts';
 
 /** The state of the cluster after a fault, or the reason why nothing happened. */
 export interface FaultResult {
@@ -30,7 +31,10 @@ export async function injectFault({ state, trace }: RunStores, command: string):
 }
 
 export function tellFault({ view }: RunStores, command: string, { text, bad }: FaultResult): void {
-  const shown = bad || command.startsWith('heal') ? text : `${text} (fault ${command})`;
+  const shown =
+    bad || command.startsWith('heal') || shownNames(command) !== command
+      ? shownNames(text)
+      : `${text} (fault ${command})`;
   view.getState().set({ said: text, toast: { text: shown, bad } });
 }
 

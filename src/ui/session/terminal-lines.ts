@@ -4,18 +4,23 @@ import type { Run } from './run.ts';
 /** Types lines into the front terminal, as a person would. They appear on the screen and in the history. */
 export function runInTerminal(run: Run, lines: readonly string[]): void {
   if (refusedInPast(run)) return;
-  const { left, sessions, set } = run.view.getState();
   if (run.state.getState().session === undefined) {
-    set({ toast: { text: 'The cluster is still starting', bad: false } });
+    run.view.getState().set({ toast: { text: 'The cluster is still starting', bad: false } });
     return;
   }
-  set({ large: false });
-  if (left.kind !== 'terminal') {
-    // The lines wait for the terminal that comes to the front.
-    run.terminals.setTypist(undefined);
-    set({ left: { kind: 'terminal', session: sessions[0] ?? 1 } });
-  }
+  // The user wants to see the effect on the map.
+  run.view.getState().set({ largeLeft: false });
+  showTerminal(run);
   run.terminals.type(lines);
+}
+
+/** Brings a terminal to the front. Lines and keys wait for it. */
+export function showTerminal(run: Run): void {
+  const { left, sessions, set } = run.view.getState();
+  set({ large: false });
+  if (left.kind === 'terminal') return;
+  run.terminals.setTypist(undefined);
+  set({ left: { kind: 'terminal', session: sessions[0] ?? 1 } });
 }
 
 /** Gives the keyboard to the front terminal. */

@@ -19,8 +19,12 @@ export interface Answerers {
   cancel?: (session: number) => void;
 }
 
-/** Types lines into a terminal's screen. */
-export type Typist = (lines: readonly string[]) => void;
+/** Types into a terminal's screen. */
+export interface Typist {
+  lines(lines: readonly string[]): void;
+  /** Keys that the user pressed elsewhere. The screen takes the focus for the following ones. */
+  keys(keys: string): void;
+}
 
 const MAX_MISSED = 500;
 
@@ -37,6 +41,7 @@ export class Terminals {
   #recorded = false;
   #typist: Typist | undefined;
   #untyped: readonly string[] = [];
+  #unpressed = '';
 
   constructor(view: ViewStore) {
     this.#view = view;
@@ -60,17 +65,25 @@ export class Terminals {
     this.#answerAll();
   }
 
-  /** The front terminal registers its function for typed lines. */
+  /** The front terminal registers itself. */
   setTypist(typist: Typist | undefined): void {
     this.#typist = typist;
     if (typist !== undefined && this.#untyped.length > 0) this.type([]);
+    if (typist !== undefined && this.#unpressed !== '') this.press('');
+  }
+
+  /** Passes keys to the front terminal, as soon as there is one. */
+  press(keys: string): void {
+    const all = this.#unpressed + keys;
+    this.#unpressed = this.#typist === undefined ? all : '';
+    this.#typist?.keys(all);
   }
 
   /** Types lines into the front terminal, as soon as there is one. */
   type(lines: readonly string[]): void {
     const all = [...this.#untyped, ...lines];
     this.#untyped = this.#typist === undefined ? all : [];
-    this.#typist?.(all);
+    this.#typist?.lines(all);
   }
 
   /** Reads an `output` record of the terminal program: lines of JSON. */

@@ -3,6 +3,7 @@ import { isAnswered } from '../../api/visitors.ts';
 import type { Notice } from '../../cluster/notices/notice.ts';
 import type { CloseReason, Micros, ProcessId } from '../../sim/env.ts';
 import type { PacketRecord, RuleHit, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
+import { isCommand, noteWrite, type Command } from './commands.ts';
 import { createRing, push, type Ring } from './ring.ts';
 import { hostOf, type Cause, type Revision, type Schedule, type World } from './world.ts';
 
@@ -25,6 +26,7 @@ export interface History {
   readonly elections: Ring<ElectionSpan>;
   readonly notices: Ring<Notice>;
   readonly requests: Ring<ApiRequest>;
+  readonly commands: Ring<Command>;
   /** Writes per bucket of virtual time. */
   readonly writes: Map<number, number>;
   /** Visits from the internet per bucket. */
@@ -139,6 +141,7 @@ export function createHistory(): History {
     elections: createRing(500),
     notices: createRing(1_000),
     requests: createRing(2_000),
+    commands: createRing(1_000),
     writes: new Map(),
     visits: new Map(),
   };
@@ -149,6 +152,7 @@ export function foldHistory(history: History, world: World, event: TraceEvent): 
   switch (event.kind) {
     case 'cause':
       remember(history.causes, event.id, causeOf(event), KEPT_CAUSES);
+      if (isCommand(event.action)) push(history.commands, { ...causeOf(event), writes: [] });
       return;
     case 'output':
       // Its answers are long, and nobody reads them here.
@@ -280,6 +284,7 @@ function foldApply(
     };
     together.push(revision);
     push(history.revisions, revision);
+    noteWrite(history, revision);
     const ofKey = history.byKey.get(change.key);
     if (ofKey === undefined) {
       history.byKey.set(change.key, [revision]);

@@ -2,6 +2,7 @@ import { SECOND, type Micros, type ProcessId } from '../../sim/env.ts';
 import { PREFIX, readAs } from './parse.ts';
 import { residentsOf } from './residents.ts';
 import type { ProcessState, World } from './world.ts';
+import { shownNames } from './shown-names.ts';
 
 /** Programs and the labels of their chips. */
 export const COMPONENTS: Readonly<Record<string, string>> = {
@@ -62,7 +63,7 @@ function better(a: ProcessState, b: ProcessState): boolean {
 export function nameOfProcess(world: World, id: ProcessId): string {
   const program = world.processes.get(id)?.program ?? '';
   const slash = id.indexOf('/');
-  if (slash < 0) return id;
+  if (slash < 0 || shownNames(id) !== id) return shownNames(id);
   const container = id.slice(slash + 1);
   return `${COMPONENTS[program] ?? podOfContainer(world, container) ?? (program || container)} on ${id.slice(0, slash)}`;
 }

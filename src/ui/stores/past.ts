@@ -83,6 +83,13 @@ function historyAt(history: History, at: Micros): History {
     trips: cut(history.trips, at),
     losses: cut(history.losses, at),
     requests: cut(history.requests, at),
+    commands: {
+      ...history.commands,
+      items: cut(history.commands, at).items.map((command) => ({
+        ...command,
+        writes: command.writes.filter((write) => write.at <= at),
+      })),
+    },
     faults: cutSpans(history.faults, at),
     elections: cutSpans(history.elections, at),
     notices: cut(history.notices, at),

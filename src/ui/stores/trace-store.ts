@@ -10,6 +10,7 @@ import { createJournal, record, type Journal } from './journal.ts';
 import { createPhaseLane, samplePhases, type PhaseLane } from './phase-lane.ts';
 import { push } from './ring.ts';
 import { createWorld, type World } from './world.ts';
+import { withShownNames } from './shown-names.ts';
 
 /** One moment of the run, as the panels draw it. Mutable: `ticks` say when a part of it is worth looking at again. */
 export interface Picture {
@@ -44,7 +45,8 @@ export function createModel(): Model {
 export const TERMINAL = 'laptop/terminal';
 
 /** Applies one record to everything that the page derives from the trace. */
-export function foldEvent(model: Model, event: TraceEvent): Slice | undefined {
+export function foldEvent(model: Model, recorded: TraceEvent): Slice | undefined {
+  const event = withShownNames(recorded);
   foldHistory(model.history, model.world, event);
   foldFlights(model.flights, model.world, event, model.history);
   if (belongsInJournal(event)) record(model.journal, model.world, event);

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand';
+import { shownNames } from './shown-names.ts';
 
 /** A selectable part of the page. */
 export type Target =
@@ -48,6 +49,8 @@ export interface ViewState {
   readonly right: RightTab;
   /** The records fill the page. */
   readonly large: boolean;
+  /** The editor or the terminal fills the page. */
+  readonly largeLeft: boolean;
   /** The editor was opened and stays mounted. */
   readonly edited: boolean;
   readonly believer?: { readonly host: string; readonly program: string } | undefined;
@@ -77,6 +80,7 @@ export function createViewStore(before?: ViewState): ViewStore {
     sessions: [1],
     right: before?.right ?? 'etcd',
     large: false,
+    largeLeft: false,
     edited: false,
     belief: false,
     said: '',
@@ -111,13 +115,13 @@ export function targetId(target: Target): string {
 export function targetName(target: Target): string {
   switch (target.kind) {
     case 'machine':
-      return target.host;
+      return shownNames(target.host);
     case 'component':
       return `${target.program} on ${target.host}`;
     case 'pod':
       return target.key.slice(target.key.lastIndexOf('/') + 1) || target.uid;
     case 'link':
-      return `the link between ${target.a} and ${target.b}`;
+      return shownNames(`the link between ${target.a} and ${target.b}`);
     case 'object':
       return target.key.replace(/^\/registry\//, '');
     case 'request':

@@ -43,5 +43,9 @@ export function useFrame(): Frame {
   const height = useSyncExternalStore(watchWindow, () => innerHeight / remNow());
   const choice = useChoice();
   const selected = useView((view) => view.selected !== undefined);
-  return useMemo(() => frameOf({ width, height }, choice, selected), [width, height, choice, selected]);
+  const working = useView((view) => view.left.kind === 'editor' || view.right === 'dashboard');
+  return useMemo(
+    () => frameOf({ width, height }, choice, selected, working),
+    [width, height, choice, selected, working],
+  );
 }

@@ -37,8 +37,13 @@ const PALETTE_FITS = 60;
 /** The heights of the timeline. */
 export const TIMELINE = { line: 2.25, someLanes: 3.25, allLanes: 7.5 } as const;
 
-/** Where each panel ends in this window, for these choices. The map takes the rest. */
-export function frameOf({ width, height }: Size, { sizes, open, alone }: Choice, selected: boolean): Frame {
+/** Where each panel ends in this window, for these choices. The map takes the rest. `working`: the dock shows the editor or the dashboard. */
+export function frameOf(
+  { width, height }: Size,
+  { sizes, open, alone }: Choice,
+  selected: boolean,
+  working = false,
+): Frame {
   const panel = (name: Panel, usual: number, least: number, most: number, fits = true): PanelFrame => {
     const upTo = Math.max(least, most);
     const isOpen = alone === undefined ? (open[name] ?? fits) : (alone[name] ?? false);
@@ -51,7 +56,7 @@ export function frameOf({ width, height }: Size, { sizes, open, alone }: Choice,
     inspector: selected ? inspector : { ...inspector, open: false, taken: 0 },
     timeline: panel('timeline', TIMELINE.line, TIMELINE.line, height / 4),
     // The map keeps the larger part of any further height.
-    dock: panel('dock', Math.max(height / 5, 9 + (height - 45) * 0.4), 6, height * 0.6),
+    dock: panel('dock', Math.max(height / (working ? 3 : 5), 9 + (height - 45) * 0.4), 6, height * 0.6),
     records: panel('records', width / 2, 14, width - 14),
   };
 }

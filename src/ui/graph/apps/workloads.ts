@@ -1,4 +1,6 @@
 import type { IconName } from '../../app/icons.tsx';
+import { PREFIX } from '../../stores/parse.ts';
+import type { World } from '../../stores/world.ts';
 
 /** A sample workload with the commands that start it. */
 export interface Workload {
@@ -46,3 +48,16 @@ export const WORKLOADS: readonly Workload[] = [
     commands: ['kubectl create deployment crash --image=busybox -- sh -c "echo starting; sleep 3; exit 1"'],
   },
 ];
+
+/** The name of the object in a workload's command. */
+const NAME = /(?<=^kubectl (?:\w+ deployment|run) )\S+/;
+
+/** The workload's commands. They use `web-2` if the cluster has a `web` already. */
+export function commandsOf({ commands }: Workload, { objects }: Pick<World, 'objects'>): string[] {
+  const usual = NAME.exec(commands[0] ?? '')?.[0] ?? '';
+  const isTaken = (name: string): boolean =>
+    [PREFIX.deployments, PREFIX.services, PREFIX.pods].some((prefix) => objects.has(`${prefix}default/${name}`));
+  let name = usual;
+  for (let number = 2; isTaken(name); number++) name = `${usual}-${number}`;
+  return commands.map((command) => command.replace(NAME, name));
+}

@@ -16,6 +16,7 @@ import { wiresOf } from '../map/routes.ts';
 import { controllerOf, WAITING_PODS, type Subject } from './subject.ts';
 import { duration, span } from '../selectors/time-text.ts';
 import { correspondentsOf, trafficOn, TRAFFIC_WINDOW } from '../selectors/traffic.ts';
+import { shownNames } from '../../stores/shown-names.ts';
 
 /** A line of facts about the selected part: words, or other parts that a click leads to. */
 export interface Fact {
@@ -218,7 +219,7 @@ function objectFacts(world: World, key: string): Fact[] {
   return facts;
 }
 
-const machinePeer = (host: string): Peer => ({ name: host, target: { kind: 'machine', host } });
+const machinePeer = (host: string): Peer => ({ name: shownNames(host), target: { kind: 'machine', host } });
 const objectPeer = (key: string): Peer => ({ name: partsOfKey(key).name, target: { kind: 'object', key } });
 const componentPeer = (host: string, program: string): Peer => ({
   name: COMPONENTS[program] ?? program,

@@ -4,6 +4,7 @@ import { objectOf, partsOfKey, PREFIX } from '../../stores/parse.ts';
 import { podsOf, type PodShape, type PodView, podsInApiOn } from '../../stores/pods.ts';
 import type { Target } from '../../stores/view-store.ts';
 import type { StoredObject, World } from '../../stores/world.ts';
+import { shownNames } from '../../stores/shown-names.ts';
 
 /** Stands for all pods without a machine, instead of an object's key. */
 export const WAITING_PODS = PREFIX.pods;
@@ -60,7 +61,7 @@ export function subjectOf(world: World, target: Target): Subject {
     case 'link':
       return {
         target,
-        title: `${target.a} — ${target.b}`,
+        title: shownNames(`${target.a} — ${target.b}`),
         under: 'the link between them',
         icon: 'partition',
         leads: false,
@@ -112,7 +113,7 @@ function machineSubject(world: World, target: Extract<Target, { kind: 'machine' 
   const state = world.machines.get(target.host)?.state ?? 'not yet on';
   return {
     target,
-    title: target.host,
+    title: shownNames(target.host),
     under: `machine, ${state === 'on' ? 'running' : state}`,
     icon: 'worker',
     leads: false,

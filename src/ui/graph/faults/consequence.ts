@@ -5,6 +5,7 @@ import { aimAt, aimWith, type Aim, type FaultKind } from './fault-kinds.ts';
 import type { Layout } from '../map/layout.ts';
 import { reactionsTo, restartOf, textOf } from './reactions.ts';
 import { wiresOf } from '../map/routes.ts';
+import { shownNames } from '../../stores/shown-names.ts';
 
 /** The card that says what will follow. */
 export interface Consequences {
@@ -17,7 +18,10 @@ export function pullConsequence(world: World, layout: Layout, pull: Pull, machin
   const links = wiresOf(layout).filter((wire) => wire.a === pull.host || wire.b === pull.host).length;
   const ways = { both: '', out: `, only ${pull.host} → others`, in: `, only others → ${pull.host}` };
   const aim = aimWith(world, () => partitionCommand(pull, machines));
-  return { title: `Cut ${pull.host} off: ${links} links${ways[pull.direction]}`, lines: linesOf(world, aim) };
+  return {
+    title: shownNames(`Cut ${pull.host} off: ${links} links${ways[pull.direction]}`),
+    lines: linesOf(world, aim).map(shownNames),
+  };
 }
 
 /** The command for a pulled machine. One direction needs all others by name. */
@@ -37,7 +41,7 @@ export function consequenceOf(world: World, fault: FaultKind, target: Target): C
   const aim = aimAt(world, fault, target);
   const name = targetName(target);
   const title = aim.command === undefined ? `${fault.label}: not possible on ${name}` : `${fault.label}: ${name}`;
-  return { title, lines: linesOf(world, aim) };
+  return { title, lines: linesOf(world, aim).map(shownNames) };
 }
 
 function linesOf(world: World, aim: Aim): string[] {

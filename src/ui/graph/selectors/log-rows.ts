@@ -1,3 +1,4 @@
+import type { Command } from '../../stores/commands.ts';
 import { lastIndex, termAt } from '../../stores/fold-raft.ts';
 import type { History } from '../../stores/history.ts';
 import { PREFIX } from '../../stores/parse.ts';
@@ -6,7 +7,7 @@ import type { MemberState, Revision, World } from '../../stores/world.ts';
 export interface LogRow {
   readonly index: number;
   readonly cells: readonly LogCell[];
-  readonly revision?: number;
+  readonly written?: Revision;
   readonly text: string;
   readonly committed: boolean;
   /** A command that was typed, or a client outside, made this write. */
@@ -16,6 +17,8 @@ export interface LogRow {
 export interface LogCell {
   readonly host: string;
   readonly term?: number;
+  /** The member has committed the entry, and the page no longer knows its term. */
+  readonly old?: true;
   /** Written but not yet safe on its disk. */
   readonly sent: boolean;
 }
@@ -44,11 +47,15 @@ export function logRows(
   const last = around === undefined ? newest : Math.min(newest, around + (count >> 1));
   const first = Math.max(1, last - SEARCHED);
   const writes = revisionsByIndex(history, first);
+  const mine = lastWriteOf(history)?.write;
+  // The history forgets old revisions.
+  if (mine !== undefined && !writes.has(mine.index)) writes.set(mine.index, mine);
   const rows: LogRow[] = [];
   for (let index = last; index >= first && rows.length < count; index--) {
     const written = writes.get(index);
     const text = written === undefined ? textOf(world, index) : shorten(written.key);
-    const own = written !== undefined && isOwn(history, written);
+    const own = written !== undefined && (index === mine?.index || isOwn(history, written));
+    if (text === '' && !world.entries.has(index)) continue;
     if (!renewals && !own && isRenewal(text, written)) continue;
     rows.push({
       index,
@@ -56,34 +63,32 @@ export function logRows(
       text,
       committed: index <= commit,
       own,
-      ...(written === undefined ? {} : { revision: written.revision }),
+      ...(written === undefined ? {} : { written }),
     });
   }
   rows.reverse();
   return { rows, commit: rows.findLast((row) => row.committed)?.index ?? 0 };
 }
 
-/** Log index of the newest write that a person made. */
-export function ownLastWrite(history: History): number | undefined {
-  const { items } = history.revisions;
-  const before = searched.get(history);
-  let found = before?.found;
-  for (let i = items.length - 1; i >= 0; i--) {
-    const revision = items[i];
-    if (revision === undefined || revision === before?.newest) break;
-    if (!isOwn(history, revision)) continue;
-    found = revision;
-    break;
-  }
-  searched.set(history, { newest: items.at(-1), found });
-  return found?.index;
+export interface LastWrite {
+  readonly write: Revision;
+  /** The user's newest command, if it came later and has written nothing. */
+  readonly later: Command | undefined;
 }
 
-/** Results of earlier searches. The next search looks only at newer revisions. */
-const searched = new WeakMap<
-  History,
-  { readonly newest: Revision | undefined; readonly found: Revision | undefined }
->();
+/** The newest write that a person made. */
+export function lastWriteOf({ commands: { items } }: History): LastWrite | undefined {
+  let write: Revision | undefined;
+  for (const { writes } of items) if ((writes.at(-1)?.index ?? 0) > (write?.index ?? 0)) write = writes.at(-1);
+  if (write === undefined) return undefined;
+  const newest = items.at(-1);
+  return { write, later: newest?.writes.length === 0 && newest.at >= write.at ? newest : undefined };
+}
+
+/** Log index of the newest write that a person made. */
+export function ownLastWrite(history: History): number | undefined {
+  return lastWriteOf(history)?.write.index;
+}
 
 /** Events that controllers report about a command have its cause, too. */
 function isOwn(history: History, { cause, key }: Revision): boolean {
@@ -97,9 +102,10 @@ function isRenewal(text: string, written: Revision | undefined): boolean {
   return /^masterleases\//.test(text) || (/^leases\//.test(text) && !written.created && written.value !== undefined);
 }
 
-function cellOf(member: MemberState | undefined, host: string, index: number): LogCell {
-  const term = member === undefined ? undefined : termAt(member, index);
-  if (member === undefined || term === undefined) return { host, sent: false };
+export function cellOf(member: MemberState | undefined, host: string, index: number): LogCell {
+  if (member === undefined) return { host, sent: false };
+  const term = termAt(member, index);
+  if (term === undefined) return { host, sent: false, ...(index <= member.commit ? { old: true } : {}) };
   return { host, term, sent: index > member.durable && index > member.commit };
 }
 

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { TraceEvent, TraceNote } from '../../../sim/trace.ts';
 import { createModel, foldEvent, type Model } from '../../stores/trace-store.ts';
 import { beliefRows, watchersOf } from './beliefs.ts';
-import { logRows, ownLastWrite } from './log-rows.ts';
+import { lastWriteOf, logRows, ownLastWrite } from './log-rows.ts';
+import { flagsOf, placeFlags, type Flag } from './timeline-flags.ts';
+import { writeText } from './write-text.ts';
 
 interface Write {
   readonly key: string;
@@ -61,11 +63,81 @@ describe('the rows of the etcd log', () => {
   });
 
   it('lead to a newer write of a person as soon as there is one', () => {
-    const { history } = recorded([own, ...renewals(3)]);
-    const { items } = history.revisions;
-    expect([ownLastWrite(history), ownLastWrite(history)]).toEqual([1, 1]);
-    items.push(...items.slice(0, 1).map((first) => ({ ...first, index: 5, revision: 5 })));
-    expect(ownLastWrite(history)).toBe(5);
+    expect(ownLastWrite(recorded([own, ...renewals(3)]).history)).toBe(1);
+    expect(ownLastWrite(recorded([own, ...renewals(3), own]).history)).toBe(5);
+  });
+
+  it.each([2_000, 16_000])('show that the members have the last write of a person, %i entries later', (count) => {
+    const old = recorded([own, ...renewals(count)]);
+    const { rows } = logRows(old.world, old.history, ['cp-1', 'cp-9'], { count: 20, renewals: false, around: 1 });
+    expect(rows).toMatchObject([{ index: 1, own: true, text: 'configmaps/default/mine' }]);
+    expect(rows[0]?.cells.map((cell) => cell.old)).toEqual([true, undefined]);
+  });
+
+  it('name a later command that wrote nothing', () => {
+    const model = recorded([own]);
+    expect(lastWriteOf(model.history)?.later).toBeUndefined();
+    const action = { by: 'terminal', line: 'kubectl create nonsense' } as const;
+    foldEvent(model, { at: 99, source: 'laptop/terminal', seq: 99, kind: 'cause', id: 'failed', action });
+    expect(lastWriteOf(model.history)).toMatchObject({ write: { index: 1 }, later: { action } });
+  });
+
+  it('say what each write changed', () => {
+    const key = '/registry/pods/default/web-7957885594-m4tzq';
+    const pod = (more: object) => ({
+      kind: 'Pod',
+      metadata: { name: 'web-7957885594-m4tzq' },
+      status: { phase: 'Pending' },
+      ...more,
+    });
+    const spec = { nodeName: 'worker-3', containers: [] };
+    const map = (colour: string): Write => ({
+      key: own.key,
+      value: { kind: 'ConfigMap', data: { colour, size: '1' } },
+    });
+    const { history } = recorded([
+      { key, value: pod({ spec: { containers: [] } }), line: 'kubectl run' },
+      { key, value: pod({ spec }) },
+      { key, value: pod({ spec, status: { phase: 'Running' } }) },
+      { key },
+      map('red'),
+      map('blue'),
+    ]);
+    expect(history.revisions.items.map((write) => Object.values(writeText(history, write)).join(': '))).toEqual([
+      'Pod web-…m4tzq: created by you',
+      'Pod web-…m4tzq: bound to worker-3',
+      'Pod web-…m4tzq: Running',
+      'Pod web-…m4tzq: deleted',
+      'ConfigMap mine: created',
+      'ConfigMap mine: data.colour changed',
+    ]);
+  });
+});
+
+describe('the flags of the timeline', () => {
+  it('mark commands that wrote, with their first words', () => {
+    const line = 'kubectl --namespace=a create configmap mine --from-literal=a=b';
+    const model = recorded([{ key: '/registry/configmaps/a/mine', value: {}, line }]);
+    const action = { by: 'terminal', line: 'kubectl get pods' } as const;
+    foldEvent(model, { at: 99, source: 'laptop/terminal', seq: 99, kind: 'cause', id: 'reads', action });
+    expect(flagsOf(model.history)).toEqual([{ at: 0, kind: 'command', text: 'create configmap mine' }]);
+  });
+
+  it('never cover each other, and faults keep their words', () => {
+    const flag = (at: number, kind: Flag['kind']): Flag => ({ at, kind, text: kind });
+    const flags = [
+      flag(0, 'notice'),
+      flag(20, 'command'),
+      flag(500, 'fault'),
+      flag(530, 'notice'),
+      flag(700, 'notice'),
+    ];
+    expect(placeFlags(flags, 1_000).map(({ at, room }) => [at, room])).toEqual([
+      [0, 0],
+      [20, 480],
+      [500, 200],
+      [700, 300],
+    ]);
   });
 });
 

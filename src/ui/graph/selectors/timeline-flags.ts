@@ -1,4 +1,7 @@
+import { labelOf } from '../../../cluster/notices/index.ts';
+import { sentenceOf } from '../../../sim/action.ts';
 import type { Micros } from '../../../sim/env.ts';
+import type { Command } from '../../stores/commands.ts';
 import type { History } from '../../stores/history.ts';
 import { shortText } from './timeline-lanes.ts';
 
@@ -14,11 +17,38 @@ export interface PlacedFlag extends Flag {
   readonly room: Micros;
 }
 
-export function faultFlags({ faults }: Pick<History, 'faults'>): Flag[] {
+/** The user's faults and changes, and the notices that are more than usual work. */
+export function flagsOf(history: Pick<History, 'faults' | 'commands' | 'notices'>): Flag[] {
+  const notices = history.notices.items.filter(({ severity }) => severity !== 'chat');
+  return [
+    ...faultFlags(history),
+    ...commandFlags(history),
+    ...notices.map((notice): Flag => ({ at: notice.at, kind: 'notice', text: labelOf(notice) })),
+  ];
+}
+
+function faultFlags({ faults }: Pick<History, 'faults'>): Flag[] {
   return faults.items.flatMap(({ at, until, healed, command, targets }): Flag[] => [
     { at, kind: 'fault', text: shortText(command.split(/\s/)[0] ?? '', command, targets) },
     ...(healed === undefined || until === undefined ? [] : [{ at: until, kind: 'command', text: 'healed' } as const]),
   ]);
+}
+
+/** Commands that only read get no flag. */
+function commandFlags({ commands }: Pick<History, 'commands'>): Flag[] {
+  return commands.items
+    .filter(({ writes }) => writes.length > 0)
+    .map((command) => ({ at: command.at, kind: 'command', text: commandText(command) }));
+}
+
+/** `scale deployment web`: the first words, without the program and its long flags. */
+export function commandText({ action }: Command): string {
+  const { does, code = does } = sentenceOf(action);
+  const words = code.trim().split(/\s+/);
+  return words
+    .filter((word, i) => !word.startsWith('--') && !(i === 0 && /^k(ubectl)?$/.test(word)))
+    .slice(0, 3)
+    .join(' ');
 }
 
 /** Shares of the line's width. */

@@ -2,6 +2,7 @@ import type { Micros } from '../../../sim/env.ts';
 import { WRITE_BUCKET, type History, type VisitCount } from '../../stores/history.ts';
 import type { PhaseLane } from '../../stores/phase-lane.ts';
 import type { PodShape } from '../../stores/pods.ts';
+import { shownNames } from '../../stores/shown-names.ts';
 
 export interface Scale {
   /** The virtual time at the right edge. */
@@ -65,12 +66,12 @@ export function lanesOf(history: History, now: Micros, end: Micros): Lanes {
 }
 
 export function shortText(verb: string, command: string, targets: readonly string[]): string {
-  const [first = ''] = targets;
+  const first = shownNames(targets[0] ?? '');
   switch (verb) {
     case 'power-off':
       return `${first} off`;
     case 'partition':
-      return `${targets.slice(0, 2).join(', ')} cut`;
+      return `${targets.slice(0, 2).map(shownNames).join(', ')} cut`;
     case 'loss':
     case 'latency':
       return command.split(/\s/).slice(0, 2).join(' ').replace('%', ' %');

@@ -1,10 +1,11 @@
-import type { ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
 import { duration, instant } from '../../graph/selectors/time-text.ts';
 import { useRun, useRunState, useTrace } from '../../session/use-run.ts';
 import { isPast } from '../../stores/trace-store.ts';
 import { useTick } from '../../stores/use-world.ts';
 import css from './bar.module.css';
+import { MAX_SAMPLES, reachedText, SAMPLE_GAP, type Sample } from './reached-speed.ts';
 
 const SPEEDS: readonly (readonly [number, string])[] = [
   [0.1, '0.1×'],
@@ -68,7 +69,10 @@ export function Transport(): ReactNode {
           </button>
         ))}
       </div>
-      <Clock past={past} />
+      <div className={css.time}>
+        <Clock past={past} />
+        {running && <ReachedSpeed key={`${speed} ${past}`} chosen={speed} />}
+      </div>
     </div>
   );
 }
@@ -87,4 +91,19 @@ function Clock({ past }: { readonly past: boolean }): ReactNode {
       <small>{instant(now).slice(-4)}</small>
     </output>
   );
+}
+
+/** A computer can be too slow for the chosen speed. */
+function ReachedSpeed({ chosen }: { readonly chosen: number }): ReactNode {
+  const run = useRun();
+  const [text, setText] = useState('');
+  useEffect(() => {
+    let samples: readonly Sample[] = [];
+    const timer = setInterval(() => {
+      samples = [...samples, { wall: performance.now(), now: run.trace.getState().status.now }].slice(-MAX_SAMPLES);
+      setText(reachedText(samples, chosen));
+    }, SAMPLE_GAP);
+    return () => clearInterval(timer);
+  }, [run, chosen]);
+  return <span className={css.reached}>{text}</span>;
 }

@@ -13,6 +13,8 @@ export interface Cluster {
   readonly type?: ((command: string) => void) | undefined;
   /** Selects an object on the map. */
   readonly select?: ((uid: string) => void) | undefined;
+  /** Runs the action of a letter, unless the letter begins a command for the terminal. */
+  readonly unlessTyping?: (action: () => void) => void;
 }
 
 /** How the dashboard names an object: `deployments.apps`, `default`, `web`. */

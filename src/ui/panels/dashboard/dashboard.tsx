@@ -15,12 +15,14 @@ interface DashboardProps {
   readonly readOnly: boolean;
   /** It fills the page. */
   readonly roomy: boolean;
+  /** The reason why the API server cannot answer now. */
+  readonly waits?: ReactNode;
   /** Called when Esc has nothing more to leave. */
   readonly leave?: (() => void) | undefined;
 }
 
 /** An ordinary client of the API: it knows the cluster from discovery, tables and watches alone, and fails when the API fails. */
-export function Dashboard({ cluster, readOnly, roomy, leave }: DashboardProps): ReactNode {
+export function Dashboard({ cluster, readOnly, roomy, waits, leave }: DashboardProps): ReactNode {
   const kinds = useKinds(cluster);
   const place = useDashboard(placeOf);
   const question = useDashboard((state) => state.question);
@@ -33,8 +35,9 @@ export function Dashboard({ cluster, readOnly, roomy, leave }: DashboardProps): 
     event.stopPropagation();
   };
   return (
-    <section className={css.dashboard} aria-label="dashboard" onKeyDown={onKeyDown}>
+    <section className={css.dashboard} aria-label="dashboard" data-own-keys onKeyDown={onKeyDown}>
       <Toolbar cluster={cluster} kinds={kinds} readOnly={readOnly} />
+      {waits}
       {question !== undefined && <QuestionBar key={question.text} question={question} />}
       {question === undefined && said !== undefined && <SaidBar {...said} />}
       {kinds.error !== undefined && <Problem text={kinds.error} />}

@@ -98,7 +98,9 @@ export function press(event: KeyboardEvent, { cluster, kinds, readOnly, leave }:
       (one) => (one.key === 'F' ? 'F' : one.key.toLowerCase()) === key,
     );
     if (action === undefined || first === undefined) return false;
-    action.run(cluster, first, all);
+    const run = (): void => action.run(cluster, first, all);
+    if (action.changes && key.length === 1 && cluster.unlessTyping !== undefined) cluster.unlessTyping(run);
+    else run();
     return true;
   }
 

@@ -200,13 +200,11 @@ function Items({ listing, cluster, kinds }: ItemsProps): ReactNode {
     set({ chosen: chosenOf(item) });
     cluster.select?.(item.id);
   };
-  // As in k9s, keys and actions always have an object: after a deletion, the next one.
-  const cursor = useRef(0);
+  // Actions need a row that the user chose and still sees.
+  const isGone = chosen !== undefined && index < 0 && listing.loaded;
   useEffect(() => {
-    if (index >= 0) cursor.current = index;
-    const item = shown[Math.min(cursor.current, shown.length - 1)];
-    if (index < 0 && listing.loaded && item !== undefined) set({ chosen: chosenOf(item) });
-  });
+    if (isGone) set({ chosen: undefined });
+  }, [isGone, set]);
   const canMark = listing.items[0]?.reference.type !== KINDS;
   const mark = (items: readonly Item[], on?: boolean): void => {
     const next = new Map(marked);
@@ -298,14 +296,15 @@ function Items({ listing, cluster, kinds }: ItemsProps): ReactNode {
               >
                 {canMark && (
                   <td className={css.mark}>
-                    <input
-                      type="checkbox"
-                      tabIndex={-1}
-                      aria-label={`mark ${item.reference.name}`}
-                      checked={marked.has(item.id)}
-                      onClick={(event) => event.stopPropagation()}
-                      onChange={() => mark([item])}
-                    />
+                    <label onClick={(event) => event.stopPropagation()}>
+                      <input
+                        type="checkbox"
+                        tabIndex={-1}
+                        aria-label={`mark ${item.reference.name}`}
+                        checked={marked.has(item.id)}
+                        onChange={() => mark([item])}
+                      />
+                    </label>
                   </td>
                 )}
                 {item.cells.map((cell, i) => (

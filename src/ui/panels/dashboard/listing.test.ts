@@ -3,7 +3,7 @@ import type { ApiResource } from '../../../cli/kubectl/discovery.ts';
 import type { HttpResponse, RequestInit, StreamHandlers } from '../../../sim/http.ts';
 import type { RawClient } from './raw-client.ts';
 import { followTable, NOTHING, type Column, type Row, type TableState } from './follow-table.ts';
-import { arranged, compareCells, listingOf, workloadsOf } from './listing.ts';
+import { pluralOf, arranged, compareCells, listingOf, workloadsOf } from './listing.ts';
 
 const columns = (...names: readonly string[]): Column[] =>
   names.map((name) => ({ name: name.replace('*', ''), priority: name.endsWith('*') ? 1 : 0, description: '' }));
@@ -150,4 +150,19 @@ describe('a followed table', () => {
     const seen = await new Promise<TableState>((resolve) => followTable(client, '/api/v1/pods', {}, true, resolve));
     expect(seen.error).toBe('Error from server (Forbidden): pods is forbidden');
   });
+});
+
+it.each([
+  ['NodeMetrics', 'nodes', 'NodeMetrics'],
+  ['PodMetrics', 'pods', 'PodMetrics'],
+  ['Endpoints', 'endpoints', 'Endpoints'],
+  ['Ingress', 'ingresses', 'Ingresses'],
+  ['NetworkPolicy', 'networkpolicies', 'NetworkPolicies'],
+  ['Gateway', 'gateways', 'Gateways'],
+  ['SearchIndex', 'searchindices', 'SearchIndices'],
+  ['EdgeGateway', 'gates', 'EdgeGateways'],
+  ['EdgeProxy', 'gates', 'EdgeProxies'],
+  ['Widget', 'things', 'Widgets'],
+])('the dashboard calls the kind %s with the resource %s "%s"', (kind, plural, word) => {
+  expect(pluralOf(resource(plural, kind), new Map())).toBe(word);
 });

@@ -40,6 +40,22 @@ export function typeOf({ plural, group }: Pick<ApiResource, 'plural' | 'group'>)
   return group === '' ? plural : `${plural}.${group}`;
 }
 
+/** `Deployments`, or with its group where two kinds have one name. */
+export function pluralOf({ kind, plural, group }: ApiResource, kinds: ReadonlyMap<string, ApiResource>): string {
+  let same = 0;
+  while (same < kind.length && kind[same]?.toLowerCase() === plural[same]) same++;
+  // A plural changes at most the last two letters. Other resources have a name of their own: NodeMetrics are `nodes`.
+  const word =
+    same > 0 && same >= kind.length - 2
+      ? `${kind.slice(0, same)}${plural.slice(same)}`
+      : kind
+          .replace(/(?<=[^aeiou])y$/, 'ie')
+          .replace(/(?<=ss|us|x|[cs]h)$/, 'e')
+          .replace(/s?$/, 's');
+  const shared = [...kinds.values()].filter((other) => other.kind === kind).length > 1;
+  return shared && group !== '' ? `${word} (${group})` : word;
+}
+
 /** The address of a kind's objects, in one namespace or ('') in all. */
 export function pathOfKind(
   { group, version, plural, namespaced }: Pick<ApiResource, 'group' | 'version' | 'plural' | 'namespaced'>,

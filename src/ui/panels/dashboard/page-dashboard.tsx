@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { Endpoint } from '../../../cluster/topology.ts';
+import { typingOf } from '../../app/page-typing.ts';
 import { objectWithUid } from '../../graph/editing/edited-version.ts';
 import { createClusterClient } from '../../session/cluster-client.ts';
 import { refusedInPast } from '../../session/messages.ts';
@@ -23,6 +24,7 @@ function clusterOf(run: Run): Cluster {
     now: () => run.options.epoch + run.trace.getState().live.status.now,
     edit: () => Promise.resolve(undefined),
     type: (command) => runInTerminal(run, [command]),
+    unlessTyping: (action) => typingOf(run).hold(action),
     select: (uid) => selectOnMap(run, uid),
   };
   clusters.set(run, made);
@@ -40,11 +42,22 @@ export function PageDashboard(): ReactNode {
   if (!ready) return <p className={css.empty}>The dashboard opens when the run has started.</p>;
   if (past)
     return <p className={css.empty}>The dashboard shows the present only. Press Esc on the map to go back to now.</p>;
+  const waits = paused && (
+    <p className={css.paused}>
+      The run is paused, so the API server cannot answer the dashboard.{' '}
+      <button type="button" className={css.button} onClick={run.playhead.toggle}>
+        Resume
+      </button>
+    </p>
+  );
   return (
-    <>
-      {paused && <p className={css.paused}>The run is paused: the API server answers after you resume it.</p>}
-      <Dashboard cluster={clusterOf(run)} readOnly={false} roomy={large} leave={() => set({ large: false })} />
-    </>
+    <Dashboard
+      cluster={clusterOf(run)}
+      readOnly={false}
+      roomy={large}
+      waits={waits}
+      leave={() => set({ large: false })}
+    />
   );
 }
 

@@ -15,6 +15,7 @@ import {
   type Question,
 } from './dashboard-store.ts';
 import css from './dashboard.module.css';
+import { pluralOf } from './listing.ts';
 import { useTable, type Kinds } from './use-cluster.ts';
 
 interface ToolbarProps {
@@ -89,18 +90,6 @@ function KindChoice({ kinds, place }: { readonly kinds: Kinds['all']; readonly p
       <optgroup label="other kinds">{others.map(option)}</optgroup>
     </select>
   );
-}
-
-/** `Deployments`, or with its group where two kinds have one name. */
-export function pluralOf({ kind, plural, group }: ApiResource, kinds: Kinds['all']): string {
-  const shared = [...kinds.values()].filter((other) => other.kind === kind).length > 1;
-  const ending = plural.slice(plural.length - Math.max(0, plural.length - kind.length));
-  const word = plural.startsWith(kind.toLowerCase())
-    ? `${kind}${ending}`
-    : /y$/.test(kind)
-      ? kind.replace(/y$/, 'ies')
-      : kind.replace(/(?<=s|x)$/, 'es');
-  return shared && group !== '' ? `${word} (${group})` : word;
 }
 
 /** After a choice or a cancelled question, the keys work on the list, and not on the map. */
@@ -221,7 +210,8 @@ function Actions({
 }: Omit<ToolbarProps, 'kinds'> & Pick<Kinds, never> & { readonly kinds: Kinds['all'] }): ReactNode {
   const all = useDashboard(useShallow(targetsOf));
   const [reference] = all;
-  if (reference === undefined) return <span className={css.spacer} />;
+  if (reference === undefined)
+    return <span className={`${css.actions} ${css.hint}`}>Choose a row to see its actions.</span>;
   const several = all.length > 1;
   return (
     <span

@@ -2,7 +2,9 @@ import type { ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
 import { watchersOf } from '../../graph/selectors/beliefs.ts';
 import { diffObjects } from '../../graph/selectors/diff.ts';
-import { shorten } from '../../graph/selectors/log-rows.ts';
+import { cellOf, lastWriteOf, shorten } from '../../graph/selectors/log-rows.ts';
+import { instant } from '../../graph/selectors/time-text.ts';
+import { commandText } from '../../graph/selectors/timeline-flags.ts';
 import { describeCause } from '../../graph/explanations/why.ts';
 import type { History } from '../../stores/history.ts';
 import { nameOfProcess } from '../../stores/leaders.ts';
@@ -15,15 +17,21 @@ export function EntryCard({
   world,
   history,
   index,
+  hosts,
 }: {
   readonly world: World;
   readonly history: History;
-  readonly index: number | undefined;
+  readonly index: number;
+  readonly hosts: readonly string[];
 }): ReactNode {
   const run = useRun();
-  const revision = index === undefined ? undefined : history.revisions.items.findLast((one) => one.index === index);
-  const entry = index === undefined ? undefined : world.entries.get(index);
-  if (index === undefined) return <article className={css.diff} />;
+  const last = lastWriteOf(history);
+  const own = last?.write.index === index ? last : undefined;
+  const revision = own?.write ?? history.revisions.items.findLast((one) => one.index === index);
+  const entry = world.entries.get(index);
+  const holders = hosts
+    .map((host) => cellOf(world.members.get(host), host, index))
+    .filter((cell) => cell.old ?? (cell.term !== undefined && !cell.sent));
   if (revision === undefined)
     return (
       <article className={css.diff}>
@@ -38,13 +46,20 @@ export function EntryCard({
   return (
     <article className={css.diff}>
       <Close />
+      {own?.later !== undefined && (
+        <p className={css.later}>
+          Your last command wrote nothing (<code>{commandText(own.later)}</code>). This write is from{' '}
+          {instant(revision.at)}.
+        </p>
+      )}
       <h3>
         <button type="button" onClick={() => run.view.getState().select({ kind: 'object', key: revision.key })}>
           {shorten(revision.key)}
         </button>
       </h3>
       <p>
-        {revision.value === undefined ? 'deleted' : revision.created ? 'created' : 'updated'} at rv {revision.revision}
+        {revision.value === undefined ? 'deleted' : revision.created ? 'created' : 'updated'} at rv {revision.revision},
+        stored on {holders.map(({ host }) => host).join(', ')}
       </p>
       <pre tabIndex={0}>
         {lines.map((line, i) =>
@@ -83,7 +98,6 @@ export function EntryCard({
   );
 }
 
-/** Returns to the log where the panel has no room for both. */
 function Close(): ReactNode {
   const run = useRun();
   return (

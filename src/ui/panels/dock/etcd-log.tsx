@@ -9,9 +9,11 @@ import {
   type ReactNode,
   type RefCallback,
 } from 'react';
+import { remNow } from '../../app/frame/frame-store.ts';
 import { Crown } from '../../app/icons.tsx';
 import { logRows, ownLastWrite, type LogRow } from '../../graph/selectors/log-rows.ts';
 import { memberRows } from '../../graph/selectors/etcd-members.ts';
+import { writeText } from '../../graph/selectors/write-text.ts';
 import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
 import { EntryCard } from './entry-card.tsx';
@@ -19,8 +21,6 @@ import css from './etcd-log.module.css';
 import { MemberActions } from './etcd-members.tsx';
 
 const ROWS = 80;
-/** Height of a row in rem. */
-const ROW_HEIGHT = 0.92;
 
 /** The logs of all members: a column per member, a row per index, with the entry's term. */
 export function EtcdLog(): ReactNode {
@@ -53,47 +53,48 @@ export function EtcdLog(): ReactNode {
   return (
     <div className={`${css.etcd} ${entry === undefined ? '' : css.reading}`}>
       <div className={css.log}>
-        <div className={css.tools}>
-          <button
-            type="button"
-            className={css.own}
-            aria-pressed={entry !== undefined && entry === own}
-            disabled={own === undefined}
-            title={own === undefined ? 'You have written nothing yet' : 'Scroll to your last write'}
-            onClick={() => set({ entry: entry === own ? undefined : own })}
-          >
-            Your last write
-          </button>
-          <label>
-            <input type="checkbox" checked={renewals} onChange={(event) => setRenewals(event.target.checked)} />
-            Lease renewals
-          </label>
-          <MemberActions rows={members.rows} />
-        </div>
         {members.joint && <p className={css.joint}>Two majorities are needed: of the old voters and of the new.</p>}
-        <table>
-          <thead>
-            <tr>
-              <th className={css.index}>index</th>
-              {column.map((host) => {
-                const member = members.rows.find((row) => row.host === host);
-                return (
-                  <th
-                    key={host}
-                    className={css.member}
-                    data-role={member?.role}
-                    title={member === undefined ? host : `${host}: ${member.role}`}
-                  >
-                    {host}
-                    {member?.role === 'leader' && <Crown label="leader" />}
-                  </th>
-                );
-              })}
-              <th className={css.rv}>rv</th>
-              <th className={css.key}>/registry/</th>
-            </tr>
-          </thead>
-        </table>
+        <div className={css.top}>
+          <table>
+            <thead>
+              <tr>
+                <th className={css.index}>index</th>
+                {column.map((host) => {
+                  const member = members.rows.find((row) => row.host === host);
+                  return (
+                    <th
+                      key={host}
+                      className={css.member}
+                      data-role={member?.role}
+                      title={member === undefined ? host : `${host}: ${member.role}`}
+                    >
+                      {host}
+                      {member?.role === 'leader' && <Crown label="leader" />}
+                    </th>
+                  );
+                })}
+                <th className={css.rv}>rv</th>
+              </tr>
+            </thead>
+          </table>
+          <div className={css.tools}>
+            <button
+              type="button"
+              className={css.own}
+              aria-pressed={entry !== undefined && entry === own}
+              disabled={own === undefined}
+              title={own === undefined ? 'You have written nothing yet' : 'Scroll to your last write'}
+              onClick={() => set({ entry: entry === own ? undefined : own })}
+            >
+              Your last write
+            </button>
+            <label>
+              <input type="checkbox" checked={renewals} onChange={(event) => setRenewals(event.target.checked)} />
+              Lease renewals
+            </label>
+            <MemberActions rows={members.rows} />
+          </div>
+        </div>
         <div ref={list} className={css.rows} tabIndex={0} role="region" aria-label="etcd log" onKeyDown={walk}>
           <table>
             <tbody>
@@ -102,10 +103,10 @@ export function EtcdLog(): ReactNode {
               ))}
             </tbody>
           </table>
-          <i style={{ height: `${above * ROW_HEIGHT}rem` }} />
+          <i style={{ height: `calc(${above} * var(--target))` }} />
         </div>
       </div>
-      <EntryCard world={world} history={history} index={entry ?? own ?? rows.findLast((row) => row.revision)?.index} />
+      {entry !== undefined && <EntryCard world={world} history={history} index={entry} hosts={column} />}
     </div>
   );
 }
@@ -119,9 +120,9 @@ function useRowsInView(): readonly [RefCallback<HTMLElement>, number] {
   const list = useCallback((element: HTMLElement | null) => {
     if (element === null) return undefined;
     const measure = (): void => {
-      const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+      const row = Number.parseFloat(getComputedStyle(element).getPropertyValue('--target')) * remNow();
       // The list is reversed: its scrollTop is 0 at the newest row, and negative above it.
-      setCount(Math.ceil((element.clientHeight - element.scrollTop) / (ROW_HEIGHT * rem)) + 1);
+      setCount(Math.ceil((element.clientHeight - element.scrollTop) / row) + 1);
     };
     const observer = new ResizeObserver(measure);
     observer.observe(element);
@@ -149,6 +150,10 @@ const Row = memo(
     useEffect(() => {
       if (chosen) element.current?.scrollIntoView({ block: 'nearest' });
     }, [chosen]);
+    const { subject, change } =
+      row.written === undefined
+        ? { subject: row.text, change: row.committed ? '' : 'waits for a majority' }
+        : writeText(run.trace.getState().model.history, row.written);
     const look = [last ? css.commit : '', row.committed ? '' : css.open, chosen ? css.chosen : ''].join(' ');
     return (
       <tr
@@ -165,14 +170,14 @@ const Row = memo(
         {row.cells.map((cell) => (
           <td
             key={cell.host}
-            className={`${css.member} ${css.cell} ${cell.term === undefined ? css.none : TERMS[cell.term % 4]} ${cell.sent ? css.sent : ''}`}
+            className={`${css.member} ${css.cell} ${cell.old ? css.old : cell.term === undefined ? css.none : TERMS[cell.term % 4]} ${cell.sent ? css.sent : ''}`}
           >
-            {cell.term}
+            {cell.old ? 'has it' : cell.term}
           </td>
         ))}
-        <td className={css.rv}>{row.revision}</td>
-        <td className={css.key} title={row.text}>
-          {row.text}
+        <td className={css.rv}>{row.written?.revision}</td>
+        <td className={css.key} title={`${row.text}: ${change}`}>
+          <b>{subject}</b> {change}
         </td>
       </tr>
     );
@@ -183,10 +188,12 @@ const Row = memo(
 function sameRow(a: LogRow, b: LogRow): boolean {
   return (
     a.index === b.index &&
-    a.revision === b.revision &&
+    a.written === b.written &&
     a.text === b.text &&
     a.committed === b.committed &&
     a.own === b.own &&
-    a.cells.every((cell, i) => cell.term === b.cells[i]?.term && cell.sent === b.cells[i]?.sent)
+    a.cells.every(
+      (cell, i) => cell.term === b.cells[i]?.term && cell.sent === b.cells[i]?.sent && cell.old === b.cells[i]?.old,
+    )
   );
 }

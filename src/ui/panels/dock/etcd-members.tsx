@@ -14,7 +14,7 @@ export function MemberActions({ rows }: { readonly rows: readonly MemberRow[] })
   };
   return (
     <select aria-label="Change a member" value="" onChange={(event) => act(event.target.value)}>
-      <option value="">Change a member</option>
+      <option value="">Members</option>
       {rows.map(({ host, role, actions }) => (
         <optgroup key={host} label={`${host}, ${role}`}>
           {actions.map(({ name, says }) => (

@@ -2,6 +2,7 @@ import { lazy, Suspense, type ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
 import { useView } from '../../session/use-run.ts';
 import css from './dock.module.css';
+import { FillButton } from './fill-button.tsx';
 import { leaveByEscape } from './leave-by-escape.ts';
 import { TerminalStatus } from './terminal-status.tsx';
 
@@ -13,10 +14,11 @@ export function LeftPane(): ReactNode {
   const left = useView((view) => view.left);
   const sessions = useView((view) => view.sessions);
   const edited = useView((view) => view.edited);
+  const large = useView((view) => view.largeLeft);
   const set = useView((view) => view.set);
   const next = Math.max(0, ...sessions) + 1;
   return (
-    <div className={css.pane}>
+    <div className={`${css.pane} ${large ? css.large : ''}`}>
       <div className={css.tabs}>
         <div className={css.tablist} role="tablist" aria-label="terminals">
           {sessions.map((session) => (
@@ -51,6 +53,7 @@ export function LeftPane(): ReactNode {
         <span className={css.spacer} />
         {left.kind === 'terminal' && <TerminalStatus />}
         <span id="editor-tools" className={css.tools} />
+        <FillButton what={`the ${left.kind}`} large={large} onClick={() => set({ largeLeft: !large, large: false })} />
       </div>
       <div className={css.body} onKeyDown={leaveByEscape}>
         <Suspense fallback={<p className={css.loading}>Loading</p>}>

@@ -1,10 +1,10 @@
 import { lazy, Suspense, type ReactNode } from 'react';
-import { Icon } from '../../app/icons.tsx';
 import { useTrace, useView } from '../../session/use-run.ts';
 import type { RightTab } from '../../stores/view-store.ts';
 import css from './dock.module.css';
 import { EtcdLog } from './etcd-log.tsx';
 import { EventList } from './event-list.tsx';
+import { FillButton } from './fill-button.tsx';
 import { Internet } from './internet.tsx';
 import { InvariantList } from './invariant-list.tsx';
 import { MessageList } from './message-list.tsx';
@@ -26,7 +26,6 @@ export function RightPane(): ReactNode {
   const right = useView((view) => view.right);
   const large = useView((view) => view.large);
   const set = useView((view) => view.set);
-  const title = large ? 'Make it small again' : 'Fill the page';
   return (
     <div data-records className={`${css.records} ${large ? css.large : ''}`}>
       <div className={css.tabs}>
@@ -45,20 +44,15 @@ export function RightPane(): ReactNode {
         </div>
         <span className={css.spacer} />
         {right === 'etcd' && <Committed />}
-        <button
-          type="button"
-          className={css.add}
-          title={title}
-          aria-label={title}
-          aria-pressed={large}
+        <FillButton
+          what="the records"
+          large={large}
           onClick={({ currentTarget }) => {
-            set({ large: !large });
+            set({ large: !large, largeLeft: false });
             // The keys work on what is now in front.
             currentTarget.closest('[data-records]')?.querySelector<HTMLElement>('[data-list]')?.focus();
           }}
-        >
-          <Icon name={large ? 'close' : 'alone'} />
-        </button>
+        />
       </div>
       <div className={css.body}>
         <Content tab={right} />
@@ -72,7 +66,7 @@ function Committed(): ReactNode {
     const commit = Math.max(0, ...[...state.model.world.members.values()].map((member) => member.commit));
     return state.ticks.raft >= 0 && commit > 0 ? `committed ${commit} = rv ${state.model.world.revision}` : '';
   });
-  return <span className={css.where}>{text}</span>;
+  return <span className={`${css.where} ${css.committed}`}>{text}</span>;
 }
 
 function Content({ tab }: { readonly tab: RightTab }): ReactNode {

@@ -228,7 +228,13 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     toFront(front) {
       if (!front) return;
       size();
-      run.terminals.setTypist(typist);
+      run.terminals.setTypist({
+        lines: typist,
+        keys(keys) {
+          terminal.focus();
+          terminal.input(keys);
+        },
+      });
     },
     dispose() {
       run.terminals.setTypist(undefined);

@@ -9,7 +9,7 @@ export function TerminalStatus(): ReactNode {
   return (
     <span className={css.status}>
       <b role="status">{ready && paused && 'The run is paused: commands run after you resume it.'}</b>
-      <span>
+      <span hidden={ready && paused}>
         <kbd>`</kbd> enters, <kbd>Esc</kbd> leaves the terminal
       </span>
     </span>

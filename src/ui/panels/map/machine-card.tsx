@@ -6,6 +6,7 @@ import { useRun } from '../../session/use-run.ts';
 import type { Target } from '../../stores/view-store.ts';
 import css from './map.module.css';
 import { PodSquares } from './pod-squares.tsx';
+import { shownNames } from '../../stores/shown-names.ts';
 
 interface Props {
   readonly view: MachineView;
@@ -81,7 +82,7 @@ export function machineProps(
   return {
     tabIndex: 0,
     role: 'group',
-    'aria-label': nameOf(view),
+    'aria-label': shownNames(nameOf(view)),
     'data-target': `machine:${view.machine.name}`,
     'data-state': view.state,
     onClick: () => selectMachine(run, view),

@@ -5,6 +5,7 @@ import type { Detail } from '../../graph/map/crowd.ts';
 import type { Layout } from '../../graph/map/layout.ts';
 import { useRun } from '../../session/use-run.ts';
 import css from './map.module.css';
+import { shownNames } from '../../stores/shown-names.ts';
 
 interface Props {
   readonly layout: Layout;
@@ -93,7 +94,7 @@ export function Hit({
       d={roundedPath(ownPart(layout, wire))}
       tabIndex={0}
       role="button"
-      aria-label={`link between ${wire.a} and ${wire.b}`}
+      aria-label={shownNames(`link between ${wire.a} and ${wire.b}`)}
       data-target={id}
       onClick={() => select({ kind: 'link', a: wire.a, b: wire.b })}
       onFocus={() => set({ focused: { kind: 'link', a: wire.a, b: wire.b } })}

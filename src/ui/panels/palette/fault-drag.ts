@@ -3,6 +3,7 @@ import { aimAt, faultKind, type FaultKind } from '../../graph/faults/fault-kinds
 import { refusedInPast } from '../../session/messages.ts';
 import type { Run } from '../../session/run.ts';
 import { targetId, type Drag, type Target } from '../../stores/view-store.ts';
+import { shownNames } from '../../stores/shown-names.ts';
 
 const STARTS_AFTER = 5;
 
@@ -69,7 +70,7 @@ export function applyFault(run: Run, name: string, target: Target): void {
   if (fault === undefined || refusedInPast(run)) return;
   const aim = aimAt(run.trace.getState().model.world, fault, target);
   if (aim.command === undefined) {
-    run.view.getState().set({ said: aim.reason, toast: { text: aim.reason, bad: true } });
+    run.view.getState().set({ said: shownNames(aim.reason), toast: { text: shownNames(aim.reason), bad: true } });
     return;
   }
   disarm(run);

@@ -2,7 +2,7 @@ import { useState, type MouseEvent, type ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
 import { recall, remember } from '../../app/remembered.ts';
 import { faultKind, FAULTS, type FaultKind } from '../../graph/faults/fault-kinds.ts';
-import { WORKLOADS } from '../../graph/apps/workloads.ts';
+import { commandsOf, WORKLOADS } from '../../graph/apps/workloads.ts';
 import type { Run } from '../../session/run.ts';
 import { useRun, useView } from '../../session/use-run.ts';
 import { enterTerminal, runInTerminal } from '../../session/terminal-lines.ts';
@@ -27,7 +27,7 @@ export function Palette(): ReactNode {
               aria-keyshortcuts={workload.key}
               aria-label={workload.label}
               title={['Types into the terminal:', ...workload.commands].join('\n')}
-              onClick={(event) => typeCommands(run, workload.commands, event)}
+              onClick={(event) => typeCommands(run, commandsOf(workload, run.trace.getState().live.model.world), event)}
             >
               <Icon name={workload.icon} />
               <span>{workload.label}</span>

@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react';
-import { faultFlags, placeFlags } from '../../graph/selectors/timeline-flags.ts';
+import { flagsOf, placeFlags } from '../../graph/selectors/timeline-flags.ts';
 import { visitBars } from '../../graph/selectors/timeline-lanes.ts';
 import { useRun } from '../../session/use-run.ts';
 import css from './timeline.module.css';
@@ -25,7 +25,7 @@ export const Line = memo(function Line({ end }: { readonly end: number; readonly
             ),
           )}
         </svg>
-        {placeFlags(faultFlags(model.history), end).map(({ at, kind, text, room }) => (
+        {placeFlags(flagsOf(model.history), end).map(({ at, kind, text, room }) => (
           <span
             key={`${at} ${text}`}
             className={css.flag}

@@ -1,0 +1,126 @@
+// Keys, suggestions and words of the page, on one small cluster and a touch screen.
+import { expect, test, type Page } from '@playwright/test';
+import { openCluster, run, RUNNING_PODS, SMALL, smallTargets, type ClusterPage } from './cluster-page.ts';
+import { pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
+
+test.describe.configure({ mode: 'serial' });
+
+let cluster: ClusterPage;
+let page: Page;
+
+test.beforeAll(async ({ browser }) => {
+  const context = await browser.newContext({ viewport: { width: 1024, height: 768 }, hasTouch: true });
+  page = await context.newPage();
+  cluster = await openCluster(page, SMALL);
+});
+
+test.afterAll(() => page.close());
+
+const tab = (name: string) => page.getByRole('tab', { name, exact: true });
+const faults = async () => (await recordingOf(page)).inputs.filter(({ kind }) => kind === 'fault');
+
+test('a command that is typed outside the terminal lands in it, and is no series of shortcuts', async () => {
+  await run(cluster, 'fault pause worker-2/kubelet');
+  const before = await faults();
+  await cluster.target('machine:worker-1').click({ position: { x: 100, y: 8 } });
+  await page.keyboard.type('help\n');
+  await expect(cluster.terminal).toContainText('kubectl create deployment my-app');
+
+  const places = [cluster.target('machine:worker-1'), page.getByLabel('Change a member'), tab('Editor')];
+  for (const [i, place] of places.entries()) {
+    if (i === 2) await place.click();
+    await place.focus();
+    await page.keyboard.type(`kubectl get ns -o name | sed -n "1s/^/${i} /p"\n`);
+    await expect(cluster.terminal).toContainText(`${i} namespace/default`);
+  }
+  expect(await faults()).toEqual(before);
+  expect((await statusOf(page)).running).toBe(true);
+  await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
+  await expect(tab('Reality')).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('h');
+  await expect(page.getByText('Broken now')).toHaveCount(0);
+  for (const name of ['Apps', 'Machines']) {
+    await page.keyboard.press('g');
+    await expect(tab(name)).toHaveAttribute('aria-selected', 'true');
+  }
+});
+
+test('the suggestions of the palette and of help do not collide', async () => {
+  for (const name of ['web', 'web-2']) {
+    await page.getByRole('button', { name: 'nginx × 6' }).tap();
+    await expect(cluster.terminal).toContainText(`service/${name} exposed`);
+  }
+  await run(cluster, 'kubectl delete deployment web-2 && eval "$(help | head -1 | sed "s/   .*//")"');
+  await expect(cluster.terminal).toContainText(/deployment\.apps\/\S+ created/);
+  await expect(cluster.terminal).not.toContainText('already exists');
+});
+
+test('the dashboard says why it waits, and acts only on a row that the user chose', async () => {
+  const dashboard = page.getByRole('region', { name: 'dashboard' });
+  await pauseRun(page);
+  await tab('Dashboard').tap();
+  await expect(dashboard.getByText('The run is paused')).toBeInViewport();
+  await dashboard.getByRole('button', { name: 'Resume' }).tap();
+  const row = dashboard.getByRole('row', { name: /my-app Deployment/ });
+  await expect(row).toBeVisible();
+  const remove = dashboard.getByRole('button', { name: 'Delete' });
+  await expect(remove).toHaveCount(0);
+  await row.click();
+  await expect(remove).toBeVisible();
+  expect(await smallTargets(page, 32)).toEqual([]);
+
+  // E would edit the row.
+  await page.keyboard.type('echo list$((1 + 1)); kubectl delete deployment my-app\n');
+  await expect(cluster.terminal).toContainText('list2');
+  await expect(row).toHaveCount(0);
+  await expect(remove).toHaveCount(0);
+  await expect(tab('Terminal 1')).toHaveAttribute('aria-selected', 'true');
+  await tab('etcd log').tap();
+});
+
+test('the clock says which speed the run reaches', async () => {
+  await page.getByRole('radio', { name: 'max' }).tap();
+  await expect(page.getByRole('banner')).toContainText(/runs at [\d.]+×/);
+  await page.getByRole('radio', { name: '1×', exact: true }).tap();
+  await pauseRun(page);
+  await expect(page.getByRole('banner')).not.toContainText('runs at');
+  await resumeRun(page);
+});
+
+/** The words that a user sees or hears. */
+function wordsOfPage(): Promise<string> {
+  return page.evaluate(() => {
+    const named = [...document.querySelectorAll('[title], [aria-label]')];
+    const names = named.map((one) => `${one.getAttribute('title') ?? ''} ${one.getAttribute('aria-label') ?? ''}`);
+    return [document.body.innerText, ...names].join('\n');
+  });
+}
+
+test('the page calls the host of outside clients "your kubectl" everywhere', async () => {
+  const check = async () => expect((await wordsOfPage()).match(/.*\bdoor\b.*/gi)).toBeNull();
+  await run(cluster, 'fault power-off nothing');
+  await expect(cluster.terminal).toContainText('unknown machine');
+  for (const id of ['link:door|balancer', 'machine:balancer', 'machine:door']) {
+    await cluster.target(id).focus();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('complementary', { name: 'inspector' })).toContainText('your kubectl');
+    await check();
+  }
+  for (const key of ['x', 'o']) {
+    await page.keyboard.press(key);
+    await expect(page.getByRole('heading', { name: /: your kubectl/ })).toBeVisible();
+    await check();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('button', { name: /^Heal:.*your kubectl/ })).toBeVisible();
+    await check();
+    await page.keyboard.press('h');
+    await expect(page.getByText('Broken now')).toHaveCount(0);
+    await check();
+  }
+  await page.keyboard.press('u');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await check();
+});

@@ -1,0 +1,17 @@
+import type { TraceEvent } from '../../sim/trace.ts';
+
+/** Recordings call the host of outside clients `door`, and its process `door/door`. */
+const OUTSIDE = /(?<![\w/.-])door(?:\/door| on door)?(?![\w/-])/g;
+
+/** Puts the names that the map shows into a name of a host or process, or into a sentence about hosts. */
+export function shownNames(text: string): string {
+  return text.replace(OUTSIDE, 'your kubectl');
+}
+
+/** The texts of faults appear all over the page. */
+export function withShownNames(event: TraceEvent): TraceEvent {
+  if (event.kind === 'fault') return { ...event, text: shownNames(event.text) };
+  if (event.kind !== 'cause' || event.action.by !== 'fault') return event;
+  const { action } = event;
+  return { ...event, action: { ...action, text: shownNames(action.text), targets: action.targets.map(shownNames) } };
+}
