@@ -62,6 +62,9 @@ export function LeftPane(): ReactNode {
               <Terminal session={session} front={left.kind === 'terminal' && left.session === session} />
             </div>
           ))}
+        </Suspense>
+        {/* The terminals stay usable while the editor loads. */}
+        <Suspense fallback={left.kind === 'editor' && <p className={css.loading}>Loading</p>}>
           {edited && (
             <div className={css.fill} hidden={left.kind !== 'editor'}>
               <Editor front={left.kind === 'editor'} />
