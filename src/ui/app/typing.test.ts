@@ -78,7 +78,7 @@ describe('shortcuts', () => {
   });
 
   test('follow each other after a pause', () => {
-    const keys = ['h', 'm', 'x', 'Enter'];
+    const keys = ['h', 'o', 'Enter', 'm', 'k', 'Enter', 'g', 'o', 'Enter'];
     expect(press(keys, WORD_GAP)).toEqual({ sent: '', acted: keys });
   });
 
