@@ -15,6 +15,8 @@ const TWINS = { real: { NS: 'twin-a', NODE: 'worker-1' }, ours: { NS: 'twin-b', 
 
 /** Lines that change nothing. They are repeated, because a pod's state can change between the two answers. */
 const READS = /^kubectl (?:get|describe|logs|events|top)\b/;
+/** Longer than the 20 s for which `kubectl logs` waits for a pod. */
+const READ_TIMEOUT_MS = 40_000;
 
 /** Runs the lines of all matching files, one after the other, on one cluster. */
 export function describeParity(named: RegExp): void {
@@ -41,7 +43,7 @@ export function describeParity(named: RegExp): void {
           const same = (text: string): string => comparable(text, bench, alone);
           expect(same(ours)).toBe(same((await theirs).replaceAll(FROM_THE_FUTURE, '0s')));
         };
-        await (READS.test(line) ? vi.waitFor(compare, { timeout: 20_000, interval: 500 }) : compare());
+        await (READS.test(line) ? vi.waitFor(compare, { timeout: READ_TIMEOUT_MS, interval: 500 }) : compare());
       });
     });
   });
