@@ -2,9 +2,9 @@ import type { CSSProperties, ReactNode } from 'react';
 import { Bar } from '../panels/bar/bar.tsx';
 import { Dock } from '../panels/dock/dock.tsx';
 import { Inspector } from '../panels/inspector/inspector.tsx';
-import { ClusterMap } from '../panels/map/cluster-map.tsx';
 import { Palette } from '../panels/palette/palette.tsx';
 import { StoryBar } from '../panels/story/story-bar.tsx';
+import { Stage } from '../panels/stage/stage.tsx';
 import { Timeline } from '../panels/timeline/timeline.tsx';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { isPast } from '../stores/trace-store.ts';
@@ -31,7 +31,7 @@ export function App(): ReactNode {
       <PanelBox panel="palette" frame={frame.palette}>
         <Palette />
       </PanelBox>
-      <ClusterMap />
+      <Stage />
       {selected !== undefined && (
         <PanelBox panel="inspector" frame={frame.inspector} label={selected}>
           <Inspector />

@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import { lazy, Suspense, useState, type ReactNode } from 'react';
 import { parseRecording } from '../../cluster/recording.ts';
 import { limits, parseTopology } from '../../cluster/topology.ts';
 import { optionsOf, optionsOfRecording } from '../session/options.ts';
@@ -8,8 +8,18 @@ import { DoorDialog } from './door-dialog.tsx';
 import { closeDialog, complain, download, Modal } from './modal.tsx';
 import { linkTo } from './share-link.ts';
 
+const ExamplesDialog = lazy(async () => ({
+  default: (await import('../panels/examples/examples-dialog.tsx')).ExamplesDialog,
+}));
+
 export function Dialogs(): ReactNode {
   const dialog = useView((view) => view.dialog);
+  if (dialog === 'examples')
+    return (
+      <Suspense>
+        <ExamplesDialog />
+      </Suspense>
+    );
   if (dialog === 'reset') return <ResetDialog />;
   if (dialog === 'share') return <ShareDialog />;
   if (dialog === 'door') return <DoorDialog />;

@@ -3,9 +3,11 @@ import './base.css';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { useStore } from 'zustand';
+import { exampleNamed, EXAMPLES, OPENING } from '../graph/apps/examples.ts';
 import { takeOffer } from '../session/door.ts';
 import type { Hub } from '../session/hub.ts';
 import { messageOf } from '../session/messages.ts';
+import { openExample } from '../session/open-example.ts';
 import { createPage, type Page } from '../session/page.ts';
 import { PageContext, RunContext } from '../session/use-run.ts';
 import { App } from './app.tsx';
@@ -39,7 +41,14 @@ function Root({ page }: { readonly page: Page }): ReactNode {
 
 async function openAddress(page: Page): Promise<void> {
   try {
-    await page.open(await optionsFromUrl(location.hash, page.hasDoor));
+    const words = new URLSearchParams(location.hash.slice(1));
+    const options = await optionsFromUrl(location.hash, page.hasDoor);
+    const name = words.size === 0 ? OPENING.name : words.get('example');
+    if (name === null || options.recording !== undefined) return void (await page.open(options));
+    const example = exampleNamed(name);
+    if (example === undefined)
+      throw new Error(`example must be one of ${EXAMPLES.map((one) => one.name).join(', ')}: got ${name}`);
+    await openExample(page, options, example);
   } catch (error) {
     page.fail({
       title: 'The link is damaged',

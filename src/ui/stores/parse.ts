@@ -1,5 +1,6 @@
 import { parseJson } from '../../lib/json-int64.ts';
 import type {
+  ConfigMap,
   ControllerRevision,
   CronJob,
   DaemonSet,
@@ -7,14 +8,18 @@ import type {
   EndpointSlice,
   Endpoints,
   Event,
+  HorizontalPodAutoscaler,
   Ingress,
   Job,
   Lease,
+  NetworkPolicy,
   Node,
   PersistentVolumeClaim,
   Pod,
+  PodDisruptionBudget,
   ReplicaSet,
   ReplicationController,
+  Secret,
   Service,
   StatefulSet,
 } from '../../api/types.gen.ts';
@@ -59,6 +64,11 @@ export interface Parsed {
   readonly jobs: Job;
   readonly cronjobs: CronJob;
   readonly persistentvolumeclaims: PersistentVolumeClaim;
+  readonly configmaps: ConfigMap;
+  readonly secrets: Secret;
+  readonly horizontalpodautoscalers: HorizontalPodAutoscaler;
+  readonly poddisruptionbudgets: PodDisruptionBudget;
+  readonly networkpolicies: NetworkPolicy;
 }
 
 /** Key prefixes of the API server by kind. */
@@ -80,6 +90,11 @@ export const PREFIX: { readonly [kind in keyof Parsed]: string } = {
   jobs: '/registry/jobs/',
   cronjobs: '/registry/cronjobs/',
   persistentvolumeclaims: '/registry/persistentvolumeclaims/',
+  configmaps: '/registry/configmaps/',
+  secrets: '/registry/secrets/',
+  horizontalpodautoscalers: '/registry/horizontalpodautoscalers/',
+  poddisruptionbudgets: '/registry/poddisruptionbudgets/',
+  networkpolicies: '/registry/networkpolicies/',
 };
 
 /** `/registry/pods/` of `/registry/pods/default/web`. */

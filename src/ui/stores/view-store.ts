@@ -12,7 +12,9 @@ export type Target =
   | { readonly kind: 'request'; readonly id: string };
 
 export type InspectorTab = 'why' | 'yaml' | 'events' | 'logs' | 'belief' | 'rules';
-export type LeftTab = { readonly kind: 'terminal'; readonly session: number } | { readonly kind: 'editor' };
+export type LeftTab =
+  | { readonly kind: 'terminal'; readonly session: number }
+  | { readonly kind: 'editor'; /** The editor opens this file. */ readonly file?: string };
 export type RightTab = 'etcd' | 'dashboard' | 'messages' | 'events' | 'invariants' | 'internet';
 /** The two pictures of a cluster. */
 export type Mode = 'machines' | 'apps';
@@ -40,6 +42,10 @@ export interface Pull {
 
 export interface ViewState {
   readonly mode: Mode;
+  /** The namespaces that the user has shown or hidden in the Apps view. */
+  readonly namespaces: Readonly<Record<string, boolean>>;
+  /** The example whose steps the page offers. `isReady`: its set-up has ended. */
+  readonly example?: { readonly name: string; readonly isReady: boolean } | undefined;
   readonly selected?: Target | undefined;
   /** The focused target of fault keys. */
   readonly focused?: Target | undefined;
@@ -60,7 +66,7 @@ export interface ViewState {
   /** The next click or Enter on the map applies this fault. */
   readonly armed?: string | undefined;
   readonly entry?: number | undefined;
-  readonly dialog?: 'reset' | 'share' | 'door' | undefined;
+  readonly dialog?: 'examples' | 'reset' | 'share' | 'door' | undefined;
   readonly said: string;
   readonly toast?: { readonly text: string; readonly bad: boolean } | undefined;
   set(change: Partial<Omit<ViewState, 'set' | 'select' | 'say'>>): void;
@@ -75,6 +81,7 @@ export type ViewStore = StoreApi<ViewState>;
 export function createViewStore(before?: ViewState): ViewStore {
   return createStore<ViewState>()((set) => ({
     mode: before?.mode ?? 'machines',
+    namespaces: {},
     tab: before?.tab ?? 'why',
     left: { kind: 'terminal', session: 1 },
     sessions: [1],

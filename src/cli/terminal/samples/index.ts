@@ -1,6 +1,7 @@
 import { brokenYaml } from './broken.ts';
 import { clusterAutoscalerYaml } from './cluster-autoscaler.ts';
 import { crashYaml } from './crash.ts';
+import { exampleFiles } from './examples.ts';
 import { guestbookYaml } from './guestbook.ts';
 import { imageYaml } from './image.ts';
 import { ingressNginxYaml } from './ingress-nginx.ts';
@@ -13,6 +14,7 @@ export const samples: Readonly<Record<string, string>> = {
   'broken.yaml': brokenYaml,
   'cluster-autoscaler.yaml': clusterAutoscalerYaml,
   'crash.yaml': crashYaml,
+  ...exampleFiles,
   'guestbook.yaml': guestbookYaml,
   'image.yaml': imageYaml,
   'ingress-nginx.yaml': ingressNginxYaml('baremetal'),

@@ -24,6 +24,17 @@ export function addressesOf(world: World, machines: readonly MachineInfo[]): rea
   return [...hosts, ...balanced, ...ports];
 }
 
+/** The addresses of one Service or Ingress. The first is the one that people would use. */
+export function addressesOfObject(world: World, machines: readonly MachineInfo[], key: string): Address[] {
+  const stored = world.objects.get(key);
+  if (stored === undefined) return [];
+  if (key.startsWith(PREFIX.ingresses)) return addressesOfIngress(world, stored);
+  if (!key.startsWith(PREFIX.services)) return [];
+  const nodes = machines.filter(({ role }) => role === 'worker' || role === 'control-plane');
+  const first = nodes.toSorted((a, b) => Number(b.role === 'worker') - Number(a.role === 'worker')).slice(0, 1);
+  return [...addressesOfBalancers(stored), ...addressesOfNodes(stored, first)];
+}
+
 function addressesOfBalancers(stored: StoredObject): Address[] {
   const { spec, status } = readAs('services', stored);
   const { name } = partsOfKey(stored.key);

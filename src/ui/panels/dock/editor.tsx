@@ -1,9 +1,9 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { samples } from '../../../cli/terminal/samples/index.ts';
 import { CHANGED, hasChanged, objectWithUid, uidIn } from '../../graph/editing/edited-version.ts';
 import { useTheme } from '../../app/theme.ts';
-import { useRun } from '../../session/use-run.ts';
+import { useRun, useView } from '../../session/use-run.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { objectOf } from '../../stores/parse.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
@@ -69,6 +69,11 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
     setFile(name);
     show(code.current, name, saved.get(name) ?? '');
   };
+  const wanted = useView(({ left }) => (left.kind === 'editor' && left.file !== undefined ? left : undefined));
+  const openWanted = useEffectEvent(open);
+  useEffect(() => {
+    if (wanted?.file !== undefined) openWanted(wanted.file);
+  }, [wanted]);
   const save = async (): Promise<void> => {
     const text = code.current?.getValue() ?? '';
     saved.set(file, text);

@@ -46,10 +46,7 @@ function Rented({ host }: { readonly host: string }): ReactNode {
   const rented =
     run.options.topology['cloud'] === true && machines.some(({ name, role }) => name === host && role === 'worker');
   if (!rented) return null;
-  const commands = [
-    ['Drain', `kubectl drain ${host} --ignore-daemonsets --delete-emptydir-data`],
-    ['Delete machine', `cloud machine delete ${host}`],
-  ] as const;
+  const commands = [['Delete machine', `cloud machine delete ${host}`]] as const;
   return (
     <p className={css.rented}>
       {commands.map(([word, command]) => (

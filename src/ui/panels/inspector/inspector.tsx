@@ -13,6 +13,8 @@ import { BeliefTab, EventsTab, LogsTab, RulesTab } from './tabs.tsx';
 import css from './inspector.module.css';
 import { WhyTab } from './why-tab.tsx';
 
+const Actions = lazy(async () => ({ default: (await import('./actions.tsx')).Actions }));
+
 const YamlTab = lazy(async () => ({ default: (await import('./yaml-tab.tsx')).YamlTab }));
 
 const RequestTab = lazy(async () => ({ default: (await import('./request-tab.tsx')).RequestTab }));
@@ -75,6 +77,9 @@ export function Inspector(): ReactNode {
         <CloseInspector />
       </header>
       {purpose !== undefined && <p className={css.purpose}>{purpose}</p>}
+      <Suspense>
+        <Actions target={subject.target} />
+      </Suspense>
       <div className={css.tabs} role="tablist" aria-label="about it">
         {(subject.target.kind === 'request' ? [] : TABS.filter(([name]) => hasTab(name, subject))).map(
           ([name, word]) => (

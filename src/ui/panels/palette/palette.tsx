@@ -36,6 +36,16 @@ export function Palette(): ReactNode {
           </li>
         ))}
         <AddMachine />
+        <li>
+          <button
+            type="button"
+            className={`${css.item} ${css.plain}`}
+            onClick={() => run.view.getState().set({ dialog: 'examples' })}
+          >
+            <Icon name="play" />
+            <span>Examples</span>
+          </button>
+        </li>
       </ul>
     </nav>
   );

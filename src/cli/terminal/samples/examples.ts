@@ -1,0 +1,243 @@
+// The manifests of the page's examples. Students read them, so each says what it is for.
+
+function deployment(name: string, replicas: number, container: string, pod = ''): string {
+  return `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: ${name}
+spec:
+  replicas: ${replicas}
+  selector:
+    matchLabels:
+      app: ${name}
+  template:
+    metadata:
+      labels:
+        app: ${name}
+    spec:
+${pod}      containers:
+${container}`;
+}
+
+function service(name: string, type: string): string {
+  return `---
+apiVersion: v1
+kind: Service
+metadata:
+  name: ${name}
+spec:
+  type: ${type}
+  selector:
+    app: ${name}
+  ports:
+  - port: 80
+`;
+}
+
+const NGINX = `      - name: nginx
+        image: nginx:1.27
+        resources:
+          requests: { cpu: 250m, memory: 128Mi }
+`;
+
+/** nginx starts and ends in milliseconds. The delays give a class the time to see both. */
+const SLOW_NGINX = `${NGINX}        # A new pod gets visitors only after this probe succeeds.
+        readinessProbe:
+          httpGet: { path: /, port: 80 }
+          initialDelaySeconds: 6
+          periodSeconds: 1
+        # A deleted pod finishes its work before it ends.
+        lifecycle:
+          preStop:
+            sleep: { seconds: 5 }
+`;
+
+const SPREAD = `      # The scheduler puts the same number of pods on each machine, if it can.
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app: shop
+`;
+
+const shop = (replicas: number, container: string): string =>
+  deployment('shop', replicas, container, SPREAD) + service('shop', 'LoadBalancer');
+
+const caller = (name: string): string => `---
+${deployment(
+  name,
+  1,
+  `      - name: client
+        image: busybox:1.37
+        # The cluster's DNS turns the name "api" into the address of the Service.
+        command: [sh, -c, 'while true; do wget -q -T 1 -O /dev/null http://api && echo ok; sleep 1; done']
+`,
+)}`;
+
+const route = (name: string): string => `  - host: ${name}.example
+    http:
+      paths:
+      - path: /
+        pathType: Prefix
+        backend:
+          service: { name: ${name}, port: { number: 80 } }
+`;
+
+export const exampleFiles: Readonly<Record<string, string>> = {
+  'examples/self-healing.yaml': `# A Deployment keeps three pods, whatever happens to them.\n${shop(3, SLOW_NGINX)}`,
+
+  'examples/rolling-update.yaml': `# A new image replaces the pods one by one. Old pods stay until new ones are Ready.
+${shop(4, SLOW_NGINX)}`,
+
+  'examples/readiness.yaml': `# A Service sends traffic to the pods that match its selector and are Ready.
+${shop(
+  3,
+  `${NGINX}        # The pod is not Ready while the file /tmp/busy exists.
+        readinessProbe:
+          exec:
+            command: [sh, -c, 'test ! -e /tmp/busy']
+          periodSeconds: 2
+          failureThreshold: 1
+`,
+)}`,
+
+  'examples/shop.yaml': `# Six pods of a web server behind a load balancer.\n${shop(6, NGINX)}`,
+
+  'examples/jobs.yaml': `# A Job runs pods until enough of them have succeeded. A CronJob makes a Job at each time of its schedule.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: import
+spec:
+  completions: 6
+  parallelism: 2
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+      - name: work
+        image: busybox:1.37
+        command: [sh, -c, 'echo importing; sleep 20']
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: report
+spec:
+  schedule: '* * * * *'
+  successfulJobsHistoryLimit: 1
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+          - name: work
+            image: busybox:1.37
+            command: [sh, -c, 'date; sleep 10']
+`,
+
+  'examples/stateful-set.yaml': `# Each pod of a StatefulSet has a fixed name and a disk of its own.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: db
+spec:
+  serviceName: db
+  replicas: 3
+  selector:
+    matchLabels:
+      app: db
+  template:
+    metadata:
+      labels:
+        app: db
+    spec:
+      containers:
+      - name: redis
+        image: redis:7
+        resources:
+          requests: { cpu: 500m, memory: 256Mi }
+        volumeMounts:
+        - { name: data, mountPath: /data }
+  volumeClaimTemplates:
+  - metadata:
+      name: data
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests: { storage: 1Gi }
+---
+# A headless Service gives each pod a name in the DNS: db-0.db, db-1.db, db-2.db.
+apiVersion: v1
+kind: Service
+metadata:
+  name: db
+spec:
+  clusterIP: None
+  selector:
+    app: db
+  ports:
+  - port: 6379
+`,
+
+  'examples/callers.yaml': `# Two applications call a third one by its name. Without a NetworkPolicy, every pod may call every pod.
+${caller('frontend').slice('---\n'.length)}---
+${deployment('api', 2, NGINX)}${service('api', 'ClusterIP')}${caller('intruder')}`,
+
+  'examples/policy.yaml': `# Only the pods of frontend may call the pods of api.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: protect-api
+spec:
+  podSelector:
+    matchLabels:
+      app: api
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          app: frontend
+`,
+
+  'examples/ingress.yaml': `# One load balancer serves two sites. The Ingress chooses the Service by the name that a visitor asks for.
+# It needs a controller: kubectl apply -f ingress-nginx-cloud.yaml
+${deployment('shop', 2, NGINX)}${service('shop', 'ClusterIP')}---
+${deployment('blog', 2, NGINX)}${service('blog', 'ClusterIP')}---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: sites
+spec:
+  ingressClassName: nginx
+  rules:
+${route('shop')}${route('blog')}`,
+
+  'examples/autoscaling.yaml': `# Each visit costs this application much CPU. The autoscaler adds pods until they use half of what they request.
+${deployment(
+  'shop',
+  1,
+  `      - name: php
+        image: registry.k8s.io/hpa-example
+        resources:
+          requests: { cpu: 200m }
+`,
+)}${service('shop', 'LoadBalancer')}---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: shop
+spec:
+  scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: shop }
+  minReplicas: 1
+  maxReplicas: 8
+  metrics:
+  - type: Resource
+    resource:
+      name: cpu
+      target: { type: Utilization, averageUtilization: 50 }
+`,
+};

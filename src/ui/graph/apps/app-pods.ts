@@ -1,0 +1,106 @@
+import type { Pod } from '../../../api/types.gen.ts';
+import { colourOf } from '../../stores/colours.ts';
+import type { PodShape, PodView } from '../../stores/pods.ts';
+import type { World } from '../../stores/world.ts';
+import type { PodMarkText } from '../map/pod-marks.ts';
+import type { AppPod } from './model.ts';
+import type { Entry, Objects } from './objects.ts';
+
+export interface PodSources {
+  readonly world: World;
+  readonly objects: Objects;
+  readonly words: Readonly<Record<PodShape, PodMarkText>>;
+  /** Machines that cannot answer, whatever their pods do. */
+  readonly silent: ReadonlySet<string>;
+}
+
+/** Adds to each pod what the Apps view says about it. */
+export function appPodsOf(views: readonly PodView[], { world, objects, words, silent }: PodSources): AppPod[] {
+  const entries = new Map(objects('pods').map((entry) => [entry.uid, entry]));
+  const claims = new Map(objects('persistentvolumeclaims').map((claim) => [`${claim.namespace}/${claim.name}`, claim]));
+  const endpoints = readyEndpoints(objects('endpointslices'));
+  return views.map((view) => {
+    const entry = entries.get(view.uid);
+    const pod = entry?.object ?? {};
+    const answers = !silent.has(view.node) && !CANNOT_ANSWER.has(view.shape);
+    return {
+      ...view,
+      short: shortName(view, pod),
+      colour: colourOf(world, view.revision),
+      word: wordOf(view, pod, words),
+      endpoint: endpoints.has(view.uid) ? (answers ? 'live' : 'dead') : undefined,
+      disks: disksOf(view, pod, claims),
+      labels: pod.metadata?.labels ?? {},
+      stale: entry?.stale === true,
+    };
+  });
+}
+
+const CANNOT_ANSWER: ReadonlySet<PodShape> = new Set(['unknown', 'crash', 'done', 'pending', 'pull']);
+
+/** Uids of the pods to which kube-proxy sends traffic. */
+export function readyEndpoints(slices: readonly Entry<'endpointslices'>[]): Set<string> {
+  const all = slices.flatMap(({ object }) => object.endpoints ?? []);
+  return new Set(
+    all.flatMap(({ conditions, targetRef }) => (conditions?.ready === false ? [] : (targetRef?.uid ?? []))),
+  );
+}
+
+const MAX_NAME = 12;
+
+function shortName({ name }: PodView, { metadata }: Partial<Pod>): string {
+  const prefix = metadata?.generateName ?? '';
+  const isNumbered = metadata?.labels?.['apps.kubernetes.io/pod-index'] !== undefined;
+  if (metadata === undefined || (prefix !== '' && !isNumbered)) return name.slice(-5);
+  return name.length <= MAX_NAME ? name : `…${name.slice(1 - MAX_NAME)}`;
+}
+
+function wordOf({ shape, node }: PodView, pod: Partial<Pod>, words: PodSources['words']): string {
+  if (node === '' && shape === 'pending') return waitsFor(pod);
+  const isDeleted = pod.metadata?.deletionTimestamp !== undefined;
+  if (shape === 'running' || shape === 'unready')
+    return isDeleted ? 'deleted' : shape === 'running' ? '' : words[shape].word;
+  if (shape === 'unknown' && isDeleted) return 'Terminating';
+  const statuses = pod.status?.containerStatuses ?? [];
+  if (shape === 'pending' && statuses.some(({ state }) => state?.waiting?.reason === 'CreateContainerConfigError'))
+    return 'bad config';
+  const ends = statuses.map(({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.reason);
+  return shape === 'crash' && ends.includes('OOMKilled') ? 'out of memory' : words[shape].word;
+}
+
+/** The scheduler's reasons in few words. The taint of control planes comes last, because every cluster has it. */
+const REASONS: readonly (readonly [RegExp, string])[] = [
+  [/Insufficient cpu/, 'too little CPU'],
+  [/Insufficient memory/, 'too little memory'],
+  [/Insufficient/, 'too few resources'],
+  [/Too many pods/, 'too many pods'],
+  [/PersistentVolume|persistentvolumeclaim|volume/, 'waits for its disk'],
+  [/free ports/, 'port is taken'],
+  [/anti-affinity/, 'anti-affinity'],
+  [/topology spread/, 'spread rule'],
+  [/node affinity\/selector/, 'no node matches'],
+  [/affinity/, 'pod affinity'],
+  [/were unschedulable/, 'nodes cordoned'],
+  [/taint/, 'nodes tainted'],
+  [/scheduling gates/, 'gated'],
+];
+
+function waitsFor({ status }: Partial<Pod>): string {
+  const message = status?.conditions?.find(({ type }) => type === 'PodScheduled')?.message;
+  if (message === undefined) return 'not scheduled';
+  const [verdict = ''] = message.split(' preemption:');
+  return REASONS.find(([pattern]) => pattern.test(verdict))?.[1] ?? 'no node fits';
+}
+
+function disksOf(
+  { namespace }: PodView,
+  { spec }: Partial<Pod>,
+  claims: ReadonlyMap<string, Entry<'persistentvolumeclaims'>>,
+): string[] {
+  return (spec?.volumes ?? []).flatMap(({ persistentVolumeClaim }) => {
+    if (persistentVolumeClaim === undefined) return [];
+    const { claimName } = persistentVolumeClaim;
+    const claim = claims.get(`${namespace}/${claimName}`)?.object;
+    return `${claimName} · ${claim === undefined ? 'missing' : (claim.status?.capacity?.['storage'] ?? 'no disk yet')}`;
+  });
+}

@@ -1,0 +1,63 @@
+// Sizes of the Apps view. All lengths are em of its grid, so that one font size scales the whole picture.
+import type { Apps } from './apps.ts';
+import type { Call } from './calls.ts';
+import type { Card, Column } from './model.ts';
+
+export interface Arrangement {
+  /** The kinds of cards that have a column, from the left. */
+  readonly lanes: readonly Card['kind'][];
+  /** The CSS of the grid's columns. */
+  readonly template: string;
+  readonly scale: number;
+  /** Many rows: each gets fewer lines. */
+  readonly compact: boolean;
+  readonly machineWidth: number;
+}
+
+const LANES: Readonly<Record<Card['kind'], number>> = { visitors: 9.2, balancer: 9.2, ingress: 12.4, service: 11.8 };
+const LABEL = 15.5;
+export const NO_NODE = 6.4;
+/** A machine's column for two named pods side by side, for one, and for a count alone. */
+const WIDTHS = { roomy: 13, narrow: 8, least: 2.6 };
+const MAX_NAMED_COLUMNS = 8;
+const MAX_ROOMY_ROWS = 4;
+const SCALES = { least: 0.8, usual: 0.9, most: 1.25 };
+
+/** `width`: of the pane, in em at scale 1. */
+export function arrange(apps: Apps, calls: readonly Call[], columns: readonly Column[], width: number): Arrangement {
+  const used = new Set(apps.cards.map(({ kind }) => kind));
+  // Callers stand in the lane before the Services.
+  if (calls.length > 0) used.add('service');
+  if (calls.length > 0 && used.size === 1) used.add('visitors');
+  const lanes = (['visitors', 'balancer', 'ingress', 'service'] as const).filter((kind) => used.has(kind));
+  const machines = Math.max(1, columns.length - 1);
+  const fixed = lanes.reduce((sum, kind) => sum + LANES[kind], LABEL + NO_NODE);
+  const compact = apps.rows.length > MAX_ROOMY_ROWS;
+  const least = machines > MAX_NAMED_COLUMNS ? WIDTHS.least : WIDTHS.narrow;
+  // Steps keep the picture still while the pane changes a little.
+  const scaleFor = (column: number): number => Math.floor((width / (fixed + machines * column)) * 40) / 40;
+  const roomy = Math.min(apps.rows.length > 2 ? 1 : SCALES.most, scaleFor(WIDTHS.roomy));
+  const scale = Math.max(SCALES.least, roomy, Math.min(SCALES.usual, scaleFor(least)));
+  const machineWidth = Math.max(least, (width / scale - fixed) / machines);
+  const widths = [...lanes.map((kind) => LANES[kind]), LABEL, NO_NODE].map((em) => `${em}em`);
+  return {
+    lanes,
+    template: `${widths.join(' ')} repeat(${machines}, ${machineWidth}em)`,
+    scale,
+    compact,
+    machineWidth,
+  };
+}
+
+/** Pods have names while there is room, then they are small marks, and then counts. */
+export type Density = 'names' | 'marks' | 'counts';
+
+const NAMED = 5.65;
+const MARK = 1.5;
+
+/** `most`: the pods in the fullest cell of a row. */
+export function densityOf(most: number, width: number, compact: boolean): Density {
+  const room = width - 0.4;
+  if (most <= Math.floor(room / NAMED) * (compact ? 1 : 3)) return 'names';
+  return most <= Math.floor(room / MARK) * (compact ? 2 : 4) ? 'marks' : 'counts';
+}

@@ -1,0 +1,73 @@
+// Lines between the measured parts of the Apps view. They have right angles and keep to the gaps, so they cross no text.
+export type Point = readonly [x: number, y: number];
+
+export interface Box {
+  readonly left: number;
+  readonly top: number;
+  readonly right: number;
+  readonly bottom: number;
+}
+
+const middle = ({ top, bottom }: Box): number => (top + bottom) / 2;
+
+/** From the right edge of a card to the left edge of the next card or row. `gap`: the distance of the bend from the latter. */
+export function linkBetween(from: Box, to: Box, gap: number): Point[] {
+  const y = middle(from);
+  const isLevel = y > to.top + gap && y < to.bottom - gap;
+  if (isLevel)
+    return [
+      [from.right, y],
+      [to.left, y],
+    ];
+  const x = to.left - gap;
+  return [
+    [from.right, y],
+    [x, y],
+    [x, middle(to)],
+    [to.left, middle(to)],
+  ];
+}
+
+/** From a row to the label of its call: out at the nearer edge, along the gap between the rows, and in from the left. Lines of different lanes keep apart. */
+export function callLine(row: Box, label: Box, gap: number, lane: number): Point[] {
+  const isBelow = middle(label) > middle(row);
+  const away = gap * (0.35 + 0.3 * (lane % 2));
+  const [edge, y] = isBelow ? [row.bottom, row.bottom + away] : [row.top, row.top - away];
+  const [start, x] = [row.left + 2 * gap, label.left - gap * (0.6 + 0.35 * lane)];
+  return [
+    [start, edge],
+    [start, y],
+    [x, y],
+    [x, middle(label)],
+    [label.left, middle(label)],
+  ];
+}
+
+/** From the point at which a request enters a row, along the row's lower edge, up to its pod. */
+export function landing([, y]: Point, row: Box, pod: Box, gap: number): Point[] {
+  const [edge, lane, rise] = [row.left + gap / 3, row.bottom - gap / 3, pod.left - gap * 0.8];
+  return [
+    [edge, y],
+    [edge, lane],
+    [rise, lane],
+    [rise, middle(pod)],
+    [pod.left, middle(pod)],
+  ];
+}
+
+/** The point after a share of the line's length. */
+export function along(points: readonly Point[], share: number): Point {
+  const lengths = points.map(([x, y], i) => Math.hypot(x - (points[i - 1]?.[0] ?? x), y - (points[i - 1]?.[1] ?? y)));
+  let left = Math.min(1, Math.max(0, share)) * lengths.reduce((sum, length) => sum + length, 0);
+  for (const [i, length] of lengths.entries()) {
+    const [from, to] = [points[i - 1], points[i]];
+    if (from !== undefined && to !== undefined && length > 0 && left <= length)
+      return [from[0] + ((to[0] - from[0]) * left) / length, from[1] + ((to[1] - from[1]) * left) / length];
+    left -= length;
+  }
+  return points.at(-1) ?? [0, 0];
+}
+
+export function pathText(points: readonly Point[]): string {
+  return points.map(([x, y], i) => `${i === 0 ? 'M' : 'L'}${Math.round(x) + 0.5} ${Math.round(y) + 0.5}`).join('');
+}

@@ -1,0 +1,126 @@
+import type { ReactNode } from 'react';
+import { SECOND } from '../../../sim/env.ts';
+import { visitCommand } from '../../graph/apps/actions.ts';
+import type { Call } from '../../graph/apps/calls.ts';
+import type { Card } from '../../graph/apps/model.ts';
+import { thousands } from '../../graph/selectors/time-text.ts';
+import { runInTerminal } from '../../session/terminal-lines.ts';
+import { useRun } from '../../session/use-run.ts';
+import { useWorld } from '../../stores/use-world.ts';
+import css from './cards.module.css';
+import { objectAt, tint, useChoose } from './choose.ts';
+
+interface Props {
+  readonly cards: readonly Card[];
+  readonly calls: readonly Call[];
+  readonly lanes: readonly Card['kind'][];
+  /** Ids of the grid's rows. */
+  readonly order: readonly string[];
+}
+
+/** The way of the traffic, left of the rows: visitors and callers, load balancers, Ingresses and Services. */
+export function Cards({ cards, calls, lanes, order }: Props): ReactNode {
+  const { visitors } = useWorld('machines');
+  const reached = new Set(cards.flatMap(({ kind, next }) => (kind === 'visitors' || kind === 'ingress' ? next : [])));
+  for (const { id, next } of cards) if (reached.has(id)) for (const one of next) reached.add(one);
+  const isVisited = ({ id, visits }: Card): boolean =>
+    reached.has(id) && visits.some(({ url }) => visitors.some((visitor) => visitor.url === url));
+  return order.flatMap((row, i) =>
+    lanes.map((lane, j) => {
+      const own = cards.filter((card) => card.row === row && card.kind === lane);
+      const callers = lanes[j + 1] === 'service' ? calls.filter((call) => call.row === row) : [];
+      if (own.length + callers.length === 0) return null;
+      return (
+        <div key={`${row} ${lane}`} className={css.stack} style={{ gridArea: `${i + 2} / ${j + 1}` }}>
+          {own.map((card) =>
+            card.kind === 'visitors' ? (
+              <Visitors key={card.id} card={card} />
+            ) : (
+              <ObjectCard key={card.id} card={card} invites={card.visits.length > 0 && !isVisited(card)} />
+            ),
+          )}
+          {callers.map((call) => (
+            <Caller key={call.id} call={call} />
+          ))}
+        </div>
+      );
+    }),
+  );
+}
+
+function ObjectCard({ card, invites }: { readonly card: Card; readonly invites: boolean }): ReactNode {
+  const run = useRun();
+  const { id, key, kind, over, title, lines, visits } = card;
+  const commands = (kind === 'ingress' ? visits : visits.slice(0, 1)).map((visit) => visitCommand(visit));
+  return (
+    <div className={css.card} data-anchor={id} data-card={kind} data-stale={card.stale || undefined}>
+      <button {...useChoose(objectAt(key))} title={over}>
+        <small>{over}</small> <b>{title}</b>
+        {lines.map(({ text, bad, dot }) => (
+          <span key={text} data-bad={bad || undefined} data-dot={dot}>
+            {' '}
+            {text}
+          </span>
+        ))}
+      </button>
+      {invites && (
+        <button
+          type="button"
+          className={css.send}
+          title={['Types into the terminal:', ...commands].join('\n')}
+          onClick={() => runInTerminal(run, commands)}
+        >
+          Send visitors
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** A failure counts as news for this long. */
+const RECENT = 5 * SECOND;
+
+function Visitors({ card }: { readonly card: Card }): ReactNode {
+  const world = useWorld('traffic', 'machines');
+  const totals = card.visits.flatMap(({ url }) => world.visits.get(url) ?? []);
+  const served = totals.reduce((sum, total) => sum + total.served, 0);
+  const failed = totals.reduce((sum, total) => sum + total.failed, 0);
+  const [failure] = totals.flatMap(({ lastFailure }) => lastFailure ?? []).sort((a, b) => b.at - a.at);
+  const isFailing = failure !== undefined && world.now - failure.at < RECENT;
+  const comes = card.visits.some(({ url }) => world.visitors.some((visitor) => visitor.url === url));
+  const name = /^https?:\/\/([a-z][^:/]*)/.exec(card.visits[0]?.url ?? '')?.[1];
+  const choose = useChoose(failure === undefined ? objectAt(card.key) : { kind: 'request', id: failure.cause });
+  return (
+    <div className={css.card} data-anchor={card.id} data-card="visitors" data-bad={isFailing || undefined}>
+      <button {...choose} title={card.visits.map(({ url }) => url).join('\n')}>
+        <small>{comes ? 'Visitors' : 'Visitors, stopped'}</small> {name !== undefined && <small>{name}</small>}{' '}
+        <span>
+          <strong>{thousands(served)}</strong> served
+        </span>{' '}
+        <span data-bad={failed > 0 || undefined}>
+          <strong>{thousands(failed)}</strong> failed
+        </span>
+        {isFailing && <small data-bad> {failure.status === 0 ? 'no answer' : `error ${failure.status}`}</small>}
+      </button>
+    </div>
+  );
+}
+
+const RESULTS = { open: '', refused: 'refused', lost: 'no answer', barred: 'blocked by a policy' } as const;
+
+function Caller({ call: { id, from, colour, dial } }: { readonly call: Call }): ReactNode {
+  return (
+    <button
+      {...useChoose({ kind: 'request', id: dial.connection })}
+      className={css.caller}
+      style={tint(colour)}
+      data-anchor={id}
+      data-call={dial.result}
+    >
+      <span>
+        <b>{from.name}</b> calls
+      </span>
+      {dial.result !== 'open' && <small data-bad> {RESULTS[dial.result]}</small>}
+    </button>
+  );
+}

@@ -1,0 +1,33 @@
+import type { ReactNode } from 'react';
+import { silentMachines } from '../../graph/apps/columns.ts';
+import { controlPlaneOf } from '../../graph/apps/control-plane.ts';
+import { useRunState, useView } from '../../session/use-run.ts';
+import { useSlowTick, useWorld } from '../../stores/use-world.ts';
+import css from './apps.module.css';
+
+/** The control plane in one strip. A click opens the Machines view, where its parts are. */
+export function ControlStrip(): ReactNode {
+  useSlowTick(5);
+  const world = useWorld('machines', 'faults');
+  const machines = useRunState((state) => state.machines);
+  const set = useView((view) => view.set);
+  const parts = controlPlaneOf(world, machines, silentMachines(world, machines));
+  const troubled = parts.find(({ bad }) => bad);
+  return (
+    <button
+      type="button"
+      className={css.strip}
+      title="Show the control plane in the Machines view"
+      data-bad={troubled !== undefined || undefined}
+      onClick={() => set({ mode: 'machines', ...(troubled === undefined ? {} : { selected: troubled.target }) })}
+    >
+      <b>Control plane</b>
+      {parts.map(({ name, text, bad }) => (
+        <span key={name} data-bad={bad || undefined}>
+          {' '}
+          {name} {text}
+        </span>
+      ))}
+    </button>
+  );
+}

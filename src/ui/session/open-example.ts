@@ -1,0 +1,60 @@
+import { MINUTE } from '../../sim/env.ts';
+import { visitCommands, type Example } from '../graph/apps/examples.ts';
+import { PREFIX, readAs } from '../stores/parse.ts';
+import { podsInApi } from '../stores/pods.ts';
+import type { World } from '../stores/world.ts';
+import type { OpenOptions } from './hub.ts';
+import { tell } from './messages.ts';
+import type { Page } from './page.ts';
+import type { Run } from './run.ts';
+
+/** After this virtual time, the set-up goes on without what it waits for. */
+const MAX_WAIT = 3 * MINUTE;
+const TERMINAL = 1;
+
+/** Opens a new cluster and types an example's commands into its terminal. The cluster hurries until the example stands. */
+export async function openExample(page: Page, options: OpenOptions, example: Example): Promise<void> {
+  const { name, mode, files, pods, visits } = example;
+  const opening = page.open(options);
+  page.state
+    .getState()
+    .run?.view.getState()
+    .set({ mode, example: { name, isReady: false } });
+  const run = await opening;
+  if (run === undefined) return;
+  const hurries = run.trace.getState().live.status.running;
+  if (hurries) await run.control.setSpeed(Infinity);
+  for (const file of files) await run.control.type(TERMINAL, `kubectl apply -f ${file}`);
+  const { machines } = run.state.getState();
+  const hasCloud = options.topology['cloud'] === true;
+  const stands = await until(run, (world) => {
+    const ready = podsInApi(world).filter(({ namespace, shape }) => namespace === 'default' && shape === 'running');
+    if (ready.length < Math.max(1, pods)) return false;
+    return visits === undefined || !hasCloud || hasAddress(world, visits.key);
+  });
+  const { model, status } = run.trace.getState().live;
+  if (hurries && status.speed === Infinity) await run.control.setSpeed(1);
+  const lines = visits === undefined ? [] : visitCommands({ world: model.world, machines }, visits);
+  for (const line of lines) await run.control.type(TERMINAL, line);
+  if (!stands) tell(run, 'The example is not complete: this cluster lacks something that it needs.', true);
+  if (run.view.getState().example !== undefined) run.view.getState().set({ example: { name, isReady: true } });
+}
+
+function hasAddress({ objects }: World, key: string): boolean {
+  const stored = objects.get(key);
+  const kind = key.startsWith(PREFIX.services) ? 'services' : 'ingresses';
+  return stored !== undefined && (readAs(kind, stored).status?.loadBalancer?.ingress ?? []).length > 0;
+}
+
+/** Resolves to false if the condition does not hold in time. */
+function until({ trace }: Run, holds: (world: World) => boolean): Promise<boolean> {
+  const limit = trace.getState().live.status.now + MAX_WAIT;
+  return new Promise((resolve) => {
+    const stop = trace.subscribe(({ live: { model, status } }) => {
+      const isTrue = holds(model.world);
+      if (!isTrue && status.now < limit) return;
+      stop();
+      resolve(isTrue);
+    });
+  });
+}
