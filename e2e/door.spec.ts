@@ -156,7 +156,7 @@ test('a new run gets the door, and a run without a door says so @full', async ({
   await page.keyboard.press('Escape');
   const watch = shell.kubectl('get', 'pods', '-w');
   await expect(page.locator('[aria-keyshortcuts="U"]')).toHaveAttribute('data-clients', '1');
-  await page.getByRole('button', { name: /machines/ }).click();
+  await page.getByRole('button', { name: 'New cluster' }).click();
   await page.getByLabel('Workers').fill('1');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await watch;

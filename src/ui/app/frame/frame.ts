@@ -52,7 +52,7 @@ export function frameOf(
   };
   const inspector = panel('inspector', Math.max(18.5, width / 4), 12, width / 2);
   return {
-    palette: panel('palette', 9.25, 8, width / 4, width >= PALETTE_FITS),
+    palette: panel('palette', 10, 8, width / 4, width >= PALETTE_FITS),
     inspector: selected ? inspector : { ...inspector, open: false, taken: 0 },
     timeline: panel('timeline', TIMELINE.line, TIMELINE.line, height / 4),
     // The map keeps the larger part of any further height.

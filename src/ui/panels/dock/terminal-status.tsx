@@ -10,7 +10,7 @@ export function TerminalStatus(): ReactNode {
     <span className={css.status}>
       <b role="status">{ready && paused && 'The run is paused: commands run after you resume it.'}</b>
       <span hidden={ready && paused}>
-        <kbd>`</kbd> enters, <kbd>Esc</kbd> leaves the terminal
+        Try <code>help</code>. <kbd>`</kbd> enters, <kbd>Esc</kbd> leaves the terminal
       </span>
     </span>
   );

@@ -112,7 +112,7 @@ function FaultButton({ fault }: { readonly fault: FaultKind }): ReactNode {
   return (
     <button
       type="button"
-      className={`${css.item} ${armed ? css.armed : ''}`}
+      className={`${css.item} ${fault.common ? '' : css.rare} ${armed ? css.armed : ''}`}
       aria-pressed={armed}
       aria-label={fault.label}
       aria-keyshortcuts={key}
