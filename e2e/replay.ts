@@ -14,7 +14,7 @@ interface Replayed {
 export function replayInNode(recording: Recording, placement: PlacementName): Replayed {
   const file = test.info().outputPath('run.kubarium.json');
   writeFileSync(file, JSON.stringify(recording));
-  const command = ['scripts/run.mjs', 'src/cluster/sim.ts', '--recording', file, '--placement', placement];
+  const command = ['scripts/run.mjs', 'src/bin/sim.ts', '--recording', file, '--placement', placement];
   const { status, stdout, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
   if (stdout.trim() === '') throw new Error(stderr);
   const report = JSON.parse(stdout.trim().split('\n').at(-1) ?? '') as Replayed;

@@ -117,7 +117,7 @@ function round(value) {
 }
 
 function kernel(part) {
-  return (tree) => readJson(process.execPath, programIn(tree, 'src/cluster/bench.ts', part), { cwd: tree });
+  return (tree) => readJson(process.execPath, programIn(tree, 'src/bin/bench.ts', part), { cwd: tree });
 }
 
 function page(measure) {

@@ -1,4 +1,4 @@
-// Bundles one of the project's TypeScript programs for Node and runs it: `node scripts/run.mjs src/cluster/sim.ts --seed 1`.
+// Bundles one of the project's TypeScript programs for Node and runs it: `node scripts/run.mjs src/bin/sim.ts --seed 1`.
 import { pathToFileURL } from 'node:url';
 import { bundle } from './bundle.mjs';
 import { ensurePackages, fail } from './setup.mjs';

@@ -84,7 +84,7 @@ const groups = [
     ['build', () => (ensureBuild(), true)],
   ],
   [['unit', unit]],
-  [['seeds', node(join('scripts', 'run.mjs'), 'src/cluster/fuzz.ts', ...SEEDS)]],
+  [['seeds', node(join('scripts', 'run.mjs'), 'src/bin/fuzz.ts', ...SEEDS)]],
   [
     ['sizes', sizes],
     ['late modules', node(join('scripts', 'late-modules.mjs'))],

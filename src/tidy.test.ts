@@ -15,6 +15,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   'cli/*': ['lib', 'sim', 'api', 'client', 'unix', 'cli/text'],
   cluster: ['lib', 'sim', 'api', 'client', 'unix', 'control-plane/*', 'node/*', 'addons/*', 'cli/*'],
   gateway: ['lib', 'sim', 'api', 'client', 'cluster'],
+  bin: ['lib', 'sim', 'api', 'client', 'control-plane/*', 'cli/*', 'cluster', 'gateway'],
   ui: ['lib', 'sim', 'api', 'client', 'cluster', 'cli/kubectl'],
 };
 
@@ -48,7 +49,7 @@ const banned: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 /** Code that needs the wall clock: the hub's pacing, and placements with real workers. */
-const wallClock = /^(sim\/(pacing|placement\/|session|hub|poison|worker-main|quiescence)|cluster\/(bench|fuzz\.ts))/;
+const wallClock = /^sim\/(pacing|placement\/|session|hub|poison|worker-main|quiescence)/;
 
 const src = dirname(new URL(import.meta.url).pathname);
 
@@ -113,7 +114,7 @@ const withoutComments = (text: string) => text.replace(/\/\*[\s\S]*?\*\//g, '').
 
 function bannedErrors(path: string, text: string): string[] {
   const place = relative(src, path);
-  if (/^(ui|gateway)\//.test(place) || wallClock.test(place)) return [];
+  if (/^(ui|gateway|bin)\//.test(place) || wallClock.test(place)) return [];
   return withoutComments(text)
     .split('\n')
     .flatMap((line) => {

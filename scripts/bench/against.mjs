@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fail, root, run } from '../setup.mjs';
 
 /** It replaces the earlier program, so that both commits are measured alike. */
-const MEASURING = 'src/cluster/bench.ts';
+const MEASURING = 'src/bin/bench.ts';
 
 export function treeOf(commit) {
   const found = spawnSync('git', ['rev-parse', '--verify', '--short', `${commit}^{commit}`], {

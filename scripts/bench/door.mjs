@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { programIn, readJson, start, startLine, stop } from './child.mjs';
 
 const WIDTH = 32;
-/** Of etcd alone, as in src/cluster/bench.ts. */
+/** Of etcd alone, as in src/bin/bench.ts. */
 const CLIENTS = 64;
 const PUTS = 20_000;
 const CREATES = 4_000;
@@ -32,7 +32,7 @@ export async function door(tree) {
   const flags = ['--speed', 'max', '--kubeconfig', kubeconfig];
   const { child, match } = await startLine(
     process.execPath,
-    programIn(tree, 'src/gateway/serve.ts', ...flags),
+    programIn(tree, 'src/bin/serve.ts', ...flags),
     /"server":"([^"]+)"/,
     { cwd: tree, stdio: ['ignore', 'pipe', 'ignore'] },
   );

@@ -10,7 +10,7 @@ import { listenLocally } from './listen.ts';
 import { parseServeOptions } from './serve-options.ts';
 import { startServing } from './serving.ts';
 
-const RUN = ['scripts/run.mjs', 'src/gateway/serve.ts'];
+const RUN = ['scripts/run.mjs', 'src/bin/serve.ts'];
 const SMALL = ['--control-planes', '1', '--workers', '1'];
 const folder = mkdtempSync(join(tmpdir(), 'kubarium-serve-'));
 

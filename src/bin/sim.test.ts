@@ -13,7 +13,7 @@ const TEXT = JSON.stringify({ format: 'kubarium/1', seed: 7, epoch: 0, until: 5,
 function replayed(bytes: Buffer): string {
   const file = join(folder, 'run.kubarium.json');
   writeFileSync(file, bytes);
-  const words = ['scripts/run.mjs', 'src/cluster/sim.ts', '--recording', file];
+  const words = ['scripts/run.mjs', 'src/bin/sim.ts', '--recording', file];
   return spawnSync(process.execPath, words, { encoding: 'utf8' }).stdout;
 }
 

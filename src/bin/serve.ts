@@ -2,9 +2,9 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { writeKubeconfig } from './kubeconfig.ts';
-import { parseServeOptions, type ServeOptions } from './serve-options.ts';
-import { startServing, type Serving } from './serving.ts';
+import { writeKubeconfig } from '../gateway/kubeconfig.ts';
+import { parseServeOptions, type ServeOptions } from '../gateway/serve-options.ts';
+import { startServing, type Serving } from '../gateway/serving.ts';
 
 /** Interval at which the program checks for errors of the run. */
 const LOOK_INTERVAL_MS = 1_000;

@@ -6,11 +6,11 @@ import { performance } from 'node:perf_hooks';
 import { setFlagsFromString } from 'node:v8';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { parseFlags } from '../lib/flags.ts';
-import { faultStyleOf, joinValues, replayCommand } from './fuzz/command-line.ts';
-import { etcdPlanOf, runEtcdPlan } from './fuzz/etcd-run.ts';
-import { judge, shrunk } from './fuzz/judge.ts';
-import type { FaultStyle } from './fuzz/faults.ts';
-import { planOf, runPlan } from './random-run.ts';
+import { faultStyleOf, joinValues, replayCommand } from '../cluster/fuzz/command-line.ts';
+import { etcdPlanOf, runEtcdPlan } from '../cluster/fuzz/etcd-run.ts';
+import { judge, shrunk } from '../cluster/fuzz/judge.ts';
+import type { FaultStyle } from '../cluster/fuzz/faults.ts';
+import { planOf, runPlan } from '../cluster/random-run.ts';
 
 interface Settings {
   readonly minutes: number;
