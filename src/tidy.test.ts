@@ -128,6 +128,29 @@ function bannedErrors(path: string, text: string): string[] {
     });
 }
 
+/** Files that build a regular expression from constants of their own. The browser's engine can take years for a user's pattern. */
+const buildsOwnPatterns: ReadonlySet<string> = new Set([
+  'api/names.ts',
+  'api/validation/job-spec.ts',
+  'api/x509/name.ts',
+  'cli/ssh/kubeadm/discovery.ts',
+  'cli/ssh/kubeadm/token.ts',
+  'client/kube-config.ts',
+  'node/runtime/images/config-reload.ts',
+  'node/runtime/images/grafana/grafana.ts',
+  'node/runtime/images/mongo/shell.ts',
+  'node/runtime/images/sql/replication.ts',
+  'node/runtime/images/tags.ts',
+  'node/runtime/images/vault/vault.ts',
+]);
+
+function patternErrors(path: string, text: string): string[] {
+  const place = relative(src, path);
+  const isBuilt =
+    /\bRegExp\(/.test(withoutComments(text)) && !buildsOwnPatterns.has(place) && !place.endsWith('.testing.ts');
+  return isBuilt ? [`${place}: use regexpOf from lib/regexp or Glob from lib/glob instead of new RegExp`] : [];
+}
+
 describe('the architecture', () => {
   const files = sources(src).filter((path) => !/\.test\.tsx?$/.test(path) && !path.endsWith('.gen.ts'));
   const texts = files.map((path) => [path, readFileSync(path, 'utf8')] as const);
@@ -144,6 +167,11 @@ describe('the architecture', () => {
     expect(
       texts.filter(([path]) => !/\/main\.ts$/.test(path)).flatMap(([path, text]) => bannedErrors(path, text)),
     ).toEqual([]);
+  });
+
+  it("gives no user's pattern to the browser's engine", () => {
+    expect(texts.flatMap(([path, text]) => patternErrors(path, text))).toEqual([]);
+    expect(patternErrors(join(src, 'unix/a.ts'), 'const pattern = new RegExp(task.argv[1]);')).toHaveLength(1);
   });
 
   it('has no default exports, enums or escapes from the type system', () => {

@@ -39,33 +39,43 @@ export function standsForBytes(text: string): boolean {
 
 export function textToBytes(text: string): Uint8Array {
   if (!HAS_ESCAPE.test(text)) return encoder.encode(text);
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  const add = (part: Uint8Array): void => {
-    parts.push(part);
-    length += part.length;
-  };
-  let start = 0;
+  const bytes = new Uint8Array(byteLength(text));
+  let at = 0;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
-    if (isHigh(unit) && isLow(text.charCodeAt(i + 1))) {
-      i++;
-    } else if (unit >= ESCAPE + 0x80 && unit <= ESCAPE + 0xff) {
-      if (i > start) add(encoder.encode(text.slice(start, i)));
-      add(Uint8Array.of(unit - ESCAPE));
-      start = i + 1;
+    if (unit < 0x80 || isEscape(unit)) bytes[at++] = unit & 0xff;
+    else {
+      const character = isHigh(unit) && isLow(text.charCodeAt(i + 1)) ? text.slice(i, ++i + 1) : text.charAt(i);
+      at += encoder.encodeInto(character, bytes.subarray(at)).written;
     }
-  }
-  if (start < text.length) add(encoder.encode(text.slice(start)));
-  const bytes = new Uint8Array(length);
-  let at = 0;
-  for (const part of parts) {
-    bytes.set(part, at);
-    at += part.length;
   }
   return bytes;
 }
 
+/** The number of bytes that a text stands for. */
+export function byteLength(text: string): number {
+  let length = text.length;
+  for (let i = text.search(/[^\0-\x7f]/); i >= 0 && i < text.length; i++) {
+    const unit = text.charCodeAt(i);
+    if (unit < 0x80 || isEscape(unit)) continue;
+    length += unit < 0x800 ? 1 : 2;
+    if (isHigh(unit) && isLow(text.charCodeAt(i + 1))) i++;
+  }
+  return length;
+}
+
+/** Works like `slice`, but counts bytes. */
+export function sliceBytes(text: string, start: number, end?: number): string {
+  if (byteLength(text) === text.length) return text.slice(start, end);
+  return bytesToText(textToBytes(text).slice(start, end));
+}
+
+/** The end of a text's first piece. It never lies between the halves of a character. */
+export function pieceEnd(text: string, length: number): number {
+  return isHigh(text.charCodeAt(length - 1)) ? length + 1 : length;
+}
+
+const isEscape = (unit: number): boolean => unit >= ESCAPE + 0x80 && unit <= ESCAPE + 0xff;
 const HAS_ESCAPE = /[\udc80-\udcff]/;
 const encoder = new TextEncoder();
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -83,25 +93,19 @@ function textOf(bytes: Uint8Array, end: number): string {
 }
 
 function escaped(bytes: Uint8Array): string {
-  let text = '';
-  let at = 0;
-  let start = 0;
-  const flush = (): void => {
-    if (at > start) text += strict.decode(bytes.subarray(start, at));
-  };
-  while (at < bytes.length) {
+  const pieces: string[] = [];
+  let points: number[] = [];
+  for (let at = 0; at < bytes.length;) {
+    const first = bytes[at] ?? 0;
     const length = characterLength(bytes, at);
-    if (length > 0) {
-      at += length;
-      continue;
-    }
-    flush();
-    text += String.fromCharCode(ESCAPE + (bytes[at] ?? 0));
-    at++;
-    start = at;
+    let point = length === 0 ? ESCAPE + first : length === 1 ? first : first & (0xff >> (length + 1));
+    for (let i = 1; i < length; i++) point = (point << 6) | ((bytes[at + i] ?? 0) & 0x3f);
+    at += Math.max(1, length);
+    if (points.push(point) < 4_096) continue;
+    pieces.push(String.fromCodePoint(...points));
+    points = [];
   }
-  flush();
-  return text;
+  return pieces.join('') + String.fromCodePoint(...points);
 }
 
 /** Number of bytes of the well-formed character at `at`, or 0. */

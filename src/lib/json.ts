@@ -1,3 +1,4 @@
+import { MAX_DEPTH } from './limits.ts';
 import { stringifyJson } from './json-int64.ts';
 import { sortedKeys } from './order.ts';
 
@@ -22,6 +23,20 @@ export function readJson(text: string): unknown {
     if (error instanceof SyntaxError) return undefined;
     throw error;
   }
+}
+
+/** Whether a JSON text has more than MAX_DEPTH levels. Code that walks through such a value would fill the stack. */
+export function isTooDeep(json: string): boolean {
+  let depth = 0;
+  let isQuoted = false;
+  for (let at = 0; at < json.length; at++) {
+    const character = json[at];
+    if (character === '"') isQuoted = !isQuoted;
+    else if (isQuoted) at += Number(character === '\\');
+    else if (character === '}' || character === ']') depth--;
+    else if ((character === '{' || character === '[') && ++depth > MAX_DEPTH) return true;
+  }
+  return false;
 }
 
 /** Compares two values as JSON. An undefined member counts as absent. The order of keys does not matter. */

@@ -1,3 +1,5 @@
+import { checkItems, LimitError, MAX_ITEMS } from './limits.ts';
+
 /** The difference of two texts as `diff -u` prints it, or '' for equal texts. */
 export function unifiedDiff(fromName: string, toName: string, from: string, to: string): string {
   const [a, b] = [linesOf(from), linesOf(to)];
@@ -39,25 +41,36 @@ interface Edit {
 const CONTEXT = 3;
 
 function linesOf(text: string): string[] {
-  return text === '' ? [] : text.replace(/\n$/, '').split('\n');
+  const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n', MAX_ITEMS + 1);
+  checkItems(lines.length);
+  return lines;
 }
 
-/** Uses the longest common subsequence, which is fast enough for manifests. */
+/** The lines of one text times those of the other, without their common start and end. */
+const MAX_PAIRS = 25_000_000;
+
+/** Uses the longest common subsequence, which is fast enough for manifests. Throws LimitError. */
 function editsOf(a: readonly string[], b: readonly string[]): Edit[] {
-  const length: number[][] = Array.from({ length: a.length + 1 }, () => new Array<number>(b.length + 1).fill(0));
-  for (let i = a.length - 1; i >= 0; i--) {
-    for (let j = b.length - 1; j >= 0; j--) {
-      const row = length[i];
-      if (row !== undefined)
-        row[j] = a[i] === b[j] ? (length[i + 1]?.[j + 1] ?? 0) + 1 : Math.max(length[i + 1]?.[j] ?? 0, row[j + 1] ?? 0);
-    }
-  }
+  let [start, end] = [0, 0];
+  const shorter = Math.min(a.length, b.length);
+  while (start < shorter && a[start] === b[start]) start++;
+  while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end++;
+  const [rows, columns] = [a.length - start - end, b.length - start - end];
+  if (rows * columns > MAX_PAIRS) throw new LimitError(`${MAX_PAIRS} pairs of lines to compare`);
+  const lengths = new Uint16Array(rows * columns);
+  const common = (i: number, j: number): number =>
+    i < start + rows && j < start + columns ? (lengths[(i - start) * columns + j - start] ?? 0) : 0;
+  for (let i = start + rows - 1; i >= start; i--)
+    for (let j = start + columns - 1; j >= start; j--)
+      lengths[(i - start) * columns + j - start] =
+        a[i] === b[j] ? common(i + 1, j + 1) + 1 : Math.max(common(i + 1, j), common(i, j + 1));
   const edits: Edit[] = [];
   let [i, j] = [0, 0];
   while (i < a.length || j < b.length) {
+    const [hasOld, hasNew] = [a.length - i > end, b.length - j > end];
+    const removes = hasOld && hasNew ? common(i + 1, j) >= common(i, j + 1) : a.length - i > b.length - j;
     if (i < a.length && j < b.length && a[i] === b[j]) edits.push({ sign: ' ', line: a[i] ?? '', from: i++, to: j++ });
-    else if (i < a.length && (j >= b.length || (length[i + 1]?.[j] ?? 0) >= (length[i]?.[j + 1] ?? 0)))
-      edits.push({ sign: '-', line: a[i] ?? '', from: i++, to: j });
+    else if (removes) edits.push({ sign: '-', line: a[i] ?? '', from: i++, to: j });
     else edits.push({ sign: '+', line: b[j] ?? '', from: i, to: j++ });
   }
   return edits;

@@ -52,3 +52,11 @@ export function followUrl(from: Url, link: string): Url | undefined {
   const folder = from.path.replace(/[?#].*$/, '').replace(/[^/]*$/, '');
   return { ...from, path: link.startsWith('/') ? link : `${folder}${link}` };
 }
+
+/** The first value of a parameter in a query, without unescaping. */
+export function queryValue(query: string, name: string): string | undefined {
+  return query
+    .split('&')
+    .find((pair) => pair.startsWith(`${name}=`))
+    ?.slice(name.length + 1);
+}

@@ -1,7 +1,8 @@
-import { isAlias, isMap, isScalar, isSeq, parseDocument } from 'yaml';
-import type { Document, Node, YAMLError } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq } from 'yaml';
+import type { Alias, Node, YAMLError } from 'yaml';
 import { normalText } from './decode-text.ts';
 import { isObject, setOwn } from './json.ts';
+import { parseChecked } from './yaml-limits.ts';
 import { resolvePlain } from './yaml-scalar.ts';
 
 /** go-yaml rejects the text. The message is go-yaml's, as far as another parser's errors allow. */
@@ -14,7 +15,7 @@ export function parseYaml(content: string): unknown {
   const text = normalText(content);
   const tab = leadingTab(text);
   if (tab !== undefined) throw new YamlError(located(tab, 'found character that cannot start any token', true));
-  const document = parseDocument(text, {
+  const checked = parseChecked(text, {
     version: '1.1',
     schema: 'failsafe',
     merge: false,
@@ -22,9 +23,11 @@ export function parseYaml(content: string): unknown {
     uniqueKeys: false,
     strict: false,
   });
+  if (checked.problem !== undefined) throw new YamlError(checked.problem);
+  const { document, targets } = checked;
   const error = document.errors.find((each) => each.code === 'MULTILINE_IMPLICIT_KEY') ?? document.errors[0];
   if (error !== undefined) throw new YamlError(messageOf(error, text));
-  return document.contents === null ? null : toData(document.contents, document, new Set());
+  return document.contents === null ? null : toData(document.contents, targets);
 }
 
 /** Splits a stream at lines that start with `---`, as kubectl does before it parses each document. */
@@ -32,30 +35,20 @@ export function splitYamlDocuments(text: string): string[] {
   return normalText(text).split(/^---(?=[ \t]*(?:#.*)?$)[^\n]*\n?/m);
 }
 
-function toData(node: Node, document: Document, open: Set<Node>): unknown {
-  if (isAlias(node)) {
-    const target = node.resolve(document);
-    if (target === undefined) throw new YamlError(`yaml: unknown anchor '${node.source}' referenced`);
-    if (open.has(target)) throw new YamlError(`yaml: anchor '${node.source}' value contains itself`);
-    return toData(target, document, open);
-  }
+function toData(node: Node, targets: ReadonlyMap<Alias, unknown>): unknown {
+  if (isAlias(node)) return toData(asNode(targets.get(node)), targets);
   if (isScalar(node)) return scalarData(node.value, node.type, node.tag);
-  open.add(node);
-  const data = isSeq(node)
-    ? node.items.map((item) => toData(asNode(item), document, open))
-    : mapData(node, document, open);
-  open.delete(node);
-  return data;
+  return isSeq(node) ? node.items.map((item) => toData(asNode(item), targets)) : mapData(node, targets);
 }
 
-function mapData(node: Node, document: Document, open: Set<Node>): Record<string, unknown> {
+function mapData(node: Node, targets: ReadonlyMap<Alias, unknown>): Record<string, unknown> {
   const result: Record<string, unknown> = {};
   if (!isMap(node)) return result;
   const merged: Record<string, unknown>[] = [];
   for (const pair of node.items) {
-    const key = toData(asNode(pair.key), document, open);
+    const key = toData(asNode(pair.key), targets);
     const isMerge = isScalar(pair.key) && pair.key.type === 'PLAIN' && pair.key.value === '<<';
-    const value = pair.value === null ? null : toData(asNode(pair.value), document, open);
+    const value = pair.value === null ? null : toData(asNode(pair.value), targets);
     if (isMerge) for (const part of Array.isArray(value) ? value : [value]) if (isObject(part)) merged.push(part);
     if (isMerge) continue;
     if (isObject(key) || Array.isArray(key))

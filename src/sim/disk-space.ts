@@ -26,7 +26,8 @@ export function sparseFile(bytes: number): string {
 }
 
 export function isSparse(text: string): boolean {
-  return text.startsWith(SPARSE);
+  // The length comes first: a look at the characters of a growing file would copy all of them.
+  return text.length < SPARSE.length + 24 && text.startsWith(SPARSE);
 }
 
 export function fileSize(text: string): number {

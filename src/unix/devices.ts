@@ -3,7 +3,9 @@ import { MILLISECOND } from '../sim/env.ts';
 import { EMPTY_SOURCE, type Source } from './pipe.ts';
 import type { Task } from './task.ts';
 
-const CHUNK = 4_096;
+/** Bytes in each millisecond. */
+const RANDOM_CHUNK = 4_096;
+const ZERO_CHUNK = 65_536;
 /** Memory that a program asks for next while it reads a file without end. */
 const MORE = 64 * 1024 * 1024;
 
@@ -16,12 +18,12 @@ export function isEndless(path: string): boolean {
 /** Bytes of a device without end. */
 export function deviceBytes(task: Task, path: string, count: number): string {
   if (path === '/dev/zero') return '\0'.repeat(count);
-  let text = '';
+  const bytes: string[] = [];
   const digits = task.env.random.hex(count * 2);
   for (let at = 0; at < digits.length; at += 2) {
-    text += byteText(parseInt(digits.slice(at, at + 2), 16));
+    bytes.push(byteText(parseInt(digits.slice(at, at + 2), 16)));
   }
-  return text;
+  return bytes.join('');
 }
 
 /** The contents of a device in /dev, or undefined for other files. */
@@ -31,7 +33,9 @@ export function deviceSource(task: Task, path: string): Source | undefined {
   if (!isEndless(path)) return undefined;
   const read = async (): Promise<string> => {
     await task.work(MILLISECOND);
-    return deviceBytes(task, path, CHUNK);
+    const size = path === '/dev/zero' ? ZERO_CHUNK : RANDOM_CHUNK;
+    await task.pace(size / 64);
+    return deviceBytes(task, path, size);
   };
   return { read, readLine: read };
 }

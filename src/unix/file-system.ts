@@ -1,5 +1,7 @@
+import { MAX_TEXT_LENGTH } from '../lib/limits.ts';
+import { byteLength } from '../lib/byte-text.ts';
 import type { Disk } from '../sim/env.ts';
-import { fileSize, isSparse, type DiskSpace } from '../sim/disk-space.ts';
+import { fileSize, isSparse, sparseFile, type DiskSpace } from '../sim/disk-space.ts';
 import { compareStrings } from '../lib/order.ts';
 import {
   changeEntry,
@@ -18,6 +20,7 @@ import {
   type FileStatus,
   type User,
 } from './attributes.ts';
+import { quotaProblem, sparseAfter, TOO_LARGE } from './file-limits.ts';
 import { blocksOf, devicesOf, findMounted, roundUp, spaceOf, type Mounted } from './mounted.ts';
 
 export interface MountPoint {
@@ -40,8 +43,8 @@ const READ = 4;
 const WRITE = 2;
 const SET_GROUP_ID = 0o2000;
 const MOST_LINKS = 40;
-/** A file of which only the size is known reads as this many zeros at most. */
-const MOST_ZEROS = 1024 * 1024;
+const MAX_PATH_LENGTH = 4_096;
+const SPACE_CHECK = 16 * 1024 * 1024;
 
 /** An error of a system call in the C library's words: `No such file or directory`. */
 export class FileError extends Error {
@@ -122,14 +125,29 @@ export class FileSystem {
     const text = this.#readFile(real);
     if (text === undefined) throw new FileError(this.#kind(real) === 'directory' ? IS_DIRECTORY : NO_SUCH_FILE);
     this.#demand(real, READ);
-    return isSparse(text) ? '\0'.repeat(Math.min(fileSize(text), MOST_ZEROS)) : text;
+    return contentsOf(text);
+  }
+
+  /** The size of a file that has only zeros and is stored without them. Undefined for other paths. */
+  sparseSize(path: string): number | undefined {
+    const real = this.#follow(path);
+    const text = this.#readFile(real);
+    if (text === undefined || !isSparse(text)) return undefined;
+    this.#demand(real, READ);
+    return fileSize(text);
+  }
+
+  copy(from: string, to: string): void {
+    const zeros = this.sparseSize(from);
+    if (zeros !== undefined && zeros > this.space(splitPath(to)[0] || '/').available) throw new FileError(NO_SPACE);
+    this.write(to, zeros === undefined ? this.read(from) : sparseFile(zeros));
   }
 
   write(path: string, text: string): void {
     const real = this.#follow(path);
     const isNew = this.#prepare(real);
     const whole = this.#attributes(real, 'file').device === undefined ? text : this.#overwritten(real, text);
-    this.#put(real, whole);
+    this.#put(real, sparseAfter('', whole) ?? whole);
     if (isNew) this.#own(real);
   }
 
@@ -145,11 +163,21 @@ export class FileSystem {
     const host = this.#hostPath(real);
     const old = this.#disk.read(host);
     const mounted = this.#mountedOn(real);
-    if (mounted?.type === 'tmpfs' || old === undefined) this.#put(real, (this.#readFile(real) ?? '') + text);
+    const before = old ?? this.#readFile(real) ?? '';
+    const sparse = sparseAfter(before, text);
+    if (sparse !== undefined) {
+      // The room on the machine's own disk is slow to measure.
+      const isDue = Math.floor(fileSize(sparse) / SPACE_CHECK) > Math.floor(fileSize(before) / SPACE_CHECK);
+      if (this.#disk.full && mounted?.type !== 'tmpfs' && text !== '') throw new FileError(NO_SPACE);
+      if (isDue && this.space(real).available === 0) throw new FileError(NO_SPACE);
+      this.#put(real, sparse);
+    } else if (old === undefined || isSparse(old) || (mounted?.type === 'tmpfs' && this.#disk.full))
+      this.#put(real, contentsOf(before) + text);
     else {
-      const size = fileSize(old);
-      const hasRoom = this.#hasRoom(mounted, roundUp(size + text.length) - roundUp(size));
-      if (!hasRoom || !this.#disk.append(host, text)) throw new FileError(NO_SPACE);
+      const growth = roundUp(old.length + text.length) - roundUp(old.length);
+      this.#checkLimits(old.length + text.length, text.length, false);
+      if (!this.#hasRoom(mounted, growth) || !this.#disk.append(host, text)) throw new FileError(NO_SPACE);
+      if (growth !== 0 && mounted?.type === 'tmpfs') this.#onMemory?.(growth);
     }
     if (isNew) this.#own(real);
   }
@@ -157,10 +185,17 @@ export class FileSystem {
   #put(path: string, text: string): void {
     const host = this.#hostPath(path);
     const mounted = this.#mountedOn(path);
-    const growth = mounted === undefined ? 0 : blocksOf(text) - blocksOf(this.#disk.read(host));
+    const old = this.#disk.read(host);
+    this.#checkLimits(text.length, text.length - (old?.length ?? 0), old === undefined);
+    const growth = mounted === undefined ? 0 : blocksOf(text) - blocksOf(old);
     if (!this.#hasRoom(mounted, growth) || !this.#disk.write(host, text, this.#where(path)))
       throw new FileError(NO_SPACE);
     if (growth !== 0 && mounted?.type === 'tmpfs') this.#onMemory?.(growth);
+  }
+
+  #checkLimits(length: number, growth: number, isNew: boolean): void {
+    const problem = length > MAX_TEXT_LENGTH ? TOO_LARGE : quotaProblem(this.#disk, growth, Number(isNew));
+    if (problem !== undefined) throw new FileError(problem);
   }
 
   #hasRoom(mounted: Mounted | undefined, growth: number): boolean {
@@ -170,6 +205,7 @@ export class FileSystem {
   makeDirectory(path: string): void {
     const real = this.#follow(path);
     this.#demandChange(real);
+    this.#checkLimits(0, 0, true);
     makeHostDirectory(this.#disk, this.#hostPath(real), this.#where(real));
     this.#clearWhiteout(real);
     this.#own(real);
@@ -225,10 +261,21 @@ export class FileSystem {
     if (kind === undefined) throw new FileError(NO_SUCH_FILE);
     const own = this.#attributes(real, kind);
     const mode = own.mode ?? (kind === 'file' ? 0o644 : SHARED_DIRECTORIES.has(real) ? 0o1777 : 0o755);
-    const size = kind === 'file' && own.device === undefined ? fileSize(this.#readFile(real) ?? '') : 4096;
+    const text = kind === 'file' && own.device === undefined ? (this.#readFile(real) ?? '') : sparseFile(4096);
     const modified = this.#disk.modifiedAt(this.#hostPath(real));
     const { uid = 0, gid = 0, device } = own;
-    return { kind, mode, uid, gid, size, modified, ...(device === undefined ? {} : { device }) };
+    return {
+      ...(device === undefined ? {} : { device }),
+      kind,
+      mode,
+      uid,
+      gid,
+      modified,
+      // Each write checks the mode, and must not read the whole file for that.
+      get size() {
+        return isSparse(text) ? fileSize(text) : byteLength(text);
+      },
+    };
   }
 
   /** chmod and chown. */
@@ -344,6 +391,7 @@ export class FileSystem {
 
   /** Checks whether the process may create or remove this entry. */
   #demandChange(path: string): void {
+    if (path.length > MAX_PATH_LENGTH) throw new FileError('File name too long');
     if (this.#isReadOnly(path)) throw new FileError(READ_ONLY);
     const parent = splitPath(path)[0] || '/';
     if (this.#kind(parent) !== undefined) this.#demand(parent, WRITE);
@@ -437,6 +485,12 @@ export class FileSystem {
     const mark = this.#whiteoutOf(path);
     if (this.#disk.read(mark) !== undefined) this.#disk.remove(mark);
   }
+}
+
+function contentsOf(stored: string): string {
+  if (!isSparse(stored)) return stored;
+  if (fileSize(stored) > MAX_TEXT_LENGTH) throw new FileError(TOO_LARGE);
+  return '\0'.repeat(fileSize(stored));
 }
 
 /** An absolute path without `.`, `..` and double slashes. */

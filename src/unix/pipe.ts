@@ -1,3 +1,4 @@
+import { checkLength, limited } from '../lib/limits.ts';
 import type { Deferred, Env } from '../sim/env.ts';
 
 /** The input of a command. `undefined` means the end. */
@@ -10,6 +11,8 @@ export interface Source {
 export interface Sink {
   write(text: string): Promise<void>;
   close(): void;
+  /** The last write waits for the reader. */
+  isFull?(): boolean;
 }
 
 /** The reader has closed the pipe. The writer gets SIGPIPE. */
@@ -35,6 +38,7 @@ export class Pipe implements Source, Sink {
   async write(text: string): Promise<void> {
     if (this.#unread) throw new BrokenPipe();
     if (this.#ended) return;
+    checkLength(this.#buffer.length);
     this.#buffer += text;
     this.#wakeReader();
     while (this.#buffer.length > PIPE_BYTES && !this.#unread) {
@@ -47,6 +51,10 @@ export class Pipe implements Source, Sink {
   close(): void {
     this.#ended = true;
     this.#wakeReader();
+  }
+
+  isFull(): boolean {
+    return this.#buffer.length > PIPE_BYTES;
   }
 
   /** Closes the reading end. */
@@ -139,6 +147,6 @@ export function callbackSink(write: (text: string) => void, close: () => void = 
 
 export async function readAll(source: Source): Promise<string> {
   let text = '';
-  for (let part = await source.read(); part !== undefined; part = await source.read()) text += part;
+  for (let part = await source.read(); part !== undefined; part = await source.read()) text = limited(text + part);
   return text;
 }

@@ -1,5 +1,6 @@
-// Uncompressed ustar archives (POSIX.1-1988) as text. The UTF-8 form of the text is the archive.
-import { utf8Bytes, utf8Length } from '../lib/fnv.ts';
+// Uncompressed ustar archives (POSIX.1-1988) as text. The bytes of the text are the archive.
+import { byteLength, bytesToText, textToBytes } from '../lib/byte-text.ts';
+import { checkLength } from '../lib/limits.ts';
 
 export interface TarEntry {
   /** A relative path. The name of a directory ends with a slash. */
@@ -12,8 +13,9 @@ export interface TarEntry {
 const BLOCK = 512;
 
 export function packTar(entries: readonly TarEntry[]): string {
+  checkLength(entries.reduce((sum, { text }) => sum + BLOCK + text.length, 0));
   const parts = entries.map(({ name, text, link }) => {
-    const size = utf8Length(text);
+    const size = byteLength(text);
     return header(name, size, link) + text + '\0'.repeat((BLOCK - (size % BLOCK)) % BLOCK);
   });
   return `${parts.join('')}${'\0'.repeat(2 * BLOCK)}`;
@@ -41,37 +43,37 @@ function header(name: string, size: number, link: string | undefined): string {
     octal(0, 8) +
     padded(prefix, 155) +
     '\0'.repeat(12);
-  const sum = utf8Bytes(fields(' '.repeat(8))).reduce((total, byte) => total + byte, 0);
+  const sum = textToBytes(fields(' '.repeat(8))).reduce((total, byte) => total + byte, 0);
   return fields(`${sum.toString(8).padStart(6, '0')}\0 `);
 }
 
 /** Splits a long name at a slash into two fields. */
 function split(name: string): readonly [string, string] {
-  if (utf8Length(name) <= 100) return ['', name];
+  if (byteLength(name) <= 100) return ['', name];
   const cut = name.indexOf('/', Math.max(0, name.length - 101));
   return cut < 0 ? ['', name] : [name.slice(0, cut), name.slice(cut + 1)];
 }
 
 function padded(text: string, width: number): string {
-  return text + '\0'.repeat(Math.max(0, width - utf8Length(text)));
+  return text + '\0'.repeat(Math.max(0, width - byteLength(text)));
 }
 
 /** Returns undefined if the text is not an archive. */
 export function unpackTar(text: string): TarEntry[] | undefined {
-  const bytes = Uint8Array.from(utf8Bytes(text));
-  const decoder = new TextDecoder();
+  const bytes = textToBytes(text);
   const field = (at: number, length: number): string =>
-    decoder.decode(bytes.subarray(at, at + length)).replace(/\0.*$/s, '');
+    bytesToText(bytes.subarray(at, at + length)).replace(/\0.*$/s, '');
   const entries: TarEntry[] = [];
   for (let at = 0; at + BLOCK <= bytes.length && bytes[at] !== 0;) {
     if (field(at + 257, 5) !== 'ustar') return undefined;
     const size = parseInt(field(at + 124, 12), 8);
+    if (!(size >= 0) || at + BLOCK + size > bytes.length) return undefined;
     const prefix = field(at + 345, 155);
     const name = `${prefix === '' ? '' : `${prefix}/`}${field(at, 100)}`;
     const start = at + BLOCK;
     const type = field(at + 156, 1);
     const entry = { name: type === '5' && !name.endsWith('/') ? `${name}/` : name };
-    const text = decoder.decode(bytes.subarray(start, start + size));
+    const text = bytesToText(bytes.subarray(start, start + size));
     entries.push(type === '2' ? { ...entry, text, link: field(at + 157, 100) } : { ...entry, text });
     at = start + Math.ceil(size / BLOCK) * BLOCK;
   }

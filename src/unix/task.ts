@@ -1,8 +1,10 @@
+import { LimitError, limitText } from '../lib/limits.ts';
 import type { Deferred, Env, Micros } from '../sim/env.ts';
 import type { Capabilities } from './capabilities.ts';
 import { FileError, resolvePath, type FileSystem } from './file-system.ts';
 import type { ControlGroup } from './control-group.ts';
 import { BrokenPipe, type Sink, type Source } from './pipe.ts';
+import { Throttle } from './throttle.ts';
 
 /** Signals inside a container, without the SIG prefix. */
 export type SignalName =
@@ -96,11 +98,15 @@ export interface TaskStart {
   readonly parent?: Task;
 }
 
+const throttles = new WeakMap<ContainerContext, Throttle>();
+
 /** A process inside a container: a command with its arguments, environment, files and signals. */
 export class Task {
   readonly context: ContainerContext;
   readonly pid: number;
   readonly parent: Task | undefined;
+  /** The first process of its line of parents. */
+  readonly ancestor: Task;
   /** `exec` replaces it. */
   argv: readonly string[];
   readonly vars: Map<string, string>;
@@ -115,6 +121,7 @@ export class Task {
   cwd: string;
   #killed: SignalName | undefined;
   readonly #waits = new Set<(error: Error) => void>();
+  readonly #throttle: Throttle;
   readonly #computing = new Set<() => void>();
   /** Threads that compute now. */
   threads = 0;
@@ -123,6 +130,9 @@ export class Task {
     this.context = context;
     this.pid = context.nextPid++;
     this.parent = start.parent;
+    this.ancestor = start.parent?.ancestor ?? this;
+    this.#throttle = throttles.get(context) ?? new Throttle(context.env);
+    throttles.set(context, this.#throttle);
     this.argv = start.argv;
     this.vars = new Map(start.vars);
     this.cwd = start.cwd;
@@ -153,11 +163,34 @@ export class Task {
   }
 
   print(text: string): Promise<void> {
-    return this.stdout.write(text);
+    return this.#write(this.stdout, text);
   }
 
   printError(text: string): Promise<void> {
-    return this.stderr.write(text);
+    return this.#write(this.stderr, text);
+  }
+
+  /** A writer without end must pause, so that signals reach it. */
+  #write(sink: Sink, text: string): Promise<void> {
+    const written = sink.write(text);
+    const pause = this.#throttle.pauseAfter(2 + text.length / 256);
+    if (pause === 0 && sink.isFull?.() !== true) return written;
+    const waited = this.wait(written).then(() => (pause === 0 ? undefined : this.work(pause)));
+    // Some callers do not wait for their output.
+    for (const promise of [written, waited]) promise.catch(() => {});
+    return waited;
+  }
+
+  /** Counts steps of a loop that user input controls, and lets virtual time pass after many. Throws Killed. */
+  async pace(steps = 1): Promise<void> {
+    this.checkAlive();
+    const pause = this.#throttle.pauseAfter(steps);
+    if (pause > 0) await this.work(pause);
+  }
+
+  /** Throws Killed. */
+  checkAlive(): void {
+    if (this.#killed !== undefined) throw new Killed(this.#killed);
   }
 
   /** Delivers a signal. An unhandled signal does not kill the first process of a container. */
@@ -188,7 +221,7 @@ export class Task {
 
   /** Waits for a promise. Throws Killed if the task is killed first. */
   async wait<T>(promise: Promise<T>): Promise<T> {
-    if (this.#killed !== undefined) throw new Killed(this.#killed);
+    this.checkAlive();
     const settled = this.env.deferred<T>();
     const reject = (error: Error): void => settled.reject(error);
     this.#waits.add(reject);
@@ -283,7 +316,8 @@ export function lookUp(commands: CommandTable, fs: FileSystem, word: string, cwd
   if (command !== undefined) return { command };
   const kind = fs.kind(path);
   if (kind === 'directory') return { error: 'is a directory' };
-  if (kind === 'file' && fs.read(path).startsWith(PROGRAM_MARK)) return { command: runCopy(path) };
+  if (kind === 'file' && fs.sparseSize(path) === undefined && fs.read(path).startsWith(PROGRAM_MARK))
+    return { command: runCopy(path) };
   const shell = own('sh');
   if (kind === 'file' && shell !== undefined) return { command: shell };
   const other = own('*');
@@ -338,12 +372,20 @@ export async function runTask(task: Task, command: Command): Promise<number> {
   } catch (error) {
     if (error instanceof Killed) code = 128 + SIGNAL_NUMBERS[error.signal];
     else if (error instanceof BrokenPipe) code = 141;
-    else if (error instanceof FileError) {
-      await task.printError(`${task.name}: ${error.message}\n`).catch(() => {});
+    else {
+      const problem = error instanceof FileError || error instanceof LimitError ? error.message : engineLimit(error);
+      if (problem === undefined) throw error;
+      await task.stderr.write(`${task.name}: ${problem}\n`).catch(() => {});
       code = 1;
-    } else throw error;
+    }
   }
   task.release();
   task.exited.resolve(code);
   return code;
+}
+
+/** The last defence, for input that no counted limit stops: the command fails, and its terminal or container lives on. */
+function engineLimit(error: unknown): string | undefined {
+  const isExhausted = error instanceof RangeError || (error instanceof Error && error.name === 'InternalError');
+  return isExhausted ? limitText('stack depth or value size') : undefined;
 }

@@ -1,4 +1,5 @@
 // The cluster's name server. Models CoreDNS 1.13.
+import { lateRegexpOf, loadRegexps } from '../../lib/late-regexp.ts';
 import { ClusterDefaults } from '../../api/ports.ts';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -8,6 +9,7 @@ import { createInformers } from '../../client/informers.ts';
 import { DurationError, formatDuration, parseDuration } from '../../lib/duration.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { compareStrings } from '../../lib/order.ts';
+import type { Regexp } from '../../lib/regexp.ts';
 import type { DnsAnswer } from '../../sim/dns.ts';
 import { serveDns } from '../../sim/dns-server.ts';
 import { SECOND, type Env, type Micros } from '../../sim/env.ts';
@@ -23,9 +25,25 @@ const JITTER = 15 * SECOND;
 const BANNER = `CoreDNS-${ClusterDefaults.coreDnsVersion}\nlinux/amd64, go1.25.2, 1db4568\n`;
 const REFUSED: Next = async () => ({ code: 'REFUSED', records: [] });
 
+/** Loads the library of regular expressions first, if the Corefile may need it. The usual Corefile does not. */
+function withRegexps(env: Env, path: string, then: () => void): void {
+  if (!/\b(?:import|rewrite|template)\b/.test(env.disk.read(path) ?? '')) return then();
+  env.spawn(async () => {
+    await loadRegexps(env);
+    then();
+  });
+}
+
+function regexp(plugin: string, text: string): Regexp {
+  const compiled = lateRegexpOf(text);
+  if (compiled === undefined) throw new CorefileError(`plugin/${plugin}: could not parse regex: ${text}`);
+  return compiled;
+}
+
 export const coredns = checked(SETTINGS, (env) => {
   const path = parseFlags(argvOf(env.args)).get('conf');
-  if (path === undefined || env.disk.read(path) !== undefined) return serve(env, path ?? 'Corefile');
+  const file = path ?? 'Corefile';
+  if (path === undefined || env.disk.read(path) !== undefined) return withRegexps(env, file, () => serve(env, file));
   env.print(`loading Caddyfile via flag: open ${path}: no such file or directory\n`, 'stderr');
   env.exit(1);
 });
@@ -88,10 +106,12 @@ function serve(env: Env, path: string): void {
     say('[INFO] Reloading complete');
   }
   function watch(): void {
-    env.after(running.interval ?? RELOAD, () => {
-      check();
-      watch();
-    });
+    env.after(running.interval ?? RELOAD, () =>
+      withRegexps(env, path, () => {
+        check();
+        watch();
+      }),
+    );
   }
   if (running.interval !== undefined) watch();
 }
@@ -228,7 +248,17 @@ function chainOf(
     server.directives
       .filter(({ name }) => name === plugin.name)
       .map((directive): Handler | undefined =>
-        plugin.setUp({ env, directive, server, informers, metrics, log, ask, ...events }),
+        plugin.setUp({
+          env,
+          directive,
+          server,
+          informers,
+          metrics,
+          log,
+          ask,
+          regexp: (text) => regexp(plugin.name, text),
+          ...events,
+        }),
       ),
   ).filter((handler) => handler !== undefined);
   first = handlers.reduceRight<Next>((next, handler) => (question) => handler(question, next), REFUSED);

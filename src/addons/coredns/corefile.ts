@@ -1,3 +1,4 @@
+import { limitText } from '../../lib/limits.ts';
 import { sortBy } from '../../lib/order.ts';
 
 /** A line of a server block with the lines of its own block: `kubernetes cluster.local { pods insecure }`. */
@@ -52,6 +53,7 @@ const isSameLine = (one: Token | undefined, other: Token | undefined): boolean =
 /** Puts files and snippets in the place of `import`. A snippet stands before the servers: `(name) { … }`. */
 function withImports(tokens: readonly Token[], find: FindFiles, path: string): readonly Token[] {
   const snippets = new Map<string, readonly Token[]>();
+  let imports = 0;
   const expand = (all: readonly Token[], depth: number): readonly Token[] => {
     const found: Token[] = [];
     for (let at = 0; at < all.length; at++) {
@@ -77,6 +79,8 @@ function withImports(tokens: readonly Token[], find: FindFiles, path: string): r
       if (!snippets.has(next.text) && files.length === 0 && !next.text.includes('*'))
         throw mistake(path, token, `Error during parsing: File to import not found: ${next.text}`);
       const parts = snippets.get(next.text) ?? files.flatMap(([path, text]) => tokensOf(text, path));
+      if (++imports > MAX_IMPORTS)
+        throw mistake(path, token, `Error during parsing: ${limitText(`${MAX_IMPORTS} imports`)}`);
       if (depth < MOST_IMPORTS) found.push(...expand(parts, depth + 1));
     }
     return found;
@@ -87,6 +91,7 @@ function withImports(tokens: readonly Token[], find: FindFiles, path: string): r
 const BRACES: Readonly<Record<string, number>> = { '{': 1, '}': -1 };
 /** Files that import each other end here. */
 const MOST_IMPORTS = 10;
+const MAX_IMPORTS = 1_000;
 
 function mistake(path: string, { file, line }: Token, problem: string): CorefileError {
   return new CorefileError(`${file === '' ? path : file}:${line} - ${problem}`);

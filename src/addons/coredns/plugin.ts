@@ -1,4 +1,5 @@
 import type { Informers } from '../../client/contract.ts';
+import type { Regexp } from '../../lib/regexp.ts';
 import type { DnsAnswer, DnsQuery } from '../../sim/dns.ts';
 import type { Transport } from '../../sim/dns-server.ts';
 import type { Env } from '../../sim/env.ts';
@@ -22,6 +23,8 @@ export interface Setup {
   readonly server: ServerBlock;
   readonly informers: Informers;
   readonly metrics: Metrics;
+  /** Compiles a regular expression. Throws CorefileError. */
+  regexp(text: string): Regexp;
   log(text: string): void;
   /** Runs when the server starts: all plugins have accepted their part of the Corefile. */
   onStart(start: () => void): void;

@@ -1,7 +1,10 @@
+import { loadRegexps } from '../../lib/late-regexp.ts';
 import { expect, it } from 'vitest';
 import { compileSelector, matchesDevice } from '../devices/selector.ts';
 import type { Device } from '../types.gen.ts';
 import { CelError } from './values.ts';
+
+await loadRegexps();
 
 const GPU: Device = {
   name: 'gpu-0',

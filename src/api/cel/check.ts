@@ -1,4 +1,5 @@
 // Finds mistakes that no value can repair, as cel-go's type checker does.
+import { deeper, LimitError } from '../../lib/limits.ts';
 import { MACROS } from './evaluate.ts';
 import { CelSyntaxError, parseExpression, type Expression } from './parse.ts';
 import { FUNCTIONS, METHODS } from './values.ts';
@@ -21,6 +22,7 @@ export function compile(text: string, variables: Types): Expression | { readonly
     if (type === 'bool' || type === 'dyn') return expression;
     return { problem: `must evaluate to bool or the unknown type, not ${typeof type === 'string' ? type : type.type}` };
   } catch (error) {
+    if (error instanceof LimitError) return { problem: `compilation failed: ${error.message}` };
     if (!(error instanceof CelSyntaxError)) throw error;
     return { problem: `compilation failed: ${report(text, error)}` };
   }
@@ -65,14 +67,14 @@ function typeOf(expression: Expression, variables: Types): Type {
       return type;
     }
     case 'field': {
-      const of = typeOf(expression.of, variables);
+      const of = deeper(() => typeOf(expression.of, variables));
       if (typeof of === 'string') return 'dyn';
       const type = of.fields[expression.name];
       if (type === undefined) throw new CelSyntaxError(`undefined field '${expression.name}'`, at);
       return type;
     }
     case 'call':
-      return callType(expression, variables);
+      return deeper(() => callType(expression, variables));
   }
 }
 

@@ -1,4 +1,5 @@
 // The syntax of the Common Expression Language (https://github.com/google/cel-spec).
+import { deeper } from '../../lib/limits.ts';
 
 /** Operators are calls with the names that CEL gives them: `_==_`, `!_`, `_?_:_`. */
 export type Expression = { readonly at: number } & (
@@ -84,7 +85,8 @@ function stringValue([, raw, quoted = '']: RegExpExecArray): string {
     (_, ...groups) => {
       const [x, u, long, octal, letter] = groups as (string | undefined)[];
       const code = x ?? u ?? long;
-      if (code !== undefined) return String.fromCodePoint(parseInt(code, 16));
+      if (code !== undefined)
+        return parseInt(code, 16) > 0x10ffff ? '\ufffd' : String.fromCodePoint(parseInt(code, 16));
       if (octal !== undefined) return String.fromCodePoint(parseInt(octal, 8));
       return ESCAPES[letter ?? ''] ?? letter ?? '';
     },
@@ -128,6 +130,10 @@ class Parser {
   }
 
   #choice(): Expression {
+    return deeper(() => this.#conditional());
+  }
+
+  #conditional(): Expression {
     const condition = this.#binary(0);
     const mark = this.#take('?');
     if (mark === undefined) return condition;
@@ -150,7 +156,7 @@ class Parser {
   #unary(): Expression {
     const sign = this.#take('!', '-');
     if (sign === undefined) return this.#member();
-    return { kind: 'call', name: `${sign.text}_`, args: [this.#unary()], at: sign.at };
+    return { kind: 'call', name: `${sign.text}_`, args: [deeper(() => this.#unary())], at: sign.at };
   }
 
   #member(): Expression {

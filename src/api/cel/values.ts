@@ -1,5 +1,7 @@
 // Values of CEL and the functions on them, including Kubernetes' libraries for quantities and versions (apiserver/pkg/cel/library).
+import { lateRegexpOf } from '../../lib/late-regexp.ts';
 import { compareStrings } from '../../lib/order.ts';
+import type { Regexp } from '../../lib/regexp.ts';
 import { isQuantity, parseQuantity } from '../quantity.ts';
 
 /** A bigint is an int, and a number is a double. */
@@ -143,12 +145,11 @@ export const METHODS: Readonly<Record<string, Method>> = {
   patch: (on) => part(on, 2),
 };
 
-function regexp(pattern: string): RegExp {
-  try {
-    return new RegExp(pattern, 'u');
-  } catch {
-    throw new CelError(`error parsing regexp: \`${pattern}\``);
-  }
+/** A program that evaluates expressions calls `loadRegexps` first. */
+function regexp(pattern: string): Regexp {
+  const compiled = lateRegexpOf(pattern);
+  if (compiled === undefined) throw new CelError(`error parsing regexp: \`${pattern}\``);
+  return compiled;
 }
 
 function part(value: Value, index: number): bigint {

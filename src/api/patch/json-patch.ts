@@ -1,9 +1,13 @@
 // RFC 6902 with the errors of evanphx/json-patch, as the API server returns them.
+import { MAX_DEPTH } from '../../lib/limits.ts';
+import { stringifyJson } from '../../lib/json-int64.ts';
 import { deepClone, deepEqual, isObject } from '../../lib/json.ts';
 import { badRequest, failure, requestEntityTooLarge } from '../status.ts';
 
 /** Models apiserver's maxJSONPatchOperations. */
 const MAX_OPERATIONS = 10_000;
+/** Models JSONPatchMaxCopyBytes. Each copy could double the document. */
+const MAX_COPIED = 3 * 1024 * 1024;
 
 /** Throws ApiError. Does not change the document. */
 export function applyJsonPatch(document: unknown, patch: unknown): unknown {
@@ -24,15 +28,20 @@ export function applyJsonPatch(document: unknown, patch: unknown): unknown {
       `The allowed maximum operations in a JSON patch is ${MAX_OPERATIONS}, got ${patch.length}`,
     );
   }
-  return patch.reduce<unknown>(applyOne, deepClone(document));
+  const growth = { bytes: 0, levels: 0 };
+  return patch.reduce<unknown>((whole, operation) => applyOne(whole, operation, growth), deepClone(document));
 }
 
 /** Changes the document and returns it. */
-function applyOne(document: unknown, operation: unknown): unknown {
+function applyOne(document: unknown, operation: unknown, growth: { bytes: number; levels: number }): unknown {
   if (!isObject(operation)) throw unprocessable();
   const { op, path, from, value = null } = operation;
   if (typeof path !== 'string') throw unprocessable();
   const source = (): string => (typeof from === 'string' ? from : '');
+  const levels = partsOf(path).length;
+  if (op === 'copy' || op === 'move') growth.levels += Math.max(0, levels - partsOf(source()).length);
+  if (op === 'copy') growth.bytes += stringifyJson(read(document, source())).length;
+  if (Math.max(levels, growth.levels) > MAX_DEPTH || growth.bytes > MAX_COPIED) throw unprocessable();
   switch (op) {
     case 'add':
       return add(document, path, deepClone(value));

@@ -1,4 +1,4 @@
-import { regexpOf } from '../../lib/regexp.ts';
+import { regexpOf, type Regexp } from '../../lib/regexp.ts';
 import {
   CriPaths,
   type Container,
@@ -34,7 +34,7 @@ interface Call {
   readonly flags: ReadonlySet<string>;
   readonly args: readonly string[];
   /** `--name`: the names of the wanted containers or pods match it. */
-  readonly named: RegExp;
+  readonly named: Pick<Regexp, 'test'>;
   /** `--tail`: the number of old lines that `logs` shows. */
   readonly tail: number;
 }

@@ -1,5 +1,6 @@
+import { Budget, checkLength, deeper, limited } from '../../lib/limits.ts';
 import { isInt64 } from '../../lib/json-int64.ts';
-import { isObject } from '../../lib/json.ts';
+import { isObject, readJson } from '../../lib/json.ts';
 import { compareNumbers, sortedKeys } from '../../lib/order.ts';
 import { base64ToText } from '../text/base64.ts';
 import { goJson } from '../text/go-json.ts';
@@ -32,29 +33,51 @@ export interface Template {
 }
 
 export function parseTemplate(text: string): Template {
-  const parts = [...text.matchAll(/\{\{(- )?((?:"(?:[^"\\]|\\.)*"|`[^`]*`|(?!\}\}).)*?)( -)?\}\}|[^{]+|\{/gs)];
+  const parts = partsOf(text);
   const tokens: (string | { readonly action: string })[] = [];
   let trimNext = false;
   for (const part of parts) {
-    if (part[2] === undefined && !part[0].startsWith('{{')) {
-      let literal = part[0];
+    if (typeof part === 'string') {
+      let literal = part;
       if (trimNext) literal = literal.trimStart();
       trimNext = trimNext && literal === '';
       tokens.push(literal);
       continue;
     }
-    if (part[1] !== undefined) {
+    if (part.trimsBefore) {
       const last = tokens.at(-1);
       if (typeof last === 'string') tokens[tokens.length - 1] = last.trimEnd();
     }
-    tokens.push({ action: (part[2] ?? '').trim() });
-    trimNext = part[3] !== undefined;
+    tokens.push({ action: part.action.trim() });
+    trimNext = part.trimsAfter;
   }
-  if (/\{\{/.test(tokens.filter((token) => typeof token === 'string').join('')))
-    throw new TemplateError('unclosed action');
   const reader = { tokens, at: 0 };
   const nodes = block(reader, false).nodes;
   return { nodes };
+}
+
+interface Action {
+  readonly action: string;
+  readonly trimsBefore: boolean;
+  readonly trimsAfter: boolean;
+}
+
+function partsOf(text: string): readonly (string | Action)[] {
+  const parts: (string | Action)[] = [];
+  const marks = /"(?:[^"\\]|\\.)*"|`[^`]*`|\}\}/gs;
+  let done = 0;
+  for (let open = text.indexOf('{{'); open >= 0; open = text.indexOf('{{', done)) {
+    if (open > done) parts.push(text.slice(done, open));
+    marks.lastIndex = open + 2;
+    let mark = marks.exec(text);
+    while (mark !== null && mark[0] !== '}}') mark = marks.exec(text);
+    if (mark === null) throw new TemplateError('unclosed action');
+    const inside = text.slice(open + 2, mark.index);
+    const [trimsBefore, trimsAfter] = [inside.startsWith('- '), inside.endsWith(' -')];
+    parts.push({ action: inside.slice(trimsBefore ? 2 : 0, trimsAfter ? -2 : undefined), trimsBefore, trimsAfter });
+    done = mark.index + 2;
+  }
+  return done < text.length ? [...parts, text.slice(done)] : parts;
 }
 
 interface Reader {
@@ -81,7 +104,7 @@ function block(reader: Reader, nested: boolean): { nodes: Node[]; closed: 'end' 
       if (!nested) throw new TemplateError(`unexpected {{${word}}}`);
       return { nodes, closed: word, rest };
     }
-    if (word === 'if' || word === 'range' || word === 'with') nodes.push(control(reader, word, rest));
+    if (word === 'if' || word === 'range' || word === 'with') nodes.push(deeper(() => control(reader, word, rest)));
     else nodes.push({ kind: 'print', pipe: parsePipe(token.action) });
   }
 }
@@ -91,7 +114,7 @@ function control(reader: Reader, kind: 'if' | 'range' | 'with', source: string):
   const body = block(reader, true);
   if (body.closed !== 'else') return { kind, pipe, body: body.nodes, other: [] };
   if (body.rest.startsWith('if '))
-    return { kind, pipe, body: body.nodes, other: [control(reader, 'if', body.rest.slice(3))] };
+    return { kind, pipe, body: body.nodes, other: [deeper(() => control(reader, 'if', body.rest.slice(3)))] };
   return { kind, pipe, body: body.nodes, other: block(reader, true).nodes };
 }
 
@@ -145,19 +168,28 @@ function tokenize(source: string): string[] {
   return words;
 }
 
+const MAX_STEPS = 2_000_000;
+
 interface Scope {
+  readonly budget: Budget;
   readonly dot: unknown;
   readonly vars: ReadonlyMap<string, unknown>;
 }
 
 export function renderTemplate(template: Template, data: unknown): string {
-  return renderNodes(template.nodes, { dot: data, vars: new Map([['$', data]]) });
+  return renderNodes(template.nodes, {
+    budget: new Budget(MAX_STEPS, 'steps of a template'),
+    dot: data,
+    vars: new Map([['$', data]]),
+  });
 }
 
 function renderNodes(nodes: readonly Node[], start: Scope): string {
   let scope = start;
   let out = '';
+  scope.budget.spend(1 + scope.vars.size / 8);
   for (const node of nodes) {
+    const before = out.length;
     if (node.kind === 'text') out += node.text;
     else if (node.kind === 'print') {
       const value = evaluate(node.pipe, scope);
@@ -165,6 +197,7 @@ function renderNodes(nodes: readonly Node[], start: Scope): string {
       if (name === undefined) out += printed(value);
       else scope = { ...scope, vars: new Map([...scope.vars, [name, value]]) };
     } else out += renderControl(node, scope);
+    scope.budget.spend(1 + (limited(out).length - before) / 64);
   }
   return out;
 }
@@ -175,7 +208,7 @@ function renderControl(node: Exclude<Node, { kind: 'text' | 'print' }>, scope: S
   if (node.kind !== 'range') {
     const inner = first === undefined ? scope.vars : new Map([...scope.vars, [first, value]]);
     return truth(value)
-      ? renderNodes(node.body, { dot: node.kind === 'with' ? value : scope.dot, vars: inner })
+      ? renderNodes(node.body, { ...scope, dot: node.kind === 'with' ? value : scope.dot, vars: inner })
       : renderNodes(node.other, scope);
   }
   const entries = entriesOf(value);
@@ -185,7 +218,7 @@ function renderControl(node: Exclude<Node, { kind: 'text' | 'print' }>, scope: S
       const vars = new Map(scope.vars);
       if (second !== undefined) vars.set(first ?? '', key).set(second, each);
       else if (first !== undefined) vars.set(first, each);
-      return renderNodes(node.body, { dot: each, vars });
+      return renderNodes(node.body, { ...scope, dot: each, vars });
     })
     .join('');
 }
@@ -199,7 +232,11 @@ function entriesOf(value: unknown): [unknown, unknown][] {
 
 function evaluate(pipe: Pipe, scope: Scope): unknown {
   let piped: readonly unknown[] = [];
-  for (const command of pipe.commands) piped = [runCommand(command, piped, scope)];
+  for (const command of pipe.commands) {
+    const value = runCommand(command, piped, scope);
+    scope.budget.spend(command.length + (typeof value === 'string' ? limited(value).length / 64 : 0));
+    piped = [value];
+  }
   return piped[0];
 }
 
@@ -220,9 +257,16 @@ function operand(word: string, scope: Scope): unknown {
   if (word === '.') return scope.dot;
   if (word.startsWith('(')) {
     const close = word.lastIndexOf(')');
-    return fields(evaluate(parsePipe(word.slice(1, close)), scope), word.slice(close + 1));
+    return fields(
+      deeper(() => evaluate(parsePipe(word.slice(1, close)), scope)),
+      word.slice(close + 1),
+    );
   }
-  if (word.startsWith('"')) return JSON.parse(word) as unknown;
+  if (word.startsWith('"')) {
+    const text = readJson(word);
+    if (text === undefined) throw new TemplateError('invalid syntax');
+    return text;
+  }
   if (word.startsWith('`')) return word.slice(1, -1);
   if (word === 'true' || word === 'false') return word === 'true';
   if (word === 'nil') return null;
@@ -287,7 +331,7 @@ function order(a: unknown, b: unknown): number {
 }
 
 function sprintf(format: string, args: readonly unknown[]): string {
-  let next = 0;
+  let [next, length] = [0, 0];
   const text = format.replace(
     /%([-+0 ]*)(\d*)(?:\.(\d+))?([svdqtf%])/g,
     (_all, flags: string, width: string, precision: string | undefined, verb: string) => {
@@ -298,8 +342,9 @@ function sprintf(format: string, args: readonly unknown[]): string {
         verb === 'q'
           ? goQuote(String(value))
           : verb === 'f'
-            ? Number(value).toFixed(Number(precision ?? 6))
+            ? Number(value).toFixed(Math.min(100, Number(precision ?? 6)))
             : printed(value);
+      checkLength((length += Math.max(plain.length, Number(width))));
       return flags.includes('-') ? plain.padEnd(Number(width)) : plain.padStart(Number(width));
     },
   );

@@ -23,6 +23,8 @@ export interface KubectlIo {
   now(): Micros;
   sleep(delay: Micros): Promise<void>;
   deferred<T>(): Deferred<T>;
+  /** `Env.load`. Absent: kubectl runs outside the simulation. */
+  load?<T>(get: () => Promise<T>): Promise<T>;
   /** A random integer below the bound. */
   pick(bound: number): number;
   /** Opens the user's editor. Resolves to undefined if the user closes it without saving. */

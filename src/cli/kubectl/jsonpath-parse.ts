@@ -1,3 +1,5 @@
+import { checkDepth, checkItems, deeper } from '../../lib/limits.ts';
+
 /** kubectl's JSONPath templates. Models k8s.io/client-go/util/jsonpath/parser.go. */
 export class JsonPathError extends Error {
   override readonly name = 'JsonPathError';
@@ -55,14 +57,14 @@ function nest(tokens: readonly (PathNode | 'end' | { readonly range: readonly St
     if (token === 'end') {
       if (stack.length === 1) throw new JsonPathError('not in range, nothing to end');
       close();
-    } else if ('range' in token) stack.push({ over: token.range, body: [] });
+    } else if ('range' in token) checkDepth(stack.push({ over: token.range, body: [] }));
     else stack.at(-1)?.body.push(token);
   }
   // Without {end}, the rest belongs to the range and follows it once more. Models JSONPath.FindResults.
   while (stack.length > 1) {
     const rest = stack.at(-1)?.body ?? [];
     close();
-    stack.at(-1)?.body.push(...rest);
+    for (const node of rest) checkItems(stack.at(-1)?.body.push(node) ?? 0);
   }
   return stack[0]?.body ?? [];
 }
@@ -159,7 +161,7 @@ class ActionReader {
       }
       return next === undefined || next === '}' || /\s/.test(next) ? [{ kind: 'current' }] : [this.field()];
     }
-    if (char === '[') return [this.bracket()];
+    if (char === '[') return [deeper(() => this.bracket())];
     this.at++;
     if (char === '@') return [{ kind: 'current' }];
     if (char === '$') return [{ kind: 'root' }];

@@ -1,3 +1,4 @@
+import { Budget, deeper } from '../../lib/limits.ts';
 import { isTrue } from '../../lib/order.ts';
 import { isInt64 } from '../../lib/json-int64.ts';
 import { isObject } from '../../lib/json.ts';
@@ -14,20 +15,24 @@ export interface JsonPathOptions {
 
 /** The values that each action of a template finds, in order. Models FindResults of util/jsonpath. */
 export function findResults(nodes: readonly PathNode[], data: unknown, options: JsonPathOptions): unknown[][] {
-  return run(nodes, data, data, options).map((piece) => ('text' in piece ? [piece.text] : piece.values));
+  return search(nodes, data, options).map((piece) => ('text' in piece ? [piece.text] : piece.values));
 }
 
 /** Text of a template for one object. */
 export function renderJsonPath(nodes: readonly PathNode[], data: unknown, options: JsonPathOptions): string {
-  return run(nodes, data, data, options)
-    .map((piece) => ('text' in piece ? piece.text : piece.values.map(valueText).join(' ')))
+  return search(nodes, data, options)
+    .map((piece) => ('text' in piece ? piece.text : piece.values.map((value) => counted(valueText(value))).join(' ')))
     .join('');
 }
 
 /** `-o jsonpath-as-json`: every result list as an indented array. */
 export function renderJsonPathAsJson(nodes: readonly PathNode[], data: unknown, options: JsonPathOptions): string {
-  return run(nodes, data, data, options)
-    .map((piece) => `${goJson('text' in piece ? [piece.text] : piece.values, { indent: '    ', sorted: true })}\n`)
+  return search(nodes, data, options)
+    .map((piece) => {
+      const values = 'text' in piece ? [piece.text] : piece.values;
+      for (const value of values) counted(valueText(value));
+      return `${goJson(values, { indent: '    ', sorted: true })}\n`;
+    })
     .join('');
 }
 
@@ -48,24 +53,44 @@ export function relaxedPath(expression: string): string {
   return `{.${match[1] ?? match[2] ?? ''}}`;
 }
 
+/** A search never pauses, so all share the count. */
+const budget = new Budget(2_000_000, 'steps of a JSONPath template');
+
 type Piece = { readonly text: string } | { readonly values: unknown[] };
+
+/** A result may contain the same large object many times. */
+function counted(text: string): string {
+  budget.spend(text.length / 16);
+  return text;
+}
+
+function search(nodes: readonly PathNode[], data: unknown, options: JsonPathOptions): Piece[] {
+  budget.renew();
+  return run(nodes, data, data, options);
+}
 
 function run(nodes: readonly PathNode[], data: unknown, root: unknown, options: JsonPathOptions): Piece[] {
   return nodes.flatMap((node): Piece[] => {
+    budget.spend(node.kind === 'text' ? 1 + node.text.length / 16 : 1);
     switch (node.kind) {
       case 'text':
         return [{ text: node.text }];
       case 'list':
         return [{ values: walk(node.steps, [data], root, options) }];
       case 'range':
-        return walk(node.over, [data], root, options).flatMap((each) => run(node.body, each, each, options));
+        return walk(node.over, [data], root, options).flatMap((each) =>
+          deeper(() => run(node.body, each, each, options)),
+        );
     }
   });
 }
 
 function walk(steps: readonly Step[], start: readonly unknown[], root: unknown, options: JsonPathOptions): unknown[] {
   let values = [...start];
-  for (const step of steps) values = apply(step, values, root, options);
+  for (const step of steps) {
+    values = apply(step, values, root, options);
+    budget.spend(1 + values.length);
+  }
   return values;
 }
 
@@ -100,12 +125,10 @@ function fieldOf(name: string, values: readonly unknown[], options: JsonPathOpti
 }
 
 function children(value: unknown): unknown[] {
-  if (Array.isArray(value)) return value;
-  return isObject(value)
-    ? Object.keys(value)
-        .sort()
-        .map((key) => value[key])
-    : [];
+  const keys = isObject(value) ? Object.keys(value).sort() : [];
+  const found: unknown[] = Array.isArray(value) ? value : isObject(value) ? keys.map((key) => value[key]) : [];
+  budget.spend(found.length / 2);
+  return found;
 }
 
 function descendants(value: unknown): unknown[] {
@@ -117,6 +140,7 @@ function sliceOf(step: Extract<Step, { kind: 'slice' }>, value: unknown): unknow
   if (value === null || value === undefined) return [];
   if (!Array.isArray(value)) throw new JsonPathError(`${goType(value)} is not array or slice`);
   const length = value.length;
+  budget.spend(step.single ? 0 : length / 2);
   if (step.single) {
     const index = (step.from ?? 0) < 0 ? (step.from ?? 0) + length : (step.from ?? 0);
     if (index < 0 || index >= length)

@@ -1,3 +1,4 @@
+import { Glob } from '../../lib/glob.ts';
 import { decodeFileText } from '../../lib/decode-text.ts';
 import { isObject } from '../../lib/json.ts';
 import type { JsonObject } from '../../lib/json.ts';
@@ -66,13 +67,7 @@ function filesAt(io: KubectlIo, path: string, recursive: boolean): string[] {
 function globbed(io: KubectlIo, pattern: string): string[] {
   const slash = pattern.lastIndexOf('/');
   const directory = slash < 0 ? '.' : pattern.slice(0, slash);
-  const test = new RegExp(
-    `^${pattern
-      .slice(slash + 1)
-      .replace(/[.+^${}()|\\]/g, '\\$&')
-      .replaceAll('*', '[^/]*')
-      .replaceAll('?', '[^/]')}$`,
-  );
+  const test = new Glob(pattern.slice(slash + 1));
   const names = (io.files.list(directory) ?? []).filter((name) => test.test(name));
   return sortedStrings(names).map((name) => (slash < 0 ? name : `${directory}/${name}`));
 }

@@ -124,6 +124,7 @@ function kubectlIo(
     now: () => env.now(),
     sleep: (delay) => env.sleep(delay),
     deferred: () => env.deferred(),
+    load: (get) => env.load(get),
     pick: (bound) => env.random.below(bound),
     network: {
       listen: (address, handlers) => env.listen(address, handlers),

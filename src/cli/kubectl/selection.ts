@@ -96,7 +96,7 @@ export async function givenDocuments({ flags, io }: Context): Promise<Document[]
     ...(paths.length > 0 ? [new CliError('only one of -f or -k can be specified')] : []),
     ...(recursive ? [new CliError("the -k flag can't be used with -f or -R")] : []),
   ]);
-  return buildKustomization(io, directory).map((value) => ({ source: directory, value }));
+  return (await buildKustomization(io, directory)).map((value) => ({ source: directory, value }));
 }
 
 /** The objects of the manifests with their resources and namespaces. Adds errors to `errors`, or throws without it. */

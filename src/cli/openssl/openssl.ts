@@ -1,4 +1,5 @@
 // Keys, requests and certificates on the command line, as tutorials use them. Models openssl 3.5.
+import { checkItems } from '../../lib/limits.ts';
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { hexToBytes } from '@noble/hashes/utils.js';
@@ -305,7 +306,9 @@ DONE
 };
 
 const rand: Run = async (task, options) => {
-  const hex = task.env.random.hex(Number(options.words.at(-1)) * 2);
+  const count = Number(options.words.at(-1));
+  checkItems(count);
+  const hex = task.env.random.hex(count * 2);
   await options.output(`${options.has('hex') ? hex : encodeBase64(hexToBytes(hex))}\n`);
   return 0;
 };

@@ -1,3 +1,4 @@
+import { limited } from '../../lib/limits.ts';
 import { callbackSink, textSource } from '../../unix/pipe.ts';
 import { Shell } from '../../unix/shell/interpreter.ts';
 import { runTask, Task } from '../../unix/task.ts';
@@ -10,7 +11,7 @@ export async function runLine(parent: Task, line: string): Promise<{ readonly co
     vars: parent.vars,
     cwd: parent.cwd,
     stdin: textSource(''),
-    stdout: callbackSink((text) => void (output += text)),
+    stdout: callbackSink((text) => void (output = limited(output + text))),
     stderr: parent.stderr,
     tty: false,
     parent,

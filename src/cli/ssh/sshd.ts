@@ -1,3 +1,4 @@
+import { sudo } from '../../unix/commands/sudo.ts';
 import { ETCD_PKI_DIRECTORY } from '../../api/etcd-pki.ts';
 import { ClusterDefaults, Ports } from '../../api/ports.ts';
 import { isObject } from '../../lib/json.ts';
@@ -14,7 +15,8 @@ import { lateCommand } from '../../unix/late-command.ts';
 import { FileSystem } from '../../unix/file-system.ts';
 import { MACHINE_SHELL, RUN_PATH, type Outcome, type RunRequest } from '../../unix/machine-shell.ts';
 import { ownProgram } from '../../unix/own-program.ts';
-import { callbackSink, textSource, type Sink } from '../../unix/pipe.ts';
+import { PacedOutput, STREAM_BURST } from '../../unix/paced-output.ts';
+import { textSource, type Sink } from '../../unix/pipe.ts';
 import { sh } from '../../unix/shell/late.ts';
 import { runTask, Task, type Command, type CommandTable, type ContainerContext } from '../../unix/task.ts';
 import { MACHINE_PROCESS_COMMANDS } from './machine-processes.ts';
@@ -50,8 +52,9 @@ function commandOf(body: string): RunRequest | undefined {
 function run(env: Env, exchange: Exchange, request: RunRequest): void {
   const stream: HttpStream = exchange.start(200);
   let gone = false;
+  const output = new PacedOutput(env, STREAM_BURST);
   const sink = (channel: number): Sink =>
-    callbackSink((text) => {
+    output.sink((text) => {
       if (!gone && text !== '') stream.send(text, channel);
     });
   let edited: Outcome['edit'];
@@ -73,6 +76,7 @@ function run(env: Env, exchange: Exchange, request: RunRequest): void {
   exchange.on({
     closed: () => {
       gone = true;
+      output.discard();
       task.kill('INT');
     },
   });
@@ -80,11 +84,13 @@ function run(env: Env, exchange: Exchange, request: RunRequest): void {
     if (readsFiles(request)) await refreshed(env);
     const { Shell } = await env.load(() => import('../../unix/shell/interpreter.ts'));
     const shell = new Shell(task, '-bash', []);
-    const code = await runTask(task, () => shell.runScript(withoutSudo(request.command)));
+    const code = await runTask(task, () => shell.runScript(request.command));
     if (gone) return;
     const outcome: Outcome = { code, cwd: shell.task.cwd, ...(edited === undefined ? {} : { edit: edited }) };
-    stream.send(JSON.stringify(outcome), 3);
-    stream.end();
+    output.afterwards(() => {
+      stream.send(JSON.stringify(outcome), 3);
+      stream.end();
+    });
   });
 }
 
@@ -112,10 +118,6 @@ function refreshing(env: Env, commands: CommandTable): CommandTable {
     },
   ]);
   return Object.fromEntries(wrapped);
-}
-
-function withoutSudo(command: string): string {
-  return command.replace(/(^|[|;&]\s*)sudo\s+/g, '$1');
 }
 
 const VARIABLES: readonly (readonly [string, string])[] = [
@@ -188,6 +190,7 @@ const tools: CommandTable = {
     return 0;
   },
   curl,
+  sudo,
   openssl: lateCommand(async () => (await import('../openssl/openssl.ts')).openssl),
   ...Object.fromEntries(
     ['hostnamectl', 'lsblk', 'lsmod', 'modprobe', 'swapoff', 'swapon', 'timedatectl'].map((name) => [

@@ -5,7 +5,8 @@ import { FILE_COMMANDS } from '../../unix/commands/files.ts';
 import { FILTER_COMMANDS } from '../../unix/commands/filters.ts';
 import { SYSTEM_COMMANDS } from '../../unix/commands/system.ts';
 import type { FileSystem } from '../../unix/file-system.ts';
-import { callbackSink, Pipe } from '../../unix/pipe.ts';
+import { PacedOutput, SCREEN_BURST } from '../../unix/paced-output.ts';
+import { Pipe } from '../../unix/pipe.ts';
 import { Jobs } from '../../unix/shell/jobs.ts';
 import { Shell } from '../../unix/shell/interpreter.ts';
 import { sh } from '../../unix/shell/sh.ts';
@@ -42,6 +43,7 @@ export class Session {
   readonly #context: ContainerContext;
   #shell: Shell;
   readonly #jobs = new Jobs();
+  readonly #output: PacedOutput;
   /** The line that runs now and where its input goes. */
   #running: { readonly task: Task; readonly input: Pipe } | undefined;
   /** Lines typed so far of a command that is not finished: an open quote, a loop, a here-document. */
@@ -56,6 +58,7 @@ export class Session {
     this.laptop = laptop;
     this.id = id;
     this.#ended = ended;
+    this.#output = new PacedOutput(laptop.env, SCREEN_BURST);
     this.#context = {
       env: laptop.env,
       fs: laptop.fs,
@@ -89,7 +92,7 @@ export class Session {
   }
 
   #task(input: Pipe, vars: ReadonlyMap<string, string>, cwd: string): Task {
-    const out = callbackSink((text) => this.#send({ session: this.id, kind: 'output', text }));
+    const out = this.#output.sink((text) => this.#send({ session: this.id, kind: 'output', text }));
     return new Task(this.#context, { argv: ['bash'], vars, cwd, stdin: input, stdout: out, stderr: out, tty: true });
   }
 
@@ -98,7 +101,7 @@ export class Session {
   }
 
   prompt(text: string): void {
-    this.#send({ session: this.id, kind: 'prompt', text });
+    this.#output.afterwards(() => this.#send({ session: this.id, kind: 'prompt', text }));
   }
 
   #showPrompt(): void {
@@ -178,6 +181,7 @@ export class Session {
   interrupt(): void {
     this.#send({ session: this.id, kind: 'output', text: INTERRUPTED });
     this.#interrupts++;
+    this.#output.discard();
     this.answered(undefined);
     if (this.#running === undefined) {
       this.#unfinished = '';
@@ -205,6 +209,7 @@ export class Session {
   #exit(): void {
     for (const { task } of this.#jobs.all()) task.kill('HUP');
     this.#exited = true;
+    this.#output.discard();
     this.#ended();
     this.#send({ session: this.id, kind: 'exit' });
   }

@@ -33,7 +33,7 @@ export async function ssh(session: Session, task: Task): Promise<number> {
   }
   const there = new Machine(session, task, machine, ip);
   try {
-    const stdin = task.tty ? '' : await readAll(task.stdin);
+    const stdin = task.tty ? '' : await task.wait(readAll(task.stdin));
     if (command.length === 0) return await there.interactive();
     return (await there.run({ command: command.join(' '), ...(stdin === '' ? {} : { stdin }) })).code;
   } finally {

@@ -1,7 +1,8 @@
+import { runChild } from '../../unix/commands/run-child.ts';
 import { compareStrings } from '../../lib/order.ts';
 import { readOperands } from '../../unix/commands/files.ts';
 import { parseOptions } from '../../unix/commands/options.ts';
-import { runChild } from '../../unix/commands/run-child.ts';
+import { sudo } from '../../unix/commands/sudo.ts';
 import { readAll } from '../../unix/pipe.ts';
 import type { Command, Task } from '../../unix/task.ts';
 
@@ -128,17 +129,6 @@ const python3: Command = async (task) => {
     await task.printError('Expecting value: line 1 column 1 (char 0)\n');
     return 1;
   }
-};
-
-/** The user may do everything here already. */
-const sudo: Command = async (task) => {
-  const args = task.argv.slice(1);
-  while (/^-/.test(args[0] ?? '')) if (/^-[ug]$/.test(args.shift() ?? '')) args.shift();
-  if (args.length === 0) return 0;
-  const code = await runChild(task, args);
-  if (code !== undefined) return code;
-  await task.printError(`sudo: ${args[0] ?? ''}: command not found\n`);
-  return 1;
 };
 
 const tree: Command = async (task) => {

@@ -1,3 +1,4 @@
+import { limited } from '../../lib/limits.ts';
 import { stringify } from 'yaml';
 import { isObject, type Json } from '../../lib/json.ts';
 import { parseYaml, splitYamlDocuments, YamlError } from '../../lib/yaml-parse.ts';
@@ -27,9 +28,13 @@ export const yq: Command = async (task) => {
     for (const name of operands.length === 0 ? [undefined] : operands) {
       const out: string[] = [];
       for (const document of flags.has('n') ? [null] : await documentsOf(task, name)) {
-        const results = [...evaluate(filter, document, variables)];
-        const texts = results.map((value) => (asJson ? `${JSON.stringify(value, null, 2)}\n` : yamlOf(value)));
-        if (texts.length > 0) out.push(texts.join(''));
+        let [shown, steps] = ['', 0];
+        for (const value of evaluate(filter, document, variables, (spent) => (steps = spent))) {
+          const part = asJson ? `${JSON.stringify(value, null, 2)}\n` : yamlOf(value);
+          shown = limited(shown + part);
+          await task.pace(steps + part.length);
+        }
+        if (shown !== '') out.push(shown);
       }
       const text = out.join(asJson ? '' : '---\n');
       if (flags.has('i') && name !== undefined) task.fs.write(task.path(name), text);

@@ -1,3 +1,4 @@
+import { limitText, MAX_DEPTH } from '../../lib/limits.ts';
 import { quoteGoChar } from './go-quote.ts';
 import { setOwn } from '../../lib/json.ts';
 
@@ -27,6 +28,7 @@ const SPACE = ' \t\r\n';
 class Reader {
   private readonly text: string;
   private at = 0;
+  private depth = 0;
 
   constructor(text: string) {
     this.text = text;
@@ -44,8 +46,12 @@ class Reader {
   value(context: string): unknown {
     this.space();
     const char = this.text[this.at];
-    if (char === '{') return this.object();
-    if (char === '[') return this.array();
+    if (char === '{' || char === '[') {
+      if (++this.depth > MAX_DEPTH) throw new GoJsonError(limitText(`${MAX_DEPTH} levels of nesting`));
+      const value = char === '{' ? this.object() : this.array();
+      this.depth--;
+      return value;
+    }
     if (char === '"') return this.string();
     if (char !== undefined && /[-0-9]/.test(char)) return this.number();
     for (const [word, value] of [

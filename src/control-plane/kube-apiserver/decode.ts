@@ -49,9 +49,9 @@ export function mediaTypeOf(contentType: string | undefined): string {
 
 function asObject({ value, problem }: ParsedYaml, kind: ExpectedKind): Record<string, unknown> {
   if (problem !== undefined) {
-    throw badRequest(
-      `the object provided is unrecognized (must be of type ${kind.kind}): couldn't get version/kind; yaml parse error`,
-    );
+    // Only some problems have go-yaml's words.
+    const reason = problem.startsWith('yaml: ') ? problem : "couldn't get version/kind; yaml parse error";
+    throw badRequest(`the object provided is unrecognized (must be of type ${kind.kind}): ${reason}`);
   }
   if (!isObject(value)) {
     throw badRequest(

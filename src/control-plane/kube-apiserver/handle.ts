@@ -1,4 +1,6 @@
 // Handles a request from start to end. Models the handler chain of apiserver/pkg/server/config.go and endpoints/installer.go.
+import { limitText, MAX_DEPTH } from '../../lib/limits.ts';
+import { isTooDeep } from '../../lib/json.ts';
 import type { Exchange } from '../../sim/http.ts';
 import type { RequestContext } from './context.ts';
 import type { ServedResource, Server } from './server.ts';
@@ -8,6 +10,7 @@ import {
   ApiError,
   noSuchPath,
   notAcceptable,
+  badRequest,
   requestEntityTooLarge,
   timeout,
   unauthorized,
@@ -142,6 +145,8 @@ function serve(server: Server, ctx: RequestContext, answers: Answers, acceptable
     respondError(ctx, requestEntityTooLarge(`limit is ${BODY_LIMIT}`));
     return;
   }
+  if (info.subresource !== 'proxy' && /^\s*[[{]/.test(body) && isTooDeep(body))
+    return respondError(ctx, badRequest(limitText(`${MAX_DEPTH} levels of nesting`)));
   run(server, ctx, answers, () => dispatch(server, ctx));
 }
 

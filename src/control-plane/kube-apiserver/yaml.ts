@@ -1,4 +1,5 @@
 // Reads and writes YAML. The server loads this file when a request mentions YAML, because most clients use JSON.
+import { parseChecked } from '../../lib/yaml-limits.ts';
 import { isMap, isPair, isScalar, isSeq, LineCounter, parseDocument, stringify } from 'yaml';
 import type { Node, Pair } from 'yaml';
 import { withInt64 } from '../../lib/json-int64.ts';
@@ -8,10 +9,17 @@ import { plainJson, type ParsedYaml } from './plain-json.ts';
 export function parseYaml(text: string): ParsedYaml {
   const value = plainJson(text);
   if (value !== undefined) return { value, problem: undefined };
-  const document = parseDocument(text, { version: '1.1', logLevel: 'silent', uniqueKeys: false, intAsBigInt: true });
+  const checked = parseChecked(text, { version: '1.1', logLevel: 'silent', uniqueKeys: false, intAsBigInt: true });
+  if (checked.problem !== undefined) return { value: undefined, problem: checked.problem };
+  const { document } = checked;
   const [error] = document.errors;
   if (error !== undefined) return { value: undefined, problem: error.message.split('\n')[0] ?? '' };
-  return { value: withInt64(document.toJS()), problem: undefined };
+  try {
+    return { value: withInt64(document.toJS({ maxAliasCount: -1 })), problem: undefined };
+  } catch (error) {
+    if (!(error instanceof Error) || !error.message.startsWith('Merge sources')) throw error;
+    return { value: undefined, problem: 'yaml: map merge requires map or sequence of maps as the value' };
+  }
 }
 
 /** As sigs.k8s.io/yaml prints it: sorted keys, no folded lines, unindented lists. */

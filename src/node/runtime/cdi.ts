@@ -1,5 +1,5 @@
 // Devices that are described by files. Models tags.cncf.io/container-device-interface.
-import { parse } from 'yaml';
+import { readYaml } from '../../lib/read-yaml.ts';
 import { CDI_DIRECTORIES, type CdiSpec } from '../../api/dra.ts';
 import type { Disk } from '../../sim/env.ts';
 import { CriFailure } from './cri-error.ts';
@@ -23,5 +23,5 @@ export function variablesOf(disk: Disk, names: readonly string[]): readonly (rea
 }
 
 function readSpec(disk: Disk, path: string): CdiSpec {
-  return parse(disk.read(path) ?? '') as CdiSpec;
+  return readYaml(disk.read(path) ?? '') as CdiSpec;
 }

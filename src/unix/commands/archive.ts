@@ -3,6 +3,7 @@ import { readAll } from '../pipe.ts';
 import type { Command, Task } from '../task.ts';
 import type { TarEntry } from '../tar.ts';
 import { packTar, unpackTar } from '../tar.ts';
+import { FILE_STEPS } from './input.ts';
 import { parseOptions } from './options.ts';
 
 /** The messages of one version of tar. */
@@ -44,7 +45,7 @@ const tarWith =
       const entries = unpackTar(text);
       if (entries === undefined) return await fail(task, 'short read');
       if (flags.has('t')) await task.print(entries.map(({ name }) => `${name}\n`).join(''));
-      else if (flags.has('x')) extract(task, directory, entries);
+      else if (flags.has('x')) await extract(task, directory, entries);
       else return await fail(task, 'must specify one of -c, -x, -t');
       return 0;
     } catch (error) {
@@ -104,9 +105,10 @@ function collect(task: Task, path: string, name: string, entries: TarEntry[]): v
   for (const inner of task.fs.list(path)) collect(task, task.path(`${path}/${inner}`), `${name}/${inner}`, entries);
 }
 
-function extract(task: Task, directory: string, entries: readonly TarEntry[]): void {
+async function extract(task: Task, directory: string, entries: readonly TarEntry[]): Promise<void> {
   if (task.fs.kind(directory) !== 'directory') throw new FileError('No such file or directory');
   for (const { name, text, link } of entries) {
+    await task.pace(FILE_STEPS);
     const path = task.path(`${directory}/${name.replace(/^\/+/, '').replace(/\/$/, '')}`);
     if (link !== undefined) task.fs.link(path, link);
     else if (!name.endsWith('/')) task.fs.write(path, text);

@@ -4,6 +4,7 @@ import { readOperands } from './files.ts';
 import { parseOptions } from './options.ts';
 
 const LINE_LENGTH = 76;
+const PIECE = 8_192;
 
 /** `base64 [-d] [-i] [-w COLUMNS] [FILE]` */
 export const base64: Command = async (task) => {
@@ -13,12 +14,24 @@ export const base64: Command = async (task) => {
   let invalid = false;
   const code = await readOperands(task, operands, async (text) => {
     if (!flags.has('d')) {
-      const encoded = encode(text);
-      const lines = columns > 0 ? (encoded.match(new RegExp(`.{1,${columns}}`, 'g')) ?? []) : [];
-      return task.print(columns > 0 ? lines.map((line) => `${line}\n`).join('') : encoded);
+      const encoded = encodeBase64(text);
+      if (!(columns >= 1)) return task.print(encoded);
+      // Many lines go into one write.
+      for (let at = 0; at < encoded.length;) {
+        let lines = '';
+        for (; at < encoded.length && lines.length < PIECE; at += columns)
+          lines += `${encoded.slice(at, at + columns)}\n`;
+        await task.print(lines);
+      }
+      return;
     }
     const plain = flags.has('i') ? text.replace(/[^A-Za-z0-9+/=]/g, '') : text.replace(/[\r\n]/g, '');
-    const [good = ''] = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?/.exec(plain) ?? [];
+    const letters = `${plain}=`.search(/[^A-Za-z0-9+/]/);
+    const whole = letters - (letters % 4);
+    const good = plain.slice(
+      0,
+      /^(?:[^=]{2}==|[^=]{3}=)$/.test(plain.slice(whole, whole + 4)) && plain[letters] === '=' ? whole + 4 : whole,
+    );
     await task.print(decode(good));
     if (good === plain) return;
     invalid = true;
@@ -27,10 +40,14 @@ export const base64: Command = async (task) => {
   return invalid ? 1 : code;
 };
 
-function encode(text: string): string {
-  return btoa(Array.from(textToBytes(text), (byte) => String.fromCharCode(byte)).join(''));
+export function encodeBase64(text: string): string {
+  const bytes = textToBytes(text);
+  let letters = '';
+  for (let at = 0; at < bytes.length; at += PIECE) letters += String.fromCharCode(...bytes.subarray(at, at + PIECE));
+  return btoa(letters);
 }
 
 function decode(text: string): string {
-  return bytesToText(Uint8Array.from(atob(text), (char) => char.charCodeAt(0)));
+  const letters = atob(text);
+  return bytesToText(new Uint8Array(letters.length).map((_, at) => letters.charCodeAt(at)));
 }

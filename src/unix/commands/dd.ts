@@ -1,37 +1,28 @@
+import { limited } from '../../lib/limits.ts';
+import { byteLength } from '../../lib/byte-text.ts';
 import { sparseFile } from '../../sim/disk-space.ts';
 import { SECOND } from '../../sim/env.ts';
-import { deviceBytes, isEndless } from '../devices.ts';
+import { isEndless } from '../devices.ts';
 import { FileError, NO_SPACE } from '../file-system.ts';
-import { readAll } from '../pipe.ts';
+import { MAX_STORED_ZEROS } from '../file-limits.ts';
 import type { Command, Task } from '../task.ts';
-import { virtualFile } from '../virtual-files.ts';
+import { bytesOf, parseSize } from './input.ts';
 import { parseOptions } from './options.ts';
 
-const SUFFIXES: Readonly<Record<string, number>> = {
-  c: 1,
-  w: 2,
-  b: 512,
-  k: 1024,
-  K: 1024,
-  M: 1024 * 1024,
-  G: 1024 * 1024 * 1024,
-};
 /** Bytes that a disk takes each second. */
 const WRITE_RATE = 400 * 1024 * 1024;
 /** Processor time in microseconds. */
 const WORK_PER_KIB = 0.4;
-/** The simulation keeps only the size of larger files. */
-const LARGEST_TEXT = 64 * 1024;
 
 /** `dd if=/dev/zero of=FILE bs=1M count=100`: copies blocks. Models busybox's messages. */
 export const dd: Command = async (task) => {
   const words = new Map(
     task.argv.slice(1).map((word) => [word.split('=')[0] ?? '', word.slice(word.indexOf('=') + 1)]),
   );
-  const size = numberOf(words.get('bs') ?? words.get('ibs') ?? '512');
-  const count = words.has('count') ? numberOf(words.get('count') ?? '') : Infinity;
-  if (Number.isNaN(size) || Number.isNaN(count)) {
-    await task.printError(`dd: invalid number '${words.get(Number.isNaN(size) ? 'bs' : 'count') ?? ''}'\n`);
+  const size = parseSize(words.get('bs') ?? words.get('ibs') ?? '512');
+  const count = words.has('count') ? parseSize(words.get('count') ?? '') : Infinity;
+  if (!(size > 0) || Number.isNaN(count)) {
+    await task.printError(`dd: invalid number '${words.get(size > 0 ? 'count' : 'bs') ?? ''}'\n`);
     return 1;
   }
   const from = words.has('if') ? task.path(words.get('if') ?? '') : undefined;
@@ -65,7 +56,7 @@ export const dd: Command = async (task) => {
 export const fallocate: Command = async (task) => {
   const { values, operands } = parseOptions(task.argv.slice(1), '', 'lo');
   const [name] = operands;
-  const size = numberOf(values.get('l') ?? '');
+  const size = parseSize(values.get('l') ?? '');
   if (name === undefined || Number.isNaN(size)) {
     const problem = name === undefined ? 'no filename specified' : 'invalid length value specified';
     await task.printError(`fallocate: ${problem}\n`);
@@ -88,17 +79,20 @@ async function copy(task: Task, from: string | undefined, to: string | undefined
     task.compute();
     return task.forever();
   }
-  if (endless && wanted > LARGEST_TEXT) return fill(task, to ?? '/dev/null', wanted);
-  const text = endless
-    ? deviceBytes(task, from, wanted)
-    : from === undefined
-      ? await task.wait(readAll(task.stdin))
-      : (virtualFile(task, from) ?? task.fs.read(from));
-  const part = text.slice(0, wanted);
-  await task.work(Math.ceil((part.length * WORK_PER_KIB) / 1024));
-  if (to === undefined) await task.print(part);
-  else if (to !== '/dev/null') task.fs.write(to, part);
-  return part.length;
+  const zeros = endless ? wanted : Math.min(wanted, (from === undefined ? 0 : task.fs.sparseSize(from)) ?? 0);
+  if (to !== undefined && zeros > MAX_STORED_ZEROS) return fill(task, to, zeros);
+  // A block device takes its data in one write.
+  const isDevice = to !== undefined && task.fs.kind(to) === 'file' && task.fs.status(to).device !== undefined;
+  let [copied, held] = [0, ''];
+  for await (const part of bytesOf(task, from ?? '-', wanted)) {
+    await task.work(Math.ceil((part.length * WORK_PER_KIB) / 1024));
+    if (to === undefined) await task.print(part);
+    else if (isDevice) held = limited(held + part);
+    else if (to !== '/dev/null') task.fs[copied === 0 ? 'write' : 'append'](to, part);
+    copied += byteLength(part);
+  }
+  if (to !== undefined && to !== '/dev/null' && (isDevice || copied === 0)) task.fs.write(to, held);
+  return copied;
 }
 
 /** Writes a large file. It grows by what the disk takes in a second. */
@@ -116,12 +110,6 @@ async function fill(task: Task, to: string, wanted: number): Promise<number> {
     if (done > most) throw new FileError(NO_SPACE);
   }
   return wanted;
-}
-
-function numberOf(text: string): number {
-  const [, digits, suffix = ''] = /^(\d+)([a-zA-Z]*)$/.exec(text) ?? [];
-  const factor = suffix === '' ? 1 : (SUFFIXES[suffix.replace(/i?B$/, '')] ?? NaN);
-  return digits === undefined ? NaN : Number(digits) * factor;
 }
 
 /** 104857600 → `100.0MB`. */

@@ -2,11 +2,12 @@ import { formatListedTime, formatMicroTime, SECOND } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
 import { FileError, WriteError } from '../file-system.ts';
 import { CGROUP_MOUNT } from '../control-group.ts';
-import { deviceSource, isEndless, readForever } from '../devices.ts';
+import { isEndless, readForever } from '../devices.ts';
 import { NULL_SINK, readAll } from '../pipe.ts';
 import { lateCommand } from '../late-command.ts';
 import { virtualFile } from '../virtual-files.ts';
 import { programText, type Command, type CommandTable, type Task } from '../task.ts';
+import { chunksOf, FILE_STEPS } from './input.ts';
 import { groupName, modeText, userName } from './owner.ts';
 import { parseOptions } from './options.ts';
 
@@ -20,6 +21,7 @@ export async function eachOperand(
   let code = 0;
   for (const operand of operands) {
     try {
+      await task.pace(FILE_STEPS);
       await action(operand);
     } catch (error) {
       if (!(error instanceof FileError) || error instanceof WriteError) throw error;
@@ -41,13 +43,22 @@ export async function readOperands(
     operands.length === 0 ? ['-'] : operands,
     async (operand) => {
       if (isEndless(task.path(operand))) return readForever(task);
-      await action(operand === '-' ? await task.wait(readAll(task.stdin)) : readFile(task, operand), operand);
+      const text = operand === '-' ? await task.wait(readAll(task.stdin)) : readFile(task, operand);
+      await task.pace(text.length / 32);
+      await action(text, operand);
     },
     "can't open",
   );
 }
 
-function readFile(task: Task, operand: string): string {
+/** Runs an action for each operand file or for standard input, which is `-`. */
+export const eachInput = (
+  task: Task,
+  operands: readonly string[],
+  action: (name: string) => Promise<void>,
+): Promise<number> => eachOperand(task, operands.length === 0 ? ['-'] : operands, action, "can't open");
+
+export function readFile(task: Task, operand: string): string {
   const path = task.path(operand);
   const virtual = virtualFile(task, path);
   return virtual ?? task.fs.read(path);
@@ -55,22 +66,13 @@ function readFile(task: Task, operand: string): string {
 
 const cat: Command = async (task) => {
   const { operands } = parseOptions(task.argv.slice(1), 'nevtuA');
-  const names = operands.length === 0 ? ['-'] : operands;
-  return eachOperand(
-    task,
-    names,
-    async (operand) => {
-      const source = operand === '-' ? task.stdin : deviceSource(task, task.path(operand));
-      if (source === undefined) return task.print(readFile(task, operand));
-      if (isEndless(task.path(operand)) && task.stdout === NULL_SINK) {
-        task.compute();
-        return task.forever();
-      }
-      for (let part = await task.wait(source.read()); part !== undefined; part = await task.wait(source.read()))
-        await task.print(part);
-    },
-    "can't open",
-  );
+  return eachInput(task, operands, async (operand) => {
+    if (isEndless(task.path(operand)) && task.stdout === NULL_SINK) {
+      task.compute();
+      return task.forever();
+    }
+    for await (const part of chunksOf(task, operand)) await task.print(part);
+  });
 };
 
 /** When a file was last written. The machine's last start stands for earlier times. */
@@ -227,12 +229,16 @@ function destination(task: Task, from: string, to: string): string {
   return task.fs.kind(path) === 'directory' ? task.path(`${path}/${from.split('/').at(-1) ?? ''}`) : path;
 }
 
-function copyTree(task: Task, from: string, to: string): void {
+async function copyTree(task: Task, from: string, to: string): Promise<void> {
+  await task.pace(FILE_STEPS);
   const program = task.fs.kind(from) === undefined ? programText(task, from) : undefined;
   if (program !== undefined) return task.fs.write(to, program);
-  if (task.fs.kind(from) !== 'directory') return task.fs.write(to, task.fs.read(from));
+  if (task.fs.kind(from) !== 'directory') return task.fs.copy(from, to);
+  const source = task.fs.realPath(from);
+  if (`${task.fs.realPath(to)}/`.startsWith(source === '/' ? source : `${source}/`))
+    throw new FileError('cannot copy a directory into itself');
   if (task.fs.kind(to) === undefined) task.fs.makeDirectory(to);
-  for (const name of task.fs.list(from)) copyTree(task, task.path(`${from}/${name}`), task.path(`${to}/${name}`));
+  for (const name of task.fs.list(from)) await copyTree(task, task.path(`${from}/${name}`), task.path(`${to}/${name}`));
 }
 
 const cp: Command = async (task) => {
@@ -245,7 +251,7 @@ const cp: Command = async (task) => {
       const path = task.path(operand);
       if (task.fs.kind(path) === 'directory' && !['r', 'R', 'a'].some((flag) => flags.has(flag)))
         throw new FileError('omitting directory');
-      copyTree(task, path, destination(task, operand, to));
+      return copyTree(task, path, destination(task, operand, to));
     },
     "can't stat",
   );
@@ -257,8 +263,8 @@ const mv: Command = async (task) => {
   return eachOperand(
     task,
     operands.slice(0, -1),
-    (operand) => {
-      copyTree(task, task.path(operand), destination(task, operand, to));
+    async (operand) => {
+      await copyTree(task, task.path(operand), destination(task, operand, to));
       task.fs.remove(task.path(operand));
     },
     "can't rename",
@@ -310,34 +316,6 @@ const stat: Command = async (task) => {
   );
 };
 
-const tail: Command = async (task) => {
-  const { flags, values, operands } = parseOptions(
-    task.argv.slice(1).map((arg) => arg.replace(/^-(\d+)$/, '-n$1')),
-    'fFq',
-    'ncs',
-  );
-  const count = values.get('n') ?? '10';
-  const pick = (text: string): string => {
-    const lines = text.replace(/\n$/, '').split('\n');
-    const kept = count.startsWith('+')
-      ? lines.slice(Number(count) - 1)
-      : lines.slice(Math.max(0, lines.length - Math.abs(Number(count))));
-    return text === '' ? '' : `${kept.join('\n')}\n`;
-  };
-  const code = await readOperands(task, operands, (text) => task.print(pick(text)));
-  const [file] = operands;
-  if ((!flags.has('f') && !flags.has('F')) || file === undefined || code !== 0) return code;
-  if (task.path(file) === '/dev/null') return task.forever();
-  let seen = readFile(task, file).length;
-  for (;;) {
-    await task.sleep(1_000_000);
-    const text = task.fs.kind(task.path(file)) === 'file' ? readFile(task, file) : '';
-    if (text.length < seen) seen = 0;
-    await task.print(text.slice(seen));
-    seen = text.length;
-  }
-};
-
 /** `ln -s TARGET LINK`. Without -s, the link is a copy: the simulated disk has no shared files. */
 const ln: Command = async (task) => {
   const { flags, operands } = parseOptions(task.argv.slice(1), 'sfnv');
@@ -351,7 +329,7 @@ const ln: Command = async (task) => {
   return eachOperand(task, [name], () => {
     if (flags.has('f') && (fs.linkTarget(path) !== undefined || fs.kind(path) !== undefined)) fs.remove(path);
     if (flags.has('s')) fs.link(path, target);
-    else fs.write(path, fs.read(task.path(target)));
+    else fs.copy(task.path(target), path);
   });
 };
 
@@ -386,7 +364,6 @@ export const FILE_COMMANDS: CommandTable = {
   rm,
   rmdir,
   stat,
-  tail,
   tar: lateCommand(async () => (await import('./archive.ts')).tar),
   touch,
 };

@@ -1,5 +1,5 @@
+import { checkItems, MAX_ITEMS } from '../../lib/limits.ts';
 import { compareStrings } from '../../lib/order.ts';
-import { deviceBytes, isEndless } from '../devices.ts';
 import { lateCommand } from '../late-command.ts';
 import { runChild } from './run-child.ts';
 import type { Command, CommandTable } from '../task.ts';
@@ -7,145 +7,36 @@ import { readAll } from '../pipe.ts';
 import { eachOperand, readOperands } from './files.ts';
 import { base64 } from './base64.ts';
 import { md5sum, sha1sum, sha256sum } from './checksums.ts';
+import { linesOf, piecesOf } from './input.ts';
 import { parseOptions } from './options.ts';
-import { CLASSES, compilePattern } from './regexp.ts';
-import { sed } from './sed.ts';
+import { head, tail, wc } from './parts.ts';
 
-const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
-
-const head: Command = async (task) => {
-  const { values, operands } = parseOptions(
-    task.argv.slice(1).map((arg) => arg.replace(/^-(\d+)$/, '-n$1')),
-    'q',
-    'nc',
-  );
-  const bytes = values.get('c');
-  const count = Number(values.get('n') ?? 10);
-  const device = operands.map((operand) => task.path(operand)).find(isEndless);
-  if (bytes !== undefined && device !== undefined) {
-    await task.print(deviceBytes(task, device, Number(bytes)));
-    return 0;
-  }
-  if (operands.length > 0 || bytes !== undefined) {
-    return readOperands(task, operands, (text) =>
-      task.print(
-        bytes !== undefined
-          ? text.slice(0, Number(bytes))
-          : linesOf(text)
-              .slice(0, count)
-              .map((line) => `${line}\n`)
-              .join(''),
-      ),
-    );
-  }
-  for (let i = 0; i < count; i++) {
-    const line = await task.wait(task.stdin.readLine());
-    if (line === undefined) break;
-    await task.print(line);
-  }
-  return 0;
+/** The characters of POSIX classes. */
+const CLASSES: Readonly<Record<string, string>> = {
+  alnum: 'A-Za-z0-9',
+  alpha: 'A-Za-z',
+  blank: ' \\t',
+  digit: '0-9',
+  lower: 'a-z',
+  space: ' \t-\r',
+  upper: 'A-Z',
+  punct: '!-/:-@[-`{-~',
 };
 
-const grep: Command = async (task) => {
-  const { flags, values, repeated, operands } = parseOptions(task.argv.slice(1), 'ivcqEFnolsxwhHr', 'emABC');
-  const patterns = repeated.get('e') ?? operands.slice(0, 1);
-  if (patterns.length === 0) {
-    await task.printError(
-      'Usage: grep [-HhnlLoqvsrRiwFE] [-m N] [-A|B|C N] { PATTERN | -e PATTERN... | -f FILE... } [FILE]...\n',
-    );
-    return 2;
-  }
-  const files = values.has('e') ? operands : operands.slice(1);
-  const sources: string[] = [];
-  for (const pattern of patterns.flatMap((text) => text.split('\n'))) {
-    const inner = flags.has('F') ? pattern.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : pattern;
-    const extended = flags.has('E') || flags.has('F') || task.name === 'egrep';
-    const compiled = await compilePattern(task, inner, extended, false);
-    if (compiled === undefined) return 2;
-    sources.push(compiled.source);
-  }
-  const whole = `(?:${sources.join('|')})`;
-  const regexp = new RegExp(
-    flags.has('x') ? `^${whole}$` : flags.has('w') ? `\\b${whole}\\b` : whole,
-    flags.has('i') ? 'i' : '',
-  );
-  let matched = 0;
-  const around = (letter: string): number => Number(values.get(letter) ?? values.get('C') ?? 0);
-  const [before, after] = [around('B'), around('A')];
-  /** Lines that may be printed before the next match, and the number of lines still due after the last match. */
-  let held: { readonly line: string; readonly number: number }[] = [];
-  let following = 0;
-  let last: number | undefined;
-  const show = async (text: string, number: number, name: string, mark: string): Promise<void> => {
-    const apart = before + after > 0 && last !== undefined && (number > last + 1 || number < last);
-    last = number;
-    const place = `${files.length > 1 && !flags.has('h') ? `${name}${mark}` : ''}${flags.has('n') ? `${number}${mark}` : ''}`;
-    await task.print(`${apart ? '--\n' : ''}${place}${text}\n`);
-  };
-  const check = async (line: string, number: number, name: string): Promise<void> => {
-    if (number === 1) [held, following] = [[], 0];
-    if (regexp.test(line) === flags.has('v')) {
-      if (following-- > 0) return show(line, number, name, '-');
-      if (before > 0) held = [...held, { line, number }].slice(-before);
-      return;
-    }
-    matched++;
-    if (flags.has('q') || flags.has('c') || flags.has('l')) return;
-    if (flags.has('o')) {
-      for (const [found] of line.matchAll(new RegExp(regexp.source, `${regexp.flags}g`)))
-        if (found !== '') await show(found, number, name, ':');
-      return;
-    }
-    for (const each of held) await show(each.line, each.number, name, '-');
-    await show(line, number, name, ':');
-    [held, following] = [[], after];
-  };
-  let code = 0;
-  if (files.length > 0) {
-    code = await readOperands(task, files, async (text, name) => {
-      for (const [index, line] of linesOf(text).entries()) await check(line, index + 1, name);
-    });
-  } else {
-    let number = 0;
-    for (
-      let line = await task.wait(task.stdin.readLine());
-      line !== undefined;
-      line = await task.wait(task.stdin.readLine())
-    ) {
-      await check(line.replace(/\n$/, ''), ++number, '-');
-      if (flags.has('q') && matched > 0) break;
-    }
-  }
-  if (flags.has('c')) await task.print(`${matched}\n`);
-  return code !== 0 ? 2 : matched > 0 ? 0 : 1;
-};
-
-const wc: Command = async (task) => {
-  const { flags, operands } = parseOptions(task.argv.slice(1), 'lwcm');
-  return readOperands(task, operands, async (text, name) => {
-    const counts = {
-      l: text.split('\n').length - 1,
-      w: text.split(/\s+/).filter((word) => word !== '').length,
-      c: text.length,
-    };
-    const shown = (['l', 'w', 'c'] as const)
-      .filter((key) => flags.size === 0 || flags.has(key))
-      .map((key) => String(counts[key]));
-    const columns = shown.length === 1 ? shown[0] : shown.map((text2) => text2.padStart(9)).join('');
-    await task.print(`${columns}${name === '-' ? '' : ` ${name}`}\n`);
-  });
-};
+const grep = lateCommand(async () => (await import('./grep.ts')).grep);
 
 const sort: Command = async (task) => {
   const { flags, operands } = parseOptions(task.argv.slice(1), 'nruf', 'kt');
   const lines: string[] = [];
   const code = await readOperands(task, operands, async (text) => {
-    lines.push(...linesOf(text));
+    for (const line of linesOf(text)) checkItems(lines.push(line));
   });
-  const number = (line: string): number => parseFloat(line) || 0;
-  lines.sort((a, b) => (flags.has('n') ? number(a) - number(b) || compareStrings(a, b) : compareStrings(a, b)));
-  if (flags.has('r')) lines.reverse();
-  const kept = flags.has('u') ? lines.filter((line, i) => line !== lines[i - 1]) : lines;
+  const sorted = lines
+    .map((line) => ({ line, number: flags.has('n') ? parseFloat(line) || 0 : 0 }))
+    .sort((a, b) => a.number - b.number || compareStrings(a.line, b.line))
+    .map(({ line }) => line);
+  if (flags.has('r')) sorted.reverse();
+  const kept = flags.has('u') ? sorted.filter((line, i) => line !== sorted[i - 1]) : sorted;
   for (const line of kept) await task.print(`${line}\n`);
   return code;
 };
@@ -178,7 +69,7 @@ function characterSet(text: string): string[] {
   for (let i = 0; i < expanded.length; i++) {
     const end = expanded[i + 2];
     if (expanded[i + 1] === '-' && end !== undefined) {
-      for (let c = expanded.charCodeAt(i); c <= end.charCodeAt(0); c++) chars.push(String.fromCharCode(c));
+      for (let c = expanded.charCodeAt(i); c <= end.charCodeAt(0); c++) checkItems(chars.push(String.fromCharCode(c)));
       i += 2;
     } else chars.push(expanded[i] ?? '');
   }
@@ -189,10 +80,11 @@ const tr: Command = async (task) => {
   const { flags, operands } = parseOptions(task.argv.slice(1), 'dsc');
   const from = characterSet(operands[0] ?? '');
   const to = characterSet(operands[1] ?? '');
-  for (let part = await task.wait(task.stdin.read()); part !== undefined; part = await task.wait(task.stdin.read())) {
+  const places = new Map(from.map((char, at) => [char, at] as const).reverse());
+  for await (const part of piecesOf(task, '-')) {
     let out = '';
     for (const char of part) {
-      const at = from.indexOf(char);
+      const at = places.get(char) ?? -1;
       const hit = at >= 0 !== flags.has('c');
       if (!hit) out += char;
       else if (!flags.has('d')) out += to[Math.min(flags.has('c') ? to.length - 1 : at, to.length - 1)] ?? char;
@@ -255,9 +147,17 @@ const tee: Command = async (task) => {
 
 const xargs: Command = async (task) => {
   const { values, operands } = parseOptions(task.argv.slice(1), 'rt0', 'nIP');
-  const words = (await task.wait(readAll(task.stdin))).split(/\s+/).filter((word) => word !== '');
+  const words = (await task.wait(readAll(task.stdin)))
+    .trim()
+    .split(/\s+/, MAX_ITEMS + 1)
+    .filter((word) => word !== '');
+  checkItems(words.length);
   const replace = values.get('I');
   const size = replace !== undefined ? 1 : Number(values.get('n') ?? Math.max(1, words.length));
+  if (!(size >= 1)) {
+    await task.printError(`xargs: invalid number '${values.get('n') ?? ''}'\n`);
+    return 1;
+  }
   const command = operands.length === 0 ? ['echo'] : operands;
   let code = 0;
   for (let i = 0; i < Math.max(1, words.length); i += size) {
@@ -293,12 +193,13 @@ export const FILTER_COMMANDS: CommandTable = {
   nohup: rare('nohup'),
   paste: rare('paste'),
   rev,
-  sed,
+  sed: lateCommand(async () => (await import('./sed.ts')).sed),
   sha1sum,
   sha256sum,
   shuf: rare('shuf'),
   sort,
   tac,
+  tail,
   tee,
   tr,
   uniq,

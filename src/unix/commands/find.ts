@@ -1,4 +1,6 @@
 // `find PATH… EXPRESSION`. Models busybox find with the tests and actions that scripts use.
+import { Glob } from '../../lib/glob.ts';
+import { deeper } from '../../lib/limits.ts';
 import { SECOND } from '../../lib/time.ts';
 import type { FileStatus } from '../attributes.ts';
 import { FileError } from '../file-system.ts';
@@ -83,7 +85,7 @@ class Parser {
     const left = this.#and();
     if (!['-o', '-or'].includes(this.#words[0] ?? '')) return left;
     this.#words.shift();
-    const right = this.#or();
+    const right = deeper(() => this.#or());
     return async (entry) => (await left(entry)) || right(entry);
   }
 
@@ -91,18 +93,18 @@ class Parser {
     const left = this.#one();
     if (['-a', '-and'].includes(this.#words[0] ?? '')) this.#words.shift();
     else if (['-o', '-or', ')', undefined].includes(this.#words[0])) return left;
-    const right = this.#and();
+    const right = deeper(() => this.#and());
     return async (entry) => (await left(entry)) && right(entry);
   }
 
   #one(): Test {
     const word = this.#words.shift() ?? '';
     if (word === '!' || word === '-not') {
-      const test = this.#one();
+      const test = deeper(() => this.#one());
       return async (entry) => !(await test(entry));
     }
     if (word === '(') {
-      const test = this.#or();
+      const test = deeper(() => this.#or());
       this.#words.shift();
       return test;
     }
@@ -157,11 +159,12 @@ class Parser {
         return () => true;
       case '-name':
       case '-iname': {
-        const pattern = globOf(this.#value(word), word === '-iname' ? 'i' : '');
-        return ({ shown }) => pattern.test(shown.replace(/(.)\/+$/, '$1').replace(/.*\/(?=.)/, ''));
+        const folded = (text: string): string => (word === '-iname' ? text.toLowerCase() : text);
+        const pattern = new Glob(folded(this.#value(word)));
+        return ({ shown }) => pattern.test(folded(shown.split('/').findLast((name) => name !== '') ?? '/'));
       }
       case '-path': {
-        const pattern = globOf(this.#value(word), '');
+        const pattern = new Glob(this.#value(word));
         return ({ shown }) => pattern.test(shown);
       }
       case '-type': {
@@ -203,12 +206,4 @@ class Parser {
 
 function compares(sign: string, value: number, wanted: number): boolean {
   return sign === '+' ? value > wanted : sign === '-' ? value < wanted : value === wanted;
-}
-
-function globOf(pattern: string, flags: string): RegExp {
-  const source = pattern
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replace(/\*/g, '[^]*')
-    .replace(/\?/g, '.');
-  return new RegExp(`^${source}$`, flags);
 }

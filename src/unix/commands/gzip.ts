@@ -1,5 +1,6 @@
-import { gunzipSync, gzipSync } from 'fflate';
-import { bytesToText, textToBytes } from '../../lib/byte-text.ts';
+import { checkLength, LimitError } from '../../lib/limits.ts';
+import { Gunzip, gzipSync } from 'fflate';
+import { ByteDecoder, bytesToText, textToBytes } from '../../lib/byte-text.ts';
 import { FileError } from '../file-system.ts';
 import { readAll } from '../pipe.ts';
 import type { Command, Task } from '../task.ts';
@@ -7,6 +8,8 @@ import { eachOperand } from './files.ts';
 import { parseOptions } from './options.ts';
 
 const SUFFIX = '.gz';
+/** A header and a trailer. */
+const MIN_LENGTH = 18;
 
 /** `gzip`, `gunzip` and `zcat`. */
 export const gzip: Command = async (task) => {
@@ -27,13 +30,26 @@ export const gzip: Command = async (task) => {
 /** Without a time, so that equal texts give equal files. */
 export const gzipText = (text: string): string => bytesToText(gzipSync(textToBytes(text), { mtime: 0 }));
 
-/** Throws FileError. */
+/** Deflate makes at most a thousand bytes of one, so a piece of this size gives a few megabytes. */
+const PIECE = 4_096;
+
+/** Throws FileError or LimitError. */
 export function gunzipText(text: string): string {
+  const bytes = textToBytes(text);
+  const decoder = new ByteDecoder();
+  let out = '';
+  const stream = new Gunzip((part) => {
+    checkLength(out.length + part.length);
+    out += decoder.decode(part);
+  });
   try {
-    return bytesToText(gunzipSync(textToBytes(text)));
-  } catch {
-    throw new FileError('not in gzip format');
+    if (bytes.length < MIN_LENGTH) throw new FileError('too short');
+    for (let at = 0; at < bytes.length; at += PIECE)
+      stream.push(bytes.subarray(at, at + PIECE), at + PIECE >= bytes.length);
+  } catch (error) {
+    throw error instanceof LimitError ? error : new FileError('not in gzip format');
   }
+  return out + decoder.end();
 }
 
 const input = (task: Task): Promise<string> => task.wait(readAll(task.stdin));

@@ -1,6 +1,8 @@
+import { limited } from '../../lib/limits.ts';
 import { textToBytes } from '../../lib/byte-text.ts';
 import type { Command } from '../task.ts';
-import { readOperands } from './files.ts';
+import { eachInput } from './files.ts';
+import { bytesOf } from './input.ts';
 import { parseOptions } from './options.ts';
 
 const WIDTH = 16;
@@ -8,16 +10,20 @@ const WIDTH = 16;
 /** `hexdump [-C] [-v] [-n LENGTH] [-s OFFSET] [FILE…]` */
 export const hexdump: Command = async (task) => {
   const { flags, values, operands } = parseOptions(task.argv.slice(1), 'Cv', 'ns');
-  const parts: Uint8Array[] = [];
-  const code = await readOperands(task, operands, async (text) => void parts.push(textToBytes(text)));
   const start = Number(values.get('s') ?? 0);
-  const bytes = parts.flatMap((part) => [...part]).slice(start, start + Number(values.get('n') ?? Infinity));
+  const end = start + Number(values.get('n') ?? Infinity);
+  let all = '';
+  const code = await eachInput(task, operands, async (name) => {
+    for await (const part of bytesOf(task, name, end)) all = limited(all + part);
+  });
+  const bytes = textToBytes(all).subarray(start, end);
   const canonical = flags.has('C');
   const offset = (at: number): string => (start + at).toString(16).padStart(canonical ? 8 : 7, '0');
   let last: string | undefined;
   let skips = false;
   for (let at = 0; at < bytes.length; at += WIDTH) {
-    const row = bytes.slice(at, at + WIDTH);
+    await task.pace(WIDTH);
+    const row = [...bytes.subarray(at, at + WIDTH)];
     const text = canonical ? canonicalRow(row) : wordRow(row);
     const same = text === last && !flags.has('v');
     if (!same) await task.print(`${offset(at)}${text}\n`);

@@ -1,3 +1,4 @@
+import { LimitError } from '../../lib/limits.ts';
 import { hostHeader, parseUrl, type Url } from '../../lib/url.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
@@ -32,8 +33,11 @@ interface Report {
   readonly server: string;
 }
 
+const MAX_WORKERS = 1_000;
+
 /** Sends requests from several workers at once. */
 async function run(task: Task, load: Load, ip: string): Promise<Report> {
+  if (load.workers > MAX_WORKERS) throw new LimitError(`${MAX_WORKERS} connections at once`);
   const { env } = task;
   const started = env.uptime();
   const times: Micros[] = [];

@@ -126,7 +126,12 @@ const byPattern =
   async (task) => {
     const { signal, names } = signalAndNames(task);
     const whole = task.argv.some((arg) => /^-\w*f/.test(arg));
-    const pattern = new RegExp((names[0] ?? '').replace(/[()[\]{}+?\\]/g, '\\$&'));
+    const { posixRegexp } = await task.wait(task.env.load(() => import('./regexp.ts')));
+    const pattern = posixRegexp(names[0] ?? '', true);
+    if (pattern === undefined) {
+      await task.printError(`${task.name}: bad regex '${names[0] ?? ''}': Invalid regexp\n`);
+      return 2;
+    }
     const found = tasksOf(task).filter(
       (other) => other !== task && pattern.test(whole ? other.argv.join(' ') : other.name),
     );

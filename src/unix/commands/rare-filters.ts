@@ -1,12 +1,12 @@
+import { checkItems } from '../../lib/limits.ts';
 import { callbackSink, readAll } from '../pipe.ts';
 import type { Command } from '../task.ts';
 import { readOperands } from './files.ts';
+import { linesOf } from './input.ts';
 import { parseOptions } from './options.ts';
 import { runChild } from './run-child.ts';
 
 export { gzip } from './gzip.ts';
-
-const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 
 /** Joins the lines of files. `-s` joins those of each file. */
 export const paste: Command = async (task) => {
@@ -32,6 +32,9 @@ export const paste: Command = async (task) => {
         flags.has('s') ? (turn === 0 ? input : []) : input.filter((_, line) => line % readers === turn),
       );
     }
+  checkItems(
+    (columns.length * columns.reduce((most, lines) => Math.max(most, flags.has('s') ? 1 : lines.length), 0)) / 4,
+  );
   const rows = flags.has('s')
     ? columns
     : Array.from({ length: Math.max(0, ...columns.map((lines) => lines.length)) }, (_, line) =>
@@ -50,16 +53,23 @@ export const paste: Command = async (task) => {
 export const shuf: Command = async (task) => {
   const { flags, values, operands } = parseOptions(task.argv.slice(1), 'er', 'nio');
   const [low = 0, high = -1] = (values.get('i') ?? '').split('-').map(Number);
-  let lines = values.has('i') ? Array.from({ length: high - low + 1 }, (_, at) => String(low + at)) : [...operands];
+  let lines = values.has('i') ? [] : [...operands];
   let code = 0;
   if (!flags.has('e') && !values.has('i')) {
     lines = [];
-    code = await readOperands(task, operands, async (text) => void lines.push(...linesOf(text)));
+    code = await readOperands(task, operands, async (text) => void (lines = lines.concat(linesOf(text))));
   }
-  const chosen: string[] = [];
-  for (let left = Number(values.get('n') ?? lines.length); left > 0 && lines.length > 0; left--)
-    chosen.push(...lines.splice(task.env.random.below(lines.length), 1));
-  await task.print(chosen.map((line) => `${line}\n`).join(''));
+  // A range may be too long for a list, so a map holds the places that the shuffle has changed.
+  const moved = new Map<number, number>();
+  const total = values.has('i') ? high - low + 1 : lines.length;
+  const count = Math.min(Number(values.get('n') ?? total), total);
+  checkItems(count);
+  for (let at = 0; at < count; at++) {
+    const other = at + task.env.random.below(total - at);
+    const chosen = moved.get(other) ?? other;
+    moved.set(other, moved.get(at) ?? at);
+    await task.print(`${values.has('i') ? low + chosen : (lines[chosen] ?? '')}\n`);
+  }
   return code;
 };
 

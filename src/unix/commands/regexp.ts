@@ -1,43 +1,16 @@
-import type { Task } from '../task.ts';
+import { regexpOf, type Regexp } from '../../lib/regexp.ts';
 
-export const CLASSES: Readonly<Record<string, string>> = {
-  alnum: 'A-Za-z0-9',
-  alpha: 'A-Za-z',
-  blank: ' \\t',
-  digit: '0-9',
-  lower: 'a-z',
-  space: '\\s',
-  upper: 'A-Z',
-  punct: '!-\\/:-@\\[-`{-~',
-};
-
-/** Basic and extended expressions differ in which characters need a backslash. */
-export function toRegExp(pattern: string, extended: boolean, ignoreCase: boolean): RegExp {
-  const source = extended
-    ? pattern
-    : pattern
-        .replace(/\\([+?|(){}])|([+?|(){}])/g, (_all, escaped?: string, plain?: string) =>
-          escaped !== undefined ? escaped : `\\${plain ?? ''}`,
-        )
-        .replace(/^\*/, '\\*');
-  return new RegExp(
-    source.replace(/\[:(\w+):\]/g, (_all, name: string) => CLASSES[name] ?? '').replace(/\\[<>]/g, '\\b'),
-    ignoreCase ? 'i' : '',
-  );
+/** Turns a POSIX expression into the syntax of RE2. Basic and extended expressions differ in which characters need a backslash. */
+export function posixSource(pattern: string, extended: boolean): string {
+  const source = pattern.replace(/\\.|[+?|(){}]/gs, (part) => {
+    if (part === '\\<' || part === '\\>') return '\\b';
+    if (extended || !/[+?|(){}]$/.test(part)) return part;
+    return part.length === 1 ? `\\${part}` : part.slice(1);
+  });
+  return extended ? source : source.replace(/^\*/, '\\*');
 }
 
-/** Compiles a pattern. Prints an error and returns undefined if the pattern is invalid. */
-export async function compilePattern(
-  task: Task,
-  pattern: string,
-  extended: boolean,
-  ignoreCase: boolean,
-): Promise<RegExp | undefined> {
-  try {
-    return toRegExp(pattern, extended, ignoreCase);
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    await task.printError(`${task.name}: bad regex '${pattern}': Invalid regexp\n`);
-    return undefined;
-  }
+/** Undefined: the pattern is invalid. */
+export function posixRegexp(pattern: string, extended: boolean, ignoreCase = false): Regexp | undefined {
+  return regexpOf(posixSource(pattern, extended), ignoreCase ? 'is' : 's');
 }

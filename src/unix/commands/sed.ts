@@ -1,42 +1,9 @@
+import { checkLength, limited } from '../../lib/limits.ts';
+import type { Match } from '../../lib/regexp.ts';
 import type { Command, Task } from '../task.ts';
 import { eachOperand, readOperands } from './files.ts';
-import { toRegExp } from './regexp.ts';
-
-/** A script with a mistake. */
-class ScriptError extends Error {
-  override readonly name = 'ScriptError';
-}
-
-type Address =
-  | { readonly kind: 'line'; readonly number: number; readonly step?: number }
-  | { readonly kind: 'last' }
-  | { readonly kind: 'match'; readonly pattern: RegExp }
-  | { readonly kind: 'after'; readonly count: number };
-
-interface Step {
-  readonly from: Address | undefined;
-  readonly to: Address | undefined;
-  readonly negated: boolean;
-  readonly name: string;
-  /** The text of `a`, `i` and `c`, the label of `b`, `t` and `:`, the file of `r` and `w`, the exit code of `q`. */
-  readonly text: string;
-  readonly substitution?: Substitution;
-  /** Letters that `y` replaces. */
-  readonly letters?: ReadonlyMap<string, string>;
-  /** For `{`: the place after its `}`. */
-  end: number;
-  /** The number of the last line of the open range. */
-  until: number | 'open' | undefined;
-}
-
-interface Substitution {
-  readonly pattern: RegExp;
-  readonly replacement: string;
-  readonly all: boolean;
-  /** Replaces only this match. */
-  readonly nth: number;
-  readonly prints: boolean;
-}
+import { linesIn, linesOf } from './input.ts';
+import { parse, ScriptError, type Address, type Step } from './sed-script.ts';
 
 /** Edits text line by line. */
 export const sed: Command = async (task) => {
@@ -74,14 +41,14 @@ export const sed: Command = async (task) => {
   try {
     steps = parse(script, extended);
   } catch (error) {
-    if (!(error instanceof ScriptError) && !(error instanceof SyntaxError)) throw error;
-    await task.printError(`sed: ${error instanceof ScriptError ? error.message : `bad regex in '${script}'`}\n`);
+    if (!(error instanceof ScriptError)) throw error;
+    await task.printError(`sed: ${error.message}\n`);
     return 1;
   }
   if (inPlace)
     return eachOperand(task, operands, async (operand) => {
       let edited = '';
-      const editor = new Editor(task, steps, quiet, async (text) => void (edited += text));
+      const editor = new Editor(task, steps, quiet, async (text) => void (edited = limited(edited + text)));
       await editor.edit(task.fs.read(task.path(operand)));
       const path = task.path(operand);
       if (suffix !== '') task.fs.write(path + suffix, task.fs.read(path));
@@ -91,18 +58,19 @@ export const sed: Command = async (task) => {
   if (operands.length > 0) {
     let all = '';
     const code = await readOperands(task, operands, async (text) => {
-      all += (all === '' || all.endsWith('\n') ? '' : '\n') + text;
+      all = limited(all + (all === '' || all.endsWith('\n') ? '' : '\n') + text);
     });
     await editor.edit(all);
     return editor.exitCode ?? code;
   }
   // The input may be a command that never ends.
-  let line = await task.wait(task.stdin.readLine());
-  while (line !== undefined && editor.exitCode === undefined) {
-    const next = await task.wait(task.stdin.readLine());
-    await editor.take(line, next === undefined);
-    line = next;
+  let held: string | undefined;
+  for await (const line of linesIn(task, '-')) {
+    if (held !== undefined) await editor.take(held, false);
+    held = line;
+    if (editor.exitCode !== undefined) break;
   }
+  if (held !== undefined && editor.exitCode === undefined) await editor.take(held, true);
   await editor.finish();
   return editor.exitCode ?? 0;
 };
@@ -137,10 +105,11 @@ class Editor {
   }
 
   async edit(text: string): Promise<void> {
-    const lines = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
+    const lines = linesOf(text);
     for (const [index, line] of lines.entries()) {
       if (this.exitCode !== undefined) return;
-      await this.take(line, index === lines.length - 1);
+      const isLast = index === lines.length - 1;
+      await this.take(isLast && !text.endsWith('\n') ? line : `${line}\n`, isLast);
     }
     await this.finish();
   }
@@ -169,6 +138,9 @@ class Editor {
     while (at < this.#steps.length) {
       const step = this.#steps[at++];
       if (step === undefined) break;
+      checkLength(Math.max(this.#space.length, this.#held.length, after.length));
+      // `N` and a jump do not read the text, and scripts use them to join all lines.
+      await this.#task.pace('N:b'.includes(step.name) && step.from?.kind !== 'match' ? 1 : 2 + this.#space.length / 16);
       if (this.#selects(step, last) === step.negated) {
         if (step.name === '{') at = step.end;
         continue;
@@ -293,103 +265,25 @@ class Editor {
     const { pattern, replacement, all, nth, prints } = substitution;
     let count = 0;
     let changed = false;
-    this.#space = this.#space.replace(new RegExp(pattern.source, `${pattern.flags}g`), (...found: unknown[]) => {
-      count++;
-      if (count < nth || (!all && count > nth)) return String(found[0]);
+    const edit = (found: Match): string => {
+      if (++count < nth) return found[0];
       changed = true;
-      return replacement.replace(/\\(\d|n|t|[\s\S])|&/g, (mark: string, letter?: string) => {
-        if (mark === '&') return String(found[0]);
-        if (letter === 'n') return '\n';
-        if (letter === 't') return '\t';
-        return /\d/.test(letter ?? '') ? String(found[Number(letter)] ?? '') : (letter ?? '');
+      let length = 0;
+      return replacement.replace(/\\([\s\S])|&/g, (_mark, letter: string = '0') => {
+        const part = /\d/.test(letter)
+          ? (found[Number(letter)] ?? '')
+          : letter === 'n'
+            ? '\n'
+            : letter === 't'
+              ? '\t'
+              : letter;
+        checkLength((length += part.length));
+        return part;
       });
-    });
+    };
+    this.#space = pattern.replace(this.#space, edit, all ? Infinity : nth);
     if (changed && prints) await this.#print(`${this.#space}\n`);
     if (changed && text !== '') this.#task.fs.append(this.#task.path(text), `${this.#space}\n`);
     return changed;
   }
-}
-
-/** A slash between brackets does not end an expression. */
-const ADDRESS =
-  /^(?:(\d+)(?:~(\d+))?|(\$)|\/((?:\[\^?\]?(?:\[:\w+:\]|[^\]\n])*\]|[^/\\\n]|\\.)*)\/(I?)|\\(.)((?:(?!\6)[^\\]|\\.)*)\6(I?)|\+(\d+))/;
-
-function parse(script: string, extended: boolean): readonly Step[] {
-  const steps: Step[] = [];
-  const open: Step[] = [];
-  let rest = script;
-  const cut = (pattern: RegExp): RegExpExecArray | undefined => {
-    const found = pattern.exec(rest) ?? undefined;
-    if (found !== undefined) rest = rest.slice(found[0].length);
-    return found;
-  };
-  const address = (): Address | undefined => {
-    const found = cut(ADDRESS);
-    if (found === undefined) return undefined;
-    const [, number, step, last, slashed, ignore = '', , other, ignoreOther = '', count] = found;
-    if (number !== undefined)
-      return { kind: 'line', number: Number(number), ...(step === undefined ? {} : { step: Number(step) }) };
-    if (last !== undefined) return { kind: 'last' };
-    if (count !== undefined) return { kind: 'after', count: Number(count) };
-    return { kind: 'match', pattern: toRegExp(slashed ?? other ?? '', extended, ignore + ignoreOther !== '') };
-  };
-  for (cut(/^[\s;]+/); rest !== ''; cut(/^[\s;]+/)) {
-    const from = address();
-    const to = cut(/^\s*,\s*/) === undefined ? undefined : address();
-    const negated = cut(/^\s*!\s*/) !== undefined;
-    cut(/^\s+/);
-    const name = rest[0] ?? '';
-    rest = rest.slice(1);
-    const base = { from, to, negated, name, text: '', end: 0, until: undefined };
-    if (name === '}') {
-      const block = open.pop();
-      if (block === undefined) throw new ScriptError("unexpected '}'");
-      block.end = steps.length;
-      continue;
-    }
-    let step: Step = base;
-    if (name === 's') step = { ...base, ...substitutionOf(cut, extended) };
-    else if (name === 'y') step = { ...base, letters: lettersOf(cut) };
-    else if ('aic'.includes(name) && name !== '') {
-      const text = cut(/^\s*\\?\n?[ \t]*((?:[^\\\n]|\\[\s\S])*)/)?.[1] ?? '';
-      step = { ...base, text: text.replace(/\\([\s\S])/g, '$1') };
-    } else if (':bt'.includes(name)) step = { ...base, text: cut(/^\s*([^\s;}]*)/)?.[1] ?? '' };
-    else if ('rw'.includes(name)) step = { ...base, text: cut(/^\s*([^\n]*)/)?.[1] ?? '' };
-    else if ('qQ'.includes(name)) step = { ...base, text: cut(/^\s*(\d*)/)?.[1] ?? '' };
-    else if (!'{dDpPnNgGhHx='.includes(name) || name === '') throw new ScriptError(`unsupported command ${name}`);
-    steps.push(step);
-    if (name === '{') open.push(step);
-  }
-  if (open.length > 0) throw new ScriptError('unterminated {');
-  return steps;
-}
-
-type Cut = (pattern: RegExp) => RegExpExecArray | undefined;
-
-function substitutionOf(cut: Cut, extended: boolean): Pick<Step, 'text' | 'substitution'> {
-  const found = cut(
-    /^([^\n\\])((?:\[\^?\]?(?:\[:\w+:\]|[^\]\n])*\]|(?!\1)[^\\]|\\[\s\S])*)\1((?:(?!\1)[^\\]|\\[\s\S])*)\1([gpiIme\d]*)(?:w\s*([^\n]*))?/,
-  );
-  if (found === undefined) throw new ScriptError('bad option in substitution expression');
-  const [, mark = '/', from = '', replacement = '', flags = '', text = ''] = found;
-  const plain =
-    mark === '/' || '.*[]^$+?(){}|'.includes(mark)
-      ? from.replaceAll(`\\${mark}`, mark === '/' ? '/' : `\\${mark}`)
-      : from.replaceAll(`\\${mark}`, mark);
-  return {
-    text,
-    substitution: {
-      pattern: toRegExp(plain, extended, /i/i.test(flags)),
-      replacement,
-      all: flags.includes('g'),
-      nth: Number(/\d+/.exec(flags)?.[0] ?? 1),
-      prints: flags.includes('p'),
-    },
-  };
-}
-
-function lettersOf(cut: Cut): ReadonlyMap<string, string> {
-  const [, , from = '', to = ''] = cut(/^(.)((?:(?!\1).)*)\1((?:(?!\1).)*)\1/) ?? [];
-  const letters = [...to];
-  return new Map([...from].map((letter, index) => [letter, letters[index] ?? letter]));
 }

@@ -167,6 +167,9 @@ const timeout: Command = async (task) => {
   return expired ? TIMED_OUT : code;
 };
 
+/** Commands with endless output write this much at once, as the C library does. */
+const BUFFER = 4_096;
+
 const seq: Command = async (task) => {
   const numbers = task.argv.slice(1).map(Number);
   if (numbers.length === 0 || numbers.some((n) => Number.isNaN(n))) {
@@ -176,7 +179,15 @@ const seq: Command = async (task) => {
   const [first, step, last] =
     numbers.length === 1 ? [1, 1, numbers[0]] : numbers.length === 2 ? [numbers[0], 1, numbers[1]] : numbers;
   const by = step ?? 1;
-  for (let n = first ?? 1; by > 0 ? n <= (last ?? 0) : n >= (last ?? 0); n += by) await task.print(`${n}\n`);
+  let lines = '';
+  for (let n = first ?? 1; by >= 0 ? n <= (last ?? 0) : n >= (last ?? 0); n += by) {
+    lines += `${n}\n`;
+    if (lines.length < BUFFER) continue;
+    await task.print(lines);
+    await task.pace(BUFFER / 8);
+    lines = '';
+  }
+  await task.print(lines);
   return 0;
 };
 
@@ -230,9 +241,10 @@ const yes: Command = async (task) => {
   const text = task.argv.length > 1 ? task.argv.slice(1).join(' ') : 'y';
   task.compute();
   if (task.stdout === NULL_SINK) return task.forever();
-  for (let i = 1; ; i++) {
-    await task.print(`${text}\n`);
-    if (i % 64 === 0) await task.sleep(1_000);
+  const lines = `${text}\n`.repeat(Math.ceil(BUFFER / (text.length + 1)));
+  for (;;) {
+    await task.print(lines);
+    await task.pace(BUFFER / 16);
   }
 };
 
@@ -273,14 +285,10 @@ export const SYSTEM_COMMANDS: CommandTable = {
   sysctl: lateCommand(async () => (await import('./sysctl.ts')).sysctl),
   watch,
   '[': async (task) => testCommand(task, task.argv.slice(1, -1)),
-  basename: print(
-    (task) =>
-      (task.argv[1] ?? '')
-        .replace(/\/+$/, '')
-        .split('/')
-        .at(-1)
-        ?.replace(new RegExp(`${(task.argv[2] ?? '').replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}$`), '') ?? '',
-  ),
+  basename: print(({ argv: [, path = '', suffix = ''] }) => {
+    const name = path.split('/').findLast((part) => part !== '') ?? '';
+    return suffix !== '' && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name;
+  }),
   clear: async () => 0,
   date,
   dd: lateCommand(async () => (await import('./dd.ts')).dd),

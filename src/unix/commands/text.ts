@@ -1,3 +1,4 @@
+import { checkLength } from '../../lib/limits.ts';
 import { byteText, bytesToText, textToBytes } from '../../lib/byte-text.ts';
 
 /** `echo` with busybox's options -n and -e. */
@@ -40,20 +41,23 @@ const ESCAPES: Readonly<Record<string, string>> = {
 
 /** `printf` repeats the format while arguments remain. */
 export function formatPrintf(format: string, args: readonly string[]): string {
-  const rest = [...args];
-  let out = '';
-  do {
-    out += unescapeText(format).replace(
-      /%(?:%|([-0 +#]*)(\d+)?(?:\.(\d+))?([sdiuxXocbfq]))/g,
+  const plain = unescapeText(format);
+  let [out, used, length] = ['', 0, 0];
+  for (let before = -1; used > before && (before < 0 || used < args.length);) {
+    before = used;
+    out += plain.replace(
+      /%(?:%|([-0 +#]*)([1-9]\d*)?(?:\.(\d+))?([sdiuxXocbfq]))/g,
       (all, flags?: string, width?: string, precision?: string, type?: string) => {
         if (type === undefined) return '%';
-        const text = formatOne(type, rest.shift() ?? '', precision);
+        const text = formatOne(type, args[used++] ?? '', precision);
         const size = Number(width ?? 0);
+        checkLength((length += Math.max(size, text.length)));
         if (flags?.includes('-') === true) return text.padEnd(size);
         return text.padStart(size, flags?.includes('0') === true && type !== 's' ? '0' : ' ');
       },
     );
-  } while (rest.length > 0 && /%[^%]/.test(format));
+    checkLength(out.length);
+  }
   return out;
 }
 
@@ -72,12 +76,18 @@ function formatOne(type: string, argument: string, precision: string | undefined
     case 'o':
       return integer(argument).toString(8);
     case 'f':
-      return Number(argument === '' ? 0 : argument).toFixed(Number(precision ?? 6));
+      return fixed(Number(argument === '' ? 0 : argument), Number(precision ?? 6));
     case 'q':
       return `'${argument.replace(/'/g, `'\\''`)}'`;
     default:
       return String(integer(argument));
   }
+}
+
+/** JavaScript prints a hundred digits at most. */
+function fixed(value: number, digits: number): string {
+  checkLength(digits);
+  return value.toFixed(Math.min(digits, 100)) + '0'.repeat(Math.max(0, digits - 100));
 }
 
 function integer(text: string): number {

@@ -3,6 +3,9 @@ import { SECOND } from '../../sim/env.ts';
 import { FileError } from '../file-system.ts';
 import { lookUp, runTask, Task, type Command } from '../task.ts';
 
+/** Seconds, as in procps. */
+const MIN_INTERVAL = 0.1;
+
 /** `watch [-n SECONDS] COMMAND …`: runs it again and again on a cleared screen, until Ctrl-C. */
 export const watch: Command = async (task) => {
   const words = [...task.argv.slice(1)];
@@ -25,6 +28,6 @@ export const watch: Command = async (task) => {
     const argv = ['sh', '-c', command];
     const child = new Task(task.context, { argv, vars, cwd, stdin, stdout, stderr, tty: false, parent: task });
     await task.wait(runTask(child, found.command));
-    await task.sleep(Math.round(interval * SECOND));
+    await task.sleep(Math.round(Math.max(interval, MIN_INTERVAL) * SECOND));
   }
 };

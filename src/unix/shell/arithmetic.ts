@@ -1,3 +1,5 @@
+import { deeper } from '../../lib/limits.ts';
+
 /** Evaluates `$((…))` with 64-bit integers. Models POSIX 2.6.4. */
 export interface Variables {
   get(name: string): string | undefined;
@@ -22,6 +24,8 @@ const BINARY: readonly (readonly string[])[] = [
   ['+', '-'],
   ['*', '/', '%'],
 ];
+/** Far more than 64 bits need. */
+const MAX_DIGITS = 1_000;
 const ASSIGN = new Set(['=', '+=', '-=', '*=', '/=', '%=', '<<=', '>>=', '&=', '|=', '^=']);
 
 export function evaluate(text: string, variables: Variables): bigint {
@@ -69,7 +73,7 @@ class Evaluator {
     const operator = this.#tokens[this.#at + 1] ?? '';
     if (!/^[A-Za-z_]/.test(name) || !ASSIGN.has(operator)) return this.#conditional();
     this.#at += 2;
-    const right = this.assignment();
+    const right = deeper(() => this.assignment());
     const value = operator === '=' ? right : apply(operator.slice(0, -1), this.#value(name), right);
     this.#variables.set(name, String(value));
     return value;
@@ -79,9 +83,9 @@ class Evaluator {
     const condition = this.#binary(0);
     if (this.#tokens[this.#at] !== '?') return condition;
     this.#at++;
-    const yes = this.assignment();
+    const yes = deeper(() => this.assignment());
     this.#expect(':');
-    const no = this.#conditional();
+    const no = deeper(() => this.#conditional());
     return condition === 0n ? no : yes;
   }
 
@@ -97,21 +101,25 @@ class Evaluator {
     }
   }
 
+  #operand(): bigint {
+    return deeper(() => this.#unary());
+  }
+
   #unary(): bigint {
     const token = this.#tokens[this.#at++];
     switch (token) {
       case undefined:
         throw new ArithmeticError('arithmetic syntax error');
       case '+':
-        return this.#unary();
+        return this.#operand();
       case '-':
-        return -this.#unary();
+        return -this.#operand();
       case '!':
-        return this.#unary() === 0n ? 1n : 0n;
+        return this.#operand() === 0n ? 1n : 0n;
       case '~':
-        return ~this.#unary();
+        return ~this.#operand();
       case '(': {
-        const value = this.list();
+        const value = deeper(() => this.list());
         this.#expect(')');
         return value;
       }
@@ -128,6 +136,7 @@ class Evaluator {
   }
 
   #primary(token: string): bigint {
+    if (token.length > MAX_DIGITS) throw new ArithmeticError('arithmetic syntax error');
     if (/^\d/.test(token)) return BigInt(token.replace(/^0(?=[0-7]+$)/, '0o'));
     if (!/^[A-Za-z_]/.test(token)) throw new ArithmeticError('arithmetic syntax error');
     const value = this.#value(token);
@@ -142,7 +151,8 @@ class Evaluator {
   #value(name: string): bigint {
     const text = (this.#variables.get(name) ?? '').trim();
     const [, sign = '', digits] = /^([-+]?)(0[xX][0-9a-fA-F]+|\d+)$/.exec(text === '' ? '0' : text) ?? [];
-    if (digits === undefined) throw new ArithmeticError(`Illegal number: ${text}`);
+    if (digits === undefined || digits.length > MAX_DIGITS)
+      throw new ArithmeticError(`Illegal number: ${text.slice(0, MAX_DIGITS)}`);
     return sign === '-' ? -BigInt(digits) : BigInt(digits);
   }
 

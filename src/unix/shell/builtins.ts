@@ -1,3 +1,4 @@
+import { checkDepth, checkItems, checkLength } from '../../lib/limits.ts';
 import { Killed, signalOf, Task, lookUp, runTask } from '../task.ts';
 import { resolvePath } from '../file-system.ts';
 import { signalOther } from '../commands/processes.ts';
@@ -5,6 +6,7 @@ import { echoText, formatPrintf } from '../commands/text.ts';
 import { evaluate } from './arithmetic.ts';
 import { testExpression } from './test-expression.ts';
 import { Exit, Jump, type Streams } from './control.ts';
+import { FORK_STEPS } from './forks.ts';
 import type { Shell } from './interpreter.ts';
 
 export type Builtin = (shell: Shell, args: readonly string[], streams: Streams) => Promise<number>;
@@ -67,10 +69,12 @@ const read: Builtin = async (shell, args, streams) => {
   const separators = shell.get('IFS') ?? ' \t\n';
   const targets = names.length === 0 ? ['REPLY'] : names;
   if (args.some((arg) => /^-\w*a$/.test(arg))) {
-    const items = value
-      .split(new RegExp(`[${separators.replace(/[\]\\^-]/g, '\\$&')}]+`))
-      .filter((item) => item !== '');
-    setArray(shell, names[0] ?? 'REPLY', items);
+    const marked = Array.from(value, (char) => (separators.includes(char) ? '\n' : char)).join('');
+    setArray(
+      shell,
+      names[0] ?? 'REPLY',
+      marked.split('\n').filter((item) => item !== ''),
+    );
     return line === undefined ? 1 : 0;
   }
   let rest = value;
@@ -97,8 +101,11 @@ function setArray(shell: Shell, name: string, items: readonly string[]): void {
 /** `mapfile -t lines < file` of bash. */
 const mapfile: Builtin = async (shell, args, streams) => {
   const lines: string[] = [];
+  let length = 0;
   for (let line = await shell.task.wait(streams.stdin.readLine()); line !== undefined && line !== '';) {
-    lines.push(args.includes('-t') ? line.replace(/\n$/, '') : line);
+    checkItems(lines.push(args.includes('-t') ? line.replace(/\n$/, '') : line));
+    checkLength((length += line.length));
+    await shell.pace(20);
     line = await shell.task.wait(streams.stdin.readLine());
   }
   setArray(shell, args.findLast((arg) => !arg.startsWith('-')) ?? 'MAPFILE', lines);
@@ -235,6 +242,9 @@ const exec: Builtin = async (shell, args, streams) => {
   throw new Exit(await replaceTask(task, args, shell, found.command, streams));
 };
 
+const MAX_EXECS = 10_000;
+const generations = new WeakMap<Task, number>();
+
 /** Replaces the shell with the command and keeps the process id. */
 async function replaceTask(
   task: Task,
@@ -243,6 +253,10 @@ async function replaceTask(
   command: (task: Task) => Promise<number>,
   streams: Streams,
 ): Promise<number> {
+  // Each replaced task waits for its successor.
+  const generation = (generations.get(task) ?? 0) + 1;
+  checkDepth(generation, MAX_EXECS);
+  await task.pace(FORK_STEPS);
   const { nextPid } = task.context;
   task.context.nextPid = task.pid;
   const successor = new Task(task.context, {
@@ -254,6 +268,7 @@ async function replaceTask(
     ...(task.parent === undefined ? {} : { parent: task.parent }),
   });
   task.context.nextPid = nextPid;
+  generations.set(successor, generation);
   task.handlers.clear();
   for (const signal of ['TERM', 'INT', 'QUIT', 'HUP', 'USR1', 'USR2'] as const)
     task.handlers.set(signal, () => successor.signal(signal));

@@ -1,6 +1,6 @@
 import type { Word } from './ast.ts';
 import { expandPattern, expandText, type Expander } from './expand.ts';
-import { toRegExp } from '../commands/regexp.ts';
+import type { Task } from '../task.ts';
 import { matchesPattern } from './pattern.ts';
 
 /** The contents of `[[ … ]]`. */
@@ -13,7 +13,7 @@ export type Condition =
 
 /** Evaluates a condition as bash does. Unlike `test`, it knows patterns, and words do not split. */
 export async function evaluateCondition(
-  shell: Expander,
+  shell: Expander & { readonly task: Task },
   condition: Condition,
   test: (args: readonly string[]) => Promise<boolean>,
 ): Promise<boolean> {
@@ -36,7 +36,7 @@ export async function evaluateCondition(
 }
 
 async function matches(
-  shell: Expander,
+  shell: Expander & { readonly task: Task },
   { subject, operator, pattern }: Extract<Condition, { kind: 'match' }>,
 ): Promise<boolean> {
   const text = await expandText(shell, subject);
@@ -45,7 +45,10 @@ async function matches(
     return operator === '<' ? text < other : text > other;
   }
   if (operator !== '=~') return matchesPattern(await expandPattern(shell, pattern), text) === (operator !== '!=');
-  const match = toRegExp(await expandText(shell, pattern), true, false).exec(text);
+  const source = await expandText(shell, pattern);
+  const { posixRegexp } = await shell.task.wait(shell.task.env.load(() => import('../commands/regexp.ts')));
+  // An invalid expression matches nothing.
+  const match = posixRegexp(source, true)?.exec(text) ?? null;
   for (const [index, part = ''] of (match ?? []).entries()) shell.set(`BASH_REMATCH[${index}]`, part);
   return match !== null;
 }

@@ -1,3 +1,4 @@
+import { checkItems, checkLength, deeper } from '../../lib/limits.ts';
 import { resolvePath } from '../file-system.ts';
 import { compareStrings } from '../../lib/order.ts';
 import type { List, Part, Word } from './ast.ts';
@@ -18,6 +19,8 @@ export interface Expander {
   readonly positional: readonly string[];
   readonly cwd: string;
   readonly nounset: boolean;
+  /** Counts work, as `Task.pace` does. */
+  pace(steps: number): Promise<void>;
   list(directory: string): readonly string[] | undefined;
   /** Returns the output of `$(…)` without trailing newlines. */
   substitute(list: List): Promise<string>;
@@ -41,11 +44,16 @@ interface Piece {
 /** Turns words into arguments: expands parameters, commands and arithmetic, splits fields, then matches path names. Models POSIX 2.6. */
 export async function expandWords(shell: Expander, words: readonly Word[]): Promise<string[]> {
   const fields: string[] = [];
+  let length = 0;
   for (const word of words) {
     for (const braced of expandBraces(word)) {
       const expanded = await pieces(shell, braced);
       if (vanishes(braced, expanded)) continue;
-      for (const field of splitFields(expanded, shell.get('IFS') ?? ' \t\n')) fields.push(...globField(shell, field));
+      for (const field of splitFields(expanded, shell.get('IFS') ?? ' \t\n'))
+        for (const name of hasWildcard(field) ? await globField(shell, field) : [unescapePattern(field)]) {
+          checkItems(fields.push(name));
+          checkLength((length += name.length));
+        }
     }
   }
   return fields;
@@ -72,7 +80,13 @@ export async function expandPattern(shell: Expander, word: Word): Promise<string
 
 async function pieces(shell: Expander, word: Word): Promise<Piece[]> {
   const out: Piece[] = [];
-  for (const [index, part] of word.entries()) out.push(...(await expandPart(shell, part, index === 0)));
+  let length = 0;
+  for (const [index, part] of word.entries())
+    for (const piece of await expandPart(shell, part, index === 0)) {
+      checkItems(out.push(piece));
+      checkLength((length += piece.text.length));
+    }
+  await shell.pace(out.length + length / 32);
   return out;
 }
 
@@ -198,28 +212,41 @@ async function nested(shell: Expander, word: Word, quoted: boolean): Promise<rea
 
 /** `{a,b}` and `{1..3}` in the unquoted text of a word. */
 function expandBraces(word: Word): readonly Word[] {
-  for (const [index, part] of word.entries()) {
-    if (part.kind !== 'text' || part.quoted) continue;
-    const match = /^(.*?)\{([^{}]*(?:,|\.\.)[^{}]*)\}([\s\S]*)$/.exec(part.text);
-    if (match === null) continue;
-    const [, before = '', inside = '', after = ''] = match;
+  const words: Word[] = [];
+  let length = 0;
+  const expand = (rest: Word): void => {
+    for (const [index, part] of rest.entries()) {
+      const braces = part.kind === 'text' && !part.quoted ? firstBraces(part.text) : undefined;
+      if (braces === undefined || part.kind !== 'text') continue;
+      for (const choice of braces.choices) {
+        const text = `${braces.before}${choice}${braces.after}`;
+        checkLength((length += text.length + rest.length));
+        deeper(() => expand(rest.with(index, { ...part, text })));
+      }
+      return;
+    }
+    checkItems(words.push(rest));
+  };
+  expand(word);
+  return words;
+}
+
+function firstBraces(text: string): { before: string; choices: readonly string[]; after: string } | undefined {
+  if (!text.includes('{')) return undefined;
+  for (const { 0: whole, 1: inside = '', index } of text.matchAll(/\{([^{}]*)\}/g)) {
     const range = /^(-?\d+)\.\.(-?\d+)$/.exec(inside);
     if (range === null && !inside.includes(',')) continue;
     const choices = range === null ? inside.split(',') : numbersBetween(Number(range[1]), Number(range[2]));
-    return choices.flatMap((choice) =>
-      expandBraces([
-        ...word.slice(0, index),
-        { ...part, text: `${before}${choice}${after}` },
-        ...word.slice(index + 1),
-      ]),
-    );
+    return { before: text.slice(0, index), choices, after: text.slice(index + whole.length) };
   }
-  return [word];
+  return undefined;
 }
 
 function numbersBetween(from: number, to: number): string[] {
   const step = from <= to ? 1 : -1;
-  return Array.from({ length: Math.abs(to - from) + 1 }, (_, i) => String(from + i * step));
+  const length = Math.abs(to - from) + 1;
+  checkItems(length);
+  return Array.from({ length }, (_, i) => String(from + i * step));
 }
 
 /** Returns the fields as patterns with escaped quoted characters. */
@@ -235,36 +262,41 @@ function splitFields(parts: readonly Piece[], separators: string): string[] {
       field = (field ?? '') + literalPattern(text);
       continue;
     }
-    for (const char of text) {
-      if (!separators.includes(char)) field = (field ?? '') + (char === '\\' ? '\\\\' : char);
-      else if (field !== undefined) {
-        fields.push(field);
-        field = undefined;
-      }
+    let start = 0;
+    for (let at = 0; at <= text.length; at++) {
+      if (at < text.length && !separators.includes(text.charAt(at))) continue;
+      if (at > start) field = (field ?? '') + text.slice(start, at).replaceAll('\\', '\\\\');
+      start = at + 1;
+      if (at === text.length || field === undefined) continue;
+      checkItems(fields.push(field));
+      field = undefined;
     }
   }
   if (field !== undefined) fields.push(field);
   return fields;
 }
 
-function globField(shell: Expander, field: string): readonly string[] {
-  if (!hasWildcard(field)) return [unescapePattern(field)];
-  const absolute = field.startsWith('/');
-  let found = [absolute ? '/' : ''];
-  for (const segment of field.split('/').filter((part) => part !== '')) {
-    found = found.flatMap((base) => {
-      const join = (name: string): string => (base === '' || base === '/' ? `${base}${name}` : `${base}/${name}`);
-      if (!hasWildcard(segment)) return [join(unescapePattern(segment))];
-      const names = shell.list(resolvePath(shell.cwd, base === '' ? '.' : base)) ?? [];
-      return names
-        .filter((name) => (!name.startsWith('.') || segment.startsWith('.')) && matchesPattern(segment, name))
-        .map(join);
-    });
+/** The work of listing a directory. */
+const LIST_STEPS = 200;
+
+async function globField(shell: Expander, field: string): Promise<readonly string[]> {
+  let found = [field.startsWith('/') ? '/' : ''];
+  const segments = field.split('/').filter((part) => part !== '');
+  for (const [index, segment] of segments.entries()) {
+    const next: string[] = [];
+    for (const base of found) {
+      const isPlain = !hasWildcard(segment);
+      const plain = unescapePattern(segment);
+      // A plain name must exist only at the end, because no directory lists `..`.
+      const names = isPlain && index < segments.length - 1 ? [plain] : (shell.list(resolvePath(shell.cwd, base)) ?? []);
+      await shell.pace(LIST_STEPS + names.length);
+      for (const name of names)
+        if (
+          isPlain ? name === plain : (!name.startsWith('.') || segment.startsWith('.')) && matchesPattern(segment, name)
+        )
+          checkItems(next.push(base === '' || base === '/' ? `${base}${name}` : `${base}/${name}`));
+    }
+    found = next;
   }
-  const existing = found.filter((path) => {
-    const full = resolvePath(shell.cwd, path);
-    const slash = full.lastIndexOf('/');
-    return shell.list(full.slice(0, slash) || '/')?.includes(full.slice(slash + 1)) === true;
-  });
-  return existing.length === 0 ? [unescapePattern(field)] : existing.sort(compareStrings);
+  return found.length === 0 ? [unescapePattern(field)] : found.sort(compareStrings);
 }

@@ -1,7 +1,8 @@
+import { checkDepth, limited, LimitError, MAX_TEXT_LENGTH, MEBIBYTE, Quota } from '../../lib/limits.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { ROOT_USER } from '../attributes.ts';
 import { FileError } from '../file-system.ts';
-import { callbackSink, EMPTY_SOURCE, Pipe } from '../pipe.ts';
+import { BrokenPipe, callbackSink, EMPTY_SOURCE, Pipe } from '../pipe.ts';
 import { lookUp, runTask, SIGNAL_NUMBERS, Task, type Command, type SignalName } from '../task.ts';
 import { ArithmeticError, evaluate } from './arithmetic.ts';
 import { SyntaxError, type AndOr, type Assignment, type List, type Node, type Pipeline } from './ast.ts';
@@ -10,6 +11,7 @@ import { openRedirects } from './redirect.ts';
 import { BUILTINS, type Builtin } from './builtins.ts';
 import { evaluateCondition } from './conditional.ts';
 import { ExpansionError, expandPattern, expandText, expandWords, itemsOf, type Expander } from './expand.ts';
+import { checkFork, FORK_STEPS } from './forks.ts';
 import { Jobs } from './jobs.ts';
 import { BUSY_PAUSE, Pace } from './pace.ts';
 import { parseScript } from './parser.ts';
@@ -20,6 +22,11 @@ const QUICK_FAILURES = 200;
 const QUICK = 10 * MILLISECOND;
 /** Cost of fork and exec for each command. */
 const FORK_TIME = MILLISECOND;
+/** Lists of commands inside each other, through functions, `eval`, `source` and subshells. */
+const MAX_NESTING = 1_000;
+/** Characters of all variables. Each variable counts as ENTRY_SIZE more. */
+const MAX_VARIABLES = 4 * MAX_TEXT_LENGTH;
+const ENTRY_SIZE = 100;
 
 /** A shell with variables, functions, traps and jobs. It writes output as soon as commands produce it. */
 export class Shell implements Expander {
@@ -43,10 +50,15 @@ export class Shell implements Expander {
   readonly #pace: Pace;
   #conditionDepth = 0;
   #files = 0;
+  #nesting: number;
+  readonly #quota = new Quota(MAX_VARIABLES, () =>
+    [this.variables, ...this.#locals].reduce((sum, frame) => sum + sizeOf(frame), 0),
+  );
 
   constructor(task: Task, name: string, positional: readonly string[], parent?: Shell, jobs?: Jobs) {
     this.task = task;
     this.#pace = new Pace(task);
+    this.#nesting = parent === undefined ? 0 : parent.#nesting;
     this.name = name;
     this.positional = positional;
     this.functions = new Map(parent?.functions);
@@ -95,13 +107,19 @@ export class Shell implements Expander {
   }
 
   set(name: string, value: string): void {
-    this.variables.set(name, value);
+    if (!this.#quota.admits(ENTRY_SIZE + name.length + value.length))
+      throw new LimitError(`${MAX_VARIABLES / MEBIBYTE} MiB for the variables of a shell`);
+    this.variables.set(name, limited(value));
   }
 
   local(name: string, value: string | undefined): void {
     const frame = this.#locals.at(-1);
     if (frame !== undefined && !frame.has(name)) frame.set(name, this.variables.get(name));
-    if (value !== undefined) this.variables.set(name, value);
+    if (value !== undefined) this.set(name, value);
+  }
+
+  pace(steps: number): Promise<void> {
+    return this.task.pace(steps);
   }
 
   list(directory: string): readonly string[] | undefined {
@@ -109,7 +127,7 @@ export class Shell implements Expander {
   }
 
   async substitute(list: List): Promise<string> {
-    return (await this.#outputOf(list)).replace(/\n+$/, '');
+    return withoutLastNewlines(await this.#outputOf(list));
   }
 
   /** Like bash, it counts down from file descriptor 63. */
@@ -124,9 +142,17 @@ export class Shell implements Expander {
   async #outputOf(list: List): Promise<string> {
     let output = '';
     const { task } = this;
-    const streams = { stdin: EMPTY_SOURCE, stdout: callbackSink((text) => (output += text)), stderr: task.stderr };
-    this.status = await this.#runSubshell(readsFile(list) ?? list, streams);
-    return output;
+    // The writers end without a message, and the shell reports the limit.
+    const stdout = callbackSink((text) => {
+      if (output.length > MAX_TEXT_LENGTH) throw new BrokenPipe();
+      output += text;
+    });
+    this.status = await this.#runSubshell(readsFile(list) ?? list, {
+      stdin: EMPTY_SOURCE,
+      stdout,
+      stderr: task.stderr,
+    });
+    return limited(output);
   }
 
   setTrap(signal: SignalName | 'EXIT', action: string | undefined): void {
@@ -192,14 +218,21 @@ export class Shell implements Expander {
   }
 
   async runText(text: string, streams: Streams): Promise<number> {
+    await this.task.pace(text.length / 4);
     return this.runList(parseScript(text), streams);
   }
 
   async runList(list: List, streams: Streams): Promise<number> {
-    for (const item of list) {
-      if (item.background) await this.#runInBackground(item, streams);
-      else await this.#runAndOr(item, streams);
-      await this.#runPendingTraps(streams);
+    checkDepth(this.#nesting + 1, MAX_NESTING);
+    this.#nesting++;
+    try {
+      for (const item of list) {
+        if (item.background) await this.#runInBackground(item, streams);
+        else await this.#runAndOr(item, streams);
+        await this.#runPendingTraps(streams);
+      }
+    } finally {
+      this.#nesting--;
     }
     return this.status;
   }
@@ -278,6 +311,7 @@ export class Shell implements Expander {
 
   /** `apart` starts a separate process group, which Ctrl-C in the shell does not reach. */
   #startSubshell(list: List, streams: Streams, apart = false): { child: Task; done: Promise<number> } {
+    checkFork(this.task);
     const child = new Task(this.task.context, {
       argv: this.task.argv,
       vars: this.task.vars,
@@ -287,9 +321,10 @@ export class Shell implements Expander {
       ...streams,
     });
     const shell = new Shell(child, this.name, this.positional, this);
-    const done = runTask(child, async () =>
-      shell.#runExitTrap(await shell.#untilExit(() => shell.runList(list, child))),
-    );
+    const done = runTask(child, async () => {
+      await child.pace(FORK_STEPS + this.variables.size / 4);
+      return shell.#runExitTrap(await shell.#untilExit(() => shell.runList(list, child)));
+    });
     return { child, done };
   }
 
@@ -338,8 +373,9 @@ export class Shell implements Expander {
       case 'for': {
         const words = node.words === undefined ? [...this.positional] : await expandWords(this, node.words);
         this.status = 0;
+        let next = 0;
         await this.#loop(async () => {
-          const word = words.shift();
+          const word = words[next++];
           if (word === undefined) return false;
           this.set(node.name, word);
           await this.runList(node.body, streams);
@@ -499,6 +535,7 @@ export class Shell implements Expander {
     this.#pace.rest();
     this.task.context.group?.spend(FORK_TIME);
     await this.task.sleep(FORK_TIME);
+    checkFork(this.task);
     const child = new Task(this.task.context, {
       argv,
       vars: new Map([...this.environment(), ...assigned]),
@@ -512,13 +549,25 @@ export class Shell implements Expander {
 
   async #foreground(child: Task, command: Command): Promise<number> {
     const code = await this.task.wait(runTask(child, command));
-    if (code === 130 && this.task.tty) await child.printError('\n');
+    if (code === 130 && this.task.tty) await child.stderr.write('\n');
     return code;
   }
 
   environment(): ReadonlyMap<string, string> {
     return new Map([...this.variables].filter(([name]) => this.exported.has(name)));
   }
+}
+
+function withoutLastNewlines(text: string): string {
+  let end = text.length;
+  while (text[end - 1] === '\n') end--;
+  return text.slice(0, end);
+}
+
+function sizeOf(variables: ReadonlyMap<string, string | undefined>): number {
+  let size = 0;
+  for (const [name, value = ''] of variables) size += ENTRY_SIZE + name.length + value.length;
+  return size;
 }
 
 /** `$(<file)` of bash prints the file. */

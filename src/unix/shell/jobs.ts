@@ -12,6 +12,9 @@ export interface Job {
 /** Column in which bash prints the command after the job's state. */
 const STATE_WIDTH = 24;
 
+/** A shell forgets older jobs that nobody has waited for. */
+const MAX_ENDED = 256;
+
 const ENDS: Readonly<Record<string, string>> = {
   HUP: 'Hangup',
   INT: 'Interrupt',
@@ -28,6 +31,8 @@ export class Jobs {
   /** Models bash: the next number follows the highest one in use. */
   add(task: Task, text: string, done: Promise<number>): Job {
     const number = Math.max(0, ...this.#jobs.keys()) + 1;
+    const oldest = this.#codes.size < MAX_ENDED ? undefined : this.all().find((job) => this.hasEnded(job));
+    if (oldest !== undefined) this.remove(oldest);
     const job: Job = { number, task, text, done: done.then((code) => (this.#codes.set(number, code), code)) };
     this.#jobs.set(number, job);
     return job;

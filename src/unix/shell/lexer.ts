@@ -1,3 +1,4 @@
+import { deeper } from '../../lib/limits.ts';
 import { SyntaxError, type List, type Part, type Word } from './ast.ts';
 
 export type Token =
@@ -223,13 +224,13 @@ export class Lexer {
     if (text.startsWith('((', this.#at)) {
       const end = this.#matching(this.#at + 1);
       if (text[end] === ')') {
-        const expression = new Lexer(text.slice(this.#at + 2, end - 1), this.#parse).#double('');
+        const expression = deeper(() => new Lexer(text.slice(this.#at + 2, end - 1), this.#parse).#double(''));
         this.#at = end + 1;
         return { kind: 'arithmetic', expression, quoted };
       }
     }
     if (text[this.#at] === '(') return { kind: 'command', list: this.#parenthesized(), quoted };
-    if (text[this.#at] === '{') return this.#braced(quoted);
+    if (text[this.#at] === '{') return deeper(() => this.#braced(quoted));
     const name = /^(?:[A-Za-z_]\w*|[0-9@*#?$!-])/.exec(text.slice(this.#at, this.#at + 256))?.[0];
     if (name === undefined) return undefined;
     this.#at += name.length;

@@ -5,6 +5,7 @@ import type { Task } from '../task.ts';
 const FREE_STEPS = 64;
 /** After this many pauses, the loop gets the processor only now and then. */
 const BUSY_PAUSES = 64;
+const COMMAND_STEPS = 4;
 export const BUSY_PAUSE = 50 * MILLISECOND;
 
 /** Lets virtual time pass while a script only computes. */
@@ -20,7 +21,8 @@ export class Pace {
 
   /** Before each command and each turn of a loop. */
   async step(): Promise<void> {
-    if (++this.#steps % FREE_STEPS !== 0) return;
+    // All shells of a container share the task's count. Each subshell would start its own from zero.
+    if (++this.#steps % FREE_STEPS !== 0) return this.#task.pace(COMMAND_STEPS);
     if (++this.#pauses > BUSY_PAUSES) {
       this.#stopComputing ??= this.#task.compute();
       return this.#task.sleep(BUSY_PAUSE);

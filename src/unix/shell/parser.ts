@@ -1,3 +1,4 @@
+import { deeper } from '../../lib/limits.ts';
 import {
   SyntaxError,
   type AndOr,
@@ -38,8 +39,8 @@ const CLOSERS = new Set(['then', 'else', 'elif', 'fi', 'do', 'done', 'esac', '}'
 
 /** Parses a POSIX shell script. Throws SyntaxError with ash's text. */
 export function parseScript(text: string): List {
-  const parser = new Parser(new Lexer(text, parseScript));
-  const list = parser.list();
+  const parser = deeper(() => new Parser(new Lexer(text, parseScript)));
+  const list = deeper(() => parser.list());
   parser.expectEnd();
   return list;
 }
@@ -92,11 +93,11 @@ class Parser {
       negated = !negated;
       this.#advance();
     }
-    const commands = [this.#command()];
+    const commands = [deeper(() => this.#command())];
     while (this.#isOperator('|')) {
       this.#advance();
       this.#skipNewlines();
-      commands.push(this.#command());
+      commands.push(deeper(() => this.#command()));
     }
     return { negated, commands, ...(timed ? { timed } : {}) };
   }
@@ -254,11 +255,11 @@ class Parser {
     this.#skipNewlines();
     if (this.#isWord('!')) {
       this.#advance();
-      return { kind: 'not', of: this.#conditionPart() };
+      return { kind: 'not', of: deeper(() => this.#conditionPart()) };
     }
     if (this.#isOperator('(')) {
       this.#advance();
-      const inner = this.#conditionOr();
+      const inner = deeper(() => this.#conditionOr());
       this.#expectOperator(')');
       return inner;
     }
@@ -290,7 +291,7 @@ class Parser {
       this.#expectOperator(')');
     }
     this.#skipNewlines();
-    return { kind: 'function', name, body: this.#command() };
+    return { kind: 'function', name, body: deeper(() => this.#command()) };
   }
 
   #simple(): Node {

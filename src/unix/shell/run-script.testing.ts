@@ -6,9 +6,10 @@ import { runTask, Task, type ContainerContext } from '../task.ts';
 import { FILE_COMMANDS } from '../commands/files.ts';
 import { FILTER_COMMANDS } from '../commands/filters.ts';
 import { SYSTEM_COMMANDS } from '../commands/system.ts';
+import { jq } from '../commands/jq/late.ts';
 import { sh } from './sh.ts';
 
-const commands = { ...FILE_COMMANDS, ...FILTER_COMMANDS, ...SYSTEM_COMMANDS, sh };
+const commands = { ...FILE_COMMANDS, ...FILTER_COMMANDS, ...SYSTEM_COMMANDS, jq, sh };
 
 /** Runs `sh -c script` as the first process of a container. */
 const shell: Program = (env) => {

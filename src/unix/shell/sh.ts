@@ -1,3 +1,4 @@
+import { limited } from '../../lib/limits.ts';
 import { FileError } from '../file-system.ts';
 import { userName } from '../commands/owner.ts';
 import { BrokenPipe } from '../pipe.ts';
@@ -96,7 +97,8 @@ async function interactive(task: Task, name: string): Promise<number> {
     await prompt(pending !== '');
     const line = await task.wait(task.stdin.readLine());
     if (line === undefined) break;
-    pending += line;
+    pending = limited(pending + line);
+    await task.pace(pending.length / 4);
     try {
       parseScript(pending);
     } catch (error) {
@@ -111,7 +113,7 @@ async function interactive(task: Task, name: string): Promise<number> {
       if (error instanceof Killed || error instanceof BrokenPipe) throw error;
       if (
         !(error instanceof Error) ||
-        !['SyntaxError', 'ExpansionError', 'ArithmeticError', 'Jump'].includes(error.name)
+        !['SyntaxError', 'ExpansionError', 'ArithmeticError', 'LimitError', 'Jump'].includes(error.name)
       )
         throw error;
       if (error.name !== 'Jump') await task.printError(`${name}: ${error.message}\n`);

@@ -1,3 +1,4 @@
+import { deeper } from '../../lib/limits.ts';
 import type { FileStatus } from '../attributes.ts';
 import type { Task } from '../task.ts';
 
@@ -32,7 +33,7 @@ export function testExpression(task: Task, args: readonly string[]): Outcome {
   const not = (): boolean => {
     if (args[at] === '!' && args.length - at > 1) {
       at++;
-      return !not();
+      return !deeper(not);
     }
     return primary();
   };
@@ -45,7 +46,7 @@ export function testExpression(task: Task, args: readonly string[]): Outcome {
     }
     if (first === '(') {
       at++;
-      const value = or();
+      const value = deeper(or);
       at++;
       return value;
     }

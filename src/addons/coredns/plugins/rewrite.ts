@@ -1,11 +1,11 @@
 import { zoneOf } from '../corefile.ts';
-import type { Plugin, Question } from '../plugin.ts';
+import type { Plugin, Question, Setup } from '../plugin.ts';
 import type { DnsRecord, RecordType } from '../../../sim/dns.ts';
 
 type Change = (name: string) => string | undefined;
 
 /** `exact|prefix|suffix|substring|regex FROM TO`. Returns undefined for a name that does not match. */
-function changeOf([kind = '', ...words]: readonly string[]): Change {
+function changeOf([kind = '', ...words]: readonly string[], regexp: Setup['regexp']): Change {
   const [from = '', to = ''] = words;
   switch (kind) {
     case 'prefix':
@@ -15,7 +15,7 @@ function changeOf([kind = '', ...words]: readonly string[]): Change {
     case 'substring':
       return (name) => (name.includes(from) ? name.replace(from, to) : undefined);
     case 'regex': {
-      const pattern = new RegExp(from.replace(/\(\?P</g, '(?<'));
+      const pattern = regexp(from);
       return (name) => {
         const match = pattern.exec(name.replace(/\.$/, '')) ?? pattern.exec(name);
         return match === null
@@ -26,14 +26,14 @@ function changeOf([kind = '', ...words]: readonly string[]): Change {
     case 'exact':
       return (name) => (name === zoneOf(from) ? zoneOf(to) : undefined);
     default:
-      return changeOf(['exact', kind, ...words]);
+      return changeOf(['exact', kind, ...words], regexp);
   }
 }
 
 /** `rewrite name old.example.org new.default.svc.cluster.local`: asks for another name and answers for the first one. */
 export const rewrite: Plugin = {
   name: 'rewrite',
-  setUp({ directive }) {
+  setUp({ directive, regexp }) {
     const all = [directive.args, ...directive.block].map((words) =>
       words.filter((word) => !/^(stop|continue)$/.test(word)),
     );
@@ -44,11 +44,11 @@ export const rewrite: Plugin = {
     const rule = (field: string): readonly string[] | undefined => lines.find(([first]) => first === field)?.slice(1);
     const [names, types, ttl] = [rule('name'), rule('type'), rule('ttl')];
     const [way, ...answers] = rule('answer') ?? [];
-    const change: Change = names === undefined ? () => undefined : changeOf(names);
+    const change: Change = names === undefined ? () => undefined : changeOf(names, regexp);
     const isAuto = way === 'auto' || names?.includes('regex') !== true;
-    const back: Change = answers.length < 2 ? () => undefined : changeOf(['regex', ...answers]);
+    const back: Change = answers.length < 2 ? () => undefined : changeOf(['regex', ...answers], regexp);
     const seconds = Number(ttl?.at(-1));
-    const hasTtl: Change = ttl === undefined ? () => undefined : changeOf([...ttl.slice(0, -1), '']);
+    const hasTtl: Change = ttl === undefined ? () => undefined : changeOf([...ttl.slice(0, -1), ''], regexp);
     return async (question, next) => {
       const type = types?.[0] === question.type ? (types[1] as RecordType) : question.type;
       const name = change(question.name) ?? question.name;

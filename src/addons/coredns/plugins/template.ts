@@ -5,15 +5,13 @@ import type { Plugin } from '../plugin.ts';
 /** `template IN A example.org { match … answer "{{ .Name }} 60 IN A 10.0.0.1" }`: computes records from the name. */
 export const template: Plugin = {
   name: 'template',
-  setUp({ directive, server, metrics }) {
+  setUp({ directive, server, metrics, regexp }) {
     const [, wanted = 'ANY', ...given] = directive.args;
     const zones = given.length === 0 ? server.zones : given.map(zoneOf);
     const option = (name: string): readonly (readonly string[])[] =>
       directive.block.filter(([first]) => first === name).map(([, ...words]) => words);
     const matches = option('match').flat();
-    const patterns = (matches.length === 0 ? ['.*'] : matches).map(
-      (text) => new RegExp(text.replace(/\(\?P</g, '(?<')),
-    );
+    const patterns = (matches.length === 0 ? ['.*'] : matches).map(regexp);
     const code = (option('rcode')[0]?.[0] ?? 'NOERROR') as ResponseCode;
     const through = option('fallthrough')[0]?.map(zoneOf);
     return async (question, next) => {
@@ -32,7 +30,7 @@ export const template: Plugin = {
         option(section).flatMap(([text = '']) => {
           const filled = text
             .replace(/\{\{\s*index\s+\.Match\s+(\d+)\s*\}\}/g, (_, index: string) => match[Number(index)] ?? '')
-            .replace(/\{\{\s*\.Group\.(\w+)\s*\}\}/g, (_, group: string) => groups?.[group] ?? '')
+            .replace(/\{\{\s*\.Group\.(\w+)\s*\}\}/g, (_, group: string) => groups[group] ?? '')
             .replace(/\{\{\s*\.(\w+)\s*\}\}/g, (_, field: string) => fields[field] ?? '');
           const [owner = '', ttl = '', , kind = '', ...data] = filled.split(/\s+/);
           return kind === ''

@@ -33,7 +33,7 @@ export const kustomize: Command = {
     const [directory = '.', ...more] = context.args;
     if (more.length > 0) throw new CliError('specify one path to kustomization.yaml');
     const restricted = context.flags.string('load-restrictor') !== 'LoadRestrictionsNone';
-    const text = buildKustomization(context.io, directory, restricted).map(emitYaml).join('---\n');
+    const text = (await buildKustomization(context.io, directory, restricted)).map(emitYaml).join('---\n');
     const output = context.flags.string('output');
     if (output === '') context.out(text);
     else context.io.files.write(output, text);

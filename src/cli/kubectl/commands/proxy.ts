@@ -1,3 +1,5 @@
+import { lateRegexpOf, loadRegexps } from '../../../lib/late-regexp.ts';
+import type { Regexp } from '../../../lib/regexp.ts';
 import type { Exchange, HttpStream } from '../../../sim/http.ts';
 import { anyPort, bind } from '../bind.ts';
 import type { Command, Context } from '../command.ts';
@@ -48,7 +50,7 @@ async function runProxy(context: Context): Promise<void> {
   const socket = flags.string('unix-socket');
   if (flags.changed('port') && socket !== '')
     throw new CliError('cannot set --unix-socket and --port at the same time');
-  const passes = flags.bool('disable-filter') ? () => true : filterOf(context);
+  const passes = flags.bool('disable-filter') ? () => true : await filterOf(context);
   if (flags.bool('disable-filter') && socket === '')
     context.err(
       klogLine(
@@ -90,27 +92,20 @@ function withSlashes(prefix: string): string {
 }
 
 /** Decides which requests pass. Models kubectl/pkg/proxy.FilterServer. */
-function filterOf(context: Context): (exchange: Exchange) => boolean {
-  const { flags } = context;
-  const expressions = (flag: string): readonly RegExp[] =>
+async function filterOf(context: Context): Promise<(exchange: Exchange) => boolean> {
+  const { flags, io } = context;
+  await loadRegexps(io);
+  const expressions = (flag: string): readonly Regexp[] =>
     flags
       .string(flag)
       .split(',')
       .map((text) => {
-        try {
-          return new RegExp(text);
-        } catch {
-          context.err(
-            klogLine(
-              'F',
-              context.io.now(),
-              1,
-              'proxy_server.go:83',
-              `Error compiling re: error parsing regexp: ${text}`,
-            ),
-          );
-          throw new ExitError(255);
-        }
+        const regexp = lateRegexpOf(text);
+        if (regexp !== undefined) return regexp;
+        context.err(
+          klogLine('F', context.io.now(), 1, 'proxy_server.go:83', `Error compiling re: error parsing regexp: ${text}`),
+        );
+        throw new ExitError(255);
       });
   const [hosts, accepted, methods, rejected] = [
     expressions('accept-hosts'),
@@ -118,7 +113,7 @@ function filterOf(context: Context): (exchange: Exchange) => boolean {
     expressions('reject-methods'),
     expressions('reject-paths'),
   ];
-  const some = (all: readonly RegExp[] | undefined, text: string): boolean =>
+  const some = (all: readonly Regexp[] | undefined, text: string): boolean =>
     all?.some((each) => each.test(text)) === true;
   return ({ request }) => {
     const [path = ''] = request.path.split('?');

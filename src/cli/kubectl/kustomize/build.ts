@@ -1,3 +1,4 @@
+import { loadRegexps } from '../../../lib/late-regexp.ts';
 import { isObject } from '../../../lib/json.ts';
 import { compareStrings } from '../../../lib/order.ts';
 import { emitYaml } from '../../text/yaml-emit.ts';
@@ -35,7 +36,8 @@ interface Built {
 const nothingBuilt = (): Built => ({ resources: [], namespaceFields: [], references: [] });
 
 /** Returns the objects of a kustomization in output order. Models api/krusty. */
-export function buildKustomization(io: KubectlIo, directory: string, restricted = true): Obj[] {
+export async function buildKustomization(io: KubectlIo, directory: string, restricted = true): Promise<Obj[]> {
+  await loadRegexps(io);
   const root = absolute(HOME, directory);
   if (io.files.list(root) === undefined) throw notDirectory(directory, root);
   const built = nothingBuilt();

@@ -1,3 +1,4 @@
+import { lateRegexpOf } from '../../../lib/late-regexp.ts';
 import { applyJsonPatch } from '../../../api/patch/json-patch.ts';
 import { applyMergePatch } from '../../../api/patch/merge-patch.ts';
 import { applyStrategicPatch } from '../../../api/patch/strategic.ts';
@@ -49,7 +50,10 @@ function targetOf(resources: readonly Resource[], patch: Obj): Resource {
 }
 
 function fitsWhole(wanted: string, ...values: readonly string[]): boolean {
-  return wanted === '' || values.some((value) => new RegExp(`^(?:${wanted})$`).test(value));
+  if (wanted === '') return true;
+  const pattern = lateRegexpOf(`^(?:${wanted})$`);
+  if (pattern === undefined) throw new CliError(`error parsing regexp: \`${wanted}\``);
+  return values.some((value) => pattern.test(value));
 }
 
 /** Names are regular expressions that must match the whole name. Models types.Selector. */

@@ -1,5 +1,5 @@
 import { BUILD_PATH, type BuildAnswer, type BuildRequest, type BuildStep } from '../../../api/build.ts';
-import { globSource } from '../../../lib/glob.ts';
+import { Glob } from '../../../lib/glob.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { readTree } from '../../../unix/file-tree.ts';
 import type { Task } from '../../../unix/task.ts';
@@ -57,9 +57,10 @@ function contextOf({ fs }: Task, folder: string): Readonly<Record<string, string
     .filter((line) => line !== '' && !line.startsWith('#'))
     .map((line) => ({
       ignores: !line.startsWith('!'),
-      pattern: new RegExp(`^${globSource(line.replace(/^!?\/?|\/$/g, ''))}(?:/|$)`),
+      pattern: new Glob(`${line.replace(/^!?\/?|\/$/g, '')}/**`, 'paths'),
     }));
-  const isIgnored = (path: string): boolean => rules.findLast(({ pattern }) => pattern.test(path))?.ignores ?? false;
+  const isIgnored = (path: string): boolean =>
+    rules.findLast(({ pattern }) => pattern.test(`${path}/`))?.ignores ?? false;
   return Object.fromEntries([...readTree(fs, folder)].filter(([path]) => !path.endsWith('/') && !isIgnored(path)));
 }
 

@@ -1,4 +1,4 @@
-import { globSource } from '../../../lib/glob.ts';
+import { Glob } from '../../../lib/glob.ts';
 import { DIRECTORY_MARK } from '../../../unix/attributes.ts';
 
 /** The files that an argument of COPY names, by their path at the target. A folder's name is no part of it. */
@@ -8,7 +8,7 @@ export function matching(
 ): { readonly isFolder: boolean; readonly found: readonly (readonly [string, string])[] } {
   const name = argument.replace(/^(?:\.?\/)+|\/+$/g, '').replace(/^\.$/, '');
   const all = [...files].filter(([path]) => !path.endsWith(DIRECTORY_MARK));
-  const pattern = new RegExp(`^${globSource(name)}$`);
+  const pattern = new Glob(name, 'paths');
   const single = all.filter(([path]) => pattern.test(path));
   if (single.length > 0)
     return { isFolder: false, found: single.map(([path, text]) => [path.split('/').at(-1) ?? '', text]) };

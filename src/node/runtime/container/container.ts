@@ -1,3 +1,4 @@
+import { PacedOutput, SCREEN_BURST, STREAM_BURST } from '../../../unix/paced-output.ts';
 import type { SecurityContext } from '../../../api/cri.ts';
 import type { Env, Micros } from '../../../sim/env.ts';
 import type { Exchange } from '../../../sim/http.ts';
@@ -9,7 +10,7 @@ import { FileSystem, type MountPoint } from '../../../unix/file-system.ts';
 import { FilesWithCgroup } from '../../../unix/cgroup-files.ts';
 import { ControlGroup } from '../../../unix/control-group.ts';
 import { SharedFileSystem } from '../../../unix/process-roots.ts';
-import { callbackSink, Pipe, type Source } from '../../../unix/pipe.ts';
+import { Pipe, type Source } from '../../../unix/pipe.ts';
 import {
   lookUp,
   runTask,
@@ -124,13 +125,14 @@ export function runContainer(
   if (args.argv.length === 0) return;
   const input = new Pipe(env);
   if (!args.stdin) input.close();
+  const output = new PacedOutput(env, SCREEN_BURST);
   const first = new Task(context, {
     argv: args.argv,
     vars: new Map(args.env),
     cwd: args.cwd,
     stdin: input,
-    stdout: callbackSink((text) => env.print(text)),
-    stderr: callbackSink((text) => env.print(text, args.tty ? 'stdout' : 'stderr')),
+    stdout: output.sink((text) => env.print(text)),
+    stderr: output.sink((text) => env.print(text, args.tty ? 'stdout' : 'stderr')),
     tty: args.tty,
   });
   // The first processes of other containers have the pids in between.
@@ -139,7 +141,10 @@ export function runContainer(
   env.onSignal((signal) => first.signal(signal === 'SIGTERM' ? args.stopSignal : (signalOf(signal) ?? 'TERM')));
   const found = lookUp(content.commands, context.fs, args.argv[0] ?? '', args.cwd);
   if ('error' in found) return env.exit(127);
-  env.spawn(async () => env.exit(await runTask(first, found.command)));
+  env.spawn(async () => {
+    const code = await runTask(first, found.command);
+    output.afterwards(() => env.exit(code));
+  });
 }
 
 /** Every request that arrives takes some processor time. */
@@ -177,10 +182,12 @@ function executeBeside(context: ContainerContext, args: ContainerArgs, exchange:
   const { env } = context;
   const found = lookUp(context.commands, context.fs, body.argv[0] ?? '', args.cwd);
   const stream = exchange.start(200);
-  const finish = (result: ExecResult): void => {
-    stream.send(JSON.stringify(result), 3);
-    stream.end();
-  };
+  const output = new PacedOutput(env, body.tty ? SCREEN_BURST : STREAM_BURST);
+  const finish = (result: ExecResult): void =>
+    output.afterwards(() => {
+      stream.send(JSON.stringify(result), 3);
+      stream.end();
+    });
   if ('error' in found) return finish({ notFound: `exec: "${body.argv[0] ?? ''}": ${found.error}` });
   const input = new Pipe(env);
   if (!body.stdin) input.close();
@@ -190,8 +197,8 @@ function executeBeside(context: ContainerContext, args: ContainerArgs, exchange:
     vars: new Map([...args.env, ...(body.tty ? ([['TERM', 'xterm']] as const) : [])]),
     cwd: args.cwd,
     stdin: source,
-    stdout: callbackSink((text) => stream.send(text, 1)),
-    stderr: callbackSink((text) => stream.send(text, body.tty ? 1 : 2)),
+    stdout: output.sink((text) => stream.send(text, 1)),
+    stderr: output.sink((text) => stream.send(text, body.tty ? 1 : 2)),
     tty: body.tty,
   });
   exchange.on({
@@ -199,7 +206,10 @@ function executeBeside(context: ContainerContext, args: ContainerArgs, exchange:
       if (channel !== 0) return;
       // Control characters have a meaning only in a terminal.
       if (!body.tty) return env.spawn(() => input.write(data).catch(() => {}));
-      if (data.includes(INTERRUPT)) interruptForeground(task);
+      if (data.includes(INTERRUPT)) {
+        output.discard();
+        interruptForeground(task);
+      }
       const end = data.indexOf(END_OF_INPUT);
       const text = (end < 0 ? data : data.slice(0, end)).replaceAll(INTERRUPT, '');
       if (text !== '') env.spawn(() => input.write(text).catch(() => {}));

@@ -1,4 +1,4 @@
-import { globSource } from '../../../lib/glob.ts';
+import { Glob } from '../../../lib/glob.ts';
 import type { Task } from '../../../unix/task.ts';
 
 /** The files whose paths match a pattern. `*` stands for any part of the file's name. */
@@ -8,7 +8,7 @@ export function filesLike({ fs }: Task, pattern: string): readonly string[] {
   const name = pattern.slice(slash + 1);
   if (!name.includes('*')) return fs.kind(pattern) === 'file' ? [pattern] : [];
   if (fs.kind(folder) !== 'directory') return [];
-  const matches = new RegExp(`^${globSource(name)}$`);
+  const matches = new Glob(name, 'paths');
   return fs
     .list(folder)
     .filter((each) => matches.test(each))

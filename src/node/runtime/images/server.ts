@@ -1,4 +1,5 @@
-import { unescapeUrl } from '../../../lib/url.ts';
+import { LimitError } from '../../../lib/limits.ts';
+import { queryValue, unescapeUrl } from '../../../lib/url.ts';
 import { toCivil } from '../../../lib/time.ts';
 import type { Disk, Env } from '../../../sim/env.ts';
 import { serveHttp } from '../../../sim/http-server.ts';
@@ -120,8 +121,9 @@ export async function answerSafely<T>(
   try {
     return await answer();
   } catch (error) {
-    if (!INVALID_VALUE.some((type) => error instanceof type)) throw error;
-    await task.printError(`error: invalid values in the request ${request.method} ${request.path.split('?')[0]}\n`);
+    if (!(error instanceof LimitError) && !INVALID_VALUE.some((type) => error instanceof type)) throw error;
+    const problem = error instanceof LimitError ? error.message : 'invalid values';
+    await task.printError(`error: ${problem} in the request ${request.method} ${request.path.split('?')[0]}\n`);
     return failed;
   }
 }
@@ -151,7 +153,7 @@ export function logLine(task: Task, text: string): Promise<void> {
 /** A parameter of a URL's query. */
 export function parameter(url: string, name: string): string {
   const query = url.slice(url.indexOf('?') + 1);
-  const found = url.includes('?') ? new RegExp(`(?:^|&)${name}=([^&]*)`).exec(query)?.[1] : undefined;
+  const found = url.includes('?') ? queryValue(query, name) : undefined;
   return unescapeUrl((found ?? '').replace(/\+/g, ' '));
 }
 

@@ -1,8 +1,9 @@
 import { readAll } from '../../pipe.ts';
 import type { Command, Task } from '../../task.ts';
 import { readOperands } from '../files.ts';
+import { linesIn, linesOf } from '../input.ts';
 import { AwkError } from './lexer.ts';
-import { Endless, Machine, splitText } from './machine.ts';
+import { Machine, splitText } from './machine.ts';
 import { parseAwk, type Rule } from './parser.ts';
 import { fromInput, toText } from './values.ts';
 
@@ -32,12 +33,8 @@ export const awk: Command = async (task) => {
   try {
     return await execute(task, machine, parseAwk(source), args, source.includes('getline'));
   } catch (error) {
-    if (error instanceof Endless) {
-      task.compute();
-      return task.forever();
-    }
-    if (!(error instanceof AwkError) && !(error instanceof SyntaxError)) throw error;
-    await task.printError(`awk: cmd. line:1: ${error instanceof AwkError ? error.message : 'bad regex'}\n`);
+    if (!(error instanceof AwkError)) throw error;
+    await task.printError(`awk: cmd. line:1: ${error.message}\n`);
     return 1;
   }
 };
@@ -57,18 +54,23 @@ async function execute(
 ): Promise<number> {
   const written = new Set<string>();
   const flush = async (): Promise<void> => {
-    for (const { to, append, text } of machine.outputs.splice(0)) {
+    const { steps, outputs } = machine.pause();
+    for (const { to, append, text } of outputs) {
       if (to === '' || to === '/dev/stdout') await task.print(text);
       else if (to === '/dev/stderr') await task.printError(text);
       else if (append || written.has(to)) task.fs.append(task.path(to), text);
       else task.fs.write(task.path(to), text);
       written.add(to);
     }
+    await task.pace(2 + steps);
   };
   const run = async (kind: Rule['kind']): Promise<boolean> => {
     for (const rule of rules) {
       if (rule.kind !== kind || !rule.matches(machine)) continue;
-      const jump = rule.run(machine);
+      const running = rule.run(machine);
+      let next = running.next();
+      for (; next.done !== true; next = running.next()) await flush();
+      const jump = next.value;
       if (jump === 'exit') return false;
       if (jump === 'next') break;
     }
@@ -104,22 +106,18 @@ async function execute(
     if (files.length === 0) await readFile(await task.wait(readAll(task.stdin)), '-');
   } else {
     // The input may be another command that never ends.
-    for (let line = await nextLine(task); line !== undefined && goesOn; line = await nextLine(task)) {
+    for await (const line of linesIn(task, '-')) {
       machine.count();
-      machine.read(line);
-      goesOn = await run('line');
+      machine.read(line.endsWith('\n') ? line.slice(0, -1) : line);
+      if (!(await run('line'))) break;
     }
   }
   await run('end');
   return (await finish()) || code;
 }
 
-async function nextLine(task: Task): Promise<string | undefined> {
-  return (await task.wait(task.stdin.readLine()))?.replace(/\n$/, '');
-}
-
 function recordsOf(text: string, separator: string): readonly string[] {
   if (text === '') return [];
   if (separator === '') return text.replace(/^\n+|\n+$/g, '').split(/\n\n+/);
-  return separator === '\n' ? text.replace(/\n$/, '').split('\n') : splitText(text.replace(/\n$/, ''), separator);
+  return separator === '\n' ? linesOf(text) : splitText(text.replace(/\n$/, ''), separator);
 }

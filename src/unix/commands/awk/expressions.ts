@@ -1,3 +1,4 @@
+import { checkDepth, deeper } from '../../../lib/limits.ts';
 import { FUNCTIONS, split, substitute } from './functions.ts';
 import { AwkError } from './lexer.ts';
 import { toPattern, type Machine } from './machine.ts';
@@ -13,7 +14,7 @@ interface Place {
 
 export interface Defined {
   readonly parameters: readonly string[];
-  body: (machine: Machine) => unknown;
+  body: (machine: Machine) => Iterable<void>;
 }
 
 /** Turns expressions into functions. */
@@ -37,10 +38,18 @@ export class Expressions {
     do keys.push(this.parse());
     while (this.#tokens.take(','));
     this.#tokens.expect(']');
-    return (machine) => keys.map((key) => toText(key(machine))).join(toText(machine.get('SUBSEP')));
+    return (machine) =>
+      machine.joined(
+        keys.map((key) => toText(key(machine))),
+        toText(machine.get('SUBSEP')),
+      );
   }
 
   parse(): Expression {
+    return deeper(() => this.#assignment());
+  }
+
+  #assignment(): Expression {
     const left = this.#ternary();
     const place = this.#places.get(left);
     if (place === undefined) return left;
@@ -78,7 +87,8 @@ export class Expressions {
 
   #or(): Expression {
     let left = this.#and();
-    while (this.#tokens.take('||')) {
+    for (let links = 1; this.#tokens.take('||'); links++) {
+      checkDepth(links);
       this.#tokens.newlines();
       const [first, second] = [left, this.#and()];
       left = (machine) => Number(toBoolean(first(machine)) || toBoolean(second(machine)));
@@ -88,7 +98,8 @@ export class Expressions {
 
   #and(): Expression {
     let left = this.#membership();
-    while (this.#tokens.take('&&')) {
+    for (let links = 1; this.#tokens.take('&&'); links++) {
+      checkDepth(links);
       this.#tokens.newlines();
       const [first, second] = [left, this.#membership()];
       left = (machine) => Number(toBoolean(first(machine)) && toBoolean(second(machine)));
@@ -98,7 +109,8 @@ export class Expressions {
 
   #membership(): Expression {
     let left = this.#match();
-    while (this.#tokens.take('in')) {
+    for (let links = 1; this.#tokens.take('in'); links++) {
+      checkDepth(links);
       const [key, table] = [left, this.#tokens.word()];
       left = (machine) => Number(machine.table(table).has(toText(key(machine))));
     }
@@ -144,7 +156,11 @@ export class Expressions {
     const parts = [this.#sum()];
     while (this.#startsValue()) parts.push(this.#sum());
     if (parts.length === 1 && parts[0] !== undefined) return parts[0];
-    return (machine) => parts.map((part) => toText(part(machine))).join('');
+    return (machine) =>
+      machine.joined(
+        parts.map((part) => toText(part(machine))),
+        '',
+      );
   }
 
   #startsValue(): boolean {
@@ -163,7 +179,8 @@ export class Expressions {
 
   #chain(operators: readonly Operator[], operand: () => Expression): Expression {
     let left = operand();
-    for (;;) {
+    for (let links = 0; ; links++) {
+      checkDepth(links);
       const operator = operators.find((each) => this.#tokens.take(each));
       if (operator === undefined) return left;
       const [first, second] = [left, operand()];
@@ -173,20 +190,20 @@ export class Expressions {
 
   #unary(): Expression {
     if (this.#tokens.take('!')) {
-      const value = this.#unary();
+      const value = deeper(() => this.#unary());
       return (machine) => Number(!toBoolean(value(machine)));
     }
     if (this.#tokens.take('-')) {
-      const value = this.#unary();
+      const value = deeper(() => this.#unary());
       return (machine) => -toNumber(value(machine));
     }
     if (this.#tokens.take('+')) {
-      const value = this.#unary();
+      const value = deeper(() => this.#unary());
       return (machine) => toNumber(value(machine));
     }
     const base = this.#step();
     if (!this.#tokens.take('^') && !this.#tokens.take('**')) return base;
-    const power = this.#unary();
+    const power = deeper(() => this.#unary());
     return (machine) => calculate('^', base(machine), power(machine));
   }
 
@@ -240,7 +257,7 @@ export class Expressions {
       default:
     }
     if (text === '$') {
-      const index = this.#step();
+      const index = deeper(() => this.#step());
       return this.#asPlace({
         get: (machine) => machine.field(toNumber(index(machine))),
         set: (machine, value) => machine.setField(toNumber(index(machine)), value),
@@ -256,7 +273,11 @@ export class Expressions {
     this.printing = printing;
     const [only] = values;
     if (only !== undefined && values.length === 1) return (machine) => only(machine);
-    return (machine) => values.map((value) => toText(value(machine))).join(toText(machine.get('SUBSEP')));
+    return (machine) =>
+      machine.joined(
+        values.map((value) => toText(value(machine))),
+        toText(machine.get('SUBSEP')),
+      );
   }
 
   #getline(): Expression {
@@ -280,10 +301,10 @@ export class Expressions {
         const table = machine.table(name);
         const at = key(machine);
         // Reading an element creates it.
-        if (!table.has(at)) table.set(at, '');
-        return table.get(at) ?? '';
+        if (!table.has(at)) machine.store(table, at, '');
+        return machine.counted(table.get(at) ?? '');
       },
-      set: (machine, value) => void machine.table(name).set(key(machine), value),
+      set: (machine, value) => machine.store(machine.table(name), key(machine), value),
     });
   }
 
@@ -338,7 +359,6 @@ export class Expressions {
     return (machine) => {
       const defined = this.#functions.get(name);
       if (defined === undefined) throw new AwkError(`call to undefined function '${name}'`);
-      machine.turn();
       const locals = new Map<string, Value | Table>(
         defined.parameters.map((parameter, index) => {
           const word = words[index] ?? '';
@@ -346,12 +366,7 @@ export class Expressions {
           return [parameter, outer instanceof Map ? outer : (args[index]?.(machine) ?? '')];
         }),
       );
-      const before = machine.locals;
-      machine.locals = locals;
-      machine.returned = '';
-      defined.body(machine);
-      machine.locals = before;
-      return machine.returned;
+      return machine.call(locals, () => void [...defined.body(machine)]);
     };
   }
 }

@@ -1,3 +1,5 @@
+import { checkLength } from '../../../lib/limits.ts';
+import type { Match } from '../../../lib/regexp.ts';
 import { formatPrintf } from '../text.ts';
 import { splitText, toPattern, type Machine } from './machine.ts';
 import { fromInput, toNumber, toText, type Value } from './values.ts';
@@ -16,7 +18,7 @@ export const FUNCTIONS: Readonly<Record<string, (machine: Machine, ...args: read
     const end = size === undefined ? Infinity : start + Math.round(toNumber(size));
     return toText(text).slice(Math.max(0, start), Math.max(0, end));
   },
-  sprintf: (_machine, format = '', ...args) => format1(toText(format), args),
+  sprintf: (machine, format = '', ...args) => machine.counted(format1(toText(format), args)),
   match: (machine, text = '', pattern = '') => {
     const found = toPattern(toText(pattern)).exec(toText(text));
     machine.globals.set('RSTART', found === null ? 0 : found.index + 1);
@@ -30,7 +32,7 @@ export const FUNCTIONS: Readonly<Record<string, (machine: Machine, ...args: read
 
 /** `printf` in awk uses its format once. */
 export function format1(format: string, args: readonly Value[]): string {
-  const places = format.match(/%[-0 +#]*\d*(?:\.\d+)?[sdiuxXocfeg]/g)?.length ?? 0;
+  const places = format.match(/%[-0 +#]*(?:[1-9]\d*)?(?:\.\d+)?[sdiuxXocfeg]/g)?.length ?? 0;
   const texts = args.slice(0, places).map(toText);
   return formatPrintf(format.replace(/\\/g, '\\\\'), texts);
 }
@@ -40,7 +42,7 @@ export function split(machine: Machine, text: Value, table: string, separator: V
   const parts = splitText(toText(text), toText(separator ?? machine.get('FS')));
   const target = machine.table(table);
   target.clear();
-  for (const [index, part] of parts.entries()) target.set(String(index + 1), fromInput(part));
+  for (const [index, part] of parts.entries()) machine.store(target, String(index + 1), fromInput(part));
   return parts.length;
 }
 
@@ -52,10 +54,11 @@ export function substitute(
   all: boolean,
 ): { readonly text: string; readonly count: number } {
   let count = 0;
-  const regexp = new RegExp(toPattern(pattern).source, all ? 'g' : '');
-  const changed = text.replace(regexp, (match: string) => {
+  const edit = ({ 0: match }: Match): string => {
     count++;
+    checkLength(match.length * (replacement.split('&').length - 1));
     return replacement.replace(/\\&|&/g, (mark) => (mark === '&' ? match : '&'));
-  });
+  };
+  const changed = toPattern(pattern).replace(text, edit, all ? Infinity : 1);
   return { text: changed, count };
 }

@@ -1,12 +1,28 @@
+import {
+  Budget,
+  checkDepth,
+  checkItems,
+  checkLength,
+  joined,
+  LimitError,
+  MAX_ITEMS,
+  MAX_TEXT_LENGTH,
+  MEBIBYTE,
+  Quota,
+} from '../../../lib/limits.ts';
+import type { Regexp } from '../../../lib/regexp.ts';
+import { posixRegexp } from '../regexp.ts';
+import { AwkError } from './lexer.ts';
 import { fromInput, toNumber, toText, type Table, type Value } from './values.ts';
 
-/** A program that runs this many rounds of its loops for one line does not end. */
-const MOST_ROUNDS = 2_000_000;
-
-/** The program never ends by itself. */
-export class Endless extends Error {
-  override readonly name = 'Endless';
-}
+/** A loop pauses after this many steps. */
+const PAUSE_STEPS = 2_000;
+/** Loops inside a function cannot pause. */
+const MAX_STEPS = 5_000_000;
+const MAX_CALL_DEPTH = 200;
+/** Characters of all arrays. Each element counts as ELEMENT_SIZE more. */
+const MAX_STORED = 4 * MAX_TEXT_LENGTH;
+const ELEMENT_SIZE = 64;
 
 export interface Output {
   readonly to: string;
@@ -30,26 +46,31 @@ export class Machine {
   /** Variables and tables of the running function. */
   locals: Map<string, Value | Table> | undefined;
   /** Text for standard output, and for files in order. */
-  readonly outputs: Output[] = [];
+  readonly #outputs: Output[] = [];
   exitCode = 0;
   returned: Value = '';
   /** Lines that `getline` reads and the main loop does not see. */
   nextRecord: () => string | undefined = () => undefined;
   #record = '';
   #fields: string[] = [];
-  #rounds = 0;
+  #printed = 0;
+  readonly #budget = new Budget(MAX_STEPS, 'steps in one call of a function');
+  readonly #frames: ReadonlyMap<string, Value | Table>[] = [];
+  readonly #quota = new Quota(MAX_STORED, () =>
+    [this.tables, ...this.#frames].reduce((sum, frame) => sum + sizeOf(frame), 0),
+  );
 
   get(name: string): Value {
     const local = this.locals?.get(name);
-    if (local !== undefined) return local instanceof Map ? '' : local;
-    return this.globals.get(name) ?? '';
+    if (local !== undefined) return local instanceof Map ? '' : this.counted(local);
+    return this.counted(this.globals.get(name) ?? '');
   }
 
   set(name: string, value: Value): void {
     if (this.locals?.has(name) === true) this.locals.set(name, value);
     else this.globals.set(name, value);
     if (name === 'NF') {
-      this.#fields.length = toNumber(value);
+      this.#fields.length = fieldNumber(toNumber(value));
       this.#join();
     }
   }
@@ -68,18 +89,21 @@ export class Machine {
   }
 
   field(index: number): Value {
-    return fromInput(index === 0 ? this.#record : (this.#fields[index - 1] ?? ''));
+    return this.counted(fromInput(index === 0 ? this.#record : (this.#fields[index - 1] ?? '')));
   }
 
   setField(index: number, value: Value): void {
     if (index === 0) return this.read(toText(value));
-    this.#fields[index - 1] = toText(value);
+    this.#fields[fieldNumber(index) - 1] = toText(value);
     this.globals.set('NF', this.#fields.length);
     this.#join();
   }
 
   #join(): void {
-    this.#record = Array.from(this.#fields, (field) => field ?? '').join(toText(this.get('OFS')));
+    this.#record = this.joined(
+      Array.from(this.#fields, (field) => field ?? ''),
+      toText(this.get('OFS')),
+    );
   }
 
   /** Takes a text as the present record and splits it. */
@@ -92,47 +116,100 @@ export class Machine {
   count(): void {
     this.globals.set('NR', toNumber(this.get('NR')) + 1);
     this.globals.set('FNR', toNumber(this.get('FNR')) + 1);
-    this.#rounds = 0;
   }
 
-  /** Each round of a loop passes here. */
-  turn(): void {
-    if (++this.#rounds > MOST_ROUNDS) throw new Endless();
+  spend(steps: number): void {
+    this.#budget.spend(steps);
+  }
+
+  /** Counts the work on a long text. */
+  counted<T extends Value>(value: T): T {
+    if (typeof value !== 'number') this.#budget.spend(toText(value).length / 64);
+    return value;
+  }
+
+  joined(parts: readonly string[], separator: string): string {
+    this.#budget.spend(parts.length / 8);
+    return this.counted(joined(parts, separator));
+  }
+
+  store(table: Table, key: string, value: Value): void {
+    if (!this.#quota.admits(ELEMENT_SIZE + key.length + lengthOf(value)))
+      throw new LimitError(`${MAX_STORED / MEBIBYTE} MiB for arrays`);
+    this.#budget.spend(1);
+    checkItems(table.set(key, value).size);
+  }
+
+  /** Each round of a loop passes here. Returns whether it is time for a pause. */
+  turn(): boolean {
+    this.#budget.spend(1);
+    return this.#frames.length === 0 && this.#budget.spent > PAUSE_STEPS;
+  }
+
+  /** Returns the steps since the last pause, and the output. */
+  pause(): { readonly steps: number; readonly outputs: readonly Output[] } {
+    this.#printed = 0;
+    return { steps: this.#budget.renew(), outputs: this.#outputs.splice(0) };
+  }
+
+  /** Runs the body of a function. */
+  call(locals: Map<string, Value | Table>, body: () => void): Value {
+    const before = this.locals;
+    checkDepth(this.#frames.push(locals), MAX_CALL_DEPTH);
+    this.#budget.spend(4);
+    this.locals = locals;
+    this.returned = '';
+    body();
+    this.locals = before;
+    this.#frames.pop();
+    return this.returned;
   }
 
   print(text: string, to = '', append = false): void {
-    this.outputs.push({ to, append, text });
+    checkLength((this.#printed += text.length));
+    const last = this.#outputs.at(-1);
+    if (last?.to === to && last.append === append) this.#outputs.splice(-1, 1, { to, append, text: last.text + text });
+    else checkItems(this.#outputs.push({ to, append, text }));
+    this.counted(text);
   }
+}
+
+const lengthOf = (value: Value): number => (typeof value === 'number' ? 0 : toText(value).length);
+
+function sizeOf(values: ReadonlyMap<string, Value | Table>): number {
+  let size = 0;
+  for (const [key, value] of values)
+    size += ELEMENT_SIZE + key.length + (value instanceof Map ? sizeOf(value) : lengthOf(value));
+  return size;
+}
+
+function fieldNumber(number: number): number {
+  if (!(number >= 0)) throw new AwkError('Access to negative field');
+  checkItems(number);
+  return Math.trunc(number);
 }
 
 /** A single blank separates by blanks and tabs; other texts of more than one letter are regular expressions. */
 export function splitText(text: string, separator: string): string[] {
-  if (text === '') return [];
-  if (separator === ' ') return text.trim() === '' ? [] : text.trim().split(/[ \t\n]+/);
-  if (separator === '') return [...text];
-  return text.split(separator.length === 1 && separator !== '|' ? separator : toPattern(separator));
+  if (text === '' || (separator === ' ' && text.trim() === '')) return [];
+  const parts =
+    separator === ' '
+      ? text.trim().split(/[ \t\n]+/, MAX_ITEMS + 1)
+      : separator.length <= 1
+        ? text.split(separator === '' ? /(?:)/u : separator, MAX_ITEMS + 1)
+        : toPattern(separator).split(text);
+  checkItems(parts.length);
+  return parts;
 }
 
-const patterns = new Map<string, RegExp>();
+const patterns = new Map<string, Regexp>();
+const MAX_PATTERNS = 100;
 
-/** Compiles an extended regular expression once. */
-export function toPattern(source: string): RegExp {
-  let pattern = patterns.get(source);
-  if (pattern === undefined) {
-    const classes = source.replace(/\[:(\w+):\]/g, (_all, name: string) => CLASSES[name] ?? '');
-    pattern = new RegExp(classes === '|' ? '\\|' : classes);
-    patterns.set(source, pattern);
-  }
+/** Compiles an extended regular expression once. Throws AwkError. */
+export function toPattern(source: string): Regexp {
+  const pattern = patterns.get(source) ?? posixRegexp(source === '|' ? '\\|' : source, true);
+  if (pattern === undefined) throw new AwkError('bad regex');
+  if (patterns.size >= MAX_PATTERNS) patterns.clear();
+  patterns.set(source, pattern);
   return pattern;
 }
-
-const CLASSES: Readonly<Record<string, string>> = {
-  alnum: 'A-Za-z0-9',
-  alpha: 'A-Za-z',
-  blank: ' \\t',
-  digit: '0-9',
-  lower: 'a-z',
-  punct: '!-\\/:-@\\[-`{-~',
-  space: '\\s',
-  upper: 'A-Z',
-};

@@ -1,3 +1,4 @@
+import { deeper } from '../../../lib/limits.ts';
 import { format1 } from './functions.ts';
 import { AwkError } from './lexer.ts';
 import { Expressions, type Defined, type Expression } from './expressions.ts';
@@ -7,7 +8,8 @@ import { fromInput, toBoolean, toNumber, toText } from './values.ts';
 
 /** How a statement ended, if not normally. */
 type Jump = 'break' | 'continue' | 'next' | 'exit' | 'return' | undefined;
-export type Statement = (machine: Machine) => Jump;
+/** A statement yields when it is time for a pause. */
+export type Statement = (machine: Machine) => Generator<void, Jump, undefined>;
 
 export interface Rule {
   readonly kind: 'begin' | 'end' | 'line';
@@ -20,10 +22,15 @@ export function parseAwk(source: string): readonly Rule[] {
   return new Parser(new TokenReader(source)).program();
 }
 
-const printRecord: Statement = (machine) => {
-  machine.print(toText(machine.field(0)) + toText(machine.get('ORS')));
-  return undefined;
-};
+/** A statement without other statements in it. */
+const plain = (action: (machine: Machine) => Jump | void): Statement =>
+  function* (machine) {
+    if (machine.turn()) yield;
+    return action(machine) ?? undefined;
+  };
+
+const NOTHING = plain(() => undefined);
+const printRecord = plain((machine) => machine.print(toText(machine.field(0)) + toText(machine.get('ORS'))));
 
 class Parser {
   readonly #tokens: TokenReader;
@@ -55,7 +62,7 @@ class Parser {
       this.#tokens.take(',');
     }
     this.#tokens.newlines();
-    const defined: Defined = { parameters, body: () => undefined };
+    const defined: Defined = { parameters, body: NOTHING };
     this.#functions.set(name, defined);
     defined.body = this.#block();
   }
@@ -84,10 +91,11 @@ class Parser {
   #block(): Statement {
     this.#tokens.expect('{');
     const statements: Statement[] = [];
-    for (this.#tokens.skip(); !this.#tokens.take('}'); this.#tokens.skip()) statements.push(this.#statement());
-    return (machine) => {
+    for (this.#tokens.skip(); !this.#tokens.take('}'); this.#tokens.skip())
+      statements.push(deeper(() => this.#statement()));
+    return function* (machine) {
       for (const statement of statements) {
-        const jump = statement(machine);
+        const jump = yield* statement(machine);
         if (jump !== undefined) return jump;
       }
       return undefined;
@@ -111,21 +119,21 @@ class Parser {
       const condition = this.#expressions.parse();
       this.#tokens.expect(')');
       const again = loop(condition, body, undefined);
-      return (machine) => {
-        const jump = body(machine);
-        return jump === undefined || jump === 'continue' ? again(machine) : jump === 'break' ? undefined : jump;
+      return function* (machine) {
+        const jump = yield* body(machine);
+        return jump === undefined || jump === 'continue' ? yield* again(machine) : jump === 'break' ? undefined : jump;
       };
     }
     if (this.#tokens.take('for')) return this.#for();
-    for (const jump of ['break', 'continue', 'next'] as const) if (this.#tokens.take(jump)) return () => jump;
+    for (const jump of ['break', 'continue', 'next'] as const) if (this.#tokens.take(jump)) return plain(() => jump);
     for (const jump of ['exit', 'return'] as const) {
       if (!this.#tokens.take(jump)) continue;
       const value = this.#ended() ? undefined : this.#expressions.parse();
-      return (machine) => {
+      return plain((machine) => {
         if (value !== undefined && jump === 'exit') machine.exitCode = toNumber(value(machine));
         if (jump === 'return') machine.returned = value?.(machine) ?? '';
         return jump;
-      };
+      });
     }
     return this.#simple();
   }
@@ -136,7 +144,7 @@ class Parser {
 
   #body(): Statement {
     this.#tokens.newlines();
-    return this.#tokens.take(';') ? () => undefined : this.#statement();
+    return this.#tokens.take(';') ? NOTHING : deeper(() => this.#statement());
   }
 
   #if(): Statement {
@@ -146,11 +154,9 @@ class Parser {
     const yes = this.#body();
     const before = this.#tokens.at;
     this.#tokens.skip();
-    if (!this.#tokens.take('else')) {
-      this.#tokens.at = before;
-      return (machine) => (toBoolean(condition(machine)) ? yes(machine) : undefined);
-    }
-    const no = this.#body();
+    const hasElse = this.#tokens.take('else');
+    if (!hasElse) this.#tokens.at = before;
+    const no = hasElse ? this.#body() : NOTHING;
     return (machine) => (toBoolean(condition(machine)) ? yes(machine) : no(machine));
   }
 
@@ -160,10 +166,13 @@ class Parser {
     if (name?.kind === 'name' && word?.text === 'in' && table?.kind === 'name' && end?.text === ')') {
       this.#tokens.at += 4;
       const body = this.#body();
-      return (machine) => {
-        for (const key of [...machine.table(table.text).keys()]) {
+      return function* (machine) {
+        const keys = [...machine.table(table.text).keys()];
+        machine.spend(keys.length / 16);
+        for (const key of keys) {
+          if (machine.turn()) yield;
           machine.set(name.text, fromInput(key));
-          const jump = body(machine);
+          const jump = yield* body(machine);
           if (jump === 'break') break;
           if (jump !== undefined && jump !== 'continue') return jump;
         }
@@ -177,9 +186,9 @@ class Parser {
     const step = this.#tokens.is(')') ? undefined : this.#simple();
     this.#tokens.expect(')');
     const again = loop(condition, this.#body(), step);
-    return (machine) => {
-      start?.(machine);
-      return again(machine);
+    return function* (machine) {
+      if (start !== undefined) yield* start(machine);
+      return yield* again(machine);
     };
   }
 
@@ -189,17 +198,13 @@ class Parser {
     if (this.#tokens.take('delete')) {
       const table = this.#tokens.word();
       const key = this.#tokens.take('[') ? this.#expressions.subscript() : undefined;
-      return (machine) => {
+      return plain((machine) => {
         if (key === undefined) machine.table(table).clear();
         else machine.table(table).delete(key(machine));
-        return undefined;
-      };
+      });
     }
     const value = this.#expressions.parse();
-    return (machine) => {
-      value(machine);
-      return undefined;
-    };
+    return plain((machine) => void value(machine));
   }
 
   #print(formatted: boolean): Statement {
@@ -228,27 +233,26 @@ class Parser {
     const to = this.#tokens.take('>') || this.#tokens.take('>>') ? this.#expressions.concatenation() : undefined;
     if (this.#tokens.is('|')) throw new AwkError('output to a command is not supported');
     this.#expressions.printing = false;
-    return (machine) => {
+    return plain((machine) => {
       const all = values.map((value) => value(machine));
       const [format = '', ...args] = all;
       const text = formatted
         ? format1(toText(format), args)
-        : (all.length === 0 ? toText(machine.field(0)) : all.map(toText).join(toText(machine.get('OFS')))) +
+        : (all.length === 0 ? toText(machine.field(0)) : machine.joined(all.map(toText), toText(machine.get('OFS')))) +
           toText(machine.get('ORS'));
       machine.print(text, to === undefined ? '' : toText(to(machine)), append);
-      return undefined;
-    };
+    });
   }
 }
 
 function loop(condition: Expression | undefined, body: Statement, step: Statement | undefined): Statement {
-  return (machine) => {
+  return function* (machine) {
     while (condition === undefined || toBoolean(condition(machine))) {
-      machine.turn();
-      const jump = body(machine);
+      if (machine.turn()) yield;
+      const jump = yield* body(machine);
       if (jump === 'break') break;
       if (jump !== undefined && jump !== 'continue') return jump;
-      step?.(machine);
+      if (step !== undefined) yield* step(machine);
     }
     return undefined;
   };

@@ -6,7 +6,7 @@ export interface Numeric {
 export type Value = number | string | Numeric;
 export type Table = Map<string, Value>;
 
-const NUMBER = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/;
+const NUMBER = /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?/;
 
 /** The value of a field, an argument or a part that `split` makes. */
 export function fromInput(text: string): Value {

@@ -1,24 +1,14 @@
+import { checkDepth, checkItems, checkLength } from '../../../lib/limits.ts';
 import type { Json } from '../../../lib/json.ts';
 import { formatted, FUNCTIONS, PRELUDE } from './functions.ts';
+import { Metered, renew, spendOn } from './meter.ts';
 import { parseDefinitions, SyntaxProblem, type Definition, type Filter, type Pattern } from './parser.ts';
-import { at, calculate, compare, described, isArray, isRecord, isTrue, JqError, setAt, typeOf } from './values.ts';
+import { child, children, plain, variable, type Path, type Result, type Results, type Scope } from './results.ts';
+import { at, calculate, described, isArray, operate, isTrue, JqError, setAt, typeOf } from './values.ts';
 
-type Path = readonly Json[];
-/** A result, and its place in the input if somebody asks for places. */
-interface Result {
-  readonly value: Json;
-  readonly path?: Path | undefined;
-}
-type Results = Generator<Result, void, undefined>;
-
-/** Names that a filter can use. The innermost comes first. */
-interface Scope {
-  readonly outer?: Scope | undefined;
-  readonly variable?: readonly [name: string, value: Json];
-  readonly function?: readonly [key: string, definition: Definition];
-  /** An argument: a filter with the scope of its caller. */
-  readonly closure?: readonly [key: string, filter: Filter, scope: Scope];
-}
+/** Each part of a text, an object or a pattern is one level of recursion. */
+const MAX_PARTS = 500;
+const MAX_RECURSION = 100_000;
 
 let prelude: ReadonlyMap<string, Definition> | undefined;
 
@@ -29,18 +19,36 @@ function preludeFunction(key: string): Definition | undefined {
 
 const keyOf = ({ name, parameters }: Definition): string => `${name}/${parameters.length}`;
 
-/** The results of a program for one input. Throws JqError or SyntaxProblem. */
+/** The results of a program for one input. Throws JqError, SyntaxProblem or LimitError. `worked` hears the steps of each result. */
 export function* evaluate(
   filter: Filter,
   input: Json,
   variables: Readonly<Record<string, Json>>,
+  worked: (steps: number) => void = () => {},
 ): Generator<Json, void, undefined> {
   let scope: Scope = {};
   for (const [name, value] of Object.entries(variables)) scope = { outer: scope, variable: [name, value] };
-  for (const { value } of run(filter, { value: input }, scope)) yield value;
+  renew();
+  try {
+    for (const { value } of run(filter, { value: input }, scope)) {
+      worked(renew());
+      yield value;
+      renew();
+    }
+  } finally {
+    worked(renew());
+  }
 }
 
-function* run(filter: Filter, input: Result, scope: Scope): Results {
+const run = (filter: Filter, input: Result, scope: Scope): Results => new Metered(results(filter, input, scope));
+
+function all(found: Results): readonly Result[] {
+  const list: Result[] = [];
+  for (const result of found) checkItems(list.push(result));
+  return list;
+}
+
+function* results(filter: Filter, input: Result, scope: Scope): Results {
   const { value, path } = input;
   switch (filter.kind) {
     case 'identity':
@@ -67,7 +75,7 @@ function* run(filter: Filter, input: Result, scope: Scope): Results {
       for (const of of run(filter.of, input, scope)) yield* children(of);
       return;
     case 'array': {
-      const items = filter.items === undefined ? [] : [...run(filter.items, plain(input), scope)];
+      const items = filter.items === undefined ? [] : all(run(filter.items, plain(input), scope));
       return yield { value: items.map((item) => item.value) };
     }
     case 'object':
@@ -76,8 +84,8 @@ function* run(filter: Filter, input: Result, scope: Scope): Results {
       for (const left of run(filter.left, input, scope)) yield* run(filter.right, left, scope);
       return;
     case 'comma':
-      yield* run(filter.left, input, scope);
-      return yield* run(filter.right, input, scope);
+      for (const part of commaParts(filter)) yield* run(part, input, scope);
+      return;
     case 'alternative':
       return yield* alternative(filter.left, filter.right, input, scope);
     case 'and':
@@ -148,21 +156,15 @@ function* run(filter: Filter, input: Result, scope: Scope): Results {
   }
 }
 
+/** A long list needs no deep recursion. */
+function commaParts(filter: Filter): readonly Filter[] {
+  const parts: Filter[] = [];
+  let rest = filter;
+  for (; rest.kind === 'comma'; rest = rest.left) parts.push(rest.right);
+  return [rest, ...parts.reverse()];
+}
+
 const NULL: Result = { value: null };
-/** Places do not matter inside an operand. */
-const plain = ({ value }: Result): Result => ({ value });
-
-function child({ value, path }: Result, key: Json): Result {
-  return { value: at(value, key), path: path && [...path, key] };
-}
-
-function* children(of: Result): Results {
-  const { value } = of;
-  if (isArray(value)) for (const key of value.keys()) yield child(of, key);
-  else if (isRecord(value)) for (const key of Object.keys(value)) yield child(of, key);
-  else throw new JqError(`Cannot iterate over ${value === null ? 'null' : described(value)}`);
-}
-
 function* joined(
   parts: readonly (string | Filter)[],
   format: string,
@@ -171,6 +173,8 @@ function* joined(
   scope: Scope,
 ): Results {
   const [part, ...rest] = parts;
+  checkDepth(parts.length, MAX_PARTS);
+  checkLength(before.length);
   if (part === undefined) yield { value: before };
   else if (typeof part === 'string') yield* joined(rest, format, before + part, input, scope);
   else
@@ -185,6 +189,7 @@ function* record(
   scope: Scope,
 ): Results {
   const [entry, ...rest] = entries;
+  checkDepth(entries.length, MAX_PARTS);
   if (entry === undefined) return yield { value: before };
   for (const key of run(entry[0], input, scope)) {
     if (typeof key.value !== 'string') throw new JqError(`Object keys must be strings`);
@@ -208,28 +213,8 @@ function* alternative(left: Filter, right: Filter, input: Result, scope: Scope):
   if (!found) yield* run(right, input, scope);
 }
 
-function operate(operator: string, left: Json, right: Json): Json {
-  const order = (): number => compare(left, right);
-  switch (operator) {
-    case '==':
-      return order() === 0;
-    case '!=':
-      return order() !== 0;
-    case '<':
-      return order() < 0;
-    case '<=':
-      return order() <= 0;
-    case '>':
-      return order() > 0;
-    case '>=':
-      return order() >= 0;
-    default:
-      return calculate(operator, left, right);
-  }
-}
-
 function pathsIn(filter: Filter, value: Json, scope: Scope): readonly Path[] {
-  return [...run(filter, { value, path: [] }, scope)].map(({ path }) => {
+  return all(run(filter, { value, path: [] }, scope)).map(({ path }) => {
     if (path === undefined) throw new JqError('Invalid path expression');
     return path;
   });
@@ -264,12 +249,6 @@ function* update(operator: string, left: Filter, right: Filter, value: Json, sco
     };
 }
 
-function variable(name: string, scope: Scope): Json {
-  for (let at: Scope | undefined = scope; at !== undefined; at = at.outer)
-    if (at.variable?.[0] === name) return at.variable[1];
-  throw new SyntaxProblem(`$${name} is not defined`);
-}
-
 function* bind(pattern: Pattern, value: Json, scope: Scope): Generator<Scope, void, undefined> {
   if ('variable' in pattern) return yield { outer: scope, variable: [pattern.variable, value] };
   const parts: (readonly [Json, Pattern])[] =
@@ -285,6 +264,7 @@ function* bindParts(
   scope: Scope,
 ): Generator<Scope, void, undefined> {
   const [part, ...rest] = parts;
+  checkDepth(parts.length, MAX_PARTS);
   if (part === undefined) return yield scope;
   for (const inner of bind(part[1], at(value, part[0]), scope)) yield* bindParts(rest, value, inner);
 }
@@ -299,7 +279,12 @@ function* call(name: string, args: readonly Filter[], input: Result, scope: Scop
   if (special !== undefined) return yield* special(args, input, scope);
   const simple = FUNCTIONS[key];
   if (simple !== undefined) {
-    for (const values of combinations(args, input, scope)) yield { value: simple(input.value, ...values) };
+    for (const values of combinations(args, input, scope)) {
+      if (key !== 'type/0' && key !== 'has/1' && !(key === 'length/0' && isArray(input.value))) spendOn(input.value);
+      const value = simple(input.value, ...values);
+      spendOn(value);
+      yield { value };
+    }
     return;
   }
   const known = preludeFunction(key);
@@ -324,7 +309,8 @@ function* invoke(definition: Definition, args: readonly Filter[], input: Result,
   for (const [index, parameter] of definition.parameters.entries()) {
     const filter = args[index] ?? { kind: 'identity' };
     const name = parameter.replace('$', '');
-    const values = parameter.startsWith('$') ? [...run(filter, plain(input), caller)] : [undefined];
+    const values = parameter.startsWith('$') ? all(run(filter, plain(input), caller)) : [undefined];
+    checkItems(scopes.length * values.length);
     scopes = scopes.flatMap((scope) =>
       values.map((result): Scope =>
         result === undefined
@@ -368,6 +354,19 @@ const SPECIAL: Readonly<Record<string, Special>> = {
       for (const result of run(filter, input, scope)) {
         yield result;
         if (--left === 0) break;
+      }
+    }
+  },
+  /** `recurse(f)` with a stack of its own, so loops may be long. */
+  *'recurse/1'([filter = IDENTITY], input, scope) {
+    yield input;
+    const open = [run(filter, input, scope)];
+    for (let last = open.at(-1); last !== undefined; last = open.at(-1)) {
+      const next = last.next();
+      if (next.done === true) open.pop();
+      else {
+        yield next.value;
+        checkDepth(open.push(run(filter, next.value, scope)), MAX_RECURSION);
       }
     }
   },

@@ -1,7 +1,10 @@
-import { regexpOf } from '../../../lib/regexp.ts';
+import { encodeBase64 } from '../base64.ts';
+import { checkItems, checkLength } from '../../../lib/limits.ts';
+import { regexpOf, type Regexp } from '../../../lib/regexp.ts';
 import type { Json } from '../../../lib/json.ts';
 import { sortedKeys } from '../../../lib/order.ts';
 import { formatTime, parseTime, SECOND } from '../../../lib/time.ts';
+import { spend, spendOn } from './meter.ts';
 import {
   at,
   compare,
@@ -45,6 +48,7 @@ function keysOf(value: Json): readonly Json[] {
 }
 
 function contains(a: Json, b: Json): boolean {
+  spend(typeof a === 'string' ? 1 + a.length / 256 : 0.2);
   if (isRecord(a) && isRecord(b))
     return Object.entries(b).every(([key, value]) => Object.hasOwn(a, key) && contains(a[key] ?? null, value));
   if (isArray(a) && isArray(b))
@@ -82,7 +86,7 @@ function add(value: Json): Json {
   const items = isRecord(value) ? Object.values(value) : listOf(value, 'iterated over');
   if (items.every((item) => typeof item === 'string') && items.length > 0) return items.join('');
   if (items.every(isArray) && items.length > 0) return items.flat();
-  return items.reduce<Json>((sum, item) => plus(sum, item), null);
+  return items.reduce<Json>((sum, item) => (spendOn(sum), plus(sum, item)), null);
 }
 
 function plus(a: Json, b: Json): Json {
@@ -115,37 +119,47 @@ function parseJson(value: Json): Json {
   }
 }
 
-/** With the flag `u`, JavaScript refuses needless escapes such as `\\-`, which jq allows. */
-function compiled(pattern: string, flags: string): RegExp {
-  const found = regexpOf(pattern, `${flags}u`) ?? regexpOf(pattern, flags);
-  if (found === undefined) throw new JqError(`${pattern} (at offset 0) is not a valid regex`);
-  return found;
+let recent: { readonly key: string; readonly regexp: Regexp | undefined } | undefined;
+
+function compiled(pattern: string, flags: string): Regexp {
+  const key = `${flags}/${pattern}`;
+  if (recent?.key !== key) recent = { key, regexp: regexpOf(pattern, flags) };
+  if (recent.regexp === undefined) throw new JqError(`${pattern} (at offset 0) is not a valid regex`);
+  spend(10 + pattern.length);
+  return recent.regexp;
 }
 
 function matches(value: Json, pattern: Json = '', flags: Json = ''): readonly Json[] {
   const source = stringOf(value, 'cannot be matched, as it is not a string');
   const letters = typeof flags === 'string' ? flags : '';
-  const js = `${letters.includes('i') ? 'i' : ''}${letters.includes('s') ? 's' : ''}g`;
-  const found = [...source.matchAll(compiled(text(pattern), js))];
-  return (letters.includes('g') ? found : found.slice(0, 1)).map((match) => {
-    const names = Object.entries(match.groups ?? {});
-    return {
-      offset: match.index,
-      length: match[0].length,
-      string: match[0],
-      captures: match.slice(1).map((part: string | undefined, index) => ({
-        offset: part === undefined ? -1 : match.index + match[0].indexOf(part),
-        length: part?.length ?? 0,
-        string: part ?? null,
-        name: names[index]?.[0] ?? null,
-      })),
-    };
-  });
+  const regexp = compiled(text(pattern), `${letters.includes('i') ? 'i' : ''}${letters.includes('s') ? 's' : ''}`);
+  const names = new Map(Object.entries(regexp.names).map(([name, group]) => [group, name]));
+  const found: Json[] = [];
+  for (const match of regexp.matchAll(source)) {
+    spend(10 * match.length);
+    const captures = match.slice(1).map((part, index) => ({
+      offset: match.starts[index + 1] ?? -1,
+      length: part?.length ?? 0,
+      string: part ?? null,
+      name: names.get(index + 1) ?? null,
+    }));
+    found.push({ offset: match.index, length: match[0].length, string: match[0], captures });
+    if (!letters.includes('g')) break;
+  }
+  return found;
 }
 
 /** Places of a part in a text. They may overlap. */
 function placesIn(value: string, part: string): readonly number[] {
+  spend((value.length * part.length) / 1_024);
+  checkItems(value.length);
   return part === '' ? [] : [...value].flatMap((_, index) => (value.startsWith(part, index) ? [index] : []));
+}
+
+function characterOf(point: Json): string {
+  if (typeof point !== 'number' || !(point >= 0 && point <= 0x10ffff))
+    throw new JqError(`${described(point)} is not a valid code point`);
+  return String.fromCodePoint(Math.floor(point));
 }
 
 const secondsOf = (value: Json): number => {
@@ -177,7 +191,7 @@ export function formatted(name: string, value: Json): string {
     case 'html':
       return text(value).replace(/[<>&'"]/g, (letter) => `&${HTML[letter] ?? ''};`);
     case 'uri':
-      return encodeURIComponent(text(value)).replace(
+      return encodeURIComponent(text(value).replace(/\p{Surrogate}/gu, '\ufffd')).replace(
         /[!'()*]/g,
         (one) => `%${one.charCodeAt(0).toString(16).toUpperCase()}`,
       );
@@ -186,7 +200,7 @@ export function formatted(name: string, value: Json): string {
         .map((item) => (typeof item === 'string' ? `'${item.replace(/'/g, "'\\''")}'` : text(item)))
         .join(' ');
     case 'base64':
-      return btoa(String.fromCharCode(...new TextEncoder().encode(text(value))));
+      return encodeBase64(text(value));
     case 'base64d':
       try {
         return new TextDecoder().decode(Uint8Array.from(atob(text(value).trim()), (letter) => letter.charCodeAt(0)));
@@ -225,17 +239,20 @@ export const FUNCTIONS: Readonly<Record<string, Simple>> = {
   'fromdateiso8601/0': secondsOf,
   'fromjson/0': parseJson,
   'has/1': has,
-  'implode/0': (value) => String.fromCodePoint(...listOf(value, 'imploded').map(Number)),
+  'implode/0': (value) => listOf(value, 'imploded').map(characterOf).join(''),
   'indices/1': (value, part = null) =>
     typeof value === 'string'
       ? placesIn(value, text(part))
       : value === null
         ? null
         : at(value, isArray(part) ? part : [part]),
-  'join/1': (value, separator = '') =>
-    listOf(value, 'iterated over')
+  'join/1': (value, separator = '') => {
+    const items = listOf(value, 'iterated over');
+    checkLength(items.length * text(separator).length);
+    return items
       .map((item) => (item === null ? '' : isArray(item) || isRecord(item) ? text(plus('', item)) : text(item)))
-      .join(text(separator)),
+      .join(text(separator));
+  },
   'keys/0': keysOf,
   'keys_unsorted/0': (value) => (isRecord(value) ? Object.keys(value) : keysOf(value)),
   'length/0': lengthOf,
@@ -299,8 +316,7 @@ def scalars: select(type != "array" and type != "object");
 def select(f): if f then . else empty end;
 def map(f): [.[] | f];
 def map_values(f): .[] |= f;
-def recurse(f): def r: ., (f | r); r;
-def recurse(f; cond): def r: ., (f | select(cond) | r); r;
+def recurse(f; cond): recurse(f | select(cond));
 def recurse: recurse(.[]?);
 def to_entries: [keys_unsorted[] as $k | {key: $k, value: .[$k]}];
 def from_entries: reduce .[] as $x ({}; . + {($x | if type == "object" then (if has("key") then .key elif has("k") then .k elif has("name") then .name elif has("Name") then .Name else .Key end) else . end | if type == "string" then . elif . == null then "null" else tojson end): ($x | if has("value") then .value elif has("v") then .v else .Value end)});
@@ -329,9 +345,9 @@ def last: .[-1];
 def last(f): reduce f as $x (null; $x);
 def nth($n): .[$n];
 def nth($n; f): last(limit($n + 1; f));
-def until(cond; update): def u: if cond then . else (update | u) end; u;
-def while(cond; update): def w: if cond then ., (update | w) else empty end; w;
-def repeat(f): def r: ., (f | r); r;
+def until(cond; update): recurse(if cond then empty else update end) | select(cond);
+def while(cond; update): select(cond) | recurse(update; cond);
+def repeat(f): recurse(f);
 def range($n): range(0; $n);
 def range($from; $to; $by): $from | while(if $by > 0 then . < $to else . > $to end; . + $by);
 def transpose: if . == [] then [] else . as $rows | [range([.[] | length] | max) as $i | [$rows[][$i]]] end;

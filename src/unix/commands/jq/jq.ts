@@ -3,6 +3,7 @@ import { readJson, sortKeys } from '../../../lib/json.ts';
 import { SECOND } from '../../../lib/time.ts';
 import { readAll } from '../../pipe.ts';
 import type { Command, Task } from '../../task.ts';
+import { linesOf } from '../input.ts';
 import { evaluate } from './evaluate.ts';
 import { parse, SyntaxProblem, type Filter } from './parser.ts';
 import { isTrue, JqError } from './values.ts';
@@ -70,7 +71,7 @@ export const jq: Command = async (task) => {
     options.flags.has('n') && texts.length === 0
       ? ''
       : texts.length === 0
-        ? await readAll(task.stdin)
+        ? await task.wait(readAll(task.stdin))
         : texts.join('\n');
   return filterAll(task, filter, source, options);
 };
@@ -117,13 +118,16 @@ async function refuse(task: Task, { message }: SyntaxProblem, program: string): 
 
 async function filterAll(task: Task, filter: Filter, source: string, options: Options): Promise<number> {
   const { flags, variables } = options;
-  const lines = source.split('\n').length - 1;
+  const lines = linesOf(source).length - Number(source !== '' && !source.endsWith('\n'));
   let last: Json | undefined;
   let code = 0;
   const answer = async (input: Json): Promise<void> => {
+    let steps = 0;
+    const rest = (): Promise<void> => task.pace(steps + 10).then(() => void (steps = 0));
     try {
-      for (const value of evaluate(filter, input, variables)) {
+      for (const value of evaluate(filter, input, variables, (spent) => (steps += spent))) {
         last = value;
+        await rest();
         await task.print(printed(value, options) + (flags.has('j') ? '' : '\n'));
       }
     } catch (error) {
@@ -133,6 +137,7 @@ async function filterAll(task: Task, filter: Filter, source: string, options: Op
       );
       code = 5;
     }
+    await rest();
   };
   try {
     if (flags.has('n')) await answer(null);

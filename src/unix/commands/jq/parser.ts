@@ -1,4 +1,5 @@
 // The language of jq 1.6: https://jqlang.org/manual/v1.6
+import { deeper } from '../../../lib/limits.ts';
 import type { Json } from '../../../lib/json.ts';
 
 export type Filter =
@@ -84,7 +85,7 @@ function tokensOf(text: string): readonly Token[] {
     return taken;
   };
   for (;;) {
-    rest = rest.replace(/^(?:\s+|#[^\n]*)+/, '');
+    rest = rest.replace(/^(?:\s|#[^\n]*)+/, '');
     if (rest === '') return [...tokens, { type: 'end', text: '' }];
     const word =
       /^(?:\.[A-Za-z_]\w*|\$[A-Za-z_]\w*|@[A-Za-z]\w*|[A-Za-z_]\w*|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)/.exec(rest);
@@ -132,10 +133,22 @@ function textParts(source: string): { readonly parts: readonly (string | Filter)
       i += 4;
     } else if (escaped === '(') {
       const end = closing(source, i);
-      parts.push(text, parse(source.slice(i + 1, end)));
+      parts.push(
+        text,
+        deeper(() => parse(source.slice(i + 1, end))),
+      );
       text = '';
       i = end;
     } else text += ESCAPES[escaped] ?? escaped;
+  }
+  throw new SyntaxProblem('syntax error, unexpected end of file, expecting QQSTRING_TEXT');
+}
+
+/** The place of the quote that closes the one at `start`. */
+function endOfText(source: string, start: number): number {
+  for (let i = start + 1; i < source.length; i++) {
+    if (source[i] === '"') return i;
+    if (source[i] === '\\' && source[++i] === '(') i = closing(source, i);
   }
   throw new SyntaxProblem('syntax error, unexpected end of file, expecting QQSTRING_TEXT');
 }
@@ -144,7 +157,7 @@ function textParts(source: string): { readonly parts: readonly (string | Filter)
 function closing(source: string, start: number): number {
   let depth = 0;
   for (let i = start; i < source.length; i++) {
-    if (source[i] === '"') i += textParts(source.slice(i)).length - 1;
+    if (source[i] === '"') i = deeper(() => endOfText(source, i));
     else if (source[i] === '(') depth++;
     else if (source[i] === ')' && --depth === 0) return i;
   }
@@ -230,6 +243,10 @@ class Parser {
   }
 
   #pipe(): Filter {
+    return deeper(() => this.#pipeline());
+  }
+
+  #pipeline(): Filter {
     if (this.#is('def')) return { kind: 'define', definition: this.#definition(), body: this.#pipe() };
     const left = this.#comma();
     if (this.#accept('as')) {
@@ -248,7 +265,7 @@ class Parser {
 
   #alternative(): Filter {
     const left = this.#update();
-    return this.#accept('//') ? { kind: 'alternative', left, right: this.#alternative() } : left;
+    return this.#accept('//') ? { kind: 'alternative', left, right: deeper(() => this.#alternative()) } : left;
   }
 
   #update(): Filter {
@@ -256,7 +273,7 @@ class Parser {
     const operator = UPDATES.find((text) => this.#is(text));
     if (operator === undefined) return left;
     this.#at++;
-    return { kind: 'update', operator, left, right: this.#alternative() };
+    return { kind: 'update', operator, left, right: deeper(() => this.#alternative()) };
   }
 
   #or(): Filter {
@@ -288,7 +305,7 @@ class Parser {
   }
 
   #postfix(): Filter {
-    let filter = this.#term();
+    let filter = deeper(() => this.#term());
     for (;;) {
       if (this.#accept('?')) filter = { kind: 'try', body: filter };
       else if (this.#next.type === 'field')
@@ -406,30 +423,32 @@ class Parser {
   /** A value has no comma of its own, but it may have pipes between its alternatives. */
   #objectValue(): Filter {
     const left = this.#alternative();
-    return this.#accept('|') ? { kind: 'pipe', left, right: this.#objectValue() } : left;
+    return this.#accept('|') ? { kind: 'pipe', left, right: deeper(() => this.#objectValue()) } : left;
   }
 
   #pattern(): Pattern {
-    if (this.#accept('[')) {
-      const items: Pattern[] = [];
-      do items.push(this.#pattern());
-      while (this.#accept(','));
-      this.#expect(']');
-      return { items };
-    }
-    if (this.#accept('{')) {
-      const fields: (readonly [Filter, Pattern])[] = [];
-      do {
-        const token = this.#next;
-        const key = token.type === 'variable' ? literal(token.text) : this.#key();
-        if (token.type === 'variable') this.#at++;
-        fields.push([key, this.#accept(':') ? this.#pattern() : { variable: token.text }]);
-      } while (this.#accept(','));
-      this.#expect('}');
-      return { fields };
-    }
-    if (this.#next.type !== 'variable') this.#unexpected();
-    return { variable: this.#word() };
+    return deeper(() => {
+      if (this.#accept('[')) {
+        const items: Pattern[] = [];
+        do items.push(this.#pattern());
+        while (this.#accept(','));
+        this.#expect(']');
+        return { items };
+      }
+      if (this.#accept('{')) {
+        const fields: (readonly [Filter, Pattern])[] = [];
+        do {
+          const token = this.#next;
+          const key = token.type === 'variable' ? literal(token.text) : this.#key();
+          if (token.type === 'variable') this.#at++;
+          fields.push([key, this.#accept(':') ? this.#pattern() : { variable: token.text }]);
+        } while (this.#accept(','));
+        this.#expect('}');
+        return { fields };
+      }
+      if (this.#next.type !== 'variable') this.#unexpected();
+      return { variable: this.#word() };
+    });
   }
 
   #named(): Filter {

@@ -1,5 +1,7 @@
+import { checkDepth, checkItems, checkLength } from '../../../lib/limits.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { compareStrings, sortedKeys } from '../../../lib/order.ts';
+import { spend, spendOn } from './meter.ts';
 
 /** An error that `try` can catch. */
 export class JqError extends Error {
@@ -23,6 +25,7 @@ export function typeOf(value: Json): string {
 /** As in messages: `object ({"a":1})`. Long values are cut. */
 export function described(value: Json): string {
   const shown = JSON.stringify(value);
+  spendOn(shown);
   return `${typeOf(value)} (${shown.length > 11 ? `${shown.slice(0, 10)}...` : shown})`;
 }
 
@@ -31,6 +34,7 @@ const rankOf = (value: Json): number => RANKS.indexOf(typeof value === 'boolean'
 
 /** The order of `sort`: null, false, true, numbers, strings, arrays, objects. */
 export function compare(a: Json, b: Json): number {
+  spend(typeof a === 'string' && typeof b === 'string' ? 0.2 + Math.min(a.length, b.length) / 1_024 : 0.2);
   const ranks = rankOf(a) - rankOf(b);
   if (ranks !== 0) return ranks;
   if (typeof a === 'number' && typeof b === 'number') return a - b;
@@ -92,17 +96,19 @@ function slice(value: readonly Json[] | string | null, range: JsonObject): Json 
 /** A copy of the value with another part at the path. */
 export function setAt(value: Json, [key, ...rest]: readonly Json[], change: (old: Json) => Json): Json {
   if (key === undefined) return change(value);
+  checkDepth(rest.length);
+  spendOn(value);
   const part = setAt(at(value, key), rest, change);
   if (typeof key === 'string') return { ...(isRecord(value) ? value : {}), [key]: part };
   const list = isArray(value) ? [...value] : [];
   if (isRecord(key)) {
     const [start, end] = boundsOf(list.length, key);
     if (!isArray(part)) throw new JqError('A slice of an array can only be assigned another array');
-    list.splice(start, Math.max(0, end - start), ...part);
-    return list;
+    return [...list.slice(0, start), ...part, ...list.slice(Math.max(start, end))];
   }
   const place = Number(key) < 0 ? list.length + Number(key) : Number(key);
   if (place < 0) throw new JqError('Out of bounds negative array index');
+  checkItems(place);
   while (list.length < place) list.push(null);
   list[place] = part;
   return list;
@@ -117,6 +123,7 @@ function without(value: Json, path: readonly Json[]): Json {
   const [key, ...rest] = path;
   if (key === undefined) return null;
   if (value === null) return null;
+  spendOn(value);
   if (rest.length > 0) {
     const part = at(value, key);
     return part === null ? value : setAt(value, [key], () => without(part, rest));
@@ -130,6 +137,26 @@ function without(value: Json, path: readonly Json[]): Json {
   if (isArray(value) && typeof key === 'number')
     return value.filter((_, index) => index !== (key < 0 ? value.length + key : key));
   throw new JqError(`Cannot delete field at ${isArray(value) ? 'array' : 'object'} index of ${typeOf(value)}`);
+}
+
+export function operate(operator: string, left: Json, right: Json): Json {
+  const order = (): number => compare(left, right);
+  switch (operator) {
+    case '==':
+      return order() === 0;
+    case '!=':
+      return order() !== 0;
+    case '<':
+      return order() < 0;
+    case '<=':
+      return order() <= 0;
+    case '>':
+      return order() > 0;
+    case '>=':
+      return order() >= 0;
+    default:
+      return calculate(operator, left, right);
+  }
 }
 
 export function calculate(operator: string, a: Json, b: Json): Json {
@@ -148,7 +175,8 @@ export function calculate(operator: string, a: Json, b: Json): Json {
       throw cannot('subtracted');
     case '*':
       if (isRecord(a) && isRecord(b)) return merged(a, b);
-      if (typeof a === 'string' && typeof b === 'number') return b <= 0 ? null : a.repeat(Math.max(1, Math.floor(b)));
+      if (typeof a === 'string' && typeof b === 'number')
+        return b <= 0 ? null : repeated(a, Math.max(1, Math.floor(b)));
       throw cannot('multiplied');
     case '/':
       if (typeof a === 'string' && typeof b === 'string') return a === '' ? [] : a.split(b);
@@ -156,6 +184,13 @@ export function calculate(operator: string, a: Json, b: Json): Json {
     default:
       throw cannot('divided');
   }
+}
+
+function repeated(part: string, count: number): string {
+  if (part === '') return part;
+  checkLength(part.length * count);
+  spend((part.length * count) / 1_024);
+  return part.repeat(count);
 }
 
 function numbers(operator: string, a: number, b: number, cannot: (what: string) => JqError): number {

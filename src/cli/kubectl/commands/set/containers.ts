@@ -1,3 +1,4 @@
+import { Glob } from '../../../../lib/glob.ts';
 import type { Context } from '../../command.ts';
 import { str } from '../../object.ts';
 import type { Obj } from '../../server.ts';
@@ -5,7 +6,5 @@ import type { Obj } from '../../server.ts';
 /** Whether --containers selects this container. */
 export function chosen(context: Context, container: Obj): boolean {
   const pattern = context.flags.string('containers');
-  return new RegExp(`^${pattern.replace(/[.+^${}()|[\]\\]/g, '\\$&').replaceAll('*', '.*')}$`).test(
-    str(container, 'name'),
-  );
+  return new Glob(pattern.replace(/[?[\\]/g, '\\$&')).test(str(container, 'name'));
 }

@@ -1,4 +1,5 @@
 // Models pkg/scheduler/framework/plugins/dynamicresources.
+import { loadRegexps } from '../../../../lib/late-regexp.ts';
 import { canBeReserved, claimNameOf, foreignClaim, isReservedFor, notCreated } from '../../../../api/devices/claims.ts';
 import { matchesTerm } from '../../../../api/node-affinity.ts';
 import type { AllocationResult, KubeObject, Pod, ResourceClaim, ResourceSlice } from '../../../../api/types.gen.ts';
@@ -32,6 +33,8 @@ export function dynamicResources(handle: Handle): SchedulerPlugin {
   const claims = new AssumedClaims(informers);
   const classes = informers.for(DeviceClasses);
   const slices = informers.for(ResourceSlices);
+  // Selectors run only for claims with a class. Loading takes no virtual time, so it ends before the next cycle.
+  classes.onChange(() => env.spawn(() => loadRegexps(env)));
 
   /** The pod's claims, or the reason why one of them is unusable. */
   function claimsOf(pod: Pod): readonly ResourceClaim[] | string {

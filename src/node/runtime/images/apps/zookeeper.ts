@@ -1,3 +1,4 @@
+import { checkItems } from '../../../../lib/limits.ts';
 import { formatHttpDate } from '../../../../lib/time.ts';
 import { SECOND, type Micros } from '../../../../sim/env.ts';
 import type { Exchange } from '../../../../sim/http.ts';
@@ -241,6 +242,7 @@ function ensemble(task: Task, count: number): { readonly id: number; readonly ho
   const [, name = task.context.hostname, ordinal = '0'] = /^(.*)-(\d+)$/.exec(task.context.hostname) ?? [];
   const line = task.fs.kind('/etc/hosts') === 'file' ? task.fs.read('/etc/hosts') : '';
   const full = line.split(/\s+/).find((word) => word.startsWith(`${task.context.hostname}.`)) ?? '';
+  checkItems(count);
   const domain = full.slice(task.context.hostname.length);
   return {
     id: Number(ordinal) + 1,

@@ -1,4 +1,4 @@
-import { globSource } from '../../../../lib/glob.ts';
+import { Glob } from '../../../../lib/glob.ts';
 import { readJson } from '../../../../lib/json.ts';
 import { toCivil } from '../../../../lib/time.ts';
 import { SECOND } from '../../../../sim/env.ts';
@@ -280,9 +280,7 @@ async function answer(visit: Visit): Promise<Page | string> {
     });
   }
   const pattern = name.startsWith('_') ? '*' : name;
-  const names = pattern.includes('*')
-    ? Object.keys(indices).filter((each) => new RegExp(`^${globSource(pattern)}$`).test(each))
-    : [name];
+  const names = pattern.includes('*') ? Object.keys(indices).filter((each) => new Glob(pattern).test(each)) : [name];
   const action = name.startsWith('_') ? name : kind;
   if (action === '_bulk') {
     const result = bulk(visit, indices, name);

@@ -1,4 +1,5 @@
 // Reads haproxy.cfg.
+import { regexpOf } from '../../../../lib/regexp.ts';
 
 /** `path_beg /api`, as an ACL or in braces. */
 interface Test {
@@ -117,7 +118,7 @@ function holds({ fetch, ignoresCase, values }: Test, { path, host, method, heade
       case 'end':
         return text.endsWith(wanted);
       case 'reg':
-        return new RegExp(wanted).test(text);
+        return regexpOf(value, ignoresCase ? 'i' : '')?.test(text) === true;
       case 'str':
         return text === wanted;
       default:

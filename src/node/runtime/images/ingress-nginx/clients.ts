@@ -1,4 +1,5 @@
 // `auth-tls-*`: hosts that admit only clients with a certificate. Models internal/ingress/annotations/authtls.
+import { regexpOf } from '../../../../lib/regexp.ts';
 import type { Micros } from '../../../../sim/env.ts';
 import { subjectName, verifyClient } from '../nginx/client-certificate.ts';
 import type { Refusal } from './redirects.ts';
@@ -21,7 +22,7 @@ export function refuseClient(visit: Visit, now: Micros): Refusal | undefined {
       ? { status: isMissing ? 496 : 495 }
       : { status: 302, headers: { location: expand(page, visit) } };
   const name = settings['auth-tls-match-cn'];
-  return name !== undefined && !new RegExp(name).test(subjectName(certificate)) ? { status: 403 } : undefined;
+  return name !== undefined && regexpOf(name)?.test(subjectName(certificate)) !== true ? { status: 403 } : undefined;
 }
 
 /** Tells the backend who the client is. */

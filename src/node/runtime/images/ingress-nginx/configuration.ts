@@ -1,5 +1,5 @@
 // Makes nginx's configuration from the objects of the cluster. Models internal/ingress/controller of ingress-nginx.
-import { regexpOf } from '../../../../lib/regexp.ts';
+import { regexpOf, type Regexp } from '../../../../lib/regexp.ts';
 import type {
   EndpointSlice,
   HTTPIngressPath,
@@ -45,7 +45,7 @@ export interface Location {
   readonly path: string;
   readonly exact: boolean;
   /** Set for paths that are regular expressions. */
-  readonly pattern?: RegExp;
+  readonly pattern?: Regexp;
   /** Undefined: the default backend. */
   readonly backend: Backend | undefined;
   /** Gets the requests while `backend` has no endpoints, and the errors that `custom-http-errors` names. */
@@ -248,7 +248,7 @@ function locationsOf(
 }
 
 /** Undefined: nginx would reject it. */
-function patternOf(path: string): RegExp | undefined {
+function patternOf(path: string): Regexp | undefined {
   return regexpOf(`^${path}`, 'i');
 }
 

@@ -200,7 +200,7 @@ function watch(
     // Endpoints change without a reload.
     const shape = JSON.stringify(
       [configuration, [...configuration.servers.values()], dataOf(tcp)],
-      (field, value: unknown) => (field === 'endpoints' ? undefined : value instanceof RegExp ? value.source : value),
+      (field, value: unknown) => (field === 'endpoints' ? undefined : value),
     );
     if (shape === loaded) return;
     loaded = shape;

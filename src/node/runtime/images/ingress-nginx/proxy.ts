@@ -1,4 +1,5 @@
 // The nginx of the ingress controller: hosts, paths, error pages and the access log. Models its nginx.tmpl and balancer.lua.
+import { regexpOf } from '../../../../lib/regexp.ts';
 import { formatHttpDate, toCivil } from '../../../../lib/time.ts';
 import { parseUrl } from '../../../../lib/url.ts';
 import type { Micros } from '../../../../sim/env.ts';
@@ -303,7 +304,7 @@ function isAsked({ settings }: Canary, headers: Settings): boolean | undefined {
   const value = name === undefined ? undefined : headers[name.toLowerCase()];
   if (value !== undefined) {
     if (wanted !== undefined && value === wanted) return true;
-    if (wanted === undefined && pattern !== undefined && new RegExp(pattern).test(value)) return true;
+    if (wanted === undefined && pattern !== undefined && regexpOf(pattern)?.test(value) === true) return true;
     if (wanted === undefined && pattern === undefined && /^(always|never)$/.test(value)) return value === 'always';
   }
   const cookie = cookieOf(headers, settings['canary-by-cookie'] ?? '');

@@ -38,9 +38,12 @@ export function corsHeaders({ request }: Visit, { settings }: Location): Setting
   if (!isOn(settings, 'enable-cors')) return undefined;
   const { origin } = request.headers;
   const allowed = listOf(settings['cors-allow-origin']);
-  const accepts = (pattern: string): boolean =>
-    pattern === '*' ||
-    new RegExp(`^${pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&').replace('*', '[A-Za-z0-9-]+')}$`).test(origin ?? '');
+  const accepts = (pattern: string): boolean => {
+    const [start = '', end] = pattern.split('*');
+    if (end === undefined || origin === undefined) return pattern === '*' || pattern === origin;
+    const label = origin.slice(start.length, origin.length - end.length);
+    return pattern === '*' || (origin === start + label + end && /^[A-Za-z0-9-]+$/.test(label));
+  };
   if (!allowed.some(accepts)) return undefined;
   const preflight = { 'content-type': 'text/plain charset=UTF-8', 'content-length': '0' };
   return {

@@ -1,4 +1,5 @@
 // nginx's variables, as log formats, headers and redirects use them.
+import { queryValue } from '../../../../lib/url.ts';
 import { compareStrings } from '../../../../lib/order.ts';
 import { formatTime } from '../../../../lib/time.ts';
 import { SECOND, type Micros } from '../../../../sim/env.ts';
@@ -57,7 +58,7 @@ function valueOf(name: string, visit: Visit, answered: Answered | undefined): st
   const [plain = '', query = ''] = path.split('?');
   const upstream = (of: (one: Try) => string): string => tries.map(of).join(', ');
   if (name.startsWith('http_')) return headers[name.slice(5).replaceAll('_', '-')] ?? '';
-  if (name.startsWith('arg_')) return new RegExp(`(?:^|&)${name.slice(4)}=([^&]*)`).exec(query)?.[1] ?? '';
+  if (name.startsWith('arg_')) return queryValue(query, name.slice(4)) ?? '';
   if (name.startsWith('cookie_')) return cookieOf(headers, name.slice(7)) ?? '';
   switch (name) {
     case 'ssl_client_s_dn':

@@ -1,4 +1,5 @@
 // Moves log lines from files to their receivers.
+import { regexpOf } from '../../../../lib/regexp.ts';
 import type { Pod } from '../../../../api/types.gen.ts';
 import { ApiError } from '../../../../client/client.ts';
 import { inClusterClient } from '../../../../client/component-client.ts';
@@ -92,7 +93,7 @@ function matchesTag(patterns: string, tag: string): boolean {
     const parts = pattern
       .split('.')
       .map((part) => (part === '**' ? '.*' : part.replace(/[+?^$(){}|[\]\\]/g, '\\$&').replaceAll('*', '[^.]*')));
-    return new RegExp(`^${parts.join('\\.').replaceAll('\\..*', '(?:\\..*)?')}$`).test(tag);
+    return regexpOf(`^${parts.join('\\.').replaceAll('\\..*', '(?:\\..*)?')}$`)?.test(tag) === true;
   });
 }
 

@@ -1,5 +1,6 @@
 // The parts of nginx's configuration that decide about a request.
-import { regexpOf } from '../../../../lib/regexp.ts';
+import { LimitError } from '../../../../lib/limits.ts';
+import { regexpOf, type Regexp } from '../../../../lib/regexp.ts';
 import type { FileSystem } from '../../../../unix/file-system.ts';
 import { ConfigurationError, readConfiguration, type Directive } from './directives.ts';
 import { resolverHosts } from './resolver.ts';
@@ -15,7 +16,7 @@ export interface Listener {
 export interface Location {
   readonly kind: '' | '=' | '^~' | '~' | '~*' | '@';
   readonly path: string;
-  readonly pattern?: RegExp | undefined;
+  readonly pattern?: Regexp | undefined;
   readonly directives: readonly Directive[];
 }
 
@@ -68,8 +69,11 @@ export function load(fs: FileSystem, path: string): Configuration {
   };
 }
 
+const MAX_WEIGHT = 100_000;
+
 function weighted({ words: [address = '', ...options] }: Directive): readonly string[] {
   const weight = Number(options.find((option) => option.startsWith('weight='))?.slice(7) ?? 1);
+  if (weight > MAX_WEIGHT) throw new LimitError(`${MAX_WEIGHT} for the weight of a server`);
   return Array.from({ length: weight }, () => address);
 }
 
@@ -101,9 +105,9 @@ function listenerOf({ words: [address = '', ...options], place }: Directive): Li
   };
 }
 
-/** A pattern that JavaScript does not know never matches. */
-export function patternOf(text: string, ignoresCase: boolean): RegExp | undefined {
-  return regexpOf(text.replace(/^\(\?i\)/, ''), ignoresCase || text.startsWith('(?i)') ? 'i' : '');
+/** An invalid pattern never matches. */
+export function patternOf(text: string, ignoresCase: boolean): Regexp | undefined {
+  return regexpOf(text, ignoresCase ? 'i' : '');
 }
 
 function hostsOf(

@@ -1,4 +1,6 @@
 // Reads nginx's configuration. Models ngx_conf_file.c.
+import { deeper } from '../../../../lib/limits.ts';
+import { Glob } from '../../../../lib/glob.ts';
 import { memoize } from '../../../../lib/memoize.ts';
 import { resolvePath, type FileSystem } from '../../../../unix/file-system.ts';
 
@@ -108,8 +110,9 @@ function readFile(fs: FileSystem, path: string, context: string, place?: string)
       words = [];
       if (hasBlock) {
         index++;
-        found.push({ name, words: rest, place: at, block: readBlock(name, false) });
-      } else if (name === 'include' && !TABLES.has(parent)) found.push(...included(fs, rest[0] ?? '', parent, at));
+        found.push({ name, words: rest, place: at, block: deeper(() => readBlock(name, false)) });
+      } else if (name === 'include' && !TABLES.has(parent))
+        found.push(...deeper(() => included(fs, rest[0] ?? '', parent, at)));
       else found.push({ name, words: rest, place: at });
     }
     const end = `${path}:${tokens.at(-1)?.line ?? 1}`;
@@ -138,8 +141,7 @@ function included(fs: FileSystem, pattern: string, parent: string, at: string): 
   const slash = path.lastIndexOf('/');
   const folder = path.slice(0, slash);
   if (fs.kind(folder) !== 'directory') return [];
-  const escaped = path.slice(slash + 1).replace(/[.+^${}()|[\]\\]/g, '\\$&');
-  const names = new RegExp(`^${escaped.replaceAll('*', '[^/]*')}$`);
+  const names = new Glob(path.slice(slash + 1));
   return fs
     .list(folder)
     .filter((name) => names.test(name) && !name.startsWith('.'))

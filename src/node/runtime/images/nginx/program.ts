@@ -8,7 +8,7 @@ import { resolverOf } from '../../../../unix/commands/name-lookup.ts';
 import type { Command, Task } from '../../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../busybox.ts';
 import type { ImageContent } from '../index.ts';
-import { execInPlace } from '../server.ts';
+import { answerSafely, execInPlace } from '../server.ts';
 import { answer, nameOf, settings, type Server } from './answer.ts';
 import { load, named, type Configuration, type Listener } from './configuration.ts';
 import { ConfigurationError } from './directives.ts';
@@ -232,7 +232,12 @@ class Master {
   async #answer(visit: Visit): Promise<void> {
     const server = this.#server;
     if (server === undefined) return;
-    const { status, headers, body } = await answer(server, visit);
+    const { status, headers, body } = await answerSafely(
+      this.#task,
+      visit.exchange.request,
+      () => answer(server, visit),
+      { status: 500, headers: {}, body: '' },
+    );
     const text = visit.exchange.request.method === 'HEAD' ? '' : body;
     const base = { server: nameOf(server, visit), date: formatHttpDate(this.#task.env.now()) };
     visit.exchange.respond(status, text, { ...base, ...headers });

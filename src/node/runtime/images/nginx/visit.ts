@@ -1,4 +1,5 @@
-import { unescapeUrl } from '../../../../lib/url.ts';
+import type { Match } from '../../../../lib/regexp.ts';
+import { queryValue, unescapeUrl } from '../../../../lib/url.ts';
 import { formatTime } from '../../../../lib/time.ts';
 import { SECOND, type Env, type Micros } from '../../../../sim/env.ts';
 import type { Exchange } from '../../../../sim/http.ts';
@@ -59,9 +60,9 @@ export class Visit {
   }
 
   /** Remembers the groups of a match as $1, $2 and by their names. */
-  capture(match: RegExpExecArray): void {
+  capture(match: Match): void {
     for (const [index, text] of match.entries()) this.own.set(String(index), text ?? '');
-    for (const [name, text] of Object.entries(match.groups ?? {})) this.own.set(name, text ?? '');
+    for (const [name, text] of Object.entries(match.groups)) this.own.set(name, text ?? '');
   }
 
   expand(text: string): string {
@@ -79,7 +80,7 @@ export class Visit {
     const { method, path, headers, body } = this.exchange.request;
     if (name.startsWith('http_')) return headers[name.slice(5).replaceAll('_', '-')] ?? '';
     if (name.startsWith('cookie_')) return cookieOf(headers, name.slice(7)) ?? '';
-    if (name.startsWith('arg_')) return new RegExp(`(?:^|&)${name.slice(4)}=([^&]*)`).exec(this.args)?.[1] ?? '';
+    if (name.startsWith('arg_')) return queryValue(this.args, name.slice(4)) ?? '';
     switch (name) {
       case 'args':
       case 'query_string':

@@ -1,3 +1,4 @@
+import { checkLength, joined } from '../../../../lib/limits.ts';
 import { KERNEL_RELEASE } from '../../../../sim/hardware.ts';
 import { escapeHtml } from '../../../../lib/html-text.ts';
 import { readJson } from '../../../../lib/json.ts';
@@ -52,6 +53,7 @@ function formatted([template = '', ...values]: readonly Value[]): string {
         : type === 'f'
           ? toNumber(value).toFixed(Number(digits ?? 6))
           : Math.trunc(toNumber(value)).toString(type === 'x' ? 16 : 10);
+    checkLength(Number(width));
     return left === '-' ? text.padEnd(Number(width)) : text.padStart(Number(width), zero === '0' ? '0' : ' ');
   });
 }
@@ -99,7 +101,7 @@ export function functionsOf(task: Task, print: (text: string) => void): Readonly
     http_response_code: () => 200,
     implode: ([mark = '', array = null]) =>
       isArray(array)
-        ? [...array.values()].map(toText).join(toText(mark))
+        ? joined([...array.values()].map(toText), toText(mark))
         : isArray(mark)
           ? [...mark.values()].map(toText).join('')
           : '',
@@ -159,8 +161,10 @@ export function functionsOf(task: Task, print: (text: string) => void): Readonly
     },
     sprintf: formatted,
     sqrt: ([n = 0]) => Math.sqrt(toNumber(n)),
-    str_repeat: text((value, times) => value.repeat(Number(times))),
-    str_replace: text((from, to = '', value = '') => value.replaceAll(from, to)),
+    str_repeat: text(
+      (value, times) => (checkLength(value.length * Number(times)), value.repeat(Math.max(0, Number(times)))),
+    ),
+    str_replace: text((from, to = '', value = '') => (from === '' ? value : joined(value.split(from), to))),
     strlen: text((value) => value.length),
     strtolower: text((value) => value.toLowerCase()),
     strtoupper: text((value) => value.toUpperCase()),

@@ -1,3 +1,4 @@
+import { limited } from '../../../../lib/limits.ts';
 import { equals, isArray, Thrown, toNumber, toText, type Value } from './values.ts';
 
 /** The result of a binary operator other than `??`, `||` and `&&`. */
@@ -7,7 +8,7 @@ export function calculate(sign: string, a: Value, b: Value): Value {
     typeof a === 'string' && typeof b === 'string' && Number.isNaN(Number(a)) ? Number(a > b) - Number(a < b) : x - y;
   switch (sign) {
     case '.':
-      return toText(a) + toText(b);
+      return limited(toText(a) + toText(b));
     case '+':
       return isArray(a) && isArray(b) ? new Map([...b, ...a]) : x + y;
     case '-':

@@ -1,4 +1,5 @@
 // Reads PHP and turns it into functions.
+import { checkItems, deeper } from '../../../../lib/limits.ts';
 import { Unsupported } from '../python/lexer.ts';
 import { tokenize, unescape, type Token } from './lexer.ts';
 import { calculate } from './operators.ts';
@@ -108,6 +109,10 @@ export class Parser {
   }
 
   #statement(): Statement {
+    return deeper(() => this.#oneStatement());
+  }
+
+  #oneStatement(): Statement {
     const page = this.#page;
     if (this.#next.kind === 'html') {
       const text = this.#word('html');
@@ -129,7 +134,7 @@ export class Parser {
     if (this.#take('function')) return this.#function();
     if (this.#take('try')) return this.#try();
     if (this.#take('namespace', 'use', 'declare')) {
-      while (!this.#take(';')) this.#at++;
+      while (!this.#take(';') && this.#at < this.#tokens.length) this.#at++;
       return async () => undefined;
     }
     if (this.#take('global')) {
@@ -259,7 +264,7 @@ export class Parser {
       parameters.push([parameter, this.#take('=') ? this.#expression() : undefined]);
       this.#take(',');
     }
-    if (this.#take(':')) while (!this.#is('{')) this.#at++;
+    if (this.#take(':')) while (!this.#is('{') && this.#at < this.#tokens.length) this.#at++;
     this.#page.define(name, parameters, this.#statement());
     return async () => undefined;
   }
@@ -314,7 +319,7 @@ export class Parser {
     if (set === undefined) throw new Unsupported(text);
     this.#at++;
     this.#take('&');
-    const right = this.#assignment();
+    const right = deeper(() => this.#assignment());
     return {
       get: async () => {
         const sign = text.slice(0, -1);
@@ -331,9 +336,9 @@ export class Parser {
   #ternary(): Expression {
     const condition = this.#binary(0);
     if (!this.#take('?')) return condition;
-    const yes = this.#is(':') ? undefined : this.#assignment();
+    const yes = this.#is(':') ? undefined : deeper(() => this.#assignment());
     this.#expect(':');
-    const no = this.#assignment();
+    const no = deeper(() => this.#assignment());
     return {
       get: async () => {
         const value = await condition.get();
@@ -364,6 +369,10 @@ export class Parser {
   }
 
   #unary(): Expression {
+    return deeper(() => this.#prefixed());
+  }
+
+  #prefixed(): Expression {
     if (this.#take('!')) {
       const value = this.#unary();
       return { get: async () => !isTrue(await value.get()) };
@@ -411,6 +420,7 @@ export class Parser {
             const list: PhpArray = isArray(old) ? new Map(old) : new Map();
             if (key === undefined) append(list, item);
             else list.set(keyOf(await key.get()), item);
+            checkItems(list.size);
             await of.set?.(list);
           },
         };

@@ -1,10 +1,11 @@
+import { checkDepth, limited, LimitError } from '../../../../lib/limits.ts';
 import { MILLISECOND } from '../../../../sim/env.ts';
 import type { Task } from '../../../../unix/task.ts';
 import { mysqli, pdo, redis } from './extensions.ts';
 import { functionsOf, type PhpFunction } from './functions.ts';
 import { tokenize } from './lexer.ts';
 import { Parser, type Expression, type Statement } from './parser.ts';
-import { End, keyOf, Thrown, toText, type PhpArray, type Value } from './values.ts';
+import { End, isArray, keyOf, Thrown, toText, type PhpArray, type Value } from './values.ts';
 
 export interface Request {
   readonly method: string;
@@ -16,6 +17,7 @@ export interface Request {
 
 /** Time passes in a loop without a pause. */
 const ROUNDS_PER_PAUSE = 1_000;
+const MAX_CALL_DEPTH = 10_000;
 
 const form = (text: string): PhpArray =>
   new Map(
@@ -38,6 +40,7 @@ export async function renderPhp(task: Task, source: string, request?: Request): 
       page.print(
         `<br />\n<b>Fatal error</b>:  Uncaught ${error.type}: ${error.message}\nStack trace:\n#0 {main}\n  thrown<br />\n`,
       );
+    else if (error instanceof LimitError) return `${page.text}<br />\n<b>Fatal error</b>:  ${error.message}<br />\n`;
     else if (!(error instanceof End)) throw error;
   }
   return page.text;
@@ -58,6 +61,7 @@ export class Page {
   readonly #globals: Map<string, Value>;
   #returned: Value = null;
   #rounds = 0;
+  #calls = 0;
 
   constructor(task: Task, request: Request | undefined) {
     this.#task = task;
@@ -91,7 +95,7 @@ export class Page {
   }
 
   print(text: string): void {
-    this.text += text;
+    this.text = limited(this.text + text);
   }
 
   async run(source: string): Promise<void> {
@@ -106,7 +110,12 @@ export class Page {
     const scope = (): Map<string, Value> => (name.startsWith('_') ? this.#globals : this.#variables);
     return {
       get: async () => scope().get(name) ?? null,
-      set: async (value) => void scope().set(name, value),
+      set: async (value) => {
+        scope().set(name, value);
+        // An assignment copies an array.
+        if (typeof value === 'string' || isArray(value))
+          await this.#task.pace(isArray(value) ? value.size / 8 : value.length / 256);
+      },
     };
   }
 
@@ -144,6 +153,18 @@ export class Page {
   }
 
   async call(name: string, args: readonly Value[]): Promise<Value> {
+    try {
+      checkDepth(++this.#calls, MAX_CALL_DEPTH);
+      await this.#task.pace(
+        args.reduce((sum: number, arg) => sum + (typeof arg === 'string' ? arg.length / 64 : 0), 0.25),
+      );
+      return await this.#call(name, args);
+    } finally {
+      this.#calls--;
+    }
+  }
+
+  async #call(name: string, args: readonly Value[]): Promise<Value> {
     switch (name) {
       case 'define':
         this.#constants.set(toText(args[0] ?? ''), args[1] ?? null);

@@ -1,3 +1,5 @@
+import { Budget, deeper } from '../../../../lib/limits.ts';
+
 /** An array has its keys in order. A class of an extension answers by itself. */
 export type Value = null | boolean | number | string | PhpArray | PhpObject;
 export type PhpArray = Map<string | number, Value>;
@@ -55,13 +57,17 @@ export function keyOf(value: Value): string | number {
 }
 
 export function append(array: PhpArray, value: Value): void {
-  array.set(Math.max(-1, ...[...array.keys()].filter((key) => typeof key === 'number')) + 1, value);
+  let next = 0;
+  for (const key of array.keys()) if (typeof key === 'number') next = Math.max(next, key + 1);
+  array.set(next, value);
 }
 
-export function toJson(value: Value): unknown {
+export function toJson(value: Value, budget = new Budget(2_000_000, 'elements in one value')): unknown {
+  budget.spend(typeof value === 'string' ? 1 + value.length / 16 : 1);
+  const inner = (each: Value): unknown => deeper(() => toJson(each, budget));
   if (!isArray(value)) return isObject(value) ? Object.fromEntries(value.properties) : value;
   const isList = [...value.keys()].every((key, i) => key === i);
-  return isList ? [...value.values()].map(toJson) : Object.fromEntries([...value].map(([k, v]) => [k, toJson(v)]));
+  return isList ? [...value.values()].map(inner) : Object.fromEntries([...value].map(([k, v]) => [k, inner(v)]));
 }
 
 export function fromJson(value: unknown): Value {

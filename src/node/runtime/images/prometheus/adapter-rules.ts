@@ -1,4 +1,5 @@
 // The rules of prometheus-adapter: which series are metrics of which objects. Models prometheus-adapter/pkg/{config,naming}.
+import type { Regexp } from '../../../../lib/regexp.ts';
 import { parseYaml } from '../../../../lib/yaml-parse.ts';
 import { list, record, type Config } from '../config-values.ts';
 import { NAME, regexp, type Labels } from './labels.ts';
@@ -10,7 +11,7 @@ export interface AdapterRule {
   readonly overrides: Labels;
   /** `kube_<<.Resource>>` */
   readonly template: string;
-  readonly matches: RegExp;
+  readonly matches: Regexp;
   readonly as: string;
 }
 

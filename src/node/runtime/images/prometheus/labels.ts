@@ -1,4 +1,4 @@
-import { regexpOf } from '../../../../lib/regexp.ts';
+import { regexpOf, type Regexp } from '../../../../lib/regexp.ts';
 import { sortedKeys } from '../../../../lib/order.ts';
 
 /** The labels of a time series. `__name__` is the metric's name. */
@@ -50,13 +50,13 @@ export class PatternError extends Error {
 }
 
 /** Throws PatternError. */
-export function regexp(expression: string, shown = expression): RegExp {
+export function regexp(expression: string, shown = expression): Regexp {
   const pattern = regexpOf(expression, 's');
   if (pattern === undefined) throw new PatternError(`error parsing regexp: \`${shown}\``);
   return pattern;
 }
 
 /** Expressions of Prometheus match whole texts. Throws PatternError. */
-export function anchored(expression: string): RegExp {
+export function anchored(expression: string): Regexp {
   return regexp(`^(?:${expression})$`, expression);
 }

@@ -1,3 +1,5 @@
+import { checkLength } from '../../../../lib/limits.ts';
+import type { Match, Regexp } from '../../../../lib/regexp.ts';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { md5 } from '../../../../lib/md5.ts';
 import { anchored, type Labels } from './labels.ts';
@@ -6,7 +8,7 @@ import { anchored, type Labels } from './labels.ts';
 export interface RelabelRule {
   readonly sourceLabels: readonly string[];
   readonly separator: string;
-  readonly pattern: RegExp;
+  readonly pattern: Regexp;
   readonly modulus: number;
   readonly targetLabel: string;
   readonly replacement: string;
@@ -75,10 +77,11 @@ function apply(labels: Labels, rule: RelabelRule): Labels | undefined {
 }
 
 /** Puts the groups of a match into `$1` and `${name}`. */
-function expand(template: string, match: RegExpExecArray): string {
+export function expand(template: string, match: Match): string {
+  checkLength(match[0].length * template.split('$').length);
   return template.replace(/\$(?:\$|\{(\w+)\}|(\w+))/g, (whole, braced?: string, bare?: string) => {
     const name = braced ?? bare;
     if (name === undefined) return whole.slice(1);
-    return (/^\d+$/.test(name) ? match[Number(name)] : match.groups?.[name]) ?? '';
+    return (/^\d+$/.test(name) ? match[Number(name)] : match.groups[name]) ?? '';
   });
 }

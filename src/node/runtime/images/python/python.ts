@@ -1,3 +1,4 @@
+import { checkItems, checkLength, deeper, joined, limited } from '../../../../lib/limits.ts';
 import type { Task } from '../../../../unix/task.ts';
 import { MILLISECOND, SECOND } from '../../../../sim/env.ts';
 import { tokenize, Unsupported, type Token } from './lexer.ts';
@@ -97,6 +98,10 @@ class Parser {
   }
 
   #statement(): Statement {
+    return deeper(() => this.#oneStatement());
+  }
+
+  #oneStatement(): Statement {
     if (this.#take('if')) return this.#if();
     if (this.#take('while')) {
       const condition = this.#expression();
@@ -132,7 +137,7 @@ class Parser {
   #if(): Statement {
     const condition = this.#expression();
     const yes = this.#block();
-    const no = this.#take('elif') ? this.#if() : this.#take('else') ? this.#block() : undefined;
+    const no = this.#take('elif') ? deeper(() => this.#if()) : this.#take('else') ? this.#block() : undefined;
     return async () => (isTrue(await condition()) ? yes() : no?.());
   }
 
@@ -148,7 +153,15 @@ class Parser {
   }
 
   async #turn(): Promise<void> {
+    await this.#task.pace(2);
     if (++this.#rounds % ROUNDS_PER_PAUSE === 0) await this.#task.work(MILLISECOND);
+  }
+
+  /** Counts the work on a long text or list. */
+  async #counted(value: Value): Promise<Value> {
+    if (typeof value === 'string') await this.#task.pace(limited(value).length / 64);
+    if (Array.isArray(value)) await this.#task.pace(value.length / 16);
+    return value;
   }
 
   #simple(): Statement {
@@ -173,7 +186,7 @@ class Parser {
       return async () => {
         const right = await value();
         const result = text === '=' ? right : calculate(text.slice(0, -1), this.#read(name.text), right);
-        this.#names.set(name.text, result);
+        this.#names.set(name.text, await this.#counted(result));
         return undefined;
       };
     }
@@ -191,11 +204,11 @@ class Parser {
   }
 
   #expression(): Expression {
-    const value = this.#or();
+    const value = deeper(() => this.#or());
     if (!this.#take('if')) return value;
     const condition = this.#or();
     this.#expect('else');
-    const other = this.#expression();
+    const other = deeper(() => this.#expression());
     return async () => (isTrue(await condition()) ? value() : other());
   }
 
@@ -225,7 +238,7 @@ class Parser {
 
   #not(): Expression {
     if (!this.#take('not')) return this.#comparison();
-    const value = this.#not();
+    const value = deeper(() => this.#not());
     return async () => !isTrue(await value());
   }
 
@@ -250,13 +263,13 @@ class Parser {
       const operator = operators.find((each) => this.#take(each));
       if (operator === undefined) return left;
       const [first, second] = [left, operand()];
-      left = async () => calculate(operator, await first(), await second());
+      left = async () => this.#counted(calculate(operator, await first(), await second()));
     }
   }
 
   #unary(): Expression {
     if (!this.#take('-')) return this.#postfix();
-    const value = this.#unary();
+    const value = deeper(() => this.#unary());
     return async () => calculate('-', 0, await value());
   }
 
@@ -272,7 +285,7 @@ class Parser {
         value = async () => {
           const called = await target();
           if (typeof called !== 'function') throw new Unsupported('call');
-          return called(await all(args));
+          return this.#counted(await called(await all(args)));
         };
       } else if (this.#take('[')) {
         const key = this.#expression();
@@ -309,7 +322,7 @@ class Parser {
       case 'name':
         if (CONSTANTS.has(token.text)) return async () => CONSTANTS.get(token.text) ?? null;
         if (KEYWORDS.has(token.text)) throw new Unsupported(token.text);
-        return async () => this.#read(token.text);
+        return async () => this.#counted(this.#read(token.text));
       default:
     }
     if (token.text === '(') {
@@ -329,7 +342,7 @@ class Parser {
       if (/[:!][^'"=]*$/.test(part)) throw new Unsupported(`{${part}}`);
       return new Parser(this.#task, tokenize(part), this.#names).#expression();
     });
-    return async () => (await all(parts)).map(textOf).join('');
+    return async () => joined((await all(parts)).map(textOf), '');
   }
 }
 
@@ -370,7 +383,7 @@ async function all(expressions: readonly Expression[]): Promise<Value[]> {
 }
 
 function itemsOf(value: Value): readonly Value[] {
-  if (typeof value === 'string') return [...value];
+  if (typeof value === 'string') return (checkItems(value.length), [...value]);
   if (value instanceof Map) return [...value.keys()];
   if (Array.isArray(value)) return value;
   throw new Unsupported('iteration');
@@ -409,9 +422,15 @@ function compare(operator: string, left: Value, right: Value): boolean {
 }
 
 function calculate(operator: string, left: Value, right: Value): Value {
-  if (operator === '+' && typeof left === 'string' && typeof right === 'string') return left + right;
-  if (operator === '+' && Array.isArray(left) && Array.isArray(right)) return [...left, ...right];
-  if (operator === '*' && typeof left === 'string') return left.repeat(Math.max(0, toNumber(right)));
+  if (operator === '+' && typeof left === 'string' && typeof right === 'string') return limited(left + right);
+  if (operator === '+' && Array.isArray(left) && Array.isArray(right)) {
+    checkItems(left.length + right.length);
+    return [...left, ...right];
+  }
+  if (operator === '*' && typeof left === 'string') {
+    checkLength(left.length * toNumber(right));
+    return left === '' ? '' : left.repeat(Math.max(0, toNumber(right)));
+  }
   if (operator === '%' && typeof left === 'string') {
     const values = Array.isArray(right) ? [...right] : [right];
     return left.replace(/%[sdi]/g, () => textOf(values.shift() ?? ''));
@@ -438,7 +457,7 @@ function attributeOf(value: Value, name: string): Value {
     if (own !== undefined) return own;
     if (name === 'get') return ([key = null, otherwise = null]) => value.get(key) ?? otherwise;
   }
-  if (Array.isArray(value) && name === 'append') return ([item = null]) => (value.push(item), null);
+  if (Array.isArray(value) && name === 'append') return ([item = null]) => (checkItems(value.push(item)), null);
   const method = typeof value === 'string' && Object.hasOwn(TEXT_METHODS, name) ? TEXT_METHODS[name] : undefined;
   if (method === undefined || typeof value !== 'string') throw new Unsupported(name);
   return (args) => method(value, args);
@@ -449,8 +468,9 @@ const TEXT_METHODS: Readonly<Record<string, (text: string, args: readonly Value[
   lower: (text) => text.toLowerCase(),
   strip: (text) => text.trim(),
   split: (text, [separator]) => (separator === undefined ? text.trim().split(/\s+/) : text.split(textOf(separator))),
-  join: (text, [list = []]) => itemsOf(list).map(textOf).join(text),
-  replace: (text, [from = '', to = '']) => text.replaceAll(textOf(from), textOf(to)),
+  join: (text, [list = []]) => joined(itemsOf(list).map(textOf), text),
+  replace: (text, [from = '', to = '']) =>
+    joined(from === '' ? ['', ...text, ''] : text.split(textOf(from)), textOf(to)),
   startswith: (text, [start = '']) => text.startsWith(textOf(start)),
   endswith: (text, [end = '']) => text.endsWith(textOf(end)),
   format: (text, args) => {
@@ -486,7 +506,15 @@ function builtIns(task: Task): Map<string, Value> {
     ['int', number],
     ['float', ([value = 0]) => new Float(typeof value === 'string' ? Number(value) : toNumber(value))],
     ['str', ([value = '']) => textOf(value)],
-    ['len', ([value = '']) => (value instanceof Map ? value.size : itemsOf(value).length)],
+    [
+      'len',
+      ([value = '']) =>
+        value instanceof Map
+          ? value.size
+          : typeof value === 'string'
+            ? value.replace(/[\u{10000}-\u{10ffff}]/gu, ' ').length
+            : itemsOf(value).length,
+    ],
     [
       'range',
       ([from = 0, to, step = 1]) => {
@@ -518,6 +546,6 @@ function builtIns(task: Task): Map<string, Value> {
 }
 
 function rangeOf(from: number, to: number): Value[] {
-  if (to - from > 100_000) throw new Unsupported('range');
+  checkItems(to - from);
   return Array.from({ length: Math.max(0, to - from) }, (_, index) => from + index);
 }

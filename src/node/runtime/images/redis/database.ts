@@ -1,3 +1,5 @@
+import { Glob } from '../../../../lib/glob.ts';
+
 /** A string, or the items of another type. A hash has its fields and values in turn, a sorted set its members and scores. */
 export type Value = string | Items;
 interface Items {
@@ -108,16 +110,8 @@ function range(list: readonly string[], from: string, to: string): Reply {
 
 /** `user:*` with `*`, `?` and `[ab]`. */
 function matches(pattern: string): (text: string) => boolean {
-  const source = pattern
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replace(/\*/g, '.*')
-    .replace(/\?/g, '.');
-  try {
-    const regex = new RegExp(`^${source}$`, 's');
-    return (text) => regex.test(text);
-  } catch {
-    return (text) => text === pattern;
-  }
+  const glob = new Glob(pattern);
+  return (text) => glob.test(text);
 }
 
 const typeOf = (value: Value | undefined): string =>

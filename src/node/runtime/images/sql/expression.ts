@@ -1,3 +1,5 @@
+import { Glob } from '../../../../lib/glob.ts';
+import { checkDepth, deeper, limited } from '../../../../lib/limits.ts';
 import { formatTime } from '../../../../lib/time.ts';
 import { SqlError, type Cursor } from './cursor.ts';
 
@@ -23,6 +25,9 @@ export interface Expression {
   readonly aggregate: boolean;
   value(group: readonly Row[]): Cell;
 }
+
+/** Each operator of a chain is one level of recursion. */
+const MAX_OPERATORS = 1_000;
 
 type Value = Expression['value'];
 
@@ -59,11 +64,12 @@ const COMPARISONS: Readonly<Record<string, (order: number) => boolean>> = {
 };
 
 function like(text: string, pattern: string): boolean {
-  const source = pattern
-    .replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
-    .replace(/%/g, '.*')
-    .replace(/_/g, '.');
-  return new RegExp(`^${source}$`, 'is').test(text);
+  const glob = pattern
+    .toLowerCase()
+    .replace(/[*?[\\]/g, '\\$&')
+    .replaceAll('%', '*')
+    .replaceAll('_', '?');
+  return new Glob(glob).test(text.toLowerCase());
 }
 
 const AGGREGATES: Readonly<Record<string, (values: readonly Cell[]) => Cell>> = {
@@ -88,7 +94,7 @@ function decimal(total: number, count: number): string {
 
 const FUNCTIONS: Readonly<Record<string, (scope: Scope, values: readonly Cell[]) => Cell>> = {
   COALESCE: (_, values) => values.find((value) => value !== null) ?? null,
-  CONCAT: (_, values) => (values.includes(null) ? null : values.join('')),
+  CONCAT: (_, values) => (values.includes(null) ? null : limited(values.join(''))),
   CURRENT_DATABASE: (scope) => scope.database,
   CURRENT_TIMESTAMP: (scope) => timestamp(scope.now),
   CURRENT_USER: (scope) => scope.user,
@@ -111,8 +117,9 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
 
   const binary = (inner: () => Value, signs: readonly string[], apply: (sign: string, a: Cell, b: Cell) => Cell) => {
     return (): Value => {
-      let left = inner();
+      let [left, links] = [inner(), 0];
       for (let sign = signs.find((s) => cursor.accepts(s)); sign !== undefined;) {
+        checkDepth(++links, MAX_OPERATORS);
         const [before, right, used] = [left, inner(), sign];
         left = (group) => apply(used, before(group), right(group));
         sign = signs.find((s) => cursor.accepts(s));
@@ -152,7 +159,7 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
       return inner;
     }
     if (token.text === '-') {
-      const inner = primary();
+      const inner = deeper(primary);
       return (group) => -Number(inner(group));
     }
     const word = token.kind === 'word' ? token.text.toUpperCase() : '';
@@ -169,13 +176,17 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
     const column = scope.column(cursor.accepts('.') ? cursor.name() : token.text);
     return ([row]) => row?.[column] ?? null;
   };
-  const product = binary(primary, ['*', '/', '%'], (sign, a, b) => {
-    if (a === null || b === null || (sign !== '*' && Number(b) === 0)) return null;
-    return sign === '*' ? Number(a) * Number(b) : sign === '/' ? Number(a) / Number(b) : Number(a) % Number(b);
-  });
+  const product = binary(
+    () => deeper(primary),
+    ['*', '/', '%'],
+    (sign, a, b) => {
+      if (a === null || b === null || (sign !== '*' && Number(b) === 0)) return null;
+      return sign === '*' ? Number(a) * Number(b) : sign === '/' ? Number(a) / Number(b) : Number(a) % Number(b);
+    },
+  );
   const total = binary(product, ['+', '-', '||'], (sign, a, b) => {
     if (a === null || b === null) return null;
-    return sign === '||' ? `${a}${b}` : Number(a) + (sign === '+' ? Number(b) : -Number(b));
+    return sign === '||' ? limited(`${a}${b}`) : Number(a) + (sign === '+' ? Number(b) : -Number(b));
   });
   const test = (): Value => {
     const left = total();
@@ -213,7 +224,7 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
   };
   const negation = (): Value => {
     if (!cursor.accepts('NOT')) return test();
-    const inner = negation();
+    const inner = deeper(negation);
     return (group) => truth(!isTrue(inner(group)));
   };
   const both = binary(negation, ['AND'], (_, a, b) => truth(isTrue(a) && isTrue(b)));

@@ -1,3 +1,4 @@
+import { LimitError } from '../../../../lib/limits.ts';
 import { SECOND } from '../../../../sim/env.ts';
 import type { Exchange, HttpStream } from '../../../../sim/http.ts';
 import { runChild } from '../../../../unix/commands/run-child.ts';
@@ -122,6 +123,7 @@ export class SqlServer {
     try {
       reply({ result: body === '' ? { tag: '' } : await this.run(user, database, body) });
     } catch (failure) {
+      if (failure instanceof LimitError) return reply({ error: { code: 'HY000', text: failure.message } });
       if (!(failure instanceof SqlError)) throw failure;
       reply({ error: this.#settings.describe(failure, body) });
     }

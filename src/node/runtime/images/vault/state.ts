@@ -1,4 +1,5 @@
 // The data of a Vault and its access rules.
+import { Glob } from '../../../../lib/glob.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
@@ -52,8 +53,11 @@ export type Capability = 'create' | 'delete' | 'list' | 'read' | 'update';
 const RULE = /path\s+"([^"]+)"\s*\{[^}]*?capabilities\s*=\s*\[([^\]]*)\]/g;
 
 function matches(pattern: string, path: string): boolean {
-  const escaped = pattern.replace(/[.()[\]{}^$|?\\]/g, '\\$&').replace(/(^|\/)\+(?=\/|$)/g, '$1[^/]+');
-  return new RegExp(`^${escaped.replace(/\*$/, '.*')}$`).test(path);
+  const glob = pattern
+    .replace(/[?[\\]|\*(?!$)/g, '\\$&')
+    .replace(/\*$/, '**')
+    .replace(/(^|\/)\+(?=\/|$)/g, '$1?*');
+  return new Glob(glob, 'paths').test(path);
 }
 
 export function isAllowed(state: State, token: string, path: string, capability: Capability): boolean {

@@ -1,4 +1,5 @@
 // One server of HashiCorp's Vault: its seal, its API and its cluster. Models vault/core.go, http/handler.go and physical/raft.
+import { checkItems } from '../../../../lib/limits.ts';
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import { decodeBase64, encodeBase64 } from '../../../../api/base64.ts';
 import { inClusterClient } from '../../../../client/component-client.ts';
@@ -55,6 +56,7 @@ export class Vault {
   /** Creates the first token and the key shares. `token`: the root token of the development mode. */
   async initialize(shares: number, threshold: number, token?: string): Promise<{ keys: string[]; token: string }> {
     const { env } = this.#task;
+    checkItems(shares);
     const keys = Array.from({ length: shares }, () => env.random.hex(shares === 1 ? 64 : 66));
     const root = token ?? `hvs.${env.random.hex(24)}`;
     const id = uuidText(env.random.hex(32));

@@ -1,4 +1,5 @@
 // Calculates PromQL. Models promql/engine.go.
+import { Budget, deeper, LimitError } from '../../../../../lib/limits.ts';
 import { isTrue, sortBy } from '../../../../../lib/order.ts';
 import type { Micros } from '../../../../../sim/env.ts';
 import { numberText } from '../exposition.ts';
@@ -10,9 +11,35 @@ import { demand, QueryError, scalar, vector, type Range, type Sample, type Value
 
 type Store = Pick<SeriesStore, 'select'>;
 
+/** A query never pauses, so all share the count. */
+const budget = new Budget(2_000_000, 'samples for one query');
+
+function counted<T>(query: () => T): T {
+  budget.renew();
+  try {
+    return query();
+  } catch (error) {
+    throw error instanceof LimitError ? new QueryError(error.message) : error;
+  }
+}
+
 /** The value of an expression at one time. Throws QueryError. */
-export function evaluate(expression: Expression, store: Store, now: Micros): Value {
-  const valueOf = (inner: Expression): Value => evaluate(inner, store, now);
+export const evaluate = (expression: Expression, store: Store, now: Micros): Value =>
+  counted(() => valueAt(expression, store, now));
+
+/** The values at each step, by series. Throws QueryError. */
+export const evaluateRange = (...query: Parameters<typeof rangeOf>): readonly Range[] =>
+  counted(() => rangeOf(...query));
+
+function valueAt(expression: Expression, store: Store, now: Micros): Value {
+  const value = deeper(() => compute(expression, store, now));
+  if (value.type === 'matrix') for (const { points } of value.ranges) budget.spend(1 + points.length / 16);
+  else budget.spend(1 + (value.type === 'vector' ? value.samples.length : 0));
+  return value;
+}
+
+function compute(expression: Expression, store: Store, now: Micros): Value {
+  const valueOf = (inner: Expression): Value => valueAt(inner, store, now);
   switch (expression.kind) {
     case 'number':
       return scalar(expression.value);
@@ -24,7 +51,7 @@ export function evaluate(expression: Expression, store: Store, now: Micros): Val
       const to = now - expression.offset;
       const from = to - expression.range;
       const first = Math.floor(from / expression.step + 1) * expression.step;
-      return { type: 'matrix', from, to, ranges: evaluateRange(expression.of, store, first, to, expression.step) };
+      return { type: 'matrix', from, to, ranges: rangeOf(expression.of, store, first, to, expression.step) };
     }
     case 'call': {
       const run = Object.hasOwn(FUNCTIONS, expression.name) ? FUNCTIONS[expression.name] : undefined;
@@ -47,19 +74,12 @@ export function evaluate(expression: Expression, store: Store, now: Micros): Val
 /** A subquery with more steps would occupy the whole simulation. */
 const MOST_STEPS = 50_000;
 
-/** The values at each step, by series. Throws QueryError. */
-export function evaluateRange(
-  expression: Expression,
-  store: Store,
-  from: Micros,
-  to: Micros,
-  step: Micros,
-): readonly Range[] {
+function rangeOf(expression: Expression, store: Store, from: Micros, to: Micros, step: Micros): readonly Range[] {
   if ((to - from) / step > MOST_STEPS)
     throw new QueryError('query processing would load too many samples into memory in query execution');
   const found = new Map<string, { readonly labels: Labels; readonly points: { at: Micros; value: number }[] }>();
   for (let at = from; at <= to; at += step) {
-    const value = evaluate(expression, store, at);
+    const value = valueAt(expression, store, at);
     const samples =
       value.type === 'scalar' ? [{ labels: {}, value: value.value }] : demand(value, 'vector', 'range query').samples;
     for (const sample of samples) {

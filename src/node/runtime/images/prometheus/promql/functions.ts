@@ -1,4 +1,6 @@
 // Functions of PromQL. Models promql/functions.go.
+import { expand } from '../relabel.ts';
+import type { Regexp } from '../../../../../lib/regexp.ts';
 import { sortBy } from '../../../../../lib/order.ts';
 import { toCivil } from '../../../../../lib/time.ts';
 import { SECOND, type Micros } from '../../../../../sim/env.ts';
@@ -137,7 +139,7 @@ const histogramQuantile: Func = (args, _, name) => {
 
 const text = (value: Value | undefined, name: string): string => demand(value, 'string', call(name)).value;
 
-function patternOf(expression: string, name: string): RegExp {
+function patternOf(expression: string, name: string): Regexp {
   try {
     return anchored(expression);
   } catch (error) {
@@ -151,10 +153,11 @@ const labelReplace: Func = ([of, target, replacement, source, expression], _, na
   return vector(
     demand(of, 'vector', call(name)).samples.map((sample) => {
       const from = sample.labels[text(source, name)] ?? '';
-      if (!pattern.test(from)) return sample;
+      const match = pattern.exec(from);
+      if (match === null) return sample;
       return {
         ...sample,
-        labels: { ...sample.labels, [text(target, name)]: from.replace(pattern, text(replacement, name)) },
+        labels: { ...sample.labels, [text(target, name)]: expand(text(replacement, name), match) },
       };
     }),
   );

@@ -1,4 +1,5 @@
 // Reads PromQL. Models promql/parser.
+import { deeper, LimitError } from '../../../../../lib/limits.ts';
 import { DAY, HOUR, MILLISECOND, MINUTE, SECOND, YEAR } from '../../../../../lib/time.ts';
 import type { Micros } from '../../../../../sim/env.ts';
 import { matcher, NAME, PatternError, type Matcher } from '../labels.ts';
@@ -126,9 +127,13 @@ function tokensOf(text: string): readonly Token[] {
 export function parsePromql(text: string): Expression {
   const parser = new Parser(tokensOf(text));
   if (parser.next.kind === 'end') throw new ParseError(1, 'no expression found in input');
-  const parsed = parser.expression();
-  parser.end();
-  return parsed;
+  try {
+    const parsed = parser.expression();
+    parser.end();
+    return parsed;
+  } catch (error) {
+    throw error instanceof LimitError ? new ParseError(parser.next.at, error.message) : error;
+  }
 }
 
 class Parser {
@@ -183,10 +188,12 @@ class Parser {
   }
 
   #signed(): Expression {
-    if (this.#take('+') !== undefined) return this.#signed();
-    if (this.#take('-') !== undefined) return { kind: 'negative', of: this.#signed() };
-    const base = this.#shifted(this.#primary());
-    return this.#take(POWER) === undefined ? base : this.#binary(POWER, base, () => this.#signed());
+    return deeper(() => {
+      if (this.#take('+') !== undefined) return this.#signed();
+      if (this.#take('-') !== undefined) return { kind: 'negative', of: this.#signed() };
+      const base = this.#shifted(this.#primary());
+      return this.#take(POWER) === undefined ? base : this.#binary(POWER, base, () => this.#signed());
+    });
   }
 
   #binary(operator: string, left: Expression, parseRight: () => Expression): Binary {

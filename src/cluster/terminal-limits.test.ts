@@ -1,0 +1,90 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { SECOND } from '../sim/env.ts';
+import { Cluster } from './cluster.ts';
+
+const MEBIBYTE = 1_048_576;
+
+/** The cluster and its terminal outlive each of these lines. */
+describe('hard input in a terminal', () => {
+  const cluster = new Cluster({ seed: 5, topology: { controlPlanes: 1, workers: 1 } });
+  const save = (path: string, text: string) =>
+    cluster.input({
+      kind: 'text',
+      process: 'laptop/terminal',
+      text: JSON.stringify({ session: 1, kind: 'file', path, text }),
+    });
+
+  beforeAll(async () => {
+    await cluster.boot();
+    await cluster.runFor(6 * SECOND);
+    await cluster.type(
+      'kubectl run box --image=busybox -- sleep 1d; kubectl wait --for=condition=Ready pod/box --timeout=90s',
+    );
+  });
+
+  it.each(['seq 1 1000000000', 'cat /dev/zero', 'yes', 'ssh cp-1 yes', 'kubectl exec box -- timeout 3 cat /dev/zero'])(
+    'shows a bounded amount of %s until Ctrl-C',
+    async (line) => {
+      const shown = await cluster.type(line, SECOND);
+      expect(shown.endsWith('^C')).toBe(true);
+      expect(shown.length).toBeGreaterThan(10_000);
+      expect(shown.length).toBeLessThan(1.6 * MEBIBYTE);
+      expect(await cluster.type('echo alive', SECOND)).toBe('alive\n');
+    },
+  );
+
+  it('shows all of a long output before the prompt', async () => {
+    expect(await cluster.type('seq 100000')).toBe(Array.from({ length: 100_000 }, (_, n) => `${n + 1}\n`).join(''));
+  });
+
+  it('ends a fork bomb', async () => {
+    expect(await cluster.type(':(){ :|:& };:; sleep 2')).toContain(
+      "bash: Kubarium's limit of 1000 processes is exceeded\n",
+    );
+    expect(await cluster.type('ps | wc -l')).toMatch(/^\d\n$/);
+  });
+
+  it('refuses a bomb of aliases in kubectl and in the API server', async () => {
+    const levels = Array.from({ length: 9 }, (_, n) => `  a${n + 1}: &a${n + 1} [${Array(9).fill(`*a${n}`).join()}]\n`);
+    save(
+      'bomb.yaml',
+      `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: bomb}\ndata:\n  a0: &a0 [x]\n${levels.join('')}`,
+    );
+    save('deep.json', `{"data":${'['.repeat(50_000)}${']'.repeat(50_000)}}`);
+    expect(await cluster.type('kubectl apply -f bomb.yaml')).toContain('yaml: document contains excessive aliasing');
+    await cluster.type('kubectl proxy & sleep 1');
+    const post = (file: string, type: string) =>
+      cluster.type(
+        `curl -s -H content-type:application/${type} --data-binary @${file} 127.0.0.1:8001/api/v1/namespaces/default/configmaps`,
+      );
+    expect(await post('bomb.yaml', 'yaml')).toContain('document contains excessive aliasing');
+    expect(await post('deep.json', 'json')).toContain('200 levels of nesting');
+  });
+
+  it('copies large and binary files from and to a pod', async () => {
+    await cluster.type(
+      "kubectl exec box -- sh -c 'dd if=/dev/zero of=f bs=1M count=5; head -c 999 /dev/urandom > r; md5sum r > sum'",
+    );
+    await cluster.type('kubectl cp box:f f; kubectl cp box:r r; kubectl cp r box:r');
+    expect(await cluster.type('wc -c f r; kubectl exec box -- md5sum -c sum')).toBe('5242880 f\n999 r\nr: OK\n');
+  });
+
+  it('finds sudo anywhere in a line on a machine', async () => {
+    const line = 'echo $(sudo hostname); for i in 1 2; do sudo -E A=$i printenv A; done; echo "a; sudo b"';
+    expect(await cluster.type(`ssh cp-1 '${line}'`)).toBe('cp-1\n1\n2\na; sudo b\n');
+  });
+
+  it.each<[image: string, command: string, limit: string]>([
+    ['python', `python -c 'print("a" * 10000000000)'`, 'one text'],
+    ['python', `python -c 'a = []; a.append(a); print(a)'`, 'levels'],
+    ['php', `php -r 'function f() { f(); } f();'`, 'levels'],
+    ['php', `php -r '$s = "a"; while (true) $s .= $s;'`, 'one text'],
+  ])('names the limit in %s: %s', async (image, command, limit) => {
+    await cluster.type(
+      `kubectl run ${image} --image=${image} --command -- sleep 1d; kubectl wait --for=condition=Ready pod/${image} --timeout=100s`,
+    );
+    expect(await cluster.type(`kubectl exec ${image} -- ${command}`)).toMatch(
+      new RegExp(`Kubarium's limit of .*${limit}`),
+    );
+  });
+});

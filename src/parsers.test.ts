@@ -1,0 +1,195 @@
+import { loadRegexps } from './lib/late-regexp.ts';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { compile } from './api/cel/check.ts';
+import { evaluate as evaluateCel } from './api/cel/evaluate.ts';
+import { CelError } from './api/cel/values.ts';
+import { nextTime, parseSchedule, ScheduleError } from './api/cron-schedule.ts';
+import { FieldSelectorError, parseFieldSelector } from './api/field-selector.ts';
+import { applyJsonPatch } from './api/patch/json-patch.ts';
+import { parseQuantity, QuantityError } from './api/quantity.ts';
+import { parseSelector, SelectorError } from './api/selector.ts';
+import { ApiError } from './api/status.ts';
+import { parseTemplate, renderTemplate, TemplateError } from './cli/kubectl/go-template.ts';
+import { JsonPathError, parseJsonPath, renderJsonPath } from './cli/kubectl/jsonpath.ts';
+import { GoJsonError, parseGoJson } from './cli/text/go-json-parse.ts';
+import { parseYaml as parseYamlBody } from './control-plane/kube-apiserver/yaml.ts';
+import { DurationError, parseDuration } from './lib/duration.ts';
+import { Glob } from './lib/glob.ts';
+import { LimitError } from './lib/limits.ts';
+import { readYaml } from './lib/read-yaml.ts';
+import { regexpOf } from './lib/regexp.ts';
+import { UTC } from './lib/time-zone.ts';
+import { parseYaml, YamlError } from './lib/yaml-parse.ts';
+import { evaluate as evaluatePromql } from './node/runtime/images/prometheus/promql/evaluate.ts';
+import { ParseError, parsePromql } from './node/runtime/images/prometheus/promql/parse.ts';
+import { QueryError } from './node/runtime/images/prometheus/promql/values.ts';
+import { AwkError } from './unix/commands/awk/lexer.ts';
+import { parseAwk } from './unix/commands/awk/parser.ts';
+import { evaluate as evaluateJq } from './unix/commands/jq/evaluate.ts';
+import { parse as parseJq, SyntaxProblem } from './unix/commands/jq/parser.ts';
+import { JqError } from './unix/commands/jq/values.ts';
+import { parse as parseSed, ScriptError } from './unix/commands/sed-script.ts';
+import { formatPrintf } from './unix/commands/text.ts';
+import { ArithmeticError, evaluate as evaluateArithmetic } from './unix/shell/arithmetic.ts';
+import { SyntaxError as ShellSyntaxError } from './unix/shell/ast.ts';
+import { parseScript } from './unix/shell/parser.ts';
+import { YAMLParseError } from 'yaml';
+
+await loadRegexps();
+const DATA = { a: [1, { b: 'x' }, [2, 3]], b: 'text' };
+const YAML = '-·- ·: ·a·b: ·\n·  ·[·]·{·}·,·&x ·*x·<<: ·"·\'·|·? ·!!str ·#·---\n·1·~';
+
+const runJsonPath = (text: string): string => renderJsonPath(parseJsonPath(text), DATA, { allowMissingKeys: true });
+const runTemplate = (text: string): string => renderTemplate(parseTemplate(text), DATA);
+const runPromql = (text: string): unknown => evaluatePromql(parsePromql(text), { select: () => [] }, 0);
+
+function runCel(text: string): unknown {
+  const compiled = compile(text, new Map());
+  return 'problem' in compiled ? compiled.problem : evaluateCel(compiled, new Map());
+}
+
+type Language = readonly [
+  name: string,
+  run: (text: string) => unknown,
+  errors: readonly (abstract new (...args: never[]) => Error)[],
+  tokens: string,
+];
+
+/** `·` separates the tokens. */
+const LANGUAGES: readonly Language[] = [
+  [
+    'shell',
+    parseScript,
+    [ShellSyntaxError],
+    'a· ·;·\n·|·&&·(·)·{ ·}·$(·${a:-·$((·`·"·\'·\\·<<E·>·if ·then ·fi·for ·do ·done·case ·in ·[[ ·]]·! ·f() ·a=·&',
+  ],
+  [
+    'arithmetic',
+    (text) => evaluateArithmetic(text, { get: () => '1', set: () => {} }),
+    [ArithmeticError],
+    '1·09·0x·a·(·)·+·-·*·/·%·<<·=·?·:·,·!·~·++· ',
+  ],
+  ['printf', (text) => formatPrintf(text, ['1', 'a']), [], '%·s·d·f·z·.·0·9·999·-·\\·x'],
+  ['sed', (text) => parseSed(text, true), [ScriptError], 's·y·/·a·[·]·\\·(·)·{·}·;·1·,·$·!·b·:·\n·g·*'],
+  [
+    'awk',
+    parseAwk,
+    [AwkError],
+    'BEGIN·{·}·(·)·[·]·a·1·"·/·$·+·-·!·^·=·?·:·;·,·~·print ·if ·else ·while ·for ·do ·in ·function ·f(·getline ·\n',
+  ],
+  [
+    'jq',
+    (text) => [...evaluateJq(parseJq(text), DATA, {})],
+    [SyntaxProblem, JqError],
+    '.·.a·..·[·]·{·}·(·)·|·,·:·"·"\\(·"a"·1·-·*·+·//·?·=·|=·if ·then ·end· as $x|·$x·try ·implode·tojson·todate·@uri·test(·path(',
+  ],
+  [
+    'regular expression',
+    (text) => regexpOf(text)?.replace('aab ab', () => ''),
+    [],
+    'a·b·.·(·)·(?:·(?=·(?<!·(?i)·[·]·^·$·|·*·+·?·{2}·{·\\·\\1·\\b·\\p·-',
+  ],
+  ['glob', (text) => new Glob(text, 'paths').test('aab/ab'), [], 'a·b·*·**/·?·[·]·!·-·\\·/'],
+  ['YAML of kubectl', parseYaml, [YamlError], YAML],
+  ['YAML of the API server', parseYamlBody, [], YAML],
+  ['YAML of components', readYaml, [YAMLParseError], YAML],
+  ['JSON', parseGoJson, [GoJsonError], '[·]·{·}·"a"·"·:·,·1·-·e·\\·u·null· '],
+  [
+    'JSONPath',
+    runJsonPath,
+    [JsonPathError],
+    '{·}·{.a·.·..·a·[·]·*·[*]·[?(·)]·@·==·1·:·,·\'·"·{range .a[*]}·{end}·\\· ',
+  ],
+  [
+    'Go template',
+    runTemplate,
+    [TemplateError],
+    '{{·}}·{{- ·.·.a·$· ·(·)·|·"·"%9d"·`·printf ·index ·len ·{{if .}}·{{range .a}}·{{else}}·{{end}}·$x:=·1·\\',
+  ],
+  [
+    'CEL',
+    runCel,
+    [CelError],
+    '(·)·[·]·{·}·1·1.5·"a"·"·\\U·true·x·.·,·:·?·!·-·+·/·==·&&· in ·.all(x,·.matches(·size(·quantity(·dyn(',
+  ],
+  [
+    'PromQL',
+    runPromql,
+    [ParseError, QueryError],
+    'up·1·(·)·{·}·[·]·5m·:·a=~·"a"·"·,·+·-·^· and ·sum·by·rate(·vector(·topk(· offset · ',
+  ],
+  [
+    'cron',
+    (text) => nextTime(parseSchedule(text), 0, UTC),
+    [ScheduleError],
+    '*·* ·* * * * ·1·31 2 ·0· ·/·-·,·mon·@every ·@daily·TZ=·1h·99999999999999999999',
+  ],
+  ['label selector', parseSelector, [SelectorError], 'a·=·!=·!· in · notin ·(·)·,·>·1·/· '],
+  ['field selector', parseFieldSelector, [FieldSelectorError], 'a·=·==·!=·,·\\·.'],
+  ['quantity', parseQuantity, [QuantityError], '1·999999999·.·-·+·e·E·Ki·m·0'],
+  ['duration', parseDuration, [DurationError], '1·999999999·.·-·h·ms·ns·0· '],
+];
+
+describe.each(LANGUAGES)('the parser for %s', (_name, run, errors, tokens) => {
+  const token = fc.constantFrom(...tokens.split('·'));
+  const short = (maxLength: number) => fc.array(token, { maxLength }).map((parts) => parts.join(''));
+  const check = (text: string): void => {
+    try {
+      run(text);
+    } catch (error) {
+      if (![LimitError, ...errors].some((type) => error instanceof type)) throw error;
+    }
+  };
+
+  it('ends, and throws only its own errors', () => {
+    fc.assert(fc.property(fc.oneof(short(4), short(12), fc.string({ unit: 'binary' })), check), {
+      seed: 1,
+      numRuns: 600,
+    });
+  });
+
+  it('does so for deep nesting and long chains', () => {
+    const long = fc
+      .tuple(short(2), token, short(1), token)
+      .map(([start, open, inner, close]) => start + open.repeat(4_000) + inner + close.repeat(4_000));
+    fc.assert(fc.property(long, check), { seed: 1, numRuns: 20, endOnFailure: true });
+  });
+});
+
+describe('short input with a huge result', () => {
+  const bomb = [
+    'a0: &a0 [x]',
+    ...Array.from({ length: 9 }, (_, n) => `a${n + 1}: &a${n + 1} [${Array(9).fill(`*a${n}`).join()}]`),
+  ].join('\n');
+
+  it('is refused by every reader of YAML', () => {
+    const problem = 'yaml: document contains excessive aliasing';
+    expect(() => parseYaml(bomb)).toThrow(new YamlError(problem));
+    expect(() => readYaml(bomb)).toThrow(problem);
+    expect(parseYamlBody(bomb).problem).toBe(problem);
+    expect(parseYamlBody('a: &a [*a]').problem).toBe("yaml: anchor 'a' value contains itself");
+  });
+
+  it('may use an anchor many times', () => {
+    const text = `a: &a {b: 1}\nc: [${Array(200).fill('*a').join()}]`;
+    const value = { a: { b: 1 }, c: Array(200).fill({ b: 1 }) };
+    expect([parseYaml(text), readYaml(text), parseYamlBody(text).value]).toEqual([value, value, value]);
+  });
+
+  it.each<[name: string, run: () => unknown]>([
+    ['Go template', () => runTemplate(`${'{{range $.a}}'.repeat(30)}x${'{{end}}'.repeat(30)}`)],
+    ['printf of a Go template', () => runTemplate('{{printf "%999999999d" 1}}')],
+    ['JSONPath', () => runJsonPath(`${'{range $}{.b}'.repeat(40)}`)],
+    ['CEL', () => runCel(`${'[1,2,3,4].all(x,'.repeat(20)}true${')'.repeat(20)}`)],
+    ['texts of CEL', () => runCel(`cel.bind(x,"a",${'cel.bind(x,x+x,'.repeat(40)}x==""${')'.repeat(41)}`)],
+    ['PromQL', () => runPromql('max_over_time(max_over_time(vector(1)[10h:1s])[10h:1s])')],
+  ])('ends at a limit: %s', (_name, run) => {
+    expect(run).toThrow("Kubarium's limit of");
+  });
+
+  it('is refused as a JSON patch', () => {
+    const copies = Array.from({ length: 40 }, (_, n) => ({ op: 'copy', from: '', path: `/k${n}` }));
+    expect(() => applyJsonPatch({ a: 'text' }, copies)).toThrow(ApiError);
+  });
+});
