@@ -1,6 +1,6 @@
 // The map and the inspector beside it, on one page that stays open from test to test.
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { boxOf, openCluster, run, SMALL, type ClusterPage } from './cluster-page.ts';
+import { boxOf, openCluster, run, RUNNING_PODS, SMALL, type ClusterPage } from './cluster-page.ts';
 
 test.describe.configure({ mode: 'serial' });
 
@@ -97,6 +97,73 @@ test('a selected workload frames its pods, and the dashboard finds it', async ()
   await page.getByRole('tab', { name: 'etcd log' }).click();
 });
 
+test('the click that opens the inspector moves nothing under the pointer, and fingers have 24 px', async () => {
+  await run(cluster, 'kubectl create deployment shop --image=nginx --replicas=8');
+  await expect(page.locator(RUNNING_PODS)).toHaveCount(8);
+  // `last`: the last pod that the inspector does not cover.
+  for (const { last, ...size } of [
+    { width: 1024, height: 768, last: 0 },
+    { width: 1280, height: 720, last: 3 },
+  ])
+    for (const part of [page.locator(RUNNING_PODS).nth(last), cluster.target('component:worker-2/kubelet')]) {
+      await page.setViewportSize(size);
+      await page.getByRole('button', { name: 'Close the inspector' }).click();
+      await part.hover();
+      const before = await boxOf(part);
+      expect(Math.min(before.width, before.height)).toBeGreaterThanOrEqual(24);
+      await part.click();
+      await expect(inspector()).toBeVisible();
+      await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+      // A selected pod has a frame.
+      const after = await boxOf(part);
+      expect(after.x + after.width / 2).toBeCloseTo(before.x + before.width / 2, 0);
+      expect(after.y + after.height / 2).toBeCloseTo(before.y + before.height / 2, 0);
+      await inspector().hover();
+      await expect(cluster.target('machine:registry')).toBeInViewport({ ratio: 0.99 });
+    }
+  for (const part of await map().locator('[data-target^="component:"], [data-shape]').all()) {
+    const { width, height } = await boxOf(part);
+    expect(Math.min(width, height), (await part.getAttribute('data-target')) ?? '').toBeGreaterThanOrEqual(24);
+  }
+});
+
+test('a rollout shows two colours and its trouble in words, and the next selection keeps nothing of it', async () => {
+  await map()
+    .getByRole('button', { name: /^shop, / })
+    .first()
+    .click();
+  await expect(title()).toHaveText('shop');
+  await run(
+    cluster,
+    'kubectl scale deployment/shop --replicas=2 && kubectl set image deployment/shop nginx=nginx:nope',
+  );
+  await expect(map().locator('[data-shape="pull"] text').last()).toHaveText('pull failed');
+  await expect(inspector()).toContainText('old pods');
+  await cluster.target('component:cp-1/etcd').click();
+  await expect(title()).toHaveText('etcd on cp-1');
+  await expect(inspector().locator('[title^="shop-"]')).toHaveCount(0);
+  await run(cluster, 'kubectl set image deployment/shop nginx=nginx:1.27 && kubectl rollout pause deployment/shop');
+  const fills = () =>
+    page.locator(`${RUNNING_PODS} > path`).evaluateAll((all) => all.map((one) => getComputedStyle(one).fill));
+  await expect.poll(async () => new Set(await fills()).size).toBe(2);
+  await run(cluster, 'kubectl delete deployment shop');
+  await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
+});
+
+test('a switch shows all traffic, and no packet covers text', async () => {
+  await page.getByLabel('All traffic').check();
+  await page.locator('.xterm:visible').click();
+  await page.keyboard.type('kubectl get --raw /version\n');
+  let painted = 0;
+  while (painted < 60) {
+    const { anywhere, covered } = await map().evaluate(paintedText);
+    expect(covered).toEqual([]);
+    if (anywhere) painted++;
+  }
+  await page.getByLabel('All traffic').uncheck();
+  await expect.poll(async () => (await map().evaluate(paintedText)).anywhere).toBe(false);
+});
+
 test('the keyboard reaches and selects every part, and each has a name', async () => {
   const targets = await map()
     .locator('[data-target]:not([data-shape])')
@@ -171,13 +238,13 @@ test('Reality shows what runs, although the API has forgotten it; Belief shows t
   await expect(cluster.terminal).toContainText('No resources found');
   await expect(pod('web')).toHaveAttribute('data-shape', 'running');
   await expect(map()).toContainText('starting');
-  await run(cluster, 'ssh worker-2 crictl ps');
+  await run(cluster, 'ssh worker-2 crictl ps | grep default');
   await expect(cluster.terminal).toContainText(/Running\s+web/);
 
   await page.keyboard.press('Escape');
   await page.keyboard.press('b');
   await expect(pod('web')).toHaveCount(0);
-  await expect(map()).toContainText('Terminating');
+  await expect(map().locator('[data-legend]')).toContainText('Pending');
   await page.getByRole('tab', { name: 'Reality' }).click();
   await page.evaluate(() => window.kubarium.session()?.input({ kind: 'fault', command: 'heal all' }));
   await expect(pod('web')).toHaveCount(0);
@@ -199,6 +266,24 @@ function recordDots(): void {
     if (window.dots.length > 5_000) window.dots.splice(0, 2_500);
     draw.call(this, x, y, ...rest);
   };
+}
+
+/** Whether the canvas has a packet, and the texts of the map below one. */
+function paintedText(main: Element): { anywhere: boolean; covered: string[] } {
+  const canvas = main.querySelector('canvas');
+  const context = canvas?.getContext('2d');
+  if (!canvas || !context) throw new Error('the map has no canvas');
+  const origin = canvas.getBoundingClientRect();
+  const isPainted = ({ x, y, width, height }: DOMRect): boolean =>
+    width >= 1 && context.getImageData(x - origin.x, y - origin.y, width, height).data.some((value) => value > 0);
+  const covered: string[] = [];
+  const texts = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  while (texts.nextNode()) {
+    range.selectNode(texts.currentNode);
+    if (isPainted(range.getBoundingClientRect())) covered.push(texts.currentNode.textContent ?? '');
+  }
+  return { anywhere: isPainted(origin), covered };
 }
 
 /** A point on a line of the map. */

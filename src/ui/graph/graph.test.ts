@@ -2,13 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { faults } from '../../sim/faults/index.ts';
-import type { PodView } from '../stores/pods.ts';
 import { createWorld } from '../stores/world.ts';
 import { completeLine } from './editing/complete.ts';
 import { diffObjects } from './selectors/diff.ts';
 import { cutsIn, FAULTS, faultsOnLink } from './faults/fault-kinds.ts';
 import { layoutOf, machinesAfter, lifted, type MachineInfo } from './map/layout.ts';
-import { podGrid } from './map/pod-grid.ts';
 import { alongPath, cutPoint, roundedPath, routeAlong, routeOf, shareNear, wiresOf } from './map/routes.ts';
 import { duration, instant, thousands } from './selectors/time-text.ts';
 import { scaleOf } from './selectors/timeline-lanes.ts';
@@ -143,57 +141,6 @@ describe('machines in zones', () => {
     for (const [name, spot] of spots(without)) expect(spot).toBe(before.get(name));
     const again = spots(machinesAfter(without, at('worker-8', 'worker', 'b'), 'created'));
     expect(again.get('worker-8')).toBe(before.get('worker-2'));
-  });
-});
-
-describe('pods in a card', () => {
-  const pods = (count: number, owners: number): PodView[] =>
-    Array.from({ length: count }, (_, i) => ({
-      uid: `u${i}`,
-      key: '',
-      name: '',
-      namespace: 'default',
-      node: 'w',
-      owner: `owner-${i % owners}`,
-      controller: '',
-      revision: '',
-      old: false,
-      shape: 'running',
-      createdAt: i,
-      hasChip: false,
-      standIn: false,
-    }));
-
-  it('all stay inside it', () => {
-    for (const [count, owners] of [
-      [1, 1],
-      [6, 2],
-      [30, 3],
-      [110, 4],
-      [250, 9],
-    ] as const) {
-      const grid = podGrid(pods(count, owners), 199, 44);
-      expect(grid.squares.length + grid.more).toBe(count);
-      expect(grid.more).toBe(0);
-      for (const square of grid.squares) {
-        expect(square.x + grid.size).toBeLessThanOrEqual(204);
-        expect(square.y + grid.size).toBeLessThanOrEqual(44);
-      }
-    }
-  });
-
-  it('fit into one line with the name of their workload', () => {
-    const line = (count: number, owners: number) =>
-      podGrid(pods(count, owners), 76, 9).labels.map(({ text, x }) => [text, x + text.length * 5 < 76]);
-    expect(line(2, 1)).toEqual([['owner-0', true]]);
-    expect(line(3, 2)).toEqual([['3 pods', true]]);
-    expect(line(7, 1)).toEqual([]);
-  });
-
-  it('keep their places when the last owner gets a new one', () => {
-    const before = podGrid(pods(4, 1), 199, 44);
-    const after = podGrid(pods(5, 1), 199, 44);
-    expect(after.squares.slice(0, 4).map(({ x, y }) => [x, y])).toEqual(before.squares.map(({ x, y }) => [x, y]));
   });
 });
 

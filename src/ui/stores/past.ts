@@ -18,7 +18,7 @@ export function pictureAt(live: Model, at: Micros, speed: number): Picture {
   const flights = createFlights();
   for (const event of recordsBetween(live, at - LEAD_IN, at)) {
     flights.clock = { shown: (event.at - at) / 1_000 / speed, virtual: event.at, speed };
-    foldFlights(flights, world, event);
+    foldFlights(flights, world, event, live.history);
   }
   return withRecordOf({ world, flights }, live, at);
 }
@@ -34,8 +34,8 @@ function forgetTimers({ members }: World): void {
 }
 
 /** Folds one more record into the picture of an earlier moment. */
-export function foldPicture({ world, flights }: Picture, event: TraceEvent): Slice | undefined {
-  foldFlights(flights, world, event);
+export function foldPicture({ world, flights, history }: Picture, event: TraceEvent): Slice | undefined {
+  foldFlights(flights, world, event, history);
   return foldWorld(world, event);
 }
 

@@ -61,6 +61,8 @@ export interface ViewState {
   readonly edited: boolean;
   readonly believer?: { readonly host: string; readonly program: string } | undefined;
   readonly belief: boolean;
+  /** The map also shows heartbeats, lease renewals and health checks. */
+  readonly allTraffic?: boolean;
   readonly drag?: Drag | undefined;
   readonly pull?: Pull | undefined;
   /** The next click or Enter on the map applies this fault. */

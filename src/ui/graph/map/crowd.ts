@@ -64,7 +64,7 @@ export function capacityFor(most: number): number {
 }
 
 /** Half of the gaps around a card, where its links end. */
-const MARGIN = { left: 16, right: 14, y: 7 };
+const MARGIN = { left: 13, right: 11, y: 5 };
 
 /** The worker at a point of the map, with its part of the gaps between the machines. */
 export function workerAt({ crowd }: Layout, { x, y }: Point): Place | undefined {
@@ -88,7 +88,7 @@ const STEPS: Readonly<Record<string, Point>> = {
 export function workerBeside(layout: Layout, from: Place, key: string): Place | undefined {
   const step = STEPS[key];
   if (step === undefined) return undefined;
-  const x = from.x + from.width / 2 + step.x * (from.width + 30);
-  const y = from.y + from.height / 2 + step.y * (from.height + 14);
+  const x = from.x + from.width / 2 + step.x * (from.width + 24);
+  const y = from.y + from.height / 2 + step.y * (from.height + 10);
   return workerAt(layout, { x, y });
 }

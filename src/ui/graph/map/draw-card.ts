@@ -1,12 +1,13 @@
 import { drawnIcon, type IconName } from '../../app/icons.tsx';
+import { cardPods, RIGHT } from './card-pods.ts';
 import { drawPod, type Colours, type Context } from './draw-pod.ts';
-import type { Place } from './layout.ts';
+import { CARD, type Place } from './layout.ts';
 import type { ChipView, MachineView } from './map-view.ts';
-import { podGrid, type PodGrid } from './pod-grid.ts';
+import type { PodGrid } from './pod-grid.ts';
+import { API_MARKS, REAL_MARKS } from './pod-marks.ts';
 
 /** The parts of a worker's card and their places: those of `MachineCard`, which takes over under the pointer. */
-const POD_AREA = { x: 10, y: 48, width: 199, height: 44 };
-const CHIPS = { x: 10, y: 25, height: 17, gap: 4, padding: 7 };
+const CHIPS = { x: 9, y: 21.5, height: 21, gap: 3, padding: 7 };
 
 /** How a card differs from others because of what the user does or sees. */
 export interface Look {
@@ -32,9 +33,9 @@ export function drawCard(context: Context, colours: Colours, place: Place, view:
   context.font = `400 11px ${colours.font}`;
   let { x } = CHIPS;
   for (const chip of view.chips) x += drawChip(context, colours, chip, x, off) + CHIPS.gap;
-  context.translate(POD_AREA.x, POD_AREA.y);
+  context.translate(1, 1);
   drawPods(context, colours, view, look);
-  context.translate(-POD_AREA.x, -POD_AREA.y);
+  context.translate(-1, -1);
   if (look.tag !== undefined) drawTag(context, colours, look.tag);
   context.restore();
 }
@@ -59,15 +60,15 @@ const ICON = 13;
 function drawHead(context: Context, colours: Colours, { width }: Place, view: MachineView): void {
   const off = view.state === 'off';
   const waiting = view.state === 'waiting';
-  let x = 10;
+  let x = 9;
   if (view.state === 'off' || view.state === 'paused') {
     drawIcon(context, view.state === 'off' ? 'power' : 'pause', x, off ? '#ff9a66' : colours.faultMark);
     x += ICON + 4;
   }
-  context.font = `500 13px ${colours.font}`;
+  context.font = `500 14px ${colours.font}`;
   context.fillStyle = off ? colours.offInk : waiting ? colours.ink3 : colours.ink;
-  const name = fitted(context, view.machine.name, width - 70 - x);
-  context.fillText(name, x, 18.4);
+  const name = fitted(context, view.machine.name, width - 90 - x);
+  context.fillText(name, x, 16.6);
   x += context.measureText(name).width + 4;
   for (const { icon } of view.faults.slice(0, 3)) {
     drawIcon(context, icon, x, colours.faultMark);
@@ -76,7 +77,7 @@ function drawHead(context: Context, colours: Colours, { width }: Place, view: Ma
   context.font = `400 11px ${colours.font}`;
   context.fillStyle = off ? colours.offInk2 : colours.ink3;
   context.textAlign = 'right';
-  context.fillText(view.headline, width - 10, 17.7);
+  context.fillText(view.headline, width - RIGHT - 1, 15.7);
   context.textAlign = 'left';
 }
 
@@ -88,7 +89,7 @@ export function fitted(context: Context, text: string, width: number): string {
 
 function drawIcon(context: Context, name: IconName, x: number, colour: string): void {
   context.save();
-  context.translate(x, 7.5);
+  context.translate(x, 5.5);
   context.scale(ICON / 16, ICON / 16);
   context.strokeStyle = colour;
   context.lineWidth = 1.8;
@@ -127,16 +128,16 @@ function drawChip(context: Context, colours: Colours, chip: ChipView, x: number,
       : chip.state === 'exited'
         ? colours.fault
         : colours.ink3;
-  context.fillText(chip.label, x + CHIPS.padding, CHIPS.y + 12.2);
+  context.fillText(chip.label, x + CHIPS.padding, CHIPS.y + 13.8);
   return width;
 }
 
 const grids = new WeakMap<MachineView['pods'], PodGrid>();
 
-function gridOf({ pods }: MachineView): PodGrid {
+function gridOf({ pods }: MachineView, { belief }: Look): PodGrid {
   let grid = grids.get(pods);
   if (grid === undefined) {
-    grid = podGrid(pods, POD_AREA.width, POD_AREA.height);
+    grid = cardPods(pods, 'worker', CARD.worker, belief === 'none' ? REAL_MARKS : API_MARKS);
     grids.set(pods, grid);
   }
   return grid;
@@ -144,35 +145,36 @@ function gridOf({ pods }: MachineView): PodGrid {
 
 function drawPods(context: Context, colours: Colours, view: MachineView, look: Look): void {
   const off = view.state === 'off';
-  const { squares, labels, size, more } = gridOf(view);
-  for (const { pod, x, y } of squares) {
-    drawPod(context, colours, pod.shape, { x, y, size, off });
+  const { squares, labels, more } = gridOf(view, look);
+  for (const square of squares) {
+    const { pod, x, y, width, height } = square;
+    drawPod(context, colours, square, off);
     if (look.pod === pod.uid) {
       context.strokeStyle = colours.accent;
       context.lineWidth = 2;
       context.beginPath();
-      context.roundRect(x - 3, y - 3, size + 6, size + 6, 4);
+      context.roundRect(x - 2.5, y - 2.5, width + 5, height + 5, 5);
       context.stroke();
     } else if (look.chosen.has(pod.uid)) {
       context.strokeStyle = colours.accent;
       context.lineWidth = 1;
-      context.strokeRect(x - 1.5, y - 1.5, size + 3, size + 3);
+      context.strokeRect(x - 1.5, y - 1.5, width + 3, height + 3);
     }
     if (look.stale?.has(pod.uid) === true) {
       context.strokeStyle = colours.faultMark;
       context.lineWidth = 1.8;
-      context.stroke(new Path2D(`M${x - 3} ${y + 3}v-6h6M${x + size + 3} ${y + size - 3}v6h-6`));
+      context.stroke(new Path2D(`M${x - 3} ${y + 3}v-6h6M${x + width + 3} ${y + height - 3}v6h-6`));
     }
   }
   context.fillStyle = off ? colours.offInk2 : colours.ink2;
   for (const { text, x, y } of labels) context.fillText(text, x, y);
-  if (more > 0) context.fillText(`+${more}`, POD_AREA.width - 20, POD_AREA.height + 2);
+  if (more > 0) context.fillText(`+${more}`, CARD.worker.width - 36, CARD.worker.height - 4);
 }
 
 /** The changes that the believer has not heard of yet. */
 function drawTag(context: Context, colours: Colours, [seen, truth]: readonly [string, string]): void {
   context.beginPath();
-  context.roundRect(9.5, 23.5, 200, 29, 4);
+  context.roundRect(9.5, 19.5, 200, 25, 4);
   context.fillStyle = colours.faultWash;
   context.fill();
   context.strokeStyle = colours.faultMark;
@@ -180,7 +182,7 @@ function drawTag(context: Context, colours: Colours, [seen, truth]: readonly [st
   context.stroke();
   context.fillStyle = colours.ink;
   context.font = `500 11px ${colours.font}`;
-  context.fillText(fitted(context, seen, 184), 18, 35);
+  context.fillText(fitted(context, seen, 184), 18, 30);
   context.font = `400 11px ${colours.font}`;
-  context.fillText(fitted(context, truth, 184), 18, 47);
+  context.fillText(fitted(context, truth, 184), 18, 41.5);
 }

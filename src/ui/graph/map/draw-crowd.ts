@@ -128,7 +128,7 @@ function drawSmallFrame(context: Context, colours: Colours, box: Box, view: Mach
     : look.aimed || isBroken(view) || look.tag !== undefined
       ? colours.faultMark
       : off
-        ? colours.off
+        ? colours.offLine
         : view.state === 'waiting'
           ? colours.line
           : colours.lineStrong;
@@ -168,7 +168,7 @@ function drawSmallPods(context: Context, colours: Colours, box: Box, view: Machi
       context.fillStyle = mark;
       context.fillRect(x - 1, y - 1, size + 2, size + 2);
     }
-    drawSmallPod(context, colours, pod.shape, { x, y, size, off });
+    drawSmallPod(context, colours, pod, { x, y, size, off });
   });
 }
 

@@ -1,4 +1,8 @@
-import type { PodShape } from '../../stores/pods.ts';
+import { colourOf, COLOURS } from '../../stores/colours.ts';
+import type { PodShape, PodView } from '../../stores/pods.ts';
+import type { World } from '../../stores/world.ts';
+import type { PodSquare } from './pod-grid.ts';
+import { partsOf, type Paint } from './pod-parts.ts';
 
 export type Context = CanvasRenderingContext2D;
 
@@ -20,15 +24,19 @@ export interface Colours {
   readonly offLine: string;
   readonly offInk: string;
   readonly offInk2: string;
-  readonly running: string;
+  /** The colour of a pod's revision. */
+  readonly app: (pod: PodView) => string;
+  readonly onApp: string;
   readonly unknown: string;
   readonly crash: string;
   readonly font: string;
+  readonly mono: string;
 }
 
-export function readColours(element: Element): Colours {
+export function readColours(element: Element, world: () => World): Colours {
   const style = getComputedStyle(element);
   const token = (name: string): string => style.getPropertyValue(`--${name}`).trim();
+  const apps = Array.from({ length: COLOURS + 1 }, (_, i) => token(`app-${i}`));
   return {
     raised: token('raised'),
     sunken: token('sunken'),
@@ -46,10 +54,12 @@ export function readColours(element: Element): Colours {
     offLine: token('off-line'),
     offInk: token('off-ink'),
     offInk2: token('off-ink-2'),
-    running: token('phase-running'),
+    app: ({ revision }) => apps[colourOf(world(), revision)] ?? '',
+    onApp: token('on-app'),
     unknown: token('phase-unknown'),
     crash: token('phase-crash'),
     font: token('font-ui'),
+    mono: token('font-mono'),
   };
 }
 
@@ -62,69 +72,44 @@ export interface PodSpot {
 }
 
 /** The mark of a pod, as `PodMark` draws it with elements. */
-export function drawPod(context: Context, colours: Colours, shape: PodShape, { x, y, size, off }: PodSpot): void {
-  const { running, unknown, crash } = colours;
-  const radius = size > 9 ? 2 : 1;
-  const inset = Math.min(1, size / 10);
-  const faint = off ? colours.offInk2 : unknown;
-  switch (shape) {
-    case 'running':
-      context.fillStyle = running;
-      return round(context, x, y, size, radius).fill();
-    case 'crash': {
-      const notch = size * 0.36;
-      context.fillStyle = crash;
-      context.beginPath();
-      context.moveTo(x, y);
-      context.lineTo(x + size - notch, y);
-      context.lineTo(x + size, y + notch);
-      context.lineTo(x + size, y + size);
-      context.lineTo(x, y + size);
-      return context.fill();
-    }
-    case 'unready':
-    case 'pull':
-    case 'pending':
-      context.strokeStyle = running;
-      context.lineWidth = Math.min(2, size / 4);
-      return round(context, x + inset, y + inset, size - inset * 2, radius).stroke();
-    case 'unknown':
-      context.strokeStyle = faint;
-      context.lineWidth = Math.min(1.5, size / 5);
-      context.setLineDash([size * 0.21, size * 0.16]);
-      round(context, x + inset, y + inset, size - inset * 2, radius).stroke();
-      return context.setLineDash([]);
-    case 'terminating':
-      return drawStripes(context, off ? faint : running, x, y, size);
-    case 'done':
-      context.strokeStyle = faint;
-      context.lineWidth = Math.min(1, size / 5);
-      return round(context, x + inset, y + inset, size - inset * 2, radius).stroke();
-  }
-}
-
-function round(context: Context, x: number, y: number, size: number, radius: number): Context {
-  context.beginPath();
-  context.roundRect(x, y, size, size, radius);
-  return context;
-}
-
-function drawStripes(context: Context, colour: string, x: number, y: number, size: number): void {
+export function drawPod(context: Context, colours: Colours, square: Omit<PodSquare, 'margin'>, off: boolean): void {
+  const { pod, x, y, width, height, lines } = square;
+  const paints: Readonly<Record<Paint, string>> = {
+    app: off ? colours.offInk2 : colours.app(pod),
+    fault: width > height ? colours.fault : colours.crash,
+    faint: off ? colours.offInk2 : colours.unknown,
+  };
   context.save();
-  round(context, x + 0.5, y + 0.5, size - 1, 1);
-  context.strokeStyle = colour;
-  context.lineWidth = Math.min(1, size / 6);
-  context.stroke();
-  context.clip();
-  context.lineWidth = size / 7;
-  context.beginPath();
-  for (let shift = size * 0.2; shift < size * 2; shift += size * 0.4) {
-    context.moveTo(x + shift, y);
-    context.lineTo(x + shift - size, y + size);
+  context.translate(x, y);
+  for (const { d, fill, stroke, width: line = 1, dash = [], opacity = 1 } of partsOf(pod.shape, width, height)) {
+    const path = new Path2D(d);
+    context.globalAlpha = opacity;
+    if (fill !== undefined) {
+      context.fillStyle = paints[fill];
+      context.fill(path);
+    }
+    if (stroke === undefined) continue;
+    context.strokeStyle = paints[stroke];
+    context.lineWidth = line;
+    context.setLineDash(dash);
+    context.stroke(path);
   }
-  context.stroke();
+  context.globalAlpha = 1;
+  context.textAlign = 'center';
+  context.fillStyle = isSolid(pod.shape) ? colours.onApp : off ? colours.offInk2 : colours.ink;
+  for (const line of lines) {
+    context.font = `500 ${line.size}px ${line.mono ? colours.mono : colours.font}`;
+    context.fillText(line.text, line.x, line.y);
+  }
   context.restore();
 }
+
+function isSolid(shape: PodShape): boolean {
+  return shape === 'running' || shape === 'crash';
+}
+
+/** From this many pixels on, a square has room for its shape. */
+const SMALLEST_SHAPE = 7;
 
 /** How much of a square of a few pixels is visible in each state, where no shape fits in. */
 const STRENGTH: Readonly<Record<PodShape, number>> = {
@@ -139,10 +124,13 @@ const STRENGTH: Readonly<Record<PodShape, number>> = {
 };
 
 /** The same mark with a few pixels of the screen: full, hollow or faint. */
-export function drawSmallPod(context: Context, colours: Colours, shape: PodShape, { x, y, size, off }: PodSpot): void {
-  const colour = shape === 'crash' ? colours.crash : off ? colours.offInk2 : colours.running;
+export function drawSmallPod(context: Context, colours: Colours, pod: PodView, { x, y, size, off }: PodSpot): void {
+  const { shape } = pod;
+  if (shape !== 'running' && size >= SMALLEST_SHAPE)
+    return drawPod(context, colours, { pod, x, y, width: size, height: size, lines: [] }, off);
+  const colour = shape === 'crash' || shape === 'pull' ? colours.crash : off ? colours.offInk2 : colours.app(pod);
   if (context.fillStyle !== colour) context.fillStyle = colour;
-  if (shape === 'running' || shape === 'crash') {
+  if (isSolid(shape)) {
     context.fillRect(x, y, size, size);
     return;
   }

@@ -1,8 +1,9 @@
 import type { Picture } from '../../stores/trace-store.ts';
 import { timerShare } from '../../stores/leaders.ts';
-import { passTime, type Flight, type Hue } from './flights.ts';
+import { HUES, type Flight, type Flights, type Hue } from './flights.ts';
 import { RING, type Layout, type Point } from './layout.ts';
 import { alongPath, cutPoint, routeAlong, routeOf, shareNear } from './routes.ts';
+import { textAreas } from './text-areas.ts';
 
 /** Colours of the canvas, read from the same custom properties as all others, once per theme. */
 export interface Ink {
@@ -13,13 +14,20 @@ export interface Ink {
   readonly ink: string;
 }
 
-const HUES: readonly Hue[] = ['raft', 'api', 'watch', 'kubelet', 'pod', 'dns', 'cloud'];
-
 export function readInk(element: Element): Ink {
   const style = getComputedStyle(element);
   const token = (name: string): string => style.getPropertyValue(`--${name}`).trim();
   const all = (suffix: string): Record<Hue, string> => {
-    const found: Record<Hue, string> = { raft: '', api: '', watch: '', kubelet: '', pod: '', dns: '', cloud: '' };
+    const found: Record<Hue, string> = {
+      raft: '',
+      api: '',
+      watch: '',
+      kubelet: '',
+      pod: '',
+      dns: '',
+      image: '',
+      cloud: '',
+    };
     for (const hue of HUES) found[hue] = token(`${hue}${suffix}`);
     return found;
   };
@@ -36,24 +44,45 @@ export interface Scene {
   readonly layout: Layout;
   readonly model: Picture;
   readonly ink: Ink;
-  /** Wall milliseconds. */
-  readonly wall: number;
-  readonly running: boolean;
+  /** With routine packets. */
+  readonly all: boolean;
   readonly faded: boolean;
   readonly reduced: boolean;
 }
 
 export function drawScene(context: CanvasRenderingContext2D, scene: Scene): void {
   const { flights } = scene.model;
-  const wall = passTime(flights, scene.wall, scene.running);
   drawTimers(context, scene);
-  context.globalAlpha = scene.faded ? 0.4 : 1;
-  drawWarmth(context, scene, wall);
-  let arrived = false;
-  for (const flight of flights.live) arrived = drawFlight(context, scene, flight, wall) || arrived;
-  if (arrived) flights.live = flights.live.filter((flight) => wall < endOf(flight));
+  const alpha = scene.faded ? 0.4 : 1;
+  context.globalAlpha = alpha;
+  drawWarmth(context, scene);
+  for (const routine of scene.all ? [true, false] : [false]) {
+    context.globalAlpha = routine ? alpha * 0.6 : alpha;
+    for (const flight of flights.live)
+      if (flight.routine === routine) drawFlight(context, scene, flight, flights.shown);
+  }
   drawQueues(context, scene);
   context.globalAlpha = 1;
+  for (const { x, y, width, height } of textAreas(scene.layout)) context.clearRect(x, y, width, height);
+}
+
+/** Forgets the packets that have arrived, and lets the links cool. */
+export function settle(flights: Flights): void {
+  const { shown, heat } = flights;
+  flights.live = flights.live.filter((flight) => shown < endOf(flight));
+  const kept = 0.88 ** ((shown - flights.cooled) / 40);
+  flights.cooled = shown;
+  for (const [key, warmth] of heat) {
+    warmth.count *= kept;
+    if (warmth.count < 0.3) heat.delete(key);
+  }
+}
+
+/** Equal for scenes that look the same. Undefined: something moves. */
+export function stillOf(scene: Pick<Scene, 'model' | 'all'>): string | undefined {
+  const { live, heat, waiting } = scene.model.flights;
+  if ([...live, ...heat.values()].some(({ routine }) => scene.all || !routine)) return undefined;
+  return `${waiting.size} ${timersOf(scene).join(' ')}`;
 }
 
 function endOf(flight: Flight): number {
@@ -76,40 +105,34 @@ function lineOf(layout: Layout, flight: Flight): readonly Point[] | undefined {
   return line ?? undefined;
 }
 
-/** The path between the API server and etcd of one machine, between two rows of chips. */
+/** The path between the API server and etcd of one machine: from its chip to the top of the ring. */
 function localPath(layout: Layout, flight: Flight): readonly Point[] | undefined {
   const place = layout.places.get(flight.path[0] ?? '');
   if (place === undefined || place.machine.role !== 'control-plane') return undefined;
-  // A cluster in a cloud has one more row of them.
-  const cloud = [...layout.places.values()].some(({ machine }) => machine.role === 'cloud');
-  const y = place.y + (cloud ? 41 : 46);
+  const y = place.y + RING.y - 24;
   const path = [
-    { x: place.x + place.width - 40, y },
-    { x: place.x + RING.x + 22, y },
+    { x: place.x + RING.x * 2, y },
+    { x: place.x + RING.x, y },
   ];
   return flight.shape === 'request' ? path : path.reverse();
 }
 
-/** Draws one packet. Returns true when it has arrived or disappeared. */
-function drawFlight(context: CanvasRenderingContext2D, scene: Scene, flight: Flight, wall: number): boolean {
+function drawFlight(context: CanvasRenderingContext2D, scene: Scene, flight: Flight, wall: number): void {
   const path = lineOf(scene.layout, flight);
-  if (path === undefined) return true;
   let share = (wall - flight.start) / flight.takes;
-  if (share < 0) return false;
+  if (path === undefined || share < 0 || (share > 1 && flight.fate === undefined)) return;
   if (scene.reduced) share = share < 0.5 ? 0.25 : 0.75;
   const end = stopShare(scene, flight, path);
   if (flight.fate !== undefined && share >= end) {
-    if (flight.fate === 'waits') return wall >= endOf(flight);
+    if (flight.fate === 'waits') return;
     const dying = Math.min(1, (wall - flight.start - flight.takes * end) / 400);
     drawBurst(context, scene, alongPath(path, end), flight, dying);
-    return dying >= 1;
+    return;
   }
-  if (share > 1) return true;
   const point = alongPath(path, share);
   if (flight.shape === 'stream')
     drawTail(context, scene.ink, flight.hue, alongPath(path, Math.max(0, share - 0.05)), point);
   drawPacket(context, scene.ink, flight, point);
-  return false;
 }
 
 function stopShare(scene: Scene, flight: Flight, path: readonly Point[]): number {
@@ -118,17 +141,29 @@ function stopShare(scene: Scene, flight: Flight, path: readonly Point[]): number
   return point === undefined ? 0.5 : Math.max(0.02, shareNear(path, point) - 0.03);
 }
 
+/** Grey and green look alike to some eyes: images are diamonds, and calls to the cloud are triangles. */
+const CORNERS: Partial<Readonly<Record<Hue, readonly (readonly [number, number])[]>>> = {
+  image: [
+    [0, -1.25],
+    [1.25, 0],
+    [0, 1.25],
+    [-1.25, 0],
+  ],
+  cloud: [
+    [0, -1.25],
+    [1.25, 1],
+    [-1.25, 1],
+  ],
+};
+
 function drawPacket(context: CanvasRenderingContext2D, ink: Ink, flight: Flight, at: Point): void {
   const ring = flight.shape === 'answer';
+  const r = (flight.routine ? 3 : 4.6) - (ring ? 0.4 : 0);
+  const corners = CORNERS[flight.hue];
   context.beginPath();
-  if (flight.hue === 'cloud') {
-    const r = ring ? 4.3 : 4.6;
-    context.moveTo(at.x, at.y - r);
-    context.lineTo(at.x + r, at.y);
-    context.lineTo(at.x, at.y + r);
-    context.lineTo(at.x - r, at.y);
-    context.closePath();
-  } else context.arc(at.x, at.y, ring ? 3.2 : 3.6, 0, Math.PI * 2);
+  if (corners === undefined) context.arc(at.x, at.y, r, 0, Math.PI * 2);
+  else for (const [x, y] of corners) context.lineTo(at.x + x * r, at.y + y * r);
+  context.closePath();
   context.fillStyle = ring ? ink.raised : ink.fill[flight.hue];
   context.strokeStyle = ink.edge[flight.hue];
   context.lineWidth = ring ? 2 : 1.2;
@@ -184,7 +219,7 @@ function drawBurst(context: CanvasRenderingContext2D, scene: Scene, at: Point, f
 
 const QUEUE_SHOWN = 6;
 
-/** Stalled packets queue in front of the link, the oldest first. */
+/** Stalled packets queue in front of the link, the oldest first. Routine ones are shown, too, because they tell what a cut does. */
 function drawQueues(context: CanvasRenderingContext2D, scene: Scene): void {
   const queues = new Map<string, number>();
   for (const flight of scene.model.flights.waiting.values()) {
@@ -205,12 +240,9 @@ function drawQueues(context: CanvasRenderingContext2D, scene: Scene): void {
 }
 
 /** From 100× on, the colour of a link shows its number of packets. */
-function drawWarmth(context: CanvasRenderingContext2D, scene: Scene, wall: number): void {
-  const { flights } = scene.model;
-  const { heat } = flights;
-  const kept = 0.88 ** ((wall - flights.cooled) / 40);
-  flights.cooled = wall;
-  for (const [key, warmth] of heat) {
+function drawWarmth(context: CanvasRenderingContext2D, scene: Scene): void {
+  for (const warmth of scene.model.flights.heat.values()) {
+    if (warmth.routine && !scene.all) continue;
     const path = routeOf(scene.layout, warmth.from, warmth.to, warmth.hue === 'raft');
     if (path !== undefined) {
       context.beginPath();
@@ -222,20 +254,27 @@ function drawWarmth(context: CanvasRenderingContext2D, scene: Scene, wall: numbe
       context.stroke();
       context.globalAlpha = alpha;
     }
-    warmth.count *= kept;
-    if (warmth.count < 0.3) heat.delete(key);
   }
 }
 
-/** The share of its election time-out that a follower has waited; a heartbeat empties it. */
+/** Between two heartbeats, a follower waits for a tenth of its election time-out at most. */
+const USUAL_WAIT = 0.15;
+
+/** The share of its election time-out that each follower has waited; a heartbeat empties it. The usual wait counts as routine. */
+function timersOf({ model: { world }, all }: Pick<Scene, 'model' | 'all'>): (readonly [string, number])[] {
+  return [...world.members.values()].flatMap(({ host, role, heardAt, electionTimeout }) => {
+    const share = timerShare(world.now, heardAt, electionTimeout);
+    const hidden = role === 'leader' || world.machines.get(host)?.state === 'off' || (!all && share < USUAL_WAIT);
+    return hidden ? [] : [[host, share] as const];
+  });
+}
+
 function drawTimers(context: CanvasRenderingContext2D, scene: Scene): void {
-  const { world } = scene.model;
   context.lineWidth = 2.5;
   context.lineCap = 'butt';
-  for (const member of world.members.values()) {
-    const place = scene.layout.places.get(member.host);
-    if (place === undefined || member.role === 'leader' || world.machines.get(member.host)?.state === 'off') continue;
-    const share = timerShare(world.now, member.heardAt, member.electionTimeout);
+  for (const [host, share] of timersOf(scene)) {
+    const place = scene.layout.places.get(host);
+    if (place === undefined) continue;
     context.globalAlpha = scene.faded ? 0.34 : 1;
     context.beginPath();
     context.arc(place.x + RING.x, place.y + RING.y, 20, -Math.PI / 2, -Math.PI / 2 + share * Math.PI * 2);

@@ -2,8 +2,9 @@ import { isPerson } from '../../../sim/action.ts';
 import type { Protocol } from '../../../sim/env.ts';
 import type { TraceEvent } from '../../../sim/trace.ts';
 import { heardLeader } from '../../stores/fold-raft.ts';
-import { chainOf, type History } from '../../stores/history.ts';
+import { chainOf } from '../../stores/history.ts';
 import { hostOf, type World } from '../../stores/world.ts';
+import { isRoutine, type Causes } from './routine.ts';
 
 /** A packet on its way over the map. Times are milliseconds of drawing (`Flights.shown`), not virtual time. */
 export interface Flight {
@@ -19,18 +20,33 @@ export interface Flight {
   /** Between neighbours in the etcd column. */
   readonly column: boolean;
   readonly local: boolean;
+  /** See `isRoutine`. The map shows such packets only on request. */
+  readonly routine: boolean;
   /** The link at which a lost or stalled packet ends or waits. */
   where?: readonly [string, string];
   fate?: 'dies' | 'waits';
 }
 
-export type Hue = 'raft' | 'api' | 'watch' | 'kubelet' | 'pod' | 'dns' | 'cloud';
+export type Hue = 'raft' | 'api' | 'watch' | 'kubelet' | 'pod' | 'dns' | 'image' | 'cloud';
+
+export const HUES: readonly Hue[] = ['api', 'watch', 'raft', 'pod', 'dns', 'image', 'cloud', 'kubelet'];
+
+export const HUE_WORDS: Readonly<Record<Hue, string>> = {
+  raft: 'Raft',
+  api: 'API',
+  watch: 'watch',
+  kubelet: 'kubelet',
+  pod: 'pods',
+  dns: 'DNS',
+  image: 'images',
+  cloud: 'cloud',
+};
 
 export interface Flights {
   live: Flight[];
   waiting: Map<string, Flight>;
   /** Packets per pair of machines, for speeds at which single packets are too fast to see. They fade since `cooled`. */
-  heat: Map<string, { count: number; hue: Hue; from: string; to: string }>;
+  heat: Map<string, { count: number; hue: Hue; from: string; to: string; routine: boolean }>;
   cooled: number;
   /** The time of `shown` and the speed at which the records being folded are drawn. */
   clock: { shown: number; virtual: number; speed: number };
@@ -42,6 +58,8 @@ export interface Flights {
   vivid: number;
   /** When the newest packet left on each line: a packet close behind it is not drawn, because nobody could see two dots. */
   newest: Map<string, number>;
+  /** When the newest packet of each colour left. */
+  seen: Readonly<Record<'all' | 'notable', Map<Hue, number>>>;
 }
 
 /** Shortest time for a hop. A real millisecond would be invisible. */
@@ -50,6 +68,8 @@ const LONGEST = 4_000;
 /** Shortest time in milliseconds between two similar dots on one path. */
 const CLOSEST = 45;
 const MOST = 700;
+/** Routine packets leave room for the others. */
+const MOST_ROUTINE = 400;
 const MOST_WAITING = 400;
 /** From this speed on, links change colour instead. */
 export const WARM_SPEED = 100;
@@ -65,6 +85,7 @@ export function createFlights(): Flights {
     passed: { wall: 0, running: false },
     vivid: 0,
     newest: new Map(),
+    seen: { all: new Map(), notable: new Map() },
   };
 }
 
@@ -76,13 +97,16 @@ export function passTime(flights: Flights, wall: number, running: boolean): numb
   return flights.shown;
 }
 
-/** `causes`: tells which packets a person caused. */
-export function foldFlights(
-  flights: Flights,
-  world: World,
-  event: TraceEvent,
-  causes?: Pick<History, 'causes' | 'joins'>,
-): void {
+/** The legend keeps a colour for this many milliseconds after its last packet. */
+const REMEMBERED = 8_000;
+
+/** `all`: with routine packets. */
+export function recentHues({ seen, shown }: Flights, all: boolean): Hue[] {
+  return HUES.filter((hue) => shown - (seen[all ? 'all' : 'notable'].get(hue) ?? -Infinity) < REMEMBERED);
+}
+
+/** `causes`: tells why a packet was sent. */
+export function foldFlights(flights: Flights, world: World, event: TraceEvent, causes: Causes): void {
   if (event.kind === 'packet') foldPacket(flights, world, event, causes);
   else if (event.kind === 'drop') foldDrop(flights, event);
   else if (event.kind === 'connection' && event.state === 'closed') forgetConnection(flights, event.connection);
@@ -92,7 +116,7 @@ function foldPacket(
   flights: Flights,
   world: World,
   event: Extract<TraceEvent, { kind: 'packet' }>,
-  causes: Pick<History, 'causes' | 'joins'> | undefined,
+  causes: Causes,
 ): void {
   const from = hostOf(event.from);
   const to = hostOf(event.to);
@@ -106,38 +130,29 @@ function foldPacket(
   if (local && protocol !== 'etcd') return;
   const { shown, virtual, speed } = flights.clock;
   const hue = hueOf(protocol, from, to);
-  if (speed >= WARM_SPEED || flights.live.length >= MOST) {
-    for (let i = 1; i < path.length; i++) warm(flights, path[i - 1] ?? from, path[i] ?? to, hue);
+  const routine = isRoutine(world, causes, event);
+  flights.seen.all.set(hue, shown);
+  if (!routine) flights.seen.notable.set(hue, shown);
+  if (speed >= WARM_SPEED || flights.live.length >= (routine ? MOST_ROUTINE : MOST)) {
+    for (let i = 1; i < path.length; i++) warm(flights, path[i - 1] ?? from, path[i] ?? to, hue, routine);
     return;
   }
   const start = shown + Math.min(200, Math.max(0, (event.at - virtual) / 1_000 / speed));
   const shape = event.label?.shape ?? 'request';
   const column = protocol === 'raft' || protocol === 'etcd';
   const line = `${path.join('>')}${column ? ' column' : ''}${local ? ` ${shape}` : ''}`;
-  const way = `${line} ${hue} ${shape}`;
+  const way = `${line} ${hue} ${shape} ${routine}`;
   const close = start - (flights.newest.get(way) ?? -Infinity) < CLOSEST;
   if (close && event.arrives !== undefined && event.copy !== true) return;
   flights.newest.set(way, start);
   const latency = event.arrives === undefined ? 0 : (event.arrives - event.at) / 1_000 / speed;
   const shortest = local || protocol === 'raft' ? SHORTEST : SHORTEST * 1.6 * (path.length - 1);
   const takes = Math.min(LONGEST, Math.max(shortest, latency));
-  const flight: Flight = {
-    id,
-    path,
-    line,
-    hue,
-    shape,
-    start,
-    takes,
-    local,
-    column,
-  };
-  flights.live.push(flight);
-  if (start + takes > flights.vivid && causes !== undefined && isPersons(causes, event.cause))
-    flights.vivid = start + takes;
+  flights.live.push({ id, path, line, hue, shape, start, takes, local, column, routine });
+  if (!routine && start + takes > flights.vivid && isPersons(causes, event.cause)) flights.vivid = start + takes;
 }
 
-function isPersons(causes: Pick<History, 'causes' | 'joins'>, cause: string | undefined): boolean {
+function isPersons(causes: Causes, cause: string | undefined): boolean {
   const first = chainOf(causes, cause).at(-1)?.action;
   return first !== undefined && isPerson(first);
 }
@@ -175,23 +190,22 @@ function forgetConnection(flights: Flights, connection: string): void {
   for (const id of [...flights.waiting.keys()]) if (id.startsWith(`${connection}>`)) flights.waiting.delete(id);
 }
 
-function warm(flights: Flights, from: string, to: string, hue: Hue): void {
+function warm(flights: Flights, from: string, to: string, hue: Hue, routine: boolean): void {
   if (from === to) return;
-  const key = from < to ? `${from}|${to}` : `${to}|${from}`;
+  const key = from < to ? `${from}|${to}|${routine}` : `${to}|${from}|${routine}`;
   const known = flights.heat.get(key);
-  if (known === undefined) flights.heat.set(key, { count: 1, hue, from, to });
+  if (known === undefined) flights.heat.set(key, { count: 1, hue, from, to, routine });
   else known.count++;
 }
 
-/** Requests to etcd have the colour of API traffic, and image downloads that of the cloud. */
+/** Requests to etcd have the colour of API traffic. Packets from and to the registry are images. */
 export function hueOf(protocol: Protocol, from: string, to: string): Hue {
+  if (from === 'registry' || to === 'registry') return 'image';
   switch (protocol) {
     case 'etcd':
       return 'api';
     case 'cri':
       return 'kubelet';
-    case 'pod':
-      return from === 'registry' || to === 'registry' ? 'cloud' : 'pod';
     default:
       return protocol;
   }

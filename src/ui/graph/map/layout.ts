@@ -1,4 +1,4 @@
-/** Places of all machines in map units (CSS pixels at zoom 1). They depend only on the topology, so nothing moves by itself. */
+/** Places of all machines in map units (CSS pixels at zoom 1). They depend only on the topology and the pane's width, so nothing moves by itself. */
 export type Role =
   'laptop' | 'door' | 'etcd' | 'control-plane' | 'balancer' | 'worker' | 'internet' | 'registry' | 'cloud';
 
@@ -45,6 +45,10 @@ export interface Layout {
   readonly bands: readonly Band[];
   readonly width: number;
   readonly height: number;
+  /** Of workers. */
+  readonly columns: number;
+  /** Each worker's card is this much wider than it has to be. */
+  readonly stretch: number;
   readonly lanes: Lanes;
   /** The area for pods without a machine: between the schedulers and the workers, above the load balancer. */
   readonly waiting: Box;
@@ -74,11 +78,11 @@ export interface Lanes {
 }
 
 export const CARD = {
-  etcd: { width: 70, height: 96 },
-  control: { width: 246, height: 96 },
-  worker: { width: 219, height: 96 },
+  etcd: { width: 70, height: 112 },
+  control: { width: 230, height: 112 },
+  worker: { width: 227, height: 112 },
   /** A worker among many: its name and its pods. The selected one gets the size of a worker. */
-  small: { width: 124, height: 42 },
+  small: { width: 136, height: 50 },
 } as const;
 /** The largest number of workers with large cards. */
 const MOST_LARGE = 6;
@@ -86,28 +90,27 @@ const MOST_LARGE = 6;
 const MOST_ELEMENTS = 150;
 /** Height for pods without a machine, in a cluster of many rows. */
 const MOST_WAITING = 500;
-const TOP = 28;
-const SWITCH = 18;
-const STEP = 110;
-const SMALL_STEP = 56;
-const LEFT = 102;
+const TOP = 22;
+const STEP = 122;
+const SMALL_STEP = 61;
+const LEFT = 94;
 /** Width of a column with etcd's separate machines. */
 const ETCD_COLUMN = 98;
-const COLUMN_GAP = 30;
+const COLUMN_GAP = 24;
 /** Heights of a machine's links: control on the left of a worker, data on its right. */
-const CONTROL_PORT = 35;
+const CONTROL_PORT = 32;
 const DATA_PORT = 64;
 /** Centre of the etcd ring in its card. */
-export const RING: Point = { x: 34, y: 48 };
+export const RING: Point = { x: 31, y: 56 };
 
-export function isSmall({ machine, width }: Place): boolean {
-  return machine.role === 'worker' && width === CARD.small.width;
+export function isSmall({ machine, height }: Place): boolean {
+  return machine.role === 'worker' && height === CARD.small.height;
 }
 
 /** A small card with the size of a large one: it stays inside the area of the workers. */
 export function opened({ lanes }: Layout, { x, y }: Place): Box {
   const { width, height } = CARD.worker;
-  return { x: Math.min(0, lanes.data - 19 - width - x), y: Math.min(0, lanes.bottom - 10 - height - y), width, height };
+  return { x: Math.min(0, lanes.data - 12 - width - x), y: Math.min(0, lanes.bottom - 7 - height - y), width, height };
 }
 
 export function controlPort(place: Place): number {
@@ -118,72 +121,73 @@ export function dataPort(place: Place): number {
   return place.y + (isSmall(place) ? 28 : DATA_PORT);
 }
 
-export function layoutOf(machines: readonly MachineInfo[]): Layout {
+export function layoutOf(machines: readonly MachineInfo[], stretch = 0): Layout {
   const controls = machines.filter((machine) => machine.role === 'control-plane');
   const workers = machines.filter((machine) => machine.role === 'worker');
   const etcd = machines.filter((machine) => machine.role === 'etcd');
   const grid = gridOf(etcd, controls, workers);
   const { rows, columns, step } = grid;
-  const card = step === SMALL_STEP ? CARD.small : CARD.worker;
-  // The switch of the view is above the middle, where a cluster of several columns has workers.
-  const top = columns > 1 ? TOP + SWITCH : TOP;
+  const least = step === SMALL_STEP ? CARD.small : CARD.worker;
+  const card = { ...least, width: least.width + stretch };
   const controlLeft = etcd.length === 0 ? LEFT : LEFT + ETCD_COLUMN;
-  const workersLeft = controlLeft + 364;
+  const controlRight = controlLeft + CARD.control.width;
+  const workersLeft = controlRight + 102;
   const right = workersLeft + columns * card.width + (columns - 1) * COLUMN_GAP;
-  const middle = top + CONTROL_PORT + (rows * step - STEP) / 2;
-  const bottom = top + rows * step - 4;
+  const middle = TOP + CONTROL_PORT + (rows * step - STEP) / 2;
+  const bottom = TOP + rows * step - 3;
   const places = new Map<string, Place>();
   const put = (machine: MachineInfo, box: Box, row: number): void =>
     void places.set(machine.name, { machine, row, ...box });
-  const inGrid = (machine: MachineInfo, x: number, size: (typeof CARD)[keyof typeof CARD]): void => {
+  const inGrid = (machine: MachineInfo, x: number, size: Pick<Box, 'width' | 'height'>): void => {
     const { row, column } = grid.cells.get(machine.name) ?? { row: 0, column: 0 };
-    put(machine, { x: x + column * (card.width + COLUMN_GAP), y: top + row * step, ...size }, Math.floor(row));
+    put(machine, { x: x + column * (card.width + COLUMN_GAP), y: TOP + row * step, ...size }, Math.floor(row));
   };
   for (const machine of etcd) inGrid(machine, LEFT, CARD.etcd);
   for (const machine of controls) inGrid(machine, controlLeft, CARD.control);
   for (const machine of workers) inGrid(machine, workersLeft, card);
   const door = machines.some((machine) => machine.role === 'door');
   const sites: Readonly<Record<string, Box>> = {
-    laptop: { x: 12, y: door ? middle - 74 : middle - 32, width: 74, height: 64 },
-    door: { x: 12, y: middle + 10, width: 74, height: 64 },
-    balancer: { x: controlLeft + 274, y: middle - 31, width: 56, height: 62 },
-    internet: { x: right + 41, y: middle - 97, width: 58, height: 62 },
-    cloud: { x: right + 41, y: middle - 18, width: 58, height: 62 },
-    registry: { x: right + 41, y: middle + 35, width: 58, height: 62 },
+    laptop: { x: 6, y: door ? middle - 74 : middle - 32, width: 72, height: 64 },
+    door: { x: 6, y: middle + 10, width: 72, height: 64 },
+    balancer: { x: controlRight + 23, y: middle - 31, width: 54, height: 62 },
+    internet: { x: right + 22, y: middle - 97, width: 52, height: 62 },
+    cloud: { x: right + 22, y: middle - 18, width: 52, height: 62 },
+    registry: { x: right + 22, y: middle + 35, width: 52, height: 62 },
   };
   const cloud = machines.some((machine) => machine.role === 'cloud');
   for (const machine of machines) {
     const box = sites[machine.role];
-    if (box !== undefined) put(machine, cloud && machine.role === 'registry' ? { ...box, y: middle + 79 } : box, 0);
+    if (box !== undefined) put(machine, cloud && machine.role === 'registry' ? { ...box, y: middle + 61 } : box, 0);
   }
   const over = middle - 43;
-  const caption = top - 22;
-  const room = Math.min(over - top - 14, MOST_WAITING);
+  const caption = TOP - 17;
+  const room = Math.min(over - TOP - 6, MOST_WAITING);
   return {
     places,
-    waiting: { x: controlLeft + 267, y: over - 6 - room, width: 74, height: room },
+    waiting: { x: controlRight + 18, y: over - 6 - room, width: 66, height: room },
     zones: [
-      { name: 'you', x: 12, y: caption },
+      { name: 'you', x: 6, y: caption },
       ...(etcd.length === 0 ? [] : [{ name: 'etcd', x: LEFT, y: caption }]),
       { name: 'control plane', x: controlLeft, y: caption },
-      // The switch of the view may hide the first columns' caption.
-      { name: 'workers', x: right - card.width, y: caption },
-      { name: 'outside', x: right + 41, y: caption },
+      { name: 'workers', x: workersLeft, y: caption },
+      { name: 'outside', x: right + 22, y: caption },
     ],
     bands: grid.bands.map(({ name, row }) => ({
       name,
       x: controlLeft,
-      y: top + row * step,
+      y: TOP + row * step,
       width: CARD.control.width,
     })),
-    width: right + 111,
-    height: bottom + 16,
+    width: right + 79,
+    height: bottom + 7,
+    columns,
+    stretch,
     lanes: {
-      ...(door ? { you: 94 } : {}),
+      ...(door ? { you: 86 } : {}),
       etcd: controlLeft - 13,
-      control: controlLeft + 260,
-      api: controlLeft + 347,
-      data: right + 19,
+      control: controlRight + 12,
+      api: controlRight + 89,
+      data: right + 12,
       bottom,
       over,
       middle,
@@ -205,9 +209,9 @@ export function lifted(layout: Layout, { host, dx, dy }: { host: string; dx: num
 }
 
 /** Width of the map without its workers. */
-const OTHERS = 577;
+const OTHERS = 481;
 /** Width of the map's pane, as a multiple of its height. */
-const PANE = 2.1;
+const PANE = 2.4;
 
 /** Up to three rows, then as many as make the map largest. Beside a crowd, the other machines take little of the width. */
 function rowsFor(workers: number): number {
@@ -267,7 +271,12 @@ function gridOf(etcd: Group, controls: Group, workers: Group): Grid {
     put(workers, slots, 1);
     return { rows, step, columns: Math.max(1, Math.ceil(slots / rows)), cells, bands: [] };
   }
-  const columns = Math.max(1, Math.ceil(slots / Math.max(3 * span, controls.length * span, rowsFor(slots))));
+  const depth = Math.max(3 * span, controls.length * span, rowsFor(slots));
+  // No row holds workers of two zones.
+  const columns = Math.max(
+    1,
+    Math.ceil(slots / (small && depth > zones.length ? depth - (depth % zones.length) : depth)),
+  );
   const cells = new Map<string, Cell>();
   let row = 0;
   const bands = zones.map((name) => {

@@ -48,8 +48,8 @@ export interface RingView {
 }
 
 const CONTROL = [
-  'kube-scheduler',
   'kube-apiserver',
+  'kube-scheduler',
   'kube-controller-manager',
   'cloud-controller-manager',
   'kubelet',
@@ -59,6 +59,11 @@ const CONTROL = [
 const WORKER = ['kubelet', 'kube-proxy', 'containerd'];
 /** Programs that only some clusters have: no chip before their first process. */
 const OPTIONAL = new Set(['cloud-controller-manager']);
+/** Two controller managers share one row of a card. */
+const SHORT: Readonly<Record<string, string>> = {
+  'kube-controller-manager': 'controllers',
+  'cloud-controller-manager': 'cloud',
+};
 
 export type MapView = ReadonlyMap<string, MachineView>;
 
@@ -152,7 +157,7 @@ function machineView(
     state,
     ...disks,
     headline,
-    ...chips.map((chip) => `${chip.program}${chip.state}${chip.leads}`),
+    ...chips.map((chip) => `${chip.label}${chip.state}${chip.leads}`),
     ...(ring === undefined ? [] : [ring.state, ring.role, ring.leads, ring.term]),
     ...faults.map((fault) => fault.text),
   ].join(' ');
@@ -181,11 +186,12 @@ function marksOf(world: World): Map<string, readonly FaultMark[]> {
 function chipsOf(world: World, machine: MachineInfo): ChipView[] {
   const programs = machine.role === 'control-plane' ? CONTROL : machine.role === 'worker' ? WORKER : [];
   const chips: ChipView[] = [];
+  const labels = processOf(world, machine.name, 'cloud-controller-manager') === undefined ? {} : SHORT;
   for (const program of programs) {
     const state = processOf(world, machine.name, program)?.state ?? 'absent';
     if (state === 'absent' && OPTIONAL.has(program)) continue;
     const leads = program !== 'kube-apiserver' && state === 'running' && leaseHolder(world, program) === machine.name;
-    chips.push({ program, label: COMPONENTS[program] ?? program, state, leads });
+    chips.push({ program, label: labels[program] ?? COMPONENTS[program] ?? program, state, leads });
   }
   return chips;
 }

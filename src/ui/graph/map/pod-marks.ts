@@ -1,4 +1,4 @@
-import type { PodShape } from '../../stores/pods.ts';
+import type { PodShape, PodView } from '../../stores/pods.ts';
 
 /** One mark on the map, in words: a short one for the legend, a sentence for those who ask. */
 export interface PodMarkText {
@@ -32,3 +32,29 @@ export const API_MARKS: Readonly<Record<PodShape, PodMarkText>> = {
   unknown: { word: 'unknown', means: 'The control plane has not heard from the kubelet of its node.' },
   done: { word: 'Completed', means: 'Its phase is Succeeded.' },
 };
+
+export type PodMarks = typeof REAL_MARKS;
+
+/** All shapes, the most alarming first. */
+export const SHAPES: readonly PodShape[] = [
+  'crash',
+  'pull',
+  'unknown',
+  'unready',
+  'terminating',
+  'pending',
+  'done',
+  'running',
+];
+
+export const STAND_IN = 'stand-in';
+
+/** The words for pods that do not simply run: `crashed` if it is true of all, else `2 crashed, 1 starting`. */
+export function wordsOf(pods: readonly PodView[], marks: PodMarks): string {
+  const counts = SHAPES.filter((shape) => shape !== 'running').map(
+    (shape) => [marks[shape].word, pods.filter((pod) => pod.shape === shape).length] as const,
+  );
+  return [...counts, [STAND_IN, pods.filter((pod) => pod.standIn).length] as const]
+    .flatMap(([word, count]) => (count === 0 ? [] : count === pods.length ? word : `${count} ${word}`))
+    .join(', ');
+}

@@ -23,7 +23,7 @@ export function routeAlong(layout: Layout, hosts: readonly string[], raft: boole
   return points.length === 0 ? undefined : points;
 }
 
-const INSIDE = 24;
+const INSIDE = 10;
 
 function inside(place: Place, port: Point): Point {
   const x = Math.min(Math.max(port.x, place.x + INSIDE), place.x + place.width - INSIDE);
@@ -163,8 +163,8 @@ function intoWorker(layout: Layout, place: Place, _from: number): Point[] {
       { x: layout.lanes.api, y },
       { x: place.x, y },
     ];
-  const gap = place.y - 7;
-  const x = place.x - 11;
+  const gap = place.y - 5;
+  const x = place.x - 9;
   return [
     { x: layout.lanes.api, y: gap },
     { x, y: gap },
@@ -181,8 +181,8 @@ function outOfWorker(layout: Layout, place: Place): Point[] {
       { x: edge, y },
       { x: layout.lanes.data, y },
     ];
-  const gap = place.y + place.height + 7;
-  const x = edge + 11;
+  const gap = place.y + place.height + 5;
+  const x = edge + 9;
   return [
     { x: edge, y },
     { x, y },

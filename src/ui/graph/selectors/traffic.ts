@@ -1,6 +1,6 @@
 import type { Micros } from '../../../sim/env.ts';
 import type { History, Message } from '../../stores/history.ts';
-import { hueOf } from '../map/flights.ts';
+import { HUE_WORDS, hueOf } from '../map/flights.ts';
 import { hostOf } from '../../stores/world.ts';
 
 /** The packets of the last seconds on one link, both ways. */
@@ -25,14 +25,6 @@ function* recent(history: History, now: Micros): Generator<Message> {
   }
 }
 
-const WORDS: Readonly<Record<string, string>> = {
-  raft: 'Raft',
-  api: 'API',
-  pod: 'pods',
-  dns: 'DNS',
-  cloud: 'images',
-};
-
 export function trafficOn(history: History, now: Micros, a: string, b: string): Traffic {
   const protocols = new Map<string, number>();
   let packets = 0;
@@ -46,7 +38,7 @@ export function trafficOn(history: History, now: Micros, a: string, b: string): 
       lost++;
     if (path.length === 2 && arrives !== undefined) latency ??= arrives - message.at;
     const hue = hueOf(message.label?.protocol ?? message.protocol, hostOf(message.from), hostOf(message.to));
-    const word = WORDS[hue] ?? hue;
+    const word = HUE_WORDS[hue];
     protocols.set(word, (protocols.get(word) ?? 0) + 1);
   }
   const sorted = [...protocols].sort(([, x], [, y]) => y - x);

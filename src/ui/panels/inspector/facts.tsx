@@ -6,7 +6,6 @@ import { instant } from '../../graph/selectors/time-text.ts';
 import { useRun, useRunState, useTrace } from '../../session/use-run.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { useSlowTick, useWorld } from '../../stores/use-world.ts';
-import { targetId } from '../../stores/view-store.ts';
 import css from './inspector.module.css';
 
 /** The state of the selected part, and the parts that it works with. */
@@ -23,8 +22,9 @@ export function Facts({ subject }: { readonly subject: Subject }): ReactNode {
   return (
     <>
       <dl className={css.facts}>
-        {facts.map(({ name, text, peers }) => (
-          <div key={name}>
+        {facts.map(({ name, text, peers }, i) => (
+          // Names repeat, and React leaves rows with equal keys behind.
+          <div key={`${i} ${name}`}>
             <dt>{name}</dt>
             <dd>
               {text}
@@ -74,8 +74,8 @@ function Peers({ peers }: { readonly peers: readonly Peer[] }): ReactNode {
   const shown = all ? peers : peers.slice(0, FIRST);
   return (
     <span className={css.peers}>
-      {shown.map(({ name, target }) => (
-        <button key={targetId(target)} type="button" className={css.link} title={name} onClick={() => select(target)}>
+      {shown.map(({ name, target }, i) => (
+        <button key={i} type="button" className={css.link} title={name} onClick={() => select(target)}>
           {target.kind === 'pod' ? shorten(name, LONGEST) : name}
         </button>
       ))}

@@ -4,8 +4,10 @@ import { Crown, Icon } from '../../app/icons.tsx';
 import { purposeOf } from '../../graph/explanations/purpose.ts';
 import { subjectOf, type Subject } from '../../graph/explanations/subject.ts';
 import { useRunState, useView } from '../../session/use-run.ts';
+import { colourOf, NO_COLOUR, revisionOf } from '../../stores/colours.ts';
+import { readAs } from '../../stores/parse.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
-import type { InspectorTab } from '../../stores/view-store.ts';
+import { targetId, type InspectorTab } from '../../stores/view-store.ts';
 import { eventsOf } from '../dock/event-list.tsx';
 import { PodMark } from '../map/pod-mark.tsx';
 import { Facts } from './facts.tsx';
@@ -90,7 +92,8 @@ export function Inspector(): ReactNode {
           ),
         )}
       </div>
-      <div className={css.body} role="tabpanel" tabIndex={0} aria-label={tab}>
+      {/* The key gives each selection its own folds, buttons and scroll position. */}
+      <div key={targetId(subject.target)} className={css.body} role="tabpanel" tabIndex={0} aria-label={tab}>
         <Tab tab={tab} subject={subject} />
       </div>
     </aside>
@@ -130,10 +133,12 @@ function Tab({ tab, subject }: { readonly tab: InspectorTab; readonly subject: S
 }
 
 function Glyph({ subject }: { readonly subject: Subject }): ReactNode {
+  const world = useWorld();
+  const colour = subject.stored && colourOf(world, revisionOf(readAs('pods', subject.stored)));
   if (subject.shape !== undefined)
     return (
       <svg className={css.glyph} viewBox="-1 -1 16 16" aria-hidden="true">
-        <PodMark shape={subject.shape} size={14} />
+        <PodMark shape={subject.shape} size={14} colour={colour ?? NO_COLOUR} />
       </svg>
     );
   if (subject.leads) return <Crown label="leader" />;

@@ -90,7 +90,7 @@ function Flow(): ReactNode {
     [layout, pull?.host],
   );
   const pane = useRef<HTMLElement>(null);
-  const { moved, onMove } = useCamera(pane, layout);
+  const { moved, onMove } = useCamera(pane);
   return (
     <main
       ref={pane}
@@ -176,7 +176,7 @@ function Flow(): ReactNode {
           Reset view <kbd>0</kbd>
         </button>
       )}
-      <Legend belief={belief} />
+      <Legend belief={belief} shown={believed ?? shown} />
     </main>
   );
 }
@@ -251,6 +251,7 @@ function Machine({ host }: { readonly host: string }): ReactNode {
         aimed={aimed}
         believer={believer}
         small={small && !open}
+        width={width}
         unseen={shown.stale !== undefined}
         tag={shown.tags?.get(host)}
         stale={shown.stale}

@@ -7,7 +7,7 @@ import { readColours } from '../../graph/map/draw-pod.ts';
 import type { Layout } from '../../graph/map/layout.ts';
 import type { MapView } from '../../graph/map/map-view.ts';
 import { useTheme } from '../../app/theme.ts';
-import { useView } from '../../session/use-run.ts';
+import { useRun, useView } from '../../session/use-run.ts';
 import css from './map.module.css';
 
 interface Props {
@@ -32,6 +32,7 @@ const BELIEVED: Look = { ...PLAIN, belief: 'believed' };
 /** The workers of a large cluster. `NearWorkers` is the part of them that users point at. */
 export function CrowdCanvas({ layout, view, believed, chosen }: Props): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null);
+  const { trace } = useRun();
   const flow = useStoreApi();
   const theme = useTheme();
   const lifted = useView((state) => state.pull?.host);
@@ -74,14 +75,14 @@ export function CrowdCanvas({ layout, view, believed, chosen }: Props): ReactNod
   useEffect(() => {
     const read = (): void => {
       if (canvas.current === null) return;
-      colours.current = readColours(canvas.current);
+      colours.current = readColours(canvas.current, () => trace.getState().model.world);
       if (scene.current !== undefined) scene.current = { ...scene.current, colours: colours.current };
       draw.current?.();
     };
     read();
     // Text that was drawn before its font has come is drawn again.
     void document.fonts.ready.then(read);
-  }, [theme]);
+  }, [theme, trace]);
   useEffect(() => {
     if (colours.current === undefined) return;
     scene.current = { layout, view, looks, plain, lifted, colours: colours.current };

@@ -1,5 +1,7 @@
 import { memo, type ReactNode } from 'react';
 import { Crown, CROWN, Icon, type IconName } from '../../app/icons.tsx';
+import type { CardKind } from '../../graph/map/card-pods.ts';
+import { CARD } from '../../graph/map/layout.ts';
 import type { ChipView, MachineView, RingView } from '../../graph/map/map-view.ts';
 import type { Run } from '../../session/run.ts';
 import { useRun } from '../../session/use-run.ts';
@@ -16,6 +18,7 @@ interface Props {
   readonly believer: boolean;
   /** There are many workers: the card has room for the name and the pods. */
   readonly small: boolean;
+  readonly width: number;
   /** The map shows what a component believes, and no watch tells of sites. */
   readonly unseen: boolean;
   readonly tag?: readonly [string, string] | undefined;
@@ -98,14 +101,6 @@ export function machineProps(
 }
 
 const MOST_MARKS = 3;
-/** The room for pods in a card. */
-const POD_AREA = {
-  worker: { width: 199, height: 44 },
-  small: { width: 106, height: 14 },
-  'control-plane': { width: 76, height: 9 },
-} as const;
-/** Width of a fault's mark behind the name. */
-const MARK = 16;
 
 function ComputerCard(props: Props): ReactNode {
   const run = useRun();
@@ -114,12 +109,7 @@ function ComputerCard(props: Props): ReactNode {
   const control = role === 'control-plane';
   return (
     <div className={classes(props, look(view), small ? css.brief : '')} {...machineProps(run, props)}>
-      {view.ring !== undefined && (
-        <>
-          {control && <i className={css.hair} />}
-          <Ring ring={view.ring} host={view.machine.name} selected={selected} aimed={aimed} />
-        </>
-      )}
+      {view.ring !== undefined && <Ring ring={view.ring} host={view.machine.name} selected={selected} aimed={aimed} />}
       <div className={css.name}>
         {view.state === 'off' && <Icon name="power" />}
         {view.state === 'paused' && <Icon name="pause" />}
@@ -163,7 +153,9 @@ function ComputerCard(props: Props): ReactNode {
       {role !== 'etcd' && (
         <PodSquares
           pods={view.pods}
-          {...podArea(view, small)}
+          kind={kindOf(view, small)}
+          width={props.width}
+          height={(small ? CARD.small : CARD.worker).height}
           host={view.machine.name}
           stale={props.stale}
           chosen={props.chosen}
@@ -184,14 +176,9 @@ function Stopped({ chips }: Pick<MachineView, 'chips'>): ReactNode {
     ));
 }
 
-/** On a control plane, pods are beside the name and its marks. */
-function podArea(
-  { machine, faults }: MachineView,
-  small: boolean,
-): { readonly width: number; readonly height: number } {
-  if (machine.role === 'worker') return small ? POD_AREA.small : POD_AREA.worker;
-  const { width, height } = POD_AREA['control-plane'];
-  return { width: width - MARK * Math.min(MOST_MARKS, faults.length), height };
+function kindOf({ machine, ring }: MachineView, small: boolean): CardKind {
+  if (machine.role === 'worker') return small ? 'small' : 'worker';
+  return ring === undefined ? 'ringless' : 'control';
 }
 
 /** A control plane with external etcd needs no space for a ring. */
@@ -218,8 +205,6 @@ const STATE_WORDS: Readonly<Record<ChipView['state'], string>> = {
   exited: 'ended',
   absent: 'not started',
 };
-const WIDE = new Set(['kube-controller-manager', 'cloud-controller-manager']);
-const SMALL = new Set(['kubelet', 'kube-proxy', 'containerd']);
 
 function partHandlers(run: Run, target: Target): { onClick: (event: React.MouseEvent) => void; onFocus: () => void } {
   return {
@@ -240,19 +225,14 @@ function Chip({
 }: PartProps & { readonly chip: ChipView; readonly control: boolean }): ReactNode {
   const run = useRun();
   const id = `component:${host}/${chip.program}`;
-  const look = [
-    css.chip,
-    WIDE.has(chip.program) ? css.wide : '',
-    SMALL.has(chip.program) ? css.small : '',
-    chip.state === 'running' ? '' : css[chip.state],
-    aimed === id ? css.aimedChip : '',
-  ].join(' ');
+  const look = [css.chip, chip.state === 'running' ? '' : css[chip.state], aimed === id ? css.aimedChip : ''].join(' ');
   return (
     <button
       type="button"
       className={look}
       aria-pressed={selected === id}
       aria-label={`${chip.program} on ${host}, ${STATE_WORDS[chip.state]}${chip.leads ? ', leader' : ''}`}
+      title={chip.program}
       data-target={id}
       data-state={chip.state}
       {...(control ? { 'data-leads': chip.leads } : {})}
@@ -270,7 +250,7 @@ function Ring({ ring, host, selected, aimed }: PartProps & { readonly ring: Ring
   const id = `component:${host}/etcd`;
   const alive = ring.state === 'running';
   return (
-    <svg className={css.ring} viewBox="0 0 68 94">
+    <svg className={css.ring} viewBox="3 -8 60 110">
       <g
         className={`${css.ringButton} ${aimed === id ? css.aimedRing : ''}`}
         tabIndex={0}

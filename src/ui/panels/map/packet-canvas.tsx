@@ -1,7 +1,8 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef, type ReactNode } from 'react';
 import { lifted, type Layout } from '../../graph/map/layout.ts';
-import { drawScene, readInk, type Ink } from '../../graph/map/draw.ts';
+import { drawScene, readInk, settle, stillOf, type Ink } from '../../graph/map/draw.ts';
+import { passTime } from '../../graph/map/flights.ts';
 import { useTheme } from '../../app/theme.ts';
 import { useRun } from '../../session/use-run.ts';
 import type { Pull } from '../../stores/view-store.ts';
@@ -9,7 +10,7 @@ import css from './map.module.css';
 
 /**
  * The canvas with all moving parts: packets, bursts at cuts, queues, link colours and election timers. Background traffic moves with each
- * batch of records. Packets that a person caused move in every frame. A paused run draws nothing.
+ * batch of records. Packets that a person caused move in every frame. A paused run or an idle cluster draws nothing.
  */
 export function PacketCanvas(): ReactNode {
   const run = useRun();
@@ -23,34 +24,34 @@ export function PacketCanvas(): ReactNode {
     let inkOf = '';
     let frame: number | undefined;
     let size = { width: 0, height: 0 };
+    let drawn: readonly unknown[] = [];
     const reduced = matchMedia('(prefers-reduced-motion: reduce)');
     const draw = (wall: number): void => {
       frame = undefined;
       const { model, status } = run.trace.getState();
-      const { belief, pull } = run.view.getState();
+      const { belief, pull, allTraffic: all = false } = run.view.getState();
       const theme = useTheme.getState();
+      const layout = shownLayout(run.state.getState().layout, pull);
+      const { transform } = flow.getState();
+      const { flights } = model;
+      passTime(flights, wall, status.running);
+      settle(flights);
+      const look = [stillOf({ model, all }) ?? wall, flights, layout, transform, size, theme, belief];
+      if (look.every((part, i) => part === drawn[i])) return;
+      drawn = look;
       if (inkOf !== theme) {
         ink = readInk(element);
         inkOf = theme;
       }
       fit(element, size);
-      const [x, y, zoom] = flow.getState().transform;
+      const [x, y, zoom] = transform;
       const ratio = devicePixelRatio;
       context.setTransform(1, 0, 0, 1, 0, 0);
       context.clearRect(0, 0, element.width, element.height);
       context.setTransform(zoom * ratio, 0, 0, zoom * ratio, x * ratio, y * ratio);
       if (ink === undefined) return;
-      drawScene(context, {
-        layout: shownLayout(run.state.getState().layout, pull),
-        model,
-        ink,
-        wall,
-        running: status.running,
-        faded: belief,
-        reduced: reduced.matches,
-      });
-      const { shown, vivid } = model.flights;
-      if (status.running && !status.behind && !reduced.matches && shown < vivid) request();
+      drawScene(context, { layout, model, ink, all, faded: belief, reduced: reduced.matches });
+      if (status.running && !status.behind && !reduced.matches && flights.shown < flights.vivid) request();
     };
     const request = (): void => void (frame ??= requestAnimationFrame(draw));
     const watcher = new ResizeObserver(() => {

@@ -1,32 +1,34 @@
 import type { ReactNode } from 'react';
+import { partsOf, type Paint } from '../../graph/map/pod-parts.ts';
+import { NO_COLOUR } from '../../stores/colours.ts';
 import type { PodShape } from '../../stores/pods.ts';
-import css from './map.module.css';
 
-const CLASS: Readonly<Record<PodShape, string | undefined>> = {
-  running: css.podRunning,
-  pending: css.podPending,
-  unready: css.podPending,
-  pull: css.podPending,
-  crash: css.podCrash,
-  terminating: css.podTerminating,
-  unknown: css.podUnknown,
-  done: css.podDone,
-};
+interface Props {
+  readonly shape: PodShape;
+  readonly size: number;
+  /** Default: a square. */
+  readonly width?: number;
+  /** See `colourOf`. */
+  readonly colour?: number;
+}
 
-/** The mark of one pod. Fill and shape tell its state; colour alone never does. */
-export function PodMark({ shape, size }: { readonly shape: PodShape; readonly size: number }): ReactNode {
-  if (shape === 'crash') {
-    const notch = size * 0.36;
-    return (
-      <path
-        className={css.podCrash}
-        d={`M1 0H${size - notch}L${size} ${notch}V${size - 1}Q${size} ${size} ${size - 1} ${size}H1Q0 ${size} 0 ${size - 1}V1Q0 0 1 0Z`}
-      />
-    );
-  }
-  const inset = shape === 'running' ? 0 : shape === 'terminating' ? 0.5 : Math.min(1, size / 10);
-  const radius = size > 9 ? 2 : 1;
-  return (
-    <rect className={CLASS[shape]} x={inset} y={inset} width={size - inset * 2} height={size - inset * 2} rx={radius} />
-  );
+/** The mark of one pod. Fill and shape tell its state; colour alone never does. A machine without power sets `--pod-off`. */
+export function PodMark({ shape, size, width = size, colour = NO_COLOUR }: Props): ReactNode {
+  const paints: Readonly<Record<Paint, string>> = {
+    app: `var(--pod-off, var(--app-${colour}))`,
+    // White text needs the darker vermilion.
+    fault: width > size ? 'var(--fault)' : 'var(--phase-crash)',
+    faint: 'var(--pod-off, var(--phase-unknown))',
+  };
+  return partsOf(shape, width, size).map((part, i) => (
+    <path
+      key={i}
+      d={part.d}
+      fill={part.fill === undefined ? 'transparent' : paints[part.fill]}
+      stroke={part.stroke === undefined ? 'none' : paints[part.stroke]}
+      strokeWidth={part.width}
+      strokeDasharray={part.dash?.join(' ')}
+      opacity={part.opacity}
+    />
+  ));
 }

@@ -1,14 +1,19 @@
 import { memo, useMemo, type ReactNode } from 'react';
-import { podGrid, type PodLabel } from '../../graph/map/pod-grid.ts';
-import { API_MARKS, REAL_MARKS } from '../../graph/map/pod-marks.ts';
+import { cardPods, type CardKind } from '../../graph/map/card-pods.ts';
+import { CARD, type Box } from '../../graph/map/layout.ts';
+import type { PodLabel, PodSquare } from '../../graph/map/pod-grid.ts';
+import { API_MARKS, REAL_MARKS, STAND_IN } from '../../graph/map/pod-marks.ts';
 import { workloadOf } from '../../graph/explanations/subject.ts';
-import type { PodShape, PodView } from '../../stores/pods.ts';
-import { useRun, useView } from '../../session/use-run.ts';
+import { colourOf } from '../../stores/colours.ts';
+import type { PodView } from '../../stores/pods.ts';
+import { useRun, useTrace, useView } from '../../session/use-run.ts';
 import css from './map.module.css';
 import { PodMark } from './pod-mark.tsx';
 
 interface Props {
   readonly pods: readonly PodView[];
+  readonly kind: CardKind;
+  /** Of the card. */
   readonly width: number;
   readonly height: number;
   /** '' for pods that wait for a machine. */
@@ -22,12 +27,14 @@ interface Props {
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** A machine's pods. One stop for Tab; the arrow keys go from pod to pod, then Tab goes to the names of their workloads. */
-export const PodSquares = memo(function PodSquares({ pods, width, height, host, stale, chosen }: Props): ReactNode {
-  const grid = useMemo(() => podGrid(pods, width, height), [pods, width, height]);
+export const PodSquares = memo(function PodSquares(props: Props): ReactNode {
+  const { pods, kind, width, height, host, stale, chosen } = props;
+  const marks = stale === undefined && kind !== 'waiting' ? REAL_MARKS : API_MARKS;
+  const grid = useMemo(() => cardPods(pods, kind, { width, height }, marks), [pods, kind, width, height, marks]);
+  const world = useTrace((state) => state.model.world);
   const selected = useView((view) => (view.selected?.kind === 'pod' ? view.selected.uid : undefined));
   const select = useView((view) => view.select);
   if (pods.length === 0) return null;
-  const marks = stale === undefined ? REAL_MARKS : API_MARKS;
   const move = (event: React.KeyboardEvent): void => {
     const step = STEPS[event.key];
     if (step === undefined || event.target !== event.currentTarget) return;
@@ -47,28 +54,24 @@ export const PodSquares = memo(function PodSquares({ pods, width, height, host, 
         role="group"
         aria-label={`${pods.length === 1 ? '1 pod' : `${pods.length} pods`} ${host === '' ? 'without a machine' : `on ${host}`}; arrow keys choose one`}
         onKeyDown={move}
+        data-stretch={kind === 'worker' || kind === 'small' ? Math.ceil(grid.width - CARD[kind].width) : 0}
       >
-        {grid.squares.map(({ pod, x, y }) => (
+        {grid.labels.map((label) => (
+          <Label key={`${label.x} ${label.y}`} label={label} host={host} />
+        ))}
+        {grid.squares.map((square) => (
           <Square
-            key={pod.uid}
-            uid={pod.uid}
-            podKey={pod.key}
-            name={pod.name}
-            shape={pod.shape}
-            word={`${marks[pod.shape].word}${pod.old ? ', old version' : ''}`}
+            key={square.pod.uid}
+            square={square}
+            word={marks[square.pod.shape].word}
+            colour={colourOf(world, square.pod.revision)}
             host={host}
-            x={x}
-            y={y}
-            size={grid.size}
-            frame={selected === pod.uid ? 'wide' : chosen.has(pod.uid) ? 'thin' : 'none'}
-            stale={stale?.has(pod.uid) === true}
+            frame={selected === square.pod.uid ? 'wide' : chosen.has(square.pod.uid) ? 'thin' : 'none'}
+            stale={stale?.has(square.pod.uid) === true}
           />
         ))}
-        {grid.labels.map((label) => (
-          <Label key={label.x} label={label} host={host} />
-        ))}
         {grid.more > 0 && (
-          <text className={css.owner} x={width} y={height + 2} textAnchor="end">
+          <text className={css.owner} x={width - 16} y={height - 4} textAnchor="end">
             +{grid.more}
           </text>
         )}
@@ -126,55 +129,52 @@ function Label({ label, host }: { readonly label: PodLabel; readonly host: strin
 }
 
 interface SquareProps {
-  readonly uid: string;
-  readonly podKey: string;
-  readonly name: string;
-  readonly shape: PodShape;
+  readonly square: PodSquare;
   readonly word: string;
+  readonly colour: number;
   readonly host: string;
-  readonly x: number;
-  readonly y: number;
-  readonly size: number;
   /** A selected pod, or one of the pods of what is selected. */
   readonly frame: 'wide' | 'thin' | 'none';
   readonly stale: boolean;
 }
 
-const Square = memo(function Square({
-  uid,
-  podKey,
-  name,
-  shape,
-  word,
-  host,
-  x,
-  y,
-  size,
-  frame,
-  stale,
-}: SquareProps): ReactNode {
+/** A change of one pod makes a new grid. The marks of the other pods need no new elements. */
+function looksSame(a: SquareProps, b: SquareProps): boolean {
+  const lookOf = ({ square: { pod, x, y, width, margin }, word, colour, frame, stale }: SquareProps): string =>
+    [pod.key, pod.old, pod.standIn, x, y, width, margin, word, colour, frame, stale].join();
+  return lookOf(a) === lookOf(b);
+}
+
+const Square = memo(function Square({ square, word, colour, host, frame, stale }: SquareProps): ReactNode {
   const run = useRun();
+  const { pod, x, y, width, height, margin, lines } = square;
+  const { uid, key, name, shape } = pod;
+  const around = (by: number): Box => ({ x: -by, y: -by, width: width + by * 2, height: height + by * 2 });
   return (
     <g
       transform={`translate(${x} ${y})`}
       className={css.pod}
       data-target={`pod:${uid}`}
-      data-key={podKey}
+      data-key={key}
       data-host={host}
       data-shape={shape}
       data-frame={frame}
       onClick={(event) => {
         event.stopPropagation();
-        run.view.getState().select({ kind: 'pod', uid, key: podKey, host });
+        run.view.getState().select({ kind: 'pod', uid, key, host });
       }}
     >
-      <title>{`${name}: ${word}`}</title>
-      <PodMark shape={shape} size={size} />
-      {frame === 'wide' && <rect className={css.podSelected} x={-3} y={-3} width={size + 6} height={size + 6} rx={4} />}
-      {frame === 'thin' && (
-        <rect className={css.podMember} x={-1.5} y={-1.5} width={size + 3} height={size + 3} rx={3} />
-      )}
-      {stale && <path className={css.stale} d={`M-3 3v-6h6M${size + 3} ${size - 3}v6h-6`} />}
+      <title>{`${name}: ${word}${pod.old ? ', old version' : ''}${pod.standIn ? `, ${STAND_IN}` : ''}`}</title>
+      {margin > 1 && <rect fill="transparent" {...around(margin)} />}
+      <PodMark shape={shape} size={height} width={width} colour={colour} />
+      {lines.map((line) => (
+        <text key={line.y} className={line.mono ? css.podName : undefined} x={line.x} y={line.y} fontSize={line.size}>
+          {line.text}
+        </text>
+      ))}
+      {frame === 'wide' && <rect className={css.podSelected} {...around(2.5)} rx={5} />}
+      {frame === 'thin' && <rect className={css.podMember} {...around(1.5)} rx={4} />}
+      {stale && <path className={css.stale} d={`M-3 3v-6h6M${width + 3} ${height - 3}v6h-6`} />}
     </g>
   );
-});
+}, looksSame);

@@ -13,7 +13,7 @@ interface Props {
   readonly chosen: ReadonlySet<string>;
 }
 
-const HEAD = 18;
+const HEAD = 24;
 
 /** Pods without a machine stand between the schedulers and the workers. */
 export const WaitingPods = memo(function WaitingPods({ pods, box, stale, chosen }: Props): ReactNode {
@@ -31,7 +31,15 @@ export const WaitingPods = memo(function WaitingPods({ pods, box, stale, chosen 
       >
         {pods.length} Pending
       </button>
-      <PodSquares pods={pods} width={width} height={height - HEAD} host="" stale={stale} chosen={chosen} />
+      <PodSquares
+        pods={pods}
+        kind="waiting"
+        width={width}
+        height={height - HEAD}
+        host=""
+        stale={stale}
+        chosen={chosen}
+      />
     </section>
   );
 });

@@ -23,14 +23,6 @@ export const Wires = memo(function Wires({ layout, cuts, pulled, selected, aimed
   const marks = useMemo(() => slashes(layout, cuts), [layout, cuts]);
   return (
     <svg className={css.wires} width={layout.width} height={layout.height}>
-      <defs>
-        <pattern id="stripes" width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-          <rect width="2" height="4" fill="var(--phase-terminating)" />
-        </pattern>
-        <pattern id="stripes-off" width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-          <rect width="2" height="4" fill="var(--off-ink-2)" />
-        </pattern>
-      </defs>
       {wires.map((wire) => (
         <path
           key={wire.id}
