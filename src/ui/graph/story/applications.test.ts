@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import type { Service } from '../../../api/types.gen.ts';
 import { must } from '../../../lib/assert.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { podSpec, Watched, workload } from './watched.testing.ts';
@@ -51,6 +52,7 @@ describe('the story of applications', () => {
     await run.until(/^The rollout of shop is stuck: .*nginx:1\.27-typo.* 3 old pods still serve\./);
     await run.type('kubectl rollout undo deployment/shop');
     await run.until(/^shop has rolled back to nginx:1\.28\./);
+    await run.cluster.runFor(5 * SECOND);
   });
 
   it('tells of a pod that is not Ready, and of a selector that matches nothing', async () => {
@@ -93,6 +95,7 @@ describe('the story of applications', () => {
     );
     const { next } = await run.until(
       /^The pod \S+ crashes again and again\. The kubelet tries again in .* exit code 3/,
+      60,
     );
     const started = run.cluster.view.podsStarted;
     await run.comes(must(next), () => run.cluster.view.podsStarted > started);
@@ -115,8 +118,9 @@ describe('the story of applications', () => {
     await run.type('kubectl apply -f ingress-nginx.yaml');
     await run.until(/^The Ingress shop routes \/ to shop\./, 90);
     await run.type('kubectl scale deployment shop --replicas=0', 'sleep 5');
-    await run.cluster.visit('http://203.0.113.100/');
-    await run.cluster.visit('http://203.0.113.101/');
+    const { view } = run.cluster;
+    const port = view.get<Service>('/registry/services/specs/ingress-nginx/ingress-nginx-controller')?.spec.ports?.[0];
+    await run.cluster.visit(`http://10.0.0.21:${port?.nodePort ?? 0}/`);
     await run.until(/^The Ingress shop answers 503 for \/: the Service shop has no Ready pod\./);
     await run.type('kubectl delete ingress,service,deployment shop');
   });

@@ -1,3 +1,4 @@
+import { isConditionTrue } from '../../../api/conditions.ts';
 import { controllerOf } from '../../../cluster/notices/pods.ts';
 import { nameIn } from '../../../cluster/stored.ts';
 import { SECOND } from '../../../sim/env.ts';
@@ -42,7 +43,7 @@ function ofCordoned({ world, history, now, fresh }: Moment, node: string): Story
     const says = `${node} is drained: it has no pods of applications and gets no new ones.`;
     return { ...base, topic: 'drained', rank: evictions.length > 0 ? Rank.progress : Rank.routine, says };
   }
-  if (evictions.length > 0 || pods.some(({ metadata }) => metadata?.deletionTimestamp !== undefined)) {
+  if (evictions.length > 0 || pods.some(({ status }) => isConditionTrue(status?.conditions, 'DisruptionTarget'))) {
     const more = `${podsText(pods)} still ${pods.length === 1 ? 'has' : 'have'} to leave.`;
     return { ...base, topic: 'draining', rank: Rank.progress, says: `${node} is being drained.`, more, waits: true };
   }

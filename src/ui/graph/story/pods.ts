@@ -62,6 +62,7 @@ export function storyOfPod(moment: Moment, view: PodView, count: number): Story 
   const stored = world.pods.get(view.key);
   if (stored === undefined) return undefined;
   const pod = readAs('pods', stored);
+  if (pod.metadata?.deletionTimestamp !== undefined) return undefined;
   // The story of its Job tells about it.
   if (pod.status?.phase === 'Failed' && view.controller !== '') return undefined;
   const who = count === 1 ? `The pod ${view.name}` : `${count} pods of ${applicationOf(pod)}`;

@@ -86,7 +86,7 @@ const SERVED = 'Visitors are served.';
 
 function ofIngress(moment: Moment, stored: StoredObject, endpoints: Endpoints): Story | undefined {
   const { world } = moment;
-  const { metadata, spec } = readAs('ingresses', stored);
+  const { metadata, spec, status: own } = readAs('ingresses', stored);
   const name = nameIn(stored.key);
   const subject = object(stored.key);
   const routes = (spec?.rules ?? []).flatMap(({ host = '', http }) =>
@@ -116,6 +116,19 @@ function ofIngress(moment: Moment, stored: StoredObject, endpoints: Endpoints): 
     };
   }
   const broken = routes.find(({ key }) => !endpoints.get(key));
+  const isTakenUp = (own?.loadBalancer?.ingress ?? []).length > 0 || recentVisits(moment).some(isAnswered);
+  if (broken === undefined && !isTakenUp) {
+    const says = `The Ingress ${name} has no address yet.`;
+    return {
+      topic: 'ingress-starts',
+      rank: Rank.routine,
+      bad: false,
+      says,
+      more: 'Its controller must report one.',
+      subject,
+      waits: true,
+    };
+  }
   if (broken === undefined) {
     const says = `The Ingress ${name} routes ${listed(routes.map(({ from, to }) => `${from} to ${to}`))}.`;
     return { topic: 'ingress', rank: Rank.routine, bad: false, says, more: visitsText(moment, SERVED), subject };
