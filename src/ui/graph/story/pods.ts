@@ -121,6 +121,7 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
     const more = 'The disk is still attached to another node. The cluster takes it from a silent node after 6 minutes.';
     return {
       topic: 'disk-held',
+      rank: Rank.pods,
       says: `${verb('waits for its', 'wait for their')} disk on ${view.node}.`,
       more,
       waits: true,
