@@ -281,6 +281,19 @@ export type TraceNote =
       readonly writes: number;
       readonly error?: string;
     }
+  /** An autoscaler has chosen a number of replicas. */
+  | {
+      readonly type: 'autoscale';
+      readonly uid: string;
+      readonly current: number;
+      /** The metric that asks for the most replicas. Absent: `current` is outside the autoscaler's range. */
+      readonly metric?: { readonly name: string; readonly replicas: number; readonly arithmetic: ScaleArithmetic };
+      /** The number after the stabilization window, and the length of that window. */
+      readonly stabilized?: { readonly replicas: number; readonly window: Micros };
+      /** The reason of the condition ScalingLimited, if a limit applies. */
+      readonly limit?: string;
+      readonly replicas: number;
+    }
   | {
       readonly type: 'pod.sandbox';
       readonly pod: string;
@@ -387,6 +400,20 @@ export interface EtcdChange {
   readonly value?: string;
   readonly createRevision: number;
   readonly version: number;
+}
+
+/** A metric asks for `pods` × `value` / `target` replicas, rounded up. */
+export interface ScaleArithmetic {
+  readonly value: number;
+  readonly target: number;
+  /** 'percent': of the pods' requests. */
+  readonly unit: 'percent' | 'milli';
+  /** Absent: `value` is a total, and `target` is the part of one pod. */
+  readonly pods?: number;
+  /** `value` includes a cautious guess for this many pods, which are not Ready or have no metrics. */
+  readonly guessed?: number;
+  /** The metric asks for no change: the value is close to the target, or the guesses make the direction uncertain. */
+  readonly kept?: 'close' | 'uncertain';
 }
 
 export interface SchedulerVerdict {

@@ -51,7 +51,12 @@ describe('the calculator', () => {
   const three = ['a', 'b', 'c'].map((name) => pod(name));
 
   it('follows the usage of the pods', () => {
-    expect(ask(three, [300, 500, 700], 30)).toEqual({ replicas: 5, average: 500, share: 50 });
+    expect(ask(three, [300, 500, 700], 30)).toEqual({
+      replicas: 5,
+      average: 500,
+      share: 50,
+      arithmetic: { value: 50, target: 30, unit: 'percent', pods: 3, guessed: 0 },
+    });
     expect(ask([...three, pod('d'), pod('e')], [100, 300, 500, 250, 250], 50).replicas).toBe(3);
   });
 
@@ -70,6 +75,13 @@ describe('the calculator', () => {
   it('counts pods that are not ready as idle when it adds pods', () => {
     const pods = [pod('a', { ready: false }), pod('b'), pod('c')];
     expect(ask(pods, [100, 500, 700], 30).replicas).toBe(4);
+  });
+
+  it('reports the numbers that it used, with its guesses', () => {
+    const pods = [pod('a', { ready: false }), pod('b'), pod('c')];
+    expect(ask(pods, [100, 500, 700], 30).arithmetic).toMatchObject({ value: 40, pods: 3, guessed: 1 });
+    expect(ask(three, [1010, 1030, 1020], 100).arithmetic.kept).toBe('close');
+    expect(ask([...three, pod('d'), pod('e')], [1200, 1200, 1200], 100).arithmetic.kept).toBe('uncertain');
   });
 
   it('needs the requests of all containers', () => {

@@ -131,6 +131,7 @@ class Autoscaling {
     const history = this.#histories.get(key) ?? { recommendations: [{ replicas: current, at: now }], changes: [] };
     this.#histories.set(key, history);
     const minimum = spec.minReplicas ?? 1;
+    const note = { type: 'autoscale', uid: autoscaler.metadata.uid ?? '', current } as const;
     if (current === 0) {
       const message = 'scaling is disabled since the replica count of the target is zero';
       this.#set(draft, 'ScalingActive', false, 'ScalingDisabled', message);
@@ -140,6 +141,7 @@ class Autoscaling {
       const [desired, which] =
         current < minimum ? [minimum, 'below Spec.MinReplicas'] : [spec.maxReplicas, 'above Spec.MaxReplicas'];
       const reason = `Current number of replicas ${which}`;
+      this.#context.env.trace({ ...note, replicas: desired });
       return this.#rescale(draft, resource, scale, { current, desired, metrics: null, reason }, history);
     }
     const found = await this.#desired(key, draft, scale, current);
@@ -147,6 +149,14 @@ class Autoscaling {
     const result = limited(autoscaler, history, { current, wanted, now, window: this.#window });
     this.#set(draft, 'AbleToScale', true, ...result.stable);
     this.#set(draft, 'ScalingLimited', result.limited, ...result.limit);
+    const { metric: name, arithmetic } = found;
+    this.#context.env.trace({
+      ...note,
+      ...(arithmetic === undefined ? {} : { metric: { name, replicas: wanted, arithmetic } }),
+      stabilized: result.stabilized,
+      ...(result.limited ? { limit: result.limit[0] } : {}),
+      replicas: result.replicas,
+    });
     const change = { current, desired: result.replicas, metrics: found.statuses };
     if (result.replicas === current) return this.#write(draft, change);
     const reason =

@@ -9,7 +9,7 @@ import type {
 } from '../../../../api/types.gen.ts';
 import { sortedKeys } from '../../../../lib/order.ts';
 import { externalValue, objectValue, podValues } from './adapter-client.ts';
-import { dividedProposal, MetricError, proposal, sharedProposal } from './calculator.ts';
+import { dividedProposal, MetricError, proposal, sharedProposal, type Calculation } from './calculator.ts';
 import { milliText, type Answer, type Failure, type Target } from './answer.ts';
 
 /** Another program, an adapter, knows these metrics. */
@@ -33,9 +33,9 @@ async function ofPods(
     const usages = await podValues(client, namespace, metric, selector);
     const wanted = quantityMilliValue(source.target.averageValue ?? '0');
     const question = { pods, usages, resource: '', container: '', current, target: wanted, asShare: false, now };
-    const { replicas, average } = proposal(question, settings);
+    const { replicas, arithmetic, average } = proposal(question, settings);
     const status = { type: 'Pods', pods: { metric, current: { averageValue: milliText(average) } } };
-    return { replicas, metric: `pods metric ${metric.name}`, status };
+    return { replicas, arithmetic, metric: `pods metric ${metric.name}`, status };
   } catch (error) {
     const message = `unable to get metric ${metric.name}: ${reasonOf(error)}`;
     return { reason: 'FailedGetPodsMetric', message, error: `failed to get pods metric value: ${message}` };
@@ -58,6 +58,7 @@ async function ofObject(
     );
     return {
       replicas: found.replicas,
+      arithmetic: found.arithmetic,
       metric: source.target.value === undefined ? externalName(metric) : `${kind} metric ${metric.name}`,
       status: { type: 'Object', object: { metric, describedObject, current: found.current } },
     };
@@ -78,6 +79,7 @@ async function ofExternal(
     const found = shared(await externalValue(target.client, namespace, metric), source.target, target);
     return {
       replicas: found.replicas,
+      arithmetic: found.arithmetic,
       metric: externalName(metric),
       status: { type: 'External', external: { metric, current: found.current } },
     };
@@ -97,13 +99,13 @@ function shared(
   value: number,
   { value: whole, averageValue = '0' }: MetricTarget,
   { pods, current, settings }: Target,
-): { readonly replicas: number; readonly current: MetricValueStatus } {
+): Calculation & { readonly current: MetricValueStatus } {
   if (whole !== undefined) {
-    const replicas = sharedProposal(value, quantityMilliValue(whole), { pods, current }, settings);
-    return { replicas, current: { value: milliText(value) } };
+    const found = sharedProposal(value, quantityMilliValue(whole), { pods, current }, settings);
+    return { ...found, current: { value: milliText(value) } };
   }
-  const { replicas, average } = dividedProposal(value, quantityMilliValue(averageValue), current, settings);
-  return { replicas, current: { averageValue: milliText(average) } };
+  const { average, ...found } = dividedProposal(value, quantityMilliValue(averageValue), current, settings);
+  return { ...found, current: { averageValue: milliText(average) } };
 }
 
 function reasonOf(error: unknown): string {

@@ -2,7 +2,7 @@ import { formatQuantity } from '../../../../api/quantity.ts';
 import type { CrossVersionObjectReference, MetricStatus, Pod } from '../../../../api/types.gen.ts';
 import type { Client } from '../../../../client/client.ts';
 import type { Micros } from '../../../../sim/env.ts';
-import type { Settings } from './calculator.ts';
+import type { Calculation, Settings } from './calculator.ts';
 
 export interface Target {
   readonly client: Client;
@@ -22,8 +22,7 @@ export interface Failure {
   readonly error: string;
 }
 
-export interface Answer {
-  readonly replicas: number;
+export interface Answer extends Calculation {
   readonly metric: string;
   readonly status: MetricStatus;
 }

@@ -5,6 +5,7 @@ import { isPodReady } from '../../../../api/pods.ts';
 import type { Pod } from '../../../../api/types.gen.ts';
 import { parseTime } from '../../../../lib/time.ts';
 import type { Micros } from '../../../../sim/env.ts';
+import type { ScaleArithmetic } from '../../../../sim/trace.ts';
 
 /** Thousandths of each pod's usage. */
 export type Usages = ReadonlyMap<string, Usage>;
@@ -38,8 +39,12 @@ export interface Question {
   readonly now: Micros;
 }
 
-export interface Proposal {
+export interface Calculation {
   readonly replicas: number;
+  readonly arithmetic: ScaleArithmetic;
+}
+
+export interface Proposal extends Calculation {
   /** Thousandths for each pod. */
   readonly average: number;
   readonly share?: number;
@@ -56,24 +61,36 @@ export function proposal(question: Question, settings: Settings): Proposal {
   const requests = asShare ? requestsOf(question) : undefined;
   const measure = (): Measured => measured(values, requests, target);
   const first = measure();
-  const result = (replicas: number): Proposal => ({
+  const result = ({ share, average }: Measured, replicas: number, kept?: ScaleArithmetic['kept']): Proposal => ({
     replicas,
+    arithmetic: {
+      value: share ?? average,
+      target,
+      unit: asShare ? 'percent' : 'milli',
+      pods: values.size,
+      guessed: values.size - groups.ready,
+      ...(kept === undefined ? {} : { kept }),
+    },
     average: first.average,
     ...(first.share === undefined ? {} : { share: first.share }),
   });
   const withUnready = groups.unready.length > 0 && first.ratio > 1;
   if (!withUnready && groups.missing.length === 0)
-    return result(isClose(first.ratio, settings) ? current : ceil(first.ratio * groups.ready));
+    return isClose(first.ratio, settings)
+      ? result(first, current, 'close')
+      : result(first, ceil(first.ratio * groups.ready));
   // Assumes the usage that changes least.
   const assumed = (name: string): number =>
     first.ratio > 1 ? 0 : requests === undefined ? target : ((requests.get(name) ?? 0) * Math.max(100, target)) / 100;
   if (first.ratio !== 1) for (const name of groups.missing) values.set(name, Math.trunc(assumed(name)));
   if (withUnready) for (const name of groups.unready) values.set(name, 0);
-  const { ratio } = measure();
-  if (isClose(ratio, settings) || (first.ratio < 1 && ratio > 1) || (first.ratio > 1 && ratio < 1))
-    return result(current);
+  const second = measure();
+  const { ratio } = second;
+  if (isClose(ratio, settings)) return result(second, current, 'close');
   const replicas = ceil(ratio * values.size);
-  return result((ratio < 1 && replicas > current) || (ratio > 1 && replicas < current) ? current : replicas);
+  const turns = (first.ratio < 1 && ratio > 1) || (first.ratio > 1 && ratio < 1);
+  const contradicts = (ratio < 1 && replicas > current) || (ratio > 1 && replicas < current);
+  return turns || contradicts ? result(second, current, 'uncertain') : result(second, replicas);
 }
 
 type Common = Pick<Question, 'pods' | 'current'>;
@@ -82,18 +99,28 @@ const isClose = (ratio: number, { tolerance }: Settings): boolean =>
   1 - tolerance.down <= ratio && ratio <= 1 + tolerance.up;
 
 /** Replicas for a value that all pods bring about together. Models getUsageRatioReplicaCount. */
-export function sharedProposal(value: number, target: number, { pods, current }: Common, settings: Settings): number {
+export function sharedProposal(
+  value: number,
+  target: number,
+  { pods, current }: Common,
+  settings: Settings,
+): Calculation {
   const ratio = value / target;
-  if (current === 0) return ceil(ratio);
-  if (isClose(ratio, settings)) return current;
+  const arithmetic = { value, target, unit: 'milli' } as const;
+  if (current === 0) return { replicas: ceil(ratio), arithmetic };
+  const ready = pods.filter((pod) => pod.status?.phase === 'Running' && isPodReady(pod)).length;
+  if (isClose(ratio, settings)) return { replicas: current, arithmetic: { ...arithmetic, pods: ready, kept: 'close' } };
   if (pods.length === 0) throw new MetricError('no pods returned by selector while calculating replica count');
-  return ceil(ratio * pods.filter((pod) => pod.status?.phase === 'Running' && isPodReady(pod)).length);
+  return { replicas: ceil(ratio * ready), arithmetic: { ...arithmetic, pods: ready } };
 }
 
 /** Replicas if each pod takes its part of a value. Models GetExternalPerPodMetricReplicas. */
 export function dividedProposal(value: number, target: number, current: number, settings: Settings): Proposal {
-  const replicas = isClose(value / (target * current), settings) ? current : ceil(value / target);
-  return { replicas, average: ceil(value / current) };
+  const arithmetic = { value, target, unit: 'milli' } as const;
+  const average = ceil(value / current);
+  return isClose(value / (target * current), settings)
+    ? { replicas: current, average, arithmetic: { ...arithmetic, kept: 'close' } }
+    : { replicas: ceil(value / target), average, arithmetic };
 }
 
 /** Binary fractions make 0.9/0.3·2 a little more than 6, as in Go. */

@@ -3,12 +3,13 @@ import { quantityMilliValue } from '../../../../api/quantity.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget } from '../../../../api/types.gen.ts';
 import { adapterAnswer } from './adapter-metrics.ts';
 import { milliText, type Answer, type Failure, type Target } from './answer.ts';
-import { MetricError, proposal } from './calculator.ts';
+import { MetricError, proposal, type Calculation } from './calculator.ts';
 import { usagesOf } from './metrics.ts';
 
 export interface Desired {
   readonly replicas: number;
   readonly metric: string;
+  readonly arithmetic: Calculation['arithmetic'] | undefined;
   readonly statuses: readonly MetricStatus[];
   readonly failures: readonly Failure[];
 }
@@ -28,7 +29,13 @@ export async function desiredReplicas(autoscaler: HorizontalPodAutoscaler, targe
     statuses.push(answer.status);
     if (best === undefined || answer.replicas > best.replicas) best = answer;
   }
-  return { replicas: best?.replicas ?? 0, metric: best?.metric ?? '', statuses, failures };
+  return {
+    replicas: best?.replicas ?? 0,
+    metric: best?.metric ?? '',
+    arithmetic: best?.arithmetic,
+    statuses,
+    failures,
+  };
 }
 
 async function answerOf(metric: MetricSpec, namespace: string, target: Target): Promise<Answer | Failure> {
@@ -38,11 +45,12 @@ async function answerOf(metric: MetricSpec, namespace: string, target: Target): 
   const { name } = source;
   const container = containerResource?.container ?? '';
   try {
-    const { replicas, current } = await resourceReplicas(name, container, source.target, namespace, target);
+    const { replicas, arithmetic, current } = await resourceReplicas(name, container, source.target, namespace, target);
     const shared = source.target.averageUtilization !== undefined;
     const what = container === '' ? `${name} resource` : `${name} container resource`;
     return {
       replicas,
+      arithmetic,
       metric: shared ? `${what} utilization (percentage of request)` : `${name} resource`,
       status:
         container === ''
@@ -67,7 +75,7 @@ async function resourceReplicas(
   { averageValue, averageUtilization }: MetricTarget,
   namespace: string,
   { client, pods, selector, current, now, settings }: Target,
-): Promise<{ readonly replicas: number; readonly current: { averageValue: string; averageUtilization?: number } }> {
+): Promise<Calculation & { readonly current: { averageValue: string; averageUtilization?: number } }> {
   const usages = await usagesOf(client, namespace, selector, resource, container);
   const asShare = averageValue === undefined;
   const target = asShare ? (averageUtilization ?? 0) : quantityMilliValue(averageValue);
@@ -76,6 +84,7 @@ async function resourceReplicas(
   const average = milliText(found.average, format);
   return {
     replicas: found.replicas,
+    arithmetic: found.arithmetic,
     current: { averageValue: average, ...(found.share === undefined ? {} : { averageUtilization: found.share }) },
   };
 }

@@ -17,6 +17,8 @@ export interface History {
 
 export interface Limited {
   readonly replicas: number;
+  /** The number before the limits, and the window whose recommendations led to it. */
+  readonly stabilized: { readonly replicas: number; readonly window: Micros };
   readonly stable: Note;
   readonly limited: boolean;
   readonly limit: Note;
@@ -49,7 +51,13 @@ export function limited({ spec }: HorizontalPodAutoscaler, history: History, req
   const [allowed, limit] = behaves
     ? withRules({ current, replicas, minimum, maximum, now }, history, scaleUp, scaleDown)
     : withoutRules({ current, replicas, minimum, maximum });
-  return { replicas: allowed, stable, limited: allowed !== replicas, limit };
+  return {
+    replicas: allowed,
+    stabilized: { replicas, window: replicas < wanted ? up : down },
+    stable,
+    limited: allowed !== replicas,
+    limit,
+  };
 }
 
 function stabilized(down: boolean): Note {
