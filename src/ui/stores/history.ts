@@ -4,18 +4,26 @@ import type { Notice } from '../../cluster/notices/notice.ts';
 import type { CloseReason, Micros, ProcessId } from '../../sim/env.ts';
 import type { PacketRecord, RuleHit, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { isCommand, noteWrite, type Command } from './commands.ts';
+import { createChains, foldChains, foldWrite, type CommandChains } from './command-chains.ts';
 import { createRing, push, type Ring } from './ring.ts';
+import { endElection, foldElection, foldFault } from './spans.ts';
+import { foldConnection, foldLostDial } from './trips.ts';
 import { hostOf, type Cause, type Revision, type Schedule, type World } from './world.ts';
 
 /** The recorded past, one list for each kind of record. Old records are dropped. */
 export interface History {
   readonly revisions: Ring<Revision>;
+  /** Several objects can have a key, one after another. `writesOf` tells them apart. */
   readonly byKey: Map<string, Revision[]>;
   readonly byRevision: Map<number, Revision[]>;
   readonly causes: Map<string, Cause>;
   /** Causes that were answered by the same piece of work, by the id that stands for all of them. */
   readonly joins: Map<string, readonly string[]>;
+  /** By the pod's uid. */
   readonly schedules: Map<string, Schedule[]>;
+  /** By the autoscaler's uid. */
+  readonly autoscalings: Map<string, Autoscaling[]>;
+  readonly chains: CommandChains;
   readonly outputs: Map<ProcessId, Ring<OutputLine>>;
   readonly messages: Ring<Message>;
   readonly answers: Ring<Answer>;
@@ -32,6 +40,8 @@ export interface History {
   /** Visits from the internet per bucket. */
   readonly visits: Map<number, VisitCount>;
 }
+
+export type Autoscaling = Extract<TraceNote, { type: 'autoscale' }> & { readonly at: Micros };
 
 export interface OutputLine {
   readonly at: Micros;
@@ -72,6 +82,7 @@ export interface Trip {
   readonly cause?: string;
   /** Why it never opened, or broke. */
   readonly failed?: CloseReason;
+  readonly failedAt?: Micros;
 }
 
 /** A packet that did not get through. */
@@ -120,6 +131,8 @@ export const WRITE_BUCKET: Micros = 500_000;
 const KEPT_CAUSES = 40_000;
 const KEPT_SCHEDULES = 5_000;
 const KEPT_PER_KEY = 60;
+/** One hour of one autoscaler. */
+const KEPT_AUTOSCALINGS = 240;
 const KEPT_OUTPUTS = 2_000;
 /** Looking at all keys takes long in a large cluster, so it happens once per this many new ones. */
 const FORGETS_EVERY = 1_000;
@@ -132,6 +145,8 @@ export function createHistory(): History {
     causes: new Map(),
     joins: new Map(),
     schedules: new Map(),
+    autoscalings: new Map(),
+    chains: createChains(),
     outputs: new Map(),
     messages: createRing(30_000),
     answers: createRing(1_000),
@@ -149,6 +164,7 @@ export function createHistory(): History {
 
 /** Adds a record to the history. `world`: the world before it. */
 export function foldHistory(history: History, world: World, event: TraceEvent): void {
+  foldChains(history.chains, event);
   switch (event.kind) {
     case 'cause':
       remember(history.causes, event.id, causeOf(event), KEPT_CAUSES);
@@ -165,6 +181,7 @@ export function foldHistory(history: History, world: World, event: TraceEvent): 
     case 'drop':
       markDropped(history, event.connection, event.packet, event.where, event.why);
       push(history.losses, { at: event.at, connection: event.connection, where: event.where, why: event.why });
+      foldLostDial(history.trips, event);
       return;
     case 'connection':
       foldConnection(history.trips, event);
@@ -197,7 +214,7 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
   const cause = event.cause === undefined ? {} : { cause: event.cause };
   switch (note.type) {
     case 'etcd.apply':
-      if (note.revision > world.revision) foldApply(history, world, event.at, note, event.cause);
+      if (note.revision > world.revision) foldApply(history, world, event, note);
       return;
     case 'schedule': {
       const { pod, uid, verdicts } = note;
@@ -209,6 +226,11 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
         { at: event.at, source: event.source, pod, uid, verdicts, ...node, ...message, ...cause },
       ];
       remember(history.schedules, uid, all, KEPT_SCHEDULES);
+      return;
+    }
+    case 'autoscale': {
+      const before = history.autoscalings.get(note.uid)?.slice(-KEPT_AUTOSCALINGS) ?? [];
+      remember(history.autoscalings, note.uid, [...before, { ...note, at: event.at }], KEPT_SCHEDULES);
       return;
     }
     case 'raft.role':
@@ -230,27 +252,6 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
   }
 }
 
-function foldConnection(trips: Ring<Trip>, event: Extract<TraceEvent, { kind: 'connection' }>): void {
-  const { connection, from, to } = event;
-  const cause = event.cause === undefined ? {} : { cause: event.cause };
-  if (event.state === 'open') {
-    const { began: at, dialled, path, rules, protocol } = event;
-    if (protocol === 'pod') push(trips, { at, connection, from, to, dialled, path, rules, ...cause });
-    return;
-  }
-  const { attempt, reason } = event;
-  if (attempt !== undefined) {
-    const { began: at, path, rules, protocol } = attempt;
-    if (protocol === 'pod')
-      push(trips, { at, connection, from, to, dialled: to, path, rules, ...cause, failed: reason });
-    return;
-  }
-  if (reason === 'closed') return;
-  const open = trips.items.findLastIndex((trip) => trip.connection === connection && trip.failed === undefined);
-  const trip = trips.items[open];
-  if (trip !== undefined) trips.items[open] = { ...trip, failed: reason };
-}
-
 function countVisit(visits: History['visits'], at: Micros, isAnswer: boolean): void {
   const bucket = Math.floor(at / WRITE_BUCKET);
   const { answered, failed } = visits.get(bucket) ?? { answered: 0, failed: 0 };
@@ -260,9 +261,8 @@ function countVisit(visits: History['visits'], at: Micros, isAnswer: boolean): v
 function foldApply(
   history: History,
   world: World,
-  at: Micros,
+  { at, source, cause: fallback }: TraceHead,
   note: Extract<TraceNote, { type: 'etcd.apply' }>,
-  fallback: string | undefined,
 ): void {
   const entry = world.entries.get(note.index);
   const why = entry?.cause ?? fallback;
@@ -285,13 +285,18 @@ function foldApply(
     together.push(revision);
     push(history.revisions, revision);
     noteWrite(history, revision);
+    foldWrite(history.chains, world, revision, source);
     const ofKey = history.byKey.get(change.key);
     if (ofKey === undefined) {
       history.byKey.set(change.key, [revision]);
       if (history.byKey.size % FORGETS_EVERY === 0) forgetKeys(history, world);
     } else ofKey.push(revision);
-    // Keep an object's first write, because it shows the object's origin.
-    if (ofKey !== undefined && ofKey.length > KEPT_PER_KEY) ofKey.splice(1, KEPT_PER_KEY / 4);
+    if (ofKey !== undefined && ofKey.length > KEPT_PER_KEY) {
+      // Keep the first write of the key's newest object, because it shows the object's origin.
+      const origin = ofKey.findLast(({ created }) => created);
+      if (ofKey.splice(0, KEPT_PER_KEY / 4).some((one) => one === origin) && origin !== undefined)
+        ofKey.unshift(origin);
+    }
   }
   remember(history.byRevision, note.revision, together, history.revisions.limit);
 }
@@ -325,37 +330,6 @@ function markDropped(
     items[i] = { ...message, dropped: { where, why } };
     return;
   }
-}
-
-function foldFault(history: History, event: Extract<TraceEvent, { kind: 'fault' }>): void {
-  const open = history.faults.items.findLast((span) => span.id === event.id && span.until === undefined);
-  if (event.state === 'healed') {
-    if (open !== undefined) Object.assign(open, { until: event.at, healed: event.text });
-    return;
-  }
-  const { id, at, command, text, targets } = event;
-  push(history.faults, { id, at, command, text, targets, ...(event.lasts === true ? {} : { until: at }) });
-}
-
-function foldElection(
-  history: History,
-  at: Micros,
-  host: string,
-  note: Extract<TraceNote, { type: 'raft.role' }>,
-): void {
-  if (note.role !== 'leader') {
-    endElection(history, host, at);
-    return;
-  }
-  const last = history.elections.items.at(-1);
-  if (last !== undefined && last.term === note.term && last.host === host) return;
-  if (last !== undefined && (last.until === undefined || last.until > at)) last.until = at;
-  push(history.elections, { at, term: note.term, host });
-}
-
-function endElection(history: History, host: string, at: Micros): void {
-  const open = history.elections.items.findLast((span) => span.host === host && span.until === undefined);
-  if (open !== undefined) open.until = at;
 }
 
 /** Sets a key in a map with a limited size and drops the oldest keys. */

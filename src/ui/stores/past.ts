@@ -69,7 +69,7 @@ export function neighbour(live: Model, at: Micros, step: 1 | -1): Micros | undef
  * these maps are shared.
  */
 function historyAt(history: History, at: Micros): History {
-  const { causes, joins, byRevision } = history;
+  const { causes, joins, byRevision, chains } = history;
   const byKey = once(() => cutLists(history.byKey, at));
   const schedules = once(() => cutLists(history.schedules, at));
   const outputs = once(() => new Map([...history.outputs].map(([process, lines]) => [process, cut(lines, at)])));
@@ -77,6 +77,8 @@ function historyAt(history: History, at: Micros): History {
     causes,
     joins,
     byRevision,
+    chains,
+    autoscalings: cutLists(history.autoscalings, at),
     revisions: cut(history.revisions, at),
     messages: cut(history.messages, at),
     answers: cut(history.answers, at),

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand';
 import { shownNames } from './shown-names.ts';
+import type { FollowStep } from '../graph/explanations/follow/step.ts';
 
 /** A selectable part of the page. */
 export type Target =
@@ -7,7 +8,8 @@ export type Target =
   | { readonly kind: 'component'; readonly host: string; readonly program: string }
   | { readonly kind: 'pod'; readonly uid: string; readonly key: string; readonly host: string }
   | { readonly kind: 'link'; readonly a: string; readonly b: string }
-  | { readonly kind: 'object'; readonly key: string }
+  /** Without a uid: the object that has this key at the shown moment, or had it last. */
+  | { readonly kind: 'object'; readonly key: string; readonly uid?: string }
   /** A visit, by its cause, or a connection. */
   | { readonly kind: 'request'; readonly id: string };
 
@@ -67,6 +69,8 @@ export interface ViewState {
   readonly pull?: Pull | undefined;
   /** The next click or Enter on the map applies this fault. */
   readonly armed?: string | undefined;
+  /** "Follow my command" is open: the id of the command's cause, and the shown step. */
+  readonly follow?: { readonly command: string | undefined; readonly step?: FollowStep | undefined } | undefined;
   readonly entry?: number | undefined;
   readonly dialog?: 'examples' | 'reset' | 'share' | 'door' | undefined;
   readonly said: string;

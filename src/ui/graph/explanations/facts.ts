@@ -45,11 +45,11 @@ export function factsOf(place: Place, subject: Subject): Fact[] {
     case 'component':
       return componentFacts(place, target, subject.leads);
     case 'pod':
-      return podFacts(place.world, target);
+      return podFacts(place.world, target, subject.stored?.key ?? '');
     case 'link':
       return linkFacts(place, target);
     case 'object':
-      return objectFacts(place.world, target.key);
+      return objectFacts(place.world, target.key, subject.stored !== undefined);
     case 'request':
       return [];
   }
@@ -138,7 +138,8 @@ function memberFacts(world: World, host: string): Fact[] {
   ];
 }
 
-function podFacts(world: World, { uid, key, host }: Extract<Target, { kind: 'pod' }>): Fact[] {
+/** `key`: '' if the API does not have this pod. */
+function podFacts(world: World, { uid, host }: Extract<Target, { kind: 'pod' }>, key: string): Fact[] {
   const real = podsOf(world).find((pod) => pod.uid === uid);
   const api = podsInApi(world).find((pod) => pod.uid === uid);
   const node = real?.node ?? host;
@@ -199,10 +200,9 @@ function linkFacts({ world, history, layout }: Place, { a, b }: Extract<Target, 
   return facts;
 }
 
-function objectFacts(world: World, key: string): Fact[] {
+function objectFacts(world: World, key: string, exists: boolean): Fact[] {
   if (key === WAITING_PODS) return [{ name: 'pods', peers: podPeers(podsOf(world).filter((pod) => pod.node === '')) }];
-  const stored = world.objects.get(key);
-  if (stored === undefined) return [{ name: 'in the API', text: 'deleted' }];
+  if (!exists) return [{ name: 'in the API', text: 'no object' }];
   const facts: Fact[] = [];
   const { resource, name } = partsOfKey(key);
   const members = membersOf(world, key);

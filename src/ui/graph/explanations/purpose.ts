@@ -64,6 +64,10 @@ const KINDS: Readonly<Record<string, string>> = {
   Service: 'A Service gives a changing group of pods one lasting address.',
   Ingress:
     'An Ingress leads requests from outside to Services by their host and path; an ingress controller serves it.',
+  HorizontalPodAutoscaler: 'An autoscaler changes the number of replicas, so that a metric stays near its target.',
+  PodDisruptionBudget: 'A PodDisruptionBudget says how many pods must stay when somebody evicts pods.',
+  NetworkPolicy: 'A NetworkPolicy isolates pods: only the connections that a policy allows still pass.',
+  PersistentVolumeClaim: 'A claim asks for storage that outlives the pods that use it.',
   IngressClass: 'An IngressClass names the controller that carries out its Ingresses.',
   EndpointSlice: 'An EndpointSlice lists the addresses of the pods behind a Service.',
   Endpoints: 'Endpoints list the addresses behind a Service in the older format.',

@@ -76,7 +76,7 @@ test('the path of a visit names the rules, the machines and the pod', async () =
   await cluster.runFor(SECOND);
   await cluster.type('visit stop all');
   expect(told()).toMatch(
-    /^It was answered\.\n.*connected to 10\.0\.0\.21:\d+ \nworker-1 leads it to 10\.244\.\d+\.\d+:80 \(default\/web\) PREROUTING → KUBE-SERVICES → KUBE-NODEPORTS → [^\n]*KUBE-SEP-\w+\npackets went internet → worker-1[^\n]*\nweb-\S+ on worker-\d took the connection \nthe visitor got 200/,
+    /^It was answered by web-\S+ on worker-\d\.\n.*connected to 10\.0\.0\.21:\d+ \nworker-1 leads it to 10\.244\.\d+\.\d+:80 \(default\/web\) PREROUTING → KUBE-SERVICES → KUBE-NODEPORTS → [^\n]*KUBE-SEP-\w+\npackets went internet → worker-1[^\n]*\nweb-\S+ on worker-\d took the connection \nthe visitor got 200/,
   );
   await cluster.type('kubectl create service nodeport empty --tcp=80 --node-port=30999');
   await cluster.runFor(2 * SECOND);
@@ -116,7 +116,7 @@ test('the path of a request between pods begins with its DNS queries', async () 
     ({ from, rules }) => !from.startsWith('internet') && rules.length > 0,
   );
   expect(told(trip?.connection)).toMatch(
-    /^It was answered\.\nname asked coredns-\S+ on \S+ for web\.default\.svc\.cluster\.local\. NOERROR[^]*leads it to 10\.244/,
+    /^It was answered by web-\S+ on worker-\d\.\nname asked coredns-\S+ on \S+ for web\.default\.svc\.cluster\.local\. NOERROR[^]*leads it to 10\.244/,
   );
 });
 
@@ -142,7 +142,7 @@ test('a request that a policy or a missing route stops names the machine', async
   await cluster.type('kubectl apply -f none.yaml');
   await cluster.runFor(2 * SECOND);
   expect(await ask()).toMatch(
-    /^A packet rule of worker-2 stops it: no policy allows this ingress of pod default\/server\./,
+    /^The NetworkPolicy none isolates server, and no rule allows this incoming connection\.[^]*\nworker-2 .*no policy allows this ingress of pod default\/server/,
   );
   await cluster.type('kubectl delete networkpolicy/none pod/client pod/server --now');
 });

@@ -5,6 +5,7 @@ import type { Answer, History, Loss, Message, Trip } from '../../stores/history.
 import { nameOfProcess } from '../../stores/leaders.ts';
 import type { World } from '../../stores/world.ts';
 import { span } from '../selectors/time-text.ts';
+import { whyDropped, whyLedThere, whyNoEndpoint, whyNotForwarded } from './request-reasons.ts';
 
 /** A step on a request's way. */
 export interface PathStep {
@@ -21,6 +22,7 @@ export interface PathStep {
 export interface RequestPath {
   readonly title: string;
   readonly says: string;
+  readonly details: readonly string[];
   readonly bad: boolean;
   readonly steps: readonly PathStep[];
   /** The machines that its packets crossed, one line for each connection. The last one may have failed. */
@@ -43,16 +45,77 @@ export function pathOf(world: World, history: History, id: string): RequestPath 
   const cause = visit?.cause ?? first?.cause;
   const sender = first?.from ?? 'internet/internet';
   addQueries(world, history, steps, cause, sender, first?.at ?? Infinity);
-  const failure = first === undefined ? undefined : follow({ world, history, steps, lines }, first, 0);
+  const telling: Telling = { world, history, steps, lines, opened: [] };
+  const failure = first === undefined ? undefined : follow(telling, first, 0);
   if (visit !== undefined) steps.push(resultOf(visit));
-  const bad = visit === undefined ? failure !== undefined : !isAnswered(visit);
+  const { bad, texts } =
+    visit === undefined ? verdictOfCall(telling, failure) : verdictOfVisit(telling, visit, failure);
+  const [says = '', ...details] = texts;
   return {
     title: visit?.url ?? `${nameOf(world, sender)} → ${first?.dialled ?? ''}`,
-    says: bad ? (failure ?? visit?.error ?? `The answer is an error: ${visit?.status ?? ''}.`) : 'It was answered.',
+    says,
+    details,
     bad,
     steps,
     lines,
   };
+}
+
+/** The first text is the answer, and the others are its details. */
+interface Verdict {
+  readonly bad: boolean;
+  readonly texts: readonly string[];
+}
+
+const INGRESS_CONTROLLERS = /ingress|traefik|envoy/;
+
+function verdictOfVisit({ world, history, opened }: Telling, visit: Answer, failure?: readonly string[]): Verdict {
+  const { status, error = '', url, at } = visit;
+  const last = opened.at(-1);
+  const server = last === undefined ? 'The server' : nameOf(world, last.to);
+  if (status === undefined) {
+    if (failure !== undefined) return { bad: true, texts: failure };
+    const says =
+      last === undefined ? 'The visitor got no connection.' : `${server} took the connection, but gave no answer.`;
+    return { bad: true, texts: [says, error] };
+  }
+  const bad = !isAnswered(visit);
+  if (bad && failure !== undefined)
+    return { bad, texts: [`${server} answered ${status}, because its own request failed.`, ...failure] };
+  const isController = INGRESS_CONTROLLERS.test(`${world.processes.get(last?.to ?? '')?.program ?? ''} ${server}`);
+  const [why, ...more] =
+    (isController && (bad || status === 404) ? whyNotForwarded(history, url, at) : undefined) ?? [];
+  if (why !== undefined)
+    return { bad: true, texts: [`The ingress controller answered ${status}, because ${why}`, ...more] };
+  return { bad, texts: [answeredText(server, status)] };
+}
+
+/** Only the packets tell the result of a call between pods. */
+function verdictOfCall({ world, history, opened: [trip] }: Telling, failure?: readonly string[]): Verdict {
+  const server = nameOf(world, trip?.to ?? '');
+  const reply = history.messages.items.findLast(
+    ({ connection, from }) => connection === trip?.connection && from === trip.to,
+  );
+  const code = history.messages.items.findLast(
+    ({ connection, label }) =>
+      connection === trip?.connection && label?.shape === 'answer' && /^\d{3}$/.test(label.text),
+  )?.label?.text;
+  const status = code === undefined ? undefined : Number(code);
+  if (failure !== undefined && status === undefined) return { bad: true, texts: failure };
+  if (status === undefined)
+    return {
+      bad: false,
+      texts: [reply === undefined ? `${server} took the connection.` : `It was answered by ${server}.`],
+    };
+  const bad = !isAnswered({ status });
+  if (!bad || failure === undefined) return { bad, texts: [answeredText(server, status)] };
+  return { bad, texts: [`${server} answered ${status}, because its own request failed.`, ...failure] };
+}
+
+function answeredText(server: string, status: number): string {
+  return status < 400
+    ? `It was answered by ${server}.`
+    : `It reached ${server}, and the program there answered with the error ${status}.`;
 }
 
 function resultOf({ at, status, error, took }: Answer): PathStep {
@@ -114,10 +177,12 @@ interface Telling {
   readonly history: History;
   readonly steps: PathStep[];
   readonly lines: RequestPath['lines'][number][];
+  /** The connections that reached a process, in the order of the steps. */
+  readonly opened: Trip[];
 }
 
 /** Tells one connection and those that its server opened for the same reason. Returns why the request failed. */
-function follow(telling: Telling, trip: Trip, depth: number): string | undefined {
+function follow(telling: Telling, trip: Trip, depth: number): readonly string[] | undefined {
   const { world, history, steps, lines } = telling;
   const { at, dialled, rules, path, failed } = trip;
   steps.push({ at, who: nameOf(world, trip.from), does: `connected to ${dialled}` });
@@ -125,16 +190,21 @@ function follow(telling: Telling, trip: Trip, depth: number): string | undefined
   if (path.length > 1) steps.push({ at, who: 'packets', does: `went ${path.join(' → ')}` });
   if (failed !== undefined) {
     const losses = history.losses.items.filter((loss) => loss.connection === trip.connection);
-    const dead = deadHostOf(world, addressOf(trip));
-    const reason = dead === undefined ? reasonOf(trip, losses) : deadText(dead);
+    const dead = deadHostOf(world, trip, losses);
+    const router = rules.findLast(({ does }) => does.startsWith('DNAT'))?.host ?? '';
+    const reason =
+      dead === undefined
+        ? reasonOf(history, trip, losses)
+        : [deadText(dead), ...whyLedThere(history, addressOf(trip), router, at)];
     lines.push({ hosts: dead === undefined || path.includes(dead) ? path : [...path, dead], bad: true });
-    steps.push({ at, who: '', does: reason, bad: true });
+    steps.push({ at, who: '', does: reason[0] ?? '', bad: true });
     return reason;
   }
   lines.push({ hosts: path, bad: false });
+  telling.opened.push(trip);
   steps.push({ at, who: nameOf(world, trip.to), does: 'took the connection' });
   if (depth >= DEEPEST || trip.cause === undefined) return undefined;
-  let failure: string | undefined;
+  let failure: readonly string[] | undefined;
   for (const next of furtherTrips(history, trip)) failure = follow(telling, next, depth + 1) ?? failure;
   return failure;
 }
@@ -162,27 +232,42 @@ function addressOf({ rules, dialled }: Trip): string {
   return rules.findLast(({ does }) => does.startsWith('DNAT'))?.does.replace('DNAT to ', '') ?? dialled;
 }
 
-/** The machine of a pod's address, if it is off. No other machine answers for the address then. */
-function deadHostOf({ sandboxes, machines }: World, address: string): string | undefined {
-  const ip = address.replace(/:\d+$/, '');
-  const pods = [...sandboxes.values()].filter((pod) => pod.ip === ip);
+/** The machine of a pod's address, if it was off when the connection failed. No other machine answers for the address then. */
+function deadHostOf({ sandboxes, machines }: World, trip: Trip, losses: readonly Loss[]): string | undefined {
+  const ip = addressOf(trip).replace(/:\d+$/, '');
+  const { at, failedAt = at } = trip;
+  const pods = [...sandboxes.values()].filter((pod) => pod.ip === ip && pod.createdAt <= at);
   const newest = pods.reduce((a, b) => (a === undefined || b.createdAt > a.createdAt ? b : a), pods[0]);
-  return newest !== undefined && machines.get(newest.node)?.state === 'off' ? newest.node : undefined;
+  if (trip.rules.some(({ does }) => !does.startsWith('DNAT'))) return undefined;
+  const machine = machines.get(newest?.node ?? '');
+  if (machine?.state === 'off' && machine.since <= failedAt) return machine.name;
+  // The machine may be on again.
+  const loss = losses.at(-1);
+  return loss?.why === 'down' ? loss.where[1] : undefined;
 }
 
 const deadText = (host: string): string => `Timed out: ${host} is dead, so it does not answer.`;
 
 /** Why a connection failed: the rule that stopped it, the place where its packets were lost, or what its end answered. */
-function reasonOf(trip: Trip, losses: readonly Loss[]): string {
-  const { rules, path, failed } = trip;
-  const stopped = rules.findLast(({ does }) => !does.startsWith('DNAT'));
-  if (stopped !== undefined) {
-    const { host, comment = '', chains } = stopped;
-    const service = /^(\S+) has no endpoints$/.exec(comment)?.[1];
-    if (service !== undefined)
-      return `The Service ${service} has no ready endpoint, so ${host} refuses its connections.`;
-    return `A packet rule of ${host} stops it: ${comment === '' ? (chains.at(-1) ?? '') : comment}.`;
-  }
+function reasonOf(history: History, trip: Trip, losses: readonly Loss[]): readonly string[] {
+  const stopped = trip.rules.findLast(({ does }) => !does.startsWith('DNAT'));
+  if (stopped === undefined) return [endText(trip, losses)];
+  const { host, comment = '', chains } = stopped;
+  const [, service, namespace = '', name = ''] = /^(([^/]+)\/([^:\s]+)\S*) has no endpoints$/.exec(comment) ?? [];
+  if (service !== undefined)
+    return [
+      `The Service ${service} has no ready endpoint, so ${host} refuses its connections.`,
+      ...whyNoEndpoint(history, namespace, name, trip.at),
+    ];
+  return (
+    whyDropped(history, comment, trip.at) ?? [
+      `A packet rule of ${host} stops it: ${comment === '' ? (chains.at(-1) ?? '') : comment}.`,
+    ]
+  );
+}
+
+function endText(trip: Trip, losses: readonly Loss[]): string {
+  const { path, failed } = trip;
   const loss = losses.at(-1);
   if (loss !== undefined) return lossText(loss);
   const address = addressOf(trip);

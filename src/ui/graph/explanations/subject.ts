@@ -1,10 +1,12 @@
 import type { IconName } from '../../app/icons.tsx';
+import type { History } from '../../stores/history.ts';
 import { etcdLeader, leaseHolder, processOf } from '../../stores/leaders.ts';
-import { objectOf, partsOfKey, PREFIX } from '../../stores/parse.ts';
+import { objectOf, parseObject, partsOfKey, PREFIX } from '../../stores/parse.ts';
 import { podsOf, type PodShape, type PodView, podsInApiOn } from '../../stores/pods.ts';
 import type { Target } from '../../stores/view-store.ts';
 import type { StoredObject, World } from '../../stores/world.ts';
 import { shownNames } from '../../stores/shown-names.ts';
+import { writesOf } from '../../stores/writes.ts';
 
 /** Stands for all pods without a machine, instead of an object's key. */
 export const WAITING_PODS = PREFIX.pods;
@@ -47,10 +49,32 @@ export function controllerOf(world: World, key: string): string | undefined {
   if (owner === undefined || owner.kind === 'Node') return undefined;
   const plural = PLURALS[owner.kind] ?? `${owner.kind.toLowerCase()}s`;
   const next = `/registry/${plural}/${metadata?.namespace ?? ''}/${owner.name}`;
+  // Another object may have the name of a deleted owner.
+  if (world.objects.has(next) && storedAs(world, next, owner.uid) === undefined) return undefined;
   return controllerOf(world, next) ?? next;
 }
 
-export function subjectOf(world: World, target: Target): Subject {
+/** The object of a key, unless it is another one with the same name. */
+function storedAs(world: World, key: string, uid: string | undefined): StoredObject | undefined {
+  const stored = world.objects.get(key);
+  return stored === undefined || uid === undefined || (objectOf(stored).metadata?.uid ?? '') === uid
+    ? stored
+    : undefined;
+}
+
+/** The kubelet names a Node and a static pod by other uids than the API, so their events go by the name. */
+function involvedOf(
+  kind: string,
+  name: string,
+  uid: string | undefined,
+  stored?: StoredObject,
+): NonNullable<Subject['involved']> {
+  const isMirror = stored !== undefined && objectOf(stored).metadata?.ownerReferences?.[0]?.kind === 'Node';
+  return uid === undefined || kind === 'Node' || isMirror ? { kind, name } : { kind, uid };
+}
+
+/** `history`: tells the kind and the uid of a deleted object. */
+export function subjectOf(world: World, target: Target, history?: History): Subject {
   switch (target.kind) {
     case 'pod':
       return podSubject(world, target);
@@ -68,7 +92,7 @@ export function subjectOf(world: World, target: Target): Subject {
         processes: [],
       };
     case 'object':
-      return objectSubject(world, target);
+      return objectSubject(world, target, history);
     case 'request':
       return {
         target,
@@ -83,9 +107,10 @@ export function subjectOf(world: World, target: Target): Subject {
 
 function podSubject(world: World, target: Extract<Target, { kind: 'pod' }>): Subject {
   const view = podsOf(world).find((pod) => pod.uid === target.uid);
-  const stored = world.objects.get(target.key);
-  const { namespace, name } = partsOfKey(target.key);
   const sandbox = world.sandboxes.get(target.uid);
+  const key = target.key === '' && sandbox !== undefined ? PREFIX.pods + sandbox.pod : target.key;
+  const stored = storedAs(world, key, target.uid);
+  const { namespace, name } = partsOfKey(key);
   const host = view?.node ?? target.host;
   const where = host === '' ? 'not placed yet' : `on ${host}`;
   return {
@@ -98,12 +123,12 @@ function podSubject(world: World, target: Extract<Target, { kind: 'pod' }>): Sub
     icon: 'registry',
     shape: view?.shape ?? 'done',
     leads: false,
-    key: target.key,
+    key,
     ...(stored === undefined ? {} : { stored }),
     uid: target.uid,
     ...(host === '' ? {} : { host }),
     processes: [...(sandbox?.containers.values() ?? [])].map((container) => `${sandbox?.node ?? ''}/${container.id}`),
-    involved: { name: view?.name ?? name, kind: 'Pod' },
+    involved: involvedOf('Pod', name, target.uid, stored),
   };
 }
 
@@ -154,7 +179,7 @@ function componentSubject(world: World, target: Extract<Target, { kind: 'compone
   };
 }
 
-function objectSubject(world: World, target: Extract<Target, { kind: 'object' }>): Subject {
+function objectSubject(world: World, target: Extract<Target, { kind: 'object' }>, history?: History): Subject {
   if (target.key === WAITING_PODS)
     return {
       target,
@@ -165,21 +190,23 @@ function objectSubject(world: World, target: Extract<Target, { kind: 'object' }>
       leads: false,
       processes: [],
     };
-  const stored = world.objects.get(target.key);
+  const stored = storedAs(world, target.key, target.uid);
   const { resource, namespace, name } = partsOfKey(target.key);
-  const object = stored === undefined ? undefined : objectOf(stored);
-  const kind = object?.kind ?? resource;
-  const uid = object?.metadata?.uid;
+  const last =
+    stored === undefined && history !== undefined ? writesOf(history, target.key, target.uid).at(-1) : undefined;
+  const object = stored === undefined ? parseObject(last?.before ?? '{}') : objectOf(stored);
+  const kind = object.kind ?? resource;
+  const uid = target.uid ?? object.metadata?.uid;
   return {
     target,
     title: name,
-    under: `${kind}${namespace === undefined ? '' : ` in ${namespace}`}${stored === undefined ? ', deleted' : `, rv ${stored.revision}`}`,
+    under: `${kind}${namespace === undefined ? '' : ` in ${namespace}`}${stored === undefined ? ', not in the API' : `, rv ${stored.revision}`}`,
     icon: 'registry',
     leads: false,
     key: target.key,
     ...(stored === undefined ? {} : { stored }),
     ...(uid === undefined ? {} : { uid }),
     processes: [],
-    involved: { name, kind },
+    involved: involvedOf(kind, name, uid, stored),
   };
 }

@@ -1,7 +1,8 @@
-import { isPerson, sentenceOf, textOf, type ObjectName, type Sentence } from '../../../sim/action.ts';
+import { isAbout, isPerson, sentenceOf, textOf, type ObjectName, type Sentence } from '../../../sim/action.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { parseObject, type ApiObject } from '../../stores/parse.ts';
 import { chainOf, type History } from '../../stores/history.ts';
+import { writesOf } from '../../stores/writes.ts';
 import { changeText } from './change-text.ts';
 import type { Cause, Revision, Schedule } from '../../stores/world.ts';
 
@@ -26,8 +27,8 @@ export function describeCause(history: History, id: string): string {
 /** The writes of an object and the recorded causes of those that decided something, oldest first. */
 export function stepsOf(history: History, key: string, uid: string | undefined, until: number): Step[] {
   const steps = new Map<string, Step>();
-  const revisions = (history.byKey.get(key) ?? []).filter((revision) => revision.at <= until);
-  const about = nameOf(revisions[0]);
+  const revisions = writesOf(history, key, uid).filter((revision) => revision.at <= until);
+  const about = { ...nameOf(revisions[0]), origin: revisions.find(({ created }) => created) };
   for (const revision of revisions) addRevision(history, steps, revision, about);
   const last = history.schedules.get(uid ?? '')?.findLast((schedule) => schedule.at <= until);
   if (last !== undefined) addSchedule(steps, last);
@@ -36,6 +37,25 @@ export function stepsOf(history: History, key: string, uid: string | undefined, 
 
 const order = (step: Step): number => (step.by !== 'program' ? 0 : step.revision === undefined ? 1 : 2);
 
+/** The object of a story. Actions know only names, so its first write tells it from others with that name. */
+interface About extends ObjectName {
+  readonly origin: Revision | undefined;
+}
+
+/** The action concerns an earlier object with the same name. */
+function isNamesake({ action, at, id }: Cause, about: About): boolean {
+  const { origin } = about;
+  if (origin === undefined || action.by !== 'component' || action.name === undefined) return false;
+  return isAbout(action, about) && at < origin.at && id !== origin.cause;
+}
+
+/** A controller creates several objects from one prefix or name. Only one of these actions created this object. */
+function sentenceAbout({ action, id }: Cause, about: About): Sentence {
+  if (action.by !== 'component' || action.verb !== 'create' || !isAbout(action, about) || id === about.origin?.cause)
+    return sentenceOf(action, about);
+  return sentenceOf({ ...action, kind: `another ${action.kind}` }, about);
+}
+
 function nameOf(revision: Revision | undefined): ObjectName {
   const { kind = '', metadata = {} } = parseObject(revision?.value ?? revision?.before ?? '');
   const { namespace, name = '' } = metadata;
@@ -43,8 +63,9 @@ function nameOf(revision: Revision | undefined): ObjectName {
 }
 
 /** A status report is one step. For a decision, everything that led to it is told, too. */
-function addRevision(history: History, steps: Map<string, Step>, revision: Revision, about: ObjectName): void {
-  const chain = chainOf(history, revision.cause).filter((cause, i, all) => !isEcho(cause, all[i - 1]));
+function addRevision(history: History, steps: Map<string, Step>, revision: Revision, about: About): void {
+  const all = chainOf(history, revision.cause);
+  const chain = all.filter((cause, i) => !isEcho(cause, all[i - 1]) && !isNamesake(cause, about));
   const text = changeText(revision);
   const [nearest, ...earlier] = chain;
   const key = `rv ${revision.revision}`;
@@ -61,12 +82,14 @@ function addRevision(history: History, steps: Map<string, Step>, revision: Revis
   }
   const step = steps.get(nearest.id) ?? stepOf(history, nearest, about);
   const isOwnWrite = revision.created || revision.value === undefined || text === undefined || step.by !== 'program';
-  const says = isOwnWrite ? step.says : { ...step.says, does: `${step.says.does}: ${text}` };
+  const replaces = revision.created && step.by === 'program' && all.some((cause) => isNamesake(cause, about));
+  const more = replaces ? 'it replaces an earlier one with this name' : isOwnWrite ? undefined : text;
+  const says = more === undefined ? step.says : { ...step.says, does: `${step.says.does}: ${more}` };
   steps.set(nearest.id, { ...step, says, revision: revision.revision });
 }
 
 /** Whether the write changed what is wanted, not only what is reported. */
-function isDecision({ created, before, value }: Revision): boolean {
+export function isDecision({ created, before, value }: Revision): boolean {
   if (created || before === undefined || value === undefined) return true;
   const [old, now]: (ApiObject & { readonly spec?: unknown })[] = [parseObject(before), parseObject(value)];
   return old?.metadata?.deletionTimestamp !== now?.metadata?.deletionTimestamp || !deepEqual(old?.spec, now?.spec);
@@ -77,10 +100,11 @@ function isEcho({ action }: Cause, next: Cause | undefined): boolean {
   return action.by === 'input' && (next?.action.by === 'terminal' || next?.action.by === 'client');
 }
 
-function stepOf(history: History, { id, action, at, source, parent }: Cause, about: ObjectName): Step {
+function stepOf(history: History, cause: Cause, about: About): Step {
+  const { id, action, at, source, parent } = cause;
   const by = action.by === 'fault' ? 'fault' : isPerson(action) ? 'you' : 'program';
   const others = (history.joins.get(parent ?? '')?.length ?? 1) - 1;
-  return { key: id, by, says: sentenceOf(action, about), at, source, ...(others > 0 ? { others } : {}) };
+  return { key: id, by, says: sentenceAbout(cause, about), at, source, ...(others > 0 ? { others } : {}) };
 }
 
 function addSchedule(steps: Map<string, Step>, schedule: Schedule): void {

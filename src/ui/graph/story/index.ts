@@ -57,7 +57,7 @@ function isBooting({ world, history, now }: Moment): boolean {
 
 /** Explains the selection while the inspector is closed. */
 export function storyOfTarget({ world, history, epoch }: Moment, target: Target): Story {
-  const subject = subjectOf(world, target);
+  const subject = subjectOf(world, target, history);
   const base = { topic: 'selection', rank: Rank.news, subject: target };
   const path = target.kind === 'request' ? pathOf(world, history, target.id) : undefined;
   if (path !== undefined) return { ...base, bad: path.bad, says: `${path.title}:`, more: path.says };

@@ -10,6 +10,7 @@ import type { History } from '../../stores/history.ts';
 import { nameOfProcess } from '../../stores/leaders.ts';
 import { useRun } from '../../session/use-run.ts';
 import type { Revision, World } from '../../stores/world.ts';
+import { uidOf } from '../../stores/writes.ts';
 import css from './etcd-log.module.css';
 
 /** Shows how an entry changed its object, its author and cause, and how many watchers have seen it. */
@@ -53,7 +54,10 @@ export function EntryCard({
         </p>
       )}
       <h3>
-        <button type="button" onClick={() => run.view.getState().select({ kind: 'object', key: revision.key })}>
+        <button
+          type="button"
+          onClick={() => run.view.getState().select({ kind: 'object', key: revision.key, uid: uidOf(revision) })}
+        >
           {shorten(revision.key)}
         </button>
       </h3>

@@ -3,14 +3,15 @@ import { CloseInspector } from '../../app/frame/close-inspector.tsx';
 import { Crown, Icon } from '../../app/icons.tsx';
 import { purposeOf } from '../../graph/explanations/purpose.ts';
 import { subjectOf, type Subject } from '../../graph/explanations/subject.ts';
-import { useRunState, useView } from '../../session/use-run.ts';
 import { colourOf, NO_COLOUR, revisionOf } from '../../stores/colours.ts';
 import { readAs } from '../../stores/parse.ts';
+import { useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
 import { targetId, type InspectorTab } from '../../stores/view-store.ts';
 import { eventsOf } from '../dock/event-list.tsx';
 import { PodMark } from '../map/pod-mark.tsx';
 import { Facts } from './facts.tsx';
+import { Simulation } from './simulation.tsx';
 import { BeliefTab, EventsTab, LogsTab, RulesTab } from './tabs.tsx';
 import css from './inspector.module.css';
 import { WhyTab } from './why-tab.tsx';
@@ -54,10 +55,11 @@ export function Inspector(): ReactNode {
   const set = useView((view) => view.set);
   const world = useWorld('machines', 'objects', 'pods', 'raft');
   const tick = useTick('machines', 'objects', 'pods');
+  const history = useTrace((state) => state.model.history);
   const subject = useMemo(
-    () => (selected === undefined ? undefined : subjectOf(world, selected)),
+    () => (selected === undefined ? undefined : subjectOf(world, selected, history)),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [world, selected, tick],
+    [world, history, selected, tick],
   );
   const events = useMemo(
     () => (subject?.involved === undefined ? 0 : eventsOf(world, subject.involved).length),
@@ -82,6 +84,7 @@ export function Inspector(): ReactNode {
       <Suspense>
         <Actions target={subject.target} />
       </Suspense>
+      <Simulation subject={subject} />
       <div className={css.tabs} role="tablist" aria-label="about it">
         {(subject.target.kind === 'request' ? [] : TABS.filter(([name]) => hasTab(name, subject))).map(
           ([name, word]) => (

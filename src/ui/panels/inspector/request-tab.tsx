@@ -12,14 +12,18 @@ export function RequestTab({ id }: { readonly id: string }): ReactNode {
   const { world, history } = run.trace.getState().model;
   const path = pathOf(world, history, id);
   if (path === undefined) return <p className={css.empty}>The packets of this request are no longer recorded.</p>;
-  const { title, says, bad, steps } = path;
+  const { title, says, details, bad, steps } = path;
   return (
     <>
       <section className={`${css.now} ${bad ? '' : css.fine}`} aria-label="answer">
         <p>
           <b>{says}</b>
         </p>
-        <p className={css.asideText}>{title}</p>
+        {[...new Set([...details, title])].map((text) => (
+          <p key={text} className={css.asideText}>
+            {text}
+          </p>
+        ))}
       </section>
       <ol className={css.chain} aria-label="path of the request">
         {steps.map(({ at, who, does, detail, bad: isBad }, i) => (

@@ -15,7 +15,8 @@ import { Verdicts } from './verdicts.tsx';
 export function WhyTab({ subject }: { readonly subject: Subject }): ReactNode {
   const world = useWorld('objects', 'machines', 'raft', 'faults');
   const history = useTrace((state) => state.model.history);
-  const { epoch } = useRun().options;
+  const { options } = useRun();
+  const epoch = options.recording?.epoch ?? options.epoch;
   const answer = answerOf(world, history, subject, epoch);
   return (
     <>

@@ -141,14 +141,18 @@ it('workloads and Services say whether they do their work', async () => {
   expect(askFor('services/specs/default/web')?.says).toBe('Requests go to 1 ready endpoint.');
   expect(askFor('services/specs/default/wrong')).toMatchObject({
     says: 'Requests fail: it has no ready endpoint.',
-    details: ['wrong: The image nginxx cannot be pulled.'],
+    details: [
+      'wrong: The image nginxx cannot be pulled.',
+      'Its selector is run=wrong.',
+      expect.stringMatching(/^Its address is 10\./),
+    ],
   });
   await cluster.type('kubectl expose pod web --name=outside --port=80 --type=LoadBalancer');
   await cluster.runFor(SECOND);
-  expect(askFor('services/specs/default/outside')?.details).toEqual([
+  expect(askFor('services/specs/default/outside')?.details).toContainEqual(
     expect.stringMatching(/^Its external address stays pending, because this cluster has no cloud\. .* port 3\d+ of/),
-  ]);
-  expect(askFor('services/specs/default/nobody')?.says).toBe('Requests fail: its selector matches no pod.');
+  );
+  expect(askFor('services/specs/default/nobody')?.says).toBe('Requests fail: its selector app=nobody matches no pod.');
 
   const rules = '--rule=shop.example/=web:80 --rule=shop.example/cart=cart:80';
   await cluster.type(`kubectl create ingress shop --class=door ${rules}`);

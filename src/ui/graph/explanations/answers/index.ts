@@ -6,11 +6,18 @@ import { sentence } from '../../faults/consequence.ts';
 import { cutsIn, faultsOnLink } from '../../faults/fault-kinds.ts';
 import { WAITING_PODS, type Subject } from '../subject.ts';
 import type { Answer } from './answer.ts';
+import { answerOfAutoscaler } from './autoscaler.ts';
+import { answerOfBudget } from './budget.ts';
+import { answerOfClaim } from './claim.ts';
 import { answerOfComponent } from './component.ts';
+import { answerOfConfiguration } from './configuration.ts';
+import { answerOfAbsent } from './deletion.ts';
+import { withDeadEndpoint } from './endpoint.ts';
 import { answerOfIngress } from './ingress.ts';
 import { answerOfCronJob, answerOfJob } from './job.ts';
 import { answerOfNode } from './node.ts';
 import { answerOfPod } from './pod.ts';
+import { answerOfPolicy } from './policy.ts';
 import { answerOfService } from './service.ts';
 import { answerOfWaitingPods } from './waiting.ts';
 import { answerOfWorkload } from './workload.ts';
@@ -20,9 +27,9 @@ export function answerOf(world: World, history: History, subject: Subject, epoch
   const { target, stored } = subject;
   switch (target.kind) {
     case 'pod':
-      if (stored !== undefined) return answerOfPod(world, history, stored, epoch);
-      // The page shows a moment before the pod was created.
-      return history.byKey.has(target.key) ? undefined : { bad: false, says: 'It does not exist yet.' };
+      return stored === undefined
+        ? answerOfAbsent(world, history, subject)
+        : withDeadEndpoint(world, stored, answerOfPod(world, history, stored, epoch));
     case 'machine':
       return (
         answerOfChange(world, target.host) ?? answerOfNode(world, target.host) ?? answerOfMachine(world, target.host)
@@ -35,7 +42,7 @@ export function answerOf(world: World, history: History, subject: Subject, epoch
       return undefined;
     case 'object': {
       if (target.key === WAITING_PODS) return answerOfWaitingPods(world, history);
-      if (stored === undefined) return undefined;
+      if (stored === undefined) return answerOfAbsent(world, history, subject);
       return answerOfObject(world, history, stored, epoch);
     }
   }
@@ -45,7 +52,7 @@ function answerOfObject(world: World, history: History, stored: StoredObject, ep
   const { resource, name } = partsOfKey(stored.key);
   switch (resource) {
     case 'pods':
-      return answerOfPod(world, history, stored, epoch);
+      return withDeadEndpoint(world, stored, answerOfPod(world, history, stored, epoch));
     case 'nodes':
       return answerOfNode(world, name);
     case 'services':
@@ -55,7 +62,19 @@ function answerOfObject(world: World, history: History, stored: StoredObject, ep
     case 'jobs':
       return answerOfJob(world, history, stored, epoch);
     case 'cronjobs':
-      return answerOfCronJob(stored);
+      return answerOfCronJob(world, stored, epoch);
+    case 'horizontalpodautoscalers':
+      return answerOfAutoscaler(world, history, stored);
+    case 'poddisruptionbudgets':
+      return answerOfBudget(world, stored);
+    case 'networkpolicies':
+      return answerOfPolicy(world, stored);
+    case 'configmaps':
+      return answerOfConfiguration(world, stored, 'ConfigMap');
+    case 'secrets':
+      return answerOfConfiguration(world, stored, 'Secret');
+    case 'persistentvolumeclaims':
+      return answerOfClaim(world, stored);
     case 'deployments':
     case 'replicasets':
     case 'statefulsets':

@@ -1,7 +1,11 @@
 import { conditionOf } from '../../../../api/conditions.ts';
+import { nextTime, parseSchedule, ScheduleError } from '../../../../api/cron-schedule.ts';
+import { timeZone, UTC } from '../../../../lib/time-zone.ts';
+import type { Micros } from '../../../../sim/env.ts';
 import type { History } from '../../../stores/history.ts';
 import { readAs } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
+import { count } from '../words.ts';
 import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
 import { reasonsOfPods } from './workload.ts';
@@ -27,18 +31,33 @@ export function answerOfJob(world: World, history: History, stored: StoredObject
   };
 }
 
-function count(number: number, word: string): string {
-  return `${number} ${word}${number === 1 ? '' : 's'}`;
-}
-
 /** When a CronJob creates Jobs. */
-export function answerOfCronJob(stored: StoredObject): Answer {
+export function answerOfCronJob(world: World, stored: StoredObject, epoch: Micros): Answer {
   const { spec, status } = readAs('cronjobs', stored);
   if (spec?.suspend === true) return { bad: false, says: 'It is suspended, so it creates no Jobs.' };
   const zone = spec?.timeZone === undefined ? '' : ` (${spec.timeZone})`;
   const active = status?.active?.length ?? 0;
+  const late = missing(world, '', 'reconcile');
+  const next = nextRun(spec?.schedule ?? '', spec?.timeZone, epoch + world.now);
+  const forbids = spec?.concurrencyPolicy === 'Forbid' && active > 0;
   return {
-    bad: false,
+    bad: late.length > 0,
+    details: forbids ? ['Its concurrencyPolicy is Forbid, so the next Job waits until the active one ends.'] : [],
+    ...(next === undefined || forbids || late.length > 0
+      ? {}
+      : { next: { text: 'Next Job in', at: next - epoch, since: stored.at } }),
+    missing: late,
     says: `It creates a Job at each time that fits ${spec?.schedule ?? ''}${zone}. ${active === 0 ? 'None is' : `${active} ${active === 1 ? 'is' : 'are'}`} active now.`,
   };
+}
+
+/** An interval such as `@every 1h` counts from the last run, so the clock alone does not tell its next time. */
+function nextRun(text: string, zone: string | undefined, now: Micros): Micros | undefined {
+  try {
+    const schedule = parseSchedule(text);
+    return 'every' in schedule ? undefined : nextTime(schedule, now, timeZone(zone ?? 'UTC') ?? UTC);
+  } catch (error) {
+    if (error instanceof ScheduleError) return undefined;
+    throw error;
+  }
 }

@@ -1,6 +1,7 @@
 import type { Pod } from '../../../../api/types.gen.ts';
 import type { SchedulerVerdict } from '../../../../sim/trace.ts';
 import type { History } from '../../../stores/history.ts';
+import { listed } from '../words.ts';
 
 /** What a higher score of each plugin says about the chosen node. The most interesting reason comes first. */
 const REASONS: readonly (readonly [plugin: string, reason: string])[] = [
@@ -44,9 +45,6 @@ function choiceText(verdicts: readonly SchedulerVerdict[], node: string): string
   return [
     reasons.length === 0
       ? `${compared}. They were equally good.`
-      : `${compared}. It chose this one because ${listed(reasons)}.`,
+      : `${compared}. It chose this one because ${listed(reasons, REASONS.length)}.`,
   ];
 }
-
-const listed = (texts: readonly string[]): string =>
-  texts.length < 2 ? texts.join('') : `${texts.slice(0, -1).join(', ')} and ${texts.at(-1) ?? ''}`;

@@ -8,6 +8,7 @@ import { readAs } from '../../../stores/parse.ts';
 import { podsOn } from '../../../stores/pods.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
 import type { Answer } from './answer.ts';
+import { answerOfTerminating } from './deletion.ts';
 import { missing } from './duties.ts';
 import { evictionOf } from './eviction.ts';
 import { placementOf } from './placement.ts';
@@ -20,8 +21,8 @@ const LAST_LINES = 3;
 export function answerOfPod(world: World, history: History, stored: StoredObject, epoch: Micros): Answer {
   const pod = readAs('pods', stored);
   const node = pod.spec?.nodeName ?? '';
+  if (pod.metadata?.deletionTimestamp !== undefined) return answerOfTerminating(world, pod);
   if (node === '') return answerOfWaitingPod(world, history, pod);
-  if (pod.metadata?.deletionTimestamp !== undefined) return terminatingAnswer(world, node);
   const { phase } = pod.status ?? {};
   if (phase === 'Failed') return { bad: true, says: failureOf(pod) };
   if (phase === 'Succeeded') return { bad: false, says: 'Its work is done.' };
@@ -101,17 +102,6 @@ function failureOf({ status }: Partial<Pod>): string {
 
 const memoryText = (reason: string | undefined): string =>
   reason === 'OOMKilled' ? ', because it used more memory than its limit' : '';
-
-function terminatingAnswer(world: World, node: string): Answer {
-  const late = missing(world, node, 'pod sync', 'pod status').slice(0, 1);
-  return late.length === 0
-    ? { bad: false, says: `It is being deleted: its containers on ${node} are stopping.` }
-    : {
-        bad: true,
-        says: `It is being deleted, but it stays in the API until the kubelet of ${node} confirms that its containers ended.`,
-        missing: late,
-      };
-}
 
 function containerAnswer(
   history: History,

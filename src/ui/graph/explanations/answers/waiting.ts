@@ -7,6 +7,7 @@ import { podsInApiOn } from '../../../stores/pods.ts';
 import type { World } from '../../../stores/world.ts';
 import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
+import { claimsOf } from './users.ts';
 
 /** Why a pod has no machine yet. */
 export function answerOfWaitingPod(world: World, history: History, pod: Partial<Pod>): Answer {
@@ -50,11 +51,9 @@ export function answerOfWaitingPods(world: World, history: History): Answer {
 }
 
 /** The scheduler binds a pod only after its volumes exist. */
-function unboundClaims({ objects }: World, { metadata, spec }: Partial<Pod>): string[] {
-  return (spec?.volumes ?? []).flatMap(({ name, persistentVolumeClaim, ephemeral }) => {
-    const claim = ephemeral === undefined ? persistentVolumeClaim?.claimName : `${metadata?.name ?? ''}-${name}`;
-    if (claim === undefined) return [];
-    const stored = objects.get(`${PREFIX.persistentvolumeclaims}${metadata?.namespace ?? ''}/${claim}`);
+function unboundClaims({ objects }: World, pod: Partial<Pod>): string[] {
+  return claimsOf(pod).flatMap((claim) => {
+    const stored = objects.get(`${PREFIX.persistentvolumeclaims}${pod.metadata?.namespace ?? ''}/${claim}`);
     const phase = stored === undefined ? undefined : readAs('persistentvolumeclaims', stored).status?.phase;
     return phase === 'Bound' ? [] : [claim];
   });

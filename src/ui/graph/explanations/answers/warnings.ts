@@ -1,14 +1,14 @@
-import type { Pod } from '../../../../api/types.gen.ts';
+import type { KubeObject } from '../../../../api/types.gen.ts';
 import { PREFIX, readAs } from '../../../stores/parse.ts';
 import type { World } from '../../../stores/world.ts';
 
 /**
- * The message of the newest event about a pod whose reason and message fit. It names what a kubelet tried in vain, which the status of a
- * pod often does not.
+ * The message of the newest event about an object whose reason and message fit. It names what a component tried in vain, which the
+ * status often does not.
  */
 export function newestEvent(
   world: World,
-  { metadata }: Partial<Pod>,
+  { metadata }: Partial<KubeObject>,
   reasons: readonly string[],
   fits = /./,
 ): string | undefined {

@@ -1,15 +1,17 @@
 import { conditionOf, type Condition } from '../../../../api/conditions.ts';
 import type { History } from '../../../stores/history.ts';
-import { objectOf, partsOfKey } from '../../../stores/parse.ts';
+import { objectOf, partsOfKey, readAs } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
 import { membersOf } from '../../selectors/members.ts';
+import { count } from '../words.ts';
 import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
+import { silenceOf } from './endpoint.ts';
 import { answerOfPod } from './pod.ts';
 
 interface Counted {
   readonly metadata?: { readonly generation?: unknown };
-  readonly spec?: { readonly replicas?: number };
+  readonly spec?: { readonly replicas?: number; readonly paused?: boolean };
   readonly status?: {
     readonly observedGeneration?: unknown;
     readonly readyReplicas?: number;
@@ -28,6 +30,10 @@ export function answerOfWorkload(world: World, history: History, stored: StoredO
   const perNode = partsOfKey(stored.key).resource === 'daemonsets';
   const wanted = (perNode ? status?.desiredNumberScheduled : spec?.replicas) ?? 0;
   const ready = (perNode ? status?.numberReady : status?.readyReplicas) ?? 0;
+  const surprise =
+    rolloutOf(world, history, stored, wanted, epoch) ??
+    (ready >= wanted ? deadPodsOf(world, stored.key, ready) : undefined);
+  if (surprise !== undefined) return { ...surprise, missing: late };
   if (ready >= wanted)
     return {
       bad: false,
@@ -44,6 +50,43 @@ export function answerOfWorkload(world: World, history: History, stored: StoredO
   if (details.length === 0 && refused?.status !== 'True' && refused?.message !== undefined)
     details.push(refused.message);
   return { bad: true, says: `${ready} of ${wanted} pods are Ready.`, details, missing: late };
+}
+
+/** Old pods can keep a workload's numbers fine while its new pods fail. */
+function rolloutOf(
+  world: World,
+  history: History,
+  stored: StoredObject,
+  wanted: number,
+  epoch: number,
+): Answer | undefined {
+  if (partsOfKey(stored.key).resource === 'replicasets') return undefined;
+  const pods = membersOf(world, stored.key).filter(({ shape }) => shape !== 'done');
+  const old = pods.filter((pod) => pod.old).length;
+  if (old === 0) return undefined;
+  const { spec } = objectOf(stored) as Counted;
+  const ready = pods.filter((pod) => !pod.old && pod.shape === 'running').length;
+  const numbers = `${ready} of ${wanted} new pods ${ready === 1 ? 'is' : 'are'} Ready, and ${count(old, 'old pod')} ${old === 1 ? 'remains' : 'remain'}`;
+  if (spec?.paused === true) return { bad: false, says: `Its rollout is paused: ${numbers}.` };
+  const details = reasonsOfPods(world, history, stored.key, epoch);
+  return { bad: details.length > 0, says: `Its rollout is not finished: ${numbers}.`, details };
+}
+
+/** The API's numbers are old while a machine is silent. */
+function deadPodsOf(world: World, key: string, ready: number): Answer | undefined {
+  const silences = membersOf(world, key).flatMap((pod) => {
+    const stored = world.pods.get(pod.key);
+    const isReady =
+      stored !== undefined && conditionOf(readAs('pods', stored).status?.conditions, 'Ready')?.status === 'True';
+    const silence =
+      isReady && objectOf(stored).metadata?.deletionTimestamp === undefined
+        ? silenceOf(world, pod.uid, pod.node)
+        : undefined;
+    return silence === undefined ? [] : [`${pod.name}: ${silence}.`];
+  });
+  if (silences.length === 0) return undefined;
+  const says = `The API still counts ${count(ready, 'Ready pod')}, but ${silences.length} of them cannot answer.`;
+  return { bad: true, says, details: silences.slice(0, MOST_REASONS) };
 }
 
 const MOST_REASONS = 3;

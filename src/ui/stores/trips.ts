@@ -1,0 +1,66 @@
+// The connections of pods and visitors in the history.
+import type { TraceEvent } from '../../sim/trace.ts';
+import type { Trip } from './history.ts';
+import { push, type Ring } from './ring.ts';
+
+export function foldConnection(trips: Ring<Trip>, event: Extract<TraceEvent, { kind: 'connection' }>): void {
+  const { connection, from, to } = event;
+  const cause = event.cause === undefined ? {} : { cause: event.cause };
+  if (event.state === 'open') {
+    const { began: at, dialled, path, rules, protocol } = event;
+    if (protocol === 'pod') putTrip(trips, { at, connection, from, to, dialled, path, rules, ...cause });
+    return;
+  }
+  const { attempt, reason } = event;
+  if (attempt !== undefined) {
+    const { began: at, path, rules, protocol } = attempt;
+    if (protocol === 'pod')
+      putTrip(trips, {
+        at,
+        connection,
+        from,
+        to,
+        dialled: to,
+        path,
+        rules,
+        ...cause,
+        failed: reason,
+        failedAt: event.at,
+      });
+    return;
+  }
+  if (reason === 'closed') return;
+  const open = trips.items.findLastIndex((trip) => trip.connection === connection && trip.failed === undefined);
+  const trip = trips.items[open];
+  if (trip !== undefined) trips.items[open] = { ...trip, failed: reason, failedAt: event.at };
+}
+
+/** An attempt whose first packet is lost counts as failed until it opens. A client that gives up leaves no other record. */
+export function foldLostDial(
+  trips: Ring<Trip>,
+  { at, source, connection, dial }: Extract<TraceEvent, { kind: 'drop' }>,
+): void {
+  if (dial?.protocol !== 'pod') return;
+  const { began, dialled, path, rules } = dial;
+  const cause = dial.cause === undefined ? {} : { cause: dial.cause };
+  putTrip(trips, {
+    at: began,
+    connection,
+    from: source,
+    to: dialled,
+    dialled,
+    path,
+    rules,
+    ...cause,
+    failed: 'timeout',
+    failedAt: at,
+  });
+}
+
+function putTrip(trips: Ring<Trip>, trip: Trip): void {
+  const known = trips.items.findLastIndex(
+    ({ connection, failed }) => failed !== undefined && connection === trip.connection,
+  );
+  if (known < 0) push(trips, trip);
+  else trips.items[known] = trip;
+}
