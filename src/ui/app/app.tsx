@@ -1,6 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { Bar } from '../panels/bar/bar.tsx';
 import { Dock } from '../panels/dock/dock.tsx';
+import { FollowSteps } from '../panels/follow/follow.tsx';
 import { Inspector } from '../panels/inspector/inspector.tsx';
 import { Palette } from '../panels/palette/palette.tsx';
 import { StoryBar } from '../panels/story/story-bar.tsx';
@@ -37,7 +38,9 @@ export function App(): ReactNode {
           <Inspector />
         </PanelBox>
       )}
-      <StoryBar />
+      <StoryBar>
+        <FollowSteps />
+      </StoryBar>
       <PanelBox panel="timeline" frame={frame.timeline} label={past ? 'Timeline: the page shows the past' : undefined}>
         <Timeline lanes={hasLanes(frame.timeline)} />
       </PanelBox>

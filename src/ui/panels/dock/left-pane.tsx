@@ -1,6 +1,7 @@
 import { lazy, Suspense, type ReactNode } from 'react';
 import { Icon } from '../../app/icons.tsx';
 import { useView } from '../../session/use-run.ts';
+import { FollowButton } from '../follow/follow.tsx';
 import css from './dock.module.css';
 import { FillButton } from './fill-button.tsx';
 import { leaveByEscape } from './leave-by-escape.ts';
@@ -50,6 +51,7 @@ export function LeftPane(): ReactNode {
         >
           <Icon name="plus" />
         </button>
+        {left.kind === 'terminal' && <FollowButton />}
         <span className={css.spacer} />
         {left.kind === 'terminal' && <TerminalStatus />}
         <span id="editor-tools" className={css.tools} />

@@ -10,6 +10,7 @@ import { useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { targetId } from '../../stores/view-store.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
 import type { World } from '../../stores/world.ts';
+import { FollowOverlay } from '../follow/follow.tsx';
 import { moveCamera, useCamera } from './camera.ts';
 import { useChosenPods } from './chosen-pods.ts';
 import { Consequence } from './consequence.tsx';
@@ -49,6 +50,8 @@ function Flow(): ReactNode {
   const machines = useRunState((state) => state.machines);
   const belief = useView((view) => view.belief);
   const pull = useView((view) => view.pull);
+  // Other packets would hide the hop of a followed command.
+  const following = useView((view) => view.follow?.step !== undefined);
   const selected = useView((view) => (view.selected === undefined ? '' : targetId(view.selected)));
   const aimed = useView((view) => (view.drag?.over === undefined ? '' : targetId(view.drag.over)));
   const world = useWorld('machines', 'raft', 'objects', 'pods', 'faults');
@@ -143,6 +146,7 @@ function Flow(): ReactNode {
                 aimed={aimed}
                 detail={detail}
               />
+              <FollowOverlay />
               {selected.startsWith('request:') && (
                 <Suspense fallback={null}>
                   <RequestLine layout={layout} id={selected.slice('request:'.length)} />
@@ -169,7 +173,7 @@ function Flow(): ReactNode {
           </ReactFlow>
         </Chosen>
       </Shown>
-      <PacketLayer />
+      {!following && <PacketLayer />}
       <Consequence pane={pane} />
       {moved && pull === undefined && (
         <button type="button" className={css.reset} onClick={() => moveCamera('fit')}>

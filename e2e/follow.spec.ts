@@ -1,0 +1,56 @@
+// "Follow my command": one sentence for each hop, with the map at its moment.
+import { expect, test } from '@playwright/test';
+import { openCluster, run, RUNNING_PODS, SMALL } from './cluster-page.ts';
+import { passTime, resumeRun } from './session.ts';
+
+test('a user steps through the chain of a command with buttons and keys', async ({ page }) => {
+  const cluster = await openCluster(page, SMALL);
+  const start = page.getByRole('button', { name: 'Follow my command' });
+  const bar = page.getByRole('group', { name: 'Follow my command' });
+  const sentence = bar.getByRole('status');
+  const hop = page.locator('[data-hop]');
+
+  await start.click();
+  await expect(sentence).toContainText('You have not run a command yet');
+  await page.keyboard.press('Escape');
+  await expect(bar).toHaveCount(0);
+
+  await run(cluster, 'kubectl create deployment web --image=nginx');
+  await passTime(page, 8);
+  await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
+  await start.click();
+  await expect(sentence).toContainText('kubectl sends POST /apis/apps/v1/namespaces/default/deployments');
+  await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
+  await expect(hop.locator('> path')).toHaveCount(2);
+  await bar.getByRole('button', { name: 'Next' }).click();
+  await expect(sentence).toContainText('The API server on cp-1');
+  for (const part of ['etcd', 'controller', 'controller', 'scheduler', 'kubelet', 'runtime', 'runtime', 'kubelet']) {
+    await page.keyboard.press('ArrowRight');
+    await expect(hop).toHaveAttribute('data-hop', part);
+    await expect(hop.locator('rect').first()).toBeVisible();
+  }
+  await expect(sentence).toContainText('Running, Ready');
+  await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
+  await page.keyboard.press('ArrowLeft');
+  await expect(sentence).toContainText('starts the container nginx');
+  await bar.getByRole('button', { name: 'Back' }).click();
+  await expect(sentence).toContainText('pulls the image');
+  await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
+  await bar.getByRole('button', { name: 'Close' }).click();
+  await expect(hop).toHaveCount(0);
+  await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
+  await expect(start).toBeFocused();
+
+  await resumeRun(page);
+  await run(cluster, 'kubectl get pod nope');
+  await start.click();
+  await expect(sentence).toContainText('kubectl sends GET');
+  await page.keyboard.press('ArrowRight');
+  await expect(sentence).toContainText('answers 404');
+  await bar.getByRole('combobox', { name: 'command' }).selectOption({ index: 1 });
+  await expect(sentence).toContainText('kubectl sends POST');
+  // Another moment on the map ends the steps.
+  await bar.getByRole('button', { name: 'Next' }).focus();
+  await page.keyboard.press('.');
+  await expect(bar).toHaveCount(0);
+});
