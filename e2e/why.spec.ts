@@ -48,6 +48,22 @@ test('a pod that cannot start shows the reason first and its causes without scro
   await resumeRun(page);
 });
 
+test('a stand-in says so, and a new pod with its name has a story of its own', async () => {
+  await run(cluster, 'kubectl run twin --image=adminer:4.8.1');
+  await passTime(page, 10);
+  await choosePod('twin');
+  await expect(inspector).toContainText('Kubarium does not run this program. A stand-in answers on port 8080.');
+  await resumeRun(page);
+  await run(cluster, 'kubectl delete pod twin --now');
+  await run(cluster, 'kubectl run twin --image=nginx');
+  await passTime(page, 5);
+  await expect(answer).toContainText('It was deleted at');
+  await choosePod('twin');
+  await expect(inspector).toContainText('Kubarium runs a model of nginx.');
+  await expect(causes.getByRole('listitem').last()).toContainText('you typed kubectl run twin --image=nginx');
+  await resumeRun(page);
+});
+
 test('a new pod on a healed machine traces back to the command that made it @full', async () => {
   await fault('power-off worker-1');
   await passTime(page, 60);
