@@ -7,22 +7,18 @@ import { serveDist } from './serve-dist.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-/** Names the caches once a whole build is in one of them and its service worker is in charge. */
+/** Names the caches once the newest service worker is in charge. */
 const keptBuilds = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {
     const { active, installing, waiting } = (await navigator.serviceWorker.getRegistration()) ?? {};
     return active?.state === 'activated' && !installing && !waiting ? caches.keys() : [];
   });
 
-/** The page waits two minutes before it copies itself. The tests do not. */
-test.beforeEach(({ page }) =>
-  page.addInitScript(() => {
-    const wait = window.setTimeout.bind(window);
-    Object.assign(window, {
-      setTimeout: (run: () => void, time = 0) => wait(run, time >= 100_000 ? 1_000 : time),
-    });
-  }),
-);
+async function isWhole(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Files', exact: true }).click();
+  await expect(page.getByText('Offline use: all of Kubarium is ready.')).toBeVisible({ timeout: 100_000 });
+  await page.keyboard.press('Escape');
+}
 
 const isReady = (page: Page) => expect(page.getByRole('radio', { name: '1×', exact: true })).toBeChecked();
 
@@ -37,8 +33,12 @@ test('after the first visit the page boots a cluster without a server, and a new
     // A small cluster leaves time for the copy, even on a slow machine.
     await page.goto(`${served.url}#controlPlanes=1&workers=3&placement=in-thread`);
     await isReady(page);
-    await expect.poll(() => keptBuilds(page), { timeout: 200_000 }).toHaveLength(1);
+    await isWhole(page);
     const first = await keptBuilds(page);
+    expect(first).toHaveLength(1);
+    const oldTab = await page.context().newPage();
+    await oldTab.goto(`${served.url}dashboard.html`);
+    const dashboard = await oldTab.title();
 
     const change = async (file: string, from: string | RegExp, to: string): Promise<void> =>
       writeFile(join(dist, file), (await readFile(join(dist, file), 'utf8')).replace(from, to));
@@ -47,6 +47,11 @@ test('after the first visit the page boots a cluster without a server, and a new
     await page.reload();
     await expect(page).toHaveTitle('New Kubarium');
     await isReady(page);
+    await expect.poll(() => keptBuilds(page), { timeout: 200_000 }).toHaveLength(2);
+    await isWhole(page);
+    expect(await keptBuilds(page)).toHaveLength(2);
+    await oldTab.close();
+    await page.reload();
     await expect.poll(() => keptBuilds(page), { timeout: 200_000 }).toEqual([first[0]?.replace(/\w+$/, 'new')]);
 
     served.close();
@@ -56,6 +61,8 @@ test('after the first visit the page boots a cluster without a server, and a new
     await expect(page.locator('[data-target="machine:worker-3"]')).toHaveAttribute('data-state', 'on');
     await page.getByRole('tab', { name: 'Editor' }).click();
     await expect(page.locator('.monaco-editor .view-line').first()).toBeVisible();
+    await page.goto(`${served.url}dashboard.html`);
+    await expect(page).toHaveTitle(dashboard);
   } finally {
     served.close();
     await rm(dist, { recursive: true, force: true });
@@ -66,7 +73,7 @@ test('nothing that is kept for offline use holds the secret of the door', async 
   const secret = page.waitForResponse((response) => response.request().isNavigationRequest());
   await openCluster(page, SMALL);
   expect(await (await secret).text()).toContain('kubarium-door');
-  await expect.poll(() => keptBuilds(page), { timeout: 200_000 }).toHaveLength(1);
+  await isWhole(page);
   const kept = await page.evaluate(async () => {
     const [name = ''] = await caches.keys();
     const cache = await caches.open(name);

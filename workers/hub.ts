@@ -16,9 +16,12 @@ import { portOf, threadOfWorker } from '../src/sim/placement/thread.ts';
 import { createWorkers, type WorkerFactory, type WorkerPort } from '../src/sim/placement/workers.ts';
 import type { Placement } from '../src/sim/placement/placement.ts';
 import type { Machines, Session } from '../src/sim/session.ts';
+import type { HubSession } from '../src/sim/session-options.ts';
+import { createFlowControl } from '../src/ui/session/flow-control.ts';
+import { followLaptop } from '../src/ui/session/laptop-files.ts';
 import { connectDoor, DoorLink } from '../src/ui/session/door-link.ts';
 import type { DoorState } from '../src/ui/session/door.ts';
-import { BATCH, type Hub, type HubRun, type OpenOptions } from '../src/ui/session/hub.ts';
+import { BATCH, type HubRun, type HubWorker, type OpenOptions } from '../src/ui/session/hub.ts';
 
 type Start = (name: string) => Worker;
 
@@ -85,8 +88,8 @@ function placementOf({ placement, fixed }: OpenOptions, spares: Spares): Placeme
 let link: DoorLink | undefined;
 let behindDoor: { readonly session: Session; readonly tell: (state: DoorState) => void } | undefined;
 
-const hub: Hub = {
-  async open(options, watch) {
+const hub: HubWorker = {
+  async open(options, watch, report) {
     const recording = options.recording === undefined ? undefined : parseRecording(options.recording);
     const topology = parseTopology(recording?.topology ?? options.topology);
     const spares = createSpares(perProcess, (program) => (Object.hasOwn(files, program) ? program : 'machine'));
@@ -98,22 +101,31 @@ const hub: Hub = {
     const hear = (text: string): void => {
       if (behindDoor?.session === session) link?.hear(text);
     };
-    const session: Session = createSession({
+    const machines = provision(topology, seed, epoch);
+    const flow = createFlowControl(watch);
+    const session: HubSession = createSession({
       seed,
       epoch,
       topology: topologyJson(topology),
-      machines: provision(topology, seed, epoch),
+      machines,
       placement: topology.door ? tapOutput(placement, Door.program, hear) : placement,
       inputs,
+      until: recording?.until,
+      onInput: (input) => report({ input }),
+      congestion: flow.congestion,
     });
+    const changedFiles = followLaptop(machines, () => session.filesOf('laptop'));
     // A new run starts at once, because the page is busy with its first picture now.
-    await session.observe(watch, BATCH);
-    if (recording === undefined) {
-      await session.setSpeed(Infinity);
-      await session.resume();
-    }
+    await session.observe((batch, status) => {
+      const files = changedFiles();
+      if (files.size > 0) report({ files });
+      flow.send(batch, status);
+    }, BATCH);
+    await session.setSpeed(Infinity);
+    if (recording === undefined) await session.resume();
     return proxy<HubRun>({
       session,
+      endReplay: () => session.endReplay(),
       async openDoor(offer, tell) {
         if (!topology.door) {
           link?.leave();

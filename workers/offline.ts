@@ -14,12 +14,21 @@ interface FetchEvent extends ExtendableEvent {
   readonly request: Request;
   respondWith(response: Promise<Response>): void;
 }
+interface MessageEvent extends ExtendableEvent {
+  /** The addresses of the files that a page has loaded. */
+  readonly data: readonly string[];
+  readonly ports: readonly MessagePort[];
+}
 interface ServiceWorker {
-  readonly registration: { readonly scope: string };
-  readonly clients: { claim(): Promise<void> };
+  readonly registration: { readonly scope: string; readonly active: object | null };
+  readonly clients: {
+    claim(): Promise<void>;
+    matchAll(options: { type: 'window'; includeUncontrolled: true }): Promise<readonly { readonly url: string }[]>;
+  };
   skipWaiting(): Promise<void>;
   addEventListener(type: 'install' | 'activate', listen: (event: ExtendableEvent) => void): void;
   addEventListener(type: 'fetch', listen: (event: FetchEvent) => void): void;
+  addEventListener(type: 'message', listen: (event: MessageEvent) => void): void;
 }
 declare const self: ServiceWorker;
 export {};
@@ -28,39 +37,77 @@ const { scope } = self.registration;
 /** Other copies of Kubarium may live under other paths of the same origin. */
 const OURS = `kubarium ${scope} `;
 const CACHE = `${OURS}${BUILD}`;
-/** Number of files that are copied at the same time. */
-const AT_ONCE = 24;
+/** Number of files that are copied at the same time. The page may need the network itself. */
+const AT_ONCE = 6;
+const URLS = new Set(FILES.map((file) => new URL(file, scope).href));
+/** The name of an asset changes with its content, so every copy of it is right. */
+const isAsset = (url: string): boolean => url.startsWith(`${scope}assets/`);
 
-self.addEventListener('install', (event) => event.waitUntil(keepAll().then(() => self.skipWaiting())));
-self.addEventListener('activate', (event) => event.waitUntil(dropOldBuilds().then(() => self.clients.claim())));
+self.addEventListener('install', (event) => event.waitUntil(install()));
+self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
+self.addEventListener('message', (event) => event.waitUntil(keepForPage(event)));
 self.addEventListener('fetch', (event) => {
   const { method, mode, url } = event.request;
   if (method !== 'GET' || !url.startsWith(scope)) return;
-  event.respondWith(mode === 'navigate' ? newestPage(event.request) : keptFile(event.request));
+  event.respondWith(mode === 'navigate' ? newestPage(event.request) : keptFile(event));
 });
 
-async function keepAll(): Promise<void> {
-  const cache = await caches.open(CACHE);
-  await cache.put(scope, await pageWithoutSecret());
-  const keep = async (file: string): Promise<void> => {
-    const url = new URL(file, scope).href;
-    // The name of an asset changes with its content, so one that an older build kept is still right.
-    const isAsset = file.startsWith('assets/');
-    await cache.put(url, (isAsset ? await caches.match(url) : undefined) ?? (await load(url, isAsset)));
-  };
-  // A few at a time, because the page may need the network itself.
-  for (let at = 0; at < FILES.length; at += AT_ONCE) await Promise.all(FILES.slice(at, at + AT_ONCE).map(keep));
+/** The first build serves at once. An update waits until it is whole, so that it never replaces a whole build with a part. */
+async function install(): Promise<void> {
+  await (await caches.open(CACHE)).put(scope, await pageWithoutSecret());
+  if (self.registration.active !== null) await keep([...URLS], load);
+  await self.skipWaiting();
 }
 
-async function load(url: string, isAsset: boolean): Promise<Response> {
-  const response = await fetch(url, { cache: isAsset ? 'default' : 'no-cache' });
+/** Keeps the files that the page has loaded, then the rest. Tells the page after each step (src/ui/app/offline.ts). */
+async function keepForPage({ data: loaded, ports: [page] }: MessageEvent): Promise<void> {
+  try {
+    // The page does not know which files its workers have loaded, but the browser's cache does.
+    await keep([...URLS].filter(isAsset), loadFromBrowserCache);
+    await keep(
+      loaded.filter((url) => URLS.has(url)),
+      load,
+    );
+    if ((await lacking([...URLS])).length > 0) page?.postMessage('loaded');
+    await keep([...URLS], load);
+    if (loaded.filter(isAsset).every((url) => URLS.has(url))) await dropOldBuilds();
+    page?.postMessage('whole');
+  } catch {
+    page?.postMessage('failed');
+  }
+}
+
+async function keep(urls: readonly string[], read: (url: string) => Promise<Response | undefined>): Promise<void> {
+  const cache = await caches.open(CACHE);
+  const missing = await lacking(urls);
+  const copy = async (): Promise<void> => {
+    for (let url = missing.pop(); url !== undefined; url = missing.pop()) {
+      const response = (isAsset(url) ? await caches.match(url) : undefined) ?? (await read(url));
+      if (response !== undefined) await cache.put(url, response);
+    }
+  };
+  await Promise.all(Array.from({ length: AT_ONCE }, copy));
+}
+
+async function lacking(urls: readonly string[]): Promise<string[]> {
+  const kept = new Set((await (await caches.open(CACHE)).keys()).map(({ url }) => url));
+  return urls.filter((url) => !kept.has(url));
+}
+
+async function loadFromBrowserCache(url: string): Promise<Response | undefined> {
+  const response = await fetch(url, { cache: 'only-if-cached', mode: 'same-origin' }).catch(() => undefined);
+  return response?.ok === true ? response : undefined;
+}
+
+async function load(url: string): Promise<Response> {
+  const response = await fetch(url, { cache: isAsset(url) ? 'default' : 'no-cache' });
   if (!response.ok) throw new Error(`${url}: ${response.status}`);
   return response;
 }
 
 /** A server with a door puts its secret into the page. It must not outlive that page. */
 async function pageWithoutSecret(): Promise<Response> {
-  const response = await load(scope, false);
+  const response = await load(scope);
   const html = (await response.text()).replace(new RegExp(`<meta[^>]*${SECRET}[^>]*>`, 'g'), '');
   if (html.includes(SECRET)) throw new Error('the page still holds the secret of its door');
   const headers = new Headers(response.headers);
@@ -68,8 +115,13 @@ async function pageWithoutSecret(): Promise<Response> {
   return new Response(html, { headers });
 }
 
+/** Another tab may run an old build and load its files later. */
 async function dropOldBuilds(): Promise<void> {
-  const old = (await caches.keys()).filter((name) => name.startsWith(OURS) && name !== CACHE);
+  const tabs = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
+  if (tabs.filter(({ url }) => url.startsWith(scope)).length > 1) return;
+  // Caches are listed by age. A younger one belongs to an update that is being installed.
+  const names = await caches.keys();
+  const old = names.slice(0, Math.max(0, names.indexOf(CACHE))).filter((name) => name.startsWith(OURS));
   await Promise.all(old.map((name) => caches.delete(name)));
 }
 
@@ -78,12 +130,22 @@ async function newestPage(request: Request): Promise<Response> {
   try {
     return await fetch(request);
   } catch (error) {
-    const kept = await caches.match(scope, { cacheName: CACHE });
+    const page = request.url.replace(/[?#].*/, '').replace(/\/index\.html$/, '/');
+    const kept = await caches.match(page, { cacheName: CACHE });
     if (kept === undefined) throw error;
     return kept;
   }
 }
 
-async function keptFile(request: Request): Promise<Response> {
-  return (await caches.match(request, { cacheName: CACHE })) ?? fetch(request);
+async function keptFile(event: FetchEvent): Promise<Response> {
+  const { request } = event;
+  const { url } = request;
+  const kept = await caches.match(url, isAsset(url) ? {} : { cacheName: CACHE });
+  if (kept !== undefined) return kept;
+  const response = await fetch(request);
+  if (response.ok && URLS.has(url)) {
+    const copy = response.clone();
+    event.waitUntil(caches.open(CACHE).then((cache) => cache.put(url, copy)));
+  }
+  return response;
 }

@@ -87,6 +87,17 @@ export function type(state: LineState, data: string): Typed {
   return { state: now, effects };
 }
 
+/** Handles pasted text. Unlike typed keys, its tabs are text, and its other control characters do nothing. */
+export function paste(state: LineState, text: string): Typed {
+  const effects: LineEffect[] = [];
+  let now = state;
+  for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
+    if (index > 0) now = press(now, 'enter', effects);
+    now = insert(now, line.replaceAll(/\x1b\[[\d;?]*[@-~]|[\x00-\x08\x0b-\x1f\x7f]/g, ''));
+  }
+  return { state: now, effects };
+}
+
 function skipEscape(data: string, at: number): number {
   const found = /^\x1b(\[[\d;?]*[ -/]*[@-~]|O.|.)?/.exec(data.slice(at));
   return at + Math.max(1, found?.[0].length ?? 1);

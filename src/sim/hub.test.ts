@@ -233,3 +233,29 @@ test('tells the placement whether the run is watched: at limited speed, and not 
   while (heard.at(-1) !== false) await new Promise((resolve) => setImmediate(resolve));
   await session.stop();
 });
+
+test('a replay pauses at its end, and an early end drops the inputs that remain', async () => {
+  const inputs = [1, 3].map((second): Input => ({ kind: 'text', process: 'a/echo', text: 'x', at: second * SECOND }));
+  for (const [goal, reached, count] of [
+    [2, 2, 1],
+    [9, 4, 2],
+  ] as const) {
+    const heard: Input[] = [];
+    const common = {
+      seed: 1,
+      machines,
+      topology: {},
+      epoch: 0,
+      placement: createInThread(programs),
+      clock: testClock(),
+    };
+    const session = createSession({ ...common, inputs, until: 4 * SECOND, onInput: (input) => heard.push(input) });
+    await session.runUntil(goal * SECOND);
+    expect(await session.status()).toMatchObject({ now: reached * SECOND, running: false });
+    await session.endReplay();
+    await session.runUntil(5 * SECOND);
+    expect(await session.export()).toMatchObject({ until: 5 * SECOND, inputs: inputs.slice(0, count) });
+    expect(heard).toEqual(inputs.slice(0, count));
+    await session.stop();
+  }
+});

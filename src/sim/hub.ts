@@ -1,37 +1,15 @@
 import { must } from '../lib/assert.ts';
-import { LOOKAHEAD, type JsonObject, type Micros, type ProcessId } from './env.ts';
+import { LOOKAHEAD, type Micros, type ProcessId } from './env.ts';
 import { checkFault } from './kernel-inputs.ts';
 import { drainTrace } from './kernel-trace.ts';
 import { Kernel } from './kernel.ts';
 import { createTurn } from './placement/hop.ts';
-import type { Placement } from './placement/placement.ts';
 import { createWallClock, Pace, type WallClock } from './pacing.ts';
-import type {
-  Input,
-  InputAction,
-  Machines,
-  Recording,
-  Session,
-  SessionStatus,
-  Speed,
-  WorkerStatus,
-} from './session.ts';
+import type { Input, InputAction, Recording, SessionStatus, Speed, WorkerStatus } from './session.ts';
+import type { HubSession, SessionOptions } from './session-options.ts';
 import type { TraceEvent } from './trace.ts';
 
-export interface SessionOptions {
-  readonly seed: number;
-  readonly machines: Machines;
-  /** Part of the recording. The hub does not interpret it. */
-  readonly topology: JsonObject;
-  /** Start of virtual time in microseconds since the Unix epoch. */
-  readonly epoch: Micros;
-  readonly placement: Placement;
-  /** Inputs of a recording to replay. */
-  readonly inputs?: readonly Input[];
-  readonly clock?: WallClock;
-  /** The computer's clock as virtual time. At speed 1, a run that lost time catches up with it. */
-  readonly realTime?: () => Micros;
-}
+export type { SessionOptions };
 
 /**
  * Windows run for this long (ms of wall time) before the event loop handles other messages and observers get their batch. A turn of the
@@ -48,12 +26,12 @@ const ATTENTIVE_BATCH_MS = 25;
 const LATE_MS = 1_000;
 
 /** A run with its pacing and observers. It starts paused at speed 1. */
-export function createSession(options: SessionOptions): Session {
+export function createSession(options: SessionOptions): HubSession {
   return new Hub(options);
 }
 
 interface Observer {
-  readonly on: Parameters<Session['observe']>[0];
+  readonly on: Parameters<HubSession['observe']>[0];
   readonly every: number;
 }
 
@@ -65,7 +43,7 @@ interface Goal {
   readonly done: () => void;
 }
 
-class Hub implements Session {
+class Hub implements HubSession {
   readonly #options: SessionOptions;
   readonly #kernel: Kernel;
   readonly #clock: WallClock;
@@ -95,12 +73,16 @@ class Hub implements Session {
   #lateUntil = 0;
   #error: string | undefined;
   #lastInput: Micros = 0;
+  /** The end of the recording that plays. */
+  #until: Micros;
 
   constructor(options: SessionOptions) {
     this.#options = options;
     this.#clock = options.clock ?? createWallClock(createTurn());
     this.#pace = new Pace(this.#clock, options.realTime);
     this.#kernel = new Kernel(options);
+    this.#kernel.onInput = options.onInput;
+    this.#until = options.until ?? Infinity;
     void this.#drive();
   }
 
@@ -190,6 +172,16 @@ class Hub implements Session {
     };
   }
 
+  async endReplay(): Promise<void> {
+    await this.pause();
+    if (this.#until !== Infinity && this.#kernel.horizon < this.#until) this.#kernel.dropPendingInputs();
+    this.#until = Infinity;
+  }
+
+  filesOf(host: string): ReadonlyMap<string, string> {
+    return this.#kernel.world.hosts.get(host)?.disk.current ?? new Map();
+  }
+
   async terminateWorker(worker: string): Promise<void> {
     const groups = this.#options.placement.terminate(worker);
     const lost = groups.map((group) => ({ group, reason: 'terminated' }));
@@ -256,6 +248,8 @@ class Hub implements Session {
   async #drive(): Promise<void> {
     try {
       while (!this.#stopped) {
+        const congestion = this.#options.congestion?.();
+        if (congestion !== undefined) await congestion;
         this.#poked = false;
         const idle = await this.#slice();
         if (idle > 0) this.#rested = this.#clock.now();
@@ -292,7 +286,8 @@ class Hub implements Session {
       const to = this.#target();
       if (to === undefined) return Infinity;
       const handled = this.#kernel.deliveries;
-      const more = await this.#window(to);
+      const more = await this.#window(Math.min(to, this.#until));
+      if (this.#kernel.horizon >= this.#until) return this.pause().then(() => Infinity);
       const goal = this.#goals[0];
       if (goal !== undefined) {
         const stepped = goal.step && (this.#kernel.deliveries > handled || !more);
@@ -322,6 +317,7 @@ class Hub implements Session {
     }
     if (!this.#running) return undefined;
     const due = this.#pace.due();
+    if (due === Infinity && this.#until !== Infinity) return this.#until;
     // At full speed, time stops at the last event.
     return due === Infinity ? (next ?? this.#kernel.horizon) + LOOKAHEAD : due;
   }

@@ -42,6 +42,8 @@ export class Kernel {
   readonly #effectHash = new TraceHash();
   readonly #inputs: KernelInput[];
   #inputsHead = 0;
+  /** Hears each input before it takes effect. */
+  onInput: ((input: Input) => void) | undefined;
   /** Everything before this time is executed. */
   #horizon: Micros = 0;
   #windowStart: Micros = 0;
@@ -106,6 +108,13 @@ export class Kernel {
     this.#inputs.splice(index, 0, input);
   }
 
+  /** Forgets the inputs that have not taken effect. The loss of a worker stays if its silence has begun. */
+  dropPendingInputs(): void {
+    const pending = this.#inputs.splice(this.#inputsHead);
+    for (const input of pending)
+      if (input.kind === 'worker-lost' && (input.since ?? input.at) < this.#horizon) this.#inputs.push(input);
+  }
+
   /** Executes one window up to `to` at most. Returns false if nothing remains before `to`. */
   window(to: Micros): boolean | Promise<boolean> {
     const start = this.nextTime();
@@ -153,6 +162,7 @@ export class Kernel {
       this.#inputsHead++;
       world.now = Math.max(at, world.now);
       this.#events++;
+      if (input.kind !== 'mute') this.onInput?.(input);
       applyInput(world, this.faults, input);
     }
   }

@@ -1,3 +1,5 @@
+export { DIRECTORY_MARK } from '../../unix/attributes.ts';
+
 /** The home directory on the laptop. */
 export const HOME = '/home/user';
 /** Copies of the certificates for etcd that kubeadm has made on the control plane. */

@@ -1,4 +1,4 @@
-import type { CSSProperties, ReactNode } from 'react';
+import { lazy, Suspense, type CSSProperties, type ReactNode } from 'react';
 import { Bar } from '../panels/bar/bar.tsx';
 import { Dock } from '../panels/dock/dock.tsx';
 import { FollowSteps } from '../panels/follow/follow.tsx';
@@ -18,6 +18,21 @@ import { BootNote, FailureCard, Toast } from './notices.tsx';
 import { Dialogs } from './dialogs.tsx';
 import { DownloadConsent } from './download-consent.tsx';
 import { useKeys } from './keys.ts';
+
+const Keeping = lazy(() =>
+  import('./keeping.tsx').then(
+    (loaded) => ({ default: loaded.Keeping }),
+    () => ({ default: NotKeeping }),
+  ),
+);
+
+function NotKeeping(): ReactNode {
+  return (
+    <p className={`${css.toast} ${css.bad}`} role="alert">
+      A part of the page could not be loaded, so your work may not be saved. Reload the page.
+    </p>
+  );
+}
 
 export function App(): ReactNode {
   useKeys();
@@ -54,6 +69,9 @@ export function App(): ReactNode {
       <Toast />
       <DownloadConsent />
       <Dialogs />
+      <Suspense>
+        <Keeping />
+      </Suspense>
       <Narrator />
     </div>
   );

@@ -1,6 +1,8 @@
 import { lazy, Suspense, useState, type ReactNode } from 'react';
 import { parseRecording } from '../../cluster/recording.ts';
 import { limits, parseTopology } from '../../cluster/topology.ts';
+import type { Recording } from '../../sim/session.ts';
+import type { Run } from '../session/run.ts';
 import { optionsOf, optionsOfRecording } from '../session/options.ts';
 import { usePage, useRun, useRunState, useView } from '../session/use-run.ts';
 import css from './app.module.css';
@@ -75,7 +77,7 @@ function ResetDialog(): ReactNode {
           start();
         }}
       >
-        <p>It replaces the present cluster. Share or save the present run first if you still need it.</p>
+        <p>It replaces the present cluster. If you did something in it, you find it under “Saved runs”.</p>
         <label>
           Control-plane machines
           <select value={controlPlanes} onChange={(event) => setControlPlanes(event.target.value)}>
@@ -128,6 +130,9 @@ function ResetDialog(): ReactNode {
           />
         </label>
         <div className={css.row}>
+          <button type="button" className={css.button} onClick={() => run.view.getState().set({ dialog: 'saved' })}>
+            Saved runs
+          </button>
           <button type="button" className={css.button} onClick={() => closeDialog(run)}>
             Cancel
           </button>
@@ -142,13 +147,19 @@ function ResetDialog(): ReactNode {
 
 const FILE = 'run.kubarium.json';
 
+/** A hub that hangs or has died gives no answer, so the page's own copy takes its place. */
+async function recordingOf({ state, work }: Run): Promise<Recording | undefined> {
+  const { session, hangs, failure, replaying } = state.getState();
+  return hangs === true || failure !== undefined || replaying ? work.recording() : session?.export();
+}
+
 function ShareDialog(): ReactNode {
   const page = usePage();
   const run = useRun();
   const [link, setLink] = useState('');
   const [copied, setCopied] = useState(false);
   const share = async (): Promise<void> => {
-    const recording = await run.state.getState().session?.export();
+    const recording = await recordingOf(run);
     if (recording === undefined) return;
     const made = await linkTo(recording);
     setLink(made);
@@ -159,7 +170,7 @@ function ShareDialog(): ReactNode {
     );
   };
   const save = async (): Promise<void> => {
-    const recording = await run.state.getState().session?.export();
+    const recording = await recordingOf(run);
     if (recording === undefined) return;
     download(FILE, JSON.stringify(recording, null, 1), 'application/json');
   };
@@ -167,7 +178,9 @@ function ShareDialog(): ReactNode {
     if (file === undefined) return;
     run.view.getState().set({ toast: undefined });
     try {
-      const options = optionsOfRecording(parseRecording(await file.text()), page.hasDoor);
+      const { decodeText } = await import('../../lib/decode-text.ts');
+      const text = decodeText(new Uint8Array(await file.arrayBuffer()));
+      const options = optionsOfRecording(parseRecording(text), page.hasDoor);
       closeDialog(run);
       await page.open(options);
     } catch (error) {

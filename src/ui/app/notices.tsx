@@ -8,19 +8,20 @@ import css from './app.module.css';
 
 export function FailureCard({ failure }: { readonly failure: Failure }): ReactNode {
   const page = usePage();
-  const { options } = useRun();
+  const { options, work } = useRun();
   const set = useView((view) => view.set);
+  const startAgain = (): void => {
+    const { files, drafts } = work.state.getState();
+    const earlier = files.size + drafts.size > 0 ? { files, drafts } : undefined;
+    void page.open(optionsOf(options.seed, options.topology, page.hasDoor), earlier);
+  };
   return (
     <section className={css.failure} role="alert">
       <h2>{failure.title}</h2>
       <p>{failure.text}</p>
       {failure.detail !== undefined && <pre>{failure.detail}</pre>}
       <div>
-        <button
-          type="button"
-          className={`${css.button} ${css.main}`}
-          onClick={() => void page.open(optionsOf(options.seed, options.topology, page.hasDoor))}
-        >
+        <button type="button" className={`${css.button} ${css.main}`} onClick={startAgain}>
           Start again
         </button>
         <button type="button" className={css.button} onClick={() => set({ dialog: 'reset' })}>

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { exampleNamed, EXAMPLES, OPENING } from '../graph/apps/examples.ts';
 import { takeOffer } from '../session/door.ts';
 import type { Hub } from '../session/hub.ts';
-import { messageOf } from '../session/messages.ts';
+import { messageOf, tell } from '../session/messages.ts';
 import { openExample } from '../session/open-example.ts';
 import { createPage, type Page } from '../session/page.ts';
 import { PageContext, RunContext } from '../session/use-run.ts';
@@ -21,7 +21,7 @@ export function startPage(hub: Hub | undefined): Page {
   const page = createPage(hub, takeOffer(document));
   const root = document.getElementById('root');
   if (root !== null) createRoot(root).render(<Root page={page} />);
-  if (hub !== undefined) void openAddress(page).then(keepForOffline);
+  if (hub !== undefined) followAddress(page);
   else
     page.fail({
       title: 'This browser cannot run threads',
@@ -39,6 +39,18 @@ function Root({ page }: { readonly page: Page }): ReactNode {
   );
 }
 
+/** A link that the user pastes into the address bar of this tab changes only the hash. */
+function followAddress(page: Page): void {
+  void openAddress(page);
+  addEventListener('hashchange', () => {
+    if (location.hash.includes('=')) void openAddress(page);
+  });
+  // The copy needs the processor, so it lets the cluster start first.
+  setTimeout(keepForOffline, OFFLINE_DELAY);
+}
+
+const OFFLINE_DELAY = 2_000;
+
 async function openAddress(page: Page): Promise<void> {
   try {
     const words = new URLSearchParams(location.hash.slice(1));
@@ -50,6 +62,8 @@ async function openAddress(page: Page): Promise<void> {
       throw new Error(`example must be one of ${EXAMPLES.map((one) => one.name).join(', ')}: got ${name}`);
     await openExample(page, options, example);
   } catch (error) {
+    const { run } = page.state.getState();
+    if (run?.state.getState().session !== undefined) return tell(run, `The link is damaged. ${messageOf(error)}`, true);
     page.fail({
       title: 'The link is damaged',
       text: 'This link contains no valid recording. Ask for it once more, or start a new run.',

@@ -5,6 +5,7 @@ import { nodeReady } from '../stores/pods.ts';
 import type { RunStores } from '../stores/run-state.ts';
 import type { TraceState, TraceStore } from '../stores/trace-store.ts';
 import type { World } from '../stores/world.ts';
+import type { HubRun } from './hub.ts';
 
 /** After this virtual time, the page stops hurrying, because a fault prevents the boot. */
 const LONGEST_BOOT = 180_000_000;
@@ -42,21 +43,46 @@ function resolvesNames({ objects }: World): boolean {
   return false;
 }
 
-/** Replays a recording up to its end. Returns false if the result differs. */
-export async function replay({ trace }: RunStores, session: Session, recording: Recording): Promise<boolean> {
-  await session.runUntil(recording.until);
-  const { hash } = await session.status();
-  await shown(trace, recording.until);
-  return hash === recording.hash;
+/** Plays a recording at full speed, up to its end or until the user ends it. The run is then paused. */
+export async function replay(
+  { state, trace }: RunStores,
+  opened: HubRun,
+  { until, hash }: Recording,
+): Promise<ReplayEnd> {
+  const { session } = opened;
+  await session.resume();
+  await new Promise<void>((resolve) => {
+    const endReplay = (): void => {
+      stop();
+      resolve();
+    };
+    const stop = trace.subscribe((now) => {
+      if (shows(now, until)) endReplay();
+    });
+    state.setState({ endReplay });
+    if (shows(trace.getState(), until)) endReplay();
+  });
+  await opened.endReplay();
+  await session.setSpeed(1);
+  const status = await session.status();
+  // Tells the page the new speed.
+  await session.pause();
+  await shown(trace, status.now);
+  if (status.now < until && status.error === undefined) return 'early';
+  return status.hash === hash ? 'same' : 'different';
 }
+
+export type ReplayEnd = 'same' | 'different' | 'early';
+
+const shows = ({ live: { status } }: TraceState, until: Micros): boolean =>
+  status.now >= until || status.error !== undefined;
 
 /** Resolves when the page shows everything up to this time. */
 function shown(trace: TraceStore, until: Micros): Promise<void> {
-  const isShown = ({ live: { status } }: TraceState): boolean => status.now >= until || status.error !== undefined;
-  if (isShown(trace.getState())) return Promise.resolve();
+  if (shows(trace.getState(), until)) return Promise.resolve();
   return new Promise((resolve) => {
     const stop = trace.subscribe((state) => {
-      if (!isShown(state)) return;
+      if (!shows(state, until)) return;
       stop();
       resolve();
     });

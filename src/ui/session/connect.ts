@@ -1,10 +1,32 @@
 import { proxy, wrap, type Remote } from 'comlink';
 import type { Session } from '../../sim/session.ts';
-import type { Failure, Hub, HubRun } from './hub.ts';
+import type { Failure, Hub, HubRun, HubWorker } from './hub.ts';
 import { loadAgain } from './load-again.ts';
 
 /** Starts the hub in its own worker. `lost` is called when the worker dies. */
 export function connectHub(lost: (failure: Failure) => unknown): Hub {
+  let worker = startWorker(lost);
+  let remote = wrap<HubWorker>(worker);
+  return {
+    async open(options, watch, report) {
+      const run = asRemote<HubRun>(await remote.open(options, proxy(watch), proxy(report)));
+      return {
+        session: localSession(asRemote<Session>(run.session)),
+        endReplay: () => run.endReplay(),
+        openDoor: (offer, tell) => run.openDoor(offer, proxy(tell)),
+        close: () => run.close(),
+      };
+    },
+    takeDoor: () => remote.takeDoor(),
+    restart() {
+      worker.terminate();
+      worker = startWorker(lost);
+      remote = wrap<HubWorker>(worker);
+    },
+  };
+}
+
+function startWorker(lost: (failure: Failure) => unknown): Worker {
   const worker = new Worker(new URL('../../../workers/hub.ts', import.meta.url), { type: 'module', name: 'hub' });
   worker.addEventListener('error', (event) => {
     event.preventDefault();
@@ -17,18 +39,7 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub {
       detail: isLoaded ? event.message : 'The thread could not be loaded.',
     });
   });
-  const remote = wrap<Hub>(worker);
-  return {
-    async open(options, watch) {
-      const run = asRemote<HubRun>(await remote.open(options, proxy(watch)));
-      return {
-        session: localSession(asRemote<Session>(run.session)),
-        openDoor: (offer, tell) => run.openDoor(offer, proxy(tell)),
-        close: () => run.close(),
-      };
-    },
-    takeDoor: () => remote.takeDoor(),
-  };
+  return worker;
 }
 
 /** The type of an object that `proxy` sent through comlink. */

@@ -29,7 +29,10 @@ export interface Control {
 }
 
 export function createControl(run: RunStores): Control {
-  const send = (input: InputAction): Promise<boolean> => ask(run, (session) => session.input(input));
+  const send = (input: InputAction): Promise<boolean> =>
+    ask(run, (session) =>
+      run.state.getState().replaying ? Promise.reject(new Error(REPLAYING)) : session.input(input),
+    );
   const change = async (input: InputAction): Promise<boolean> => !refusedInPast(run) && send(input);
   return {
     toggle: () => ask(run, (session) => session.toggle()),
@@ -52,10 +55,9 @@ export function createControl(run: RunStores): Control {
 
 /** Sends a request to the session and shows its errors. */
 async function ask({ state, view }: RunStores, action: (session: Session) => Promise<unknown>): Promise<boolean> {
-  const { session, replaying } = state.getState();
+  const { session } = state.getState();
   if (session === undefined) return false;
   try {
-    if (replaying) throw new Error(REPLAYING);
     await action(session);
     return true;
   } catch (error) {

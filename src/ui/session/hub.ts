@@ -1,5 +1,6 @@
 import type { JsonObject, Micros } from '../../sim/env.ts';
-import type { PlacementName, Recording, Session } from '../../sim/session.ts';
+import type { Input, PlacementName, Recording, Session, SessionStatus } from '../../sim/session.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
 import type { DoorOffer, DoorState } from './door.ts';
 
 /** The user's choices for a run. */
@@ -19,9 +20,22 @@ export interface OpenOptions {
 /** Milliseconds between two batches. Drawing more often would cost more than an idle cluster. */
 export const BATCH = 100;
 
+/** Gets a batch of the trace. Resolves when the page has processed it. */
+export type Watch = (batch: readonly TraceEvent[], status: SessionStatus) => Promise<void>;
+
+/** The page keeps its own copy of the user's work, because the hub may hang or die. */
+export interface Report {
+  /** This input takes effect now. */
+  readonly input?: Input;
+  /** Changed files of the laptop's home directory, by relative path. Undefined: the file is gone. */
+  readonly files?: ReadonlyMap<string, string | undefined>;
+}
+
 /** A run in the hub. */
 export interface HubRun {
   readonly session: Session;
+  /** Ends the replay at the present moment, and pauses the run. */
+  endReplay(): Promise<void>;
   /** Ends the run and its workers. */
   close(): Promise<void>;
   /** Connects real clients with this run instead of any other. Their requests become its inputs. */
@@ -29,11 +43,16 @@ export interface HubRun {
 }
 
 /** The worker that runs clusters. */
-export interface Hub {
+export interface HubWorker {
   /** A new run starts at full speed, and a recording waits. `watch` gets the trace from the beginning. */
-  open(options: OpenOptions, watch: Parameters<Session['observe']>[0]): Promise<HubRun>;
+  open(options: OpenOptions, watch: Watch, report: (report: Report) => void): Promise<HubRun>;
   /** Takes the door from another page. */
   takeDoor(): Promise<void>;
+}
+
+export interface Hub extends HubWorker {
+  /** Replaces a worker that does not answer. Its runs end. */
+  restart(): void;
 }
 
 /** The reason why the page has no run to show. */

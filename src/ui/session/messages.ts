@@ -1,7 +1,7 @@
 import type { RunStores } from '../stores/run-state.ts';
 import { isPast } from '../stores/trace-store.ts';
 
-export const REPLAYING = 'The recording is still being replayed: wait until it has ended.';
+export const REPLAYING = 'The recording is still being replayed: wait for its end, or choose "End here".';
 const IN_PAST = 'To change the cluster, go back to now first (Esc).';
 
 export function messageOf(error: unknown): string {

@@ -4,6 +4,7 @@ import { PREFIX, readAs } from '../stores/parse.ts';
 import { podsInApi } from '../stores/pods.ts';
 import type { World } from '../stores/world.ts';
 import type { OpenOptions } from './hub.ts';
+import { inputs } from './inputs.ts';
 import { tell } from './messages.ts';
 import type { Page } from './page.ts';
 import type { Run } from './run.ts';
@@ -24,7 +25,7 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
   if (run === undefined) return;
   const hurries = run.trace.getState().live.status.running;
   if (hurries) await run.control.setSpeed(Infinity);
-  for (const file of files) await run.control.type(TERMINAL, `kubectl apply -f ${file}`);
+  for (const file of files) await typeSetUp(run, `kubectl apply -f ${file}`);
   const { machines } = run.state.getState();
   const hasCloud = options.topology['cloud'] === true;
   const stands = await until(run, (world) => {
@@ -35,9 +36,14 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
   const { model, status } = run.trace.getState().live;
   if (hurries && status.speed === Infinity) await run.control.setSpeed(1);
   const lines = visits === undefined ? [] : visitCommands({ world: model.world, machines }, visits);
-  for (const line of lines) await run.control.type(TERMINAL, line);
+  for (const line of lines) await typeSetUp(run, line);
   if (!stands) tell(run, 'The example is not complete: this cluster lacks something that it needs.', true);
   if (run.view.getState().example !== undefined) run.view.getState().set({ example: { name, isReady: true } });
+}
+
+function typeSetUp({ work, control }: Run, line: string): Promise<boolean> {
+  work.expectSetUp(inputs.line(TERMINAL, line));
+  return control.type(TERMINAL, line);
 }
 
 function hasAddress({ objects }: World, key: string): boolean {

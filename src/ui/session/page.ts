@@ -4,6 +4,7 @@ import type { Failure, Hub, OpenOptions } from './hub.ts';
 import { optionsOf } from './options.ts';
 import { createRun, type Run } from './run.ts';
 import { startRun, type Started } from './start-run.ts';
+import type { EarlierWork } from './work.ts';
 
 export interface PageState {
   /** The run that the page shows. Undefined: the page still reads its address. */
@@ -18,7 +19,7 @@ export interface Page {
   /** The page's server can connect real clients. */
   readonly hasDoor: boolean;
   /** Ends the shown run and opens another one. Resolves to that run when users can act on it, or to undefined if it fails. */
-  open(options: OpenOptions): Promise<Run | undefined>;
+  open(options: OpenOptions, earlier?: EarlierWork): Promise<Run | undefined>;
   /** Shows the reason why there is no run. */
   fail(failure: Failure): void;
   /** Takes the connection of real clients from another page. */
@@ -29,18 +30,21 @@ export function createPage(hub: Hub | undefined, offer: DoorOffer | undefined): 
   const state = createStore<PageState>()(() => ({ opened: 0 }));
   const hasDoor = offer !== undefined;
   let started: Started | undefined;
-  const show = (options: OpenOptions): Run => {
+  let stopping: Promise<void> | undefined;
+  const show = (options: OpenOptions, earlier?: EarlierWork): Run => {
     const { run: before, opened } = state.getState();
-    const run = createRun(options, before?.view.getState());
+    const run = createRun(options, before?.view.getState(), earlier);
     state.setState({ run, opened: opened + 1 });
     return run;
   };
   return {
     state,
     hasDoor,
-    async open(options) {
-      const run = show(options);
-      await started?.stop();
+    async open(options, earlier) {
+      const run = show(options, earlier);
+      stopping = started?.stop() ?? stopping;
+      started = undefined;
+      await stopping;
       if (hub === undefined || state.getState().run !== run) return undefined;
       started = startRun(run, hub, offer);
       return (await started.ready) ? run : undefined;

@@ -23,6 +23,8 @@ const SHARE = 8;
 
 export interface Pump {
   take(batch: readonly TraceEvent[], status: SessionStatus): void;
+  /** Resolves when no record waits. */
+  drained(): Promise<void>;
   stop(): void;
 }
 
@@ -68,6 +70,8 @@ export function createPump(
   let nextDraw = -Infinity;
   /** Drawing gets a task of its own, because processing took long. */
   let postponed = false;
+  const onDrained: (() => void)[] = [];
+  const tellDrained = (): void => onDrained.splice(0).forEach((resolve) => resolve());
 
   const run = (): void => {
     scheduled = undefined;
@@ -98,6 +102,7 @@ export function createPump(
         drawn((frame) => (nextDraw = Math.max(nextDraw, ended + Math.min(slowest, (rendered + frame) * SHARE))));
       });
     }
+    if (queue.length === 0) tellDrained();
     if (queue.length > 0) scheduled = after(BREAK, run);
     else if (touched.size > 0) scheduled = after(Math.max(0, nextDraw - ended), run);
   };
@@ -133,9 +138,11 @@ export function createPump(
       if (scheduled !== undefined) cancel(scheduled);
       run();
     },
+    drained: () => (queue.length === 0 ? Promise.resolve() : new Promise((resolve) => onDrained.push(resolve))),
     stop() {
       if (scheduled !== undefined) cancel(scheduled);
       queue = [];
+      tellDrained();
     },
   };
 }

@@ -7,6 +7,7 @@ import { injectFault, tellFault } from './faults.ts';
 import type { OpenOptions } from './hub.ts';
 import { createPlayhead, type Playhead } from './playhead.ts';
 import { Terminals } from './terminals.ts';
+import { Work, type EarlierWork } from './work.ts';
 
 /** One run of a cluster, as the page knows it. Runs share no state, so a page can hold several. */
 export interface Run extends RunStores {
@@ -15,12 +16,13 @@ export interface Run extends RunStores {
   readonly playhead: Playhead;
   readonly terminals: Terminals;
   readonly downloads: Downloads;
+  readonly work: Work;
   /** Listeners for the output of the laptop's dashboard process. */
   readonly dashboard: Set<(text: string) => void>;
 }
 
 /** `before`: the view of an earlier run. The new run keeps the user's choice of tabs. */
-export function createRun(options: OpenOptions, before?: ViewState): Run {
+export function createRun(options: OpenOptions, before?: ViewState, earlier?: EarlierWork): Run {
   const stores = { state: createRunState(options), trace: createTraceStore(), view: createViewStore(before) };
   const control = createControl(stores);
   const terminals = new Terminals(stores.view);
@@ -42,6 +44,7 @@ export function createRun(options: OpenOptions, before?: ViewState): Run {
     control,
     terminals,
     downloads,
+    work: new Work(options.recording, earlier),
     playhead: createPlayhead(stores, control),
     dashboard: new Set(),
   };

@@ -1,14 +1,17 @@
 import { Dashboard } from '../../api/door.ts';
+import type { Session } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import type { Slice } from '../stores/fold-world.ts';
 import { followMachine } from '../stores/run-state.ts';
 import { foldEvent, TERMINAL } from '../stores/trace-store.ts';
-import { bootCluster, replay } from './boot.ts';
+import { bootCluster, replay, type ReplayEnd } from './boot.ts';
 import type { DoorOffer } from './door.ts';
-import type { Hub, HubRun } from './hub.ts';
+import type { Hub, HubRun, Watch } from './hub.ts';
+import { inputs } from './inputs.ts';
 import { messageOf, tell } from './messages.ts';
 import { browser, createPump } from './pump.ts';
 import type { Run } from './run.ts';
+import { watchHub } from './watchdog.ts';
 
 /** A run that the hub executes. */
 export interface Started {
@@ -31,28 +34,39 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
   const pump = createPump(live.model, fold, folded, browser);
   if (offer !== undefined) run.state.setState({ door: { kind: 'connecting' } });
   let stopped = false;
-  const opening = hub.open(run.options, (batch, status) => {
-    if (!stopped) pump.take(batch, status);
-  });
+  let stopWatching: (() => void) | undefined;
+  const watch: Watch = async (batch, status) => {
+    if (stopped) return;
+    run.work.reached(status);
+    pump.take(batch, status);
+    await pump.drained();
+  };
+  const opening = hub.open(run.options, watch, (report) => run.work.hear(report));
   const openDoor = (opened: HubRun): void => {
     if (offer !== undefined) void opened.openDoor(offer, (door) => run.state.setState({ door }));
   };
   const play = async (opened: HubRun): Promise<boolean> => {
     const { session } = opened;
+    run.work.begin(await session.export());
+    if (stopped) return false;
+    stopWatching = watchHub(
+      () => session.status(),
+      (hangs) => run.state.setState({ hangs }),
+    );
     run.state.setState({ session });
     const { recording } = run.options;
     if (recording === undefined) {
       openDoor(opened);
       await bootCluster(run, session);
+      for (const [path, text] of run.work.handOver(false)) await session.input(inputs.file(path, text));
+      if (run.work.earlier?.note !== undefined) tell(run, run.work.earlier.note, true);
       return !stopped;
     }
     // Real clients must wait, because their requests would change the replay.
-    const same = await replay(run, session, recording);
+    const end = await replay(run, opened, recording);
     if (stopped) return false;
-    run.state.setState({ replaying: false });
-    run.terminals.playsRecording(false);
+    await afterReplay(run, session, end);
     openDoor(opened);
-    tell(run, same ? SAME : DIFFERENT, !same);
     return true;
   };
   return {
@@ -65,11 +79,39 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
       pump.stop();
       run.playhead.stopSkip();
       run.playhead.backToNow();
-      await opening.then((opened) => opened.close()).catch(() => undefined);
+      stopWatching?.();
+      const closing = opening.then((opened) => opened.close()).catch(() => undefined);
+      if (run.state.getState().hangs === true || !(await endsInTime(closing))) hub.restart();
     },
   };
 }
 
+/** Hands a replayed run over to the user. A run that continues earlier work gets all its files, whatever the replay did. */
+async function afterReplay(run: Run, session: Session, end: ReplayEnd): Promise<void> {
+  const { earlier } = run.work;
+  const lacking = run.work.handOver(end === 'same');
+  run.state.setState({ replaying: false });
+  run.terminals.playsRecording(false);
+  if (end === 'early') tell(run, EARLY);
+  else if (earlier?.note !== undefined) tell(run, earlier.note);
+  else if (end === 'different') tell(run, DIFFERENT, true);
+  else tell(run, earlier === undefined ? SAME : CONTINUED);
+  for (const [path, text] of lacking) await session.input(inputs.file(path, text));
+  if (earlier !== undefined && end !== 'early') await session.resume();
+}
+
+/** Milliseconds for which a new run waits for the end of the last one. */
+const CLOSE_TIMEOUT = 5_000;
+
+function endsInTime(work: Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve) => {
+    setTimeout(resolve, CLOSE_TIMEOUT, false);
+    void work.then(() => resolve(true));
+  });
+}
+
+const EARLY = 'The replay ended here. The run is paused, and it is yours now.';
+const CONTINUED = 'Your run continues where you left it.';
 const SAME = 'This is the recorded run, event for event.';
 const DIFFERENT = 'The run differs from the recorded one: it was made by another version of Kubarium.';
 const NOT_STARTED = {

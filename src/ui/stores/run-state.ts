@@ -19,6 +19,10 @@ export interface RunState {
   readonly replaying: boolean;
   /** The run goes at full speed to the next notice. */
   readonly skipping: boolean;
+  /** Ends the replay at the present moment. */
+  readonly endReplay?: () => void;
+  /** The hub has not answered for a long time. */
+  readonly hangs?: boolean;
   readonly door: DoorState;
 }
 

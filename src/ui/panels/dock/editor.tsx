@@ -1,14 +1,18 @@
-import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
 import { samples } from '../../../cli/terminal/samples/index.ts';
+import { quoted } from '../../graph/apps/actions.ts';
 import { CHANGED, hasChanged, objectWithUid, uidIn } from '../../graph/editing/edited-version.ts';
 import { useTheme } from '../../app/theme.ts';
+import { visibleFiles, type Files } from '../../session/laptop-files.ts';
 import { useRun, useView } from '../../session/use-run.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { objectOf } from '../../stores/parse.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
 import css from './dock.module.css';
-import { createCode, defineThemes, monaco, type Code } from './monaco.ts';
+import { defineThemes } from './monaco.ts';
+import { useCode } from './use-code.ts';
 
 /** A text that a command in a terminal wants to edit. */
 interface EditRequest {
@@ -17,42 +21,31 @@ interface EditRequest {
   readonly text: string;
 }
 
-/** Saved files of this run, over the laptop's samples. */
-let saved = new Map<string, string>(Object.entries(samples));
 const NEW_FILE = 'new.yaml';
+/** Tools keep their data in these folders. */
+const HIDDEN_FOLDER = /(?:^|\/)\.[^/]*\//;
 
-/** Edits the laptop's manifests with completion and checks by the API's schema. */
+/** Edits the laptop's files. Manifests get completion and checks by the API's schema. */
 export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   const run = useRun();
   const place = useRef<HTMLDivElement>(null);
-  const code = useRef<Code>(undefined);
   const theme = useTheme();
-  const [file, setFile] = useState('web.yaml');
   const [edit, setEdit] = useState<EditRequest>();
   const [tools, setTools] = useState<HTMLElement>();
+  const [file, setFile] = useOpenFile();
+  const disk = useStore(run.work.state, (state) => state.files);
+  const drafts = useStore(run.work.state, (state) => state.drafts);
+  const files = useMemo(() => visibleFiles(disk, samples), [disk]);
+  const path = edit?.path ?? file;
+  const code = useCode(place, path, edit?.text ?? files.get(file) ?? '');
 
   useEffect(() => {
-    if (place.current === null) return undefined;
-    // A new run has a new laptop without the old files.
-    saved = new Map(Object.entries(samples));
-    const made = createCode(place.current);
-    code.current = made;
+    if (place.current === null) return;
     setTools(document.getElementById('editor-tools') ?? undefined);
-    show(made, 'web.yaml', saved.get('web.yaml') ?? '');
-    return () => made.dispose();
-  }, []);
-  const shown = useRef(file);
-  useEffect(() => {
-    shown.current = file;
-  }, [file]);
-  useEffect(() => {
     run.terminals.answerWith({
       edit({ path, text }, session) {
-        if (code.current?.getModel()?.uri.path.endsWith(`/${shown.current}`) === true)
-          keep(code.current, shown.current);
         setEdit({ session, path, text });
         run.view.getState().set({ left: { kind: 'editor' }, edited: true });
-        if (code.current !== undefined) show(code.current, path, text);
       },
     });
   }, [run]);
@@ -61,34 +54,20 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   }, [theme]);
   useEffect(() => {
     if (front) code.current?.layout();
-  }, [front]);
+  }, [front, code]);
 
-  const open = (name: string): void => {
-    if (code.current === undefined) return;
-    keep(code.current, file);
-    setFile(name);
-    show(code.current, name, saved.get(name) ?? '');
-  };
-  const wanted = useView(({ left }) => (left.kind === 'editor' && left.file !== undefined ? left : undefined));
-  const openWanted = useEffectEvent(open);
-  useEffect(() => {
-    if (wanted?.file !== undefined) openWanted(wanted.file);
-  }, [wanted]);
-  const save = async (): Promise<void> => {
-    const text = code.current?.getValue() ?? '';
-    saved.set(file, text);
-    await run.control.file(file, text);
-  };
+  const save = (): Promise<boolean> => run.control.file(file, drafts.get(file) ?? files.get(file) ?? '');
   const apply = async (): Promise<void> => {
-    await save();
-    runInTerminal(run, [`kubectl apply -f ${file}`]);
+    if (await save()) runInTerminal(run, [`kubectl apply -f ${quoted(file)}`]);
   };
   const finish = (text: string | undefined): void => {
-    if (edit !== undefined) void run.control.answer(edit.session, text);
-    if (edit !== undefined) run.view.getState().set({ left: { kind: 'terminal', session: edit.session } });
+    if (edit === undefined) return;
+    void run.control.answer(edit.session, text);
+    run.view.getState().set({ left: { kind: 'terminal', session: edit.session } });
+    run.work.setDraft(edit.path, undefined);
     setEdit(undefined);
-    if (code.current !== undefined) show(code.current, file, saved.get(file) ?? '');
   };
+  const names = [...files.keys(), ...drafts.keys()].filter((name) => !HIDDEN_FOLDER.test(name));
 
   return (
     <>
@@ -97,7 +76,14 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
         tools !== undefined &&
         createPortal(
           edit === undefined ? (
-            <FileTools file={file} open={open} save={() => void save()} apply={() => void apply()} />
+            <FileTools
+              file={file}
+              names={names}
+              drafts={drafts}
+              open={setFile}
+              save={() => void save()}
+              apply={() => void apply()}
+            />
           ) : (
             <>
               <ChangeNote text={edit.text} />
@@ -114,6 +100,18 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
         )}
     </>
   );
+}
+
+/** The user chooses the file, and so do other panels. The editor starts with a draft, if there is one. */
+function useOpenFile(): readonly [string, (file: string) => void] {
+  const { work } = useRun();
+  const wanted = useView(({ left }) => (left.kind === 'editor' && left.file !== undefined ? left : undefined));
+  const [chosen, setChosen] = useState(() => {
+    const draft = [...work.state.getState().drafts.keys()].findLast((path) => !path.startsWith('/'));
+    return { file: wanted?.file ?? draft ?? 'web.yaml', wanted };
+  });
+  if (wanted?.file !== undefined && wanted !== chosen.wanted) setChosen({ file: wanted.file, wanted });
+  return [chosen.file, (file) => setChosen({ file, wanted })];
 }
 
 /** Warns if the object of a `kubectl edit` changes meanwhile. */
@@ -134,14 +132,16 @@ function ChangeNote({ text }: { readonly text: string }): ReactNode {
 
 interface ToolProps {
   readonly file: string;
+  readonly names: readonly string[];
+  readonly drafts: Files;
   readonly open: (name: string) => void;
   readonly save: () => void;
   readonly apply: () => void;
 }
 
-function FileTools({ file, open, save, apply }: ToolProps): ReactNode {
+function FileTools({ file, names, drafts, open, save, apply }: ToolProps): ReactNode {
   const [naming, setNaming] = useState(false);
-  const files = [...new Set([...saved.keys(), file])].sort();
+  const files = [...new Set([...names, file])].sort();
   if (naming)
     return (
       <input
@@ -153,7 +153,7 @@ function FileTools({ file, open, save, apply }: ToolProps): ReactNode {
           if (event.key !== 'Enter') return;
           const name = event.currentTarget.value.trim().replaceAll(/[^\w./-]/g, '-');
           setNaming(false);
-          if (name !== '') open(name.endsWith('.yaml') || name.endsWith('.yml') ? name : `${name}.yaml`);
+          if (name !== '') open(/\.\w+$|Dockerfile$/.test(name) ? name : `${name}.yaml`);
         }}
         onBlur={() => setNaming(false)}
       />
@@ -166,7 +166,9 @@ function FileTools({ file, open, save, apply }: ToolProps): ReactNode {
         onChange={(event) => (event.target.value === '' ? setNaming(true) : open(event.target.value))}
       >
         {files.map((name) => (
-          <option key={name}>{name}</option>
+          <option key={name} value={name}>
+            {drafts.has(name) ? `${name} (not saved)` : name}
+          </option>
         ))}
         <option value="">new file…</option>
       </select>
@@ -178,15 +180,4 @@ function FileTools({ file, open, save, apply }: ToolProps): ReactNode {
       </button>
     </>
   );
-}
-
-function keep(code: Code, file: string): void {
-  saved.set(file, code.getValue());
-}
-
-function show(code: Code, file: string, text: string): void {
-  const uri = monaco.Uri.parse(`file:///home/user/${file.replace(/^\/+/, '')}${/\.ya?ml$/.test(file) ? '' : '.yaml'}`);
-  const model = monaco.editor.getModel(uri) ?? monaco.editor.createModel(text, 'yaml', uri);
-  if (model.getValue() !== text) model.setValue(text);
-  code.setModel(model);
 }

@@ -55,6 +55,14 @@ export function LeftPane(): ReactNode {
         <span className={css.spacer} />
         {left.kind === 'terminal' && <TerminalStatus />}
         <span id="editor-tools" className={css.tools} />
+        <button
+          type="button"
+          className={css.files}
+          title="Add or download files"
+          onClick={() => set({ dialog: 'files' })}
+        >
+          Files
+        </button>
         <FillButton what={`the ${left.kind}`} large={large} onClick={() => set({ largeLeft: !large, large: false })} />
       </div>
       <div className={css.body} onKeyDown={leaveByEscape}>

@@ -2,6 +2,7 @@ import type { IMarker, Terminal } from '@xterm/xterm';
 import type { Micros } from '../../../sim/env.ts';
 import type { Run } from '../../session/run.ts';
 import { isPast } from '../../stores/trace-store.ts';
+import type { Write } from './screen-writer.ts';
 import css from './terminal.module.css';
 
 interface Mark {
@@ -20,7 +21,7 @@ export interface PastVeil {
 }
 
 /** While the page shows the past, covers what the terminal printed later. */
-export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement): PastVeil {
+export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement, write: Write): PastVeil {
   const marks: Mark[] = [];
   let shownAt: Micros | undefined;
   const veil = document.createElement('p');
@@ -51,7 +52,7 @@ export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement)
 
   return {
     mark: (at) =>
-      terminal.write('', () => {
+      write('', () => {
         const last = marks.at(-1);
         const near = last !== undefined && at - last.at < NEAR;
         if (near) marks.pop()?.marker.dispose();

@@ -3,7 +3,17 @@ import { Terminal } from '@xterm/xterm';
 import { completeLine } from '../../graph/editing/complete.ts';
 import type { Run } from '../../session/run.ts';
 import { createPastVeil } from './past-veil.ts';
-import { EMPTY_LINE, insert, type, type LineEffect, type LineState } from '../../../lib/line-editor.ts';
+import { PastedLines } from './pasted-lines.ts';
+import { createScreenWriter } from './screen-writer.ts';
+import {
+  EMPTY_LINE,
+  insert,
+  paste,
+  type,
+  type LineEffect,
+  type LineState,
+  type Typed,
+} from '../../../lib/line-editor.ts';
 
 export interface Screen {
   paint(): void;
@@ -18,6 +28,8 @@ const PROMPT = 'laptop:~$ ';
 const CONTINUED = '> ';
 /** Text up to the last newline or the last sequence that moves the cursor or erases. */
 const FINISHED = /^[^]*(?:[\n\r]|\x1b\[[\d;]*[A-K])/;
+/** The screen draws an unfinished line again with each output. Of a longer line, it draws only the last row again. */
+const MAX_PARTIAL = 8_192;
 
 /** An xterm that sends finished lines to the laptop's terminal program and shows its output. */
 export function createScreen(run: Run, place: HTMLElement, session: number): Screen {
@@ -38,8 +50,8 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const fit = new FitAddon();
   terminal.loadAddon(fit);
   terminal.open(place);
-  // Escape and Shift+Tab belong to the page, so that the keyboard can leave the terminal.
-  terminal.attachCustomKeyEventHandler(({ key, shiftKey }) => key !== 'Escape' && !(key === 'Tab' && shiftKey));
+  terminal.attachCustomKeyEventHandler(isForTerminal);
+  const write = createScreenWriter((text, done) => terminal.write(text, done));
   let line: LineState = EMPTY_LINE;
   let prompt = PROMPT;
   /** Output after the last newline. The line continues after it. */
@@ -56,33 +68,39 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   /** Lines that the screen showed as they were typed, and that the terminal has not echoed yet. */
   let echoes: readonly string[] = [];
 
+  const pasted = new PastedLines();
+  /** The prompts come from a shell on a machine or in a container, which echoes nothing. */
+  let isRemote = false;
+
+  const cursor = (): number => lead() + spaced(line.text.slice(0, line.cursor)).length;
   const lead = (): number => bare(partial).length + prompt.length;
   const erase = (): string => {
-    const up = Math.floor((lead() + line.cursor) / terminal.cols);
+    const up = Math.floor(cursor() / terminal.cols);
     return `${up > 0 ? `\x1b[${up}A` : ''}\r\x1b[J`;
   };
   const drawn = (): string => {
-    const length = lead() + line.text.length;
-    const at = lead() + line.cursor;
+    const length = lead() + spaced(line.text).length;
+    const at = cursor();
     const down = Math.floor(length / terminal.cols) - Math.floor(at / terminal.cols);
     const wrapped = length > 0 && length % terminal.cols === 0 ? '\r\n' : '';
     const column = at % terminal.cols;
-    return `${partial}${dim(prompt)}${line.text}${wrapped}${down > 0 ? `\x1b[${down}A` : ''}\r${column > 0 ? `\x1b[${column}C` : ''}`;
+    return `${partial}${dim(prompt)}${spaced(line.text)}${wrapped}${down > 0 ? `\x1b[${down}A` : ''}\r${column > 0 ? `\x1b[${column}C` : ''}`;
   };
   const redraw = (change: () => void): void => {
     const before = erase();
     change();
-    terminal.write(before + drawn());
+    write(before + drawn());
   };
 
   const act = (effect: LineEffect): void => {
     if (effect.kind === 'line') finish(effect.text);
     else if (effect.kind === 'interrupt') {
       ahead = [];
+      pasted.clear();
       partial = '';
       // The laptop's shell answers for what it holds: a running command or an unfinished line.
       if (busy || prompt === CONTINUED) void run.control.interrupt(session);
-      else terminal.write(`^C\n${drawn()}`);
+      else write(`^C\n${drawn()}`);
     } else if (effect.kind === 'eof') void run.control.endOfInput(session);
     else if (effect.kind === 'clear') terminal.clear();
     else complete();
@@ -92,15 +110,21 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     // A long line has scrolled the pane sideways: the next prompt is at the left.
     place.parentElement?.scrollTo({ left: 0 });
     if (!busy && prompt !== CONTINUED && text.trim() === '') {
-      terminal.write(drawn());
+      write(drawn());
       return;
     }
+    if (!busy) pasted.clear();
     setBusy(true);
     prompt = '';
     echoes = [...echoes, text];
+    send(text);
+  };
+
+  const send = (text: string): void => {
     void run.control.type(session, text).then((sent) => {
       if (sent) return;
       echoes = [];
+      pasted.clear();
       ready(PROMPT);
     });
   };
@@ -112,26 +136,47 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       echoes = rest;
       if (busy) return;
     }
-    terminal.write(`${erase()}${partial}${dim(prompt)}${text}\n`);
-    partial = '';
+    if (busy && pasted.has(text)) return;
+    const { before, isShown } = pasted.read(text);
+    showAbove(before);
+    showLine(isShown ? undefined : text);
+  };
+
+  const showAbove = (lines: readonly string[]): void => {
+    if (lines.length > 0) output(`${lines.map(spaced).join('\n')}\n`);
+  };
+
+  /** Ends the prompt with a line. Undefined: the screen shows the line already. */
+  const showLine = (text: string | undefined): void => {
+    write(text === undefined ? erase() : `${erase()}${partial}${dim(prompt)}${spaced(text)}\n`);
+    if (text !== undefined) partial = '';
     prompt = '';
     setBusy(true);
-    terminal.write(drawn());
+    write(drawn());
   };
 
   const output = (text: string): void => {
     const before = erase();
-    const whole = partial + text;
+    const whole = partial + text.replaceAll('\0', '');
     const end = FINISHED.exec(whole)?.[0].length ?? 0;
     partial = whole.slice(end);
-    terminal.write(before + whole.slice(0, end) + drawn());
+    let rows = '';
+    if (partial.length > MAX_PARTIAL) {
+      const plain = bare(partial);
+      rows = plain.slice(0, Math.max(0, plain.length - (plain.length % terminal.cols || terminal.cols)));
+      partial = plain.slice(rows.length);
+    }
+    write(before + whole.slice(0, end) + rows + drawn());
   };
 
   const ready = (next: string): void => {
-    terminal.write(erase());
+    write(erase());
     setBusy(false);
     prompt = next;
-    terminal.write(drawn());
+    write(drawn());
+    if (next !== CONTINUED) isRemote = !next.startsWith('laptop:');
+    const [waiting] = isRemote ? pasted.reveal(1) : [];
+    if (waiting !== undefined) return showLine(waiting);
     const [command, ...rest] = ahead;
     ahead = rest;
     if (command !== undefined) take(`\x05\x15${command}\r`);
@@ -143,25 +188,45 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     const found = completeLine(line.text.slice(0, line.cursor), world);
     if (found.insert !== '') redraw(() => (line = insert(line, found.insert)));
     else if (found.choices.length > 1)
-      terminal.write(`${erase()}${dim(prompt)}${line.text}\n${columns(found.choices, terminal.cols)}\n${drawn()}`);
+      write(`${erase()}${dim(prompt)}${line.text}\n${columns(found.choices, terminal.cols)}\n${drawn()}`);
   };
 
-  const take = (data: string): void => {
-    const before = erase();
-    const typed = type(line, data);
+  const take = (data: string): void => show(type(line, data));
+
+  const takePasted = (event: ClipboardEvent): void => {
+    event.preventDefault();
+    event.stopPropagation();
+    run.playhead.backToNow();
+    terminal.scrollToBottom();
+    showAbove(pasted.reveal());
+    const { state, effects } = paste(line, event.clipboardData?.getData('text/plain') ?? '');
+    const wasBusy = busy;
+    for (const effect of effects) {
+      if (effect.kind !== 'line') continue;
+      if (busy) pasted.add(effect.text, wasBusy);
+      if (busy && !wasBusy) send(effect.text);
+      else show({ state: EMPTY_LINE, effects: [effect] });
+    }
+    redraw(() => (line = state));
+  };
+  place.addEventListener('paste', takePasted, { capture: true });
+
+  const show = (typed: Typed): void => {
+    let before = erase();
     const finished = typed.effects.some((effect) => effect.kind === 'line' || effect.kind === 'interrupt');
     if (!finished) {
       line = typed.state;
-      terminal.write(before + drawn());
+      write(before + drawn());
       typed.effects.forEach(act);
       return;
     }
-    // A finished line stays on the screen as it was typed; several pasted lines one after the other.
+    // A finished line stays on the screen as it was typed.
     for (const effect of typed.effects) {
       if (effect.kind === 'line') {
         line = { ...line, text: effect.text, cursor: effect.text.length };
-        terminal.write(`${before}${drawn()}\n`);
+        write(`${before}${drawn()}\n`);
         partial = '';
+        before = '';
       }
       line = { ...typed.state, text: '', cursor: 0 };
       act(effect);
@@ -171,9 +236,10 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
 
   const typing = terminal.onData((data) => {
     run.playhead.backToNow();
+    showAbove(pasted.reveal());
     take(data);
   });
-  const past = createPastVeil(run, terminal, place);
+  const past = createPastVeil(run, terminal, place, write);
   const leave = run.terminals.join(session, (message, at) => {
     if (message.kind === 'output') output(message.text);
     else if (message.kind === 'echo') echo(message.text);
@@ -219,7 +285,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const watcher = new ResizeObserver(size);
   watcher.observe(place);
   void document.fonts.ready.then(size);
-  terminal.write(drawn());
+  write(drawn());
 
   return {
     paint: () => {
@@ -241,12 +307,25 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       watcher.disconnect();
       drawing.dispose();
       place.parentElement?.removeEventListener('scroll', measure);
+      place.removeEventListener('paste', takePasted, { capture: true });
       leave();
       past.dispose();
       typing.dispose();
       terminal.dispose();
     },
   };
+}
+
+/** Escape and Shift+Tab belong to the page, so that the keyboard can leave the terminal. Ctrl+V belongs to the browser, which pastes. */
+function isForTerminal({ key, keyCode, shiftKey, ctrlKey, altKey }: KeyboardEvent): boolean {
+  // The key's code is the same in layouts without Latin letters.
+  const pastes = ctrlKey && !altKey && keyCode === 'V'.charCodeAt(0);
+  return key !== 'Escape' && !(key === 'Tab' && shiftKey) && !pastes;
+}
+
+/** A tab in a typed line takes four columns, so that the screen knows where the cursor is. */
+function spaced(text: string): string {
+  return text.replaceAll('\t', '    ');
 }
 
 /** In pixels. It follows the size of the window, as all text does. */

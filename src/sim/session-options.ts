@@ -1,0 +1,33 @@
+import type { JsonObject, Micros } from './env.ts';
+import type { WallClock } from './pacing.ts';
+import type { Placement } from './placement/placement.ts';
+import type { Input, Machines, Session } from './session.ts';
+
+export interface SessionOptions {
+  readonly seed: number;
+  readonly machines: Machines;
+  /** Part of the recording. The hub does not interpret it. */
+  readonly topology: JsonObject;
+  /** Start of virtual time in microseconds since the Unix epoch. */
+  readonly epoch: Micros;
+  readonly placement: Placement;
+  /** Inputs of a recording to replay. */
+  readonly inputs?: readonly Input[];
+  /** The end of the recording. The run pauses there until `endReplay`. */
+  readonly until?: Micros | undefined;
+  /** Hears each input before it takes effect. */
+  readonly onInput?: (input: Input) => void;
+  /** Flow control: while the observers lag behind, it returns a promise, and the run waits for it. */
+  readonly congestion?: () => Promise<unknown> | undefined;
+  readonly clock?: WallClock;
+  /** The computer's clock as virtual time. At speed 1, a run that lost time catches up with it. */
+  readonly realTime?: () => Micros;
+}
+
+/** A session as the thread that executes it sees it. */
+export interface HubSession extends Session {
+  /** Pauses the run and lets it pass `until`. Before that time, it also forgets the remaining inputs of the recording. */
+  endReplay(): Promise<void>;
+  /** The present files of a machine. */
+  filesOf(host: string): ReadonlyMap<string, string>;
+}

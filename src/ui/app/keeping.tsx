@@ -1,0 +1,162 @@
+// Everything that keeps the user's work. It loads after the first picture.
+import { useEffect, type ReactNode } from 'react';
+import { parseInput } from '../../cli/terminal/messages.ts';
+import type { Input } from '../../sim/session.ts';
+import { duration } from '../graph/selectors/time-text.ts';
+import { declineOffer, startAutosave, useAutosave } from '../session/autosave.ts';
+import { optionsOfRecording } from '../session/options.ts';
+import { usePage, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import app from './app.module.css';
+import { DropZone } from './drop-zone.tsx';
+import { FilesDialog } from './files-dialog.tsx';
+import css from './keeping.module.css';
+import { download } from './modal.tsx';
+import { useOffline } from './offline.ts';
+import { continueRun, SavedRunsDialog, summaryOf } from './saved-runs-dialog.tsx';
+import { downloadFiles } from './user-files.ts';
+
+const MAIN = `${app.button} ${app.main}`;
+
+export function Keeping(): ReactNode {
+  const page = usePage();
+  const run = useRun();
+  useEffect(() => startAutosave(page), [page]);
+  const dialog = useView((view) => view.dialog);
+  const replaying = useRunState((state) => state.replaying && state.failure === undefined);
+  const hangs = useRunState((state) => state.hangs === true);
+  useEffect(() => {
+    const showsOffline = (state: string, before: string): void => {
+      const { toast, set } = run.view.getState();
+      if (state === 'whole' && before === 'loaded' && toast === undefined)
+        set({ toast: { text: 'All of Kubarium now works without a network.', bad: false } });
+    };
+    return useOffline.subscribe(showsOffline);
+  }, [run]);
+  return (
+    <>
+      <div className={css.cards}>
+        <ContinueCard />
+        <StorageCard />
+        {hangs ? <HangCard /> : replaying && <ReplayCard />}
+      </div>
+      <DropZone />
+      {dialog === 'files' && <FilesDialog />}
+      {dialog === 'saved' && <SavedRunsDialog />}
+    </>
+  );
+}
+
+function ContinueCard(): ReactNode {
+  const page = usePage();
+  const run = useRun();
+  const offer = useAutosave((state) => state.offer);
+  if (offer === undefined) return null;
+  return (
+    <section className={css.card} aria-label="Continue your last run?">
+      <h2 role="status">Continue your last run?</h2>
+      <p>{summaryOf(offer)}</p>
+      <div className={css.buttons}>
+        <button type="button" className={MAIN} onClick={() => continueRun(page, offer)}>
+          Continue
+        </button>
+        <button type="button" className={app.button} onClick={declineOffer}>
+          New cluster
+        </button>
+        <button type="button" className={app.button} onClick={() => run.view.getState().set({ dialog: 'saved' })}>
+          Saved runs and their files
+        </button>
+      </div>
+    </section>
+  );
+}
+
+function StorageCard(): ReactNode {
+  const { work } = useRun();
+  const problem = useAutosave((state) => state.problem);
+  const isDismissed = useAutosave((state) => state.dismissed === state.problem);
+  if (problem === undefined || isDismissed) return null;
+  return (
+    <section className={css.card} role="alert">
+      <h2>Your work is not saved</h2>
+      <p>{problem} Download your work before you leave this page.</p>
+      <div className={css.buttons}>
+        <button
+          type="button"
+          className={MAIN}
+          onClick={() => download('run.kubarium.json', JSON.stringify(work.recording()), 'application/json')}
+        >
+          Download the run
+        </button>
+        <button type="button" className={app.button} onClick={() => downloadFiles(work.state.getState())}>
+          Download the files
+        </button>
+        <button type="button" className={app.button} onClick={() => useAutosave.setState({ dismissed: problem })}>
+          Close
+        </button>
+      </div>
+    </section>
+  );
+}
+
+function ReplayCard(): ReactNode {
+  const { options, control } = useRun();
+  const until = options.recording?.until ?? 0;
+  const now = useTrace(({ live }) => Math.floor(live.status.now / 1_000_000) * 1_000_000);
+  const running = useTrace(({ live }) => live.status.running);
+  const endReplay = useRunState((state) => state.endReplay);
+  return (
+    <section className={`${css.card} ${css.replay}`} aria-label="Replay">
+      <div className={css.buttons}>
+        <span>
+          Replay: {duration(now)} of {duration(until)}
+        </span>
+        <progress aria-label="progress of the replay" value={now} max={until} />
+        <button type="button" className={app.button} disabled={!endReplay} onClick={() => void control.toggle()}>
+          {running ? 'Pause the replay' : 'Resume the replay'}
+        </button>
+        <button type="button" className={app.button} disabled={!endReplay} onClick={endReplay}>
+          End here
+        </button>
+      </div>
+    </section>
+  );
+}
+
+function HangCard(): ReactNode {
+  const page = usePage();
+  const { work, view } = useRun();
+  const before = work.beforeLastAction();
+  const undo = (): void => {
+    if (before === undefined) return;
+    const note = 'Your run continues without its last input.';
+    void page.open(optionsOfRecording(before.recording, page.hasDoor), { ...work.state.getState(), note });
+  };
+  return (
+    <section className={css.card} role="alert">
+      <h2>The simulation does not answer</h2>
+      <p>You can wait for it. Your files are safe.</p>
+      {before !== undefined && (
+        <p>
+          The last input was: <code>{textOf(before.last).slice(0, 200)}</code>
+        </p>
+      )}
+      <div className={css.buttons}>
+        {before !== undefined && (
+          <button type="button" className={MAIN} onClick={undo}>
+            Continue without the last input
+          </button>
+        )}
+        <button type="button" className={app.button} onClick={() => view.getState().set({ dialog: 'reset' })}>
+          Start a new cluster
+        </button>
+      </div>
+    </section>
+  );
+}
+
+function textOf(input: Input): string {
+  if (input.kind === 'fault') return `fault ${input.command}`;
+  if (input.kind !== 'text') return input.kind;
+  const typed = parseInput(input.text);
+  return typed?.kind === 'line' ? typed.text : input.text;
+}

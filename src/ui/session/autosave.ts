@@ -1,0 +1,165 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { create } from 'zustand';
+import { messageOf } from './messages.ts';
+import type { Page } from './page.ts';
+import type { Run } from './run.ts';
+import { AUTOSAVE_FORMAT, type SavedRun, type StoredRun } from './saved-run.ts';
+import { deleteOldRuns, listSavedRuns, retireRun, storeRun } from './saved-runs.ts';
+
+/** Milliseconds between two saves: after a change of the user, and while only time passes. */
+const AFTER_CHANGE = 300;
+const WHILE_RUNNING = 5_000;
+/** The key of this tab's last autosave in sessionStorage, which outlasts a reload. */
+const OWN_RUN = 'kubarium.run';
+
+export interface AutosaveState {
+  /** The run that the page offers to continue. */
+  readonly offer?: SavedRun | undefined;
+  /** The reason why the last save failed. */
+  readonly problem?: string | undefined;
+  /** The problem whose message the user has closed. */
+  readonly dismissed?: string;
+  /** The autosave of the run that the page shows. */
+  readonly id?: string;
+}
+
+export const useAutosave = create<AutosaveState>()(() => ({}));
+
+/** Replaced runs that the storage has refused. They last as long as the page. */
+const unsaved = new Map<string, StoredRun>();
+export const unsavedRuns = (): StoredRun[] => [...unsaved.values()].reverse();
+
+const savedPages = new WeakSet<Page>();
+
+/** Saves each run of the page under an id of its own, so tabs never overwrite each other. */
+export function startAutosave(page: Page): void {
+  if (savedPages.has(page)) return;
+  savedPages.add(page);
+  let saver: Saver | undefined;
+  const follow = (): void => {
+    const { run } = page.state.getState();
+    if (run === undefined || run === saver?.run) return;
+    if (saver !== undefined) useAutosave.setState({ offer: undefined });
+    saver?.close();
+    saver = new Saver(run);
+  };
+  void findOffer().catch(() => undefined);
+  follow();
+  page.state.subscribe(follow);
+  document.addEventListener('visibilitychange', () => void saver?.save());
+  addEventListener('beforeunload', (event) => {
+    void saver?.save();
+    if (useAutosave.getState().problem !== undefined || unsaved.size > 0) event.preventDefault();
+  });
+}
+
+/** A tab offers its own last run. A new tab offers the newest one, unless it opens a link. */
+async function findOffer(): Promise<void> {
+  const own = ownRun();
+  const isLink = /[#&](?:run|example)=/.test(location.hash);
+  const runs = await listSavedRuns();
+  const last = runs.find(({ id }) => id === own) ?? (isLink ? undefined : runs[0]);
+  if (last?.isClosed === false && last.id !== useAutosave.getState().id) useAutosave.setState({ offer: last });
+}
+
+/** The run stays in the list of saved runs. */
+export function declineOffer(): void {
+  const { offer } = useAutosave.getState();
+  useAutosave.setState({ offer: undefined });
+  if (offer !== undefined) retireRun(offer, 'close').catch(() => undefined);
+}
+
+function ownRun(id?: string): string | undefined {
+  try {
+    if (id !== undefined) sessionStorage.setItem(OWN_RUN, id);
+    return sessionStorage.getItem(OWN_RUN) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+class Saver {
+  readonly run: Run;
+  readonly #id = bytesToHex(crypto.getRandomValues(new Uint8Array(8)));
+  readonly #stop: () => void;
+  #soon: number | undefined;
+  #writing = 0;
+  #isClosed = false;
+  #isStored = false;
+  #hasReplaced = false;
+  /** The state and the virtual time of the last save. */
+  #saved: readonly [unknown, number | undefined] | undefined;
+
+  constructor(run: Run) {
+    this.run = run;
+    const saveSoon = (): void => {
+      this.#soon ??= window.setTimeout(() => {
+        this.#soon = undefined;
+        // Saves of a large run must not pile up in memory.
+        if (this.#writing > 0) saveSoon();
+        else void this.save();
+      }, AFTER_CHANGE);
+    };
+    const unsubscribe = run.work.state.subscribe(saveSoon);
+    const timer = setInterval(saveSoon, WHILE_RUNNING);
+    this.#stop = () => {
+      unsubscribe();
+      clearInterval(timer);
+    };
+    useAutosave.setState({ id: this.#id });
+    const earlier = run.work.earlier?.saved;
+    if (earlier !== undefined) ownRun(earlier.id);
+    saveSoon();
+  }
+
+  close(): void {
+    this.#stop();
+    this.#isClosed = true;
+    this.#saved = undefined;
+    void this.save();
+  }
+
+  async save(): Promise<void> {
+    clearTimeout(this.#soon);
+    this.#soon = undefined;
+    const state = this.run.work.state.getState();
+    const recording = this.run.work.recording();
+    if (state.actions === 0 || (this.#saved?.[0] === state && this.#saved[1] === recording?.until)) return;
+    this.#saved = [state, recording?.until];
+    const stored: StoredRun = {
+      format: AUTOSAVE_FORMAT,
+      id: this.#id,
+      savedAt: Date.now(),
+      isClosed: this.#isClosed,
+      recording,
+      files: [...state.files],
+      drafts: [...state.drafts],
+    };
+    this.#writing++;
+    try {
+      await this.#store(stored);
+      useAutosave.setState({ problem: undefined });
+    } catch (error) {
+      this.#saved = undefined;
+      if (stored.isClosed) unsaved.set(stored.id, stored);
+      const isFull = error instanceof DOMException && error.name === 'QuotaExceededError';
+      useAutosave.setState({
+        problem: isFull ? "The browser's storage is full." : `The browser blocks its storage: ${messageOf(error)}`,
+      });
+    } finally {
+      this.#writing--;
+    }
+  }
+
+  async #store(stored: StoredRun): Promise<void> {
+    const { earlier, isExact } = this.run.work;
+    await storeRun(stored);
+    if (!this.#isClosed) ownRun(this.#id);
+    if (isExact && earlier?.saved !== undefined && !this.#hasReplaced) {
+      this.#hasReplaced = true;
+      await retireRun(earlier.saved, 'delete');
+    }
+    if (!this.#isStored) await deleteOldRuns();
+    this.#isStored = true;
+  }
+}

@@ -1,0 +1,56 @@
+import { parseRecording } from '../../cluster/recording.ts';
+import { isObject } from '../../lib/json.ts';
+import type { Recording } from '../../sim/session.ts';
+import type { Files } from './laptop-files.ts';
+import { messageOf } from './messages.ts';
+
+export const AUTOSAVE_FORMAT = 'kubarium-autosave/1';
+
+/** An autosave as IndexedDB holds it. fixtures/autosave-1.json is an example. */
+export interface StoredRun {
+  readonly format: typeof AUTOSAVE_FORMAT;
+  readonly id: string;
+  /** Milliseconds since the Unix epoch. */
+  readonly savedAt: number;
+  /** The user has left this run for another one, so the page does not offer it after a reload. */
+  readonly isClosed: boolean;
+  readonly recording: Recording | undefined;
+  /** Pairs of path and text. */
+  readonly files: readonly (readonly [string, string])[];
+  readonly drafts: readonly (readonly [string, string])[];
+}
+
+export interface SavedRun extends Pick<StoredRun, 'id' | 'savedAt' | 'isClosed'> {
+  /** A text says why the run cannot be replayed. Its files are still there. */
+  readonly recording: Recording | string;
+  readonly files: Files;
+  readonly drafts: Files;
+}
+
+/** Undefined: the value has another format, perhaps that of a newer version. */
+export function parseSavedRun(value: unknown): SavedRun | undefined {
+  if (!isObject(value) || value['format'] !== AUTOSAVE_FORMAT) return undefined;
+  const { id, savedAt, isClosed, recording, files, drafts } = value;
+  if (typeof id !== 'string' || typeof savedAt !== 'number') return undefined;
+  return {
+    id,
+    savedAt,
+    isClosed: isClosed === true,
+    recording: recordingOf(recording),
+    files: filesOf(files),
+    drafts: filesOf(drafts),
+  };
+}
+
+function recordingOf(value: unknown): Recording | string {
+  try {
+    return parseRecording(value);
+  } catch (error) {
+    return messageOf(error);
+  }
+}
+
+const isPair = (pair: unknown): pair is [string, string] =>
+  Array.isArray(pair) && typeof pair[0] === 'string' && typeof pair[1] === 'string';
+
+const filesOf = (value: unknown): Files => new Map(Array.isArray(value) ? value.filter(isPair) : []);

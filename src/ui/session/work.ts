@@ -1,0 +1,123 @@
+import { createStore, type StoreApi } from 'zustand';
+import { Dashboard } from '../../api/door.ts';
+import type { Input, InputAction, Recording, SessionStatus } from '../../sim/session.ts';
+import type { Report } from './hub.ts';
+import { visibleFiles, type Files } from './laptop-files.ts';
+
+/** Work that a new run takes over. */
+export interface EarlierWork {
+  readonly files: Files;
+  readonly drafts: Files;
+  /** The autosave that the run continues. */
+  readonly saved?: { readonly id: string; readonly savedAt: number };
+  /** The page says this after the replay, and does not compare the hash. */
+  readonly note?: string;
+}
+
+export interface WorkState {
+  /** The files of the laptop's home directory, without untouched samples. */
+  readonly files: Files;
+  /** Texts in the editor that the user has not saved. */
+  readonly drafts: Files;
+  /** Counts the user's actions in this run. Zero: the run is not worth saving. */
+  readonly actions: number;
+}
+
+/** The page's own copy of what the user made in a run. It needs no answer of the hub. */
+export class Work {
+  readonly state: StoreApi<WorkState>;
+  readonly earlier: EarlierWork | undefined;
+  /** The replay was whole and exact, so this run contains the earlier one. */
+  isExact = false;
+  #replayed: Recording | undefined;
+  /** The earlier files stay in view until the laptop has them. */
+  #isRestoring: boolean;
+  #start: Recording | undefined;
+  #end = { until: 0, hash: '' };
+  readonly #inputs: Input[] = [];
+  readonly #disk = new Map<string, string>();
+  readonly #setUp = new Set<string>();
+
+  constructor(replayed: Recording | undefined, earlier?: EarlierWork) {
+    this.#replayed = replayed;
+    this.earlier = earlier;
+    this.#isRestoring = earlier !== undefined;
+    const none: Files = new Map();
+    this.state = createStore(() => ({ files: earlier?.files ?? none, drafts: earlier?.drafts ?? none, actions: 0 }));
+  }
+
+  /** `start`: the hub's recording of the run at its start. */
+  begin(start: Recording): void {
+    this.#start = start;
+  }
+
+  reached({ now, hash }: SessionStatus): void {
+    this.#end = { until: now, hash };
+  }
+
+  hear({ input, files }: Report): void {
+    if (input !== undefined) {
+      this.#inputs.push(input);
+      const isSetUp = input.kind === 'text' && this.#setUp.delete(input.text);
+      if (this.#replayed === undefined && !isSetUp && isAction(input)) this.#count();
+    }
+    if (files === undefined) return;
+    for (const [path, text] of files) {
+      if (text === undefined) this.#disk.delete(path);
+      else this.#disk.set(path, text);
+    }
+    if (!this.#isRestoring) this.state.setState({ files: new Map(this.#disk) });
+  }
+
+  /** Announces an input of an example, which is not the user's work. */
+  expectSetUp(action: InputAction): void {
+    if (action.kind === 'text') this.#setUp.add(action.text);
+  }
+
+  /** Undefined: the editor's text is that of the file. */
+  setDraft(path: string, text: string | undefined): void {
+    const drafts = new Map(this.state.getState().drafts);
+    if (drafts.get(path) === text) return;
+    if (text === undefined) drafts.delete(path);
+    else drafts.set(path, text);
+    this.state.setState({ drafts });
+    this.#count();
+  }
+
+  /** The run has booted, or its replay has ended. Returns the earlier files that its laptop lacks. */
+  handOver(isExact: boolean): Files {
+    this.#replayed = undefined;
+    this.#isRestoring = false;
+    this.isExact = isExact;
+    if (this.earlier === undefined) return new Map();
+    const { files } = this.earlier;
+    const lacking = isExact ? [] : [...visibleFiles(files)].filter(([path, text]) => this.#disk.get(path) !== text);
+    this.state.setState({ files: new Map([...this.#disk, ...lacking]) });
+    this.#count();
+    return new Map(lacking);
+  }
+
+  /** The run so far. During a replay, it is the whole recording. */
+  recording(): Recording | undefined {
+    if (this.#replayed !== undefined || this.#start === undefined) return this.#replayed;
+    return { ...this.#start, inputs: [...this.#inputs], ...this.#end };
+  }
+
+  /** The run up to the last action that the hub began, and that action. */
+  beforeLastAction(): { readonly recording: Recording; readonly last: Input } | undefined {
+    const index = this.#inputs.findLastIndex(isAction);
+    const last = this.#inputs[index];
+    if (last === undefined || this.#start === undefined) return undefined;
+    return { recording: { ...this.#start, inputs: this.#inputs.slice(0, index), until: last.at, hash: '' }, last };
+  }
+
+  #count(): void {
+    this.state.setState(({ actions }) => ({ actions: actions + 1 }));
+  }
+}
+
+/** The dashboard reads by itself, and the browser ends workers by itself. */
+function isAction(input: Input): boolean {
+  if (input.kind !== 'text') return input.kind !== 'worker-lost';
+  return input.process !== Dashboard.process || /"method":"(?:POST|PUT|PATCH|DELETE)"/.test(input.text);
+}
