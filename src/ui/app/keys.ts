@@ -38,10 +38,15 @@ export function useKeys(): void {
     const press = (event: KeyboardEvent): void => {
       if (!isChord(event) && !isIn(event, `${TEXT_FIELDS}, select`) && act(run, event)) event.preventDefault();
     };
+    const aim = (event: FocusEvent): void => {
+      if (isIn(event, '[data-target]')) end();
+    };
+    addEventListener('focusin', aim);
     addEventListener('keydown', read, true);
     addEventListener('pointerdown', end, true);
     addEventListener('keydown', press);
     return () => {
+      removeEventListener('focusin', aim);
       removeEventListener('keydown', read, true);
       removeEventListener('pointerdown', end, true);
       removeEventListener('keydown', press);

@@ -61,9 +61,12 @@ describe('a command that is typed outside the terminal', () => {
     expect(acted.filter((key) => key !== 'h' && key !== 'u')).toEqual([]);
   });
 
-  test.each(['kubectl get pods', 'curl x', 'etcdctl get', 'ssh cp-1', 'help'])('%s leaves a list alone', (text) => {
-    expect(press(line(text), 200, () => 'list', 'cesu')).toEqual({ sent: `${text}\r`, acted: [] });
-  });
+  test.each(['kubectl get pods', 'curl x', 'etcdctl get', 'ssh cp-1', 'cfssl', 'help'])(
+    '%s leaves a list alone',
+    (text) => {
+      expect(press(line(text), 200, () => 'list', 'cesu')).toEqual({ sent: `${text}\r`, acted: [] });
+    },
+  );
 });
 
 describe('shortcuts', () => {

@@ -86,7 +86,7 @@ export class Typing {
     if (this.#first === undefined) return false;
     const { text, meaning, at: since } = this.#first;
     if (beginsCommand(`${text}${key}`)) return true;
-    if (meaning === 'list') return false;
+    if (meaning === 'list') return this.#held !== undefined && isLetter(key);
     // Enter would inject the fault, so no pause is long enough here.
     if (meaning === 'fault') return !AIMING.includes(key);
     return at - since < WORD_GAP && key !== text && (isLetter(key) || this.#held !== undefined);
