@@ -177,7 +177,7 @@ test('the keyboard reaches and selects every part, and each has a name', async (
   const sorts = new Map(targets.map(([target]) => [target?.replace(/\d+/g, ''), target]));
   for (const target of sorts.values()) {
     await cluster.target(target ?? '').press('Enter');
-    const name = (target ?? '').replace(/^\w+:/, '');
+    const name = (target ?? '').replace(/^\w+:/, '').replace('door', 'your kubectl');
     await expect(title()).toHaveText(name.replace(/(.*)\/(.*)/, '$2 on $1').replace('|', ' — '));
   }
 });
