@@ -8,7 +8,7 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { isolation } from './scripts/isolation.mjs';
 import { kubernetesTexts } from './scripts/kubernetes-texts.mjs';
-import { PageDoor } from './src/api/page-door.ts';
+import { PageDoor } from './src/api/protocols/page-door.ts';
 import { doorPlugin } from './src/gateway/vite-door.ts';
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));

@@ -2,6 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
+const BASE = ['lib', 'sim', 'api', 'client', 'unix'];
+/** Commands are no programs: they run in the process of a shell, on the laptop, on a machine or in a container. */
+const COMMANDS = ['cli/crictl', 'cli/etcdctl', 'cli/kubectl', 'cli/openssl', 'cli/text'];
+const PROGRAMS = ['control-plane/*', 'node/*', 'addons/*', 'infrastructure/*', 'cli/*', 'os', 'images'];
+
 /** Allowed imports between folders. A folder may always import itself. */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
   lib: [],
@@ -9,32 +14,27 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   api: ['lib'],
   client: ['lib', 'sim', 'api'],
   unix: ['lib', 'sim'],
+  oci: ['lib', 'sim', 'api', 'unix'],
   'control-plane/*': ['lib', 'sim', 'api', 'client'],
-  'node/*': ['lib', 'sim', 'api', 'client', 'unix'],
+  'node/*': ['lib', 'sim', 'api', 'client', 'unix', 'oci'],
+  'infrastructure/*': ['lib', 'sim', 'api', 'client', 'unix', 'oci'],
   'addons/*': ['lib', 'sim', 'api', 'client'],
+  'cli/terminal': [...BASE, ...COMMANDS],
   'cli/*': ['lib', 'sim', 'api', 'client', 'unix', 'cli/text'],
-  cluster: ['lib', 'sim', 'api', 'client', 'unix', 'control-plane/*', 'node/*', 'addons/*', 'cli/*'],
+  os: [...BASE, ...COMMANDS],
+  images: [...BASE, ...COMMANDS, 'oci', 'os'],
+  cluster: [...BASE, ...PROGRAMS, 'oci'],
   gateway: ['lib', 'sim', 'api', 'client', 'cluster'],
-  bin: ['lib', 'sim', 'api', 'client', 'control-plane/*', 'cli/*', 'cluster', 'gateway'],
+  verification: [...BASE, ...PROGRAMS, 'cluster', 'gateway'],
+  bin: ['verification', 'lib', 'sim', 'api', 'client', 'control-plane/*', 'cli/*', 'cluster', 'gateway'],
   ui: ['lib', 'sim', 'api', 'client', 'cluster', 'cli/kubectl'],
 };
 
 /** Allowed imports between parts of one program, which share a process or a data table. */
 const alsoAllowed: ReadonlySet<string> = new Set([
-  'node/registry -> node/runtime', // the catalogue of images is data of the images
-  'node/runtime -> cli/kubectl', // the images that contain kubectl
-  'node/runtime -> cli/etcdctl', // the images of components
-  'node/runtime -> cli/ssh',
-  'cli/terminal -> cli/kubectl',
+  'infrastructure/registry -> images', // the catalogue of images
+  'node/runtime -> images',
   'ui -> cli/terminal', // the sample manifests, which are plain text
-  'cli/terminal -> cli/etcdctl',
-  'cli/terminal -> cli/crictl',
-  'cli/terminal -> cli/ssh',
-  'cli/terminal -> cli/openssl',
-  'cli/ssh -> cli/openssl',
-  'cli/ssh -> cli/etcdctl',
-  'cli/ssh -> cli/crictl',
-  'cli/ssh -> cli/kubectl',
 ]);
 
 const banned: readonly (readonly [RegExp, string])[] = [
@@ -61,7 +61,7 @@ function sources(folder: string): string[] {
   });
 }
 
-const groups = new Set(['control-plane', 'node', 'addons', 'cli']);
+const groups = new Set(['control-plane', 'node', 'addons', 'infrastructure', 'cli']);
 function layer(path: string): string {
   const [first = '', second = ''] = path.split('/');
   return groups.has(first) ? `${first}/${second}` : first;
@@ -73,7 +73,7 @@ function importErrors(path: string, text: string): string[] {
   const errors: string[] = [];
   for (const match of text.matchAll(/(?:from|import)\s*\(?'(\.[^']+)'/g)) {
     const to = layer(relative(src, normalize(join(dirname(path), match[1] ?? ''))));
-    const allowed = mayImport[rule(from)] ?? [];
+    const allowed = mayImport[from] ?? mayImport[rule(from)] ?? [];
     if (to === from || allowed.includes(to) || allowed.includes(rule(to)) || alsoAllowed.has(`${from} -> ${to}`))
       continue;
     errors.push(`${relative(src, path)}: ${from} must not import ${to} (${match[1] ?? ''})`);
@@ -132,16 +132,16 @@ function bannedErrors(path: string, text: string): string[] {
 const buildsOwnPatterns: ReadonlySet<string> = new Set([
   'api/names.ts',
   'api/validation/job-spec.ts',
-  'api/x509/name.ts',
-  'cli/ssh/kubeadm/discovery.ts',
-  'cli/ssh/kubeadm/token.ts',
+  'lib/x509/name.ts',
+  'os/kubeadm/discovery.ts',
+  'os/kubeadm/token.ts',
   'client/kube-config.ts',
-  'node/runtime/images/config-reload.ts',
-  'node/runtime/images/grafana/grafana.ts',
-  'node/runtime/images/mongo/shell.ts',
-  'node/runtime/images/sql/replication.ts',
-  'node/runtime/images/tags.ts',
-  'node/runtime/images/vault/vault.ts',
+  'images/kubernetes/config-reload.ts',
+  'images/monitoring/grafana/grafana.ts',
+  'images/data/mongo/shell.ts',
+  'images/data/sql/replication.ts',
+  'oci/tags.ts',
+  'images/data/vault/vault.ts',
 ]);
 
 function patternErrors(path: string, text: string): string[] {

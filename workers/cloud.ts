@@ -1,9 +1,9 @@
 import { door } from '../src/cli/door/door.ts';
-import { internet } from '../src/cli/internet/internet.ts';
-import { cloudLoadBalancer } from '../src/node/cloud/cloud-load-balancer.ts';
-import { cloud } from '../src/node/cloud/cloud.ts';
-import { csiController } from '../src/node/csi-controller/csi-controller.ts';
-import { registry } from '../src/node/registry/registry.ts';
+import { internet } from '../src/infrastructure/internet/internet.ts';
+import { cloudLoadBalancer } from '../src/infrastructure/cloud/cloud-load-balancer.ts';
+import { cloud } from '../src/infrastructure/cloud/cloud.ts';
+import { csiController } from '../src/addons/csi-controller/csi-controller.ts';
+import { registry } from '../src/infrastructure/registry/registry.ts';
 import { serveWorker } from '../src/sim/worker-main.ts';
 
 /** Programs outside the cluster. */

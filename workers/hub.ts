@@ -1,5 +1,5 @@
 import { expose, proxy } from 'comlink';
-import { Door } from '../src/api/door.ts';
+import { Door } from '../src/api/protocols/door.ts';
 import { machinesOf } from '../src/cluster/machines.ts';
 import { parseTopology, topologyJson } from '../src/cluster/topology.ts';
 import { programs } from '../src/cluster/programs.ts';

@@ -1,4 +1,4 @@
-import { loadBalancer } from '../src/control-plane/load-balancer/load-balancer.ts';
+import { loadBalancer } from '../src/infrastructure/load-balancer/load-balancer.ts';
 import { serveWorker } from '../src/sim/worker-main.ts';
 
 serveWorker({ 'load-balancer': loadBalancer });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decodeBase64, decodeBase64Error, encodeBase64 } from './base64.ts';
+import { decodeBase64, decodeBase64Error, encodeBase64 } from '../lib/base64.ts';
 import { decode } from './decode.ts';
 import { decodeBody } from './decode-request.ts';
 import { toCoreEvent, toEventsV1 } from './events.ts';

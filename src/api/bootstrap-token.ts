@@ -1,5 +1,5 @@
 import { parseTime } from '../lib/time.ts';
-import { decodeBase64 } from './base64.ts';
+import { decodeBase64 } from '../lib/base64.ts';
 import type { Secret } from './types.gen.ts';
 
 /** Micros since 1970, as in sim/env. */

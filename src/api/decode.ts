@@ -1,7 +1,7 @@
 // Decodes JSON into the form that the server stores: only known fields, without the zeros that Go omits.
 import { isObject, setOwn } from '../lib/json.ts';
 import { parseTime, formatMicroTime, formatTime } from '../lib/time.ts';
-import { decodeBase64Error } from './base64.ts';
+import { decodeBase64Error } from '../lib/base64.ts';
 import { canonicalQuantity, QuantityError, roundedToMilli } from './quantity.ts';
 import type { Field, Shape } from './schema.ts';
 import { fieldsOf, goName, goTypeName } from './schema.ts';

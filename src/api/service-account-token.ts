@@ -2,8 +2,8 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { isObject } from '../lib/json.ts';
 import { memoize } from '../lib/memoize.ts';
-import { decodeBase64Url, encodeBase64Url, encodeBytesBase64Url } from './base64-url.ts';
-import { pointOf, publicKeyInfo, secretOf, sign, type Key } from './x509/key.ts';
+import { decodeBase64Url, encodeBase64Url, encodeBytesBase64Url } from '../lib/base64-url.ts';
+import { pointOf, publicKeyInfo, secretOf, sign, type Key } from '../lib/x509/key.ts';
 
 interface Bound {
   readonly name: string;

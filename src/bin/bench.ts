@@ -2,7 +2,7 @@
 // line per figure. Arguments: the parts to measure.
 import { performance } from 'node:perf_hooks';
 import type { Node, Pod } from '../api/types.gen.ts';
-import { EtcdPaths } from '../api/etcd.ts';
+import { EtcdPaths } from '../api/protocols/etcd.ts';
 import { Ports } from '../api/ports.ts';
 import type { RestClient } from '../client/contract.ts';
 import { tlsIn } from '../client/kube-config.ts';
@@ -14,9 +14,9 @@ import { fakeHandle } from '../control-plane/kube-scheduler/fake-handle.ts';
 import { createPlugins } from '../control-plane/kube-scheduler/plugins/index.ts';
 import { schedulePod } from '../control-plane/kube-scheduler/schedule-pod.ts';
 import { MINUTE, SECOND, type Env, type Program } from '../sim/env.ts';
-import { createHttpClient } from '../sim/http-client.ts';
-import type { HttpClientOptions } from '../sim/http.ts';
-import { Kernel } from '../sim/kernel.ts';
+import { createHttpClient } from '../sim/net/http-client.ts';
+import type { HttpClientOptions } from '../sim/net/http.ts';
+import { Kernel } from '../sim/kernel/kernel.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import { tapNotes, type NoteTap } from '../sim/placement/tap.ts';
 import { createRandom } from '../sim/random.ts';

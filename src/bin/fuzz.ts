@@ -6,11 +6,11 @@ import { performance } from 'node:perf_hooks';
 import { setFlagsFromString } from 'node:v8';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { parseFlags } from '../lib/flags.ts';
-import { faultStyleOf, joinValues, replayCommand } from '../cluster/fuzz/command-line.ts';
-import { etcdPlanOf, runEtcdPlan } from '../cluster/fuzz/etcd-run.ts';
-import { judge, shrunk } from '../cluster/fuzz/judge.ts';
-import type { FaultStyle } from '../cluster/fuzz/faults.ts';
-import { planOf, runPlan } from '../cluster/random-run.ts';
+import { faultStyleOf, joinValues, replayCommand } from '../verification/fuzz/command-line.ts';
+import { etcdPlanOf, runEtcdPlan } from '../verification/fuzz/etcd-run.ts';
+import { judge, shrunk } from '../verification/fuzz/judge.ts';
+import type { FaultStyle } from '../verification/fuzz/faults.ts';
+import { planOf, runPlan } from '../verification/fuzz/random-run.ts';
 
 interface Settings {
   readonly minutes: number;

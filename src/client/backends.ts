@@ -1,7 +1,7 @@
 // The servers behind a load balancer, their health, and the connections to them.
 import type { Connection, ConnectionHandlers, Env, Micros, Protocol } from '../sim/env.ts';
-import { createHttpClient } from '../sim/http-client.ts';
-import { RpcFailure, type HttpClient } from '../sim/http.ts';
+import { createHttpClient } from '../sim/net/http-client.ts';
+import { RpcFailure, type HttpClient } from '../sim/net/http.ts';
 import { SECOND } from '../lib/time.ts';
 
 const CONNECT_TIMEOUT = 3 * SECOND;

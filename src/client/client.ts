@@ -1,6 +1,6 @@
 import type { KubeObject, Status } from '../api/types.gen.ts';
 import type { Micros } from '../sim/env.ts';
-import type { HttpResponse, HttpStream, RequestInit, StreamHandlers } from '../sim/http.ts';
+import type { HttpResponse, HttpStream, RequestInit, StreamHandlers } from '../sim/net/http.ts';
 import type { Resource } from './resources.ts';
 
 /** The API server's error. Reasons: NotFound, AlreadyExists, Conflict, Invalid, Expired … */

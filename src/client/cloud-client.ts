@@ -1,8 +1,8 @@
-import { Cloud, CLOUD_CONFIG, type CloudFailure } from '../api/cloud.ts';
+import { Cloud, CLOUD_CONFIG, type CloudFailure } from '../api/protocols/cloud.ts';
 import type { JsonObject } from '../lib/json.ts';
 import type { Env } from '../sim/env.ts';
-import { createHttpClient } from '../sim/http-client.ts';
-import { RpcFailure } from '../sim/http.ts';
+import { createHttpClient } from '../sim/net/http-client.ts';
+import { RpcFailure } from '../sim/net/http.ts';
 import { RequestFailure } from './request-failure.ts';
 
 /** The cloud refused a request. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { expired } from '../api/status.ts';
 import type { KubeObject, Pod } from '../api/types.gen.ts';
 import { SECOND } from '../sim/env.ts';
-import { RpcFailure } from '../sim/http.ts';
+import { RpcFailure } from '../sim/net/http.ts';
 import type { Client, ListOptions, ObjectList, WatchHandlers } from './client.ts';
 import { createInformer } from './create-informer.ts';
 import { createFakeClock } from './fake-clock.ts';

@@ -2,7 +2,7 @@ import type { KubeObject } from '../api/types.gen.ts';
 import { SortedMap } from '../lib/sorted-map.ts';
 import { MILLISECOND, SECOND } from '../sim/env.ts';
 import type { Cancel, Env, Micros } from '../sim/env.ts';
-import { RpcFailure } from '../sim/http.ts';
+import { RpcFailure } from '../sim/net/http.ts';
 import type { WatchStep } from '../sim/trace.ts';
 import { ApiError } from './client.ts';
 import type { Client, ListOptions } from './client.ts';

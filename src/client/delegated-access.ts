@@ -2,7 +2,7 @@
 // authentication and authorization.
 import type { ConfigMap, SubjectAccessReview } from '../api/types.gen.ts';
 import { SECOND, type Env, type Micros } from '../sim/env.ts';
-import { RpcFailure, type Exchange } from '../sim/http.ts';
+import { RpcFailure, type Exchange } from '../sim/net/http.ts';
 import { ApiError, type Client } from './client.ts';
 import { ConfigMaps } from './resources.ts';
 
@@ -48,7 +48,7 @@ export class DelegatedAccess {
     if (certificate === undefined) return false;
     const trust = await this.#trusted();
     const [{ ClientCertificates }, { DerError }] = await this.#env.load(() =>
-      Promise.all([import('../api/x509/client-certificates.ts'), import('../api/x509/der.ts')]),
+      Promise.all([import('../lib/x509/client-certificates.ts'), import('../lib/x509/der.ts')]),
     );
     try {
       const authorities = new ClientCertificates(trust?.data?.['requestheader-client-ca-file'] ?? '');

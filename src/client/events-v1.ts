@@ -2,7 +2,7 @@ import { createNanoClock, eventName } from './event-name.ts';
 import type { Event } from '../api/types.gen.ts';
 import { formatMicroTime } from '../lib/time.ts';
 import { MINUTE, type Env, type Micros } from '../sim/env.ts';
-import { RpcFailure } from '../sim/http.ts';
+import { RpcFailure } from '../sim/net/http.ts';
 import { ApiError, type Client } from './client.ts';
 import type { EventRecorder } from './contract.ts';
 import { referenceTo } from './events.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { notFound } from '../api/status.ts';
 import type { Event, KubeObject } from '../api/types.gen.ts';
 import { MINUTE, SECOND } from '../sim/env.ts';
-import { RpcFailure } from '../sim/http.ts';
+import { RpcFailure } from '../sim/net/http.ts';
 import type { Client } from './client.ts';
 import { createEventRecorder } from './events.ts';
 import { createFakeClock } from './fake-clock.ts';

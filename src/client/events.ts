@@ -3,7 +3,7 @@ import type { Event, KubeObject, ObjectReference } from '../api/types.gen.ts';
 import { formatTime } from '../lib/time.ts';
 import { SECOND } from '../sim/env.ts';
 import type { Env, Micros } from '../sim/env.ts';
-import { RpcFailure } from '../sim/http.ts';
+import { RpcFailure } from '../sim/net/http.ts';
 import { ApiError } from './client.ts';
 import type { Client } from './client.ts';
 import type { CreateEventRecorder, ObjectRef } from './contract.ts';

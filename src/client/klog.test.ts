@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RpcFailure } from '../sim/http.ts';
+import { RpcFailure } from '../sim/net/http.ts';
 import { logError, logInfo, logText } from './klog.ts';
 import type { Printer } from './klog.ts';
 import { RequestFailure } from './request-failure.ts';

@@ -1,5 +1,5 @@
 // Kubeconfig files as kubeadm writes them: one cluster, one user. Models cmd/kubeadm/app/phases/kubeconfig.
-import { decodeBase64, encodeBase64 } from '../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../lib/base64.ts';
 import type { Flags } from '../lib/flags.ts';
 import type { ClientTls, Credentials, Disk } from '../sim/env.ts';
 

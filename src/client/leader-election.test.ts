@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { alreadyExists, conflict, notFound } from '../api/status.ts';
 import type { KubeObject, Lease } from '../api/types.gen.ts';
 import { SECOND } from '../sim/env.ts';
-import { RpcFailure } from '../sim/http.ts';
+import { RpcFailure } from '../sim/net/http.ts';
 import type { Client } from './client.ts';
 import { createFakeClock } from './fake-clock.ts';
 import type { FakeClock } from './fake-clock.ts';

@@ -2,7 +2,7 @@ import type { Lease, LeaseSpec } from '../api/types.gen.ts';
 import { formatMicroTime } from '../lib/time.ts';
 import { SECOND } from '../sim/env.ts';
 import type { Cancel, Env, Micros } from '../sim/env.ts';
-import { RpcFailure } from '../sim/http.ts';
+import { RpcFailure } from '../sim/net/http.ts';
 import { ApiError } from './client.ts';
 import type { Client } from './client.ts';
 import type { LeaderElectionOptions, RunLeaderElection } from './contract.ts';

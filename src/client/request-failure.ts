@@ -1,6 +1,6 @@
-import { goReason } from '../sim/http-client.ts';
-import { RpcFailure } from '../sim/http.ts';
-import type { RequestInit } from '../sim/http.ts';
+import { goReason } from '../sim/net/http-client.ts';
+import { RpcFailure } from '../sim/net/http.ts';
+import type { RequestInit } from '../sim/net/http.ts';
 
 /** A failure that names its request. Models net/url.Error. */
 export class RequestFailure extends RpcFailure {

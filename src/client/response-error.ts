@@ -2,7 +2,7 @@ import { ApiError, quote } from '../api/status.ts';
 import type { Resource as GroupResource } from '../api/status.ts';
 import type { Status } from '../api/types.gen.ts';
 import { isObject } from '../lib/json.ts';
-import type { HttpResponse } from '../sim/http.ts';
+import type { HttpResponse } from '../sim/net/http.ts';
 
 /** The API's answer as an error: its own Status, or, from something that is no API server, one made of the code. Models client-go/rest transformResponse. */
 export function errorOf(response: HttpResponse, verb: string, resource: GroupResource): ApiError {

@@ -1,7 +1,7 @@
 // Models client-go/rest/with_retry.go: a server that names a time is asked again after it.
 import { SECOND } from '../sim/env.ts';
 import type { Micros } from '../sim/env.ts';
-import type { HttpResponse } from '../sim/http.ts';
+import type { HttpResponse } from '../sim/net/http.ts';
 
 export const MAX_RETRIES = 10;
 

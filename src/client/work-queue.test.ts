@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MILLISECOND } from '../sim/env.ts';
-import { RpcFailure } from '../sim/http.ts';
+import { RpcFailure } from '../sim/net/http.ts';
 import { createFakeClock } from './fake-clock.ts';
 import { createWorkQueue } from './work-queue.ts';
 

@@ -1,8 +1,8 @@
 import type { Lease, Node, Pod } from '../api/types.gen.ts';
 import { isConditionTrue } from '../api/conditions.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
-import { Kernel } from '../sim/kernel.ts';
-import { drainTrace } from '../sim/kernel-trace.ts';
+import { Kernel } from '../sim/kernel/kernel.ts';
+import { drainTrace } from '../sim/kernel/trace.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import type { Placement } from '../sim/placement/placement.ts';
 import type { HostSpec, Input, InputAction } from '../sim/session.ts';

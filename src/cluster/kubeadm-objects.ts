@@ -1,5 +1,5 @@
 // The objects with which `kubeadm init` prepares a cluster for `kubeadm join`. Models cmd/kubeadm/app/phases/{uploadconfig,bootstraptoken}.
-import { encodeBase64 } from '../api/base64.ts';
+import { encodeBase64 } from '../lib/base64.ts';
 import { ClusterDefaults } from '../api/ports.ts';
 import type { ConfigMap, KubeObject, PolicyRule, Secret, Subject } from '../api/types.gen.ts';
 import { clusterInfoText } from '../client/kube-config.ts';

@@ -1,5 +1,5 @@
-import { Cloud, INSTANCES, ZONES, type Instance } from '../api/cloud.ts';
-import { Dashboard, Door } from '../api/door.ts';
+import { Cloud, INSTANCES, ZONES, type Instance } from '../api/protocols/cloud.ts';
+import { Dashboard, Door } from '../api/protocols/door.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
 import { MILLISECOND, SECOND, type JsonObject } from '../sim/env.ts';
 import type { HostSpec, InitProcess, Machines } from '../sim/session.ts';

@@ -1,9 +1,9 @@
 import { Ports } from '../api/ports.ts';
 import { SECOND, type Program } from '../sim/env.ts';
-import { createHttpClient } from '../sim/http-client.ts';
+import { createHttpClient } from '../sim/net/http-client.ts';
 import { createSim, type Sim } from '../sim/testing.ts';
-import { registry } from '../node/registry/registry.ts';
-import { imagePrograms } from '../node/runtime/images/programs.ts';
+import { registry } from '../infrastructure/registry/registry.ts';
+import { imagePrograms } from './image-programs.ts';
 import { containerRuntime } from '../node/runtime/runtime.ts';
 import { kubelet } from '../node/kubelet/kubelet.ts';
 

@@ -1,11 +1,11 @@
 // The cluster's authorities and certificates, as kubeadm makes them. Models cmd/kubeadm/app/phases/{certs,kubeconfig}.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { DoorPki, KeyPair } from '../api/page-door.ts';
-import { signCertificate, type Signer } from '../api/x509/issue.ts';
-import { deriveKey, keyText, publicKeyInfo, type Key } from '../api/x509/key.ts';
-import { hostNames, nameOf } from '../api/x509/name.ts';
-import { writePem } from '../api/x509/pem.ts';
+import type { DoorPki, KeyPair } from '../api/protocols/page-door.ts';
+import { signCertificate, type Signer } from '../lib/x509/issue.ts';
+import { deriveKey, keyText, publicKeyInfo, type Key } from '../lib/x509/key.ts';
+import { hostNames, nameOf } from '../lib/x509/name.ts';
+import { writePem } from '../lib/x509/pem.ts';
 import { HOUR, MINUTE } from '../lib/time.ts';
 import type { Micros } from '../sim/env.ts';
 

@@ -1,9 +1,9 @@
-import { CLOUD_CONFIG, cloudConfigText, MACHINE_TEMPLATE } from '../api/cloud.ts';
-import type { DoorPki } from '../api/page-door.ts';
+import { CLOUD_CONFIG, cloudConfigText, MACHINE_TEMPLATE } from '../api/protocols/cloud.ts';
+import type { DoorPki } from '../api/protocols/page-door.ts';
 import { ClusterDefaults } from '../api/ports.ts';
-import { publicCertificate } from '../api/x509/public-authority.ts';
+import { publicCertificate } from '../lib/x509/public-authority.ts';
 import { kubeConfigText } from '../client/kube-config.ts';
-import { SITES_PAIR, siteNames } from '../cli/internet/websites.ts';
+import { SITES_PAIR, siteNames } from '../infrastructure/internet/websites.ts';
 import { LAPTOP_CONFIG } from '../cli/terminal/home.ts';
 import type { Micros } from '../sim/env.ts';
 import type { HostSpec, Machines } from '../sim/session.ts';

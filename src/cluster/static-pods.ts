@@ -1,4 +1,4 @@
-import { Cloud, CLOUD_CONFIG } from '../api/cloud.ts';
+import { Cloud, CLOUD_CONFIG } from '../api/protocols/cloud.ts';
 import { APISERVER_ETCD_CLIENT, ETCD_PKI_DIRECTORY } from '../api/etcd-pki.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
 import { writeBlockYaml } from '../lib/block-yaml.ts';

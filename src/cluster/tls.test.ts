@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { loadBalancer } from '../control-plane/load-balancer/load-balancer.ts';
+import { loadBalancer } from '../infrastructure/load-balancer/load-balancer.ts';
 import { SECOND, type ClientTls, type ListenHandlers, type Program } from '../sim/env.ts';
-import { createHttpClient, goReason } from '../sim/http-client.ts';
-import { serveHttp } from '../sim/http-server.ts';
-import { RpcFailure, type Exchange } from '../sim/http.ts';
+import { createHttpClient, goReason } from '../sim/net/http-client.ts';
+import { serveHttp } from '../sim/net/http-server.ts';
+import { RpcFailure, type Exchange } from '../sim/net/http.ts';
 import { createSim, type SimHost } from '../sim/testing.ts';
 import { DEFAULT_EPOCH } from './cluster.ts';
 import { certify, createAuthority, secretOfSeed } from './pki.ts';

@@ -1,9 +1,9 @@
 // How the simulated transport checks certificates. Models crypto/tls's verifyServerCertificate and processCertsFromClient.
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { DerError } from '../api/x509/der.ts';
-import { parseCertificate, type IssuedCertificate } from '../api/x509/issued-certificate.ts';
-import { isKeyPair } from '../api/x509/key-pair.ts';
-import { publicAuthority } from '../api/x509/public-authority.ts';
+import { DerError } from '../lib/x509/der.ts';
+import { parseCertificate, type IssuedCertificate } from '../lib/x509/issued-certificate.ts';
+import { isKeyPair } from '../lib/x509/key-pair.ts';
+import { publicAuthority } from '../lib/x509/public-authority.ts';
 import {
   checkHost,
   checkIssuer,
@@ -11,7 +11,7 @@ import {
   CLIENT_AUTH,
   parseAuthorities,
   SERVER_AUTH,
-} from '../api/x509/verify.ts';
+} from '../lib/x509/verify.ts';
 import { SYSTEM_AUTHORITIES } from '../sim/env.ts';
 import type { Distrust, Tls, Trust } from '../sim/session.ts';
 

@@ -1,4 +1,4 @@
-import { Cloud } from '../api/cloud.ts';
+import { Cloud } from '../api/protocols/cloud.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
 import type { JsonObject } from '../sim/env.ts';
 

@@ -1,8 +1,8 @@
 // The messages of exec, attach, port-forward and logs in each subprotocol of upstream's API server.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import type { DoorOutput } from '../api/door.ts';
-import { encodeFrame } from '../sim/http-frame.ts';
+import type { DoorOutput } from '../api/protocols/door.ts';
+import { encodeFrame } from '../sim/net/http-frame.ts';
 import { BareDoor } from './door.testing.ts';
 
 const POD = '/api/v1/namespaces/a/pods/b';

@@ -1,4 +1,4 @@
-import { Door } from '../api/door.ts';
+import { Door } from '../api/protocols/door.ts';
 import { GodView } from '../cluster/god-view.ts';
 import { areNodesReady } from '../cluster/cluster.ts';
 import { programs as everyProgram } from '../cluster/programs.ts';

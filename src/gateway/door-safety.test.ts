@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { Agent } from 'node:https';
 import { afterEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { encodeFrame } from '../sim/http-frame.ts';
+import { encodeFrame } from '../sim/net/http-frame.ts';
 import { UNREAD_LIMIT, type DoorLimits } from './door-server.ts';
 import { BareDoor, closed } from './door.testing.ts';
 

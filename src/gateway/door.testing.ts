@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
-import { doorOutputText, type DoorInput, type DoorOutput } from '../api/door.ts';
+import { doorOutputText, type DoorInput, type DoorOutput } from '../api/protocols/door.ts';
 import { DoorServer, type DoorLimits } from './door-server.ts';
 import { HttpsClient, type AskOptions } from './https-client.testing.ts';
 import { kubeconfigOf } from './kubeconfig.ts';

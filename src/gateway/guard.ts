@@ -1,6 +1,6 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { PageDoor } from '../api/page-door.ts';
+import { PageDoor } from '../api/protocols/page-door.ts';
 
 /** 256 random bits: what the page and its server share, and from which a cluster's private keys are made. */
 export function newSecret(): string {

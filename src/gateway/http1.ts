@@ -1,7 +1,7 @@
 // The part of RFC 9112 that connects a client with HTTP/1.1 to a simulated server, which exchanges whole messages.
 import { STATUS_CODES } from 'node:http';
 import { bytesToText, textToBytes } from '../lib/byte-text.ts';
-import { decodeFrame, encodeFrame } from '../sim/http-frame.ts';
+import { decodeFrame, encodeFrame } from '../sim/net/http-frame.ts';
 
 const HEAD_LIMIT = 64 * 1024;
 const BODY_LIMIT = 8 * 1024 * 1024;

@@ -1,6 +1,6 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { DoorPki } from '../api/page-door.ts';
+import type { DoorPki } from '../api/protocols/page-door.ts';
 import { kubeConfigText } from '../client/kube-config.ts';
 
 /** The administrator's kubeconfig for real clients. Its names differ from those of real clusters, because users merge such files. */

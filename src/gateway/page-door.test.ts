@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { PageDoor as Names, parseToPage, type DoorPki, type ToPage } from '../api/page-door.ts';
+import { PageDoor as Names, parseToPage, type DoorPki, type ToPage } from '../api/protocols/page-door.ts';
 import { HttpsClient } from './https-client.testing.ts';
 import { doorPki } from '../cluster/provision.ts';
 import { listenLocally } from './listen.ts';

@@ -2,8 +2,14 @@ import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
-import { doorInputText } from '../api/door.ts';
-import { PageDoor as Names, parseFromPage, type DoorPki, type FromPage, type ToPage } from '../api/page-door.ts';
+import { doorInputText } from '../api/protocols/door.ts';
+import {
+  PageDoor as Names,
+  parseFromPage,
+  type DoorPki,
+  type FromPage,
+  type ToPage,
+} from '../api/protocols/page-door.ts';
 import { doorPki } from '../cluster/provision.ts';
 import { DoorServer, type DoorLimits } from './door-server.ts';
 import { isPage, mayBePage, newSecret } from './guard.ts';

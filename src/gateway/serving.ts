@@ -1,4 +1,4 @@
-import { Door, doorInputText } from '../api/door.ts';
+import { Door, doorInputText } from '../api/protocols/door.ts';
 import { DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { doorPki } from '../cluster/provision.ts';
 import { MINUTE, type Micros, type ProgramTable } from '../sim/env.ts';

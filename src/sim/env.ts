@@ -383,7 +383,7 @@ export interface HostNetwork {
   tracked(done: (tracked: readonly Tracked[]) => void): void;
 }
 
-/** iptables as data: table → chain → rules in order. sim/netfilter interprets them when a connection starts. */
+/** iptables as data: table → chain → rules in order. sim/net/netfilter interprets them when a connection starts. */
 export type Tables = Readonly<Record<string, Readonly<Record<string, Chain>>>>;
 /** Changes of chains by table and name. */
 export type TableChanges = Readonly<Record<string, Readonly<Record<string, ChainChange>>>>;

@@ -1,8 +1,8 @@
 import { must } from '../lib/assert.ts';
 import { LOOKAHEAD, type Micros, type ProcessId } from './env.ts';
-import { checkFault } from './kernel-inputs.ts';
-import { drainTrace } from './kernel-trace.ts';
-import { Kernel } from './kernel.ts';
+import { checkFault } from './kernel/inputs.ts';
+import { drainTrace } from './kernel/trace.ts';
+import { Kernel } from './kernel/kernel.ts';
 import { createTurn } from './placement/hop.ts';
 import { createWallClock, Pace, type WallClock } from './pacing.ts';
 import type { Input, InputAction, Recording, SessionStatus, Speed, WorkerStatus } from './session.ts';

@@ -1,8 +1,8 @@
 import { SECOND, type JsonObject, type Micros, type ProgramTable, type Signal } from './env.ts';
-import { Kernel } from './kernel.ts';
-import { checkFault, findProcess } from './kernel-inputs.ts';
-import { drainTrace } from './kernel-trace.ts';
-import type { World } from './kernel-world.ts';
+import { Kernel } from './kernel/kernel.ts';
+import { checkFault, findProcess } from './kernel/inputs.ts';
+import { drainTrace } from './kernel/trace.ts';
+import type { World } from './kernel/world.ts';
 import { createInThread } from './placement/in-thread.ts';
 import type { Placement } from './placement/placement.ts';
 import type { HostSpec, InitProcess, Input, InputAction, Machines } from './session.ts';

@@ -1,5 +1,5 @@
 // Command lines that run on a machine with its own files and programs: over ssh, and for `chroot /host`.
-import { RpcFailure, type HttpClient } from '../sim/http.ts';
+import { RpcFailure, type HttpClient } from '../sim/net/http.ts';
 import type { Task } from './task.ts';
 
 export const RUN_PATH = '/run';

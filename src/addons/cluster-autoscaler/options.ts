@@ -1,4 +1,4 @@
-import { Cloud } from '../../api/cloud.ts';
+import { Cloud } from '../../api/protocols/cloud.ts';
 import type { Settings } from '../../client/command-line/settings.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { parseDuration } from '../../lib/duration.ts';

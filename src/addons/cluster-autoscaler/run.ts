@@ -1,5 +1,5 @@
 // Models cluster-autoscaler/core/static_autoscaler.go.
-import { nextName, type Instance } from '../../api/cloud.ts';
+import { nextName, type Instance } from '../../api/protocols/cloud.ts';
 import { isConditionTrue } from '../../api/conditions.ts';
 import { isPodTerminal, podCondition } from '../../api/pods.ts';
 import { TAINT_CONTROL_PLANE, TAINT_TO_BE_DELETED } from '../../api/taints.ts';
@@ -18,7 +18,7 @@ import { recordedClient } from '../../client/recorded-client.ts';
 import { ConfigMaps, Nodes, Pods } from '../../client/resources.ts';
 import { uuidText } from '../../lib/uuid.ts';
 import { SECOND, type Env, type Micros } from '../../sim/env.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 import { roomOf } from './capacity.ts';
 import { parseOptions, SETTINGS, type Options } from './options.ts';
 import { planScaleUp } from './scale-up.ts';

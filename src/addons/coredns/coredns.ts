@@ -10,8 +10,8 @@ import { DurationError, formatDuration, parseDuration } from '../../lib/duration
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { compareStrings } from '../../lib/order.ts';
 import type { Regexp } from '../../lib/regexp.ts';
-import type { DnsAnswer } from '../../sim/dns.ts';
-import { serveDns } from '../../sim/dns-server.ts';
+import type { DnsAnswer } from '../../sim/net/dns.ts';
+import { serveDns } from '../../sim/net/dns-server.ts';
 import { SECOND, type Env, type Micros } from '../../sim/env.ts';
 import { CorefileError, isInZone, parseCorefile, reloadText, type FindFiles, type ServerBlock } from './corefile.ts';
 import { Metrics } from './metrics.ts';

@@ -1,7 +1,7 @@
 import type { Informers } from '../../client/contract.ts';
 import type { Regexp } from '../../lib/regexp.ts';
-import type { DnsAnswer, DnsQuery } from '../../sim/dns.ts';
-import type { Transport } from '../../sim/dns-server.ts';
+import type { DnsAnswer, DnsQuery } from '../../sim/net/dns.ts';
+import type { Transport } from '../../sim/net/dns-server.ts';
 import type { Env } from '../../sim/env.ts';
 import type { Directive, ServerBlock } from './corefile.ts';
 import type { Metrics } from './metrics.ts';

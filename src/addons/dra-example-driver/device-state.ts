@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import type { CdiSpec, PreparedDevice } from '../../api/dra.ts';
+import type { CdiSpec, PreparedDevice } from '../../api/protocols/dra.ts';
 import type { DeviceAllocationResult, ResourceClaim } from '../../api/types.gen.ts';
 import type { Disk } from '../../sim/env.ts';
 

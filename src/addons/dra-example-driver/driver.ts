@@ -1,12 +1,12 @@
-import { DRA_PLUGIN, DraPaths, type ClaimReference, type DraMethods, type Prepared } from '../../api/dra.ts';
+import { DRA_PLUGIN, DraPaths, type ClaimReference, type DraMethods, type Prepared } from '../../api/protocols/dra.ts';
 import { ApiError } from '../../client/client.ts';
 import { inClusterClient } from '../../client/component-client.ts';
 import { logText } from '../../client/klog.ts';
 import { recordedClient } from '../../client/recorded-client.ts';
 import { ResourceClaims } from '../../client/resources.ts';
 import type { Env } from '../../sim/env.ts';
-import { serveHttp } from '../../sim/http-server.ts';
-import { RpcFailure, type Exchange } from '../../sim/http.ts';
+import { serveHttp } from '../../sim/net/http-server.ts';
+import { RpcFailure, type Exchange } from '../../sim/net/http.ts';
 import { DeviceState } from './device-state.ts';
 import { publishDevices } from './publish-devices.ts';
 

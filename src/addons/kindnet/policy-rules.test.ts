@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Namespace, NetworkPolicy, NetworkPolicySpec, Pod } from '../../api/types.gen.ts';
-import { traverse } from '../../sim/netfilter.ts';
+import { traverse } from '../../sim/net/netfilter.ts';
 import { ENTRY, policyChains } from './policy-rules.ts';
 
 function pod(name: string, ip: string, namespace = 'default'): Pod {

@@ -7,7 +7,7 @@ import { recordedClient } from '../../client/recorded-client.ts';
 import { Nodes, type Resource } from '../../client/resources.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { MILLISECOND, SECOND, type Env, type Program } from '../../sim/env.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 
 const DIRECTORY = '/etc/kubernetes/addons/';
 /** Remembers that the addons exist, so that deleted ones do not return. */

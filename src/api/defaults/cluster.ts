@@ -1,5 +1,5 @@
 // Models pkg/apis/core/v1/defaults.go and pkg/apis/scheduling/v1/defaults.go for objects of the cluster itself.
-import { encodeBase64 } from '../base64.ts';
+import { encodeBase64 } from '../../lib/base64.ts';
 import { utf8Bytes } from '../../lib/fnv.ts';
 import type { Namespace, Node, PriorityClass, Secret } from '../types.gen.ts';
 import type { Mutable } from './mutable.ts';

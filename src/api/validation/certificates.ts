@@ -1,5 +1,5 @@
 // Models pkg/apis/certificates/validation.
-import { decodeBase64 } from '../base64.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
 import { CERTIFICATE_SIGNING_REQUEST } from '../kinds/certificate-signing-request/kind.ts';
 import { dns1123Subdomain } from '../names.ts';
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '../types.gen.ts';
@@ -7,10 +7,10 @@ import type { FieldErrors } from './field.ts';
 import { complaints, duplicate, forbiddenField, invalid, notSupported, required } from './field.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from './metadata.ts';
 import { quote } from '../status.ts';
-import { parseRequest } from '../x509/certificate-request.ts';
-import { checkSignature } from '../x509/check-signature.ts';
-import { DerError, readDer } from '../x509/der.ts';
-import { readPem } from '../x509/pem.ts';
+import { parseRequest } from '../../lib/x509/certificate-request.ts';
+import { checkSignature } from '../../lib/x509/check-signature.ts';
+import { DerError, readDer } from '../../lib/x509/der.ts';
+import { readPem } from '../../lib/x509/pem.ts';
 
 const USAGES = [
   'any',

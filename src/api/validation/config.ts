@@ -2,7 +2,7 @@
 import { deepEqual } from '../../lib/json.ts';
 import { sortedKeys } from '../../lib/order.ts';
 import { utf8Length } from '../../lib/fnv.ts';
-import { decodeBase64 } from '../base64.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
 import { CONFIG_MAP } from '../kinds/config-map/kind.ts';
 import { SECRET } from '../kinds/secret/kind.ts';
 import { configMapKey } from '../names.ts';

@@ -1,5 +1,5 @@
-import { CriSocket } from '../../api/cri.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
+import { CriSocket } from '../../api/protocols/cri.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
 import type { Command } from '../../unix/task.ts';
 import { crictl } from './crictl.ts';
 

@@ -8,11 +8,11 @@ import {
   type CriMethods,
   type Image,
   type PodSandbox,
-} from '../../api/cri.ts';
+} from '../../api/protocols/cri.ts';
 import { isObject } from '../../lib/json.ts';
 import { sortBy } from '../../lib/order.ts';
 import { SECOND, type Deferred, type Micros } from '../../sim/env.ts';
-import { RpcFailure, type HttpClient } from '../../sim/http.ts';
+import { RpcFailure, type HttpClient } from '../../sim/net/http.ts';
 import { Tabwriter } from '../text/tabwriter.ts';
 
 /** The interface of crictl to its surroundings: the runtime's socket on its machine. */

@@ -1,9 +1,9 @@
-import { doorOutputText, parseDoorInput, type DoorInput, type DoorOutput } from '../../api/door.ts';
+import { doorOutputText, parseDoorInput, type DoorInput, type DoorOutput } from '../../api/protocols/door.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import type { Action } from '../../sim/action.ts';
 import type { Env, Micros, Program } from '../../sim/env.ts';
-import { goReason, createHttpClient } from '../../sim/http-client.ts';
-import type { HttpClient, HttpStream } from '../../sim/http.ts';
+import { goReason, createHttpClient } from '../../sim/net/http-client.ts';
+import type { HttpClient, HttpStream } from '../../sim/net/http.ts';
 
 interface OpenExchange {
   readonly conn: number;

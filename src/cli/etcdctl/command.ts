@@ -1,6 +1,6 @@
 import { SECOND, type Address } from '../../sim/env.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
-import type { HttpClient } from '../../sim/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
+import type { HttpClient } from '../../sim/net/http.ts';
 import { readAll } from '../../unix/pipe.ts';
 import { Killed, type Command, type Task } from '../../unix/task.ts';
 import { etcdctl, type EtcdctlIo } from './etcdctl.ts';

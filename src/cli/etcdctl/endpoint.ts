@@ -6,7 +6,7 @@ import {
   type MemberListResponse,
   type RangeResponse,
   type StatusResponse,
-} from '../../api/etcd.ts';
+} from '../../api/protocols/etcd.ts';
 import { formatDuration } from '../../lib/duration.ts';
 import { humanBytes } from '../../lib/human-bytes.ts';
 import { asciiTable } from '../../lib/ascii-table.ts';

@@ -1,6 +1,6 @@
 import { parseFlags, type Flags } from '../../lib/flags.ts';
 import type { Address, ClientTls, Micros } from '../../sim/env.ts';
-import type { HttpClient } from '../../sim/http.ts';
+import type { HttpClient } from '../../sim/net/http.ts';
 import { commands } from './commands.ts';
 import { EtcdctlError } from './rpc.ts';
 

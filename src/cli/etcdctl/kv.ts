@@ -6,7 +6,7 @@ import {
   type PutResponse,
   type RangeRequest,
   type RangeResponse,
-} from '../../api/etcd.ts';
+} from '../../api/protocols/etcd.ts';
 import type { EtcdctlCall } from './etcdctl.ts';
 import { format, printJson } from './output.ts';
 import { call, EtcdctlError } from './rpc.ts';

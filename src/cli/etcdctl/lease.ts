@@ -4,7 +4,7 @@ import {
   type LeaseGrantResponse,
   type LeaseTimeToLiveResponse,
   type ResponseHeader,
-} from '../../api/etcd.ts';
+} from '../../api/protocols/etcd.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { EtcdctlCall } from './etcdctl.ts';
 import { format, printJson } from './output.ts';

@@ -1,5 +1,10 @@
 // Commands for members. Models etcdctl/ctlv3/command/member_command.go
-import { EtcdPaths, type MemberAddResponse, type MemberListRequest, type MemberListResponse } from '../../api/etcd.ts';
+import {
+  EtcdPaths,
+  type MemberAddResponse,
+  type MemberListRequest,
+  type MemberListResponse,
+} from '../../api/protocols/etcd.ts';
 import { asciiTable } from '../../lib/ascii-table.ts';
 import type { EtcdctlCall } from './etcdctl.ts';
 import { format, printJson } from './output.ts';

@@ -1,8 +1,8 @@
-import type { EtcdError } from '../../api/etcd.ts';
+import type { EtcdError } from '../../api/protocols/etcd.ts';
 import { isObject } from '../../lib/json.ts';
 import { SECOND, type Address, type Micros } from '../../sim/env.ts';
-import { grpcHandshakeError } from '../../sim/http-client.ts';
-import { RpcFailure, type HttpClient } from '../../sim/http.ts';
+import { grpcHandshakeError } from '../../sim/net/http-client.ts';
+import { RpcFailure, type HttpClient } from '../../sim/net/http.ts';
 import type { EtcdctlCall } from './etcdctl.ts';
 import { CLIENT, log } from './log.ts';
 
@@ -41,7 +41,7 @@ function isEtcdError(value: unknown): value is EtcdError {
   return isObject(value) && typeof value['message'] === 'string';
 }
 
-/** The contract in api/etcd defines the answers' types. */
+/** The contract in api/protocols/etcd defines the answers' types. */
 function decode<T>(body: string): T {
   const value: T = JSON.parse(body);
   return value;

@@ -1,6 +1,12 @@
 // Reads a transaction from standard input: conditions, requests if they hold, and requests if not. An empty line ends each part. Models
 // etcdctl/ctlv3/command/txn_command.go
-import { EtcdPaths, type Compare, type RequestOp, type ResponseOp, type TxnResponse } from '../../api/etcd.ts';
+import {
+  EtcdPaths,
+  type Compare,
+  type RequestOp,
+  type ResponseOp,
+  type TxnResponse,
+} from '../../api/protocols/etcd.ts';
 import { words } from '../text/words.ts';
 import type { EtcdctlCall } from './etcdctl.ts';
 import { prefixEnd, printKv } from './kv.ts';

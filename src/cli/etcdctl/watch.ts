@@ -1,6 +1,6 @@
 // Models etcdctl/ctlv3/command/watch_command.go
-import { EtcdPaths, type WatchResponse } from '../../api/etcd.ts';
-import { decodeWatchResponse } from '../../api/etcd-watch-text.ts';
+import { EtcdPaths, type WatchResponse } from '../../api/protocols/etcd.ts';
+import { decodeWatchResponse } from '../../api/protocols/etcd-watch-text.ts';
 import type { EtcdctlCall } from './etcdctl.ts';
 import { keyRange, printKv } from './kv.ts';
 import { format, printJson } from './output.ts';

@@ -1,7 +1,7 @@
 import { HOUR } from '../../lib/time.ts';
 import { compareStrings } from '../../lib/order.ts';
 import { klogLine } from '../../lib/klog.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 import { goQuote } from '../text/go-quote.ts';
 import { CliError, goTransportError, noResourceType, StatusError } from './errors.ts';
 import { at, apiVersionOf, bool, list, str, strings } from './object.ts';

@@ -1,5 +1,5 @@
 import type { Status, StatusCause } from '../../api/types.gen.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 import { goQuote } from '../text/go-quote.ts';
 
 /** An error that kubectl finds itself. kubectl prints `error: ` before it. */

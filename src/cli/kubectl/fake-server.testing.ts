@@ -2,7 +2,7 @@ import { applyMergePatch } from '../../api/patch/merge-patch.ts';
 import { applyStrategicPatch } from '../../api/patch/strategic.ts';
 import { alreadyExists, ApiError, notFound, tooManyRequests } from '../../api/status.ts';
 import type { Deferred } from '../../sim/env.ts';
-import type { HttpRequest, HttpResponse, HttpStream, StreamHandlers } from '../../sim/http.ts';
+import type { HttpRequest, HttpResponse, HttpStream, StreamHandlers } from '../../sim/net/http.ts';
 import { kubectl } from './kubectl.ts';
 import type { CacheEntry, KubectlIo } from './io.ts';
 import type { Obj } from './server.ts';

@@ -1,6 +1,6 @@
 import { tlsIn } from '../../client/kube-config.ts';
 import { createRestClient } from '../../client/rest-client.ts';
-import { serveHttp } from '../../sim/http-server.ts';
+import { serveHttp } from '../../sim/net/http-server.ts';
 import type { Program } from '../../sim/env.ts';
 import type { CacheEntry, KubeConfigFile, KubectlIo } from './io.ts';
 import { kubectl } from './kubectl.ts';

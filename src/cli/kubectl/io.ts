@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../lib/json.ts';
 import type { Client } from '../../client/client.ts';
 import type { Address, Cancel, ClientTls, Deferred, ListenHandlers, Micros } from '../../sim/env.ts';
-import type { Handle, HttpServer, HttpServerOptions } from '../../sim/http.ts';
+import type { Handle, HttpServer, HttpServerOptions } from '../../sim/net/http.ts';
 
 /** The interface of kubectl to its surroundings, so that it runs in the page's terminal and in tests. */
 export interface KubectlIo {

@@ -1,4 +1,4 @@
-import { isKeyPair } from '../../api/x509/key-pair.ts';
+import { isKeyPair } from '../../lib/x509/key-pair.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { SECOND } from '../../lib/time.ts';
 import type { ClientTls, Credentials } from '../../sim/env.ts';

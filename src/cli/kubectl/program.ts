@@ -1,7 +1,7 @@
 import type { RestClient } from '../../client/contract.ts';
 import type { ClientTls } from '../../sim/env.ts';
 import { MILLISECOND } from '../../lib/time.ts';
-import { serveHttp } from '../../sim/http-server.ts';
+import { serveHttp } from '../../sim/net/http-server.ts';
 import { resolveHost } from '../../unix/commands/find-host.ts';
 import { FileError } from '../../unix/file-system.ts';
 import { readAll } from '../../unix/pipe.ts';

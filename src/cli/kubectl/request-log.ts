@@ -1,5 +1,5 @@
 import { headerName, statusText } from '../../lib/http-text.ts';
-import type { HttpResponse, RequestInit } from '../../sim/http.ts';
+import type { HttpResponse, RequestInit } from '../../sim/net/http.ts';
 import type { StatusError } from './errors.ts';
 import type { KubectlIo } from './io.ts';
 import { logLine } from './klog.ts';

@@ -2,7 +2,7 @@ import { parseJson } from '../../lib/json-int64.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { isObject, stableStringify } from '../../lib/json.ts';
 import type { Micros } from '../../sim/env.ts';
-import type { HttpResponse, HttpStream, RequestInit, RpcFailure } from '../../sim/http.ts';
+import type { HttpResponse, HttpStream, RequestInit, RpcFailure } from '../../sim/net/http.ts';
 import type { Status } from '../../api/types.gen.ts';
 import { ExitError, StatusError } from './errors.ts';
 import type { KubectlIo } from './io.ts';

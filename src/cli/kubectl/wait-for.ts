@@ -1,6 +1,6 @@
 import { DAY } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 import { resourceVersionOf, followWatch } from './watch-stream.ts';
 import type { Context } from './command.ts';
 import { pathTo } from './discovery.ts';

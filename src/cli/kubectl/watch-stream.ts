@@ -1,5 +1,5 @@
 import { parseJson } from '../../lib/json-int64.ts';
-import type { RpcFailure } from '../../sim/http.ts';
+import type { RpcFailure } from '../../sim/net/http.ts';
 import type { Deferred } from '../../sim/env.ts';
 import { StatusError } from './errors.ts';
 import { str } from './object.ts';

@@ -1,8 +1,8 @@
 // Names, certificates and requests in openssl's words. Models apps/x509.c and crypto/x509/t_x509.c.
-import { parseRequest } from '../../api/x509/certificate-request.ts';
-import { der, derOid, derText, oidOf, partsOf, readDer, Tag, textOf, type Der } from '../../api/x509/der.ts';
-import { parseCertificate, type IssuedCertificate } from '../../api/x509/issued-certificate.ts';
-import { alternativeNamesOf } from '../../api/x509/name.ts';
+import { parseRequest } from '../../lib/x509/certificate-request.ts';
+import { der, derOid, derText, oidOf, partsOf, readDer, Tag, textOf, type Der } from '../../lib/x509/der.ts';
+import { parseCertificate, type IssuedCertificate } from '../../lib/x509/issued-certificate.ts';
+import { alternativeNamesOf } from '../../lib/x509/name.ts';
 import { toCivil } from '../../lib/time.ts';
 
 /** By their short names. */

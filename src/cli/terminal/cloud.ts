@@ -1,4 +1,4 @@
-import { nextName, type Instance, type LoadBalancer, type Route } from '../../api/cloud.ts';
+import { nextName, type Instance, type LoadBalancer, type Route } from '../../api/protocols/cloud.ts';
 import { createCloudClient, isCloudFailure, type CloudClient } from '../../client/cloud-client.ts';
 import { errorText } from '../../client/request-failure.ts';
 import type { Command } from '../../unix/task.ts';

@@ -1,9 +1,9 @@
-import type { Instance } from '../../api/cloud.ts';
+import type { Instance } from '../../api/protocols/cloud.ts';
 import { Ports } from '../../api/ports.ts';
 import { createCloudClient, isCloudFailure } from '../../client/cloud-client.ts';
 import { SECOND } from '../../sim/env.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
-import { RpcFailure, type HttpClient } from '../../sim/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
+import { RpcFailure, type HttpClient } from '../../sim/net/http.ts';
 import { runOnMachine, type Outcome, type RunRequest } from '../../unix/machine-shell.ts';
 import { readAll } from '../../unix/pipe.ts';
 import type { Task } from '../../unix/task.ts';

@@ -1,8 +1,8 @@
 import { Internet, type Visit, type VisitorsInput, type VisitorState } from '../../api/visitors.ts';
 import { DurationError, parseDuration } from '../../lib/duration.ts';
 import { MILLISECOND, SECOND } from '../../sim/env.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
-import { RpcFailure, type HttpResponse } from '../../sim/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
+import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
 import type { Command, Task } from '../../unix/task.ts';
 
 const USAGE = `Usage:

@@ -1,4 +1,4 @@
-import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { bytesToText, textToBytes } from '../../lib/byte-text.ts';
 
 export function textToBase64(text: string): string {

@@ -5,7 +5,7 @@ import { ServiceAccounts } from '../resources.ts';
 import { MINUTE, SECOND } from '../../lib/time.ts';
 import type { TokenRequest } from '../../api/types.gen.ts';
 import type { Env } from '../../sim/env.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 
 const NAMESPACE = 'kube-system';
 const TOKEN_SECONDS = 3600;

@@ -3,7 +3,7 @@ import { ApiError } from '../client.ts';
 import type { EventRecorder, Informer, Key } from '../contract.ts';
 import { Pods } from '../resources.ts';
 import type { Resource } from '../resources.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 import type { ControllerContext, Write } from './controller.ts';
 import { isGone } from './refusals.ts';
 

@@ -3,7 +3,7 @@ import { argvOf, parseFlags } from '../../lib/flags.ts';
 import type { Flags } from '../../lib/flags.ts';
 import { uuidText } from '../../lib/uuid.ts';
 import type { Env } from '../../sim/env.ts';
-import { serveHttp } from '../../sim/http-server.ts';
+import { serveHttp } from '../../sim/net/http-server.ts';
 import { electionOf, healthAddressOf, limitsOf } from '../command-line/leader-flags.ts';
 import { reportIgnored } from '../command-line/settings.ts';
 import type { EventRecorder, RestClient } from '../contract.ts';

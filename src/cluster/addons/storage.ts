@@ -1,4 +1,4 @@
-import { Cloud } from '../../api/cloud.ts';
+import { Cloud } from '../../api/protocols/cloud.ts';
 import { DEFAULT_CLASS } from '../../api/storage.ts';
 import type { CSIDriver, StorageClass } from '../../api/types.gen.ts';
 import type { Addon } from './addon.ts';

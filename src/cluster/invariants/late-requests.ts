@@ -1,5 +1,5 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { RTO_MAX } from '../../sim/kernel-transport.ts';
+import { RTO_MAX } from '../../sim/kernel/transport.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 
 /** A paused leader acts on old knowledge until it notices the loss of its lease. */

@@ -1,5 +1,5 @@
 // Tells the cluster about the machine of each new node. Models cloud-provider/controllers/node.
-import { Cloud, type Instance } from '../../api/cloud.ts';
+import { Cloud, type Instance } from '../../api/protocols/cloud.ts';
 import { TAINT_UNINITIALIZED } from '../../api/taints.ts';
 import type { Node } from '../../api/types.gen.ts';
 import type { CloudClient } from '../../client/cloud-client.ts';

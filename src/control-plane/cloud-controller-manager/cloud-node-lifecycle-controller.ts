@@ -1,5 +1,5 @@
 // Removes the nodes of deleted machines and marks those that are switched off. Models cloud-provider/controllers/nodelifecycle.
-import type { Instance } from '../../api/cloud.ts';
+import type { Instance } from '../../api/protocols/cloud.ts';
 import { isConditionTrue } from '../../api/conditions.ts';
 import { isSameTaint, TAINT_SHUTDOWN } from '../../api/taints.ts';
 import type { Node, Taint } from '../../api/types.gen.ts';

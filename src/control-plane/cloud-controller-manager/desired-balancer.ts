@@ -1,4 +1,4 @@
-import type { LoadBalancer } from '../../api/cloud.ts';
+import type { LoadBalancer } from '../../api/protocols/cloud.ts';
 import { Ports } from '../../api/ports.ts';
 import { TAINT_TO_BE_DELETED } from '../../api/taints.ts';
 import type { Node, Service } from '../../api/types.gen.ts';

@@ -1,5 +1,5 @@
 // Creates a route of the cloud to the pods of each node. Models cloud-provider/controllers/route.
-import type { Route } from '../../api/cloud.ts';
+import type { Route } from '../../api/protocols/cloud.ts';
 import { conditionOf } from '../../api/conditions.ts';
 import type { Node, NodeCondition } from '../../api/types.gen.ts';
 import { isCloudFailure, type CloudClient } from '../../client/cloud-client.ts';

@@ -1,4 +1,4 @@
-import { Cloud } from '../../api/cloud.ts';
+import { Cloud } from '../../api/protocols/cloud.ts';
 import { ClusterDefaults, Ports } from '../../api/ports.ts';
 import { createCloudClient } from '../../client/cloud-client.ts';
 import { checked } from '../../client/command-line/checked.ts';

@@ -1,5 +1,5 @@
 // Gives Services of type LoadBalancer a load balancer of the cloud. Models cloud-provider/controllers/service.
-import type { LoadBalancer } from '../../api/cloud.ts';
+import type { LoadBalancer } from '../../api/protocols/cloud.ts';
 import type { Node, Service } from '../../api/types.gen.ts';
 import { isCloudFailure, type CloudClient } from '../../client/cloud-client.ts';
 import { keyOf, type ControllerContext, type ControllerProgram } from '../../client/controller/controller.ts';

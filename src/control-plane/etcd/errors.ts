@@ -1,5 +1,5 @@
 // etcd's errors with their gRPC codes. Source: api/v3rpc/rpctypes/error.go
-import type { EtcdError } from '../../api/etcd.ts';
+import type { EtcdError } from '../../api/protocols/etcd.ts';
 
 const ERRORS = {
   emptyKey: ['InvalidArgument', 'etcdserver: key is not provided'],

@@ -1,7 +1,7 @@
 // The user of a request, from certificates, tokens and front proxies, or anonymous.
 import { createHash, X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { testAuthority } from '../../api/x509/authority.testing.ts';
+import { testAuthority } from '../../lib/x509/authority.testing.ts';
 import { parseTime } from '../../lib/time.ts';
 import { CLIENT_AUTHORITY, createHarness, type Answer, type Harness } from './harness.testing.ts';
 

@@ -1,9 +1,9 @@
 // The API's rules for CertificateSigningRequests.
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '../../api/base64.ts';
-import { der, partsOf, readDer, Tag } from '../../api/x509/der.ts';
-import { readPem, writePem } from '../../api/x509/pem.ts';
-import { REQUESTS } from '../../api/x509/requests.testing.ts';
+import { encodeBase64 } from '../../lib/base64.ts';
+import { der, partsOf, readDer, Tag } from '../../lib/x509/der.ts';
+import { readPem, writePem } from '../../lib/x509/pem.ts';
+import { REQUESTS } from '../../lib/x509/requests.testing.ts';
 import { must } from '../../lib/assert.ts';
 import type { Answer, Harness } from './harness.testing.ts';
 import { createHarness } from './harness.testing.ts';

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { Program } from '../../sim/env.ts';
 import type { Sim } from '../../sim/testing.ts';
 import { MILLISECOND, SECOND } from '../../sim/env.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 import { createSim } from '../../sim/testing.ts';
 import { etcd } from '../etcd/server/etcd.ts';
-import { loadBalancer } from '../load-balancer/load-balancer.ts';
+import { loadBalancer } from '../../infrastructure/load-balancer/load-balancer.ts';
 import { kubeApiserver } from './kube-apiserver.ts';
 import type { Parsed } from './harness.testing.ts';
 

@@ -1,4 +1,4 @@
-import type { Exchange } from '../../sim/http.ts';
+import type { Exchange } from '../../sim/net/http.ts';
 import type { AuditRecord } from './audit/contract.ts';
 import type { User } from './auth.ts';
 import type { Accepted } from './negotiate.ts';

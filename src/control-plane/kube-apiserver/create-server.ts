@@ -1,7 +1,7 @@
 import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/types.gen.ts';
 import type { Env } from '../../sim/env.ts';
-import type { CreateHttpClient } from '../../sim/http.ts';
+import type { CreateHttpClient } from '../../sim/net/http.ts';
 import type { Options } from './options.ts';
 import type { ServedResource, Server } from './server.ts';
 import type { EtcdApi } from './storage/etcd-client.ts';

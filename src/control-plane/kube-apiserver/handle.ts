@@ -1,7 +1,7 @@
 // Handles a request from start to end. Models the handler chain of apiserver/pkg/server/config.go and endpoints/installer.go.
 import { limitText, MAX_DEPTH } from '../../lib/limits.ts';
 import { isTooDeep } from '../../lib/json.ts';
-import type { Exchange } from '../../sim/http.ts';
+import type { Exchange } from '../../sim/net/http.ts';
 import type { RequestContext } from './context.ts';
 import type { ServedResource, Server } from './server.ts';
 import { COMPONENT_STATUS, ENDPOINTS, POD } from '../../api/kinds/index.ts';

@@ -1,7 +1,7 @@
 import { servedBy, type ServedKinds } from '../../api/golden-kinds.testing.ts';
-import { testAuthority } from '../../api/x509/authority.testing.ts';
-import { deriveKey, keyText } from '../../api/x509/key.ts';
-import type { Exchange, HttpStream } from '../../sim/http.ts';
+import { testAuthority } from '../../lib/x509/authority.testing.ts';
+import { deriveKey, keyText } from '../../lib/x509/key.ts';
+import type { Exchange, HttpStream } from '../../sim/net/http.ts';
 import type { FakeClock } from '../../client/fake-clock.ts';
 import type { Server } from './server.ts';
 import type { FakeEtcd } from './storage/fake-etcd.testing.ts';

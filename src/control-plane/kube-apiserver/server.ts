@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/types.gen.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { Env } from '../../sim/env.ts';
-import type { CreateHttpClient, HttpClient } from '../../sim/http.ts';
+import type { CreateHttpClient, HttpClient } from '../../sim/net/http.ts';
 import type { AdmissionPlugin } from './admission/admission.ts';
 import type { RemoteState } from './aggregation/remote-apis.ts';
 import type { AdmissionConfiguration } from './admission/configuration.ts';

@@ -27,7 +27,7 @@ import { createRestClient } from '../../client/rest-client.ts';
 import { formatMicroTime, formatTime } from '../../lib/time.ts';
 import { MILLISECOND, SECOND } from '../../sim/env.ts';
 import type { Env, Program } from '../../sim/env.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 import { createSim } from '../../sim/testing.ts';
 import type { Sim } from '../../sim/testing.ts';
 import { etcd } from '../etcd/server/etcd.ts';

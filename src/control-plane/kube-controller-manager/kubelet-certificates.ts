@@ -1,5 +1,5 @@
 // Rules for certificates of kubelets and clients. Models pkg/apis/certificates/helpers.go.
-import type { CertificateRequest } from '../../api/x509/certificate-request.ts';
+import type { CertificateRequest } from '../../lib/x509/certificate-request.ts';
 
 const CLIENT = ['client auth', 'digital signature', 'key encipherment'];
 const SERVING = ['digital signature', 'key encipherment', 'server auth'];

@@ -9,7 +9,7 @@ import { logError, logInfo } from '../../client/klog.ts';
 import type { Resource } from '../../client/resources.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Cancel, Micros } from '../../sim/env.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 import type { ControllerContext } from '../../client/controller/controller.ts';
 
 const RESYNC: Micros = 30 * SECOND;

@@ -1,5 +1,5 @@
 import { ApiError } from '../../client/client.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 
 /** Ignores errors of the API in optional writes: the next attempt reads the current state. */
 export async function ignoreFailure(work: Promise<unknown>): Promise<void> {

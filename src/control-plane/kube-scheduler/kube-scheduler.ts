@@ -13,7 +13,7 @@ import { createEventRecorderV1 } from '../../client/events-v1.ts';
 import { createInformers } from '../../client/informers.ts';
 import { runLeaderElection } from '../../client/leader-election.ts';
 import type { Env } from '../../sim/env.ts';
-import { serveHttp } from '../../sim/http-server.ts';
+import { serveHttp } from '../../sim/net/http-server.ts';
 import { DEFAULT_PROFILE, ProfileError, type Profile } from './configuration/profile.ts';
 import { createScheduler } from './scheduler.ts';
 

@@ -1,7 +1,7 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { ApiError } from '../../client/client.ts';
 import { errorText } from '../../client/request-failure.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 import type { CycleState } from './cycle-state.ts';
 import type { FailedCycle, NodeRejection, Rejection, SchedulerPlugin, Snapshot } from './framework.ts';
 import { withPods, type NodeInfo } from './node-info.ts';

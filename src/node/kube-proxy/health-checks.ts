@@ -1,6 +1,6 @@
 import type { Service } from '../../api/types.gen.ts';
 import type { Env } from '../../sim/env.ts';
-import { serveHttp } from '../../sim/http-server.ts';
+import { serveHttp } from '../../sim/net/http-server.ts';
 import type { ServicePort } from './service-ports.ts';
 
 interface Check {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { EndpointSlice, Service } from '../../api/types.gen.ts';
 import type { Tables } from '../../sim/env.ts';
 import { endpointChain, externalChain, firewallChain, serviceChain } from './chain-names.ts';
-import { ruleText } from '../../sim/iptables-text.ts';
+import { ruleText } from '../../sim/net/iptables-text.ts';
 import { changedTables } from '../../sim/table-changes.ts';
 import { CANARY, changesOf, ruleSet, type SyncPlan } from './rules.ts';
 import { servicePorts } from './service-ports.ts';

@@ -2,7 +2,7 @@ import { Ports } from '../../api/ports.ts';
 import { Histogram, metricsText, type MetricFamily } from '../../lib/metrics-text.ts';
 import { formatTime } from '../../lib/time.ts';
 import { MINUTE, SECOND, type Env, type Micros, type TableChanges } from '../../sim/env.ts';
-import { serveHttp } from '../../sim/http-server.ts';
+import { serveHttp } from '../../sim/net/http-server.ts';
 import type { RuleSet } from './rules.ts';
 import type { ServicePort } from './service-ports.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ContainerStatus, ContainerState } from '../../api/cri.ts';
+import type { ContainerStatus, ContainerState } from '../../api/protocols/cri.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import { computePodActions, type ProbeResults } from './compute-actions.ts';
 import { CONTAINER_ANNOTATION, containerHash } from './format.ts';

@@ -1,4 +1,4 @@
-import type { ContainerStatus } from '../../api/cri.ts';
+import type { ContainerStatus } from '../../api/protocols/cri.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import { CONTAINER_ANNOTATION, containerHash, ephemeralContainers, isRestartableInit } from './format.ts';
 import { restartsAfter, restartsOnFailure } from './restart-policy.ts';

@@ -1,4 +1,4 @@
-import type { ContainerConfig, PodSandboxConfig } from '../../api/cri.ts';
+import type { ContainerConfig, PodSandboxConfig } from '../../api/protocols/cri.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import { changeEntry, splitPath } from '../../unix/attributes.ts';

@@ -1,6 +1,6 @@
 // Where the runtime writes the output of containers, and how the kubelet keeps these files small. Models
 // pkg/kubelet/kuberuntime/helpers.go and pkg/kubelet/logs/container_log_manager.go.
-import type { ContainerStatus } from '../../api/cri.ts';
+import type { ContainerStatus } from '../../api/protocols/cri.ts';
 import { compareStrings } from '../../lib/order.ts';
 import { toCivil } from '../../lib/time.ts';
 import { fileSize, sparseFile } from '../../sim/disk-space.ts';

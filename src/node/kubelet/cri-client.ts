@@ -1,7 +1,7 @@
-import { CriPaths, CriSocket, type CriMethods } from '../../api/cri.ts';
+import { CriPaths, CriSocket, type CriMethods } from '../../api/protocols/cri.ts';
 import { MINUTE, type Env, type Micros } from '../../sim/env.ts';
-import { RpcFailure, type HttpStream, type StreamHandlers } from '../../sim/http.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
+import { RpcFailure, type HttpStream, type StreamHandlers } from '../../sim/net/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
 
 /** The runtime refused a call (gRPC's code and text) or did not answer. */
 export class RuntimeFailure extends Error {

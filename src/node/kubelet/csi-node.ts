@@ -1,5 +1,5 @@
 // Tells the scheduler how many disks the machine can hold. Models pkg/volume/csi/nodeinfomanager.
-import { Cloud, MOST_DISKS } from '../../api/cloud.ts';
+import { Cloud, MOST_DISKS } from '../../api/protocols/cloud.ts';
 import type { CSINode } from '../../api/types.gen.ts';
 import { CSINodes, Nodes } from '../../client/resources.ts';
 import { SECOND } from '../../sim/env.ts';

@@ -3,7 +3,7 @@ import { ApiError } from '../../api/status.ts';
 import type { ObjectRef } from '../../client/contract.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import { fnv1a32 } from '../../lib/fnv.ts';
-import { RpcFailure } from '../../sim/http.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
 
 export const ANNOTATION = {
   hash: 'kubernetes.io/config.hash',

@@ -1,8 +1,8 @@
 import { secondsOf } from '../../lib/json-int64.ts';
 import type { Container, HTTPGetAction, LifecycleHandler, Pod } from '../../api/types.gen.ts';
 import { SECOND, type Env, type Micros } from '../../sim/env.ts';
-import { RpcFailure, type HttpResponse } from '../../sim/http.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
+import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
 import type { CriClient } from './cri-client.ts';
 import { RuntimeFailure } from './cri-client.ts';
 

@@ -1,4 +1,4 @@
-import type { ContainerStatus } from '../../api/cri.ts';
+import type { ContainerStatus } from '../../api/protocols/cri.ts';
 import { logInfo } from '../../client/klog.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { removeLog, removePodLogs } from './container-logs.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Image } from '../../api/cri.ts';
+import type { Image } from '../../api/protocols/cri.ts';
 import { createFakeClock } from '../../client/fake-clock.ts';
 import { HOUR, MINUTE } from '../../lib/time.ts';
 import type { Kubelet } from './context.ts';

@@ -1,4 +1,4 @@
-import type { Image } from '../../api/cri.ts';
+import type { Image } from '../../api/protocols/cri.ts';
 import { logError, logInfo } from '../../client/klog.ts';
 import { sortBy } from '../../lib/order.ts';
 import { MINUTE, type Micros } from '../../sim/env.ts';

@@ -1,4 +1,4 @@
-import type { PullLogin } from '../../api/cri.ts';
+import type { PullLogin } from '../../api/protocols/cri.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import { quote } from '../../api/status.ts';
 import { createLimiter } from '../../client/throttle.ts';

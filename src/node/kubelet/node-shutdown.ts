@@ -1,5 +1,5 @@
 // Ends the pods before the machine's power goes. Models pkg/kubelet/nodeshutdown.
-import { DELAY_FILE } from '../../api/logind.ts';
+import { DELAY_FILE } from '../../api/protocols/logind.ts';
 import { isPodTerminal } from '../../api/pods.ts';
 import type { Pod, PodStatus } from '../../api/types.gen.ts';
 import { logInfo } from '../../client/klog.ts';

@@ -4,7 +4,7 @@ import { ClusterDefaults, Ports } from '../../api/ports.ts';
 import { conditionOf } from '../../api/conditions.ts';
 import { isExtendedResource } from '../../api/resource-names.ts';
 import { quantityMilliValue } from '../../api/quantity.ts';
-import type { Image } from '../../api/cri.ts';
+import type { Image } from '../../api/protocols/cri.ts';
 import { sortBy } from '../../lib/order.ts';
 import { formatTime } from '../../lib/time.ts';
 import { uuidText } from '../../lib/uuid.ts';

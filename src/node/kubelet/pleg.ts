@@ -1,4 +1,4 @@
-import type { Container, PodSandbox } from '../../api/cri.ts';
+import type { Container, PodSandbox } from '../../api/protocols/cri.ts';
 import { MINUTE, SECOND, type Env, type Micros } from '../../sim/env.ts';
 import { decodeAnswer, RuntimeFailure, type CriClient } from './cri-client.ts';
 import { LABEL } from './format.ts';

@@ -1,7 +1,7 @@
 // Models pkg/kubelet/network/dns: the resolver configuration of a pod.
-import type { PodSandboxConfig } from '../../api/cri.ts';
+import type { PodSandboxConfig } from '../../api/protocols/cri.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { parseResolvConf } from '../../sim/resolver.ts';
+import { parseResolvConf } from '../../sim/net/resolver.ts';
 import { nodeRefOf, type Kubelet } from './context.ts';
 import { podRef } from './format.ts';
 

@@ -1,4 +1,4 @@
-import type { ContainerStatus as RuntimeContainer } from '../../api/cri.ts';
+import type { ContainerStatus as RuntimeContainer } from '../../api/protocols/cri.ts';
 import { qosClass } from '../../api/pods.ts';
 import type { Container, ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/types.gen.ts';
 import { compareStrings } from '../../lib/order.ts';

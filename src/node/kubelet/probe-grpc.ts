@@ -1,7 +1,7 @@
 import { formatDuration } from '../../lib/duration.ts';
 import type { Env, Micros } from '../../sim/env.ts';
-import { RpcFailure } from '../../sim/http.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
+import { RpcFailure } from '../../sim/net/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
 
 /** Asks a gRPC server's health service. Models pkg/probe/grpc. */
 export async function probeGrpc(

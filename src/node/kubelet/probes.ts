@@ -1,11 +1,11 @@
-import type { ContainerStatus as RuntimeContainer } from '../../api/cri.ts';
+import type { ContainerStatus as RuntimeContainer } from '../../api/protocols/cri.ts';
 import { isConditionTrue } from '../../api/conditions.ts';
 import type { Container, ContainerStatus, HTTPGetAction, Pod, PodStatus, Probe } from '../../api/types.gen.ts';
 import type { EventRecorder } from '../../client/contract.ts';
 import { logInfo } from '../../client/klog.ts';
 import { parseTime } from '../../lib/time.ts';
 import { SECOND, type Env, type Micros } from '../../sim/env.ts';
-import { RpcFailure, type HttpResponse } from '../../sim/http.ts';
+import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
 import type { ProbeResults, ProbeVerdict } from './compute-actions.ts';
 import { RuntimeFailure, type CriClient } from './cri-client.ts';
 import { allContainers, containerRef, isRestartableInit, podPath, uidOf } from './format.ts';

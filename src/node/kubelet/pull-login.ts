@@ -1,4 +1,4 @@
-import type { PullLogin } from '../../api/cri.ts';
+import type { PullLogin } from '../../api/protocols/cri.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { isObject } from '../../lib/json.ts';
 import { base64Decode } from './base64.ts';

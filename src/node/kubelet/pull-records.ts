@@ -1,4 +1,4 @@
-import type { PullLogin } from '../../api/cri.ts';
+import type { PullLogin } from '../../api/protocols/cri.ts';
 import { isObject, readJson } from '../../lib/json.ts';
 import { shortHash } from '../../lib/short-hash.ts';
 import type { Disk } from '../../sim/env.ts';

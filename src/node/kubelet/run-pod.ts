@@ -1,5 +1,5 @@
 import { secondsOf } from '../../lib/json-int64.ts';
-import type { ContainerStatus } from '../../api/cri.ts';
+import type { ContainerStatus } from '../../api/protocols/cri.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import { logInfo } from '../../client/klog.ts';
 import { formatDuration } from '../../lib/duration.ts';

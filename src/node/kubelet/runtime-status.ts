@@ -1,4 +1,4 @@
-import type { ContainerStatus, PodSandbox } from '../../api/cri.ts';
+import type { ContainerStatus, PodSandbox } from '../../api/protocols/cri.ts';
 import { CONTAINER_ANNOTATION } from './format.ts';
 
 /** The runtime's data about a pod, newest first. */

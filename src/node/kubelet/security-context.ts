@@ -1,4 +1,4 @@
-import type { SecurityContext } from '../../api/cri.ts';
+import type { SecurityContext } from '../../api/protocols/cri.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import type { Kubelet } from './context.ts';
 import { ConfigError } from './environment.ts';

@@ -1,5 +1,5 @@
 import { secondsOf } from '../../lib/json-int64.ts';
-import type { ContainerStatus as RuntimeContainer } from '../../api/cri.ts';
+import type { ContainerStatus as RuntimeContainer } from '../../api/protocols/cri.ts';
 import type { Container, Pod, PodCondition, PodStatus } from '../../api/types.gen.ts';
 import { parseTime } from '../../lib/time.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';

@@ -1,6 +1,6 @@
 // Devices that are described by files. Models tags.cncf.io/container-device-interface.
 import { readYaml } from '../../lib/read-yaml.ts';
-import { CDI_DIRECTORIES, type CdiSpec } from '../../api/dra.ts';
+import { CDI_DIRECTORIES, type CdiSpec } from '../../api/protocols/dra.ts';
 import type { Disk } from '../../sim/env.ts';
 import { CriFailure } from './cri-error.ts';
 

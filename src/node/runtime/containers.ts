@@ -5,7 +5,7 @@ import type {
   ContainerStatus,
   CriMethods,
   PodSandboxConfig,
-} from '../../api/cri.ts';
+} from '../../api/protocols/cri.ts';
 import { MILLISECOND, SECOND, type Child, type Env, type ExitStatus, type JsonObject } from '../../sim/env.ts';
 import { fileSize } from '../../sim/disk-space.ts';
 import { CriFailure, notFound } from './cri-error.ts';
@@ -20,9 +20,9 @@ import { forgetRoot, shareRoot } from '../../unix/process-roots.ts';
 import { lookUp } from '../../unix/task.ts';
 import type { ImageStore } from './image-store.ts';
 import { mountPoints, unpack } from './image-volumes.ts';
-import type { ImageFamily } from './images/image.ts';
-import { contentOf, workerProgram, type ImageContent } from './images/index.ts';
-import { announcedPorts } from './images/stand-in/notice.ts';
+import type { ImageFamily } from '../../oci/image.ts';
+import { contentOf, workerProgram, type ImageContent } from '../../images/contents.ts';
+import { announcedPorts } from '../../oci/stand-in-notice.ts';
 import type { Logs } from './logs.ts';
 import { decodeContainer, RecordStore, type ContainerRecord } from './records.ts';
 import type { Sandboxes } from './sandboxes.ts';

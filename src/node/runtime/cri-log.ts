@@ -1,5 +1,5 @@
 // Log lines of containerd for the calls that change something. Models internal/cri/instrument/instrumented_service.go.
-import { CriPaths, type ContainerConfig, type PodSandboxConfig } from '../../api/cri.ts';
+import { CriPaths, type ContainerConfig, type PodSandboxConfig } from '../../api/protocols/cri.ts';
 import { formatNanoTime } from '../../lib/time.ts';
 import type { Env } from '../../sim/env.ts';
 import { CriFailure } from './cri-error.ts';

@@ -1,17 +1,17 @@
 import { SECOND, type Env } from '../../sim/env.ts';
 import { sparseFile } from '../../sim/disk-space.ts';
-import { RpcFailure, type HttpResponse } from '../../sim/http.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
-import type { Image, PullLogin } from '../../api/cri.ts';
+import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
+import type { Image, PullLogin } from '../../api/protocols/cri.ts';
 import { memoize } from '../../lib/memoize.ts';
 import { sortBy } from '../../lib/order.ts';
 import { remembered } from '../../lib/remembered.ts';
 import { CriFailure } from './cri-error.ts';
-import { CUSTOM_TYPE, customEntry, UNKNOWN_HOST } from './images/custom/definition.ts';
-import { preloaded } from './images/preloaded.ts';
-import { REGISTRIES } from './images/registries.ts';
-import { findRelease, type CatalogueEntry } from './images/releases.ts';
-import { formatReference, parseReference, type Reference } from './images/image.ts';
+import { CUSTOM_TYPE, customEntry, UNKNOWN_HOST } from '../../oci/custom-image.ts';
+import { preloaded } from '../../images/preloaded.ts';
+import { REGISTRIES } from '../../oci/registries.ts';
+import { findRelease, type CatalogueEntry } from '../../oci/releases.ts';
+import { formatReference, parseReference, type Reference } from '../../oci/image.ts';
 import { decodeImage, RecordStore, type ImageRecord } from './records.ts';
 
 /** Parallel downloads: containerd's max_concurrent_downloads. */
@@ -140,7 +140,7 @@ export class ImageStore {
 
   /** All nodes know the same images as the registry, but most of them only after their first pull. */
   async #look(reference: Reference): Promise<CatalogueEntry | undefined> {
-    const { familyOf } = await this.#env.load(() => import('./images/catalogue.ts'));
+    const { familyOf } = await this.#env.load(() => import('../../images/catalogue.ts'));
     const family = familyOf(reference.host, reference.path);
     return family && findRelease(family, reference);
   }

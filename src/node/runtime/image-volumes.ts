@@ -1,9 +1,9 @@
-import type { Mount } from '../../api/cri.ts';
+import type { Mount } from '../../api/protocols/cri.ts';
 import type { Env } from '../../sim/env.ts';
 import type { MountPoint } from '../../unix/file-system.ts';
 import { CriFailure } from './cri-error.ts';
 import type { ImageStore } from './image-store.ts';
-import { contentOf } from './images/index.ts';
+import { contentOf } from '../../images/contents.ts';
 
 const SNAPSHOTS = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
 

@@ -1,7 +1,7 @@
 // Host ports of pods. Models the CNI plugin portmap.
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { PodSandboxConfig } from '../../api/cri.ts';
+import type { PodSandboxConfig } from '../../api/protocols/cri.ts';
 import type { Env, Rule, RuleMatch } from '../../sim/env.ts';
 import type { PodNetwork } from './cni.ts';
 

@@ -1,6 +1,6 @@
-import type { ContainerConfig, ContainerState, PodSandboxConfig } from '../../api/cri.ts';
+import type { ContainerConfig, ContainerState, PodSandboxConfig } from '../../api/protocols/cri.ts';
 import type { Disk, Env, Micros } from '../../sim/env.ts';
-import type { CatalogueEntry } from './images/releases.ts';
+import type { CatalogueEntry } from '../../oci/releases.ts';
 
 /** A sandbox in containerd's files. */
 export interface SandboxRecord {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { CriPaths, CriSocket, type ContainerConfig, type CriMethods } from '../../api/cri.ts';
+import { CriPaths, CriSocket, type ContainerConfig, type CriMethods } from '../../api/protocols/cri.ts';
 import { SECOND, type Env, type JsonObject, type Program } from '../../sim/env.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
 import { createSim, type Sim } from '../../sim/testing.ts';
-import { registry } from '../registry/registry.ts';
-import { imagePrograms } from './images/programs.ts';
+import { registry } from '../../infrastructure/registry/registry.ts';
+import { imagePrograms } from '../../cluster/image-programs.ts';
 import { CNI_TEMPLATE } from './cni.ts';
 import { containerRuntime } from './runtime.ts';
 

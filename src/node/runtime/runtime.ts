@@ -8,11 +8,11 @@ import {
   type ExecRequest,
   type Image,
   type PodSandbox,
-} from '../../api/cri.ts';
+} from '../../api/protocols/cri.ts';
 import { registryAddress } from '../../api/ports.ts';
 import type { Env, Program } from '../../sim/env.ts';
-import type { Exchange } from '../../sim/http.ts';
-import { serveHttp } from '../../sim/http-server.ts';
+import type { Exchange } from '../../sim/net/http.ts';
+import { serveHttp } from '../../sim/net/http-server.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { remembered } from '../../lib/remembered.ts';
 import { Containers } from './containers.ts';

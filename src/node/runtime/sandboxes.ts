@@ -1,4 +1,4 @@
-import type { PodSandbox, PodSandboxConfig } from '../../api/cri.ts';
+import type { PodSandbox, PodSandboxConfig } from '../../api/protocols/cri.ts';
 import { remembered } from '../../lib/remembered.ts';
 import { MILLISECOND, type Env } from '../../sim/env.ts';
 import { podNetwork } from './cni.ts';

@@ -1,9 +1,9 @@
 import { isObject, readJson } from '../../lib/json.ts';
 import type { TraceNote } from '../../sim/trace.ts';
 import type { Workload } from '../../unix/task.ts';
-import type { ImageConfig } from './images/image.ts';
-import type { CatalogueEntry } from './images/releases.ts';
-import { STAND_IN } from './images/stand-in/notice.ts';
+import type { ImageConfig } from '../../oci/image.ts';
+import type { CatalogueEntry } from '../../oci/releases.ts';
+import { STAND_IN } from '../../oci/stand-in-notice.ts';
 import type { ContainerRecord } from './records.ts';
 
 type Simulation = Pick<Extract<TraceNote, { type: 'container' }>, 'simulated' | 'standInPorts'>;

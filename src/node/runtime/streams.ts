@@ -1,8 +1,8 @@
-import type { ExecRequest, ExecSyncRequest, ExecSyncResponse } from '../../api/cri.ts';
+import type { ExecRequest, ExecSyncRequest, ExecSyncResponse } from '../../api/protocols/cri.ts';
 import type { Status } from '../../api/types.gen.ts';
 import { SECOND, type Env } from '../../sim/env.ts';
-import type { Exchange, HttpStream } from '../../sim/http.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
+import type { Exchange, HttpStream } from '../../sim/net/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
 import { containerSocket, END_OF_INPUT, type ExecBody, type ExecResult } from './container/container.ts';
 import { isComponent, startTools, type Runner } from './component-tools.ts';
 import type { Containers } from './containers.ts';

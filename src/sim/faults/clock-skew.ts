@@ -1,5 +1,5 @@
 import { SECOND, type Micros } from '../env.ts';
-import { addSkew } from '../kernel-processes.ts';
+import { addSkew } from '../kernel/processes.ts';
 import { skewAt } from '../skew.ts';
 import { hostNamed, parseMicros, showMicros, usage, UsageError, type Fault } from './fault.ts';
 

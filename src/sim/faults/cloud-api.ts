@@ -1,6 +1,6 @@
 import { TROUBLES, type CloudTrouble } from '../cloud-troubles.ts';
-import { putFile } from '../kernel-disk.ts';
-import { deliver, type World } from '../kernel-world.ts';
+import { putFile } from '../kernel/disk.ts';
+import { deliver, type World } from '../kernel/world.ts';
 import { hostNamed, usage, UsageError, type Fault } from './fault.ts';
 
 const HOST = 'cloud';

@@ -1,4 +1,4 @@
-import { corruptFile } from '../kernel-disk.ts';
+import { corruptFile } from '../kernel/disk.ts';
 import { hostNamed, usage, UsageError, type Fault } from './fault.ts';
 import { withoutEtcd } from './on-map.ts';
 import type { SceneHost } from './scene.ts';

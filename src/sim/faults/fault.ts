@@ -1,5 +1,5 @@
 import { MICROSECOND, MILLISECOND, MINUTE, SECOND, type Micros } from '../env.ts';
-import type { World } from '../kernel-world.ts';
+import type { World } from '../kernel/world.ts';
 import type { OnMap } from './on-map.ts';
 import type { Scene, SceneHost, SceneProcess } from './scene.ts';
 

@@ -1,4 +1,4 @@
-import { setDiskFull } from '../kernel-disk.ts';
+import { setDiskFull } from '../kernel/disk.ts';
 import { hostNamed, onlyWord, type Fault } from './fault.ts';
 import type { SceneHost } from './scene.ts';
 

@@ -1,4 +1,4 @@
-import { kill } from '../kernel-processes.ts';
+import { kill } from '../kernel/processes.ts';
 import { calledIn, onlyWord, processNamed, usage, type Fault } from './fault.ts';
 
 export const killFault: Fault<{ readonly process: string }> = {

@@ -1,5 +1,5 @@
-import { reviewConnections } from '../kernel-transport.ts';
-import type { LinkFault, World } from '../kernel-world.ts';
+import { reviewConnections } from '../kernel/transport.ts';
+import type { LinkFault, World } from '../kernel/world.ts';
 import { hostNamed, UsageError, type Cut, type Lasting } from './fault.ts';
 import type { Scene } from './scene.ts';
 

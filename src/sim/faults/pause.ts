@@ -1,4 +1,4 @@
-import { setPaused } from '../kernel-processes.ts';
+import { setPaused } from '../kernel/processes.ts';
 import { calledIn, hostNamed, onlyWord, poweredHost, processNamed, UsageError, type Fault } from './fault.ts';
 
 export const pauseFault: Fault<{ readonly target: string }> = {

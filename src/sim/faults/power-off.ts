@@ -1,4 +1,4 @@
-import { powerOff, powerOn } from '../kernel-processes.ts';
+import { powerOff, powerOn } from '../kernel/processes.ts';
 import { hostNamed, onlyWord, poweredHost, type Fault } from './fault.ts';
 
 export const powerOffFault: Fault<{ readonly host: string }> = {

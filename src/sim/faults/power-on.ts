@@ -1,4 +1,4 @@
-import { powerOn } from '../kernel-processes.ts';
+import { powerOn } from '../kernel/processes.ts';
 import { hostNamed, onlyWord, UsageError, type Fault } from './fault.ts';
 
 export const powerOnFault: Fault<{ readonly host: string }> = {

@@ -1,4 +1,4 @@
-import { setSlow, type Host, type Slowdown, type World } from '../kernel-world.ts';
+import { setSlow, type Host, type Slowdown, type World } from '../kernel/world.ts';
 import { calledIn, hostNamed, poweredHost, processNamed, usage, UsageError, type Fault } from './fault.ts';
 
 interface Slow {

@@ -1,4 +1,4 @@
-import { powerOff, powerOn } from '../kernel-processes.ts';
+import { powerOff, powerOn } from '../kernel/processes.ts';
 import { hostNamed, onlyWord, poweredHost, UsageError, type Fault } from './fault.ts';
 import { withoutEtcd } from './on-map.ts';
 

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND, type Program, type ProgramTable } from '../env.ts';
-import { createHttpClient } from '../http-client.ts';
-import { serveHttp } from '../http-server.ts';
-import { RpcFailure } from '../http.ts';
+import { createHttpClient } from '../net/http-client.ts';
+import { serveHttp } from '../net/http-server.ts';
+import { RpcFailure } from '../net/http.ts';
 
 /** Programs that use most of `env`, for the tests of placements. */
 

@@ -1,6 +1,6 @@
-import { Dashboard, parseDoorOutput } from '../../api/door.ts';
+import { Dashboard, parseDoorOutput } from '../../api/protocols/door.ts';
 import { Endpoint } from '../../cluster/topology.ts';
-import { RpcFailure, type StreamHandlers } from '../../sim/http.ts';
+import { RpcFailure, type StreamHandlers } from '../../sim/net/http.ts';
 import { wholeAnswer, type RawClient } from '../panels/dashboard/raw-client.ts';
 import { highestNumber } from './door-link.ts';
 import type { Run } from './run.ts';

@@ -1,4 +1,4 @@
-import type { DoorInput } from '../../api/door.ts';
+import type { DoorInput } from '../../api/protocols/door.ts';
 import type { Visit } from '../../api/visitors.ts';
 import type { InputAction, Session, Speed } from '../../sim/session.ts';
 import type { RunStores } from '../stores/run-state.ts';

@@ -1,5 +1,5 @@
-import { Door, parseDoorInput } from '../../api/door.ts';
-import { PageDoor, parseToPage, type DoorPki, type FromPage } from '../../api/page-door.ts';
+import { Door, parseDoorInput } from '../../api/protocols/door.ts';
+import { PageDoor, parseToPage, type DoorPki, type FromPage } from '../../api/protocols/page-door.ts';
 import type { Input, Session } from '../../sim/session.ts';
 import type { DoorOffer, DoorState } from './door.ts';
 

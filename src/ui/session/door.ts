@@ -1,4 +1,4 @@
-import { PageDoor, type DoorAddress, type Standing } from '../../api/page-door.ts';
+import { PageDoor, type DoorAddress, type Standing } from '../../api/protocols/page-door.ts';
 
 /** The server's offer to connect real clients. */
 export interface DoorOffer {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Door } from '../../api/door.ts';
+import { Door } from '../../api/protocols/door.ts';
 import { programs } from '../../cluster/programs.ts';
 import { parseRecording } from '../../cluster/recording.ts';
 import { replayRecording } from '../../cluster/replay.ts';

@@ -1,5 +1,5 @@
 import { Internet, type Visit } from '../../api/visitors.ts';
-import { Dashboard, doorInputText, type DoorInput } from '../../api/door.ts';
+import { Dashboard, doorInputText, type DoorInput } from '../../api/protocols/door.ts';
 import type { TerminalInput } from '../../cli/terminal/messages.ts';
 import type { InputAction } from '../../sim/session.ts';
 

@@ -1,4 +1,4 @@
-import { Dashboard } from '../../api/door.ts';
+import { Dashboard } from '../../api/protocols/door.ts';
 import type { Session } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import type { Slice } from '../stores/fold-world.ts';

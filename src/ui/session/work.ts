@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand';
-import { Dashboard } from '../../api/door.ts';
+import { Dashboard } from '../../api/protocols/door.ts';
 import type { Input, InputAction, Recording, SessionStatus } from '../../sim/session.ts';
 import type { Report } from './hub.ts';
 import { visibleFiles, type Files } from './laptop-files.ts';

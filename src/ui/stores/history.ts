@@ -1,4 +1,4 @@
-import { Dashboard } from '../../api/door.ts';
+import { Dashboard } from '../../api/protocols/door.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import type { Notice } from '../../cluster/notices/notice.ts';
 import type { CloseReason, Micros, ProcessId } from '../../sim/env.ts';

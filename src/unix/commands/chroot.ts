@@ -1,5 +1,5 @@
-import { createHttpClient } from '../../sim/http-client.ts';
-import { RpcFailure, type HttpClient } from '../../sim/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
+import { RpcFailure, type HttpClient } from '../../sim/net/http.ts';
 import { MACHINE_SHELL, runOnMachine } from '../machine-shell.ts';
 import { readAll } from '../pipe.ts';
 import type { Command, Task } from '../task.ts';

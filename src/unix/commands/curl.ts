@@ -1,6 +1,6 @@
 import { followUrl, formatUrl, hostHeader, parseUrl, resolvedBy, type Url } from '../../lib/url.ts';
 import { SECOND, SYSTEM_AUTHORITIES, type Micros } from '../../sim/env.ts';
-import { RpcFailure, type HttpResponse } from '../../sim/http.ts';
+import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
 import { readAll, Pipe } from '../pipe.ts';
 import type { Command, Task } from '../task.ts';
 import { fetchUrl, headerLines, headText, redirectOf, type Fetch } from './fetch.ts';

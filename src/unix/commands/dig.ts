@@ -1,7 +1,7 @@
 // BIND's dig and host.
-import { answerSize, EDNS_SIZE } from '../../sim/dns-size.ts';
-import { query, type DnsAnswer, type DnsRecord, type QueryFailure, type RecordType } from '../../sim/dns.ts';
-import { candidatesOf } from '../../sim/resolver.ts';
+import { answerSize, EDNS_SIZE } from '../../sim/net/dns-size.ts';
+import { query, type DnsAnswer, type DnsRecord, type QueryFailure, type RecordType } from '../../sim/net/dns.ts';
+import { candidatesOf } from '../../sim/net/resolver.ts';
 import { formatRfc1123z } from '../../lib/time.ts';
 import type { Command, Task } from '../task.ts';
 import { isAddress, resolverOf, reverseName, withoutDot } from './name-lookup.ts';

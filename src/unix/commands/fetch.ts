@@ -1,8 +1,8 @@
 import { headerName, statusText } from '../../lib/http-text.ts';
 import { hostHeader, type Url } from '../../lib/url.ts';
 import type { ConnectOptions, Micros } from '../../sim/env.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
-import type { HttpResponse } from '../../sim/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
+import type { HttpResponse } from '../../sim/net/http.ts';
 import type { Task } from '../task.ts';
 
 export interface Fetch {

@@ -1,4 +1,4 @@
-import { lookUpName } from '../../sim/resolver.ts';
+import { lookUpName } from '../../sim/net/resolver.ts';
 import type { Task } from '../task.ts';
 import { resolverOf } from './name-lookup.ts';
 

@@ -1,4 +1,4 @@
-import { lookUpName } from '../../sim/resolver.ts';
+import { lookUpName } from '../../sim/net/resolver.ts';
 import type { Command, Task } from '../task.ts';
 import { resolveHost } from './find-host.ts';
 import { resolverOf } from './name-lookup.ts';

@@ -1,5 +1,5 @@
-import { query, type DnsAnswer, type DnsRecord, type QueryFailure, type RecordType } from '../../sim/dns.ts';
-import { candidatesOf, lookUpName, parseResolvConf, type ResolverConfig } from '../../sim/resolver.ts';
+import { query, type DnsAnswer, type DnsRecord, type QueryFailure, type RecordType } from '../../sim/net/dns.ts';
+import { candidatesOf, lookUpName, parseResolvConf, type ResolverConfig } from '../../sim/net/resolver.ts';
 import type { Command, Task } from '../task.ts';
 
 export function resolverOf({ fs }: Task): ResolverConfig {

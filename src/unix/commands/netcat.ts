@@ -1,8 +1,8 @@
 import { headerName, statusText } from '../../lib/http-text.ts';
 import { SECOND, type CloseReason, type Micros } from '../../sim/env.ts';
-import { createHttpClient } from '../../sim/http-client.ts';
-import { serveHttp } from '../../sim/http-server.ts';
-import { RpcFailure, type Exchange } from '../../sim/http.ts';
+import { createHttpClient } from '../../sim/net/http-client.ts';
+import { serveHttp } from '../../sim/net/http-server.ts';
+import { RpcFailure, type Exchange } from '../../sim/net/http.ts';
 import type { Command, Task } from '../task.ts';
 import { findHost } from './find-host.ts';
 import { parseOptions } from './options.ts';

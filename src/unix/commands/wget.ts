@@ -1,6 +1,6 @@
 import { followUrl, parseUrl, type Url } from '../../lib/url.ts';
 import { SECOND } from '../../sim/env.ts';
-import { RpcFailure, type HttpResponse } from '../../sim/http.ts';
+import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
 import type { Command, Task } from '../task.ts';
 import { fetchUrl, headText, reasonPhrase, redirectOf } from './fetch.ts';
 import { findHost } from './find-host.ts';

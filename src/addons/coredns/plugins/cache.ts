@@ -1,4 +1,4 @@
-import type { DnsAnswer } from '../../../sim/dns.ts';
+import type { DnsAnswer } from '../../../sim/net/dns.ts';
 import { SECOND, type Micros } from '../../../sim/env.ts';
 import { isInZone, zoneOf } from '../corefile.ts';
 import type { Plugin } from '../plugin.ts';

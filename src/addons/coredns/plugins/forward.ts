@@ -1,6 +1,6 @@
-import { query } from '../../../sim/dns.ts';
+import { query } from '../../../sim/net/dns.ts';
 import { MILLISECOND, SECOND, type Env } from '../../../sim/env.ts';
-import { parseResolvConf } from '../../../sim/resolver.ts';
+import { parseResolvConf } from '../../../sim/net/resolver.ts';
 import { CorefileError, isInZone, zoneOf } from '../corefile.ts';
 import type { Plugin } from '../plugin.ts';
 

@@ -1,7 +1,7 @@
 // Names of Services and pods. Models the CoreDNS plugin "kubernetes" and the DNS specification of Kubernetes.
 import type { EndpointSlice, Service } from '../../../api/types.gen.ts';
 import { EndpointSlices, Namespaces, Services } from '../../../client/resources.ts';
-import type { DnsAnswer, DnsRecord, RecordType } from '../../../sim/dns.ts';
+import type { DnsAnswer, DnsRecord, RecordType } from '../../../sim/net/dns.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { isInZone, zoneOf } from '../corefile.ts';
 import type { Plugin, Setup } from '../plugin.ts';

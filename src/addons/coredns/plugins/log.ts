@@ -1,5 +1,5 @@
-import { answerSize, EDNS_SIZE, questionSize } from '../../../sim/dns-size.ts';
-import type { DnsAnswer } from '../../../sim/dns.ts';
+import { answerSize, EDNS_SIZE, questionSize } from '../../../sim/net/dns-size.ts';
+import type { DnsAnswer } from '../../../sim/net/dns.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { isInZone, zoneOf } from '../corefile.ts';
 import type { Plugin } from '../plugin.ts';

@@ -1,4 +1,4 @@
-import { query } from '../../../sim/dns.ts';
+import { query } from '../../../sim/net/dns.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Plugin } from '../plugin.ts';
 

@@ -1,6 +1,6 @@
 import { zoneOf } from '../corefile.ts';
 import type { Plugin, Question, Setup } from '../plugin.ts';
-import type { DnsRecord, RecordType } from '../../../sim/dns.ts';
+import type { DnsRecord, RecordType } from '../../../sim/net/dns.ts';
 
 type Change = (name: string) => string | undefined;
 

@@ -1,9 +1,9 @@
 // Plugins that serve HTTP beside the name server.
 import { ClusterDefaults } from '../../../api/ports.ts';
 import { EndpointSlices, Services } from '../../../client/resources.ts';
-import { answerSize } from '../../../sim/dns-size.ts';
+import { answerSize } from '../../../sim/net/dns-size.ts';
 import { SECOND } from '../../../sim/env.ts';
-import { serveHttp } from '../../../sim/http-server.ts';
+import { serveHttp } from '../../../sim/net/http-server.ts';
 import type { Plugin, Setup } from '../plugin.ts';
 
 function serve(

@@ -1,4 +1,4 @@
-import type { DnsRecord, RecordType, ResponseCode } from '../../../sim/dns.ts';
+import type { DnsRecord, RecordType, ResponseCode } from '../../../sim/net/dns.ts';
 import { isInZone, zoneOf } from '../corefile.ts';
 import type { Plugin } from '../plugin.ts';
 

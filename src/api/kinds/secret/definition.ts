@@ -1,5 +1,5 @@
 import { bytesToText } from '../../../lib/byte-text.ts';
-import { decodeBase64 } from '../../base64.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
 import { defaultSecret } from '../../defaults/cluster.ts';
 import { define } from '../../definition.ts';
 import { AGE, NAME, ageOf } from '../../table.ts';

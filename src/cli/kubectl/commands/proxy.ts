@@ -1,6 +1,6 @@
 import { lateRegexpOf, loadRegexps } from '../../../lib/late-regexp.ts';
 import type { Regexp } from '../../../lib/regexp.ts';
-import type { Exchange, HttpStream } from '../../../sim/http.ts';
+import type { Exchange, HttpStream } from '../../../sim/net/http.ts';
 import { anyPort, bind } from '../bind.ts';
 import type { Command, Context } from '../command.ts';
 import { CliError, ExitError } from '../errors.ts';

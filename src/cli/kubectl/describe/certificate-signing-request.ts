@@ -1,6 +1,6 @@
 // Models describeCertificateSigningRequest.
-import { DerError } from '../../../api/x509/der.ts';
-import { parseRequest } from '../../../api/x509/certificate-request.ts';
+import { DerError } from '../../../lib/x509/der.ts';
+import { parseRequest } from '../../../lib/x509/certificate-request.ts';
 import { humanDuration } from '../../../lib/duration.ts';
 import { SECOND } from '../../../lib/time.ts';
 import { base64ToText } from '../../text/base64.ts';

@@ -1,4 +1,4 @@
-import { decodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
 import { isObject } from '../../../lib/json.ts';
 import { goValue } from '../../text/go-value.ts';
 import { base64ToText } from '../../text/base64.ts';

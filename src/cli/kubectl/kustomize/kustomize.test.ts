@@ -3,7 +3,7 @@ import { parseYaml, splitYamlDocuments } from '../../../lib/yaml-parse.ts';
 import { FakeTerminal } from '../fake-server.testing.ts';
 import { str } from '../object.ts';
 
-// gateway/parity-kustomize.txt compares more cases with the real kubectl.
+// verification/kubectl/parity-kustomize.txt compares more cases with the real kubectl.
 const pod = (name: string, namespace: string): object => ({
   apiVersion: 'v1',
   kind: 'Pod',

@@ -1,7 +1,7 @@
 import { registryAddress } from '../../../api/ports.ts';
 import { SECOND } from '../../../sim/env.ts';
-import { RpcFailure, type HttpResponse } from '../../../sim/http.ts';
-import { createHttpClient } from '../../../sim/http-client.ts';
+import { RpcFailure, type HttpResponse } from '../../../sim/net/http.ts';
+import { createHttpClient } from '../../../sim/net/http-client.ts';
 import { runChild } from '../../../unix/commands/run-child.ts';
 import { callbackSink } from '../../../unix/pipe.ts';
 import type { Task } from '../../../unix/task.ts';

@@ -1,5 +1,5 @@
 // Works on files without a running member: status and restore of snapshots. Models etcdutl (snapshot_command.go)
-import { readSnapshotFile, type Snapshot } from '../../../api/etcd-snapshot.ts';
+import { readSnapshotFile, type Snapshot } from '../../../api/protocols/etcd-snapshot.ts';
 import { asciiTable } from '../../../lib/ascii-table.ts';
 import { argvOf, parseFlags, type Flags } from '../../../lib/flags.ts';
 import { humanBytes } from '../../../lib/human-bytes.ts';

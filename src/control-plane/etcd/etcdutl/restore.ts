@@ -1,6 +1,6 @@
 // Creates the data directory of a new cluster from a snapshot. Models etcdutl/snapshot/v3_snapshot.go
-import type { Member } from '../../../api/etcd.ts';
-import type { Snapshot } from '../../../api/etcd-snapshot.ts';
+import type { Member } from '../../../api/protocols/etcd.ts';
+import type { Snapshot } from '../../../api/protocols/etcd-snapshot.ts';
 import type { Flags } from '../../../lib/flags.ts';
 import { sortBy } from '../../../lib/order.ts';
 import type { Env } from '../../../sim/env.ts';

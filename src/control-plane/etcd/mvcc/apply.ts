@@ -13,7 +13,7 @@ import type {
   ResponseOp,
   TxnRequest,
   TxnResponse,
-} from '../../../api/etcd.ts';
+} from '../../../api/protocols/etcd.ts';
 import { compareNumbers, compareStrings } from '../../../lib/order.ts';
 import { etcdFailure } from '../errors.ts';
 import type { Lessor } from './lessor.ts';

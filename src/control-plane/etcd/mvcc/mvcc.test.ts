@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Compare, KeyValue, RequestOp, ResponseOp, TxnResponse, WatchEvent } from '../../../api/etcd.ts';
+import type { Compare, KeyValue, RequestOp, ResponseOp, TxnResponse, WatchEvent } from '../../../api/protocols/etcd.ts';
 import { runTranscript } from '../../../lib/datadriven.ts';
 import { applyDeleteRange, applyLeaseRevoke, applyPut, applyRange, applyTxn } from './apply.ts';
 import type { HeaderOf } from './apply.ts';

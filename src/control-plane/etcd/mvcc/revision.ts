@@ -1,5 +1,5 @@
 // Stores the changes of each key. Models server/storage/mvcc (revision.go, key_index.go).
-import type { KeyValue } from '../../../api/etcd.ts';
+import type { KeyValue } from '../../../api/protocols/etcd.ts';
 
 export interface Change {
   readonly main: number;

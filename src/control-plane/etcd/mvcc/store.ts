@@ -1,5 +1,5 @@
 // Stores every version of every key since the last compaction. Models server/storage/mvcc (kvstore.go, kvstore_txn.go, index.go).
-import type { KeyValue } from '../../../api/etcd.ts';
+import type { KeyValue } from '../../../api/protocols/etcd.ts';
 import { fnv1a32 } from '../../../lib/fnv.ts';
 import { SortedMap } from '../../../lib/sorted-map.ts';
 import { etcdFailure } from '../errors.ts';

@@ -1,5 +1,11 @@
 // Checks requests before the server proposes them. Models server/etcdserver/api/v3rpc/key.go
-import type { DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest } from '../../../api/etcd.ts';
+import type {
+  DeleteRangeRequest,
+  PutRequest,
+  RangeRequest,
+  RequestOp,
+  TxnRequest,
+} from '../../../api/protocols/etcd.ts';
 import { etcdFailure } from '../errors.ts';
 import { isInRange } from './watch.ts';
 

@@ -1,5 +1,5 @@
 // Watchers, either up to date or behind. Models server/storage/mvcc (watchable_store.go).
-import type { KeyValue, WatchEvent } from '../../../api/etcd.ts';
+import type { KeyValue, WatchEvent } from '../../../api/protocols/etcd.ts';
 import { memoize } from '../../../lib/memoize.ts';
 import { compareStrings } from '../../../lib/order.ts';
 import { FROM_KEY } from './store.ts';

@@ -1,5 +1,5 @@
 // Alarms of members, and the quota that raises one. Models server/etcdserver/api/v3alarm and storage/quota.go
-import type { AlarmMember, AlarmRequest, PutRequest, RequestOp, TxnRequest } from '../../../api/etcd.ts';
+import type { AlarmMember, AlarmRequest, PutRequest, RequestOp, TxnRequest } from '../../../api/protocols/etcd.ts';
 import { sortBy } from '../../../lib/order.ts';
 import type { Operation } from './request.ts';
 

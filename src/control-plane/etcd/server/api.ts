@@ -1,5 +1,5 @@
 // The client API and the health checks. Models server/etcdserver/api/v3rpc
-import { EtcdPaths } from '../../../api/etcd.ts';
+import { EtcdPaths } from '../../../api/protocols/etcd.ts';
 import type {
   CompactRequest,
   DeleteRangeRequest,
@@ -7,9 +7,9 @@ import type {
   PutRequest,
   RangeRequest,
   TxnRequest,
-} from '../../../api/etcd.ts';
+} from '../../../api/protocols/etcd.ts';
 import { isObject } from '../../../lib/json.ts';
-import type { Exchange } from '../../../sim/http.ts';
+import type { Exchange } from '../../../sim/net/http.ts';
 import { EtcdFailure, etcdFailure, httpStatusOf } from '../errors.ts';
 import { applyRange, applyTxn } from '../mvcc/apply.ts';
 import { checkDeleteRange, checkPut, checkRange, checkTxn } from '../mvcc/validate.ts';

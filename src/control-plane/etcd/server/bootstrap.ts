@@ -1,5 +1,5 @@
 // Finds out which member this is, from its log or from its flags. Models server/etcdserver/bootstrap.go
-import type { Member } from '../../../api/etcd.ts';
+import type { Member } from '../../../api/protocols/etcd.ts';
 import { sortedStrings } from '../../../lib/order.ts';
 import type { Address, Env } from '../../../sim/env.ts';
 import { SECOND } from '../../../sim/env.ts';

@@ -1,6 +1,6 @@
 // Adds, removes and promotes members. Models server/etcdserver/api/v3rpc/member.go and the *Member methods of server/etcdserver/server.go
-import { EtcdPaths } from '../../../api/etcd.ts';
-import type { Member } from '../../../api/etcd.ts';
+import { EtcdPaths } from '../../../api/protocols/etcd.ts';
+import type { Member } from '../../../api/protocols/etcd.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { etcdFailure } from '../errors.ts';
 import type { Method } from './api.ts';

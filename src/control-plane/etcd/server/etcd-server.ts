@@ -1,5 +1,5 @@
 // A member: it accepts requests, replicates them, applies them and answers. Models server/etcdserver/server.go
-import type { ResponseHeader } from '../../../api/etcd.ts';
+import type { ResponseHeader } from '../../../api/protocols/etcd.ts';
 import type { Env, Micros } from '../../../sim/env.ts';
 import { MILLISECOND, SECOND } from '../../../sim/env.ts';
 import { formatDuration } from '../../../lib/duration.ts';

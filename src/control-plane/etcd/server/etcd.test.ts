@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { EtcdPaths } from '../../../api/etcd.ts';
-import type { MemberListResponse, StatusResponse, WatchResponse } from '../../../api/etcd.ts';
-import { decodeWatchResponse } from '../../../api/etcd-watch-text.ts';
+import { EtcdPaths } from '../../../api/protocols/etcd.ts';
+import type { MemberListResponse, StatusResponse, WatchResponse } from '../../../api/protocols/etcd.ts';
+import { decodeWatchResponse } from '../../../api/protocols/etcd-watch-text.ts';
 import type { Program } from '../../../sim/env.ts';
 import { MILLISECOND, SECOND } from '../../../sim/env.ts';
 import { TestCluster } from './test-cluster.ts';

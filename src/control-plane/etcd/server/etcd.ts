@@ -3,7 +3,7 @@ import { ClusterDefaults } from '../../../api/ports.ts';
 import { checked } from '../../../client/command-line/checked.ts';
 import { formatDuration } from '../../../lib/duration.ts';
 import type { Env } from '../../../sim/env.ts';
-import { serveHttp } from '../../../sim/http-server.ts';
+import { serveHttp } from '../../../sim/net/http-server.ts';
 import { serveClients } from './api.ts';
 import { bootstrap, BootstrapError, type Bootstrapped } from './bootstrap.ts';
 import { EtcdServer } from './etcd-server.ts';

@@ -1,6 +1,6 @@
 // The first messages between members: identity, purpose, and acceptance. Models the headers of server/etcdserver/api/rafthttp
 // (http.go, util.go)
-import type { Member } from '../../../api/etcd.ts';
+import type { Member } from '../../../api/protocols/etcd.ts';
 import { isObject } from '../../../lib/json.ts';
 
 export interface Hello {

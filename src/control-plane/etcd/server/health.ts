@@ -1,6 +1,6 @@
 // Health checks for load balancers and kubelets. Models server/etcdserver/api/etcdhttp
 import { ClusterDefaults } from '../../../api/ports.ts';
-import type { Exchange } from '../../../sim/http.ts';
+import type { Exchange } from '../../../sim/net/http.ts';
 import { NONE } from '../raft/types.ts';
 import type { Call, EtcdServer } from './etcd-server.ts';
 

@@ -1,5 +1,5 @@
 // Applies committed entries to keys, leases and members. Models server/etcdserver/apply
-import type { AlarmMember, ResponseHeader } from '../../../api/etcd.ts';
+import type { AlarmMember, ResponseHeader } from '../../../api/protocols/etcd.ts';
 import { EtcdFailure, etcdFailure } from '../errors.ts';
 import { applyDeleteRange, applyLeaseRevoke, applyPut, applyTxn } from '../mvcc/apply.ts';
 import type { HeaderOf } from '../mvcc/apply.ts';

@@ -1,10 +1,10 @@
 // Leases: every member grants and revokes them, but only the leader renews them. Models server/etcdserver/v3_server.go (Lease*)
-import { EtcdPaths } from '../../../api/etcd.ts';
-import type { EtcdError, LeaseGrantRequest, LeaseTimeToLiveResponse } from '../../../api/etcd.ts';
+import { EtcdPaths } from '../../../api/protocols/etcd.ts';
+import type { EtcdError, LeaseGrantRequest, LeaseTimeToLiveResponse } from '../../../api/protocols/etcd.ts';
 import { isObject } from '../../../lib/json.ts';
-import { createHttpClient } from '../../../sim/http-client.ts';
-import { RpcFailure } from '../../../sim/http.ts';
-import type { HttpClient } from '../../../sim/http.ts';
+import { createHttpClient } from '../../../sim/net/http-client.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
+import type { HttpClient } from '../../../sim/net/http.ts';
 import { EtcdFailure, etcdFailure } from '../errors.ts';
 import { NONE } from '../raft/types.ts';
 import type { Call, EtcdServer } from './etcd-server.ts';

@@ -1,7 +1,7 @@
 // Maintenance requests to one member. Models server/etcdserver/api/v3rpc/maintenance.go
-import { EtcdPaths } from '../../../api/etcd.ts';
-import type { AlarmRequest, HashKvResponse, StatusResponse } from '../../../api/etcd.ts';
-import { snapshotFile } from '../../../api/etcd-snapshot.ts';
+import { EtcdPaths } from '../../../api/protocols/etcd.ts';
+import type { AlarmRequest, HashKvResponse, StatusResponse } from '../../../api/protocols/etcd.ts';
+import { snapshotFile } from '../../../api/protocols/etcd-snapshot.ts';
 import { ClusterDefaults } from '../../../api/ports.ts';
 import { etcdFailure } from '../errors.ts';
 import { NONE } from '../raft/types.ts';

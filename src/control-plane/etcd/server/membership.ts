@@ -1,5 +1,5 @@
 // The members according to the applied entries. Models server/etcdserver/api/membership (cluster.go)
-import type { Member } from '../../../api/etcd.ts';
+import type { Member } from '../../../api/protocols/etcd.ts';
 import { sortBy } from '../../../lib/order.ts';
 import { etcdFailure } from '../errors.ts';
 import type { ConfChange } from '../raft/types.ts';

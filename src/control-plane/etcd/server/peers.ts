@@ -1,8 +1,8 @@
 // Sends Raft's messages over one connection to each member. Models server/etcdserver/api/rafthttp
 import type { Address, CloseReason, Connection, ConnectionHandlers, Env, Micros } from '../../../sim/env.ts';
 import { MILLISECOND, SECOND } from '../../../sim/env.ts';
-import { goReason } from '../../../sim/http-client.ts';
-import { RpcFailure } from '../../../sim/http.ts';
+import { goReason } from '../../../sim/net/http-client.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
 import type { MemberId, Message } from '../raft/types.ts';
 import { encodeMessage, messageReader, messageWriter } from './entry-text.ts';
 import { parseHello, parseWelcome, type ClusterInfo, type Hello, type Welcome } from './greeting.ts';

@@ -21,7 +21,7 @@ import type {
 } from '../raft/types.ts';
 import { addressOf } from './options.ts';
 import type { EtcdOptions } from './options.ts';
-import type { Member } from '../../../api/etcd.ts';
+import type { Member } from '../../../api/protocols/etcd.ts';
 import type { Bootstrapped } from './bootstrap.ts';
 import { log, logRaft } from './log.ts';
 import type { Membership } from './membership.ts';

@@ -6,7 +6,7 @@ import type {
   PutRequest,
   RequestOp,
   TxnRequest,
-} from '../../../api/etcd.ts';
+} from '../../../api/protocols/etcd.ts';
 import type { Payload } from '../raft/types.ts';
 import type { MemberChange } from './membership.ts';
 

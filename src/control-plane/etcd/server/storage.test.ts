@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EtcdPaths } from '../../../api/etcd.ts';
+import { EtcdPaths } from '../../../api/protocols/etcd.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { TestCluster } from './test-cluster.ts';
 

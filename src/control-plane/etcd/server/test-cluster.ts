@@ -1,10 +1,10 @@
 // An etcd cluster on simulated machines with a client, for tests.
-import type { RequestOp } from '../../../api/etcd.ts';
-import { EtcdPaths } from '../../../api/etcd.ts';
+import type { RequestOp } from '../../../api/protocols/etcd.ts';
+import { EtcdPaths } from '../../../api/protocols/etcd.ts';
 import type { JsonObject, Micros, Program } from '../../../sim/env.ts';
 import { MILLISECOND, SECOND } from '../../../sim/env.ts';
-import { createHttpClient } from '../../../sim/http-client.ts';
-import { RpcFailure } from '../../../sim/http.ts';
+import { createHttpClient } from '../../../sim/net/http-client.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
 import { createSim } from '../../../sim/testing.ts';
 import type { Sim } from '../../../sim/testing.ts';
 import { etcd } from './etcd.ts';

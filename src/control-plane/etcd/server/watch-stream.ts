@@ -1,7 +1,7 @@
 // A client's stream of watches. Models server/etcdserver/api/v3rpc/watch.go
-import type { WatchCreateRequest, WatchEvent, WatchRequest, WatchResponse } from '../../../api/etcd.ts';
-import { encodeWatchResponse } from '../../../api/etcd-watch-text.ts';
-import type { Exchange, HttpStream } from '../../../sim/http.ts';
+import type { WatchCreateRequest, WatchEvent, WatchRequest, WatchResponse } from '../../../api/protocols/etcd.ts';
+import { encodeWatchResponse } from '../../../api/protocols/etcd-watch-text.ts';
+import type { Exchange, HttpStream } from '../../../sim/net/http.ts';
 import { MILLISECOND } from '../../../sim/env.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { WatchDelivery, Watcher } from '../mvcc/watch.ts';

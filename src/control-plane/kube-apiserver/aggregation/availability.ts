@@ -13,7 +13,7 @@ import type {
 import { errorText } from '../../../client/request-failure.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { formatTime, SECOND } from '../../../lib/time.ts';
-import { RpcFailure } from '../../../sim/http.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
 import { LOOPBACK } from '../controllers/system-objects.ts';
 import { updateObject } from '../handlers/update.ts';
 import type { Server } from '../server.ts';

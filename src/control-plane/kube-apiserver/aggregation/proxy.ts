@@ -1,6 +1,6 @@
 // Passes requests to other API servers. Models kube-aggregator/pkg/apiserver/handler_proxy.go.
 import { errorText } from '../../../client/request-failure.ts';
-import { RpcFailure } from '../../../sim/http.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
 import type { RequestContext } from '../context.ts';
 import { respondPlain } from '../respond.ts';
 import type { Server } from '../server.ts';

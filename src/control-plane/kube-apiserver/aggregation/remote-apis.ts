@@ -1,4 +1,4 @@
-import { decodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
 import { API_SERVICE, ENDPOINT_SLICE, SERVICE } from '../../../api/kinds/index.ts';
 import { conditionOf } from '../../../api/conditions.ts';
 import { keyOf, prefixOf } from '../../../api/scheme.ts';
@@ -12,7 +12,7 @@ import type {
 } from '../../../api/types.gen.ts';
 import { sortBy } from '../../../lib/order.ts';
 import { SECOND } from '../../../lib/time.ts';
-import type { HttpClient } from '../../../sim/http.ts';
+import type { HttpClient } from '../../../sim/net/http.ts';
 import type { User } from '../auth.ts';
 import type { Server } from '../server.ts';
 

@@ -4,7 +4,7 @@ import { isObject } from '../../../lib/json.ts';
 import { parseJson, stringifyJson } from '../../../lib/json-int64.ts';
 import { formatMicroTime } from '../../../lib/time.ts';
 import type { Env, Micros } from '../../../sim/env.ts';
-import type { Exchange } from '../../../sim/http.ts';
+import type { Exchange } from '../../../sim/net/http.ts';
 import type { RequestContext } from '../context.ts';
 import type { Options } from '../options.ts';
 import { parseYaml } from '../yaml.ts';

@@ -1,4 +1,4 @@
-import type { Exchange } from '../../../sim/http.ts';
+import type { Exchange } from '../../../sim/net/http.ts';
 import type { RequestContext } from '../context.ts';
 
 /** The server has one only with `--audit-policy-file` and `--audit-log-path`. */

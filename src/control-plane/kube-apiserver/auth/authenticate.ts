@@ -1,7 +1,7 @@
 // The user behind a request. Models apiserver/pkg/authentication/request.
-import { ClientCertificates } from '../../../api/x509/client-certificates.ts';
-import { DerError } from '../../../api/x509/der.ts';
-import type { Exchange } from '../../../sim/http.ts';
+import { ClientCertificates } from '../../../lib/x509/client-certificates.ts';
+import { DerError } from '../../../lib/x509/der.ts';
+import type { Exchange } from '../../../sim/net/http.ts';
 import type { Options } from '../options.ts';
 import type { Server } from '../server.ts';
 import type { User } from '../auth.ts';

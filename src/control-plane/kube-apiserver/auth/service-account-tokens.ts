@@ -1,5 +1,5 @@
 // The users of service accounts' tokens. Models pkg/serviceaccount: claims.go and legacy.go.
-import { encodeBase64 } from '../../../api/base64.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { NODE, POD, SECRET, SERVICE_ACCOUNT } from '../../../api/kinds/index.ts';
 import { keyOf } from '../../../api/scheme.ts';

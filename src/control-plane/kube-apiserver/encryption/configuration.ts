@@ -1,5 +1,5 @@
 // The file of `--encryption-provider-config`. Models apiserver/pkg/server/options/encryptionconfig.
-import { decodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
 import { KINDS } from '../../../api/kinds/index.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { Disk } from '../../../sim/env.ts';

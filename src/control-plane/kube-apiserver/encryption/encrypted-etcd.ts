@@ -1,5 +1,5 @@
 // Encrypts values on their way to etcd. Models apiserver/pkg/storage/value.
-import type { KeyValue, RequestOp, ResponseOp } from '../../../api/etcd.ts';
+import type { KeyValue, RequestOp, ResponseOp } from '../../../api/protocols/etcd.ts';
 import type { Random } from '../../../sim/env.ts';
 import { EtcdFailure, type EtcdClient } from '../storage/etcd-client.ts';
 import type { Cipher } from './providers.ts';

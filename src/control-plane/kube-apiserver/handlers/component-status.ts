@@ -4,7 +4,7 @@ import { Ports } from '../../../api/ports.ts';
 import { notFound } from '../../../api/status.ts';
 import type { ComponentStatus, KubeObject } from '../../../api/types.gen.ts';
 import { SECOND } from '../../../lib/time.ts';
-import { RpcFailure } from '../../../sim/http.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
 import type { RequestContext } from '../context.ts';
 import type { ServedResource, Server } from '../server.ts';
 import { EtcdFailure } from '../storage/etcd-client.ts';

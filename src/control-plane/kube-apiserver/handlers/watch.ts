@@ -1,6 +1,6 @@
 // Models apiserver/pkg/endpoints/handlers/watch.go and storage/cacher's watchers.
 import type { KubeObject, Status } from '../../../api/types.gen.ts';
-import type { HttpStream } from '../../../sim/http.ts';
+import type { HttpStream } from '../../../sim/net/http.ts';
 import type { RequestContext } from '../context.ts';
 import type { ListRequest } from '../list-options.ts';
 import type { ServedResource, Server } from '../server.ts';

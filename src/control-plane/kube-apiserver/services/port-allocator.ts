@@ -1,9 +1,9 @@
 // Stores all reserved node ports in one bitmap and changes it by compare and swap. Models pkg/registry/core/service/portallocator and its
 // storage.
 import type { Env } from '../../../sim/env.ts';
-import type { KeyValue } from '../../../api/etcd.ts';
+import type { KeyValue } from '../../../api/protocols/etcd.ts';
 import type { EtcdApi } from '../storage/etcd-client.ts';
-import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { isObject } from '../../../lib/json.ts';
 import { AllocationError } from './ip-allocator.ts';
 

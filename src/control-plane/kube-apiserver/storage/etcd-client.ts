@@ -9,17 +9,17 @@ import type {
   TxnResponse,
   WatchRequest,
   WatchResponse,
-} from '../../../api/etcd.ts';
+} from '../../../api/protocols/etcd.ts';
 import type { ClientTls, Env, Micros } from '../../../sim/env.ts';
-import type { CreateHttpClient, HttpClient, HttpResponse } from '../../../sim/http.ts';
+import type { CreateHttpClient, HttpClient, HttpResponse } from '../../../sim/net/http.ts';
 import { logText } from '../../../client/klog.ts';
-import { EtcdPaths } from '../../../api/etcd.ts';
-import { decodeWatchResponse } from '../../../api/etcd-watch-text.ts';
+import { EtcdPaths } from '../../../api/protocols/etcd.ts';
+import { decodeWatchResponse } from '../../../api/protocols/etcd-watch-text.ts';
 import { must } from '../../../lib/assert.ts';
 import { isObject } from '../../../lib/json.ts';
 import { MILLISECOND, SECOND } from '../../../lib/time.ts';
-import { grpcHandshakeError } from '../../../sim/http-client.ts';
-import { RpcFailure } from '../../../sim/http.ts';
+import { grpcHandshakeError } from '../../../sim/net/http-client.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
 
 /** etcd refused a request or was unreachable. `message` is that of upstream's client. */
 export class EtcdFailure extends Error {

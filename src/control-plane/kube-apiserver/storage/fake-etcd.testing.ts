@@ -8,7 +8,7 @@ import type {
   TxnRequest,
   TxnResponse,
   WatchEvent,
-} from '../../../api/etcd.ts';
+} from '../../../api/protocols/etcd.ts';
 import type { Env } from '../../../sim/env.ts';
 import type { EtcdApi, EtcdWatchHandlers, EtcdWatchStream } from './etcd-client.ts';
 import { compareStrings } from '../../../lib/order.ts';

@@ -1,7 +1,7 @@
 import { parseJson, stringifyJson } from '../../../lib/json-int64.ts';
 import { objectOfText } from '../../../api/object-text.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
-import type { KeyValue } from '../../../api/etcd.ts';
+import type { KeyValue } from '../../../api/protocols/etcd.ts';
 import { isObject, setOwn, withoutUndefined } from '../../../lib/json.ts';
 import { TextCache } from '../../../lib/text-cache.ts';
 

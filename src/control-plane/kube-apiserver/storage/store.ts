@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/types.gen.ts';
-import type { KeyValue, RequestOp, TxnResponse } from '../../../api/etcd.ts';
+import type { KeyValue, RequestOp, TxnResponse } from '../../../api/protocols/etcd.ts';
 import type { EtcdApi } from './etcd-client.ts';
 import type { Stored } from './objects.ts';
 import { must } from '../../../lib/assert.ts';

@@ -1,4 +1,4 @@
-import type { WatchEvent } from '../../../api/etcd.ts';
+import type { WatchEvent } from '../../../api/protocols/etcd.ts';
 import type { Env, Micros } from '../../../sim/env.ts';
 import type { WatchStep } from '../../../sim/trace.ts';
 import type { EtcdApi } from './etcd-client.ts';

@@ -1,4 +1,4 @@
-import type { WatchEvent, WatchResponse } from '../../../api/etcd.ts';
+import type { WatchEvent, WatchResponse } from '../../../api/protocols/etcd.ts';
 import type { Env } from '../../../sim/env.ts';
 import type { EtcdApi, EtcdWatchStream } from './etcd-client.ts';
 import { MILLISECOND, SECOND } from '../../../lib/time.ts';

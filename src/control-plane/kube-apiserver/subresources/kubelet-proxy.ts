@@ -1,6 +1,6 @@
 // Forwards log, exec, attach and port-forward to the kubelet of the pod's node. Models pkg/registry/core/pod/{strategy.go,rest}.
 import type { Container, Node, Pod, Status } from '../../../api/types.gen.ts';
-import type { HttpClient, HttpStream } from '../../../sim/http.ts';
+import type { HttpClient, HttpStream } from '../../../sim/net/http.ts';
 import { forbiddenByAuthorizer } from '../auth.ts';
 import type { RequestContext } from '../context.ts';
 import type { Handler } from '../handle.ts';
@@ -11,7 +11,7 @@ import { Ports } from '../../../api/ports.ts';
 import type { ApiError } from '../../../api/status.ts';
 import { badRequest, failure, internalError, plainError } from '../../../api/status.ts';
 import { SECOND } from '../../../lib/time.ts';
-import type { RpcFailure } from '../../../sim/http.ts';
+import type { RpcFailure } from '../../../sim/net/http.ts';
 import { getObject } from '../handlers/read.ts';
 import { isTrue } from '../request-info.ts';
 import { asPod } from '../resources/pod.ts';

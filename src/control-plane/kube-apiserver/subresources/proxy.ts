@@ -3,7 +3,7 @@ import { ENDPOINTS, POD, SERVICE } from '../../../api/kinds/index.ts';
 import { badRequest, serviceUnavailable } from '../../../api/status.ts';
 import type { Endpoints, Service } from '../../../api/types.gen.ts';
 import { MINUTE } from '../../../lib/time.ts';
-import { RpcFailure, type HttpResponse } from '../../../sim/http.ts';
+import { RpcFailure, type HttpResponse } from '../../../sim/net/http.ts';
 import type { RequestContext } from '../context.ts';
 import type { Handler } from '../handle.ts';
 import { getObject } from '../handlers/read.ts';

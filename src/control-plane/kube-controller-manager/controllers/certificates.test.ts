@@ -1,12 +1,12 @@
 import { X509Certificate } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { encodeBase64, decodeBase64 } from '../../../api/base64.ts';
+import { encodeBase64, decodeBase64 } from '../../../lib/base64.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
-import { parseCertificate } from '../../../api/x509/issued-certificate.ts';
-import { signCertificate } from '../../../api/x509/issue.ts';
-import { deriveKey, keyText, publicKeyInfo } from '../../../api/x509/key.ts';
-import { nameOf } from '../../../api/x509/name.ts';
-import { REQUESTS } from '../../../api/x509/requests.testing.ts';
+import { parseCertificate } from '../../../lib/x509/issued-certificate.ts';
+import { signCertificate } from '../../../lib/x509/issue.ts';
+import { deriveKey, keyText, publicKeyInfo } from '../../../lib/x509/key.ts';
+import { nameOf } from '../../../lib/x509/name.ts';
+import { REQUESTS } from '../../../lib/x509/requests.testing.ts';
 import { parseFlags } from '../../../lib/flags.ts';
 import { formatTime, HOUR, MINUTE, parseTime } from '../../../lib/time.ts';
 import type { Plan } from '../../../client/controller/controller.ts';

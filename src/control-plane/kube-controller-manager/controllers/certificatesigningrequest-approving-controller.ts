@@ -1,7 +1,7 @@
 // Approves kubelets' certificate requests if they have the permission. Models pkg/controller/certificates/approver.
-import { decodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
-import { parseRequest } from '../../../api/x509/certificate-request.ts';
+import { parseRequest } from '../../../lib/x509/certificate-request.ts';
 import type { Client } from '../../../client/client.ts';
 import { CertificateSigningRequests } from '../../../client/resources.ts';
 import type { Resource } from '../../../client/resources.ts';

@@ -1,8 +1,8 @@
 // Deletes finished certificate requests once an hour. Models pkg/controller/certificates/cleaner.
-import { decodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64 } from '../../../lib/base64.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
-import { DerError } from '../../../api/x509/der.ts';
-import { parseCertificate } from '../../../api/x509/issued-certificate.ts';
+import { DerError } from '../../../lib/x509/der.ts';
+import { parseCertificate } from '../../../lib/x509/issued-certificate.ts';
 import { CertificateSigningRequests } from '../../../client/resources.ts';
 import { HOUR, parseTime } from '../../../lib/time.ts';
 import type { Micros } from '../../../sim/env.ts';

@@ -1,9 +1,9 @@
 // Issues certificates for approved requests by their signer. Models pkg/controller/certificates/signer.
-import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '../../../api/types.gen.ts';
-import type { CertificateRequest } from '../../../api/x509/certificate-request.ts';
-import { parseRequest } from '../../../api/x509/certificate-request.ts';
-import { issueCertificate, signerOf } from '../../../api/x509/issue.ts';
+import type { CertificateRequest } from '../../../lib/x509/certificate-request.ts';
+import { parseRequest } from '../../../lib/x509/certificate-request.ts';
+import { issueCertificate, signerOf } from '../../../lib/x509/issue.ts';
 import { CertificateSigningRequests } from '../../../client/resources.ts';
 import { parseDuration } from '../../../lib/duration.ts';
 import { formatTime, HOUR, MINUTE, SECOND } from '../../../lib/time.ts';

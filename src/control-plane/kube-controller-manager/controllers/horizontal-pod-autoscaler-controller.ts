@@ -21,7 +21,7 @@ import { parseDuration } from '../../../lib/duration.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { MINUTE, SECOND, type Micros } from '../../../sim/env.ts';
-import { RpcFailure } from '../../../sim/http.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
 import type { Settings } from './horizontal-pod-autoscaler/calculator.ts';
 import { desiredReplicas, type Desired } from './horizontal-pod-autoscaler/desired.ts';
 import { limited, noteChange, type History } from './horizontal-pod-autoscaler/limits.ts';

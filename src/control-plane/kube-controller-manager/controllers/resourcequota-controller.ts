@@ -16,7 +16,7 @@ import { deepEqual } from '../../../lib/json.ts';
 import { sortedKeys } from '../../../lib/order.ts';
 import { MINUTE, SECOND } from '../../../sim/env.ts';
 import type { Micros } from '../../../sim/env.ts';
-import { RpcFailure } from '../../../sim/http.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
 
 /** Upstream's default for --concurrent-resource-quota-syncs. */
 const WORKERS = 5;

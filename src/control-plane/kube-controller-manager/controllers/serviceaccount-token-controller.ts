@@ -1,6 +1,6 @@
 // Fills Secrets of the type kubernetes.io/service-account-token, and deletes them with their account. Models
 // pkg/controller/serviceaccount/tokens_controller.go.
-import { encodeBase64 } from '../../../api/base64.ts';
+import { encodeBase64 } from '../../../lib/base64.ts';
 import { SECRET_TOKEN_ISSUER, signToken } from '../../../api/service-account-token.ts';
 import type { Secret, ServiceAccount } from '../../../api/types.gen.ts';
 import type { ControllerProgram, Plan, Request, Write } from '../../../client/controller/controller.ts';

@@ -1,5 +1,5 @@
 // A new machine gets its kubelet's certificate. Models pkg/kubelet/certificate/bootstrap.
-import { parseCertificate } from '../../../api/x509/issued-certificate.ts';
+import { parseCertificate } from '../../../lib/x509/issued-certificate.ts';
 import { logError, logInfo } from '../../../client/klog.ts';
 import { clientWithConfig } from '../../../client/component-client.ts';
 import { connectionIn, kubeConfigText } from '../../../client/kube-config.ts';

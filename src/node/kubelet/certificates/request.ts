@@ -1,16 +1,16 @@
 // Models client-go/util/certificate/csr.
-import { decodeBase64, encodeBase64 } from '../../../api/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
-import { deriveKey, keyText } from '../../../api/x509/key.ts';
-import { nameOf } from '../../../api/x509/name.ts';
-import { requestText } from '../../../api/x509/request.ts';
+import { deriveKey, keyText } from '../../../lib/x509/key.ts';
+import { nameOf } from '../../../lib/x509/name.ts';
+import { requestText } from '../../../lib/x509/request.ts';
 import { ApiError, type Client } from '../../../client/client.ts';
 import { createInformer } from '../../../client/create-informer.ts';
 import { logInfo } from '../../../client/klog.ts';
 import { CertificateSigningRequests } from '../../../client/resources.ts';
 import { utf8Bytes } from '../../../lib/fnv.ts';
 import type { Env } from '../../../sim/env.ts';
-import { RpcFailure } from '../../../sim/http.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
 
 /** Certificate and key of the kubelet, in one file. */
 export const CLIENT_PAIR = '/var/lib/kubelet/pki/kubelet-client-current.pem';

@@ -1,5 +1,5 @@
 // Models client-go/util/certificate's manager.
-import { parseCertificate } from '../../../api/x509/issued-certificate.ts';
+import { parseCertificate } from '../../../lib/x509/issued-certificate.ts';
 import type { RestClient } from '../../../client/contract.ts';
 import { logError, logInfo } from '../../../client/klog.ts';
 import { MINUTE, type Env, type Micros } from '../../../sim/env.ts';

@@ -1,12 +1,12 @@
 // Prepares the devices of pods with the help of their drivers. Models pkg/kubelet/cm/dra.
 import { claimNameOf, foreignClaim, isReservedFor, notCreated } from '../../../api/devices/claims.ts';
-import type { ClaimReference, PreparedDevice } from '../../../api/dra.ts';
+import type { ClaimReference, PreparedDevice } from '../../../api/protocols/dra.ts';
 import type { Container, Pod, ResourceClaim } from '../../../api/types.gen.ts';
 import { ApiError, type Client } from '../../../client/client.ts';
 import { errorText } from '../../../client/request-failure.ts';
 import { ResourceClaims } from '../../../client/resources.ts';
 import type { Env } from '../../../sim/env.ts';
-import { RpcFailure } from '../../../sim/http.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
 import { uidOf } from '../format.ts';
 import { DraPlugins, DriverError } from './plugins.ts';
 

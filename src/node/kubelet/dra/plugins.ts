@@ -1,12 +1,12 @@
 // Finds the device drivers of this machine. Models pkg/kubelet/pluginmanager and pkg/kubelet/cm/dra/plugin.
-import { DRA_PLUGIN, DraPaths, type DraMethods } from '../../../api/dra.ts';
+import { DRA_PLUGIN, DraPaths, type DraMethods } from '../../../api/protocols/dra.ts';
 import { ApiError, type Client } from '../../../client/client.ts';
 import { logError } from '../../../client/klog.ts';
 import { errorText } from '../../../client/request-failure.ts';
 import { pathOf, ResourceSlices } from '../../../client/resources.ts';
 import { SECOND, type Cancel, type Env, type Micros } from '../../../sim/env.ts';
-import { createHttpClient } from '../../../sim/http-client.ts';
-import { RpcFailure, type HttpClient } from '../../../sim/http.ts';
+import { createHttpClient } from '../../../sim/net/http-client.ts';
+import { RpcFailure, type HttpClient } from '../../../sim/net/http.ts';
 
 const REGISTRY = '/var/lib/kubelet/plugins_registry/';
 const TIMEOUT: Micros = 45 * SECOND;

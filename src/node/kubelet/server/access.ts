@@ -1,8 +1,8 @@
 // Decides whether a client may use the kubelet's API. Models pkg/kubelet/server/auth.go and the delegating webhooks of cmd/kubelet/app/auth.go.
 import type { SubjectAccessReview, TokenReview, UserInfo } from '../../../api/types.gen.ts';
-import type { ClientCertificates } from '../../../api/x509/client-certificates.ts';
+import type { ClientCertificates } from '../../../lib/x509/client-certificates.ts';
 import { MINUTE, SECOND, type Env, type Micros } from '../../../sim/env.ts';
-import { RpcFailure, type Exchange } from '../../../sim/http.ts';
+import { RpcFailure, type Exchange } from '../../../sim/net/http.ts';
 import type { Kubelet } from '../context.ts';
 
 const TOKEN_TTL = 2 * MINUTE;
@@ -72,7 +72,7 @@ export class Access {
   async #certifiedUser(certificate: string): Promise<UserInfo | undefined> {
     const { env, config } = this.#kubelet;
     const [{ ClientCertificates }, { DerError }] = await env.load(() =>
-      Promise.all([import('../../../api/x509/client-certificates.ts'), import('../../../api/x509/der.ts')]),
+      Promise.all([import('../../../lib/x509/client-certificates.ts'), import('../../../lib/x509/der.ts')]),
     );
     this.#certificates ??= new ClientCertificates(env.disk.read(config.clientCaFile) ?? '');
     try {

@@ -1,5 +1,5 @@
 import { unescapeUrl } from '../../../lib/url.ts';
-import type { Exchange } from '../../../sim/http.ts';
+import type { Exchange } from '../../../sim/net/http.ts';
 
 export type Query = ReadonlyMap<string, readonly string[]>;
 

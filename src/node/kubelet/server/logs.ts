@@ -1,8 +1,8 @@
-import type { ContainerStatus as RuntimeContainer } from '../../../api/cri.ts';
+import type { ContainerStatus as RuntimeContainer } from '../../../api/protocols/cri.ts';
 import type { ContainerStatus, Pod } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
-import type { Exchange } from '../../../sim/http.ts';
+import type { Exchange } from '../../../sim/net/http.ts';
 import type { Kubelet } from '../context.ts';
 import { allContainers } from '../format.ts';
 import { plain, type Query } from './exchange.ts';

@@ -1,6 +1,6 @@
 import { compareStrings } from '../../../lib/order.ts';
 import type { Env } from '../../../sim/env.ts';
-import type { Exchange } from '../../../sim/http.ts';
+import type { Exchange } from '../../../sim/net/http.ts';
 
 const ROOT = '/var/log';
 

@@ -1,8 +1,8 @@
 import { unescapeUrl } from '../../../lib/url.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { Ports } from '../../../api/ports.ts';
-import type { Exchange, StreamHandlers } from '../../../sim/http.ts';
-import { serveHttp } from '../../../sim/http-server.ts';
+import type { Exchange, StreamHandlers } from '../../../sim/net/http.ts';
+import { serveHttp } from '../../../sim/net/http-server.ts';
 import type { Kubelet } from '../context.ts';
 import type { PodWorkers } from '../pod-workers.ts';
 import { findContainer } from '../runtime-status.ts';

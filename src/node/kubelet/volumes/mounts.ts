@@ -1,4 +1,4 @@
-import type { Mount } from '../../../api/cri.ts';
+import type { Mount } from '../../../api/protocols/cri.ts';
 import type { Container, Pod, VolumeMount } from '../../../api/types.gen.ts';
 import type { Disk } from '../../../sim/env.ts';
 import { changeEntry, entriesOf, splitPath, writeEntries } from '../../../unix/attributes.ts';

@@ -1,11 +1,11 @@
 // Mounts directories of NFS servers. Models pkg/volume/nfs and the kernel's client, which notices changes of others after seconds.
-import { NFS_PORT, type NfsChanges } from '../../../api/nfs.ts';
+import { NFS_PORT, type NfsChanges } from '../../../api/protocols/nfs.ts';
 import type { NFSVolumeSource } from '../../../api/types.gen.ts';
 import { parseJson } from '../../../lib/json-int64.ts';
 import { SECOND, type Env } from '../../../sim/env.ts';
-import { createHttpClient } from '../../../sim/http-client.ts';
-import { RpcFailure } from '../../../sim/http.ts';
-import { lookUpName, parseResolvConf } from '../../../sim/resolver.ts';
+import { createHttpClient } from '../../../sim/net/http-client.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
+import { lookUpName, parseResolvConf } from '../../../sim/net/resolver.ts';
 import { entriesOf, writeEntries } from '../../../unix/attributes.ts';
 import { FileSystem } from '../../../unix/file-system.ts';
 import { changesOf, changeTree, readTree, type FileTree } from '../../../unix/file-tree.ts';

@@ -1,5 +1,5 @@
 // Persistent volumes on the node. Each type of volume is one entry of a table.
-import { Cloud } from '../../../api/cloud.ts';
+import { Cloud } from '../../../api/protocols/cloud.ts';
 import { claimNameOf, uniqueVolumeName } from '../../../api/storage.ts';
 import type { PersistentVolume, Pod, Volume } from '../../../api/types.gen.ts';
 import type { Kubelet } from '../context.ts';

@@ -1,8 +1,8 @@
 import { PacedOutput, SCREEN_BURST, STREAM_BURST } from '../../../unix/paced-output.ts';
-import type { SecurityContext } from '../../../api/cri.ts';
+import type { SecurityContext } from '../../../api/protocols/cri.ts';
 import type { Env, Micros } from '../../../sim/env.ts';
-import type { Exchange } from '../../../sim/http.ts';
-import { serveHttp } from '../../../sim/http-server.ts';
+import type { Exchange } from '../../../sim/net/http.ts';
+import { serveHttp } from '../../../sim/net/http-server.ts';
 import { DIRECTORY_MARK, MACHINE_DIRECTORIES } from '../../../unix/attributes.ts';
 import { capabilitiesOf } from '../../../unix/capabilities.ts';
 import { ACCOUNT_FILES, distributionFiles } from '../../../unix/distribution.ts';

@@ -1,4 +1,4 @@
-import type { SecurityContext } from '../../../api/cri.ts';
+import type { SecurityContext } from '../../../api/protocols/cri.ts';
 import type { User } from '../../../unix/attributes.ts';
 
 /** The user of a container's processes: from the pod, the image, or root. Models containerd's WithUser. */

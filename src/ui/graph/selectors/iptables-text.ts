@@ -1,4 +1,4 @@
-import { ruleText } from '../../../sim/iptables-text.ts';
+import { ruleText } from '../../../sim/net/iptables-text.ts';
 import type { Json, Tables } from '../../../sim/env.ts';
 
 /** A machine's rules as `iptables-save` prints them. */

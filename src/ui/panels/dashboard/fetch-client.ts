@@ -1,4 +1,4 @@
-import { RpcFailure, type StreamHandlers } from '../../../sim/http.ts';
+import { RpcFailure, type StreamHandlers } from '../../../sim/net/http.ts';
 import { wholeAnswer, type RawClient } from './raw-client.ts';
 
 /** The API of a real cluster, which `kubectl proxy` serves beside this page. `mayChange` guards every request. */

@@ -1,5 +1,5 @@
 import { parseJson } from '../../../lib/json-int64.ts';
-import type { HttpStream } from '../../../sim/http.ts';
+import type { HttpStream } from '../../../sim/net/http.ts';
 import { asError, describeFailure, StatusError } from '../../../cli/kubectl/errors.ts';
 import { TABLE_TYPE } from '../../../cli/kubectl/server.ts';
 import type { Status } from '../../../api/types.gen.ts';

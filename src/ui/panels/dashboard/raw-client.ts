@@ -1,5 +1,5 @@
 import type { Client } from '../../../client/client.ts';
-import type { HttpResponse, StreamHandlers } from '../../../sim/http.ts';
+import type { HttpResponse, StreamHandlers } from '../../../sim/net/http.ts';
 
 /** The part of a client that both kinds of clusters have: the one in the page, and a real one. */
 export type RawClient = Pick<Client, 'raw' | 'rawStream'>;

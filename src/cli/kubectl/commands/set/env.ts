@@ -1,6 +1,6 @@
 // Models kubectl/pkg/cmd/set/set_env.go.
 import { envLines } from '../../env-lines.ts';
-import { decodeBase64 } from '../../../../api/base64.ts';
+import { decodeBase64 } from '../../../../lib/base64.ts';
 import { deepEqual } from '../../../../lib/json.ts';
 import { metadataField } from '../../../../api/field-refs.ts';
 import type { ObjectMeta } from '../../../../api/types.gen.ts';

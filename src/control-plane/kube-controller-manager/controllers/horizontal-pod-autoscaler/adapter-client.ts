@@ -8,7 +8,7 @@ import { formatSelector, labelSelector } from '../../../../api/selector.ts';
 import { isObject, readJson } from '../../../../lib/json.ts';
 import { parseTime } from '../../../../lib/time.ts';
 import { SECOND } from '../../../../sim/env.ts';
-import { RpcFailure } from '../../../../sim/http.ts';
+import { RpcFailure } from '../../../../sim/net/http.ts';
 import { MetricError, type Usages } from './calculator.ts';
 
 const CUSTOM = 'custom.metrics.k8s.io';

@@ -7,7 +7,7 @@ import { errorOf } from '../../../../client/response-error.ts';
 import { parseDuration } from '../../../../lib/duration.ts';
 import { isObject, readJson } from '../../../../lib/json.ts';
 import { parseTime } from '../../../../lib/time.ts';
-import { RpcFailure } from '../../../../sim/http.ts';
+import { RpcFailure } from '../../../../sim/net/http.ts';
 import { MetricError, type Usage, type Usages } from './calculator.ts';
 
 const POD_METRICS = { group: 'metrics.k8s.io', plural: 'pods' };

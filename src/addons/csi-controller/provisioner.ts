@@ -1,0 +1,100 @@
+// Creates disks for claims. Models external-provisioner.
+import { Cloud } from '../../api/protocols/cloud.ts';
+import { classOf } from '../../api/storage.ts';
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/types.gen.ts';
+import {
+  PROVISIONED_BY,
+  referenceTo,
+  requestedSize,
+  SELECTED_NODE,
+  STORAGE_PROVISIONER,
+  waitsForConsumer,
+} from '../../api/volume-binding.ts';
+import type { CloudClient } from '../../client/cloud-client.ts';
+import { NOTHING, type ControllerProgram, type Write } from '../../client/controller/controller.ts';
+import { event } from '../../client/controller/pod-control.ts';
+import { isTaken } from '../../client/controller/refusals.ts';
+import { controller } from '../../client/controller/run-controller.ts';
+import { PersistentVolumeClaims, PersistentVolumes, StorageClasses } from '../../client/resources.ts';
+
+/** The volume object stays until its disk is deleted. */
+export const PROVISIONER_FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
+
+/** Tutorials name the provisioners of minikube and of their cloud, so this cloud answers to these names, too. */
+const NAMES: readonly string[] = [
+  Cloud.driver,
+  'disk.csi.azure.com',
+  'dobs.csi.digitalocean.com',
+  'ebs.csi.aws.com',
+  'k8s.io/minikube-hostpath',
+  'pd.csi.storage.gke.io',
+];
+
+export function provisioner(cloud: CloudClient): ControllerProgram {
+  return controller({
+    name: 'csi-provisioner',
+    reconciles: PersistentVolumeClaims,
+    reads: [PersistentVolumes, StorageClasses],
+    reconcile({ object: claim, cache }) {
+      const storageClass = claim === undefined ? undefined : cache.get(StorageClasses, classOf(claim));
+      if (claim === undefined || storageClass === undefined || !isOurTurn(claim, storageClass)) return NOTHING;
+      const object = volumeFor(claim, storageClass);
+      const { name } = object.metadata;
+      if (cache.get(PersistentVolumes, name) !== undefined) return NOTHING;
+      const { namespace = '' } = claim.metadata;
+      const start = `External provisioner is provisioning volume for claim "${namespace}/${claim.metadata.name}"`;
+      const creation: Write = {
+        do: 'create',
+        resource: PersistentVolumes,
+        object,
+        accepts: isTaken,
+        done: () => [event(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`)],
+      };
+      return {
+        writes: [
+          event(claim, 'Normal', 'Provisioning', start),
+          { do: 'call', call: () => createDisk(cloud, name, creation) },
+        ],
+      };
+    },
+  });
+}
+
+async function createDisk(cloud: CloudClient, name: string, next: Write): Promise<readonly Write[]> {
+  await cloud.send('PUT', `disks/${name}`);
+  return [next];
+}
+
+function isOurTurn({ metadata, spec }: PersistentVolumeClaim, storageClass: StorageClass): boolean {
+  const { annotations = {}, deletionTimestamp } = metadata;
+  if (deletionTimestamp !== undefined || (spec.volumeName ?? '') !== '') return false;
+  if (!NAMES.includes(annotations[STORAGE_PROVISIONER] ?? '')) return false;
+  return !waitsForConsumer(storageClass) || annotations[SELECTED_NODE] !== undefined;
+}
+
+function volumeFor(
+  claim: PersistentVolumeClaim,
+  { mountOptions, reclaimPolicy = 'Delete' }: StorageClass,
+): PersistentVolume {
+  const { accessModes, volumeMode } = claim.spec;
+  const name = `pvc-${claim.metadata.uid ?? ''}`;
+  return {
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    metadata: {
+      name,
+      annotations: { [PROVISIONED_BY]: Cloud.driver },
+      finalizers: [PROVISIONER_FINALIZER],
+    },
+    spec: {
+      ...(accessModes === undefined ? {} : { accessModes }),
+      capacity: { storage: requestedSize(claim) },
+      claimRef: referenceTo(claim),
+      csi: { driver: Cloud.driver, fsType: 'ext4', volumeHandle: name },
+      ...(mountOptions === undefined ? {} : { mountOptions }),
+      persistentVolumeReclaimPolicy: reclaimPolicy,
+      storageClassName: classOf(claim),
+      ...(volumeMode === undefined ? {} : { volumeMode }),
+    },
+  };
+}

@@ -1,0 +1,44 @@
+import { parseDuration } from '../../lib/duration.ts';
+import { parseUrl } from '../../lib/url.ts';
+import { CURL_COMMANDS } from '../../unix/commands/network.ts';
+import type { Command } from '../../unix/task.ts';
+import { LostNeighbour, webService, type Visit } from '../apps/service.ts';
+import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
+import type { ImageContent } from '../contents.ts';
+import { DEFINITION_FILE, type CustomImage } from '../../oci/custom-image.ts';
+
+/** Asks the other services, then answers with the path's text or the last answer. */
+async function answer(
+  { responses, calls }: CustomImage,
+  visit: Visit,
+): Promise<string | { status: number; text: string }> {
+  let last: string | undefined;
+  for (const target of calls[visit.path] ?? []) {
+    const url = parseUrl(target);
+    if (url === undefined) throw new LostNeighbour(`invalid URL "${target}"`);
+    last = await visit.call(`${url.host}:${url.port}`, url.path);
+  }
+  const text = responses[visit.path] ?? last ?? responses['*'];
+  return text ?? { status: 404, text: '404 page not found\n' };
+}
+
+const app: Command = async (task) => {
+  const image: CustomImage = JSON.parse(task.fs.read(DEFINITION_FILE));
+  await task.sleep(parseDuration(image.startup));
+  const serve = (port: number): Command =>
+    webService({
+      port,
+      ready: () => [`Listening on port ${port}`],
+      routes: { '*': (visit) => answer(image, visit) },
+      failed: (reason) => ({ status: 502, text: `${reason}\n` }),
+      log: ({ method, path }, status) => `${method} ${path} ${status}`,
+    });
+  const [first = 80, ...others] = image.ports;
+  for (const port of others)
+    task.env.spawn(async () => {
+      await serve(port)(task);
+    });
+  return serve(first)(task);
+};
+
+export const content: ImageContent = { commands: { ...BUSYBOX_COMMANDS, ...CURL_COMMANDS, '/app': app } };

@@ -1,0 +1,79 @@
+import { SECOND } from '../../../sim/env.ts';
+import type { Task } from '../../../unix/task.ts';
+import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
+import { reach } from '../../common/client.ts';
+import type { ImageContent } from '../../contents.ts';
+import { bitnami, entrypoint } from '../../common/server.ts';
+import { mongod } from './server.ts';
+import { runInitFiles, setting } from '../sql/server.ts';
+import { command, mongosh, runFile } from './shell.ts';
+
+/** Scripts run once, when the new server answers. */
+async function initialize(task: Task): Promise<undefined> {
+  if (task.fs.kind('/data/db/journal') !== undefined || task.argv.includes('--replSet')) return undefined;
+  const user = setting(task, 'MONGO_INITDB_ROOT_USERNAME');
+  const headers: Readonly<Record<string, string>> =
+    user === '' ? {} : { user, password: setting(task, 'MONGO_INITDB_ROOT_PASSWORD') };
+  const session = {
+    host: '127.0.0.1',
+    port: '27017',
+    headers,
+    database: setting(task, 'MONGO_INITDB_DATABASE') || 'test',
+  };
+  task.env.spawn(async () => {
+    while ((await reach(task, session.host, session.port)) !== undefined) await task.sleep(SECOND / 10);
+    const announce = (file: string): Promise<void> =>
+      task.print(`\n/usr/local/bin/docker-entrypoint.sh: running ${file}\n`);
+    await runInitFiles(task, announce, (text) => runFile(task, session, text), 27017, '.js');
+  });
+  return undefined;
+}
+
+/** Bitnami's image forms its replica set by itself: the primary begins, and the others add themselves to it. */
+function replicaSetOf(task: Task): readonly string[] {
+  const { vars, context } = task;
+  const mode = vars.get('MONGODB_REPLICA_SET_MODE') ?? '';
+  if (mode === '') return [];
+  const name = vars.get('MONGODB_REPLICA_SET_NAME') ?? 'replicaset';
+  const host = `${vars.get('MONGODB_ADVERTISED_HOSTNAME') || context.hostname}:27017`;
+  const isPrimary = mode === 'primary';
+  const password = vars.get('MONGODB_INITIAL_PRIMARY_ROOT_PASSWORD') ?? setting(task, 'MONGODB_ROOT_PASSWORD');
+  const user = vars.get('MONGODB_ROOT_USER') ?? 'root';
+  const headers: Readonly<Record<string, string>> = password === '' ? {} : { user, password };
+  if (password !== '') vars.set('MONGO_INITDB_ROOT_USERNAME', user).set('MONGO_INITDB_ROOT_PASSWORD', password);
+  const primary = isPrimary ? '127.0.0.1' : (vars.get('MONGODB_INITIAL_PRIMARY_HOST') ?? '');
+  const operation = isPrimary
+    ? { name: 'replSetInitiate', args: [{ _id: name, members: [{ _id: 0, host }] }] }
+    : { name: 'replSetAdd', args: [host] };
+  if (task.fs.kind('/data/db/replset.json') === undefined)
+    task.env.spawn(async () => {
+      while ((await reach(task, '127.0.0.1', 27017)) !== undefined) await task.sleep(SECOND / 10);
+      for (;;) {
+        const place = { host: primary, port: '27017', headers };
+        const reply = await command(task, place, { ...operation, database: 'admin', collection: '' });
+        if ('value' in reply) return;
+        await task.sleep(SECOND);
+      }
+    });
+  return ['--replSet', name];
+}
+
+export const content: ImageContent = {
+  account: 'mongodb:999',
+  commands: {
+    ...DEBIAN_COMMANDS,
+    ...bitnami(
+      'mongodb',
+      'mongod',
+      {
+        MONGODB_ROOT_USER: 'MONGO_INITDB_ROOT_USERNAME',
+        MONGODB_ROOT_PASSWORD: 'MONGO_INITDB_ROOT_PASSWORD',
+      },
+      replicaSetOf,
+    ),
+    'docker-entrypoint.sh': entrypoint('mongod', initialize),
+    mongo: mongosh,
+    mongod,
+    mongosh,
+  },
+};

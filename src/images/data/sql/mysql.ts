@@ -1,0 +1,276 @@
+import { formatMicroTime, formatTime } from '../../../lib/time.ts';
+import { SECOND } from '../../../sim/env.ts';
+import type { Command, Task } from '../../../unix/task.ts';
+import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
+import type { ImageContent } from '../../contents.ts';
+import { bitnami, entrypoint, flag, serveUntilStopped } from '../../common/server.ts';
+import type { Refusal } from './client.ts';
+import { initStatementsOf, SqlError } from './cursor.ts';
+import type { Result } from './engine.ts';
+import { mysqlClient, mysqladmin, mysqldumpClient } from './mysql-client.ts';
+import { Replication } from './replication.ts';
+import { runInitFiles, setting, SqlServer } from './server.ts';
+
+/** The differences between MySQL and MariaDB. */
+interface Flavour {
+  readonly server: string;
+  /** Name in the entry point's messages. */
+  readonly title: (version: string) => string;
+  /** Beginnings of variables: `MARIADB_DATABASE`. */
+  readonly prefixes: readonly string[];
+  readonly missingPassword: string;
+  readonly ready: (version: string, port: string) => readonly string[];
+  readonly stopped: (version: string) => string;
+}
+
+const MYSQL: Flavour = {
+  server: 'mysqld',
+  title: (version) => `MySQL Server ${version}-1.el9`,
+  prefixes: ['MYSQL'],
+  missingPassword:
+    '    You need to specify one of the following as an environment variable:\n    - MYSQL_ROOT_PASSWORD\n    - MYSQL_ALLOW_EMPTY_PASSWORD\n    - MYSQL_RANDOM_ROOT_PASSWORD',
+  ready: (version, port) => [
+    `0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${port}  MySQL Community Server - GPL.`,
+  ],
+  stopped: (version) =>
+    `0 [System] [MY-010910] [Server] /usr/sbin/mysqld: Shutdown complete (mysqld ${version})  MySQL Community Server - GPL.`,
+};
+
+const MARIADB: Flavour = {
+  server: 'mariadbd',
+  title: (version) => `MariaDB Server 1:${version}+maria~ubu2404`,
+  prefixes: ['MARIADB', 'MYSQL'],
+  missingPassword:
+    '\tYou need to specify one of MARIADB_ROOT_PASSWORD, MARIADB_ROOT_PASSWORD_HASH, MARIADB_ALLOW_EMPTY_ROOT_PASSWORD and MARIADB_RANDOM_ROOT_PASSWORD',
+  ready: (version, port) => [
+    `0 [Note] Server socket created on IP: '0.0.0.0', port: '${port}'.`,
+    '0 [Note] mariadbd: ready for connections.',
+    `Version: '${version}-MariaDB-ubu2404'  socket: '/run/mysqld/mysqld.sock'  port: ${port}  mariadb.org binary distribution`,
+  ],
+  stopped: () => '0 [Note] mariadbd: Shutdown complete',
+};
+
+const DATA = '/var/lib/mysql';
+
+const versionOf = (task: Task): string =>
+  task.vars.get('MARIADB_VERSION') ?? task.vars.get('MYSQL_VERSION') ?? task.context.version ?? '';
+
+const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: string) => readonly [string, string]>> = {
+  'column count': () => ['1136 (21S01)', "Column count doesn't match value count at row 1"],
+  'database exists': (name) => ['1007 (HY000)', `Can't create database '${name}'; database exists`],
+  'duplicate key': (key, place) => {
+    const [table = '', column = '', kind] = place.split('.');
+    return ['1062 (23000)', `Duplicate entry '${key}' for key '${table}.${kind === 'primary' ? 'PRIMARY' : column}'`];
+  },
+  'no column': (name) => ['1054 (42S22)', `Unknown column '${name}' in 'field list'`],
+  'no database': (name) => ['1049 (42000)', `Unknown database '${name}'`],
+  'no database selected': () => ['1046 (3D000)', 'No database selected'],
+  'no table': (name, database) => ['1146 (42S02)', `Table '${database}.${name}' doesn't exist`],
+  'read only': () => [
+    '1290 (HY000)',
+    'The MySQL server is running with the --super-read-only option so it cannot execute this statement',
+  ],
+  'no user': () => ['1410 (42000)', 'You are not allowed to create a user with GRANT'],
+  'not simulated': (what) => ['1235 (42000)', `Kubarium does not simulate ${what}`],
+  'null value': (name) => ['1048 (23000)', `Column '${name}' cannot be null`],
+  syntax: (rest) => [
+    '1064 (42000)',
+    `You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${rest}' at line 1`,
+  ],
+  'table exists': (name) => ['1050 (42S01)', `Table '${name}' already exists`],
+  'too long': (name) => ['1406 (22001)', `Data too long for column '${name}' at row 1`],
+  'user exists': (name, host) => ['1396 (HY000)', `Operation CREATE USER failed for '${name}'@'${host}'`],
+  'wrong value': (value, column) => {
+    const [name, type = ''] = column.split(/[ (]/);
+    const kind = type.includes('int') ? 'integer' : type;
+    return kind === 'integer' && /^-?[\d.]+$/.test(value)
+      ? ['1264 (22003)', `Out of range value for column '${name}' at row 1`]
+      : ['1366 (HY000)', `Incorrect ${kind} value: '${value}' for column '${name}' at row 1`];
+  },
+};
+
+function describe({ problem, subject, detail }: SqlError): Refusal {
+  const [code, text] = TEXTS[problem](subject, detail);
+  return { code, text };
+}
+
+/** Settings in the option files that the pod mounts. */
+function optionsOf({ fs }: Task): ReadonlyMap<string, string> {
+  const folder = '/etc/mysql/conf.d';
+  const files = fs.kind(folder) === 'directory' ? fs.list(folder).filter((name) => name.endsWith('.cnf')) : [];
+  const lines = files.flatMap((name) => fs.read(`${folder}/${name}`).split('\n'));
+  return new Map(
+    lines.flatMap((line): [string, string][] => {
+      const [, name = '', value = '1'] = /^\s*([\w-]+)\s*(?:=\s*(.*?)\s*)?$/.exec(line) ?? [];
+      return name === '' ? [] : [[name.replaceAll('-', '_'), value]];
+    }),
+  );
+}
+
+const WRITES = /^\s*(?:INSERT|UPDATE|DELETE|CREATE|DROP|ALTER|GRANT|TRUNCATE)\b/i;
+
+function serverOf(task: Task, administer?: (sql: string) => Result | undefined): SqlServer {
+  const options = optionsOf(task);
+  return new SqlServer(task, {
+    variables: { server_id: options.get('server_id') ?? '1', hostname: task.context.hostname },
+    administer(sql) {
+      if (administer !== undefined && options.has('super_read_only') && WRITES.test(sql))
+        throw new SqlError('read only');
+      return administer?.(sql);
+    },
+    journal: `${DATA}/binlog.000001`,
+    version: versionOf(task),
+    standard: false,
+    describe,
+    refuse(store, { user, password, database, ip }) {
+      const account = store.users.get(user);
+      const host = ip === '127.0.0.1' ? 'localhost' : ip;
+      const name = `'${user}'@'${host}'`;
+      if (account?.password !== password || !account.hosts.some((one) => one === '%' || one === host))
+        return {
+          code: '1045 (28000)',
+          text: `Access denied for user ${name} (using password: ${password === '' ? 'NO' : 'YES'})`,
+        };
+      if (database === '') return undefined;
+      if (!account.granted.includes('*') && !account.granted.includes(database))
+        return { code: '1044 (42000)', text: `Access denied for user ${name} to database '${database}'` };
+      return store.databases.has(database) ? undefined : describe(new SqlError('no database', database));
+    },
+  });
+}
+
+/** The entry point script creates the data of a new volume. Models docker-library's docker-entrypoint.sh. */
+const prepare =
+  (flavour: Flavour) =>
+  async (task: Task): Promise<number | undefined> => {
+    const version = versionOf(task);
+    const log = (text: string, level = 'Note'): Promise<void> =>
+      task.print(
+        `${formatTime(task.env.now()).slice(0, 19).replace('T', ' ')}+00:00 [${level}] [Entrypoint]: ${text}\n`,
+      );
+    const variable = (name: string): string => setting(task, ...flavour.prefixes.map((prefix) => `${prefix}_${name}`));
+    await log(`Entrypoint script for ${flavour.title(version)} started.`);
+    if (task.fs.user.uid === 0) await log("Switching to dedicated user 'mysql'");
+    if (task.fs.kind(`${DATA}/mysql`) === 'directory') return undefined;
+    let password = variable('ROOT_PASSWORD');
+    const anyPassword = ['ALLOW_EMPTY_PASSWORD', 'ALLOW_EMPTY_ROOT_PASSWORD', 'RANDOM_ROOT_PASSWORD'].some(
+      (name) => variable(name) !== '',
+    );
+    if (password === '' && !anyPassword) {
+      await task.printError(
+        `${formatTime(task.env.now()).slice(0, 19).replace('T', ' ')}+00:00 [ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n${flavour.missingPassword}\n`,
+      );
+      return 1;
+    }
+    await log('Initializing database files');
+    await task.work(3 * SECOND);
+    task.fs.makeDirectory(`${DATA}/mysql`);
+    task.fs.write(`${DATA}/mysql/general_log.CSV`, '');
+    await log('Database files initialized');
+    if (variable('RANDOM_ROOT_PASSWORD') !== '') {
+      password = task.env.random.hex(32);
+      await log(`GENERATED ROOT PASSWORD: ${password}`);
+    }
+    const server = serverOf(task);
+    const run = (sql: string, database = ''): Promise<unknown> => server.run('root', database, sql);
+    for (const name of ['information_schema', 'mysql', 'performance_schema', 'sys'])
+      await run(`CREATE DATABASE ${name}`);
+    await run(`CREATE USER 'root'@'%' IDENTIFIED BY ${quote(password)}`);
+    await run(`GRANT ALL ON *.* TO 'root'@'%'`);
+    const [database, user] = [variable('DATABASE'), variable('USER')];
+    if (database !== '') {
+      await log(`Creating database ${database}`);
+      await run(`CREATE DATABASE IF NOT EXISTS \`${database}\``);
+    }
+    if (user !== '' && variable('PASSWORD') !== '') {
+      await log(`Creating user ${user}`);
+      await run(`CREATE USER ${quote(user)}@'%' IDENTIFIED BY ${quote(variable('PASSWORD'))}`);
+      if (database !== '') {
+        await log(`Giving user ${user} access to schema ${database}`);
+        await run(`GRANT ALL ON \`${database}\`.* TO ${quote(user)}@'%'`);
+      }
+    }
+    try {
+      await runInitFiles(
+        task,
+        (file) => log(`/usr/local/bin/docker-entrypoint.sh: running ${file}`),
+        async (script) => {
+          let used = database;
+          for (const sql of initStatementsOf(script)) {
+            const next = /^use\s+`?([\w-]+)`?$/i.exec(sql)?.[1];
+            if (next === undefined) await run(sql, used);
+            else used = next;
+          }
+        },
+        3306,
+      );
+    } catch (error) {
+      if (!(error instanceof SqlError)) throw error;
+      const { code, text } = describe(error);
+      await task.printError(`ERROR ${code} at line 1: ${text}\n`);
+      return 1;
+    }
+    await log(`${flavour === MYSQL ? 'MySQL' : 'MariaDB'} init process done. Ready for start up.`);
+    return undefined;
+  };
+
+function quote(text: string): string {
+  return `'${text.replace(/[\\']/g, '\\$&')}'`;
+}
+
+const serve =
+  (flavour: Flavour): Command =>
+  async (task) => {
+    const version = versionOf(task);
+    const port = flag(task, 'port', '3306');
+    const server: SqlServer = serverOf(task, (sql) => replication.answer(sql));
+    const log = (text: string): Promise<void> => {
+      if (!/^\d/.test(text)) return task.printError(`${text}\n`);
+      const time = formatMicroTime(task.env.now());
+      return task.printError(`${flavour === MYSQL ? time : time.slice(0, 19).replace('T', ' ')} ${text}\n`);
+    };
+    if (flavour === MYSQL)
+      await log(`0 [System] [MY-010116] [Server] /usr/sbin/mysqld (mysqld ${version}) starting as process ${task.pid}`);
+    else await log(`0 [Note] Starting MariaDB ${version}-MariaDB-ubu2404 server_uid as process ${task.pid}`);
+    await task.work(SECOND / 2);
+    server.load();
+    const replication = new Replication(task, server, DATA);
+    for (const line of flavour.ready(version, port)) await log(line);
+    return serveUntilStopped(
+      task,
+      Number(port),
+      (exchange) => task.env.spawn(() => server.answer(exchange)),
+      () => log(flavour.stopped(version)),
+    );
+  };
+
+const contentOf = (flavour: Flavour): ImageContent => ({
+  account: 'mysql:999',
+  commands: {
+    ...DEBIAN_COMMANDS,
+    ...bitnami(flavour === MARIADB ? 'mariadb' : 'mysql', flavour.server, {
+      ALLOW_EMPTY_PASSWORD: 'MYSQL_ALLOW_EMPTY_PASSWORD',
+    }),
+    'docker-entrypoint.sh': entrypoint(flavour.server, prepare(flavour)),
+    [flavour.server]: serve(flavour),
+    mysqld: serve(flavour),
+    ...(flavour === MARIADB
+      ? {
+          mariadb: mysqlClient,
+          'mariadb-admin': mysqladmin,
+          'mariadb-dump': mysqldumpClient,
+          /** The image's own check of its server. */
+          'healthcheck.sh': (task) => {
+            task.argv = ['mysqladmin', 'ping'];
+            return mysqladmin(task);
+          },
+        }
+      : {}),
+    mysql: mysqlClient,
+    mysqladmin,
+    mysqldump: mysqldumpClient,
+  },
+});
+
+export const mysql = contentOf(MYSQL);
+export const mariadb = contentOf(MARIADB);

@@ -1,0 +1,249 @@
+import { formatMicroTime } from '../../../lib/time.ts';
+import { SECOND } from '../../../sim/env.ts';
+import type { Command, Task } from '../../../unix/task.ts';
+import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
+import type { ImageContent } from '../../contents.ts';
+import { bitnami, entrypoint, flag, serveUntilStopped } from '../../common/server.ts';
+import type { Refusal } from './client.ts';
+import { initStatementsOf, SqlError } from './cursor.ts';
+import { changeDatabases, pgDumpClient, pgIsReady, psql, typeName } from './psql.ts';
+import { runInitFiles, setting, SqlServer } from './server.ts';
+
+const NO_PASSWORD = `Error: Database is uninitialized and superuser password is not specified.
+       You must specify POSTGRES_PASSWORD to a non-empty value for the
+       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".
+
+       You may also use "POSTGRES_HOST_AUTH_METHOD=trust" to allow all
+       connections without a password. This is *not* recommended.
+
+       See PostgreSQL documentation about "trust":
+       https://www.postgresql.org/docs/current/auth-trust.html
+`;
+
+const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: string) => string>> = {
+  'column count': () => 'INSERT has more target columns than expressions',
+  'database exists': (name) => `database "${name}" already exists`,
+  'duplicate key': (key, place) => {
+    const [table = '', name = '', kind] = place.split('.');
+    return `duplicate key value violates unique constraint "${table}_${kind === 'primary' ? 'pkey' : `${name}_key`}"\nDETAIL:  Key (${name})=(${key}) already exists.`;
+  },
+  'no column': (name) => `column "${name}" does not exist`,
+  'no database': (name) => `database "${name}" does not exist`,
+  'no database selected': () => 'no database selected',
+  'no table': (name) => `relation "${name}" does not exist`,
+  'no user': (name) => `role "${name}" does not exist`,
+  'not simulated': (what) => `Kubarium does not simulate ${what}`,
+  'read only': () => 'cannot execute statement in a read-only transaction',
+  'null value': (name, table) => `null value in column "${name}" of relation "${table}" violates not-null constraint`,
+  syntax: (rest, word) => (rest === '' ? 'syntax error at end of input' : `syntax error at or near "${word}"`),
+  'table exists': (name) => `relation "${name}" already exists`,
+  'too long': (_, type) => `value too long for type ${type.replace('varchar', 'character varying')}`,
+  'user exists': (name) => `role "${name}" already exists`,
+  'wrong value': (value, column) =>
+    `invalid input syntax for type ${typeName(column.replace(/^\S+ /, ''))}: "${value}"`,
+};
+
+/** Points at the wrong word as psql does. */
+function describe({ problem, subject, detail }: SqlError, sql: string): Refusal {
+  const text = TEXTS[problem](subject, detail);
+  const known = problem === 'no column' || (problem === 'no table' && !/^\s*drop/i.test(sql));
+  const at = problem === 'syntax' ? sql.length - subject.length : known ? sql.indexOf(subject) : -1;
+  if (at < 0) return { code: 'ERROR', text };
+  const before = sql.slice(0, at).split('\n');
+  const start = `LINE ${before.length}: `;
+  const pointer = `${' '.repeat(start.length + (before.at(-1)?.length ?? 0))}^`;
+  return { code: 'ERROR', text: `${text}\n${start}${sql.split('\n')[before.length - 1] ?? ''}\n${pointer}` };
+}
+
+const versionOf = (task: Task): string => task.vars.get('PG_VERSION') ?? task.context.version ?? '';
+const majorOf = (version: string): string => version.trim().split('.')[0] ?? '';
+
+const HOME = '/var/lib/postgresql';
+/** Since version 18, each major version has its own directory. */
+const isNew = (task: Task): boolean => Number(majorOf(versionOf(task))) >= 18;
+const dataOf = (task: Task): string =>
+  task.path(task.vars.get('PGDATA') ?? (isNew(task) ? `${HOME}/${majorOf(versionOf(task))}/docker` : `${HOME}/data`));
+
+/** Explains why a volume of an earlier layout is useless. */
+const oldLayout = (
+  place: string,
+): string => `Error: in 18+, these Docker images are configured to store database data in a
+       format which is compatible with "pg_ctlcluster" (specifically, using
+       major-version-specific directory names).  This better reflects how
+       PostgreSQL itself works, and how upgrades are to be performed.
+
+       See also https://github.com/docker-library/postgres/pull/1259
+
+       Counter to that, there appears to be PostgreSQL data in:
+         ${place}
+
+       This is usually the result of upgrading the Docker image without
+       upgrading the underlying database using "pg_upgrade" (which requires both
+       versions).
+
+       The suggested container configuration for 18+ is to place a single mount
+       at /var/lib/postgresql which will then place PostgreSQL data in a
+       subdirectory, allowing usage of "pg_upgrade --link" without mount point
+       boundary issues.
+
+       See https://github.com/docker-library/postgres/issues/37 for a (long)
+       discussion around this process, and suggestions for how to do so.
+`;
+
+function serverOf(task: Task): SqlServer {
+  const trusts = task.vars.get('POSTGRES_HOST_AUTH_METHOD') === 'trust';
+  return new SqlServer(task, {
+    journal: `${dataOf(task)}/pg_wal/000000010000000000000001`,
+    version: `PostgreSQL ${versionOf(task)} on x86_64-pc-linux-gnu, compiled by gcc, 64-bit`,
+    standard: true,
+    describe,
+    refuse(store, { user, password, database, ip }) {
+      const account = store.users.get(user);
+      // The image trusts connections inside the container.
+      const trusted = trusts || ip === '127.0.0.1';
+      if (!trusted && (password === '' || account?.password !== password))
+        return {
+          code: 'FATAL',
+          text: password === '' ? 'no password supplied' : `password authentication failed for user "${user}"`,
+        };
+      if (account === undefined) return { code: 'FATAL', text: `role "${user}" does not exist` };
+      if (!store.databases.has(database)) return { code: 'FATAL', text: `database "${database}" does not exist` };
+      return undefined;
+    },
+  });
+}
+
+/** Creates the data of a new volume. Models docker-library's docker-entrypoint.sh. */
+async function prepare(task: Task): Promise<number | undefined> {
+  const data = dataOf(task);
+  if (task.fs.kind(`${data}/PG_VERSION`) === 'file') {
+    await task.print('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n');
+    return undefined;
+  }
+  if (isNew(task) && !task.vars.has('PGDATA')) {
+    const old = [HOME, `${HOME}/data`].find((place) => task.fs.kind(`${place}/PG_VERSION`) === 'file');
+    const unused = task.fs.mounts.some((mount) => mount.containerPath === `${HOME}/data`);
+    const place = old ?? (unused ? `${HOME}/data (unused mount/volume)` : undefined);
+    if (place !== undefined) {
+      await task.printError(oldLayout(place));
+      return 1;
+    }
+  }
+  const password = setting(task, 'POSTGRES_PASSWORD');
+  if (password === '' && task.vars.get('POSTGRES_HOST_AUTH_METHOD') !== 'trust') {
+    await task.printError(NO_PASSWORD);
+    return 1;
+  }
+  const user = setting(task, 'POSTGRES_USER') || 'postgres';
+  const database = setting(task, 'POSTGRES_DB') || user;
+  await task.print(
+    `The files belonging to this database system will be owned by user "postgres".\nThis user must also own the server process.\n\n`,
+  );
+  if (task.fs.kind(data) === 'directory' && task.fs.list(data).length > 0) {
+    const advice = task.fs.list(data).every((name) => name === 'lost+found')
+      ? 'initdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.\ninitdb: hint: Using a mount point directly as the data directory is not recommended.\nCreate a subdirectory under the mount point.'
+      : `initdb: hint: If you want to create a new database system, either remove or empty the directory "${data}" or run initdb with an argument other than "${data}".`;
+    await task.printError(`initdb: error: directory "${data}" exists but is not empty\n${advice}\n`);
+    return 1;
+  }
+  await task.print(`fixing permissions on existing directory ${data} ... ok\n`);
+  await task.work(SECOND);
+  if (task.fs.kind(data) === undefined) task.fs.makeDirectory(data);
+  task.fs.makeDirectory(`${data}/pg_wal`);
+  task.fs.write(`${data}/PG_VERSION`, `${majorOf(versionOf(task))}\n`);
+  await task.print('running bootstrap script ... ok\nsyncing data to disk ... ok\n\n');
+  const server = serverOf(task);
+  await server.run(user, '', `CREATE USER "${user}" WITH PASSWORD '${password.replaceAll("'", "''")}'`);
+  // Bitnami's image has an administrator beside the application's user.
+  const admin = setting(task, 'POSTGRES_POSTGRES_PASSWORD', 'POSTGRESQL_POSTGRES_PASSWORD');
+  if (admin !== '' && user !== 'postgres')
+    await server.run(user, '', `CREATE USER "postgres" WITH PASSWORD '${admin.replaceAll("'", "''")}'`);
+  for (const name of new Set(['postgres', 'template0', 'template1', database]))
+    await server.run(user, '', `CREATE DATABASE "${name}"`);
+  try {
+    await runInitFiles(
+      task,
+      (file) => task.print(`/usr/local/bin/docker-entrypoint.sh: running ${file}\n`),
+      async (script) => {
+        for (const sql of initStatementsOf(script))
+          await task.print(`${(await server.run(user, database, sql)).tag}\n`);
+        await task.print('\n\n');
+      },
+      5432,
+    );
+  } catch (error) {
+    if (!(error instanceof SqlError)) throw error;
+    await task.printError(`psql: ERROR:  ${TEXTS[error.problem](error.subject, error.detail)}\n`);
+    return 3;
+  }
+  await task.print('\nPostgreSQL init process complete; ready for start up.\n\n');
+  return undefined;
+}
+
+const serve: Command = async (task) => {
+  const version = versionOf(task);
+  const port = flag(task, 'p', '5432');
+  const log = (text: string, level = 'LOG'): Promise<void> => {
+    const time = formatMicroTime(task.env.now()).slice(0, 23).replace('T', ' ');
+    return task.printError(`${time} UTC [${task.pid}] ${level}:  ${text}\n`);
+  };
+  if (task.fs.kind(`${dataOf(task)}/PG_VERSION`) !== 'file') {
+    await task.printError(
+      `postgres: could not access the server configuration file "${dataOf(task)}/postgresql.conf": No such file or directory\n`,
+    );
+    return 2;
+  }
+  const written = majorOf(task.fs.read(`${dataOf(task)}/PG_VERSION`));
+  if (written !== majorOf(version)) {
+    await log('database files are incompatible with server', 'FATAL');
+    await log(
+      `The data directory was initialized by PostgreSQL version ${written}, which is not compatible with this version ${version}.`,
+      'DETAIL',
+    );
+    return 1;
+  }
+  await log(`starting PostgreSQL ${version} on x86_64-pc-linux-gnu, compiled by gcc, 64-bit`);
+  await log(`listening on IPv4 address "0.0.0.0", port ${port}`);
+  await log(`listening on Unix socket "/var/run/postgresql/.s.PGSQL.${port}"`);
+  const server = serverOf(task);
+  server.load();
+  await log('database system is ready to accept connections');
+  return serveUntilStopped(
+    task,
+    Number(port),
+    (exchange) => task.env.spawn(() => server.answer(exchange)),
+    async () => {
+      await log('received fast shutdown request');
+      await log('database system is shut down');
+    },
+  );
+};
+
+export const content: ImageContent = {
+  account: 'postgres:999',
+  commands: {
+    ...DEBIAN_COMMANDS,
+    ...bitnami(
+      'postgresql',
+      'postgres',
+      {
+        POSTGRESQL_PASSWORD: 'POSTGRES_PASSWORD',
+        POSTGRESQL_POSTGRES_PASSWORD: 'POSTGRES_PASSWORD',
+        POSTGRESQL_USERNAME: 'POSTGRES_USER',
+        POSTGRESQL_DATABASE: 'POSTGRES_DB',
+        POSTGRES_DATABASE: 'POSTGRES_DB',
+      },
+      ({ vars }) => {
+        if (vars.get('ALLOW_EMPTY_PASSWORD') === 'yes') vars.set('POSTGRES_HOST_AUTH_METHOD', 'trust');
+        return [];
+      },
+    ),
+    'docker-entrypoint.sh': entrypoint('postgres', prepare),
+    createdb: changeDatabases('CREATE'),
+    dropdb: changeDatabases('DROP'),
+    pg_dump: pgDumpClient,
+    pg_isready: pgIsReady,
+    postgres: serve,
+    psql,
+  },
+};

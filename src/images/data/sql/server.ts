@@ -1,0 +1,168 @@
+import { LimitError } from '../../../lib/limits.ts';
+import { SECOND } from '../../../sim/env.ts';
+import type { Exchange, HttpStream } from '../../../sim/net/http.ts';
+import { runChild } from '../../../unix/commands/run-child.ts';
+import type { Task } from '../../../unix/task.ts';
+import { reach } from '../../common/client.ts';
+import { sync } from '../../common/server.ts';
+import type { Refusal } from './client.ts';
+import { SqlError } from './cursor.ts';
+import { execute, type Result, type Session, type Store } from './engine.ts';
+
+interface Settings {
+  /** Keeps all statements that changed data. */
+  readonly journal: string;
+  readonly version: string;
+  /** Double quotes mean a name. */
+  readonly standard: boolean;
+  /** `shop.items` names a database. Otherwise `shop` is a schema. Default: the opposite of `standard`. */
+  readonly namesDatabases?: boolean;
+  /** Sends an entry of the journal to other servers before the client gets its answer. */
+  replicate?(line: string): Promise<void>;
+  /** Why a client may not use a database, or undefined. */
+  refuse(store: Store, client: { user: string; password: string; database: string; ip: string }): Refusal | undefined;
+  describe(error: SqlError, sql: string): Refusal;
+  /** Variables of this server, such as its id. */
+  readonly variables?: Readonly<Record<string, string>>;
+  /** Answers a statement that is not about data. */
+  administer?(sql: string): Result | undefined;
+}
+
+/** A server whose data are the statements in its journal. */
+export class SqlServer {
+  readonly store: Store;
+  readonly #task: Task;
+  readonly #settings: Settings;
+  readonly #replicas = new Set<HttpStream>();
+  /** Number of statements in the journal. */
+  position = 0;
+
+  constructor(task: Task, settings: Settings) {
+    this.#task = task;
+    this.#settings = settings;
+    const { standard, namesDatabases = !standard } = settings;
+    this.store = { databases: new Map(), users: new Map(), standard, namesDatabases };
+  }
+
+  /** Repeats the statements of earlier runs. */
+  load(): void {
+    const { fs } = this.#task;
+    if (fs.kind(this.#settings.journal) !== 'file') return;
+    for (const line of fs.read(this.#settings.journal).split('\n')) {
+      if (line === '') continue;
+      this.#redo(line);
+      this.position++;
+    }
+  }
+
+  /** The name of the journal's file. */
+  get log(): string {
+    return this.#settings.journal.split('/').at(-1) ?? '';
+  }
+
+  #append(line: string): void {
+    this.#task.fs.append(this.#settings.journal, `${line}\n`);
+    this.position++;
+    for (const replica of this.#replicas) replica.send(line);
+  }
+
+  /** A replica may already have the databases and users that an entry creates. */
+  #redo(line: string): void {
+    const entry: { session: Session; sql: string } = JSON.parse(line);
+    try {
+      execute(this.store, entry.session, entry.sql);
+    } catch (error) {
+      if (!(error instanceof SqlError)) throw error;
+    }
+  }
+
+  /** Repeats a statement of another server. */
+  repeat(line: string): void {
+    this.#redo(line);
+    this.#append(line);
+  }
+
+  /** The journal after a position. */
+  linesAfter(position: number): readonly string[] {
+    const { fs } = this.#task;
+    if (fs.kind(this.#settings.journal) !== 'file') return [];
+    return fs.read(this.#settings.journal).split('\n').slice(position).filter(Boolean);
+  }
+
+  /** Sends all statements after a position, and later ones as they come. */
+  #feed(exchange: Exchange): void {
+    const stream = exchange.start(200);
+    stream.send('');
+    for (const line of this.linesAfter(Number(exchange.request.body))) stream.send(line);
+    this.#replicas.add(stream);
+    exchange.on({ closed: () => this.#replicas.delete(stream) });
+  }
+
+  /** Runs a statement. Its changes are durable afterwards. */
+  async run(user: string, database: string, sql: string): Promise<Result> {
+    const { variables, version, administer } = this.#settings;
+    const session = { user, database, now: this.#task.env.now(), version };
+    const result = administer?.(sql) ?? execute(this.store, { ...session, ...(variables && { variables }) }, sql);
+    if (result.changed === undefined) return result;
+    const line = JSON.stringify({ session, sql });
+    this.#append(line);
+    await sync(this.#task);
+    await this.#settings.replicate?.(line);
+    return result;
+  }
+
+  async answer(exchange: Exchange): Promise<void> {
+    const { headers, path: database, body } = exchange.request;
+    const reply = (answer: { result: Result } | { error: Refusal }): void =>
+      exchange.respond(200, JSON.stringify(answer));
+    const { user = '', password = '' } = headers;
+    const ip = exchange.peer.replace(/:\d+$/, '');
+    const error = this.#settings.refuse(this.store, { user, password, database, ip });
+    if (error !== undefined) return reply({ error });
+    if (exchange.request.method === 'BINLOG') return this.#feed(exchange);
+    try {
+      reply({ result: body === '' ? { tag: '' } : await this.run(user, database, body) });
+    } catch (failure) {
+      if (failure instanceof LimitError) return reply({ error: { code: 'HY000', text: failure.message } });
+      if (!(failure instanceof SqlError)) throw failure;
+      reply({ error: this.#settings.describe(failure, body) });
+    }
+  }
+}
+
+/** Runs the files that the pod mounts for a new database. Shell scripts run when the server answers, because they ask it. */
+export async function runInitFiles(
+  task: Task,
+  announce: (file: string) => Promise<void>,
+  run: (script: string) => Promise<void>,
+  port: number,
+  end = '.sql',
+): Promise<void> {
+  const folder = '/docker-entrypoint-initdb.d';
+  if (task.fs.kind(folder) !== 'directory') return;
+  const names = task.fs.list(folder);
+  const scripts = names.filter((name) => name.endsWith('.sh'));
+  if (scripts.length > 0)
+    task.env.spawn(async () => {
+      while ((await reach(task, '127.0.0.1', port)) !== undefined) await task.sleep(SECOND / 10);
+      for (const name of scripts) {
+        await announce(`${folder}/${name}`);
+        await runChild(task, ['bash', `${folder}/${name}`]);
+      }
+    });
+  for (const name of names) {
+    if (!name.endsWith(end)) continue;
+    await announce(`${folder}/${name}`);
+    await run(task.fs.read(`${folder}/${name}`));
+  }
+}
+
+/** A setting from a variable, or from the file that `NAME_FILE` names. */
+export function setting(task: Task, ...names: readonly string[]): string {
+  for (const name of names) {
+    const file = task.vars.get(`${name}_FILE`);
+    const value = task.vars.get(name) ?? (file === undefined ? undefined : task.fs.read(file).trimEnd());
+    if (value !== undefined && value !== '') return value;
+  }
+  return '';
+}

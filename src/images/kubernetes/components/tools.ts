@@ -1,0 +1,62 @@
+// Programs that `kubectl exec` can run in the images of the cluster's components. Their first processes have workers of their own.
+import { etcdctlCommand } from '../../../cli/etcdctl/command.ts';
+import { NETWORK_TOOLS } from '../../../os/network-tools.ts';
+import { Ports } from '../../../api/ports.ts';
+import { FILE_COMMANDS } from '../../../unix/commands/files.ts';
+import { FILTER_COMMANDS } from '../../../unix/commands/filters.ts';
+import { SYSTEM_COMMANDS } from '../../../unix/commands/system.ts';
+import { ownProgram } from '../../../unix/own-program.ts';
+import { sh } from '../../../unix/shell/late.ts';
+import type { Command, CommandTable } from '../../../unix/task.ts';
+import type { ImageContent } from '../../contents.ts';
+import { componentHelp } from './help.ts';
+
+/** A component answers questions about itself. A second one does not start, because the first has its port. */
+const component =
+  (name: string, versionText: (version: string) => string = (version) => `Kubernetes ${version}\n`): Command =>
+  async (task) => {
+    const [flag = ''] = task.argv.slice(1);
+    if (/^--?version$/.test(flag)) await task.print(versionText(task.context.version ?? ''));
+    else if (/^(-h|--help)$/.test(flag)) await task.print(componentHelp(name));
+    else {
+      await task.printError(`${name}: the address is already in use\n`);
+      return 1;
+    }
+    return 0;
+  };
+
+const pick = (commands: CommandTable, ...names: readonly string[]): CommandTable =>
+  Object.fromEntries(names.flatMap((name) => (commands[name] === undefined ? [] : [[name, commands[name]]])));
+
+/** kubernetes/release, images/build/distroless-iptables. */
+const IPTABLES_IMAGE: CommandTable = {
+  ...pick(FILE_COMMANDS, 'cat', 'chmod', 'ln', 'rm'),
+  ...pick(FILTER_COMMANDS, 'grep', 'wc'),
+  ...pick(SYSTEM_COMMANDS, 'sleep'),
+  ...pick(NETWORK_TOOLS, 'iptables', 'iptables-restore', 'iptables-save'),
+  sh,
+};
+
+const etcdVersion = (version: string): string =>
+  `etcd Version: ${version}\nGit SHA: d2809cf\nGo Version: go1.24.10\nGo OS/Arch: linux/amd64\n`;
+const coreDnsVersion = (version: string): string => `CoreDNS-${version}\nlinux/amd64, go1.25.2, 1db4568\n`;
+
+export const services: Readonly<Record<string, ImageContent>> = {
+  coredns: { commands: { '/coredns': component('coredns', coreDnsVersion) } },
+  /** cluster/images/etcd: a static bash and no other tools of Unix than `cp`. */
+  etcd: {
+    commands: {
+      ...pick(FILE_COMMANDS, 'cp'),
+      etcd: component('etcd', etcdVersion),
+      etcdctl: etcdctlCommand([`127.0.0.1:${Ports.etcdClient}`]),
+      etcdutl: ownProgram('etcdutl'),
+      sh,
+    },
+  },
+  kindnet: { commands: IPTABLES_IMAGE },
+  'kube-apiserver': { commands: { 'kube-apiserver': component('kube-apiserver') } },
+  'kube-controller-manager': { commands: { 'kube-controller-manager': component('kube-controller-manager') } },
+  'kube-proxy': { commands: { ...IPTABLES_IMAGE, 'kube-proxy': component('kube-proxy') } },
+  'kube-scheduler': { commands: { 'kube-scheduler': component('kube-scheduler') } },
+  'metrics-server': { commands: { '/metrics-server': component('metrics-server', (version) => `${version}\n`) } },
+};

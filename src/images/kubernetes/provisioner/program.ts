@@ -1,0 +1,15 @@
+// Provisioners that people install for folders of the nodes or of an NFS server.
+import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
+import type { ImageContent } from '../../contents.ts';
+import { localPath } from './local-path.ts';
+import { nfs } from './nfs.ts';
+
+export const content: ImageContent = {
+  commands: {
+    ...BUSYBOX_COMMANDS,
+    'local-path-provisioner': localPath,
+    '/usr/bin/local-path-provisioner': localPath,
+    '/nfs-client-provisioner': nfs,
+    '/nfs-subdir-external-provisioner': nfs,
+  },
+};

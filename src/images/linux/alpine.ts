@@ -1,0 +1,17 @@
+import { isObject } from '../../lib/json.ts';
+import type { JsonObject } from '../../sim/env.ts';
+import { BUSYBOX_COMMANDS } from './busybox.ts';
+import type { ImageContent } from '../contents.ts';
+
+const RELEASE = '/etc/alpine-release';
+
+/** Whether a container's arguments say that its image has this Linux. */
+export const isAlpine = ({ distribution, files }: JsonObject): boolean =>
+  (Array.isArray(distribution) && distribution[0] === 'alpine') || (isObject(files) && RELEASE in files);
+
+/** Variants such as `node:22-alpine` have busybox and another package manager. */
+export function onAlpine(content: ImageContent): ImageContent {
+  const foreign = ['apt', 'apt-get', 'dnf', 'microdnf', 'yum'];
+  const own = Object.entries(content.commands).filter(([name]) => !foreign.includes(name));
+  return { ...content, commands: { ...BUSYBOX_COMMANDS, ...Object.fromEntries(own) } };
+}

@@ -1,0 +1,123 @@
+// The one program that replaces all programs that Kubarium does not run. It says so in its log and in every answer.
+import { SECOND } from '../../sim/env.ts';
+import { CURL_COMMANDS, getent } from '../../unix/commands/network.ts';
+import { sh } from '../../unix/shell/late.ts';
+import { lookUp, type Command, type CommandTable, type Task } from '../../unix/task.ts';
+import { webService } from '../apps/service.ts';
+import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
+import { reach } from '../common/client.ts';
+import type { ImageContent } from '../contents.ts';
+import { execInPlace, untilSignalled } from '../common/server.ts';
+import { NOT_RUN, noticeOf, STAND_IN_ENTRYPOINT } from '../../oci/stand-in-notice.ts';
+import { standInPorts } from './ports.ts';
+
+/** Fails and says why. A build learns that its step was not executed. */
+export const notRun: Command = async (task) => {
+  task.context.onNotExecuted?.(`Kubarium does not run "${task.name}"`);
+  await task.printError(`${task.name}: ${NOT_RUN} A stand-in cannot tell its result.\n`);
+  return 1;
+};
+
+/** Whether the container's own command started the task. `kubectl exec`, probes and builds start other tasks. */
+export function isMainProcess(task: Task): boolean {
+  let root = task;
+  while (root.parent !== undefined) root = root.parent;
+  const [first] = task.context.tasks.values();
+  return task.context.workload !== undefined && root === first;
+}
+
+/** Commands that prepare a server end, so that init containers and scripts continue: `airflow db migrate`. */
+const PREPARING =
+  /^(?:[\w-]+:)*(?:migrat\w*|upgrade|initdb|init|setup|install|new|seed|create[\w-]*|users?|collectstatic|loaddata|makemigrations|version|--version|--help|help|check|list|reset|reindex|--stop-after-init)(?::\w+)*$/;
+const SERVING = /^(?:agent|gunicorn|run-?server|scheduler|serve|server|start|standalone|webserver|worker)$/;
+const INSTALLERS = /^(?:install-plugins\.sh|jenkins-plugin-cli)$/;
+
+function ends({ name, argv, context }: Task): boolean {
+  if (context.workload?.imagePorts === 'ends' || INSTALLERS.test(name)) return true;
+  const words = argv.slice(1);
+  return !words.some((word) => SERVING.test(word)) && words.some((word) => PREPARING.test(word));
+}
+
+/** `pytest`, `npm test` and `python manage.py test`, but not `--profile test`. */
+const isTest = ({ name, argv }: Task): boolean =>
+  name === 'pytest' || argv.slice(1, 3).some((word, i) => word === 'test' && argv[i]?.startsWith('-') !== true);
+
+function ignored({ argv }: Task): string {
+  if (argv[0] !== STAND_IN_ENTRYPOINT) return ` It ignores the command ${JSON.stringify(argv.join(' '))}.`;
+  return argv.length === 1 ? '' : ` It ignores the arguments ${JSON.stringify(argv.slice(1).join(' '))}.`;
+}
+
+/** The page names pod, image and tag, so that users can follow a rollout. */
+export function standInPage({ context }: Task, notice: string): string {
+  const { pod = '', image = '' } = context.workload ?? {};
+  const [, name = image, tag = 'none'] = /^([^@]*):([\w.-]+)(?:@.*)?$/.exec(image) ?? [];
+  return `${notice}\nPod: ${pod}\nImage: ${name}\nTag: ${tag}\n`;
+}
+
+/** Replaces the container's program. It gives no verdict for tests. */
+export const standIn: Command = async (task) => {
+  if (!isMainProcess(task) || isTest(task)) return notRun(task);
+  if (ends(task)) {
+    await task.printError(`${NOT_RUN} A stand-in does nothing and ends.${ignored(task)}\n`);
+    return 0;
+  }
+  const ports = standInPorts(task);
+  const notice = noticeOf(ports);
+  await task.printError(`${notice}${ignored(task)}\n`);
+  const [first, ...others] = ports;
+  if (first === undefined) return untilSignalled(task);
+  const listen = (port: number): Promise<number> =>
+    webService({ port, routes: { '*': standInPage(task, notice) } })(task);
+  for (const port of others) task.env.spawn(async () => void (await listen(port)));
+  return listen(first);
+};
+
+/** Words in the commands of exec probes, and the clients that such probes use. */
+const PROBE =
+  /health|ready|live|probe|check|ping|status|^(?:\S*\/)?(?:clickhouse-client|cypher-shell|docker|influx|mc-monitor|sqlcmd)\b/;
+
+/** Exec probes of manifests pass while the stand-in listens. */
+async function probe(task: Task): Promise<number> {
+  const [first] = task.context.tasks.values();
+  const [port] = first === undefined ? [] : standInPorts(first);
+  const failure = port === undefined ? undefined : await reach(task, 'localhost', port, 5 * SECOND);
+  const result = port === undefined ? 'checks nothing' : `checks only port ${port}: ${failure?.text ?? 'open'}`;
+  await task.printError(`${task.name}: ${NOT_RUN} A stand-in ${result}.\n`);
+  return failure === undefined ? 0 : 1;
+}
+
+/** Any program that the image may have. */
+export const unknownProgram: Command = (task) => {
+  const isBeside = task.context.workload !== undefined && !isMainProcess(task);
+  return isBeside && PROBE.test(task.argv.join(' ')) ? probe(task) : standIn(task);
+};
+
+/** Like most entry point scripts, it runs a shell command in its arguments: `args: [sh, -c, …]`. */
+const entrypoint: Command = (task) => {
+  const found = lookUp(task.context.commands, task.fs, task.argv[1] ?? '-', task.cwd);
+  const isExecuted = 'command' in found && found.command !== unknownProgram && task.argv[1] !== 'test';
+  return isExecuted ? execInPlace(task, task.argv.slice(1)) : standIn(task);
+};
+
+export const SHELL_TOOLS: CommandTable = { ...BUSYBOX_COMMANDS, ...CURL_COMMANDS, bash: sh, getent };
+
+const announced = new WeakSet<Task>();
+
+/** A container that starts with a shell command says first that the rest of its image is missing. */
+const announcing =
+  (command: Command): Command =>
+  async (task) => {
+    if (task.parent === undefined && isMainProcess(task) && !announced.has(task)) {
+      announced.add(task);
+      await task.printError('This image is a stand-in. Kubarium runs shell commands in it, but not its programs.\n');
+    }
+    return command(task);
+  };
+
+export const content: ImageContent = {
+  commands: {
+    ...Object.fromEntries(Object.entries(SHELL_TOOLS).map(([name, command]) => [name, announcing(command)])),
+    [STAND_IN_ENTRYPOINT]: entrypoint,
+    '*': unknownProgram,
+  },
+};

@@ -1,0 +1,118 @@
+import { defaultConf, ROOT } from './image.ts';
+import { TYPES } from '../../common/web-server.ts';
+
+const page = (title: string, heading: string, rest: string): string => `<!DOCTYPE html>
+<html>
+<head>
+<title>${title}</title>
+<style>
+html { color-scheme: light dark; }
+body { width: 35em; margin: 0 auto;
+font-family: Tahoma, Verdana, Arial, sans-serif; }
+</style>
+</head>
+<body>
+<h1>${heading}</h1>
+${rest}
+</body>
+</html>
+`;
+
+const WELCOME = page(
+  'Welcome to nginx!',
+  'Welcome to nginx!',
+  `<p>If you see this page, the nginx web server is successfully installed and
+working. Further configuration is required.</p>
+
+<p>For online documentation and support please refer to
+<a href="http://nginx.org/">nginx.org</a>.<br/>
+Commercial support is available at
+<a href="http://nginx.com/">nginx.com</a>.</p>
+
+<p><em>Thank you for using nginx.</em></p>`,
+);
+
+const ERROR = page(
+  'Error',
+  'An error occurred.',
+  `<p>Sorry, the page you are looking for is currently unavailable.<br/>
+Please try again later.</p>
+<p>If you are the system administrator of this resource then you should check
+the error log for details.</p>
+<p><em>Faithfully yours, nginx.</em></p>`,
+);
+
+export const DEFAULT_CONF = '/etc/nginx/conf.d/default.conf';
+export const MAIN_CONF = '/etc/nginx/nginx.conf';
+
+const MAIN = `
+user  nginx;
+worker_processes  auto;
+
+error_log  /var/log/nginx/error.log notice;
+pid        /run/nginx.pid;
+
+
+events {
+    worker_connections  1024;
+}
+
+
+http {
+    include       /etc/nginx/mime.types;
+    default_type  application/octet-stream;
+
+    log_format  main  '$remote_addr - $remote_user [$time_local] "$request" '
+                      '$status $body_bytes_sent "$http_referer" '
+                      '"$http_user_agent" "$http_x_forwarded_for"';
+
+    access_log  /var/log/nginx/access.log  main;
+
+    sendfile        on;
+    #tcp_nopush     on;
+
+    keepalive_timeout  65;
+
+    #gzip  on;
+
+    include /etc/nginx/conf.d/*.conf;
+}
+`;
+
+const PARAMETERS = `QUERY_STRING       $query_string
+REQUEST_METHOD     $request_method
+CONTENT_TYPE       $content_type
+CONTENT_LENGTH     $content_length
+
+SCRIPT_NAME        $fastcgi_script_name
+REQUEST_URI        $request_uri
+DOCUMENT_URI       $document_uri
+DOCUMENT_ROOT      $document_root
+SERVER_PROTOCOL    $server_protocol
+REQUEST_SCHEME     $scheme
+
+REMOTE_ADDR        $remote_addr
+REMOTE_PORT        $remote_port
+SERVER_ADDR        $server_addr
+SERVER_PORT        $server_port
+SERVER_NAME        $server_name
+`;
+const SCRIPT = 'SCRIPT_FILENAME    $document_root$fastcgi_script_name\n';
+/** The facts about a request that nginx passes to a program of another protocol. */
+const parameters = (protocol: string, text: string): string =>
+  `\n${text.replace(/^\S.*$/gm, (line) => `${protocol}_param  ${line};`)}`;
+
+export const FILES: Readonly<Record<string, string>> = {
+  [`${ROOT}/index.html`]: WELCOME,
+  [`${ROOT}/50x.html`]: ERROR,
+  '/docker-entrypoint.sh': '#!/bin/sh\nexec "$@"\n',
+  [DEFAULT_CONF]: defaultConf(80),
+  [MAIN_CONF]: MAIN,
+  '/etc/nginx/fastcgi.conf': parameters('fastcgi', SCRIPT + PARAMETERS),
+  '/etc/nginx/fastcgi_params': parameters('fastcgi', PARAMETERS),
+  '/etc/nginx/scgi_params': parameters('scgi', PARAMETERS),
+  '/etc/nginx/uwsgi_params': parameters('uwsgi', PARAMETERS),
+  '/etc/nginx/mime.types': `\ntypes {\n${Object.entries(TYPES)
+    .map(([name, type]) => `    ${type.padEnd(48)} ${name};\n`)
+    .join('')}}\n`,
+};

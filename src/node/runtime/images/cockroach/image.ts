@@ -1,9 +1,0 @@
-import type { ImageFamily } from '../image.ts';
-import { family } from '../families.ts';
-
-/** The distributed database CockroachDB. */
-export const cockroach: ImageFamily = family('cockroachdb/cockroach', 'cockroach', 'v1.* v2*.* v19.* latest', {
-  run: '/cockroach/cockroach.sh',
-  memory: 150,
-  volume: '/cockroach/cockroach-data',
-});

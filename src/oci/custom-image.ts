@@ -1,0 +1,90 @@
+import { isQuantity, quantityMilliValue, quantityValue } from '../api/quantity.ts';
+import { isObject } from '../lib/json.ts';
+import type { CatalogueEntry } from './releases.ts';
+import { formatReference, manifestOf, parseReference } from './image.ts';
+import { builtEntry, type BuiltImage } from './built-image.ts';
+
+/** An image that a user describes in a short YAML file instead of building it. */
+export interface CustomImage {
+  /** `registry.example.com/team/shop:1.0`. */
+  readonly image: string;
+  readonly ports: readonly number[];
+  /** Time before the program listens, such as `5s`. */
+  readonly startup: string;
+  readonly cpu: string;
+  readonly memory: string;
+  /** Texts by path. */
+  readonly responses: Readonly<Record<string, string>>;
+  /** Other services that a path asks first: `http://payment:8080/pay`. */
+  readonly calls: Readonly<Record<string, readonly string[]>>;
+  /** Only clients with this login may pull the image. */
+  readonly login?: { readonly username: string; readonly password: string };
+}
+
+/** Media type of a custom image's manifest, whose body is the description. */
+export const CUSTOM_TYPE = 'application/vnd.kubarium.image.v1+json';
+/** The registry machine stands for every registry of the internet. It answers so if no registry has the name. */
+export const UNKNOWN_HOST = 421;
+
+const FIELDS = ['image', 'port', 'ports', 'startup', 'cpu', 'memory', 'responses', 'calls', 'login'];
+const MIB = 1024 * 1024;
+/** Where the container finds its description. */
+export const DEFINITION_FILE = '/etc/kubarium/image.json';
+
+/** Completes a description, or says what is wrong with it. */
+export function readCustomImage(value: unknown): CustomImage | { readonly problem: string } {
+  if (!isObject(value)) return { problem: 'the file must have fields such as image and ports' };
+  const unknown = Object.keys(value).find((name) => !FIELDS.includes(name));
+  if (unknown !== undefined) return { problem: `unknown field "${unknown}". Fields: ${FIELDS.join(', ')}` };
+  const reference = parseReference(String(value['image'] ?? ''));
+  if (reference?.tag === undefined) return { problem: 'image must be a name such as registry.example.com/shop:1.0' };
+  const given = value['ports'] ?? value['port'] ?? 80;
+  const ports = (Array.isArray(given) ? given : [given]).map(Number);
+  if (ports.some((port) => !Number.isInteger(port) || port < 1 || port > 65535))
+    return { problem: 'ports must be numbers from 1 to 65535' };
+  const [cpu, memory] = [String(value['cpu'] ?? '0'), String(value['memory'] ?? '16Mi')];
+  if (!isQuantity(cpu) || !isQuantity(memory))
+    return { problem: 'cpu and memory must be quantities such as 20m and 64Mi' };
+  const startup = String(value['startup'] ?? '0s');
+  if (!/^\d+(?:\.\d+)?(?:ms|s|m)$/.test(startup)) return { problem: 'startup must be a duration such as 5s' };
+  const { responses = { '/': `${reference.path}\n` }, calls = {}, login } = value;
+  if (!isObject(responses) || !isObject(calls))
+    return { problem: 'responses and calls must be maps with paths as keys' };
+  if (login !== undefined && !isObject(login)) return { problem: 'login must have a username and a password' };
+  return {
+    image: formatReference(reference),
+    ports,
+    startup,
+    cpu,
+    memory,
+    responses: Object.fromEntries(Object.entries(responses).map(([path, text]) => [path, String(text)])),
+    calls: Object.fromEntries(
+      Object.entries(calls).map(([path, urls]) => [path, (Array.isArray(urls) ? urls : [urls]).map(String)]),
+    ),
+    ...(login === undefined
+      ? {}
+      : { login: { username: String(login['username'] ?? ''), password: String(login['password'] ?? '') } }),
+  };
+}
+
+const entries = new Map<string, CatalogueEntry>();
+
+/** The image as a registry has it. */
+export function customEntry(image: CustomImage | BuiltImage): CatalogueEntry {
+  if ('family' in image) return builtEntry(image);
+  const text = JSON.stringify(image);
+  const known = entries.get(text);
+  if (known !== undefined) return known;
+  const { host = '', path = '', tag = 'latest' } = parseReference(image.image) ?? {};
+  const release = { tags: [tag], layers: [3_640_000, 12_000_000], version: tag };
+  const family = {
+    repository: `${host}/${path}`,
+    program: 'custom',
+    tags: { versions: tag, exact: true, variants: [{ layers: release.layers }] },
+    config: { cmd: ['/app'], files: { [DEFINITION_FILE]: text } },
+    usage: { cpu: quantityMilliValue(image.cpu), memory: Math.ceil(quantityValue(image.memory) / MIB) },
+  };
+  const entry = { family, release, manifest: manifestOf(family, release) };
+  entries.set(text, entry);
+  return entry;
+}

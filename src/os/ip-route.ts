@@ -1,0 +1,75 @@
+import type { Env, IpRoute } from '../sim/env.ts';
+import { addressOf, inCidr } from '../sim/net/netfilter.ts';
+import { interfacesText, machineInterfaces, neighboursText, trafficOf } from '../unix/commands/interfaces.ts';
+import { ip } from '../unix/commands/ip.ts';
+import type { Command, Task } from '../unix/task.ts';
+
+/** `ip route`, `ip addr`, `ip link` and `ip neigh` on a machine. They show the kernel's route table. */
+export const ipRoute: Command = async (task) => {
+  const [object = '', action = 'show', ...words] = task.argv.slice(1).filter((word) => !word.startsWith('-'));
+  const { env } = task;
+  const routes = await routesOf(env);
+  const shows = /^(s|l)/.test(action);
+  if (/^n(e|$)/.test(object) && shows) {
+    await task.print(neighboursText(routes));
+    return 0;
+  }
+  if (/^[al]/.test(object) && shows) {
+    await task.print(interfacesText(task, machineInterfaces(task, routes, await trafficOf(task)), object));
+    return 0;
+  }
+  if (!/^r(o|$)/.test(object)) return ip(task);
+  if (shows) {
+    await task.print(routes.map((route) => `${lineOf(route, env.ip)}\n`).join(''));
+    return 0;
+  }
+  const [destination = ''] = words;
+  if (action === 'get') return get(task, routes, destination);
+  const to = destination === 'default' ? '0.0.0.0/0' : destination;
+  const exists = routes.some((route) => isSame(route.to, to));
+  if (/^d/.test(action)) {
+    if (!exists) return fail(task, 'RTNETLINK answers: No such process');
+    env.net.deleteRoute(to);
+    return 0;
+  }
+  if (!/^(a|rep|c)/.test(action)) return fail(task, `Command "${action}" is unknown, try "ip route help".`);
+  if (/^a/.test(action) && exists) return fail(task, 'RTNETLINK answers: File exists');
+  const at = words.indexOf('via');
+  const via = at < 0 ? undefined : words[at + 1];
+  if (via !== undefined && !routes.some((route) => route.via === undefined && inCidr(route.to, via)))
+    return fail(task, 'Error: Nexthop has invalid gateway.');
+  env.net.replaceRoute({ to, ...(via === undefined ? {} : { via }) });
+  return 0;
+};
+
+function routesOf(env: Env): Promise<readonly IpRoute[]> {
+  const result = env.deferred<readonly IpRoute[]>();
+  env.net.routes((routes) => result.resolve(routes));
+  return result.promise;
+}
+
+async function fail(task: Task, text: string): Promise<number> {
+  await task.printError(`${text}\n`);
+  return 2;
+}
+
+/** `10.244.1.0/24 via 10.0.0.22 dev eth0 `: iproute2 leaves a blank at the end. */
+function lineOf({ to, via, device }: IpRoute, own: string): string {
+  const destination = to === '0.0.0.0/0' ? 'default' : to;
+  if (device !== undefined) return `${destination} dev ${device} scope host `;
+  if (via !== undefined) return `${destination} via ${via} dev eth0 `;
+  return `${destination} dev eth0 proto kernel scope link src ${own} `;
+}
+
+async function get(task: Task, routes: readonly IpRoute[], to: string): Promise<number> {
+  const own = task.env.ip;
+  const [best] = routes
+    .filter((route) => inCidr(route.to, to))
+    .sort((one, other) => addressOf(other.to).bits - addressOf(one.to).bits);
+  if (best === undefined) return fail(task, 'RTNETLINK answers: Network is unreachable');
+  const via = best.via === undefined ? '' : `via ${best.via} `;
+  await task.print(`${to} ${via}dev ${best.device ?? 'eth0'} src ${own} uid 0 \n    cache \n`);
+  return 0;
+}
+
+const isSame = (one: string, other: string): boolean => one.replace(/\/32$/, '') === other.replace(/\/32$/, '');

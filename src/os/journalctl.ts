@@ -1,0 +1,90 @@
+import { formatRfc1123z } from '../lib/time.ts';
+import { SECOND, type Micros } from '../sim/env.ts';
+import type { MachineState } from '../sim/services.ts';
+import type { Command, Task } from '../unix/task.ts';
+import { parseOptions } from '../unix/commands/options.ts';
+import { inspect, journalTexts, serviceName, serviceOf, unitOf } from './units.ts';
+
+const LONG_OPTIONS: Readonly<Record<string, string>> = {
+  '--unit': '-u',
+  '--lines': '-n',
+  '--follow': '-f',
+  '--reverse': '-r',
+  '--no-pager': '-q',
+  '--since': '-S',
+  '--pager-end': '-e',
+  '--catalog': '-x',
+};
+
+/** `journalctl -u kubelet`: what a service has printed, and what happened to it. */
+export const journalctl: Command = async (task) => {
+  const args = task.argv.slice(1).flatMap((word) => {
+    const [name = '', ...value] = word.split('=');
+    const short = LONG_OPTIONS[name];
+    return short === undefined ? [word] : [short, ...(value.length > 0 ? [value.join('=')] : [])];
+  });
+  const { flags, values } = parseOptions(args, 'frqexb', 'unSo');
+  const machine = await inspect(task);
+  const wanted = values.has('u') ? [serviceName(values.get('u') ?? '')] : machine.services.map(({ name }) => name);
+  const names = wanted.filter((name) => serviceOf(machine, name) !== undefined);
+  const since = sinceOf(task, values.get('S'));
+  const follows = flags.has('f');
+  const read = async (after: number): Promise<readonly Entry[]> =>
+    (await entries(task, names)).filter(({ at }) => at >= since).slice(after);
+  const all = await read(0);
+  const count = values.has('n') ? Number(values.get('n')) : follows ? 10 : flags.has('e') ? 1_000 : all.length;
+  const shown = count === 0 ? [] : all.slice(-count);
+  if (all.length === 0) await task.print('-- No entries --\n');
+  for (const entry of flags.has('r') ? [...shown].reverse() : shown) await task.print(entry.text);
+  let last = all.at(-1);
+  while (follows) {
+    await task.sleep(SECOND);
+    const now = await read(0);
+    const at = last === undefined ? -1 : now.findLastIndex(({ text }) => text === last?.text);
+    for (const entry of now.slice(at + 1)) await task.print(entry.text);
+    last = now.at(-1);
+  }
+  return 0;
+};
+
+interface Entry {
+  readonly at: Micros;
+  readonly text: string;
+}
+
+async function entries(task: Task, names: readonly string[]): Promise<readonly Entry[]> {
+  const all: Entry[] = [];
+  for (const name of names) all.push(...entriesOf(await inspect(task, name), name, task.env.host));
+  return all.sort((a, b) => a.at - b.at);
+}
+
+export function entriesOf({ journal }: MachineState, name: string, host: string): readonly Entry[] {
+  return journal.flatMap((line) =>
+    journalTexts(unitOf(name), line).map((text) => ({
+      at: line.at,
+      text: `${journalTime(line.at)} ${host} ${text}\n`,
+    })),
+  );
+}
+
+/** `Jan 01 00:00:01` */
+function journalTime(at: Micros): string {
+  const [, day = '', month = '', , clock = ''] = formatRfc1123z(at).split(' ');
+  return `${month} ${day} ${clock}`;
+}
+
+const UNITS: Readonly<Record<string, Micros>> = {
+  s: SECOND,
+  sec: SECOND,
+  m: 60 * SECOND,
+  min: 60 * SECOND,
+  h: 3_600 * SECOND,
+  hour: 3_600 * SECOND,
+};
+
+/** `5m ago`, `10 min ago`, `-1h`. Other texts mean the start. */
+function sinceOf({ env }: Task, text = ''): Micros {
+  const [, number = '', unit = ''] = /^-?(\d+)\s*([a-z]+?)s?(?:\s+ago)?$/.exec(text) ?? [];
+  const size = UNITS[unit] ?? (unit === '' && number !== '' ? SECOND : undefined);
+  return size === undefined ? 0 : env.now() - Number(number) * size;
+}

@@ -1,0 +1,76 @@
+// Kubernetes' packages on a machine. This world has one version of them, which every machine has.
+import { ClusterDefaults } from '../api/ports.ts';
+import type { Command, CommandTable, Task } from '../unix/task.ts';
+
+const VERSION = `${ClusterDefaults.kubernetesVersion.slice(1)}-1.1`;
+const SERIES = ClusterDefaults.kubernetesVersion.replace(/\.\d+$/, '');
+const PACKAGES = ['kubeadm', 'kubectl', 'kubelet'];
+const HOLDS = '/var/lib/dpkg/holds';
+
+const fail = async (task: Task, text: string): Promise<number> => {
+  await task.printError(`E: ${text}\n`);
+  return 100;
+};
+
+const apt: Command = async (task) => {
+  const [verb = '', ...wanted] = task.argv.slice(1).filter((word) => !word.startsWith('-'));
+  if (verb === 'update') {
+    await task.print(
+      `Hit:1 http://deb.debian.org/debian trixie InRelease\nHit:2 https://pkgs.k8s.io/core:/stable:/${SERIES}/deb  InRelease\nReading package lists... Done\n`,
+    );
+    return 0;
+  }
+  if (verb !== 'install' && verb !== 'upgrade') return fail(task, `Invalid operation ${verb}`);
+  await task.print(
+    'Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n',
+  );
+  for (const word of wanted) {
+    const [name = '', version = VERSION] = word.split('=');
+    if (!PACKAGES.includes(name)) return fail(task, `Unable to locate package ${name}`);
+    const [start = ''] = version.split('*');
+    if (!VERSION.startsWith(start) || (!version.includes('*') && version !== VERSION))
+      return fail(task, `Version '${version}' for '${name}' was not found`);
+    await task.print(`${name} is already the newest version (${VERSION}).\n`);
+  }
+  await task.print('Summary:\n  Upgrading: 0, Installing: 0, Removing: 0, Not Upgrading: 0\n');
+  return 0;
+};
+
+const aptCache: Command = async (task) => {
+  const [verb, ...names] = task.argv.slice(1);
+  const source = `https://pkgs.k8s.io/core:/stable:/${SERIES}/deb  Packages`;
+  for (const name of names.filter((each) => PACKAGES.includes(each)))
+    await task.print(
+      verb === 'madison'
+        ? `${name.padStart(10)} | ${VERSION} | ${source}\n`
+        : `${name}:\n  Installed: ${VERSION}\n  Candidate: ${VERSION}\n  Version table:\n *** ${VERSION} 500\n        500 ${source}\n        100 /var/lib/dpkg/status\n`,
+    );
+  return 0;
+};
+
+/** Held packages keep their version. */
+const aptMark: Command = async (task) => {
+  const { disk } = task.env;
+  const [verb, ...names] = task.argv.slice(1);
+  const held = new Set((disk.read(HOLDS) ?? '').split('\n').filter((name) => name !== ''));
+  if (verb === 'showhold') await task.print([...held].map((name) => `${name}\n`).join(''));
+  for (const name of names) {
+    if (!PACKAGES.includes(name)) return fail(task, `Unable to locate package ${name}`);
+    const holds = verb === 'hold';
+    if (held.has(name) === holds) await task.print(`${name} was already ${holds ? 'set on hold' : 'not on hold'}.\n`);
+    else await task.print(holds ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
+    if (holds) held.add(name);
+    else held.delete(name);
+  }
+  if (names.length > 0)
+    disk.write(
+      HOLDS,
+      [...held]
+        .sort()
+        .map((name) => `${name}\n`)
+        .join(''),
+    );
+  return 0;
+};
+
+export const PACKAGE_COMMANDS: CommandTable = { apt, 'apt-cache': aptCache, 'apt-get': apt, 'apt-mark': aptMark };

@@ -1,0 +1,213 @@
+import { sudo } from '../unix/commands/sudo.ts';
+import { ETCD_PKI_DIRECTORY } from '../api/etcd-pki.ts';
+import { ClusterDefaults, Ports } from '../api/ports.ts';
+import { isObject } from '../lib/json.ts';
+import { formatTime } from '../lib/time.ts';
+import type { Env, Program } from '../sim/env.ts';
+import { serveHttp } from '../sim/net/http-server.ts';
+import type { Exchange, HttpStream } from '../sim/net/http.ts';
+import { FILE_COMMANDS } from '../unix/commands/files.ts';
+import { FILTER_COMMANDS } from '../unix/commands/filters.ts';
+import { LINUX_NETWORK_COMMANDS, NETWORK_COMMANDS } from '../unix/commands/network.ts';
+import { curl } from '../cli/openssl/curl.ts';
+import { SYSTEM_COMMANDS } from '../unix/commands/system.ts';
+import { lateCommand } from '../unix/late-command.ts';
+import { FileSystem } from '../unix/file-system.ts';
+import { MACHINE_SHELL, RUN_PATH, type Outcome, type RunRequest } from '../unix/machine-shell.ts';
+import { ownProgram } from '../unix/own-program.ts';
+import { PacedOutput, STREAM_BURST } from '../unix/paced-output.ts';
+import { textSource, type Sink } from '../unix/pipe.ts';
+import { sh } from '../unix/shell/late.ts';
+import { runTask, Task, type Command, type CommandTable, type ContainerContext } from '../unix/task.ts';
+import { MACHINE_PROCESS_COMMANDS } from './machine-processes.ts';
+import { SHUTDOWN_COMMANDS } from './shutdown.ts';
+
+/** Runs the operator's command lines on its machine, one at a time. */
+export const sshd: Program = (env) => {
+  const handle = (exchange: Exchange): void => {
+    if (exchange.request.path !== RUN_PATH) return exchange.respond(404, 'not found');
+    const command = commandOf(exchange.request.body);
+    if (command === undefined) return exchange.respond(400, 'the body must be {"command": "…"}');
+    run(env, exchange, command);
+  };
+  for (const address of [`0.0.0.0:${Ports.ssh}`, MACHINE_SHELL])
+    serveHttp(env, address, handle, { protocol: 'kubelet' });
+};
+
+function commandOf(body: string): RunRequest | undefined {
+  try {
+    const request: unknown = JSON.parse(body);
+    if (!isObject(request) || typeof request['command'] !== 'string') return undefined;
+    const { command, stdin, cwd } = request;
+    return {
+      command,
+      ...(typeof stdin === 'string' ? { stdin } : {}),
+      ...(typeof cwd === 'string' && cwd !== '' ? { cwd } : {}),
+    };
+  } catch {
+    return undefined;
+  }
+}
+
+function run(env: Env, exchange: Exchange, request: RunRequest): void {
+  const stream: HttpStream = exchange.start(200);
+  let gone = false;
+  const output = new PacedOutput(env, STREAM_BURST);
+  const sink = (channel: number): Sink =>
+    output.sink((text) => {
+      if (!gone && text !== '') stream.send(text, channel);
+    });
+  let edited: Outcome['edit'];
+  const edit: Command = async (editor) => {
+    const path = editor.path(editor.argv.slice(1).find((word) => !/^[-+]/.test(word)) ?? '');
+    edited = { path, text: editor.fs.kind(path) === undefined ? '' : editor.fs.read(path) };
+    return 0;
+  };
+  const context = contextOf(env, readsFiles(request), { nano: edit, vi: edit, vim: edit });
+  const task = new Task(context, {
+    argv: ['bash'],
+    vars: new Map(VARIABLES),
+    cwd: request.cwd ?? '/root',
+    stdin: textSource(request.stdin ?? ''),
+    stdout: sink(1),
+    stderr: sink(2),
+    tty: false,
+  });
+  exchange.on({
+    closed: () => {
+      gone = true;
+      output.discard();
+      task.kill('INT');
+    },
+  });
+  env.spawn(async () => {
+    if (readsFiles(request)) await refreshed(env);
+    const { Shell } = await env.load(() => import('../unix/shell/interpreter.ts'));
+    const shell = new Shell(task, '-bash', []);
+    const code = await runTask(task, () => shell.runScript(request.command));
+    if (gone) return;
+    const outcome: Outcome = { code, cwd: shell.task.cwd, ...(edited === undefined ? {} : { edit: edited }) };
+    output.afterwards(() => {
+      stream.send(JSON.stringify(outcome), 3);
+      stream.end();
+    });
+  });
+}
+
+/** Programs in their own worker may have written these files. */
+const readsFiles = ({ command, cwd = '/root' }: RunRequest): boolean => command.includes('/') || cwd !== '/root';
+
+function refreshed(env: Env): Promise<void> {
+  const done = env.deferred<void>();
+  env.disk.refresh(() => done.resolve());
+  return done.promise;
+}
+
+/** Refreshes the files before each command, because other processes may have written some. */
+function refreshing(env: Env, commands: CommandTable): CommandTable {
+  let seen = env.uptime();
+  const wrapped = Object.entries(commands).map(([name, command]): [string, Command] => [
+    name,
+    async (task) => {
+      const code = await command(task);
+      if (env.uptime() > seen) {
+        await refreshed(env);
+        seen = env.uptime();
+      }
+      return code;
+    },
+  ]);
+  return Object.fromEntries(wrapped);
+}
+
+const VARIABLES: readonly (readonly [string, string])[] = [
+  ['HOME', '/root'],
+  ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
+  ['USER', 'root'],
+  ['ETCDCTL_CACERT', `${ETCD_PKI_DIRECTORY}/ca.crt`],
+  ['ETCDCTL_CERT', `${ETCD_PKI_DIRECTORY}/healthcheck-client.crt`],
+  ['ETCDCTL_KEY', `${ETCD_PKI_DIRECTORY}/healthcheck-client.key`],
+];
+
+function contextOf(env: Env, refreshes: boolean, editors: CommandTable): ContainerContext {
+  const fs = new FileSystem(env.disk, '', new Map(), []);
+  const commands: CommandTable = {
+    ...FILE_COMMANDS,
+    ...FILTER_COMMANDS,
+    ...SYSTEM_COMMANDS,
+    ...NETWORK_COMMANDS,
+    ...LINUX_NETWORK_COMMANDS,
+    sh,
+    bash: sh,
+    ...tools,
+    ...editors,
+  };
+  return {
+    env,
+    fs,
+    hostname: env.host,
+    commands: refreshes ? refreshing(env, commands) : commands,
+    tasks: new Map(),
+    nextPid: 2,
+  };
+}
+
+const tools: CommandTable = {
+  ...MACHINE_PROCESS_COMMANDS,
+  ...SHUTDOWN_COMMANDS,
+  journalctl: lateCommand(async () => (await import('./journalctl.ts')).journalctl),
+  systemctl: lateCommand(async () => (await import('./systemctl.ts')).systemctl),
+  crictl: lateCommand(async () => (await import('../cli/crictl/command.ts')).crictlCommand),
+  async date(task) {
+    await task.print(`${formatTime(task.env.now())}\n`);
+    return 0;
+  },
+  etcdctl: lateCommand(async () =>
+    (await import('../cli/etcdctl/command.ts')).etcdctlCommand([`127.0.0.1:${Ports.etcdClient}`]),
+  ),
+  kubeadm: lateCommand(async () => (await import('./kubeadm/kubeadm.ts')).kubeadm),
+  kubectl: lateCommand(async () => (await import('./kubectl.ts')).kubectl),
+  async kubelet(task) {
+    if (task.argv[1] === '--version') {
+      await task.print(`Kubernetes ${ClusterDefaults.kubernetesVersion}\n`);
+      return 0;
+    }
+    await task.printError('systemd runs the kubelet: see systemctl status kubelet\n');
+    return 1;
+  },
+  async whereis(task) {
+    const found = (name: string): string => (Object.hasOwn(task.context.commands, name) ? ` /usr/bin/${name}` : '');
+    for (const name of task.argv.slice(1)) await task.print(`${name}:${found(name)}\n`);
+    return 0;
+  },
+  etcdutl: ownProgram('etcdutl'),
+  async help(task) {
+    await task.print(`${Object.keys(task.context.commands).sort().join('  ')}\n`);
+    return 0;
+  },
+  async hostname(task) {
+    await task.print(`${task.env.host}\n`);
+    return 0;
+  },
+  curl,
+  sudo,
+  openssl: lateCommand(async () => (await import('../cli/openssl/openssl.ts')).openssl),
+  ...Object.fromEntries(
+    ['hostnamectl', 'lsblk', 'lsmod', 'modprobe', 'swapoff', 'swapon', 'timedatectl'].map((name) => [
+      name,
+      lateCommand(async () => (await import('./system-tools.ts')).SYSTEM_TOOLS[name] ?? (async () => 127)),
+    ]),
+  ),
+  ...Object.fromEntries(
+    ['apt', 'apt-cache', 'apt-get', 'apt-mark'].map((name) => [
+      name,
+      lateCommand(async () => (await import('./packages.ts')).PACKAGE_COMMANDS[name] ?? (async () => 127)),
+    ]),
+  ),
+  ...Object.fromEntries(
+    ['conntrack', 'ip', 'iptables', 'iptables-restore', 'iptables-save'].map((name) => [
+      name,
+      lateCommand(async () => (await import('./network-tools.ts')).NETWORK_TOOLS[name] ?? (async () => 127)),
+    ]),
+  ),
+};

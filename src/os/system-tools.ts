@@ -1,0 +1,155 @@
+// Commands that installation guides run before a machine becomes a node.
+import { KERNEL_RELEASE } from '../sim/hardware.ts';
+import { formatRfc1123z, formatTime } from '../lib/time.ts';
+import type { Disk, Micros } from '../sim/env.ts';
+import { attachedDisks } from '../unix/block-devices.ts';
+import { shortSize } from '../unix/commands/resources.ts';
+import type { Command, CommandTable } from '../unix/task.ts';
+
+const MODULES = '/sys/module/';
+
+/** Modules of a node with their sizes and users. */
+const LOADED: readonly (readonly [name: string, size: number, users?: string])[] = [
+  ['xt_conntrack', 12_288],
+  ['xt_comment', 12_288],
+  ['xt_MASQUERADE', 16_384],
+  ['nft_chain_nat', 12_288],
+  ['nf_nat', 65_536, 'nft_chain_nat,xt_MASQUERADE'],
+  ['nf_conntrack', 204_800, 'xt_conntrack,nf_nat,xt_MASQUERADE'],
+  ['veth', 45_056],
+  ['br_netfilter', 36_864],
+  ['bridge', 389_120, 'br_netfilter'],
+  ['overlay', 217_088],
+];
+/** Others that the kernel's package contains. */
+const AVAILABLE: Readonly<Record<string, number>> = {
+  dm_crypt: 65_536,
+  dummy: 12_288,
+  ip_vs: 225_280,
+  ip_vs_rr: 12_288,
+  ip_vs_sh: 12_288,
+  ip_vs_wrr: 12_288,
+  nfs: 638_976,
+  vxlan: 159_744,
+  wireguard: 118_784,
+};
+
+function modulesOf(disk: Disk): typeof LOADED {
+  const added = disk.list(MODULES).map((path) => path.slice(MODULES.length).split('/')[0] ?? '');
+  return [...added.map((name) => [name, AVAILABLE[name] ?? 0] as const), ...LOADED];
+}
+
+const lsmod: Command = async (task) => {
+  const row = (name: string, size: string, users: string): string =>
+    `${name.padEnd(20)}${size.padStart(8)}  ${users}\n`;
+  const rows = modulesOf(task.env.disk).map(([name, size, users = '']) =>
+    row(name, String(size), `${users === '' ? 0 : users.split(',').length}${users === '' ? '' : ` ${users}`}`),
+  );
+  await task.print(row('Module', 'Size', 'Used by') + rows.join(''));
+  return 0;
+};
+
+const modprobe: Command = async (task) => {
+  const { disk } = task.env;
+  const words = task.argv.slice(1);
+  const removes = words.some((word) => /^(-r|--remove)$/.test(word));
+  for (const word of words.filter((each) => !each.startsWith('-'))) {
+    const name = word.replaceAll('-', '_');
+    const isLoaded = modulesOf(disk).some(([loaded]) => loaded === name);
+    if (removes && LOADED.some(([loaded]) => loaded === name)) {
+      await task.printError(`modprobe: FATAL: Module ${name} is in use.\n`);
+      return 1;
+    }
+    if (!isLoaded && !Object.hasOwn(AVAILABLE, name)) {
+      await task.printError(`modprobe: FATAL: Module ${word} not found in directory /lib/modules/${KERNEL_RELEASE}\n`);
+      return 1;
+    }
+    if (removes) disk.remove(`${MODULES}${name}/initstate`);
+    else if (!isLoaded) disk.write(`${MODULES}${name}/initstate`, 'live\n', 'memory');
+  }
+  return 0;
+};
+
+/** `Label: value`, with the labels on the right. */
+const facts = (width: number, rows: readonly (readonly [string, string])[]): string =>
+  rows.map(([label, text]) => `${label.padStart(width)}: ${text}\n`).join('');
+
+const hostnamectl: Command = async (task) => {
+  const { env, fs } = task;
+  const [verb = 'status', name] = task.argv.slice(1).filter((word) => !word.startsWith('-'));
+  if (verb === 'hostname' && name === undefined) {
+    await task.print(`${env.host}\n`);
+    return 0;
+  }
+  if (verb !== 'status') {
+    // The name is part of the machine's certificates and of the other machines' records.
+    await task.printError('Could not set static hostname: Access denied\n');
+    return 1;
+  }
+  const read = (path: string): string => (fs.kind(path) === 'file' ? fs.read(path) : '');
+  const [, system = ''] = /^PRETTY_NAME="(.*)"$/m.exec(read('/etc/os-release')) ?? [];
+  const [boot = ''] = read('/var/lib/kubelet/boot-id').split(' ');
+  await task.print(
+    facts(16, [
+      ['Static hostname', env.host],
+      ['Icon name', 'computer-vm'],
+      ['Chassis', 'vm'],
+      ['Machine ID', read('/etc/machine-id').trim()],
+      ['Boot ID', boot.replaceAll('-', '')],
+      ['Virtualization', 'kvm'],
+      ['Operating System', system],
+      ['Kernel', `Linux ${KERNEL_RELEASE}`],
+      ['Architecture', 'x86-64'],
+    ]),
+  );
+  return 0;
+};
+
+const timedatectl: Command = async (task) => {
+  const now = task.env.now();
+  const time = `${weekday(now)} ${formatTime(now).replace('T', ' ').replace('Z', '')}`;
+  await task.print(
+    facts(25, [
+      ['Local time', `${time} UTC`],
+      ['Universal time', `${time} UTC`],
+      ['RTC time', time],
+      ['Time zone', 'Etc/UTC (UTC, +0000)'],
+      ['System clock synchronized', 'yes'],
+      ['NTP service', 'active'],
+      ['RTC in local time', 'no'],
+    ]),
+  );
+  return 0;
+};
+
+const weekday = (at: Micros): string => formatRfc1123z(at).slice(0, 3);
+
+/** The machine's own disk, and those that the cloud has attached. */
+const lsblk: Command = async (task) => {
+  const row = (name: string, number: string, size: string, type: string, where: string): string =>
+    `${name.padEnd(6)} ${number.padEnd(7)}  0 ${size.padStart(5)}  0 ${type.padEnd(4)} ${where}`.trimEnd() + '\n';
+  await task.print(
+    [
+      'NAME   MAJ:MIN RM  SIZE RO TYPE MOUNTPOINTS\n',
+      row('vda', '254:0', '100G', 'disk', ''),
+      row('└─vda1', '254:1', '100G', 'part', '/'),
+      ...attachedDisks(task.env.disk).map(({ name, path, size }, index) =>
+        row(name, `254:${16 * (index + 1)}`, size === undefined ? '' : shortSize(size).replace('.0', ''), 'disk', path),
+      ),
+    ].join(''),
+  );
+  return 0;
+};
+
+/** These machines have no swap, as the kubelet demands it by default. */
+const nothing: Command = async () => 0;
+
+export const SYSTEM_TOOLS: CommandTable = {
+  hostnamectl,
+  lsblk,
+  lsmod,
+  modprobe,
+  swapoff: nothing,
+  swapon: nothing,
+  timedatectl,
+};

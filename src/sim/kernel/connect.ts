@@ -1,0 +1,329 @@
+import { SECOND, type CloseReason, type Micros } from '../env.ts';
+import { blockedAlong, listenKey, listenerAt, route, sendAlong, type Route } from './network.ts';
+import {
+  certificateFor,
+  certificateOf,
+  distrustOfClient,
+  distrustOfServer,
+  provenCertificate,
+  remoteError,
+} from './tls.ts';
+import { createEnd, drop, finish, isBlocked, pump, recordDrop, reviewConnection } from './transport.ts';
+import { deliver, type Connection, type End, type Host, type Listener, type Process, type World } from './world.ts';
+import type { Effect } from '../wire.ts';
+
+/** Sets up connections: bind, SYN, accept, refusal and time-out. */
+
+const CONNECT_TIMEOUT: Micros = 30 * SECOND;
+const DEAD_AFTER: Micros = 45 * SECOND;
+/** Linux repeats a SYN after 1 s, 2 s, 4 s, … */
+const SYN_RTO: Micros = SECOND;
+
+export function bind(world: World, process: Process, effect: Extract<Effect, { kind: 'listen' }>): void {
+  const { host } = process;
+  const { id, address, credentials, certificates = {}, clientAuthorities, isProxy = false } = effect;
+  const key = listenKey(host, process.ip, address);
+  if (key === undefined) {
+    deliver(world, process, { kind: 'listen-error', listener: id, reason: 'cannot assign requested address' });
+  } else if (host.listeners.has(key)) {
+    deliver(world, process, { kind: 'listen-error', listener: id, reason: 'address in use' });
+  } else {
+    const certificate = provenCertificate(world, process, credentials);
+    const named = Object.entries(certificates).flatMap(([name, credentials]) => {
+      const proven = provenCertificate(world, process, credentials);
+      return proven === undefined ? [] : [[name, proven] as const];
+    });
+    const listener: Listener = {
+      id,
+      key,
+      process,
+      certificate,
+      certificates: new Map(named),
+      clientAuthorities,
+      isProxy,
+    };
+    host.listeners.set(key, listener);
+    process.listeners.set(id, listener);
+  }
+}
+
+export function unbind(process: Process, id: number): void {
+  const listener = process.listeners.get(id);
+  if (listener === undefined) return;
+  process.listeners.delete(id);
+  process.host.listeners.delete(listener.key);
+}
+
+export function connect(
+  world: World,
+  process: Process,
+  effect: Extract<Effect, { kind: 'connect' }>,
+  at: Micros,
+): void {
+  const { options, end: id, address } = effect;
+  const ip = options.from ?? process.ip;
+  const relayed = relayedBy(world, process, options.relays);
+  // The client's end and its connection refer to each other.
+  const connection: Connection = {
+    id,
+    protocol: options.protocol ?? (process.host.podAddresses.has(ip) ? 'pod' : 'api'),
+    dialled: address,
+    deadAfter: options.deadAfter ?? DEAD_AFTER,
+    began: at,
+    connectBefore: at + (options.connectTimeout ?? CONNECT_TIMEOUT),
+    relayed,
+    clientCertificate: relayed?.clientCertificate ?? provenCertificate(world, process, options.credentials),
+    serverCertificate: undefined,
+    toProxy: false,
+    serverName: options.serverName,
+    openssl: options.openssl === true,
+    authorities: options.authorities,
+    cause: effect.cause,
+    path: [process.host],
+    back: [process.host],
+    rules: [],
+    hops: [],
+    untranslated: false,
+    reached: address,
+    source: `${ip}:${effect.port}`,
+    get client() {
+      return client;
+    },
+    server: undefined,
+    synRto: SYN_RTO,
+    synTries: 0,
+    giveUp: undefined,
+  };
+  const client: End = createEnd(connection, id, process, ip);
+  world.connections.set(id, connection);
+  process.ends.set(id, client);
+  connection.giveUp = world.queue.schedule(Math.max(connection.connectBefore, world.now), () =>
+    fail(world, connection, 'timeout'),
+  );
+  trySyn(world, connection, ip, effect.port, at);
+}
+
+function relayedBy(world: World, process: Process, relays: string | undefined): Connection | undefined {
+  const relayed = relays === undefined ? undefined : world.connections.get(relays);
+  return relayed?.server?.process === process ? relayed : undefined;
+}
+
+function trySyn(world: World, connection: Connection, ip: string, port: number, at: Micros): void {
+  const { client } = connection;
+  connection.synTries++;
+  // conntrack remembers the translation of the first SYN, so a repeated one goes to the same endpoint.
+  connection.rules = [];
+  const found = route(world, client.host, ip, connection.dialled, `${connection.id}#0`, 'tcp', connection.rules);
+  connection.path = found.path;
+  connection.back = [...found.path].reverse();
+  const passage = sendAlong(world, found.path, connection.id, ++client.out.attempts);
+  if (isBlocked(passage)) {
+    retrySyn(world, connection, ip, port, { where: passage.where, why: passage.why });
+    return;
+  }
+  if (found.kind === 'vanished') {
+    const last = found.path.at(-1)?.name ?? '';
+    retrySyn(world, connection, ip, port, { where: [last, last], why: found.why });
+    return;
+  }
+  const arrives = Math.max(at + passage.latency, world.now);
+  if (found.kind === 'rejected') {
+    world.queue.schedule(arrives + passage.latency, () => fail(world, connection, found.reason));
+    return;
+  }
+  connection.hops = found.hops;
+  connection.source = `${found.source}:${port}`;
+  connection.reached = connection.dialled.startsWith('unix:') ? connection.dialled : `${found.ip}:${found.port}`;
+  world.queue.schedule(arrives, () => synArrives(world, connection, found, ip, port));
+}
+
+function retrySyn(
+  world: World,
+  connection: Connection,
+  ip: string,
+  port: number,
+  blocked: Parameters<typeof recordDrop>[3] | undefined,
+): void {
+  const retryAt = world.now + connection.synRto;
+  connection.synRto *= 2;
+  const again = retryAt < connection.connectBefore;
+  if (blocked !== undefined) recordDrop(world, connection.client, 0, blocked, again ? retryAt : undefined);
+  if (!again) return;
+  world.queue.schedule(retryAt, () => {
+    if (isPending(world, connection)) trySyn(world, connection, ip, port, world.now);
+  });
+}
+
+/** The client still waits, or has closed while its kernel has data to send. */
+function isPending(world: World, connection: Connection): boolean {
+  return world.connections.get(connection.id) === connection && !connection.client.out.ready;
+}
+
+function synArrives(
+  world: World,
+  connection: Connection,
+  found: Extract<Route, { kind: 'path' }>,
+  ip: string,
+  port: number,
+): void {
+  if (!isPending(world, connection)) return;
+  const blocked = blockedAlong(world, connection.path);
+  if (blocked !== undefined) {
+    retrySyn(world, connection, ip, port, blocked);
+    return;
+  }
+  const listener = listenerAt(found, connection.dialled);
+  const back = sendAlong(world, connection.back, `${connection.id}'`, connection.synTries);
+  const vanished = !isAnsweredBy(found.host, found.ip, found.loopback);
+  if (isBlocked(back) || vanished) {
+    // The answer was lost, or no host has the address any more.
+    retrySyn(world, connection, ip, port, isBlocked(back) ? back : undefined);
+    return;
+  }
+  const answered = world.now + back.latency;
+  if (listener === undefined) {
+    world.queue.schedule(answered, () => fail(world, connection, 'refused'));
+    return;
+  }
+  if (connection.server === undefined) admit(world, connection, listener);
+  const server = connection.server;
+  world.queue.schedule(answered, () => establish(world, connection, server));
+}
+
+function isAnsweredBy(host: Host, ip: string, loopback: boolean): boolean {
+  return loopback || ip === host.ip || host.podAddresses.has(ip) || (host.spec.extraIps?.includes(ip) ?? false);
+}
+
+function admit(world: World, connection: Connection, listener: Listener): void {
+  const { process } = listener;
+  const key = `${connection.id}'`;
+  const ip = connection.reached.slice(0, Math.max(0, connection.reached.lastIndexOf(':')));
+  const server = createEnd(connection, key, process, ip);
+  server.lastHeard = world.now;
+  connection.server = server;
+  connection.toProxy = listener.isProxy;
+  connection.serverCertificate = certificateFor(listener, (connection.relayed ?? connection).serverName);
+  world.hash.text(connection.reached);
+  world.hash.number(world.now);
+  const { cause, id, reached: local, source: remote } = connection;
+  const distrust = distrustOfClient(world, connection, listener);
+  if (distrust !== undefined) {
+    server.state = 'closed';
+    server.alert = remoteError(distrust);
+    deliver(world, process, { kind: 'refused', listener: listener.id, remote, error: distrust.error });
+    return;
+  }
+  server.state = 'open';
+  process.ends.set(key, server);
+  const shown = certificateOf(connection.clientCertificate);
+  deliver(world, process, { kind: 'accept', listener: listener.id, end: key, id, local, remote, ...shown, cause });
+}
+
+/** The SYN-ACK reached the client. */
+function establish(world: World, connection: Connection, server: End | undefined): void {
+  if (!isPending(world, connection) || server === undefined) return;
+  const blocked = blockedAlong(world, connection.back);
+  const { client } = connection;
+  if (blocked !== undefined) {
+    // The server answers the next SYN again. Until then, the client waits.
+    const [port] = connection.source.split(':').slice(-1);
+    retrySyn(world, connection, client.ip, Number(port), blocked);
+    return;
+  }
+  const { relayed } = connection;
+  if (relayed !== undefined) relayed.serverCertificate = connection.serverCertificate;
+  const distrust = distrustOfServer(world, connection);
+  if (distrust !== undefined) {
+    client.alert = remoteError(distrust);
+    const proxy = relayed?.server;
+    if (proxy !== undefined) proxy.alert = distrust.error;
+    abandon(world, connection, 'reset', connection.cause, distrust.error);
+    return;
+  }
+  world.queue.cancelIf(connection.giveUp);
+  connection.giveUp = undefined;
+  client.out.ready = true;
+  server.out.ready = true;
+  if (client.state === 'opening') {
+    client.state = 'open';
+    client.lastHeard = world.now;
+    if (world.trace.observed) recordOpen(world, connection, server);
+    if (!shakesHandsLater(connection)) announce(world, connection);
+    if (relayed !== undefined && shakesHandsLater(relayed))
+      world.queue.schedule(world.now + latencyOf(world, relayed.back), () => announce(world, relayed));
+  }
+  pump(world, client);
+  pump(world, server);
+  reviewConnection(world, connection);
+}
+
+/** The time that a packet needs on a path without faults. */
+const latencyOf = (world: World, path: readonly Host[]): Micros =>
+  path.reduce((sum, host, at) => sum + world.latencies.between(path[at - 1] ?? host, host), 0);
+
+/** A client that asks for a name waits for the certificate of the server behind the proxy. */
+const shakesHandsLater = ({ toProxy, serverName }: Connection): boolean => toProxy && serverName !== undefined;
+
+function announce(world: World, { client, serverCertificate }: Connection): void {
+  if (client.state !== 'open') return;
+  deliver(world, client.process, { kind: 'open', end: client.key, ...certificateOf(serverCertificate) });
+}
+
+function recordOpen(world: World, connection: Connection, server: End): void {
+  const { client, id, began, dialled, reached, protocol, rules, cause } = connection;
+  const path = connection.path.map((host) => host.name);
+  world.trace.record(
+    client.process.id,
+    {
+      kind: 'connection',
+      connection: id,
+      state: 'open',
+      began,
+      from: client.process.id,
+      to: server.process.id,
+      path,
+      dialled,
+      reached,
+      protocol,
+      rules,
+    },
+    cause,
+  );
+}
+
+function fail(world: World, connection: Connection, reason: CloseReason): void {
+  if (!isPending(world, connection)) return;
+  abandon(world, connection, reason, connection.cause);
+}
+
+/** The client gives up before the connection is established. A server that already has it must notice by itself. */
+export function abandon(
+  world: World,
+  connection: Connection,
+  reason: CloseReason,
+  cause: string | undefined,
+  tls?: string,
+): void {
+  const { client, server } = connection;
+  world.queue.cancelIf(connection.giveUp);
+  connection.giveUp = undefined;
+  client.out.ready = true;
+  finish(world, client, reason, cause, tls);
+  drop(world, client.out);
+  if (server === undefined) {
+    world.connections.delete(connection.id);
+    return;
+  }
+  server.out.ready = true;
+  pump(world, server);
+  reviewConnection(world, connection);
+}
+
+/** The machine passes messages on between two connections of a process. */
+export function splice(world: World, process: Process, key: string, id: string): void {
+  const joined = world.connections.get(id);
+  const other = joined?.client.process === process ? joined.client : joined?.server;
+  if (!process.ends.has(key) || other === undefined || !process.ends.has(other.key)) return;
+  process.spliced.set(key, other.key);
+  process.spliced.set(other.key, key);
+}

@@ -1,0 +1,69 @@
+import { SECOND, type CloseReason, type Tracked } from '../env.ts';
+import type { Connection, Host, Tracking, World } from './world.ts';
+import { splitAddress } from '../net/netfilter.ts';
+
+/** What a machine remembers of the exchanges that cross it: the addresses in both directions. */
+
+/** nf_conntrack_tcp_timeout_established, as kube-proxy sets it. */
+const ESTABLISHED = 24 * 60 * 60;
+
+/** nf_conntrack_tcp_timeout_time_wait and _close, in seconds. */
+const CLOSED = { TIME_WAIT: 120, CLOSE: 10 } as const;
+
+/** Machines remember a connection for some time after its end. */
+export function rememberClosed(world: World, connection: Connection, reason: CloseReason): void {
+  const { client, server, path, hops, dialled, reached, source } = connection;
+  if (server === undefined || dialled.startsWith('unix:') || dialled.startsWith('127.')) return;
+  const { closed, now } = world;
+  while ((closed[0]?.at ?? now) + CLOSED.TIME_WAIT * SECOND < now) closed.shift();
+  const state = reason === 'closed' ? 'TIME_WAIT' : 'CLOSE';
+  closed.push({ state, at: now, path, hops, from: `${client.ip}:${portOf(source)}`, dialled, reached, source });
+}
+
+export function trackedBy(world: World, host: Host): Tracked[] {
+  const found: Tracked[] = [];
+  for (const { client, server, path, hops, dialled, reached, source } of world.connections.values()) {
+    if (!path.includes(host) || dialled.startsWith('unix:') || client.state !== 'open' || server === undefined)
+      continue;
+    const idle = Math.floor((world.now - client.lastHeard) / SECOND);
+    const addresses = across(host, { path, hops, from: `${client.ip}:${portOf(source)}`, dialled, reached, source });
+    if (addresses !== undefined)
+      found.push({
+        protocol: 'tcp',
+        state: 'ESTABLISHED',
+        expires: Math.max(0, ESTABLISHED - idle),
+        replied: true,
+        ...addresses,
+      });
+  }
+  for (const { state, at, ...tracking } of world.closed) {
+    const expires = CLOSED[state] - Math.floor((world.now - at) / SECOND);
+    const addresses = expires > 0 && tracking.path.includes(host) ? across(host, tracking) : undefined;
+    if (addresses !== undefined) found.push({ protocol: 'tcp', state, expires, replied: true, ...addresses });
+  }
+  for (const { tracking, expiresAt } of world.flows.values()) {
+    if (tracking?.path.includes(host) !== true || expiresAt <= world.now) continue;
+    const addresses = across(host, tracking);
+    const expires = Math.floor((expiresAt - world.now) / SECOND);
+    if (addresses !== undefined) found.push({ protocol: 'udp', expires, replied: tracking.replied, ...addresses });
+  }
+  return found;
+}
+
+/** The first packet's addresses before the host's tables, and those of its answer. Loopback traffic is of no interest. */
+function across(
+  host: Host,
+  { path, hops, from, dialled, reached, source }: Omit<Tracking, 'replied'>,
+): Pick<Tracked, 'original' | 'reply'> | undefined {
+  const index = path.indexOf(host);
+  const [client, server, target] = [splitAddress(from), splitAddress(dialled), splitAddress(reached)];
+  const before = hops[index - 1] ?? { source: client.ip, destination: server.ip, port: server.port };
+  const after = hops[index] ?? { source: splitAddress(source).ip, destination: target.ip, port: target.port };
+  if (after.destination.startsWith('127.') || before.destination === 'localhost') return undefined;
+  return {
+    original: { from: `${before.source}:${client.port}`, to: `${before.destination}:${before.port}` },
+    reply: { from: `${after.destination}:${after.port}`, to: `${after.source}:${client.port}` },
+  };
+}
+
+const portOf = (address: string): number => splitAddress(address).port;

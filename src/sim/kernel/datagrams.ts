@@ -1,0 +1,160 @@
+import { SECOND, type Micros } from '../env.ts';
+import { countDatagram } from './interfaces.ts';
+import { blockedAlong, boundAt, listenKey, route, sendAlong, type Route } from './network.ts';
+import { isBlocked } from './transport.ts';
+import { deliver, type DatagramSocket, type Flow, type Host, type Process, type World } from './world.ts';
+import { splitAddress } from '../net/netfilter.ts';
+import type { Effect } from '../wire.ts';
+
+/** UDP: each packet travels once, and nobody hears of a lost one. */
+
+/** Linux forgets the address translation of an exchange after this time without packets: nf_conntrack_udp_timeout_stream. */
+const FLOW_LIFETIME: Micros = 120 * SECOND;
+/** Bytes before the payload. */
+const UDP_HEADERS = 28;
+/** Old flows are removed whenever this many new ones have come. */
+const PRUNE_EVERY = 256;
+
+export function openSocket(world: World, process: Process, id: number, address: string): void {
+  const { host } = process;
+  const key = listenKey(host, process.ip, address);
+  if (key === undefined || host.sockets.has(key)) {
+    const reason = key === undefined ? 'cannot assign requested address' : 'address in use';
+    return deliver(world, process, { kind: 'bind-error', socket: id, reason });
+  }
+  const socket: DatagramSocket = { id, key, port: splitAddress(key).port, process, sent: 0 };
+  host.sockets.set(key, socket);
+  process.sockets.set(id, socket);
+}
+
+export function closeSocket(process: Process, id: number): void {
+  const socket = process.sockets.get(id);
+  if (socket === undefined) return;
+  process.sockets.delete(id);
+  process.host.sockets.delete(socket.key);
+}
+
+export function sendDatagram(
+  world: World,
+  process: Process,
+  effect: Extract<Effect, { kind: 'datagram' }>,
+  at: Micros,
+): void {
+  const socket = process.sockets.get(effect.socket);
+  if (socket === undefined) return;
+  socket.sent++;
+  const name = `${process.uid}.${socket.id}`;
+  const flow = flowTo(world, socket, name, effect);
+  if ('kind' in flow) {
+    if (flow.kind === 'rejected') refuse(world, socket, flow.path, effect.to);
+    return;
+  }
+  const passage = sendAlong(world, flow.path, name, socket.sent);
+  const arrives = isBlocked(passage) ? undefined : Math.max(at + passage.latency, world.now);
+  record(world, socket, effect, flow, at, arrives);
+  if (isBlocked(passage) || arrives === undefined) return;
+  countDatagram(flow.path, process, flow.end, UDP_HEADERS + effect.payload.length);
+  const arrive = (): void => receive(world, socket, effect, flow);
+  world.queue.schedule(arrives, arrive);
+  if (passage.copy !== undefined) world.queue.schedule(arrives + passage.copy, arrive);
+}
+
+/** The way of an earlier packet, or a new one. */
+function flowTo(
+  world: World,
+  socket: DatagramSocket,
+  name: string,
+  { to, payload }: Extract<Effect, { kind: 'datagram' }>,
+): Flow | Exclude<Route, { kind: 'path' }> {
+  const key = `${name}>${to}`;
+  const known = world.flows.get(key);
+  if (known !== undefined && known.expiresAt > world.now) {
+    known.expiresAt = world.now + FLOW_LIFETIME;
+    if (known.answers !== undefined) known.answers.replied = true;
+    return known;
+  }
+  const { host, ip } = socket.process;
+  const found = route(world, host, ip, to, `${name}#${socket.sent}`, 'udp', [], UDP_HEADERS + payload.length);
+  if (found.kind !== 'path') return found;
+  const { path, hops } = found;
+  const source = `${found.source}:${socket.port}`;
+  const reached = `${found.ip}:${found.port}`;
+  const tracking = { path, hops, from: `${ip}:${socket.port}`, source, dialled: to, reached, replied: false };
+  return remember(world, key, { path, end: found, from: source, tracking });
+}
+
+function remember(world: World, key: string, flow: Omit<Flow, 'expiresAt'>): Flow {
+  const { flows, now } = world;
+  if (flows.size % PRUNE_EVERY === PRUNE_EVERY - 1)
+    for (const [old, { expiresAt }] of flows) if (expiresAt <= now) flows.delete(old);
+  const added = { ...flow, expiresAt: now + FLOW_LIFETIME };
+  flows.set(key, added);
+  return added;
+}
+
+function receive(
+  world: World,
+  sender: DatagramSocket,
+  { to, payload, cause }: Extract<Effect, { kind: 'datagram' }>,
+  flow: Flow,
+): void {
+  if (blockedAlong(world, flow.path) !== undefined) return;
+  const socket = boundAt(flow.end.host.sockets, flow.end);
+  if (socket === undefined) return refuse(world, sender, flow.path, to);
+  const { process } = socket;
+  const { ip, host } = sender.process;
+  // The answer takes the same way back and seems to come from the address that the sender has dialled.
+  remember(world, `${process.uid}.${socket.id}>${flow.from}`, {
+    path: [...flow.path].reverse(),
+    end: { host, ip, port: sender.port, loopback: flow.end.loopback },
+    from: to,
+    answers: flow.tracking,
+  });
+  world.hash.number(world.now);
+  world.hash.text(flow.from);
+  deliver(world, process, { kind: 'datagram', socket: socket.id, from: flow.from, payload, cause });
+}
+
+/** The host at the end of the path answers that no process has the port. */
+function refuse(world: World, sender: DatagramSocket, path: readonly Host[], by: string): void {
+  const passage = sendAlong(world, [...path].reverse(), `${sender.process.uid}.${sender.id}'`, sender.sent);
+  if (isBlocked(passage)) return;
+  world.queue.schedule(world.now + passage.latency, () => {
+    if (sender.process.alive && sender.process.sockets.has(sender.id))
+      deliver(world, sender.process, { kind: 'datagram-refused', socket: sender.id, by });
+  });
+}
+
+/** A host has lost what it remembers of packets, or its rules have changed: kube-proxy then deletes the entries of old endpoints. */
+export function forgetFlows(world: World, host: Host): void {
+  for (const [key, { path }] of world.flows) if (host === world.router || path.includes(host)) world.flows.delete(key);
+}
+
+function record(
+  world: World,
+  socket: DatagramSocket,
+  { to, payload, label, cause }: Extract<Effect, { kind: 'datagram' }>,
+  { path, end }: Flow,
+  at: Micros,
+  arrives: Micros | undefined,
+): void {
+  if (!world.trace.observed) return;
+  const { id, uid } = socket.process;
+  world.trace.record(
+    id,
+    {
+      kind: 'packet',
+      connection: `udp ${uid}.${socket.id}`,
+      packet: socket.sent,
+      from: id,
+      to: boundAt(end.host.sockets, end)?.process.id ?? to,
+      path: path.map((host) => host.name),
+      protocol: label?.protocol ?? 'dns',
+      bytes: payload.length,
+      ...(label === undefined ? {} : { label }),
+      ...(arrives === undefined ? {} : { arrives }),
+    },
+    cause,
+    at,
+  );
+}

@@ -1,0 +1,263 @@
+import { unreachable } from '../../lib/assert.ts';
+import { NO_PACKETS, type Micros, type TableChanges, type Traffic } from '../env.ts';
+import { bind, connect, splice, unbind } from './connect.ts';
+import { closeSocket, forgetFlows, openSocket, sendDatagram } from './datagrams.ts';
+import { applyDiskOp, filesOfOthers, fsync, moveFiles } from './disk.ts';
+import { writeJournal } from './journal.ts';
+import { carryOut } from './machines.ts';
+import { end, exec, signal, tellParent } from './processes.ts';
+import { trackedBy } from './conntrack.ts';
+import { interfacesOf } from './interfaces.ts';
+import { isRouted, routesOf, withRoute } from './routes.ts';
+import { control, inspect, power } from './services.ts';
+import { closeEnd, finish, reviewConnections, sendData } from './transport.ts';
+import { changedTables } from '../table-changes.ts';
+import { deliver, type Host, type Process, type World } from './world.ts';
+import type { Effect, NetworkState } from '../wire.ts';
+
+/** Timers affect only their process, so they apply at once. */
+export function applyTimer(
+  world: World,
+  process: Process,
+  effect: Extract<Effect, { kind: 'timer' | 'cancel' }>,
+  at: Micros,
+): void {
+  const { id } = effect;
+  if (effect.kind === 'cancel') {
+    world.queue.cancelIf(process.timers.get(id));
+    process.timers.delete(id);
+    return;
+  }
+  const event = world.queue.push(at + effect.delay, process.uid, process.effectSeq++, () => {
+    process.timers.delete(id);
+    deliver(world, process, { kind: 'timer', id });
+  });
+  process.timers.set(id, event);
+}
+
+/**
+ * All other effects of an instant apply LOOKAHEAD later, in one order for the whole cluster. So the size of a window never affects the
+ * result.
+ */
+export function applyEffect(world: World, process: Process, effect: Effect, at: Micros): void {
+  switch (effect.kind) {
+    case 'timer':
+    case 'cancel':
+    case 'note':
+    case 'step':
+    case 'join':
+      return;
+    case 'send': {
+      const from = process.ends.get(effect.end);
+      if (from !== undefined) sendData(world, from, effect.payload, effect.label, effect.cause, at);
+      return;
+    }
+    case 'print':
+      return print(world, process, effect);
+    case 'disk':
+      if (process.host.on) applyDiskOp(world, process, effect.op, at);
+      return;
+    case 'exit': {
+      const { code, error } = effect;
+      const status = {
+        code,
+        ...(effect.signal === undefined ? {} : { signal: effect.signal }),
+        ...(error === undefined ? {} : { error }),
+      };
+      return end(world, process, status, effect.cause, effect.detail);
+    }
+    default:
+      if (process.alive) applyOfLiving(world, process, effect, at);
+  }
+}
+
+type LivingEffect = Exclude<
+  Effect,
+  { kind: 'timer' | 'cancel' | 'send' | 'note' | 'step' | 'join' | 'print' | 'disk' | 'exit' }
+>;
+
+function applyOfLiving(world: World, process: Process, effect: LivingEffect, at: Micros): void {
+  switch (effect.kind) {
+    case 'fsync':
+      return fsync(world, process, effect.id, at, effect.folder);
+    case 'move':
+      if (process.host.spec.role === 'cloud') moveFiles(world, effect.from, effect.to);
+      return;
+    case 'machine':
+      if (process.host.spec.role === 'cloud') carryOut(world, effect.order, effect.cause);
+      return;
+    case 'watch':
+      process.host.disk.watches.push({ process, id: effect.id, folder: effect.folder });
+      return;
+    case 'reread':
+      return deliver(world, process, { kind: 'files', id: effect.id, ...filesOfOthers(process) });
+    case 'listen':
+      return bind(world, process, effect);
+    case 'unlisten':
+      return unbind(process, effect.id);
+    case 'connect':
+      return connect(world, process, effect, at);
+    case 'splice':
+      return splice(world, process, effect.end, effect.with);
+    case 'close': {
+      const from = process.ends.get(effect.end);
+      if (from !== undefined) closeEnd(world, from, 'closed', effect.cause, at);
+      return;
+    }
+    case 'exec':
+      return exec(world, process, effect.pid, effect.spec, effect.cause);
+    case 'kill': {
+      const child = process.children.get(effect.pid)?.process;
+      if (child !== undefined) signal(world, child, effect.signal, effect.cause);
+      return;
+    }
+    case 'signal': {
+      const target = [...process.host.processes.values()].find(({ pid }) => pid === effect.pid);
+      if (target !== undefined) signal(world, target, effect.signal, effect.cause);
+      return;
+    }
+    case 'give': {
+      const child = process.children.get(effect.pid)?.process;
+      const cause = effect.cause === undefined ? {} : { cause: effect.cause };
+      if (child !== undefined) deliver(world, child, { kind: 'input', text: effect.text, ...cause });
+      return;
+    }
+    case 'address':
+      return setAddress(world, process, effect);
+    case 'restore':
+      return changeTables(world, process, effect.changes, at);
+    case 'save':
+      return deliver(world, process, {
+        kind: 'network',
+        id: effect.id,
+        state: networkState(world, process.host, effect.part),
+      });
+    case 'route':
+      return changeRoute(world, process.host, effect, at);
+    case 'bind':
+      return openSocket(world, process, effect.id, effect.address);
+    case 'unbind':
+      return closeSocket(process, effect.id);
+    case 'datagram':
+      return sendDatagram(world, process, effect, at);
+    case 'control':
+      return control(world, process, effect.service, effect.action, effect.cause);
+    case 'power':
+      return power(world, process, effect.action, effect.grace, effect.cause);
+    case 'inspect':
+      return inspect(world, process, effect.id, effect.journal);
+    default:
+      unreachable(effect);
+  }
+}
+
+/** Records effects that only the trace needs. */
+export function recordEffect(world: World, process: Process, effect: Effect, at: Micros): void {
+  if (effect.kind === 'note') world.trace.note(process.id, effect.note, effect.cause, at);
+  else if (effect.kind === 'print') {
+    const { text, stream, cause } = effect;
+    world.trace.record(process.id, { kind: 'output', process: process.id, stream, text }, cause, at);
+  } else if (effect.kind === 'step') {
+    const { id, action, cause } = effect;
+    const record = { kind: 'cause', id, action, ...(cause === undefined ? {} : { parent: cause }) } as const;
+    world.trace.record(process.id, record, cause, at);
+  } else if (effect.kind === 'join') world.trace.record(process.id, effect, undefined, at);
+}
+
+function print(world: World, process: Process, effect: Extract<Effect, { kind: 'print' }>): void {
+  const { text, stream, cause } = effect;
+  if (process.link !== undefined) tellParent(world, process.link, { kind: 'output', text, stream }, cause);
+  else writeJournal(process.host, process.name, { at: world.now, pid: process.pid, text });
+}
+
+function networkState(world: World, host: Host, part: keyof NetworkState): NetworkState {
+  switch (part) {
+    case 'tables':
+      return { tables: host.tables };
+    case 'traffic':
+      return { traffic: trafficOf(host) };
+    case 'interfaces':
+      return { interfaces: interfacesOf(world, host) };
+    case 'routes':
+      return { routes: routesOf(host) };
+    case 'tracked':
+      return { tracked: trackedBy(world, host) };
+  }
+}
+
+function trafficOf({ tables, counters }: Host): Traffic {
+  const chains = Object.entries(tables).flatMap(([table, chains]) =>
+    Object.entries(chains).map(([chain, { rules }]) => [`${table} ${chain}`, rules] as const),
+  );
+  return Object.fromEntries(
+    chains.map(([name, rules]) => [name, rules.map((rule) => counters.get(rule) ?? NO_PACKETS)]),
+  );
+}
+
+function changeRoute(world: World, host: Host, change: Extract<Effect, { kind: 'route' }>, at: Micros): void {
+  host.routes = withRoute(host.routes, change.route, change.deleted);
+  forgetFlows(world, host);
+  reviewRoutes(world, host);
+  if (world.trace.observed)
+    world.trace.record(host.name, { kind: 'routes', host: host.name, routes: routesOf(host) }, undefined, at);
+}
+
+/** Open connections use the present routes too. Without one, they stall until it is back. */
+function reviewRoutes(world: World, host: Host): void {
+  const unrouted = new Set<readonly Host[]>();
+  let changed = false;
+  for (const { path, back, hops } of world.connections.values()) {
+    const was = world.unrouted.has(path);
+    const concerned = host === world.router || path.includes(host);
+    const is = concerned ? hops.some((hop) => !isRouted(world, hop)) : was;
+    if (is) unrouted.add(path).add(back);
+    changed ||= is !== was;
+  }
+  world.unrouted = unrouted;
+  if (changed) reviewConnections(world);
+}
+
+function changeTables(world: World, { host }: Process, changes: TableChanges, at: Micros): void {
+  const tables = changedTables(host.tables, changes);
+  if (tables === host.tables) return;
+  host.tables = tables;
+  forgetFlows(world, host);
+  if (world.trace.observed) recordTables(world, host, at);
+}
+
+function recordTables(world: World, host: Host, at: Micros): void {
+  // The trace stores the tables as JSON.
+  const tables = JSON.parse(JSON.stringify(host.tables));
+  world.trace.record(host.name, { kind: 'tables', host: host.name, tables }, undefined, at);
+}
+
+function setAddress(world: World, process: Process, { ip, owned, scope }: Extract<Effect, { kind: 'address' }>): void {
+  const { host } = process;
+  if (owned && scope === 'machine') {
+    host.podAddresses.add(ip);
+    return;
+  }
+  if (owned) {
+    if (world.addresses.has(ip)) return;
+    host.podAddresses.add(ip);
+    world.addresses.set(ip, host);
+    return;
+  }
+  if (!host.podAddresses.delete(ip)) return;
+  host.interfaces.delete(ip);
+  host.interfaces.delete(`lo ${ip}`);
+  if (world.addresses.get(ip) === host) world.addresses.delete(ip);
+  for (const [key, listener] of [...host.listeners]) {
+    if (!key.startsWith(`${ip}:`) && !key.startsWith(`${ip}|`)) continue;
+    host.listeners.delete(key);
+    listener.process.listeners.delete(listener.id);
+  }
+  for (const connection of [...world.connections.values()]) {
+    for (const side of [connection.client, connection.server]) {
+      if (side === undefined || side.host !== host || side.ip !== ip || side.state === 'closed') continue;
+      const peer = side === connection.client ? connection.server : connection.client;
+      finish(world, side, 'reset');
+      if (peer !== undefined) finish(world, peer, 'reset');
+    }
+  }
+}

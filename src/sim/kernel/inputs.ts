@@ -1,0 +1,144 @@
+import { stableStringify } from '../../lib/json.ts';
+import { compareNumbers } from '../../lib/order.ts';
+import type { Micros } from '../env.ts';
+import { describeFault, healTargets, parseFault, type ActiveFault } from '../faults/index.ts';
+import { calledIn, UsageError } from '../faults/fault.ts';
+import { kill, signal } from './processes.ts';
+import { deliver, newCause, type Process, type World } from './world.ts';
+import type { Input } from '../session.ts';
+
+/** The kernel's inputs: the recorded ones, and the silence before the loss of a worker was noticed. */
+export type KernelInput = Input | { readonly kind: 'mute'; readonly at: Micros; readonly worker: string };
+
+export interface FaultBook {
+  readonly active: Map<string, ActiveFault>;
+  next: number;
+}
+
+export function createFaultBook(): FaultBook {
+  return { active: new Map(), next: 1 };
+}
+
+export function withMutes(inputs: readonly Input[]): KernelInput[] {
+  const all: KernelInput[] = [...inputs];
+  for (const input of inputs) {
+    if (input.kind !== 'worker-lost' || input.since === undefined || input.since >= input.at) continue;
+    all.push({ kind: 'mute', at: input.since, worker: input.worker });
+  }
+  return all.sort((a, b) => compareNumbers(a.at, b.at));
+}
+
+export function applyInput(world: World, book: FaultBook, input: KernelInput): void {
+  // Only a replay contains this silence, so it is not part of the hash.
+  if (input.kind !== 'mute') {
+    world.hash.number(world.now);
+    // A recording from a file may have its fields in another order.
+    world.hash.text(stableStringify(input));
+  }
+  switch (input.kind) {
+    case 'fault':
+      return applyFault(world, book, input.command);
+    case 'text': {
+      const cause = newCause(world, { by: 'input', process: input.process, text: input.text });
+      const process = findProcess(world, input.process);
+      if (process !== undefined) deliver(world, process, { kind: 'input', text: input.text, cause });
+      return;
+    }
+    case 'signal': {
+      const cause = newCause(world, { by: 'signal', signal: input.signal, process: input.process });
+      const process = findProcess(world, input.process);
+      if (process !== undefined) signal(world, process, input.signal, cause);
+      return;
+    }
+    case 'mute':
+      world.muted.add(input.worker);
+      for (const process of inGroup(world, input.worker)) process.mute = true;
+      return;
+    case 'worker-lost': {
+      const cause = newCause(world, { by: 'browser', worker: input.worker, reason: input.reason });
+      world.muted.delete(input.worker);
+      for (const process of inGroup(world, input.worker)) kill(world, process, cause, 'its thread was lost');
+      return;
+    }
+  }
+}
+
+export function findProcess(world: World, id: string): Process | undefined {
+  const slash = id.indexOf('/');
+  return world.hosts.get(id.slice(0, slash))?.processes.get(id.slice(slash + 1));
+}
+
+function inGroup(world: World, group: string): Process[] {
+  return [...world.processes.values()].filter((process) => process.alive && process.group === group);
+}
+
+function applyFault(world: World, book: FaultBook, command: string): void {
+  try {
+    injectOrHeal(world, book, command);
+  } catch (error) {
+    // The target was there when the input was accepted but is gone now, so nothing happens.
+    if (!(error instanceof UsageError)) throw error;
+  } finally {
+    world.cause = undefined;
+  }
+}
+
+function injectOrHeal(world: World, book: FaultBook, command: string): void {
+  const toHeal = healTargets(book.active, command);
+  if (toHeal !== undefined) {
+    for (const fault of toHeal) {
+      const { name, targets, text } = fault;
+      world.cause = newCause(world, { by: 'fault', state: 'healed', fault: name, targets, text });
+      endFault(world, book, fault);
+    }
+    return;
+  }
+  const { fault, args } = parseFault(command, world);
+  const { name, verb } = fault;
+  const targets = fault.targets(args);
+  const text = fault.describe(args, world);
+  const outage = fault.outage?.(args, world);
+  world.cause = newCause(world, {
+    by: 'fault',
+    state: 'injected',
+    fault: name,
+    targets: targets.map((target) => calledIn(world, target)),
+    text,
+    ...(verb === undefined ? {} : { verb }),
+  });
+  const lasting = fault.inject(world, args);
+  reviewFaults(world, book);
+  const id = String(book.next++);
+  if (lasting !== undefined) book.active.set(id, { id, name, command, text, targets, ...lasting });
+  world.trace.record(
+    'kernel',
+    {
+      kind: 'fault',
+      id,
+      command,
+      state: 'injected',
+      text,
+      targets,
+      ...(lasting === undefined ? {} : { lasts: true }),
+      ...(outage === undefined ? {} : { outage }),
+    },
+    world.cause,
+  );
+}
+
+/** Closes the faults that something else has ended. */
+export function reviewFaults(world: World, book: FaultBook): void {
+  for (const fault of [...book.active.values()]) if (fault.isOver?.() === true) endFault(world, book, fault);
+}
+
+function endFault(world: World, book: FaultBook, fault: ActiveFault): void {
+  const { id, command, targets } = fault;
+  book.active.delete(id);
+  const text = fault.heal(world);
+  world.trace.record('kernel', { kind: 'fault', id, command, state: 'healed', text, targets }, world.cause);
+}
+
+/** Throws a UsageError if the command would have no effect now. */
+export function checkFault(world: World, book: FaultBook, command: string): void {
+  if (healTargets(book.active, command) === undefined) describeFault(command, world);
+}

@@ -1,0 +1,78 @@
+import type { ExitStatus, Micros } from '../env.ts';
+import type { Host, Process } from './world.ts';
+import type { InitProcess } from '../session.ts';
+import type { JournalLine } from '../services.ts';
+import type { Unit } from '../unit-file.ts';
+
+/** The state of a service in its host's service manager. It survives a power-off. */
+export interface Service {
+  readonly init: InitProcess;
+  enabled: boolean;
+  /** Somebody stopped it, so it does not start again by itself. */
+  stopped: boolean;
+  /** It starts again as soon as its process has ended. */
+  restarting: boolean;
+  /** Virtual time of its last start or end. */
+  since: Micros;
+  exit: ExitStatus | undefined;
+  /** As systemd last read it. */
+  unit: Unit | undefined;
+  readonly journal: JournalLine[];
+}
+
+/** Most lines that a service's journal keeps. */
+const JOURNAL_LIMIT = 500;
+
+export function createServices(init: readonly InitProcess[]): Map<string, Service> {
+  const create = (process: InitProcess): Service => ({
+    init: process,
+    enabled: true,
+    stopped: false,
+    restarting: false,
+    since: 0,
+    exit: undefined,
+    unit: undefined,
+    journal: [],
+  });
+  return new Map(init.map((process) => [process.name, create(process)]));
+}
+
+/** Adds a line with its virtual time. */
+export function writeJournal(host: Host, service: string, line: JournalLine): void {
+  const journal = host.services.get(service)?.journal;
+  if (journal === undefined) return;
+  journal.push(line);
+  if (journal.length > JOURNAL_LIMIT) journal.shift();
+}
+
+export function noteStart(host: Host, { name, pid, startedAt }: Process): void {
+  const service = host.services.get(name);
+  if (service === undefined) return;
+  service.since = startedAt;
+  writeJournal(host, name, { at: startedAt, pid, event: 'started' });
+}
+
+/** Returns when the service starts again, if nobody has stopped it. */
+export function noteEnd(host: Host, { name, pid }: Process, exit: ExitStatus, at: Micros): 'at once' | 'later' {
+  const service = host.services.get(name);
+  if (service === undefined) return 'later';
+  const { restarting, stopped } = service;
+  service.since = at;
+  service.exit = exit;
+  service.restarting = false;
+  writeJournal(host, name, restarting || stopped ? { at, pid, event: 'stopped' } : { at, pid, event: 'exited', exit });
+  return restarting ? 'at once' : 'later';
+}
+
+/** systemd's exit status for a program that it cannot execute. */
+const EXEC = 203;
+
+export function noteMissing(host: Host, name: string, pid: number, path: string, at: Micros): void {
+  const service = host.services.get(name);
+  if (service === undefined) return;
+  const exit = { code: EXEC };
+  Object.assign(service, { since: at, exit });
+  writeJournal(host, name, { at, pid, event: 'started' });
+  writeJournal(host, name, { at, pid, event: 'missing', path });
+  writeJournal(host, name, { at, pid, event: 'exited', exit });
+}

@@ -1,0 +1,44 @@
+import { createHost, powerOff, powerOn, shutDown } from './processes.ts';
+import type { Host, World } from './world.ts';
+import type { HostSpec } from '../session.ts';
+import type { MachineOrder } from '../wire.ts';
+
+/** Machines that a cloud adds and removes during a run. */
+export function carryOut(world: World, order: MachineOrder, cause: string | undefined): void {
+  const outer = world.cause;
+  world.cause = cause;
+  const host = order.do === 'create' ? undefined : world.hosts.get(order.host);
+  if (order.do === 'create') create(world, order.spec);
+  else if (host !== undefined) {
+    if (order.do === 'start') powerOn(world, host);
+    else if (order.do === 'stop') shutDown(world, host, order.grace);
+    else remove(world, host);
+  }
+  world.cause = outer;
+}
+
+function create(world: World, spec: HostSpec): void {
+  if (world.hosts.has(spec.name) || world.addresses.has(spec.ip)) return;
+  const host = createHost(spec, world.nextHost++);
+  const { name, ip } = host;
+  const zone = spec.zone === undefined ? {} : { zone: spec.zone };
+  world.hosts.set(name, host);
+  world.addresses.set(ip, host);
+  world.hostsDown++;
+  world.trace.record(
+    name,
+    { kind: 'machine', host: name, state: 'created', ip, role: spec.role, ...zone },
+    world.cause,
+  );
+  powerOn(world, host);
+}
+
+/** Peers notice only by time-out, so their connections keep the host. It counts as down for ever. */
+function remove(world: World, host: Host): void {
+  const { ip, name, spec } = host;
+  powerOff(world, host);
+  host.gone = true;
+  world.hosts.delete(name);
+  world.addresses.delete(ip);
+  world.trace.record(name, { kind: 'machine', host: name, state: 'deleted', ip, role: spec.role }, world.cause);
+}

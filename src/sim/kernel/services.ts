@@ -1,0 +1,125 @@
+import { LOOKAHEAD, SECOND, type Micros } from '../env.ts';
+import { writeJournal } from './journal.ts';
+import { kill, shutDown, signal, startInit } from './processes.ts';
+import { deliver, type Host, type Process, type World } from './world.ts';
+import type { MachineState, PowerAction, ServiceAction, ServiceState } from '../services.ts';
+import { skewAt } from '../skew.ts';
+import { readUnit } from '../unit-file.ts';
+
+/** A service that ignores SIGTERM is killed after this time: systemd's TimeoutStopSec. */
+const STOP_TIMEOUT: Micros = 90 * SECOND;
+
+/** Does what `systemctl` asks for. */
+export function control(
+  world: World,
+  { host }: Process,
+  name: string,
+  action: ServiceAction,
+  cause: string | undefined,
+): void {
+  if (action === 'daemon-reload') {
+    for (const [each, loaded] of host.services) loaded.unit = readUnit(host.disk.current, each);
+    return;
+  }
+  const service = host.services.get(name);
+  if (service === undefined) return;
+  if (action === 'enable' || action === 'disable') {
+    service.enabled = action === 'enable';
+    return;
+  }
+  const process = host.processes.get(name);
+  if (action === 'start' && process !== undefined) return;
+  service.stopped = action === 'stop';
+  service.restarting = action === 'restart' && process !== undefined;
+  if (process !== undefined) {
+    writeJournal(host, name, { at: world.now, pid: 1, event: 'stopping' });
+    signal(world, process, 'SIGTERM', cause);
+    world.queue.schedule(world.now + STOP_TIMEOUT, () => kill(world, process, cause));
+  } else if (action !== 'stop') {
+    const outer = world.cause;
+    world.cause = cause;
+    startInit(world, host, service.init, LOOKAHEAD);
+    world.cause = outer;
+  }
+}
+
+/** Does what `systemctl poweroff` and `reboot` ask for. */
+export function power(
+  world: World,
+  { host }: Process,
+  action: PowerAction,
+  grace: Micros,
+  cause: string | undefined,
+): void {
+  const outer = world.cause;
+  world.cause = cause;
+  shutDown(world, host, grace, action);
+  world.cause = outer;
+}
+
+/** Tells a process about the services and processes of its host. */
+export function inspect(world: World, process: Process, id: number, journal: string): void {
+  const { host } = process;
+  const wall = (at: Micros): Micros => world.epoch + at + skewAt(host.skew, at);
+  const services = [...host.services].map(([name, { enabled, stopped, since, exit, unit }]): ServiceState => ({
+    name,
+    enabled,
+    state: host.processes.has(name) ? 'running' : stopped || !enabled ? 'stopped' : 'waiting',
+    since: wall(since),
+    ...(exit === undefined ? {} : { exit }),
+    ...(unit === undefined || readUnit(host.disk.current, name)?.text === unit.text ? {} : { outdated: true }),
+  }));
+  const lines = host.services.get(journal)?.journal ?? [];
+  const machine: MachineState = {
+    services,
+    processes: processesOf(host, wall),
+    sockets: socketsOf(host),
+    connections: connectionsOf(world, host),
+    journal: lines.map((line) => ({ ...line, at: wall(line.at) })),
+  };
+  deliver(world, process, { kind: 'machine', id, machine });
+}
+
+/** The keys of listeners are `ip:port`, `0.0.0.0:port` and `ip|127.0.0.1:port`. */
+function socketsOf(host: Host): MachineState['sockets'] {
+  return [...host.listeners.values()].flatMap(({ key, process }) => {
+    const [, address = '', port = ''] = /^(?:[^|]*\|)?([\d.]+):(\d+)$/.exec(key) ?? [];
+    if (port === '') return [];
+    const { pid, program, ip } = process;
+    const every = address === ip && ip !== host.ip;
+    return [{ ip, address: every ? '0.0.0.0' : address, port: Number(port), pid, program }];
+  });
+}
+
+/** Both ends of a connection have their own view of the addresses. */
+function connectionsOf(world: World, host: Host): MachineState['connections'] {
+  return [...world.connections.values()].flatMap(({ client, server, dialled, reached, source }) => {
+    if (dialled.startsWith('unix:')) return [];
+    const port = source.slice(source.lastIndexOf(':'));
+    const isLocal = dialled.startsWith('127.');
+    const own = isLocal ? `127.0.0.1${port}` : `${client.ip}${port}`;
+    const ends = [
+      { end: client, local: own, remote: dialled },
+      { end: server, local: isLocal ? dialled : reached, remote: isLocal ? own : source },
+    ];
+    return ends.flatMap(({ end, local, remote }) => {
+      if (end?.host !== host || end.state === 'closed') return [];
+      const { pid, program, ip } = end.process;
+      const state = end.state === 'open' ? 'ESTABLISHED' : 'SYN_SENT';
+      return [{ ip, local, remote, state, pid, program } as const];
+    });
+  });
+}
+
+function processesOf(host: Host, wall: (at: Micros) => Micros): MachineState['processes'] {
+  return [...host.processes.values()]
+    .map(({ pid, name, program, args, startedAt, link }) => ({
+      pid,
+      parent: link?.parent?.pid ?? 1,
+      name,
+      program,
+      args,
+      startedAt: wall(startedAt),
+    }))
+    .sort((a, b) => a.pid - b.pid);
+}

@@ -1,0 +1,76 @@
+import type { Credentials, Micros } from '../env.ts';
+import type { Connection, Host, Listener, Process, World } from './world.ts';
+import { splitAddress } from '../net/netfilter.ts';
+import type { Distrust } from '../session.ts';
+import { skewAt } from '../skew.ts';
+
+/** The certificates of both sides of a connection. The transport stands for TLS, so its handshake takes no time of its own. */
+
+/**
+ * The certificate of a process that holds its private key. The door alone needs no key, because its clients have proven theirs to the TLS
+ * server outside.
+ */
+export function provenCertificate(
+  world: World,
+  process: Process,
+  credentials: Credentials | undefined,
+): string | undefined {
+  if (credentials === undefined) return undefined;
+  const isProven = process.host.spec.role === 'door' || world.tls?.isPair(credentials) === true;
+  return isProven ? credentials.certificate : undefined;
+}
+
+export function certificateOf(certificate: string | undefined): { readonly certificate?: string } {
+  return certificate === undefined ? {} : { certificate };
+}
+
+/** The server shows the certificate that it has for the name, or its usual one. */
+export function certificateFor({ certificate, certificates }: Listener, name = ''): string | undefined {
+  return certificates.get(name) ?? certificates.get(name.replace(/^[^.]+/, '*')) ?? certificate;
+}
+
+/** Without checks, no certificate is valid. */
+const UNKNOWN: Distrust = {
+  error: 'tls: failed to verify certificate: x509: certificate signed by unknown authority',
+  alert: 'tls: unknown certificate authority',
+};
+
+/** Why the client rejects the server. Clients of a TCP proxy check the server behind it. */
+export function distrustOfServer(world: World, connection: Connection): Distrust | undefined {
+  const { serverCertificate, toProxy } = connection;
+  const { authorities, dialled, serverName, openssl, client } = connection.relayed ?? connection;
+  if (authorities === undefined || toProxy) return undefined;
+  if (serverCertificate === undefined) {
+    const error = 'tls: first record does not look like a TLS handshake';
+    return { error, alert: 'tls: unexpected message' };
+  }
+  if (world.tls === undefined) return UNKNOWN;
+  const host = serverName ?? splitAddress(dialled).ip;
+  return world.tls.distrustOf(serverCertificate, {
+    authorities,
+    holder: 'server',
+    host,
+    openssl,
+    now: clockOf(world, client.host),
+  });
+}
+
+/** Why the server rejects the client. */
+export function distrustOfClient(world: World, connection: Connection, listener: Listener): Distrust | undefined {
+  const { clientAuthorities: authorities, process } = listener;
+  const { clientCertificate } = connection;
+  if (authorities === undefined) return undefined;
+  if (clientCertificate === undefined)
+    return { error: "tls: client didn't provide a certificate", alert: 'tls: certificate required' };
+  if (world.tls === undefined) return UNKNOWN;
+  return world.tls.distrustOf(clientCertificate, { authorities, holder: 'client', now: clockOf(world, process.host) });
+}
+
+/** The error that the rejected side reads. */
+export function remoteError({ alert }: Distrust): string {
+  return `remote error: ${alert}`;
+}
+
+function clockOf(world: World, { skew }: Host): Micros {
+  return world.epoch + world.now + skewAt(skew, world.now);
+}

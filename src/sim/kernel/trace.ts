@@ -1,0 +1,56 @@
+import { compareStrings } from '../../lib/order.ts';
+import { LOOKAHEAD, type Micros } from '../env.ts';
+import type { TraceLog } from './world.ts';
+import type { TraceEvent } from '../trace.ts';
+
+/** Collects records while there are observers. The records of an instant are complete after LOOKAHEAD. */
+export function createTraceLog(now: () => Micros): TraceLog {
+  const counts = new Map<string, number>();
+  const count = (source: string): number => {
+    const seq = counts.get(source) ?? 0;
+    counts.set(source, seq + 1);
+    return seq;
+  };
+  const log: TraceLog = {
+    observed: false,
+    events: [],
+    told: 0,
+    record(source, record, cause, at = now()) {
+      if (!log.observed) return;
+      // Every record is a new object. Node 20 needs many times longer for a copy with more members.
+      const event = Object.assign(record, { at, source, seq: count(source) });
+      log.events.push(cause === undefined ? event : Object.assign(event, { cause }));
+    },
+    note(source, note, cause, at) {
+      if (!log.observed) return;
+      const seq = count(source);
+      log.events.push(
+        cause === undefined ? { kind: 'note', note, at, source, seq } : { kind: 'note', note, at, source, seq, cause },
+      );
+    },
+  };
+  return log;
+}
+
+/**
+ * Returns the complete records in order. `everything`: also returns the records of the last LOOKAHEAD for a paused run. Later records of
+ * that time get its end as their time, which keeps the order.
+ */
+export function drainTrace(log: TraceLog, horizon: Micros, everything = false): TraceEvent[] {
+  const complete = everything ? horizon : horizon - LOOKAHEAD;
+  log.events.sort(compareEvents);
+  let count = log.events.length;
+  while (count > 0 && (log.events[count - 1]?.at ?? 0) >= complete) count--;
+  const drained = log.events.splice(0, count);
+  for (let i = 0; i < drained.length; i++) {
+    const event = drained[i];
+    if (event === undefined || event.at >= log.told) break;
+    drained[i] = { ...event, at: log.told };
+  }
+  if (complete > log.told) log.told = complete;
+  return drained;
+}
+
+function compareEvents(a: TraceEvent, b: TraceEvent): number {
+  return a.at - b.at || compareStrings(a.source, b.source) || a.seq - b.seq;
+}

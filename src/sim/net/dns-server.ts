@@ -1,0 +1,54 @@
+import { decodeQuery, encodeAnswer, type DnsAnswer, type DnsQuery } from './dns.ts';
+import type { Address, Cancel, Env, MessageLabel } from '../env.ts';
+
+/** How a question came. */
+export type Transport = 'udp' | 'tcp';
+type Answer = (query: DnsQuery, from: Address, over: Transport) => Promise<DnsAnswer>;
+
+/** Most bytes of an answer over UDP, if the client does not say that it accepts more. */
+const SMALL = 512;
+
+/** Answers questions over UDP and TCP. An answer that is too large for UDP comes without records, so that the client asks again over TCP. */
+export function serveDns(env: Env, address: Address, answer: Answer): Cancel {
+  const handle = (
+    payload: string,
+    from: Address,
+    over: Transport,
+    send: (text: string, about: MessageLabel) => void,
+  ): void => {
+    const query = decodeQuery(payload);
+    if (query === undefined) return;
+    env.spawn(async () => {
+      const full = await answer(query, from, over);
+      const fits = over === 'tcp' || sizeOf(query, full) <= (query.size ?? SMALL);
+      const sent: DnsAnswer = fits ? full : { code: full.code, records: [], truncated: true };
+      send(encodeAnswer(query.id, sent), {
+        protocol: 'dns',
+        text: `${fits ? sent.code : 'truncated'} ${query.name}`,
+        shape: 'answer',
+      });
+    });
+  };
+  const socket = env.datagrams(
+    { message: (payload, from) => handle(payload, from, 'udp', (text, about) => socket.send(from, text, about)) },
+    address,
+  );
+  const stop = env.listen(address, {
+    accept: (connection) => ({
+      message: (payload) => handle(payload, connection.remote, 'tcp', (text, about) => connection.send(text, about)),
+    }),
+  });
+  return () => {
+    socket.close();
+    stop();
+  };
+}
+
+const HEADER = 12;
+/** Type, class, time to live and length. Names that occur again are pointers of two bytes. */
+const FIELDS = 12;
+
+function sizeOf({ name }: DnsQuery, { records, additional = [] }: DnsAnswer): number {
+  const data = [...records, ...additional].map((record) => FIELDS + (record.type === 'A' ? 4 : record.data.length + 1));
+  return data.reduce((sum, size) => sum + size, HEADER + name.length + 6);
+}

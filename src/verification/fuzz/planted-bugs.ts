@@ -1,0 +1,288 @@
+import type { FaultStyle } from './faults.ts';
+
+/**
+ * Bugs that the random runs must find. Each changes one place of the product, but only in a separate bundle (planted-bugs.full.test.ts).
+ * The product itself has no switches for them.
+ */
+export interface Change {
+  readonly file: string;
+  /** The text occurs once in the file. */
+  readonly find: string;
+  readonly replace: string;
+}
+
+export interface PlantedBug extends Change {
+  readonly name: string;
+  /** A second change that makes the bug show more often. */
+  readonly where?: Change;
+  /** First seed (default 1), number of seeds, and minutes with faults. */
+  readonly from?: number;
+  readonly seeds: number;
+  readonly minutes: number;
+  /** For runs of a whole cluster: the style of faults. */
+  readonly faults?: FaultStyle;
+  /** Runs a whole cluster, etcd alone (etcd-run.ts, a hundredth of the cost) or Raft alone (milliseconds). */
+  readonly runs: 'cluster' | 'etcd' | 'raft';
+  /** For runs of Raft alone: members are added and removed all the time. */
+  readonly changesMembers?: boolean;
+}
+
+export const plantedBugs: readonly PlantedBug[] = [
+  {
+    name: 'a leader commits entries of earlier terms by counting, in Raft alone',
+    file: 'control-plane/etcd/raft/core.ts',
+    find: 'if (core.log.term(index) !== core.term) return false;',
+    replace: '',
+    seeds: 600,
+    minutes: 0,
+    runs: 'raft',
+  },
+  {
+    name: 'a vote is answered before it is on disk, in Raft alone',
+    file: 'control-plane/etcd/raft/test-network.ts',
+    find: 'if (messagesSent) this.post(ready.messages);',
+    replace:
+      "if (messagesSent) this.post(ready.messages);\n    this.post(ready.messagesAfterPersist.filter(({ type }) => type === 'MsgVoteResp'));",
+    seeds: 600,
+    minutes: 0,
+    runs: 'raft',
+  },
+  {
+    name: 'voters change without a joint configuration, in Raft alone',
+    file: 'control-plane/etcd/raft/conf-change.ts',
+    find: "if (change.transition !== 'auto' || change.changes.length > 1) return enterJoint(from, change);",
+    replace: 'return changed(from, change.changes);',
+    where: {
+      file: 'control-plane/etcd/raft/conf-change.ts',
+      find: 'if (core.pendingChange > core.log.applied || joint !== leaves) return',
+      replace: 'if (joint !== leaves) return',
+    },
+    seeds: 300,
+    minutes: 0,
+    runs: 'raft',
+    changesMembers: true,
+  },
+  {
+    name: 'a leader commits entries of earlier terms by counting',
+    file: 'control-plane/etcd/raft/core.ts',
+    find: 'if (core.log.term(index) !== core.term) return false;',
+    replace: '',
+    // With one entry per message, entries of different terms are acknowledged separately, as large ones always are.
+    where: {
+      file: 'control-plane/etcd/server/raft-node.ts',
+      find: 'const MAX_SIZE_PER_MESSAGE = 1024 * 1024;',
+      replace: 'const MAX_SIZE_PER_MESSAGE = 1;',
+    },
+    seeds: 8,
+    minutes: 1 / 3,
+    runs: 'etcd',
+  },
+  {
+    name: 'what the network delivers twice is received twice',
+    file: 'sim/kernel/transport.ts',
+    find: 'if (message.packet === out.received + 1) {\n    out.received = message.packet;',
+    replace: 'if (message.packet <= out.received + 1) {\n    out.received = Math.max(out.received, message.packet);',
+    seeds: 4,
+    minutes: 1 / 3,
+    runs: 'etcd',
+  },
+  {
+    name: 'a vote is cast without being written down',
+    file: 'control-plane/etcd/server/raft-node.ts',
+    find: 'this.storage.save(ready.hardState, ready.entries)',
+    replace: 'this.storage.save(undefined, ready.entries)',
+    seeds: 3,
+    minutes: 1 / 3,
+    runs: 'etcd',
+  },
+  {
+    name: 'fsync lies',
+    file: 'sim/kernel/disk.ts',
+    find: 'for (const [path, text] of snapshot) settle(disk, path, text);',
+    replace: '',
+    seeds: 3,
+    minutes: 1 / 3,
+    runs: 'etcd',
+  },
+  {
+    name: 'a watch of etcd skips a revision',
+    file: 'control-plane/etcd/mvcc/watch.ts',
+    find: 'if (change.main < watcher.minRevision) return;',
+    replace: 'if (change.main < watcher.minRevision || change.main % 61 === 0) return;',
+    seeds: 3,
+    minutes: 1 / 3,
+    runs: 'etcd',
+  },
+  {
+    name: 'a lease of leadership never runs out',
+    file: 'client/leader-election.ts',
+    find: "holder() !== '' && observedAt + (observed?.spec.leaseDurationSeconds ?? 0) * SECOND > env.uptime()",
+    replace: "holder() !== ''",
+    seeds: 2,
+    minutes: 2,
+    faults: 'leaders',
+    runs: 'cluster',
+  },
+  {
+    name: 'leaders compare clocks',
+    file: 'client/leader-election.ts',
+    find: "holder() !== '' && observedAt + (observed?.spec.leaseDurationSeconds ?? 0) * SECOND > env.uptime()",
+    replace:
+      "holder() !== '' && env.now() % 1_000_000_000_000_000 >= 0 && Number(observed?.spec.renewTime?.slice(14, 16)) * 60 + Number(observed?.spec.renewTime?.slice(17, 19)) + 15 > Math.floor(env.now() / SECOND) % 3600",
+    seeds: 2,
+    minutes: 2,
+    faults: 'clocks',
+    runs: 'cluster',
+  },
+  {
+    name: 'a quorum read is answered from the cache',
+    file: 'control-plane/kube-apiserver/handlers/read.ts',
+    find: 'object = await server.store.get(key, cache.get(key));',
+    replace: 'object = cache.get(key);',
+    // etcd's watch events arrive 50 ms late.
+    where: {
+      file: 'control-plane/kube-apiserver/storage/watch-hub.ts',
+      find: 'response: (response) => this.#receive(response),',
+      replace: 'response: (response) => void this.#env.after(50_000, () => this.#receive(response)),',
+    },
+    from: 2,
+    seeds: 1,
+    minutes: 2,
+    runs: 'cluster',
+  },
+  {
+    name: 'the scheduler forgets the pods that it has assumed',
+    file: 'control-plane/kube-scheduler/cache.ts',
+    find: 'this.#place({ ...pod, spec: { ...pod.spec, nodeName: node } }, node);',
+    replace: '',
+    // Six demanding pods start at once, and the only worker has room for five.
+    from: 142,
+    seeds: 1,
+    minutes: 3,
+    runs: 'cluster',
+  },
+  {
+    name: 'the API server checks a quota but does not charge it',
+    file: 'control-plane/kube-apiserver/admission/resource-quota.ts',
+    find: 'if (dryRun) return;',
+    replace: 'if (!dryRun) return;',
+    seeds: 6,
+    minutes: 3,
+    runs: 'cluster',
+  },
+  {
+    name: 'a disk is attached before another machine has released it',
+    file: 'control-plane/kube-controller-manager/controllers/persistent-volume/attachments.ts',
+    find: 'if (attachments.length > 0 && isExclusive(volume)) {',
+    replace: 'if (attachments.length > 99 && isExclusive(volume)) {',
+    where: {
+      file: 'infrastructure/cloud/disks.ts',
+      find: 'if (present !== undefined && present !== machine)',
+      replace: "if (present === 'none')",
+    },
+    seeds: 6,
+    minutes: 3,
+    runs: 'cluster',
+  },
+  {
+    name: 'an eviction needs no budget',
+    file: 'control-plane/kube-apiserver/subresources/disruption-budget.ts',
+    find: 'if (left === 0) {',
+    replace: 'if (left === undefined) {',
+    from: 20,
+    seeds: 1,
+    minutes: 3,
+    runs: 'cluster',
+  },
+  {
+    name: 'a Job starts as many pods as may run at a time',
+    file: 'control-plane/kube-controller-manager/controllers/job-controller.ts',
+    find: 'return Math.max(0, Math.min(completions - succeeded, parallelism));',
+    replace: 'return parallelism;',
+
+    seeds: 1,
+    minutes: 3,
+    runs: 'cluster',
+  },
+  {
+    name: 'a kubelet reports the end of a pod before its containers have ended',
+    file: 'node/kubelet/status-manager.ts',
+    find: 'if (finished && !isStatic(pod) && latest.metadata.deletionTimestamp !== undefined)',
+    replace: 'if (!isStatic(pod) && latest.metadata.deletionTimestamp !== undefined)',
+
+    seeds: 1,
+    minutes: 3,
+    runs: 'cluster',
+  },
+  {
+    name: 'the kernel ignores limits on memory',
+    file: 'unix/control-group.ts',
+    find: 'if (wanted <= allowed) {',
+    replace: 'if (wanted > 0) {',
+    from: 9,
+    seeds: 1,
+    minutes: 3,
+    runs: 'cluster',
+  },
+  {
+    name: 'a restarted kubelet believes that nothing runs',
+    file: 'node/kubelet/pleg.ts',
+    find: 'if (this.#listedAt > after) return Promise.resolve(this.get(uid));',
+    replace:
+      'if (!this.#cache.has(`seen ${uid}`)) { this.#cache.set(`seen ${uid}`, emptyStatus(uid)); return Promise.resolve(emptyStatus(uid)); }\nif (this.#listedAt > after) return Promise.resolve(this.get(uid));',
+    seeds: 3,
+    minutes: 3,
+    runs: 'cluster',
+  },
+  {
+    name: 'endpoints are never removed',
+    file: 'control-plane/kube-controller-manager/endpoint-slices.ts',
+    find: 'return wanted === undefined ? [] : [wanted];',
+    replace: 'return [wanted ?? endpoint];',
+    seeds: 2,
+    minutes: 3,
+    runs: 'cluster',
+  },
+  {
+    name: 'the garbage collector takes an owner for gone that it has not heard of',
+    file: 'control-plane/kube-controller-manager/controllers/garbage-collector-controller.ts',
+    find: 'const latest = await readSame(client, resource, node);\n  if (latest === undefined) return graph.removed(node.uid);',
+    replace:
+      'const latest = node.virtual ? undefined : await readSame(client, resource, node);\n  if (latest === undefined) return graph.removed(node.uid);',
+    // The watch of the owners' kind is late. Watches of two kinds have no common order.
+    where: {
+      file: 'client/create-informer.ts',
+      find: 'if (change !== undefined) for (const handler of [...handlers]) handler(change.object, change.old);',
+      replace:
+        "const tell = (): void => { if (change !== undefined) for (const handler of [...handlers]) handler(change.object, change.old); };\nif (resource.kind === 'ConfigMap') env.after(500_000, tell); else tell();",
+    },
+    seeds: 2,
+    minutes: 1,
+    runs: 'cluster',
+  },
+  {
+    name: 'a controller writes a status that is as it should be',
+    file: 'control-plane/kube-controller-manager/controllers/replicaset-controller.ts',
+    find: 'deepEqual(status, rs.status) ? [] : [',
+    replace: 'deepEqual(status, rs) ? [] : [',
+    seeds: 1,
+    minutes: 1,
+    runs: 'cluster',
+  },
+  {
+    name: 'controllers act before they see what they wrote',
+    file: 'client/controller/perform.ts',
+    find: 'if (!isHolding(key)) return true;',
+    replace: 'return true;',
+    // The watch of pods is late, so the next check misses new pods.
+    where: {
+      file: 'client/create-informer.ts',
+      find: 'env.because(cause, () => applyEvent(type, object));',
+      replace:
+        "const apply = () => env.because(cause, () => applyEvent(type, object));\nif (resource.kind === 'Pod') env.after(500_000, apply); else apply();",
+    },
+    seeds: 1,
+    minutes: 1,
+    runs: 'cluster',
+  },
+];
