@@ -2,9 +2,7 @@ import { lazy, Suspense, type CSSProperties, type ReactNode } from 'react';
 import { Bar } from '../panels/bar/bar.tsx';
 import { Dock } from '../panels/dock/dock.tsx';
 import { FollowSteps } from '../panels/follow/follow.tsx';
-import { Inspector } from '../panels/inspector/inspector.tsx';
 import { Palette } from '../panels/palette/palette.tsx';
-import { StoryBar } from '../panels/story/story-bar.tsx';
 import { Stage } from '../panels/stage/stage.tsx';
 import { Timeline } from '../panels/timeline/timeline.tsx';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
@@ -19,6 +17,9 @@ import { Dialogs } from './dialogs.tsx';
 import { DownloadConsent } from './download-consent.tsx';
 import { useKeys } from './keys.ts';
 
+// Both need the explanations, which are large. The first picture does not wait for them.
+const Inspector = lazy(async () => ({ default: (await import('../panels/inspector/inspector.tsx')).Inspector }));
+const StoryBar = lazy(async () => ({ default: (await import('../panels/story/story-bar.tsx')).StoryBar }));
 const Keeping = lazy(() =>
   import('./keeping.tsx').then(
     (loaded) => ({ default: loaded.Keeping }),
@@ -50,12 +51,16 @@ export function App(): ReactNode {
       <Stage />
       {selected !== undefined && (
         <PanelBox panel="inspector" frame={frame.inspector} label={selected}>
-          <Inspector />
+          <Suspense>
+            <Inspector />
+          </Suspense>
         </PanelBox>
       )}
-      <StoryBar>
-        <FollowSteps />
-      </StoryBar>
+      <Suspense>
+        <StoryBar>
+          <FollowSteps />
+        </StoryBar>
+      </Suspense>
       <PanelBox panel="timeline" frame={frame.timeline} label={past ? 'Timeline: the page shows the past' : undefined}>
         <Timeline lanes={hasLanes(frame.timeline)} />
       </PanelBox>
