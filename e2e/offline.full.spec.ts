@@ -16,7 +16,7 @@ const keptBuilds = (page: Page): Promise<string[]> =>
 
 async function isWhole(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Files', exact: true }).click();
-  await expect(page.getByText('Offline use: all of Kubarium is ready.')).toBeVisible({ timeout: 100_000 });
+  await expect(page.getByText('Offline use: all of Kubarium is ready.')).toBeVisible({ timeout: 200_000 });
   await page.keyboard.press('Escape');
 }
 

@@ -38,14 +38,16 @@ const { scope } = self.registration;
 const OURS = `kubarium ${scope} `;
 const CACHE = `${OURS}${BUILD}`;
 /** Number of files that are copied at the same time. The page may need the network itself. */
-const AT_ONCE = 6;
+const AT_ONCE = 16;
 const URLS = new Set(FILES.map((file) => new URL(file, scope).href));
 /** The name of an asset changes with its content, so every copy of it is right. */
 const isAsset = (url: string): boolean => url.startsWith(`${scope}assets/`);
 
 self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
-self.addEventListener('message', (event) => event.waitUntil(keepForPage(event)));
+/** Pages wait in line, so that no file is copied twice. */
+let keeping = Promise.resolve();
+self.addEventListener('message', (event) => event.waitUntil((keeping = keeping.then(() => keepForPage(event)))));
 self.addEventListener('fetch', (event) => {
   const { method, mode, url } = event.request;
   if (method !== 'GET' || !url.startsWith(scope)) return;
@@ -62,12 +64,12 @@ async function install(): Promise<void> {
 /** Keeps the files that the page has loaded, then the rest. Tells the page after each step (src/ui/app/offline.ts). */
 async function keepForPage({ data: loaded, ports: [page] }: MessageEvent): Promise<void> {
   try {
-    // The page does not know which files its workers have loaded, but the browser's cache does.
-    await keep([...URLS].filter(isAsset), loadFromBrowserCache);
     await keep(
       loaded.filter((url) => URLS.has(url)),
       load,
     );
+    // The page does not know which files its workers have loaded, but the browser's cache does.
+    await keep([...URLS].filter(isAsset), loadFromBrowserCache);
     if ((await lacking([...URLS])).length > 0) page?.postMessage('loaded');
     await keep([...URLS], load);
     if (loaded.filter(isAsset).every((url) => URLS.has(url))) await dropOldBuilds();
@@ -80,9 +82,10 @@ async function keepForPage({ data: loaded, ports: [page] }: MessageEvent): Promi
 async function keep(urls: readonly string[], read: (url: string) => Promise<Response | undefined>): Promise<void> {
   const cache = await caches.open(CACHE);
   const missing = await lacking(urls);
+  const isUpdate = (await caches.keys()).length > 1;
   const copy = async (): Promise<void> => {
     for (let url = missing.pop(); url !== undefined; url = missing.pop()) {
-      const response = (isAsset(url) ? await caches.match(url) : undefined) ?? (await read(url));
+      const response = (isUpdate && isAsset(url) ? await caches.match(url) : undefined) ?? (await read(url));
       if (response !== undefined) await cache.put(url, response);
     }
   };
