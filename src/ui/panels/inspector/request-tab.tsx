@@ -9,8 +9,11 @@ import { Moment } from './moment.tsx';
 export function RequestTab({ id }: { readonly id: string }): ReactNode {
   const run = useRun();
   useSlowTick(5);
-  const { world, history } = run.trace.getState().model;
+  const { model, live } = run.trace.getState();
+  const { world, history } = model;
   const path = pathOf(world, history, id);
+  if (path === undefined && pathOf(live.model.world, live.model.history, id) !== undefined)
+    return <p className={css.empty}>At this moment, the request has not been sent yet.</p>;
   if (path === undefined) return <p className={css.empty}>The packets of this request are no longer recorded.</p>;
   const { title, says, details, bad, steps } = path;
   return (

@@ -39,7 +39,7 @@ it('says that there is no command yet', () => {
 it('follows a new Deployment to one running pod, along machines of the cluster', async () => {
   const steps = await follow('kubectl create deployment web --image=nginx --replicas=2', 4);
   expect(parts(steps)).toBe(`${WRITE}, controller, controller, ${START}`);
-  expect(text(steps)).toMatch(/[23] of its 3 members have it on disk: Deployment web now exists/);
+  expect(text(steps)).toMatch(/\([23] of 3\) has the change on disk: Deployment web now exists/);
   expect(text(steps)).toMatch(
     /it creates Pod (web-\S+) and 1 more\.\n.* assigns \1 to worker-1[^]*starts the container nginx of \1\./,
   );
@@ -100,7 +100,7 @@ it('names only the members that have the write, and a write without a majority',
   cluster.fault(`power-off ${followers[0] ?? ''}`);
   await cluster.runFor(12 * SECOND);
   const commit = (await follow('kubectl create configmap two')).find(({ part }) => part === 'etcd');
-  expect(commit?.says).toContain('2 of its 3 members');
+  expect(commit?.says).toContain('a majority (2 of 3)');
   expect(commit?.lines).toEqual([[leader, followers[1]]]);
   cluster.fault(`pause ${followers[1] ?? ''}/etcd`);
   const stuck = text(await follow('kubectl create configmap none --request-timeout=2s'));

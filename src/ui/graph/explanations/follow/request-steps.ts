@@ -156,12 +156,14 @@ function serverSteps(
 function commitStep(write: Write): FollowStep {
   const { at, durableOn, voters, leader } = write;
   const majority =
-    voters === 1 ? 'its only member has it on disk' : `${durableOn.length} of its ${voters} members have it on disk`;
+    voters === 1
+      ? 'its only member has the change on disk'
+      : `a majority (${durableOn.length} of ${voters}) has the change on disk`;
   return {
     key: 'etcd',
     at,
     part: 'etcd',
-    says: `etcd ${voters === 1 ? '' : 'has a majority and '}commits the change, because ${majority}: ${resultOf(write)}.`,
+    says: `etcd commits, because ${majority}: ${resultOf(write)}.`,
     actors: durableOn.map((host) => ({ host, program: 'etcd' })),
     lines: durableOn.flatMap((host) => (leader === undefined || host === leader ? [] : [[leader, host]])),
   };
