@@ -1,5 +1,5 @@
 // The simulation keeps files in memory, so their size has limits. Of a large file with nothing but zeros, it keeps only the size.
-import { limitText, MAX_TEXT_LENGTH, MEBIBYTE, Quota } from '../lib/limits.ts';
+import { Budget, limitText, MAX_TEXT_LENGTH, MEBIBYTE, Quota } from '../lib/limits.ts';
 import { fileSize, isSparse, sparseFile } from '../sim/disk-space.ts';
 import type { Disk } from '../sim/env.ts';
 
@@ -7,6 +7,9 @@ import type { Disk } from '../sim/env.ts';
 export const MAX_STORED_ZEROS = 64 * 1_024;
 const MAX_STORED = 256 * MEBIBYTE;
 const MAX_FILES = 20_000;
+/** Each look at a path visits all its directories. */
+export const MAX_PATH_DEPTH = 64;
+export const TOO_DEEP = `File name too long: ${limitText(`${MAX_PATH_DEPTH} directories in a path`)}`;
 export const TOO_LARGE = `File too large: ${limitText(`${MAX_TEXT_LENGTH / MEBIBYTE} MiB for the contents of a file`)}`;
 
 const quotas = new WeakMap<Disk, { readonly bytes: Quota; readonly files: Quota }>();
@@ -31,3 +34,6 @@ export function sparseAfter(old: string, added: string): string | undefined {
   if (size <= MAX_STORED_ZEROS || old.length > MAX_STORED_ZEROS) return undefined;
   return isZeros(added) && (isSparse(old) || isZeros(old)) ? sparseFile(size) : undefined;
 }
+
+/** Counts the files of a walk that follows links. A few links can give one directory very many paths. */
+export const walkBudget = (): Budget => new Budget(MAX_FILES, 'files in one tree');

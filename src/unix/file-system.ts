@@ -20,7 +20,7 @@ import {
   type FileStatus,
   type User,
 } from './attributes.ts';
-import { quotaProblem, sparseAfter, TOO_LARGE } from './file-limits.ts';
+import { MAX_PATH_DEPTH, quotaProblem, sparseAfter, TOO_DEEP, TOO_LARGE } from './file-limits.ts';
 import { blocksOf, devicesOf, findMounted, roundUp, spaceOf, type Mounted } from './mounted.ts';
 
 export interface MountPoint {
@@ -43,7 +43,6 @@ const READ = 4;
 const WRITE = 2;
 const SET_GROUP_ID = 0o2000;
 const MOST_LINKS = 40;
-const MAX_PATH_LENGTH = 4_096;
 const SPACE_CHECK = 16 * 1024 * 1024;
 
 /** An error of a system call in the C library's words: `No such file or directory`. */
@@ -336,7 +335,8 @@ export class FileSystem {
   /** Replaces all symbolic links in a path by their targets. */
   #follow(path: string, followed = 0): string {
     let done = '';
-    for (let at = 1; at <= path.length && path !== '/';) {
+    for (let [at, depth] = [1, 1]; at <= path.length && path !== '/'; depth++) {
+      if (depth > MAX_PATH_DEPTH) throw new FileError(TOO_DEEP);
       const slash = path.indexOf('/', at);
       const end = slash < 0 ? path.length : slash;
       const name = path.slice(at, end);
@@ -391,7 +391,6 @@ export class FileSystem {
 
   /** Checks whether the process may create or remove this entry. */
   #demandChange(path: string): void {
-    if (path.length > MAX_PATH_LENGTH) throw new FileError('File name too long');
     if (this.#isReadOnly(path)) throw new FileError(READ_ONLY);
     const parent = splitPath(path)[0] || '/';
     if (this.#kind(parent) !== undefined) this.#demand(parent, WRITE);

@@ -1,3 +1,4 @@
+import { walkBudget } from './file-limits.ts';
 import { FileError, type FileSystem } from './file-system.ts';
 
 /** Texts of files by their path below a directory. The path of a directory ends with a slash. */
@@ -7,8 +8,10 @@ export type TreeChanges = Readonly<Record<string, string | null>>;
 
 export function readTree(fs: FileSystem, root: string): FileTree {
   const tree = new Map<string, string>();
+  const budget = walkBudget();
   const visit = (prefix: string): void => {
     for (const name of fs.list(`${root}/${prefix}`.replace(/(.)\/$/, '$1'))) {
+      budget.spend();
       const path = prefix + name;
       if (fs.kind(`${root}/${path}`) === 'file') tree.set(path, fs.read(`${root}/${path}`));
       else {

@@ -48,6 +48,11 @@ describe('commands without end', () => {
     ['yes | head -c 30M > f; for i in $(seq 20); do cp f f$i || break; done', '256 MiB of files'],
     ["printf '%999999999s' a", 'one text'],
     ['shuf -i 1-1000000000', 'items'],
+    [
+      'mkdir d16; for i in $(seq 15); do mkdir d$i; for l in a b; do ln -s ../d$((i+1)) d$i/$l; done; done; diff -r d1 d1',
+      'files in one tree',
+    ],
+    [`mkdir -p ${'d/'.repeat(3_000)}`, 'directories in a path'],
     ['seq 9000 > a; seq 9001 18000 > b; diff a b', 'pairs of lines'],
     ['head -c 1M /dev/zero | gzip > z; for i in $(seq 40); do cat z; done | gunzip | wc -c', 'one text'],
     ['fallocate -l 1G f; tar cf t f', '32 MiB'],

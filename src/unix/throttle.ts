@@ -7,8 +7,8 @@ const BURST = SECOND;
 const MIN_PAUSE = 5 * MILLISECOND;
 const MAX_PAUSE = 2 * SECOND;
 /** Work that lasts longer is probably endless. It gets fewer steps, so that the rest of the cluster stays fast. */
-const LONG = 10 * SECOND;
-const SLOWDOWN = 20;
+const LONG = 30 * SECOND;
+const SLOWDOWN = 10;
 
 /** Turns the steps of a container's processes into virtual time. Signals arrive in the pauses. */
 export class Throttle {

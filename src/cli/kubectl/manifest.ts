@@ -1,3 +1,4 @@
+import { walkBudget } from '../../unix/file-limits.ts';
 import { Glob } from '../../lib/glob.ts';
 import { decodeFileText } from '../../lib/decode-text.ts';
 import { isObject } from '../../lib/json.ts';
@@ -43,7 +44,8 @@ async function download(io: KubectlIo, url: string): Promise<string> {
   throw new CliError(`unable to read URL ${goQuote(url)}, server reported ${statusText}, status code=${status}`);
 }
 
-function filesAt(io: KubectlIo, path: string, recursive: boolean): string[] {
+function filesAt(io: KubectlIo, path: string, recursive: boolean, budget = walkBudget()): string[] {
+  budget.spend();
   if (io.files.read(path) !== undefined) return [path];
   if (/[*?[]/.test(path)) {
     const found = globbed(io, path);
@@ -57,7 +59,7 @@ function filesAt(io: KubectlIo, path: string, recursive: boolean): string[] {
     const inside = `${directory === '/' ? '' : directory}/${entry}`;
     if (io.files.read(inside) !== undefined) {
       if (EXTENSIONS.some((extension) => entry.endsWith(extension))) files.push(inside);
-    } else if (recursive) files.push(...filesAt(io, inside, true));
+    } else if (recursive) files.push(...filesAt(io, inside, true, budget));
   }
   if (files.length === 0)
     throw new CliError(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);

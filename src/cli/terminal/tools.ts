@@ -149,7 +149,8 @@ const tree: Command = async (task) => {
       else files++;
       const target = task.fs.linkTarget(`${path}/${name}`);
       lines.push(`${indent}${isLast ? '└── ' : '├── '}${name}${target === undefined ? '' : ` -> ${target}`}`);
-      if (isDirectory && level < depth) visit(`${path}/${name}`, `${indent}${isLast ? '    ' : '│   '}`, level + 1);
+      if (isDirectory && target === undefined && level < depth)
+        visit(`${path}/${name}`, `${indent}${isLast ? '    ' : '│   '}`, level + 1);
     }
   };
   for (const root of operands.length === 0 ? ['.'] : operands) {

@@ -1,3 +1,4 @@
+import { walkBudget } from '../file-limits.ts';
 import { compareStrings } from '../../lib/order.ts';
 import { formatMicroTime } from '../../lib/time.ts';
 import { normalDiff, unifiedDiff } from '../../lib/unified-diff.ts';
@@ -51,14 +52,15 @@ export const busyboxDiff = compare(false);
 
 const squeeze = (text: string): string => text.replace(/[ \t]+/g, ' ').replace(/ $/gm, '');
 
-function pairs(task: Task, from: string, to: string): readonly (readonly [string, string])[] {
+function pairs(task: Task, from: string, to: string, budget = walkBudget()): readonly (readonly [string, string])[] {
+  budget.spend();
   const isDirectory = (name: string): boolean => name !== '-' && task.fs.kind(task.path(name)) === 'directory';
   const inside = (directory: string, other: string): string =>
     `${directory.replace(/\/$/, '')}/${other.slice(other.lastIndexOf('/') + 1)}`;
   if (!isDirectory(from)) return [[from, isDirectory(to) ? inside(to, from) : to]];
   if (!isDirectory(to)) return [[inside(from, to), to]];
   const names = new Set([from, to].flatMap((directory) => task.fs.list(task.path(directory))));
-  return [...names].sort(compareStrings).flatMap((name) => pairs(task, `${from}/${name}`, `${to}/${name}`));
+  return [...names].sort(compareStrings).flatMap((name) => pairs(task, `${from}/${name}`, `${to}/${name}`, budget));
 }
 
 async function textOf(task: Task, name: string, mayMiss: boolean): Promise<string> {

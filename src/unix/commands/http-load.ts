@@ -34,6 +34,8 @@ interface Report {
 }
 
 const MAX_WORKERS = 1_000;
+/** The work of one request, in the steps of `Task.pace`. */
+const REQUEST_STEPS = 100;
 
 /** Sends requests from several workers at once. */
 async function run(task: Task, load: Load, ip: string): Promise<Report> {
@@ -51,6 +53,7 @@ async function run(task: Task, load: Load, ip: string): Promise<Report> {
     let client = connect();
     while (left > 0 && env.uptime() - started < load.duration) {
       left--;
+      await task.pace(REQUEST_STEPS);
       const began = env.uptime();
       try {
         const answer = await task.wait(client.request({ method: load.method, path, headers, body: load.body }));
