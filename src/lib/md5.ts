@@ -9,16 +9,33 @@ const BLOCK = 64;
 /** The end of a message contains one byte 0x80 and the length in bits. */
 const TAIL = 9;
 
-export function md5(message: Uint8Array): Uint8Array {
-  const padded = new Uint8Array(Math.ceil((message.length + TAIL) / BLOCK) * BLOCK);
-  padded.set(message);
-  padded[message.length] = 0x80;
-  const view = new DataView(padded.buffer);
-  view.setBigUint64(padded.length - 8, BigInt(message.length) * 8n, true);
-  const state = Int32Array.of(0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476);
-  for (let at = 0; at < padded.length; at += BLOCK) mix(state, view, at);
-  return new Uint8Array(state.buffer);
+/** Hashes a message that comes in pieces. */
+export class Md5 {
+  readonly #state = Int32Array.of(0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476);
+  #rest = new Uint8Array(0);
+  #length = 0;
+
+  update(piece: Uint8Array): this {
+    const bytes = new Uint8Array(this.#rest.length + piece.length);
+    bytes.set(this.#rest);
+    bytes.set(piece, this.#rest.length);
+    const view = new DataView(bytes.buffer);
+    let at = 0;
+    for (; at + BLOCK <= bytes.length; at += BLOCK) mix(this.#state, view, at);
+    this.#rest = bytes.slice(at);
+    this.#length += piece.length;
+    return this;
+  }
+
+  digest(): Uint8Array {
+    const padding = new Uint8Array(Math.ceil((this.#rest.length + TAIL) / BLOCK) * BLOCK - this.#rest.length);
+    padding[0] = 0x80;
+    new DataView(padding.buffer).setBigUint64(padding.length - 8, BigInt(this.#length) * 8n, true);
+    return new Uint8Array(this.update(padding).#state.buffer);
+  }
 }
+
+export const md5 = (message: Uint8Array): Uint8Array => new Md5().update(message).digest();
 
 function mix(state: Int32Array, view: DataView, at: number): void {
   let [a = 0, b = 0, c = 0, d = 0] = state;

@@ -1,3 +1,4 @@
+import { limited, MAX_TEXT_LENGTH } from '../../lib/limits.ts';
 import type { Instance } from '../../api/protocols/cloud.ts';
 import { Ports } from '../../api/ports.ts';
 import { createCloudClient, isCloudFailure } from '../../client/cloud-client.ts';
@@ -91,9 +92,12 @@ export async function scp(session: Session, task: Task): Promise<number> {
       return (await there.run({ command: `cat > '${target2}'`, stdin: task.fs.read(task.path(from)) })).code;
     }
     let text = '';
-    const { code } = await there.run({ command: `cat '${path}'` }, async (part) => void (text += part));
+    const { code } = await there.run({ command: `cat '${path}'` }, async (part) => {
+      if (text.length <= MAX_TEXT_LENGTH) text += part;
+    });
     const local = task.path(to);
-    if (code === 0) task.fs.write(task.fs.kind(local) === 'directory' ? `${local}/${name(path)}` : local, text);
+    if (code === 0)
+      task.fs.write(task.fs.kind(local) === 'directory' ? `${local}/${name(path)}` : local, limited(text));
     return code;
   } finally {
     there.close();

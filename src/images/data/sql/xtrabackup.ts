@@ -1,3 +1,4 @@
+import { limited } from '../../../lib/limits.ts';
 import { callbackSink, EMPTY_SOURCE } from '../../../unix/pipe.ts';
 import { sh } from '../../../unix/shell/late.ts';
 import { runTask, Task, type Command } from '../../../unix/task.ts';
@@ -31,7 +32,7 @@ const ncat: Command = async (task) => {
         vars: task.vars,
         cwd: task.cwd,
         stdin: EMPTY_SOURCE,
-        stdout: callbackSink((text) => (output += text)),
+        stdout: callbackSink((text) => (output = limited(output + text))),
         stderr: task.stderr,
         tty: false,
         parent: task,

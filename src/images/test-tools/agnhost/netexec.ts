@@ -1,3 +1,4 @@
+import { limited } from '../../../lib/limits.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
@@ -101,7 +102,7 @@ async function shell(task: Task, url: string): Promise<readonly [string, number]
   const found = lookUp(task.context.commands, task.fs, '/bin/sh', '/');
   if ('error' in found) return [JSON.stringify({ error: found.error }), 200];
   let output = '';
-  const sink = callbackSink((text) => (output += text));
+  const sink = callbackSink((text) => (output = limited(output + text)));
   const child = new Task(task.context, {
     argv: ['/bin/sh', '-c', command],
     vars: task.vars,

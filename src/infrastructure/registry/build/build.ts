@@ -1,9 +1,10 @@
 // Builds images from Dockerfiles, as a builder in the cloud does. Each RUN step runs with the programs of its base image.
+import { PacedOutput, SCREEN_BURST } from '../../../unix/paced-output.ts';
 import type { BuildAnswer, BuildRequest, BuildStep } from '../../../api/build.ts';
 import { SECOND, type Env } from '../../../sim/env.ts';
 import { ACCOUNT_FILES, distributionFiles, distributionOf } from '../../../unix/distribution.ts';
 import { FileError, FileSystem } from '../../../unix/file-system.ts';
-import { callbackSink, EMPTY_SOURCE } from '../../../unix/pipe.ts';
+import { EMPTY_SOURCE } from '../../../unix/pipe.ts';
 import {
   compiledProgram,
   lookUp,
@@ -268,6 +269,7 @@ class Builder {
       throw new BuildError(`failed to solve: process "${line}" did not complete successfully: exit code: ${code}`);
     };
     if ('error' in found) return fail(127);
+    const output = new PacedOutput(context.env, SCREEN_BURST).sink(say);
     const task = new Task(context, {
       argv,
       vars: new Map([
@@ -277,8 +279,8 @@ class Builder {
       ]),
       cwd: config.workingDir ?? '/',
       stdin: EMPTY_SOURCE,
-      stdout: callbackSink(say),
-      stderr: callbackSink(say),
+      stdout: output,
+      stderr: output,
       tty: false,
     });
     const code = await runTask(task, found.command);
