@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 
 const BASE = ['lib', 'sim', 'api', 'client', 'unix'];
@@ -51,7 +52,7 @@ const banned: readonly (readonly [RegExp, string])[] = [
 /** Code that needs the wall clock: the hub's pacing, and placements with real workers. */
 const wallClock = /^sim\/(pacing|placement\/|session|hub|poison|worker-main|quiescence)/;
 
-const src = dirname(new URL(import.meta.url).pathname);
+const src = dirname(fileURLToPath(import.meta.url));
 
 function sources(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {

@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { isLinearizable, register } from './linearizable.ts';
 import type { Operation, RegisterInput, RegisterOutput } from './linearizable.ts';
@@ -52,7 +53,7 @@ describe('a register', () => {
 });
 
 /** Jepsen's recorded histories of a real etcd, if they are available. */
-const recorded = new URL('../../../../shared/reference/linearizability/', import.meta.url).pathname;
+const recorded = fileURLToPath(new URL('../../../../shared/reference/linearizability/', import.meta.url));
 
 test.skipIf(!existsSync(recorded))('agrees with other checkers about recorded histories', () => {
   const verdicts = new Map(

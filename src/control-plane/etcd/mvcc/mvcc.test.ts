@@ -1,4 +1,5 @@
 import { readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { Compare, KeyValue, RequestOp, ResponseOp, TxnResponse, WatchEvent } from '../../../api/protocols/etcd.ts';
 import { runTranscript } from '../../../lib/datadriven.ts';
@@ -11,7 +12,7 @@ import { checkTxn } from './validate.ts';
 import { WatchHub } from './watch.ts';
 import type { Watcher } from './watch.ts';
 
-const directory = new URL('./testdata/', import.meta.url).pathname;
+const directory = fileURLToPath(new URL('./testdata/', import.meta.url));
 const SECOND = 1_000_000;
 const header: HeaderOf = (revision) => ({ clusterId: 'c', memberId: 'm', revision, raftTerm: 1 });
 

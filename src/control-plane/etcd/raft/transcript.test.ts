@@ -1,10 +1,11 @@
 import { readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { runTranscript } from '../../../lib/datadriven.ts';
 import { changeText, TestNetwork } from './test-network.ts';
 import type { ConfChange, ConfChangeSingle, Configuration, Entry, Message, RaftEvent } from './types.ts';
 
-const directory = new URL('./testdata/', import.meta.url).pathname;
+const directory = fileURLToPath(new URL('./testdata/', import.meta.url));
 
 for (const file of readdirSync(directory).sort()) {
   test(`raft ${file}`, async () => {
