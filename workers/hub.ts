@@ -22,6 +22,7 @@ import { followLaptop } from '../src/ui/session/laptop-files.ts';
 import { connectDoor, DoorLink } from '../src/ui/session/door-link.ts';
 import type { DoorState } from '../src/ui/session/door.ts';
 import { BATCH, type HubRun, type HubWorker, type OpenOptions } from '../src/ui/session/hub.ts';
+import { hasModuleWorkers } from '../src/ui/session/module-workers.ts';
 
 type Start = (name: string) => Worker;
 
@@ -75,6 +76,7 @@ function programsAtBoot({ hosts }: Machines): string[] {
 }
 
 function placementOf({ placement, fixed }: OpenOptions, spares: Spares): Placement {
+  if (!hasModuleWorkers()) return createInThread(programs);
   const processors = Math.max(1, navigator.hardwareConcurrency);
   const common = { answers, parallel: processors, parallelWatched: Math.max(1, processors - 1) };
   const workers = () => createWorkers({ create: spares.create, ...common });
@@ -148,6 +150,7 @@ const hub: HubWorker = {
       },
     });
   },
+  hasWorkers: async () => hasModuleWorkers(),
   async takeDoor() {
     link?.take();
   },

@@ -2,6 +2,7 @@ import { proxy, wrap, type Remote } from 'comlink';
 import type { Session } from '../../sim/session.ts';
 import type { Failure, Hub, HubRun, HubWorker } from './hub.ts';
 import { loadAgain } from './load-again.ts';
+import { hasModuleWorkers } from './module-workers.ts';
 
 /** Starts the hub in its own worker. `lost` is called when the worker dies. */
 export function connectHub(lost: (failure: Failure) => unknown): Hub {
@@ -17,6 +18,7 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub {
         close: () => run.close(),
       };
     },
+    hasWorkers: () => remote.hasWorkers(),
     takeDoor: () => remote.takeDoor(),
     restart() {
       worker.terminate();
@@ -68,5 +70,5 @@ function localSession(remote: Remote<Session>): Session {
 }
 
 export function workersSupported(): boolean {
-  return typeof Worker !== 'undefined' && typeof structuredClone !== 'undefined';
+  return hasModuleWorkers() && typeof structuredClone !== 'undefined';
 }

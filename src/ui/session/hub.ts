@@ -46,6 +46,8 @@ export interface HubRun {
 export interface HubWorker {
   /** A new run starts at full speed, and a recording waits. `watch` gets the trace from the beginning. */
   open(options: OpenOptions, watch: Watch, report: (report: Report) => void): Promise<HubRun>;
+  /** False: the browser lets the hub start no workers, so every run stays in the hub's thread. */
+  hasWorkers(): Promise<boolean>;
   /** Takes the door from another page. */
   takeDoor(): Promise<void>;
 }

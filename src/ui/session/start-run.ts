@@ -54,6 +54,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
       (hangs) => run.state.setState({ hangs }),
     );
     run.state.setState({ session });
+    void hub.hasWorkers().then((has) => has || tell(run, ONE_THREAD, true));
     const { recording } = run.options;
     if (recording === undefined) {
       openDoor(opened);
@@ -112,6 +113,8 @@ function endsInTime(work: Promise<unknown>): Promise<boolean> {
 
 const EARLY = 'The replay ended here. The run is paused, and it is yours now.';
 const CONTINUED = 'Your run continues where you left it.';
+const ONE_THREAD =
+  'This browser has no nested module workers, so the whole cluster runs in one thread. A current Firefox, Chrome, Edge or Safari has them.';
 const SAME = 'This is the recorded run, event for event.';
 const DIFFERENT = 'The run differs from the recorded one: it was made by another version of Kubarium.';
 const NOT_STARTED = {
