@@ -8,7 +8,7 @@ const hookRules =
     : hooks.configs.flat.recommended.rules;
 
 export default tseslint.config(
-  { ignores: ['dist', '.cache', 'node_modules', '**/*.gen.ts', 'test-results', 'playwright-report'] },
+  { ignores: ['dist', 'dist-node', '.cache', 'node_modules', '**/*.gen.ts', 'test-results', 'playwright-report'] },
   {
     files: ['{src,workers,e2e}/**/*.{ts,tsx}', '*.config.ts'],
     extends: [tseslint.configs.strict],
@@ -26,6 +26,11 @@ export default tseslint.config(
         { selector: 'TSEnumDeclaration', message: 'Use a union of string literals.' },
       ],
     },
+  },
+  {
+    files: ['scripts/{browsers,kubarium,node-version,prepare}.mjs'],
+    extends: [tseslint.configs.strict],
+    rules: { eqeqeq: 'error' },
   },
   { files: ['src/ui/**/*.{ts,tsx}'], plugins: { 'react-hooks': hooks }, rules: hookRules },
   { files: ['*.config.ts', '*.config.js'], rules: { 'no-restricted-syntax': 'off' } },

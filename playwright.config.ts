@@ -31,8 +31,9 @@ export default defineConfig({
     serviceWorkers: 'block',
     launchOptions: {
       executablePath: process.env['CHROMIUM'] ?? '/usr/bin/chromium',
+      // Chromium does not start as root with its sandbox.
+      chromiumSandbox: process.getuid?.() !== 0,
       args: [
-        '--no-sandbox',
         '--disable-gpu',
         '--disable-quic',
         '--no-first-run',

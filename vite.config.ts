@@ -6,9 +6,9 @@ import react from '@vitejs/plugin-react';
 import type { Plugin, PreviewServer, ViteDevServer } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { isolation } from './scripts/isolation.mjs';
 import { kubernetesTexts } from './scripts/kubernetes-texts.mjs';
 import { PageDoor } from './src/api/protocols/page-door.ts';
+import { isolation } from './src/gateway/isolation.ts';
 import { doorPlugin } from './src/gateway/vite-door.ts';
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
@@ -111,6 +111,7 @@ export default defineConfig({
   },
   build: {
     target: 'es2023',
+    license: { fileName: 'licenses.txt' },
     rollupOptions: {
       input: { main: at('./index.html'), dashboard: at('./dashboard.html'), offline: at('./workers/offline.ts') },
       output: { entryFileNames: ({ name }) => (name === 'offline' ? OFFLINE : 'assets/[name]-[hash].js') },

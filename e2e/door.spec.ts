@@ -1,9 +1,10 @@
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type BrowserContext, type Page } from '@playwright/test';
+import { kubeconfigCommand } from '../src/gateway/kubeconfig.ts';
 import { dropFault, openCluster, RUNNING_PODS } from './cluster-page.ts';
 import { openProxy } from './kubectl-proxy.ts';
 import { replayInNode } from './replay.ts';
@@ -44,7 +45,7 @@ async function connectDialog(page: Page, standing: 'yours' | 'held'): Promise<st
   await page.keyboard.press('u');
   await expect(page.locator(`[data-door="${standing}"]`)).toBeVisible();
   const line = await page.getByLabel('In a shell', { exact: true }).inputValue();
-  return line.replace('export KUBECONFIG=', '');
+  return execFileSync('sh', ['-c', `${line}; printf %s "$KUBECONFIG"`], { encoding: 'utf8' });
 }
 
 /** The dashboard for real clusters, which the real kubectl serves. */
@@ -76,7 +77,7 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
   const { violations } = await new AxeBuilder({ page }).include('dialog').analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
   for (const [label, text] of [
-    ['In a shell', `export KUBECONFIG=${kubeconfig}`],
+    ['In a shell', kubeconfigCommand(kubeconfig)],
     ['Then try', 'kubectl get nodes'],
     ['Address', address],
   ] as const) {

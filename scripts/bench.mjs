@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { removeTree, treeOf } from './bench/against.mjs';
-import { programIn, readJson } from './bench/child.mjs';
+import { entryIn, programIn, readJson } from './bench/child.mjs';
 import { crowd } from './bench/crowd.mjs';
 import { door, etcd, etcdPuts } from './bench/door.mjs';
 import { boot, cpu, idle, pods, withPage } from './bench/page.mjs';
@@ -117,7 +117,7 @@ function round(value) {
 }
 
 function kernel(part) {
-  return (tree) => readJson(process.execPath, programIn(tree, 'src/bin/bench.ts', part), { cwd: tree });
+  return (tree) => readJson(process.execPath, programIn(tree, entryIn(tree, 'bench.ts'), part), { cwd: tree });
 }
 
 function page(measure) {

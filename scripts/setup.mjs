@@ -1,18 +1,10 @@
-// Shared setup of `npm start` and `npm test` without dependencies: packages, a browser and the build.
+// Shared setup of `npm start` and `npm test` without dependencies: packages and the build.
 import { spawnSync } from 'node:child_process';
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { checkNodeVersion } from './node-version.mjs';
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const cache = join(root, '.cache');
@@ -33,16 +25,28 @@ export function fail(message) {
   process.exit(1);
 }
 
-/** Runs `npm ci` if node_modules does not match package-lock.json. */
+/** Checks Node's version. Runs `npm ci` if node_modules does not match package-lock.json. */
 export function ensurePackages() {
-  const lock = createHash('sha256')
-    .update(readFileSync(join(root, 'package-lock.json')))
-    .digest('hex');
-  const stamp = join(root, 'node_modules', '.kubarium-lock');
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === lock) return;
-  console.log('Installing packages …');
-  run('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error']);
-  writeFileSync(stamp, lock);
+  checkNodeVersion();
+  if (hasPackages()) return;
+  console.error('Installing packages …');
+  // An npm that runs this script passes its own settings on.
+  const flags = ['--include=dev', '--no-global', '--no-dry-run', '--no-audit', '--no-fund', '--loglevel=error'];
+  const stdio = ['inherit', 2, 2];
+  // On Windows, npm is a batch file, which only a shell can start.
+  if (process.platform === 'win32') run(['npm', 'ci', ...flags].join(' '), [], { stdio, shell: true });
+  else run('npm', ['ci', ...flags], { stdio });
+}
+
+function hasPackages() {
+  const read = (...path) => JSON.parse(readFileSync(join(root, ...path), 'utf8'));
+  const isInstalled = ([path, { version, optional }]) =>
+    path === '' ||
+    optional ||
+    (existsSync(join(root, path, 'package.json')) && read(path, 'package.json').version === version);
+  // npm writes this file when an installation is complete.
+  if (!existsSync(join(root, 'node_modules', '.package-lock.json'))) return false;
+  return Object.entries(read('package-lock.json').packages).every(isInstalled);
 }
 
 const sources = [
@@ -76,63 +80,8 @@ export function ensureBuild() {
   const stamp = sourceStamp();
   const file = join(cache, 'build-stamp');
   if (existsSync(join(root, 'dist', 'index.html')) && existsSync(file) && readFileSync(file, 'utf8') === stamp) return;
-  console.log('Building …');
+  console.error('Building …');
   run(process.execPath, [join('node_modules', 'vite', 'bin', 'vite.js'), 'build', '--logLevel', 'error']);
   mkdirSync(cache, { recursive: true });
   writeFileSync(file, stamp);
-}
-
-const candidates = [
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-  '/usr/bin/google-chrome-stable',
-  '/snap/bin/chromium',
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-];
-const runnable = (path) => {
-  try {
-    accessSync(path, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
-};
-
-/** Path of a Chromium: $CHROMIUM, the system's, Playwright's, or a new installation. Exits with advice if none is available. */
-export function ensureChromium() {
-  const given = process.env['CHROMIUM'];
-  if (given) return runnable(given) ? given : fail(`CHROMIUM=${given} cannot be executed`);
-  const found = candidates.find(runnable) ?? playwrightChromium();
-  if (found) return found;
-  console.log('No Chromium found: installing one …');
-  const quiet = { cwd: root, stdio: 'ignore' };
-  if (
-    spawnSync(process.execPath, [join('node_modules', 'playwright', 'cli.js'), 'install', 'chromium'], {
-      ...quiet,
-      timeout: 120_000,
-    }).status === 0
-  ) {
-    const downloaded = playwrightChromium();
-    if (downloaded) return downloaded;
-  }
-  const sudo = process.getuid?.() === 0 ? [] : ['sudo', '-n'];
-  const asRoot = (...words) => spawnSync([...sudo, ...words][0], [...sudo, ...words].slice(1), quiet);
-  if (existsSync('/usr/bin/apt-get')) {
-    asRoot('apt-get', 'update');
-    asRoot('env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', 'install', '-y', '--no-install-recommends', 'chromium');
-  }
-  return (
-    candidates.find(runnable) ??
-    fail(
-      'No Chromium: install one (apt-get install chromium, or npx playwright install chromium) or set CHROMIUM to its path.',
-    )
-  );
-}
-
-function playwrightChromium() {
-  const script = "import('playwright-core').then(({ chromium }) => console.log(chromium.executablePath()))";
-  const result = spawnSync(process.execPath, ['-e', script], { cwd: root, encoding: 'utf8' });
-  const path = result.stdout?.trim();
-  return path && runnable(path) ? path : undefined;
 }

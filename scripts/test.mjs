@@ -6,9 +6,10 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { spawn } from 'node:child_process';
+import { ensureChromium, ensureFirefox } from './browsers.mjs';
 import { bundleTests } from './bundle-tests.mjs';
 import { realClients } from './real-clients.mjs';
-import { ensureBuild, ensureChromium, ensurePackages, root } from './setup.mjs';
+import { ensureBuild, ensurePackages, root } from './setup.mjs';
 
 ensurePackages();
 realClients();
@@ -16,6 +17,8 @@ const full = process.argv.includes('--full');
 const words = process.argv.slice(2).filter((word) => word !== '--full');
 const files = words.filter((word) => /[./]/.test(word));
 const env = { ...process.env, CHROMIUM: ensureChromium(), ...(full ? { FULL_TESTS: '1' } : {}) };
+const wantsBrowser = words.length === files.length || words.includes('browser');
+if (full && wantsBrowser) env.FIREFOX = ensureFirefox();
 const bin = (...path) => join(root, 'node_modules', ...path);
 const node =
   (script, ...args) =>

@@ -22,10 +22,12 @@ export function treeOf(commit) {
   const lock = (of) => readFileSync(join(of, 'package-lock.json'), 'utf8');
   const modules = join(tree, 'node_modules');
   if (lock(tree) === lock(root) && !existsSync(modules)) symlinkSync(join(root, 'node_modules'), modules);
+  mkdirSync(join(tree, 'src', 'bin'), { recursive: true });
   copyFileSync(join(root, MEASURING), join(tree, MEASURING));
   if (!bundles(tree)) {
     console.error(`${commit} lacks something that this commit's ${MEASURING} needs, so it measures itself`);
-    run('git', ['-C', tree, 'checkout', '--', MEASURING]);
+    rmSync(join(tree, MEASURING));
+    run('git', ['-C', tree, 'checkout', '--', 'src']);
   }
   return tree;
 }

@@ -1,5 +1,6 @@
 // Child processes of the benchmark. They end with it.
 import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 const children = new Set();
@@ -59,4 +60,11 @@ export function readJson(command, args, options) {
       resolve(lines.map((line) => JSON.parse(line)));
     });
   });
+}
+
+/** Earlier commits keep their programs in other folders. */
+export function entryIn(tree, name) {
+  return ['bin', 'gateway', 'cluster']
+    .map((folder) => `src/${folder}/${name}`)
+    .find((path) => existsSync(join(tree, path)));
 }

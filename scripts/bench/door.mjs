@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { programIn, readJson, start, startLine, stop } from './child.mjs';
+import { entryIn, programIn, readJson, start, startLine, stop } from './child.mjs';
 
 const WIDTH = 32;
 /** Of etcd alone, as in src/bin/bench.ts. */
@@ -32,7 +32,7 @@ export async function door(tree) {
   const flags = ['--speed', 'max', '--kubeconfig', kubeconfig];
   const { child, match } = await startLine(
     process.execPath,
-    programIn(tree, 'src/bin/serve.ts', ...flags),
+    programIn(tree, entryIn(tree, 'serve.ts'), ...flags),
     /"server":"([^"]+)"/,
     { cwd: tree, stdio: ['ignore', 'pipe', 'ignore'] },
   );

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
-import { ensureChromium } from '../setup.mjs';
+import { ensureChromium } from '../browsers.mjs';
 import { startLine, stop } from './child.mjs';
 
 const IDLE_SECONDS = 6;
@@ -13,7 +13,7 @@ const SETTLES_MS = 3_000;
 const COLLECTS_MS = 20_000;
 /** Workers take the run over in the background. */
 const TAKES_OVER_MS = 90_000;
-const args = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking'];
+const args = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking'];
 args.push('--disable-component-update', '--disable-sync', '--disable-background-timer-throttling');
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -33,7 +33,11 @@ export async function withPage(tree, port, measure) {
 
 /** Starts a new browser for each measurement, without a cache or other pages. */
 export async function inBrowser(url, measure) {
-  const browser = await chromium.launch({ executablePath: ensureChromium(), args });
+  const browser = await chromium.launch({
+    executablePath: ensureChromium(),
+    args,
+    chromiumSandbox: process.getuid?.() !== 0,
+  });
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
     // A browser needs some time to become idle after its start.

@@ -2,8 +2,6 @@
 // for each. `--shrink RUNS`: repeats a failing seed with fewer inputs and prints the rest. `--keep 3,17`: uses only those inputs. `npm run
 // sim -- --etcd --seed N [--seconds S]`: runs etcd alone under constant faults. `npm run sim -- --recording FILE [--placement
 // in-thread|pool]`: replays a saved run and exits with code 1 if the result differs.
-import { readFileSync } from 'node:fs';
-import { decodeText } from '../lib/decode-text.ts';
 import { parseFlags } from '../lib/flags.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import type { Placement } from '../sim/placement/placement.ts';
@@ -13,17 +11,15 @@ import { etcdPlanOf, runEtcdPlan } from '../verification/fuzz/etcd-run.ts';
 import { judge, shrunk } from '../verification/fuzz/judge.ts';
 import { withInputs } from '../verification/fuzz/shrink.ts';
 import { planOf, runPlan } from '../verification/fuzz/random-run.ts';
-import { parseRecording } from '../cluster/recording.ts';
-import { replayRecording } from '../cluster/replay.ts';
 import { createThreadPool, serveThread } from '../cluster/threads.ts';
+import { replayFile } from './commands/replay.ts';
+import { exitWith } from './exit.ts';
 
 const THREADS = 2;
 const flags = parseFlags(joinValues(process.argv.slice(2)));
 if (!serveThread()) {
   const file = flags.get('recording') ?? '';
-  process.exitCode = (await (file !== '' ? replayFile(file) : flags.bool('etcd', false) ? runEtcd() : runSeeds()))
-    ? 0
-    : 1;
+  process.exitCode = (await (file !== '' ? replay(file) : flags.bool('etcd', false) ? runEtcd() : runSeeds())) ? 0 : 1;
 }
 
 async function runSeeds(): Promise<boolean> {
@@ -59,16 +55,11 @@ async function runEtcd(): Promise<boolean> {
   return report.violations.length === 0;
 }
 
-async function replayFile(file: string): Promise<boolean> {
+async function replay(file: string): Promise<boolean> {
   try {
-    const recording = parseRecording(decodeText(readFileSync(file)));
-    const report = await replayRecording(recording, placementOf(flags.get('placement') ?? 'in-thread'));
-    console.log(JSON.stringify(report));
-    if (!report.same) console.error(`the recording says ${recording.hash}: it is of another version, or was changed`);
-    return report.same;
+    return await replayFile(file, placementOf(flags.get('placement') ?? 'in-thread'));
   } catch (error) {
-    console.error(error instanceof Error ? error.message : String(error));
-    return false;
+    return exitWith(error);
   }
 }
 

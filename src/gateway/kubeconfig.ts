@@ -16,3 +16,14 @@ export function writeKubeconfig(file: string, text: string): void {
   writeFileSync(draft, text, { mode: 0o600, flag: 'wx' });
   renameSync(draft, file);
 }
+
+/** The line that makes the user's shell use this file. Windows has PowerShell. */
+export function kubeconfigCommand(file: string): string {
+  return process.platform === 'win32' ? `$env:KUBECONFIG = ${quotePath(file)}` : `export KUBECONFIG=${quotePath(file)}`;
+}
+
+/** A path as one word of the user's shell. */
+export function quotePath(path: string): string {
+  if (process.platform === 'win32') return `'${path.replaceAll("'", "''")}'`;
+  return /^[\w/.+-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`;
+}

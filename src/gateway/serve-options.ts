@@ -15,8 +15,8 @@ export interface ServeOptions {
   readonly notes?: readonly string[];
 }
 
-export const USAGE =
-  'usage: npm run serve -- [--port N] [--control-planes 3] [--workers 3] [--external-etcd MEMBERS] [--zones 1] [--cloud true] [--seed 1] [--speed 1|max] [--kubeconfig FILE] [--recording FILE]';
+export const SERVE_FLAGS =
+  '[--port N] [--control-planes 3] [--workers 3] [--external-etcd MEMBERS] [--zones 1] [--cloud true] [--seed 1] [--speed 1|max] [--kubeconfig FILE] [--recording FILE]';
 
 const NAMES = [
   'port',
@@ -35,8 +35,8 @@ const NAMES = [
 const TOKEN_NOTE = '--token is no longer needed and has no effect: the kubeconfig has a client certificate';
 
 /** Reads the command line. Throws an error with a message for the user. */
-export function parseServeOptions(words: readonly string[]): ServeOptions {
-  const given = readFlags(words);
+export function parseServeOptions(words: readonly string[], command = 'npm run serve --'): ServeOptions {
+  const given = readFlags(words, `usage: ${command} ${SERVE_FLAGS}`);
   const number = (name: string, fallback: number, most: number): number => {
     const text = given.get(name);
     if (text === undefined) return fallback;
@@ -64,13 +64,13 @@ export function parseServeOptions(words: readonly string[]): ServeOptions {
   };
 }
 
-function readFlags(words: readonly string[]): ReadonlyMap<string, string> {
+function readFlags(words: readonly string[], usage: string): ReadonlyMap<string, string> {
   const given = new Map<string, string>();
   for (let i = 0; i < words.length; i++) {
     const [, name = '', inline] = /^--([^=]+)(?:=(.*))?$/s.exec(words[i] ?? '') ?? [];
-    if (!NAMES.includes(name)) throw new Error(`unknown argument ${words[i] ?? ''}\n${USAGE}`);
+    if (!NAMES.includes(name)) throw new Error(`unknown argument ${words[i] ?? ''}\n${usage}`);
     const value = inline ?? words[++i];
-    if (value === undefined || value === '') throw new Error(`--${name} needs a value\n${USAGE}`);
+    if (value === undefined || value === '') throw new Error(`--${name} needs a value\n${usage}`);
     given.set(name, value);
   }
   return given;

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, Server } from 'node:http';
 import { join } from 'node:path';
 import type { Connect, Plugin, PreviewServer, ViteDevServer } from 'vite';
+import { kubeconfigCommand } from './kubeconfig.ts';
 import { kubeconfigFor, openPageDoor, type PageDoor } from './page-door.ts';
 
 /** `npm run dev` and `npm run preview` offer the door of `npm start`. */
@@ -31,7 +32,7 @@ function offerDoor(server: ViteDevServer | PreviewServer, read: (url: string) =>
     void openPageDoor({ page: `http://${address}:${port}/`, kubeconfig: kubeconfigFor(config.root, port) }).then(
       (opened) => {
         door = opened;
-        config.logger.info(`  ➜  kubectl: export KUBECONFIG=${opened.kubeconfig}`);
+        config.logger.info(`  ➜  kubectl: ${kubeconfigCommand(opened.kubeconfig)}`);
       },
       (error: unknown) => config.logger.error(`no door for kubectl: ${String(error)}`),
     );

@@ -32,7 +32,7 @@ export function DoorDialog(): ReactNode {
 function sentence(door: DoorState): string {
   switch (door.kind) {
     case 'none':
-      return 'This page comes from static files, and kubectl needs a server to connect to. In a checkout of Kubarium, npm start serves this page so that your own kubectl, helm and client libraries can connect.';
+      return 'This page comes from static files, and kubectl needs a server to connect to. The command kubarium, or npm start in a checkout, serves this page so that your own kubectl, helm and client libraries can connect.';
     case 'without':
       return 'This run started without a way in for kubectl. Start another run to connect.';
     case 'connecting':

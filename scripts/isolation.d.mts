@@ -1,1 +1,0 @@
-export const isolation: Readonly<Record<string, string>>;

@@ -1,0 +1,98 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { get } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import { kubeconfigCommand } from '../gateway/kubeconfig.ts';
+import { listenLocally } from '../gateway/listen.ts';
+import { createPageServer } from '../gateway/page-server.ts';
+import { main } from './cli.ts';
+
+const INDEX = '<title>Kubarium</title>';
+const root = mkdtempSync(join(tmpdir(), 'kubarium cli '));
+mkdirSync(join(root, 'dist', 'assets'), { recursive: true });
+writeFileSync(join(root, 'package.json'), '{"version":"1.2.3"}');
+writeFileSync(join(root, 'dist', 'index.html'), INDEX);
+writeFileSync(join(root, 'dist', 'offline.js'), '');
+writeFileSync(join(root, 'dist', 'assets', 'a b.js'), 'code');
+afterAll(() => rmSync(root, { recursive: true }));
+
+/** The command's output, and its exit code if it ends the process. */
+async function kubarium(...words: readonly string[]): Promise<string> {
+  const lines: string[] = [];
+  for (const name of ['log', 'error'] as const) vi.spyOn(console, name).mockImplementation((text) => lines.push(text));
+  vi.spyOn(process, 'exit').mockImplementation((code) => {
+    throw new Error(`exit ${code}`);
+  });
+  await main(words, root).catch((error: Error) => lines.push(error.message));
+  vi.restoreAllMocks();
+  return lines.join('\n');
+}
+
+describe('the command kubarium', () => {
+  it('prints its version and its usage', async () => {
+    expect(await kubarium('--version')).toBe('1.2.3');
+    expect(await kubarium('--help')).toContain('kubarium export DIR');
+    expect(await kubarium('serve', '--help')).toMatch(/^usage: kubarium serve \[--port N\][^]*libraries\.$/);
+  });
+
+  it.each([
+    ['sevre', 'unknown command sevre'],
+    ['--bogus', 'unknown argument --bogus\nusage: kubarium page '],
+    ['--port', '--port needs a value'],
+    ['--port=http', 'the port must be a whole number up to 65535: got http'],
+    ['serve --bogus', 'unknown argument --bogus\nusage: kubarium serve '],
+    ['replay', 'FILE is missing\nusage: kubarium replay FILE'],
+    ['replay missing.json', "no such file or directory, open 'missing.json'"],
+    ['export a b', 'unknown argument b\nusage: kubarium export DIR'],
+  ])('rejects %s', async (line, message) => {
+    const output = await kubarium(...line.split(' '));
+    expect(output).toContain(message);
+    expect(output).toMatch(/exit 1$/);
+  });
+
+  it('exports over an earlier export, but not over another site', async () => {
+    const site = join(root, 'www', 'kubarium');
+    for (let i = 0; i < 2; i++) expect(await kubarium('export', site)).toContain(`The page is in ${site}`);
+    expect(readFileSync(join(site, 'assets', 'a b.js'), 'utf8')).toBe('code');
+    writeFileSync(join(site, 'index.html'), 'Our school');
+    expect(await kubarium('export', site)).toContain('has other files');
+    expect(readFileSync(join(site, 'index.html'), 'utf8')).toBe('Our school');
+  });
+
+  it.each([
+    ['18.20.0', 1],
+    ['20.18.3', 1],
+    ['20.19.0', 0],
+    ['21.7.0', 1],
+    ['22.11.0', 1],
+    ['22.12.0', 0],
+    ['24.0.0', 0],
+  ])('the check of Node %s exits with %i', (version, status) => {
+    const script = `Object.defineProperty(process.versions, 'node', { value: '${version}' });
+      import('./scripts/node-version.mjs').then(({ checkNodeVersion }) => checkNodeVersion());`;
+    const stderr = status === 0 ? '' : expect.stringContaining(`This is Node ${version}`);
+    expect(spawnSync(process.execPath, ['-e', script], { encoding: 'utf8' })).toMatchObject({ status, stderr });
+  });
+
+  it('prints a line that a shell reads as the same path', () => {
+    const file = "/my files/o'brien/$HOME";
+    const script = `${kubeconfigCommand(file)}; printf %s "$KUBECONFIG"`;
+    expect(spawnSync('sh', ['-c', script], { encoding: 'utf8' }).stdout).toBe(file);
+  });
+});
+
+describe("the page's server", () => {
+  it('serves the files of the build and no others', async () => {
+    const server = createPageServer(join(root, 'dist'), () => undefined);
+    const port = await listenLocally(server, 0);
+    const statusOf = (path: string) =>
+      new Promise((resolve) => get({ host: '127.0.0.1', port, path }, (answer) => resolve(answer.resume().statusCode)));
+    const found = ['/', '/index.html?a=b', '/assets/a%20b.js'];
+    const missing = ['/assets/', '/../package.json', '/%2e%2e/package.json', '/%', '/%00'];
+    expect(await Promise.all(found.map(statusOf))).toEqual(found.map(() => 200));
+    expect(await Promise.all(missing.map(statusOf))).toEqual(missing.map(() => 404));
+    server.close().closeAllConnections();
+  });
+});

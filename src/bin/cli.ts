@@ -1,0 +1,78 @@
+// The command `kubarium`. Each subcommand loads its code only when it runs.
+import { readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { parseServeOptions, SERVE_FLAGS } from '../gateway/serve-options.ts';
+import { parseWords, UsageError, type Command } from './command.ts';
+import { exitWith } from './exit.ts';
+
+const COMMANDS: readonly Command[] = [
+  {
+    name: 'page',
+    usage: '[--port 4173] [--kubeconfig FILE]',
+    summary: 'Serves the page on this computer, and connects your kubectl with its cluster. This is the default.',
+    async run(words, root) {
+      const { PAGE_FLAGS, servePage } = await import('./commands/page.ts');
+      const { flags } = parseWords(words, { flags: PAGE_FLAGS, operands: [] });
+      const cache = process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
+      await servePage(join(root, 'dist'), flags, (port) => join(cache, 'kubarium', `kubeconfig-${port}`));
+    },
+  },
+  {
+    name: 'serve',
+    usage: SERVE_FLAGS,
+    summary: 'Runs a cluster without a page, for kubectl, helm and client libraries.',
+    async run(words) {
+      const options = parseServeOptions(words, 'kubarium serve');
+      await (await import('./commands/serve.ts')).serve(options);
+    },
+  },
+  {
+    name: 'replay',
+    usage: 'FILE',
+    summary: 'Replays a saved run and prints one JSON line. Exits with code 1 if the result differs.',
+    async run(words) {
+      const [file = ''] = parseWords(words, { operands: ['FILE'] }).operands;
+      if (!(await (await import('./commands/replay.ts')).replayFile(file))) process.exitCode = 1;
+    },
+  },
+  {
+    name: 'export',
+    usage: 'DIR',
+    summary: 'Writes the page as static files for any web server.',
+    async run(words, root) {
+      const [folder = ''] = parseWords(words, { operands: ['DIR'] }).operands;
+      (await import('./commands/export.ts')).exportSite(join(root, 'dist'), folder);
+    },
+  },
+];
+
+const usageOf = ({ name, usage }: Command): string => `kubarium ${name} ${usage}`;
+
+function help(): string {
+  const commands = COMMANDS.map((command) => `  ${usageOf(command)}\n      ${command.summary}\n`);
+  const head = 'Kubarium is a simulated Kubernetes cluster that runs in a browser tab.\n\nUsage:\n';
+  return `${head}${commands.join('')}  kubarium --help\n  kubarium --version`;
+}
+
+function version(root: string): string {
+  const manifest: { readonly version: string } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  return manifest.version;
+}
+
+/** `root`: the package's folder. */
+export async function main(words: readonly string[], root: string): Promise<void> {
+  const [first = '--'] = words;
+  if (['help', '--help', '-h'].includes(first)) return console.log(help());
+  if (['version', '--version', '-v'].includes(first)) return console.log(version(root));
+  const [name, ...rest] = first.startsWith('-') ? ['page', ...words] : words;
+  const command = COMMANDS.find((one) => one.name === name);
+  if (command === undefined) return exitWith(`unknown command ${first}\n\n${help()}`);
+  if (rest.includes('--help') || rest.includes('-h'))
+    return console.log(`usage: ${usageOf(command)}\n\n${command.summary}`);
+  try {
+    await command.run(rest, root);
+  } catch (error) {
+    exitWith(error instanceof UsageError ? `${error.message}\nusage: ${usageOf(command)}` : error);
+  }
+}

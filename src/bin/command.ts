@@ -1,0 +1,44 @@
+/** A subcommand of `kubarium`. */
+export interface Command {
+  readonly name: string;
+  /** The words after the name. */
+  readonly usage: string;
+  readonly summary: string;
+  /** Throws an error with a message for the user. `root`: the package's folder, which commands only read. */
+  run(words: readonly string[], root: string): Promise<void>;
+}
+
+/** The command line is wrong, so the user needs the command's usage. */
+export class UsageError extends Error {}
+
+export interface Syntax {
+  /** Names of flags with a value: `--port 80` or `--port=80`. */
+  readonly flags?: readonly string[];
+  /** Names of the required words without a flag. */
+  readonly operands: readonly string[];
+}
+
+export interface Words {
+  readonly flags: ReadonlyMap<string, string>;
+  readonly operands: readonly string[];
+}
+
+export function parseWords(words: readonly string[], syntax: Syntax): Words {
+  const flags = new Map<string, string>();
+  const operands: string[] = [];
+  for (let i = 0; i < words.length; i++) {
+    const word = words[i] ?? '';
+    if (!word.startsWith('-') && operands.length < syntax.operands.length) {
+      operands.push(word);
+      continue;
+    }
+    const [, name = '', inline] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+    if (syntax.flags?.includes(name) !== true) throw new UsageError(`unknown argument ${word}`);
+    const value = inline ?? words[++i];
+    if (value === undefined || value === '') throw new UsageError(`--${name} needs a value`);
+    flags.set(name, value);
+  }
+  const missing = syntax.operands.find((_, i) => (operands[i] ?? '') === '');
+  if (missing !== undefined) throw new UsageError(`${missing} is missing`);
+  return { flags, operands };
+}

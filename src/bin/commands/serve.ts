@@ -1,0 +1,44 @@
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { quotePath, writeKubeconfig } from '../../gateway/kubeconfig.ts';
+import type { ServeOptions } from '../../gateway/serve-options.ts';
+import { startServing, type Serving } from '../../gateway/serving.ts';
+
+/** Interval at which the program checks for errors of the run. */
+const LOOK_INTERVAL_MS = 1_000;
+
+const log = (text: string): void => console.error(text);
+
+/** Runs a cluster without a page, for kubectl, helm and client libraries, until a signal ends the process. */
+export async function serve(options: ServeOptions): Promise<void> {
+  let serving: Serving | undefined;
+  let ending = false;
+  const end = async (code: number): Promise<void> => {
+    if (ending) return;
+    ending = true;
+    // A cluster that is still booting has nothing to save.
+    if (serving !== undefined) {
+      await serving.close();
+      if (options.recording !== undefined)
+        writeFileSync(options.recording, JSON.stringify(await serving.session.export()));
+    }
+    process.exit(code);
+  };
+  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void end(0));
+  const { topology, seed } = options;
+  for (const note of options.notes ?? []) log(note);
+  log(`booting ${topology.controlPlanes} control planes and ${topology.workers} workers, seed ${seed} …`);
+  const kubeconfig = resolve(options.kubeconfig ?? join(mkdtempSync(join(tmpdir(), 'kubarium-')), 'kubeconfig'));
+  const listening = (text: string): void => writeKubeconfig(kubeconfig, text);
+  const { session, address } = (serving = await startServing({ ...options, listening }));
+  console.log(JSON.stringify({ ready: true, server: address, kubeconfig }));
+  log(`every node is Ready. Try: kubectl --kubeconfig ${quotePath(kubeconfig)} get nodes`);
+  const look = async (): Promise<void> => {
+    const { error } = await session.status();
+    if (error === undefined || ending) return;
+    log(`the run failed: ${error}`);
+    await end(1);
+  };
+  setInterval(() => void look(), LOOK_INTERVAL_MS);
+}

@@ -1,0 +1,12 @@
+/** Prints the error for the user and ends the process. */
+export function exitWith(error: unknown): never {
+  console.error(explain(error));
+  process.exit(1);
+}
+
+function explain(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  if ('code' in error && error.code === 'EADDRINUSE' && 'port' in error)
+    return `port ${String(error.port)} is in use: choose another with --port`;
+  return error.message;
+}
