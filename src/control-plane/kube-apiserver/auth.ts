@@ -61,3 +61,5 @@ export function forbiddenByAuthorizer(user: User, info: Attributes, reason = '')
     },
   );
 }
+
+export type AuthorizationMode = 'AlwaysAllow' | 'AlwaysDeny' | 'Node' | 'RBAC';

@@ -1,5 +1,4 @@
 import type { Exchange } from '../../sim/net/http.ts';
-import type { AuditRecord } from './audit/contract.ts';
 import type { User } from './auth.ts';
 import type { Accepted } from './negotiate.ts';
 import type { RequestInfo } from './request-info.ts';
@@ -24,4 +23,18 @@ export interface RequestContext {
   readonly audit?: AuditRecord | undefined;
   /** Present if the request's headers mention YAML. It cannot write if only the body is YAML. */
   readonly yaml?: Yaml;
+}
+
+/** The server has one only with `--audit-policy-file` and `--audit-log-path`. */
+export interface AuditLog {
+  record(exchange: Exchange): AuditRecord;
+}
+
+/** The log's entries about one request. */
+export interface AuditRecord {
+  /** The same exchange. The log notes its answer. */
+  readonly exchange: Exchange;
+  /** The server knows the user now. */
+  begin(ctx: RequestContext, auditId: string): void;
+  annotate(key: string, value: string): void;
 }

@@ -3,7 +3,7 @@ import { limitText, MAX_DEPTH } from '../../lib/limits.ts';
 import { isTooDeep } from '../../lib/json.ts';
 import type { Exchange } from '../../sim/net/http.ts';
 import type { RequestContext } from './context.ts';
-import type { ServedResource, Server } from './server.ts';
+import type { Handler, ServedResource, Server } from './server.ts';
 import { COMPONENT_STATUS, ENDPOINTS, POD } from '../../api/kinds/index.ts';
 import { addDefinitions, isDefined } from '../../api/strategy/index.ts';
 import {
@@ -49,8 +49,6 @@ import { isStreaming, subresourceHandler } from './subresources/index.ts';
 const BODY_LIMIT = 3 * 1024 * 1024;
 /** Models requestTimeoutUpperBound: the server ends a write before the client's time-out. */
 const WRITE_TIMEOUT = 34 * SECOND;
-
-export type Handler = (server: Server, ctx: RequestContext, resource: ServedResource) => Promise<void>;
 
 export function handleExchange(server: Server, exchange: Exchange): void {
   const { headers, body } = exchange.request;

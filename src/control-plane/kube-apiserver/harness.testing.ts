@@ -8,7 +8,7 @@ import type { FakeEtcd } from './storage/fake-etcd.testing.ts';
 import { createFakeClock } from '../../client/fake-clock.ts';
 import { MILLISECOND, SECOND } from '../../lib/time.ts';
 import type { AdmissionConfiguration } from './admission/configuration.ts';
-import type { AuditLog } from './audit/contract.ts';
+import type { AuditLog } from './context.ts';
 import { startControllers } from './controllers/start.ts';
 import { createServer } from './create-server.ts';
 import { handleExchange } from './handle.ts';

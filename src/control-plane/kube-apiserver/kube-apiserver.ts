@@ -5,15 +5,15 @@ import { logError, logText } from '../../client/klog.ts';
 import { SECOND, type Env } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
-import type { AdmissionPlugin } from './admission/admission.ts';
 import type { AdmissionConfiguration } from './admission/configuration.ts';
 import { readAdmissionConfiguration } from './admission/configuration.ts';
-import type { AuditLog } from './audit/contract.ts';
+import type { AuditLog } from './context.ts';
 import { startControllers } from './controllers/start.ts';
 import { createServer } from './create-server.ts';
 import { handleExchange } from './handle.ts';
 import type { Options } from './options.ts';
 import { parseOptions } from './options.ts';
+import type { AdmissionPlugin } from './server.ts';
 import { SETTINGS } from './settings.ts';
 import { createEtcdClient, type EtcdClient } from './storage/etcd-client.ts';
 

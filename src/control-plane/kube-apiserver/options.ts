@@ -1,9 +1,9 @@
 import type { ClientTls, Credentials, Env, Micros } from '../../sim/env.ts';
-import type { AuthorizationMode } from './auth/authorizer.ts';
 import { ClusterDefaults, Ports } from '../../api/ports.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { argvOf, parseFlags, type Flags } from '../../lib/flags.ts';
 import { MINUTE, SECOND } from '../../lib/time.ts';
+import type { AuthorizationMode } from './auth.ts';
 
 /** The command line: `{ "argv": ["--advertise-address=10.0.0.11", "--etcd-servers=https://127.0.0.1:2379", …] }` with upstream's flags. */
 export interface Options {

@@ -1,20 +1,17 @@
-import type { KubeObject } from '../../api/types.gen.ts';
+// The shared state of the server, and the contracts of the parts that it holds and that receive it.
+import type { APIResource, KubeObject } from '../../api/types.gen.ts';
 import type { Kind } from '../../api/kind.ts';
+import type { Int64 } from '../../lib/json-int64.ts';
 import type { Env } from '../../sim/env.ts';
-import type { CreateHttpClient, HttpClient } from '../../sim/net/http.ts';
-import type { AdmissionPlugin } from './admission/admission.ts';
-import type { RemoteState } from './aggregation/remote-apis.ts';
+import type { CreateHttpClient, Exchange, HttpClient } from '../../sim/net/http.ts';
 import type { AdmissionConfiguration } from './admission/configuration.ts';
-import type { AuditLog } from './audit/contract.ts';
 import type { AuditIds } from './audit-ids.ts';
-import type { Authenticator } from './auth/authenticate.ts';
-import type { Authorizer } from './auth.ts';
+import type { Authorizer, User } from './auth.ts';
 import type { Rbac } from './auth/rbac.ts';
+import type { AuditLog, AuditRecord, RequestContext } from './context.ts';
 import type { StartHooks } from './start-hooks.ts';
-import type { Admittance } from './flow-control/admittance.ts';
 import type { FlowControl } from './flow-control/flow-control.ts';
 import type { Options } from './options.ts';
-import type { Rules } from './resources/rules.ts';
 import type { EventLeases } from './storage/event-leases.ts';
 import type { EtcdApi } from './storage/etcd-client.ts';
 import type { Stored } from './storage/objects.ts';
@@ -44,7 +41,7 @@ export interface Server {
   readonly etcd: EtcdApi;
   readonly store: Store;
   readonly resources: readonly ServedResource[];
-  readonly authenticator: Authenticator;
+  readonly authenticator: RequestAuthenticator;
   readonly authorizer: Authorizer;
   readonly rbac: Rbac;
   readonly flowControl: FlowControl;
@@ -70,4 +67,96 @@ export interface Server {
   resource(group: string, version: string, plural: string): ServedResource | undefined;
   /** The resource that holds the stored form of this kind. */
   storage(kind: Kind): ServedResource;
+}
+
+export interface AdmissionAttributes {
+  readonly operation: 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT';
+  readonly kind: Kind;
+  readonly subresource: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly user: User;
+  readonly dryRun: boolean;
+  /** Plugins add texts for `Warning` headers. */
+  readonly warnings: string[];
+  /** Plugins add annotations. */
+  readonly audit?: AuditRecord | undefined;
+}
+
+/** An admission plugin, one per file. The server may call it again if it retries a write. */
+export interface AdmissionPlugin {
+  readonly name: string;
+  /** Returns the object to continue with. Throws ApiError to reject the request. */
+  admit?(
+    server: Server,
+    attributes: AdmissionAttributes,
+    object: KubeObject,
+    old: KubeObject | undefined,
+  ): Promise<KubeObject> | KubeObject;
+  validate?(
+    server: Server,
+    attributes: AdmissionAttributes,
+    object: KubeObject | undefined,
+    old: KubeObject | undefined,
+  ): Promise<void> | void;
+}
+
+/** A reservation for a write. A failed write releases it. */
+export interface Reservation {
+  readonly object: KubeObject;
+  commit(): void;
+  revert(): Promise<void> | void;
+}
+
+/** Storage rules of a kind, beside its strategy in src/api/strategy. Models the differences from the generic registry in pkg/registry. */
+export interface Rules {
+  /** An update may omit the resourceVersion. */
+  readonly unconditionalUpdate: boolean;
+  /** A delete answers with the object instead of a Status. */
+  readonly returnsDeleted: boolean;
+  /** The garbage collector handles the kind's dependents. */
+  readonly garbageCollected: boolean;
+  /** A deletion keeps the dependents, unless the client says otherwise. */
+  readonly orphansDependents?: boolean;
+  /** The server warns clients that do not say what happens to the dependents. */
+  readonly deletionWarning?: string;
+  /** Adds the creation time or the creator to a new object. */
+  stamp?(object: KubeObject, now: string, user: User): KubeObject;
+  /** Checks additional permissions for this object. Throws ApiError. `old` is absent for a creation. */
+  authorize?(server: Server, resource: ServedResource, user: User, object: KubeObject, old?: KubeObject): void;
+  /** Works as `stamp` for updates. */
+  stampUpdate?(next: KubeObject, current: KubeObject, now: string): KubeObject;
+  /** Seconds of grace for the object's component. Absent: deletion is immediate. */
+  gracePeriod?(object: KubeObject, asked: Int64 | undefined): Int64;
+  /** An update that removes the last finalizer may delete the object. */
+  mayDeleteDuringUpdate?(next: KubeObject): boolean;
+  reserveForCreate?(server: Server, object: KubeObject, dryRun: boolean): Promise<Reservation>;
+  reserveForUpdate?(server: Server, next: KubeObject, current: KubeObject, dryRun: boolean): Promise<Reservation>;
+  afterDelete?(server: Server, object: KubeObject): Promise<void>;
+}
+
+/** This server's knowledge of other API servers. */
+export interface RemoteState {
+  /** By address. */
+  readonly clients: Map<string, HttpClient>;
+  /** The last known resources, by APIService. */
+  readonly resources: Map<string, readonly APIResource[]>;
+}
+
+/** The part of an answer that flow control needs. */
+export interface Answering {
+  /** Headers for every answer. */
+  headers: Readonly<Record<string, string>>;
+  given(): boolean;
+  onAnswer(then: () => void): void;
+}
+
+/** Runs the request at once or later, or answers with a rejection. A watch keeps its seat until it has started. */
+export type Admittance = (server: Server, ctx: RequestContext, answering: Answering, goOn: () => void) => void;
+
+export type Handler = (server: Server, ctx: RequestContext, resource: ServedResource) => Promise<void>;
+
+export interface RequestAuthenticator {
+  /** Undefined: no credentials of the request are valid. */
+  authenticate(server: Server, exchange: Exchange): User | undefined;
 }

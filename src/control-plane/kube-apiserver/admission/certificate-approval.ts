@@ -1,9 +1,9 @@
 // Users need the permission `approve` for the signer to approve a request. Models plugin/pkg/admission/certificates/approval.
-import type { AdmissionPlugin } from './admission.ts';
 import { CERTIFICATE_SIGNING_REQUEST } from '../../../api/kinds/index.ts';
 import { forbidden, quote } from '../../../api/status.ts';
 import { mayUseSigner } from '../auth/signers.ts';
 import { asSigningRequest } from '../resources/certificate-signing-request.ts';
+import type { AdmissionPlugin } from '../server.ts';
 
 export const certificateApproval: AdmissionPlugin = {
   name: 'CertificateApproval',

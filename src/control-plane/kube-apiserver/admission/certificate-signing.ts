@@ -1,10 +1,10 @@
 // Users need the permission `sign` for the signer to issue a certificate. Models plugin/pkg/admission/certificates/signing.
-import type { AdmissionPlugin } from './admission.ts';
 import { CERTIFICATE_SIGNING_REQUEST } from '../../../api/kinds/index.ts';
 import { forbidden, quote } from '../../../api/status.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { mayUseSigner } from '../auth/signers.ts';
 import { asSigningRequest } from '../resources/certificate-signing-request.ts';
+import type { AdmissionPlugin } from '../server.ts';
 
 export const certificateSigning: AdmissionPlugin = {
   name: 'CertificateSigning',

@@ -1,11 +1,11 @@
 // Rejects certificate requests for the group system:masters. Models plugin/pkg/admission/certificates/subjectrestriction.
-import type { AdmissionPlugin } from './admission.ts';
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { CERTIFICATE_SIGNING_REQUEST } from '../../../api/kinds/index.ts';
 import { forbidden } from '../../../api/status.ts';
 import { parseRequest } from '../../../lib/x509/certificate-request.ts';
 import { MASTERS } from '../auth.ts';
 import { asSigningRequest } from '../resources/certificate-signing-request.ts';
+import type { AdmissionPlugin } from '../server.ts';
 
 const SIGNER = 'kubernetes.io/kube-apiserver-client';
 

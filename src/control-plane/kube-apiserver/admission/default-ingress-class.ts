@@ -2,8 +2,7 @@
 import { INGRESS, INGRESS_CLASS } from '../../../api/kinds/index.ts';
 import type { Ingress, IngressClass, KubeObject } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../lib/time.ts';
-import type { Server } from '../server.ts';
-import type { AdmissionPlugin } from './admission.ts';
+import type { AdmissionPlugin, Server } from '../server.ts';
 
 const IS_DEFAULT = 'ingressclass.kubernetes.io/is-default-class';
 const OLD_CLASS = 'kubernetes.io/ingress.class';

@@ -2,8 +2,7 @@
 import { PERSISTENT_VOLUME_CLAIM, STORAGE_CLASS } from '../../../api/kinds/index.ts';
 import { defaultClass, hasClass } from '../../../api/storage.ts';
 import type { KubeObject, PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
-import type { Server } from '../server.ts';
-import type { AdmissionPlugin } from './admission.ts';
+import type { AdmissionPlugin, Server } from '../server.ts';
 
 export const defaultStorageClass: AdmissionPlugin = {
   name: 'DefaultStorageClass',

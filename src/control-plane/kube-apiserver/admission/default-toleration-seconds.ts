@@ -1,9 +1,9 @@
 // Models plugin/pkg/admission/defaulttolerationseconds.
 import type { Toleration } from '../../../api/types.gen.ts';
-import type { AdmissionPlugin } from './admission.ts';
 import { POD } from '../../../api/kinds/index.ts';
 import { TAINT_NOT_READY, TAINT_UNREACHABLE } from '../../../api/taints.ts';
 import { asPod } from '../resources/pod.ts';
+import type { AdmissionPlugin } from '../server.ts';
 
 export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',

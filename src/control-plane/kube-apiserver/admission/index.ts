@@ -1,4 +1,4 @@
-import type { AdmissionPlugin } from './admission.ts';
+import type { AdmissionPlugin } from '../server.ts';
 import { certificateApproval } from './certificate-approval.ts';
 import { certificateSigning } from './certificate-signing.ts';
 import { certificateSubjectRestriction } from './certificate-subject-restriction.ts';

@@ -15,9 +15,8 @@ import type {
 } from '../../../api/types.gen.ts';
 import { sortedKeys } from '../../../lib/order.ts';
 import { asPod } from '../resources/pod.ts';
-import type { Server } from '../server.ts';
+import type { AdmissionPlugin, Server } from '../server.ts';
 import { withMetadata } from '../storage/objects.ts';
-import type { AdmissionPlugin } from './admission.ts';
 
 const ANNOTATION = 'kubernetes.io/limit-ranger';
 

@@ -1,6 +1,5 @@
 // Models apiserver/pkg/admission/plugin/namespace/lifecycle.
-import type { Server } from '../server.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts';
+import type { AdmissionAttributes, AdmissionPlugin, Server } from '../server.ts';
 import type { Namespace } from '../../../api/types.gen.ts';
 import { NAMESPACE } from '../../../api/kinds/index.ts';
 import { ApiError, forbidden, notFound } from '../../../api/status.ts';

@@ -9,8 +9,7 @@ import { deepEqual } from '../../../lib/json.ts';
 import { sortedStrings } from '../../../lib/order.ts';
 import { namesIn } from '../auth/pod-references.ts';
 import { asPod } from '../resources/pod.ts';
-import type { Server } from '../server.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts';
+import type { AdmissionAttributes, AdmissionPlugin, Server } from '../server.ts';
 
 interface Request {
   readonly server: Server;

@@ -4,8 +4,7 @@ import { compareQuantities } from '../../../api/quantity.ts';
 import { forbidden } from '../../../api/status.ts';
 import { classOf } from '../../../api/storage.ts';
 import type { PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
-import type { Server } from '../server.ts';
-import type { AdmissionPlugin } from './admission.ts';
+import type { AdmissionPlugin, Server } from '../server.ts';
 
 export const persistentVolumeClaimResize: AdmissionPlugin = {
   name: 'PersistentVolumeClaimResize',

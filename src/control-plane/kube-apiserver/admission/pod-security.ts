@@ -17,8 +17,7 @@ import { deepEqual } from '../../../lib/json.ts';
 import { sortedStrings } from '../../../lib/order.ts';
 import { asNamespace } from '../resources/namespace.ts';
 import { asPod } from '../resources/pod.ts';
-import type { Server } from '../server.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts';
+import type { AdmissionAttributes, AdmissionPlugin, Server } from '../server.ts';
 
 /** Other subresources can change what the pod may do. */
 const HARMLESS = ['exec', 'attach', 'binding', 'eviction', 'log', 'portforward', 'proxy', 'status'];

@@ -2,9 +2,8 @@
 // plugin/pkg/admission/podtopologylabels.
 import { NODE, POD } from '../../../api/kinds/index.ts';
 import { asPod } from '../resources/pod.ts';
-import type { Server } from '../server.ts';
+import type { AdmissionPlugin, Server } from '../server.ts';
 import { withMetadata } from '../storage/objects.ts';
-import type { AdmissionPlugin } from './admission.ts';
 
 const LABELS = ['topology.kubernetes.io/region', 'topology.kubernetes.io/zone'];
 

@@ -1,8 +1,7 @@
 // Models plugin/pkg/admission/priority.
 import type { Pod, PriorityClass } from '../../../api/types.gen.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
-import type { Server } from '../server.ts';
-import type { AdmissionPlugin } from './admission.ts';
+import type { AdmissionPlugin, Server } from '../server.ts';
 import { forbiddenPod } from './forbidden-pod.ts';
 import { POD, PRIORITY_CLASS } from '../../../api/kinds/index.ts';
 import { forbidden } from '../../../api/status.ts';

@@ -17,8 +17,7 @@ import type { KubeObject, ResourceQuota } from '../../../api/types.gen.ts';
 import { sortedStrings } from '../../../lib/order.ts';
 import { LOOPBACK } from '../controllers/system-objects.ts';
 import { updateObject } from '../handlers/update.ts';
-import type { Server } from '../server.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts';
+import type { AdmissionAttributes, AdmissionPlugin, Server } from '../server.ts';
 
 /** Charges the quotas of the namespace before the object is stored. It is the last plugin, so that no later one can reject the object. */
 export const resourceQuota: AdmissionPlugin = {

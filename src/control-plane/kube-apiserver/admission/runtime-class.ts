@@ -5,8 +5,7 @@ import type { KubeObject, Pod, RuntimeClass, Toleration } from '../../../api/typ
 import { deepEqual } from '../../../lib/json.ts';
 import { sortedKeys } from '../../../lib/order.ts';
 import { asPod } from '../resources/pod.ts';
-import type { Server } from '../server.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from './admission.ts';
+import type { AdmissionAttributes, AdmissionPlugin, Server } from '../server.ts';
 import { forbiddenPod } from './forbidden-pod.ts';
 
 const DIFFERENT_OVERHEAD = "Pod's Overhead doesn't match RuntimeClass's defined Overhead";

@@ -1,8 +1,7 @@
 // Models plugin/pkg/admission/serviceaccount.
 import type { Container, Pod, ServiceAccount, Volume } from '../../../api/types.gen.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
-import type { Server } from '../server.ts';
-import type { AdmissionPlugin } from './admission.ts';
+import type { AdmissionPlugin, Server } from '../server.ts';
 import { forbiddenPod } from './forbidden-pod.ts';
 import { POD, SERVICE_ACCOUNT } from '../../../api/kinds/index.ts';
 import { randomSuffix } from '../../../api/names.ts';

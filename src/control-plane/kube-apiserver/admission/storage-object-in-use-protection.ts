@@ -1,8 +1,8 @@
 // Models plugin/pkg/admission/storage/storageobjectinuseprotection.
 import type { Kind } from '../../../api/kind.ts';
 import { PERSISTENT_VOLUME, PERSISTENT_VOLUME_CLAIM, VOLUME_ATTRIBUTES_CLASS } from '../../../api/kinds/index.ts';
+import type { AdmissionPlugin } from '../server.ts';
 import { withMetadata } from '../storage/objects.ts';
-import type { AdmissionPlugin } from './admission.ts';
 
 const FINALIZERS: ReadonlyMap<Kind, string> = new Map([
   [PERSISTENT_VOLUME, 'kubernetes.io/pv-protection'],

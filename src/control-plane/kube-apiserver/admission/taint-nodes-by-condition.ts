@@ -1,9 +1,9 @@
 // Adds the not-ready taint to new nodes. Models plugin/pkg/admission/nodetaint.
 import type { Node } from '../../../api/types.gen.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
-import type { AdmissionPlugin } from './admission.ts';
 import { NODE } from '../../../api/kinds/index.ts';
 import { isSameTaint, TAINT_NOT_READY } from '../../../api/taints.ts';
+import type { AdmissionPlugin } from '../server.ts';
 
 const NOT_READY = { key: TAINT_NOT_READY, effect: 'NoSchedule' } as const;
 

@@ -2,14 +2,7 @@ import { decodeBase64 } from '../../../lib/base64.ts';
 import { API_SERVICE, ENDPOINT_SLICE, SERVICE } from '../../../api/kinds/index.ts';
 import { conditionOf } from '../../../api/conditions.ts';
 import { keyOf, prefixOf } from '../../../api/scheme.ts';
-import type {
-  APIResource,
-  APIService,
-  EndpointSlice,
-  KubeObject,
-  Service,
-  ServiceReference,
-} from '../../../api/types.gen.ts';
+import type { APIService, EndpointSlice, KubeObject, Service, ServiceReference } from '../../../api/types.gen.ts';
 import { sortBy } from '../../../lib/order.ts';
 import { SECOND } from '../../../lib/time.ts';
 import type { HttpClient } from '../../../sim/net/http.ts';
@@ -20,14 +13,6 @@ const DIAL_TIMEOUT = 5 * SECOND;
 
 /** An APIService whose group another API server serves. */
 export type RemoteApi = APIService & { readonly spec: { readonly service: ServiceReference } };
-
-/** This server's knowledge of other API servers. */
-export interface RemoteState {
-  /** By address. */
-  readonly clients: Map<string, HttpClient>;
-  /** The last known resources, by APIService. */
-  readonly resources: Map<string, readonly APIResource[]>;
-}
 
 export function remoteApiOf(server: Server, group: string, version: string): RemoteApi | undefined {
   return asRemote(server.storage(API_SERVICE).cache.get(keyOf(API_SERVICE, undefined, `${version}.${group}`)));

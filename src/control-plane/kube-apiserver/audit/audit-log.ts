@@ -5,11 +5,10 @@ import { parseJson, stringifyJson } from '../../../lib/json-int64.ts';
 import { formatMicroTime } from '../../../lib/time.ts';
 import type { Env, Micros } from '../../../sim/env.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
-import type { RequestContext } from '../context.ts';
+import type { AuditLog, AuditRecord, RequestContext } from '../context.ts';
 import type { Options } from '../options.ts';
 import { parseYaml } from '../yaml.ts';
 import { problemOf, ruleFor, type Policy, type Rule, type Stage } from './policy.ts';
-import type { AuditLog, AuditRecord } from './contract.ts';
 
 const MEBIBYTE = 1024 * 1024;
 

@@ -3,7 +3,7 @@ import { ClientCertificates } from '../../../lib/x509/client-certificates.ts';
 import { DerError } from '../../../lib/x509/der.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
 import type { Options } from '../options.ts';
-import type { Server } from '../server.ts';
+import type { RequestAuthenticator, Server } from '../server.ts';
 import type { User } from '../auth.ts';
 import { ANONYMOUS, AUTHENTICATED } from '../auth.ts';
 import { userOfBootstrapToken } from './bootstrap-tokens.ts';
@@ -16,7 +16,7 @@ type Found = Pick<User, 'name' | 'groups' | 'uid' | 'extra'> | undefined;
  * Asks each kind of credentials in turn; the first valid ones decide. Credentials of which none is valid are refused,
  * a request without any is anonymous if the server allows that. Models authentication/request/union and pkg/kubeapiserver/authenticator.
  */
-export class Authenticator {
+export class Authenticator implements RequestAuthenticator {
   readonly #clients: ClientCertificates;
   readonly #proxies: ClientCertificates;
   readonly #proxyNames: readonly string[];
@@ -28,7 +28,6 @@ export class Authenticator {
     this.#proxyNames = requestHeaderNames;
   }
 
-  /** Undefined: no credentials of the request are valid. */
   authenticate(server: Server, { request: { headers }, certificate }: Exchange): User | undefined {
     const now = server.env.now();
     const { authorization } = headers;

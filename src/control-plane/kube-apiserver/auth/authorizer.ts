@@ -1,12 +1,10 @@
 // Asks the modes of `--authorization-mode` in order. The first one that allows the action decides.
 import type { Kind } from '../../../api/kind.ts';
-import type { Authorizer } from '../auth.ts';
+import type { AuthorizationMode, Authorizer } from '../auth.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
 import { MASTERS } from '../auth.ts';
 import { NodeAuthorizer } from './node.ts';
 import type { Rbac } from './rbac.ts';
-
-export type AuthorizationMode = 'AlwaysAllow' | 'AlwaysDeny' | 'Node' | 'RBAC';
 
 export function createAuthorizer(
   modes: readonly AuthorizationMode[],

@@ -14,9 +14,8 @@ import { forbidden, notFound, quote } from '../../../api/status.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import type { User } from '../auth.ts';
 import { MASTERS } from '../auth.ts';
-import type { Rules } from '../resources/rules.ts';
 import { DEFAULT_RULES } from '../resources/rules.ts';
-import type { ServedResource, Server } from '../server.ts';
+import type { Rules, ServedResource, Server } from '../server.ts';
 import { withMetadata } from '../storage/objects.ts';
 import { asRole } from './rbac.ts';
 

@@ -3,22 +3,11 @@ import type { Env } from '../../../sim/env.ts';
 import type { RequestContext } from '../context.ts';
 import type { Deadlines } from '../deadlines.ts';
 import type { Options } from '../options.ts';
-import type { Server } from '../server.ts';
+import type { Admittance } from '../server.ts';
 import { Fairness } from './fairness.ts';
 import type { Flow, FlowControl } from './flow-control.ts';
 import { MaxInFlight, RETRY_AFTER_SECONDS } from './max-in-flight.ts';
 import { seatsOf } from './work-estimate.ts';
-
-/** The part of an answer that flow control needs. */
-export interface Answering {
-  /** Headers for every answer. */
-  headers: Readonly<Record<string, string>>;
-  given(): boolean;
-  onAnswer(then: () => void): void;
-}
-
-/** Runs the request at once or later, or answers with a rejection. A watch keeps its seat until it has started. */
-export type Admittance = (server: Server, ctx: RequestContext, answering: Answering, goOn: () => void) => void;
 
 /** A request waits at most this fraction of its time-out. */
 const WAIT_DIVISOR = 4;

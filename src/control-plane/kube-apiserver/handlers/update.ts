@@ -1,9 +1,8 @@
 // Models apiserver/pkg/endpoints/handlers/update.go and registry/generic/registry/store.go Update.
 import type { KubeObject } from '../../../api/types.gen.ts';
 import type { RequestContext, WriteContext } from '../context.ts';
-import type { ServedResource, Server } from '../server.ts';
+import type { Reservation, ServedResource, Server } from '../server.ts';
 import type { Stored } from '../storage/objects.ts';
-import type { Reservation } from '../resources/rules.ts';
 import { trackUpdate } from '../../../api/managed-fields/managers.ts';
 import { keyOf } from '../../../api/scheme.ts';
 import { specChanged } from '../../../api/strategy/strategy.ts';

@@ -1,6 +1,6 @@
 // Models pkg/registry/certificates/certificates/strategy.go.
 import type { CertificateSigningRequest, KubeObject } from '../../../api/types.gen.ts';
-import type { Rules } from './rules.ts';
+import type { Rules } from '../server.ts';
 import { withMember } from '../storage/objects.ts';
 import { DEFAULT_RULES } from './rules.ts';
 

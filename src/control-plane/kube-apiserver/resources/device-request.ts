@@ -3,7 +3,7 @@ import { NAMESPACE } from '../../../api/kinds/index.ts';
 import { invalid } from '../../../api/status.ts';
 import type { KubeObject, ResourceClaim, ResourceClaimTemplate } from '../../../api/types.gen.ts';
 import { forbiddenField } from '../../../api/validation/field.ts';
-import type { Rules } from './rules.ts';
+import type { Rules } from '../server.ts';
 import { DEFAULT_RULES } from './rules.ts';
 
 const LABEL = 'resource.kubernetes.io/admin-access';

@@ -1,5 +1,4 @@
 import type { Kind } from '../../../api/kind.ts';
-import type { Rules } from './rules.ts';
 import {
   CERTIFICATE_SIGNING_REQUEST,
   CLUSTER_ROLE,
@@ -31,6 +30,7 @@ import {
   VOLUME_ATTRIBUTES_CLASS,
 } from '../../../api/kinds/index.ts';
 import { roleBindingRules, roleRules } from '../auth/escalation.ts';
+import type { Rules } from '../server.ts';
 import { signingRequestRules } from './certificate-signing-request.ts';
 import { deviceRequestRules } from './device-request.ts';
 import { namespaceRules } from './namespace.ts';

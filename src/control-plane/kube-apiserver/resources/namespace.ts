@@ -1,5 +1,5 @@
 import type { KubeObject, Namespace } from '../../../api/types.gen.ts';
-import type { Rules } from './rules.ts';
+import type { Rules } from '../server.ts';
 import { DEFAULT_RULES } from './rules.ts';
 
 export const namespaceRules: Rules = {

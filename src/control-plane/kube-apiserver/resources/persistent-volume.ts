@@ -1,7 +1,7 @@
 // Models pkg/registry/core/persistentvolume/strategy.go.
 import type { KubeObject, PersistentVolume } from '../../../api/types.gen.ts';
+import type { Rules } from '../server.ts';
 import { withMember } from '../storage/objects.ts';
-import type { Rules } from './rules.ts';
 import { DEFAULT_RULES } from './rules.ts';
 
 /** The server notes when the phase changes. */

@@ -1,7 +1,7 @@
 // Models pkg/registry/core/pod/strategy.go.
 import type { KubeObject, Pod } from '../../../api/types.gen.ts';
-import type { Rules } from './rules.ts';
 import { isPodTerminal } from '../../../api/pods.ts';
+import type { Rules } from '../server.ts';
 import { withMember } from '../storage/objects.ts';
 import { DEFAULT_RULES } from './rules.ts';
 

@@ -1,8 +1,7 @@
 // Models pkg/registry/core/service/storage/alloc.go.
 import type { KubeObject, Service, ServicePort, ServiceSpec } from '../../../api/types.gen.ts';
 import type { StatusCause } from '../../../api/types.gen.ts';
-import type { Server } from '../server.ts';
-import type { Reservation, Rules } from './rules.ts';
+import type { Reservation, Rules, Server } from '../server.ts';
 import { invalid } from '../../../api/status.ts';
 import { AllocationError } from '../services/ip-allocator.ts';
 import { withMember } from '../storage/objects.ts';

@@ -1,7 +1,6 @@
 // Models pkg/registry/core/pod/storage: BindingREST.
 import type { Binding, Pod, PodCondition } from '../../../api/types.gen.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
-import type { Handler } from '../handle.ts';
 import { withCondition } from '../../../api/conditions.ts';
 import { POD } from '../../../api/kinds/index.ts';
 import { badRequest, conflict, notFound, plainError, quote } from '../../../api/status.ts';
@@ -12,6 +11,7 @@ import { keyOf } from '../../../api/scheme.ts';
 import { writeOptions } from '../request-options.ts';
 import { asPod } from '../resources/pod.ts';
 import { respondStatus } from '../respond.ts';
+import type { Handler } from '../server.ts';
 import { withMetadata } from '../storage/objects.ts';
 import { EMPTY_SUCCESS } from './success.ts';
 

@@ -1,7 +1,6 @@
 // Models pkg/registry/core/pod/storage/eviction.go.
 import type { Eviction, KubeObject, Pod } from '../../../api/types.gen.ts';
 import type { DeleteRequest } from '../request-options.ts';
-import type { Handler } from '../handle.ts';
 import { withCondition } from '../../../api/conditions.ts';
 import { isPodTerminal } from '../../../api/pods.ts';
 import { keyOf } from '../../../api/scheme.ts';
@@ -13,6 +12,7 @@ import { deleteObject } from '../handlers/delete.ts';
 import { deleteOptions, writeOptions } from '../request-options.ts';
 import { asPod } from '../resources/pod.ts';
 import { respondStatus } from '../respond.ts';
+import type { Handler } from '../server.ts';
 import { spendDisruption } from './disruption-budget.ts';
 import { EMPTY_SUCCESS } from './success.ts';
 

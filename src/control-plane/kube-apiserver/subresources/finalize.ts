@@ -1,11 +1,11 @@
 // The finalize subresource changes only spec.finalizers. Models pkg/registry/core/namespace.
-import type { Handler } from '../handle.ts';
 import { NAMESPACE } from '../../../api/kinds/index.ts';
 import { decodeRequestBody } from '../decode.ts';
 import { respondForm } from '../handlers/read.ts';
 import { checkName, updateObject } from '../handlers/update.ts';
 import { writeOptions } from '../request-options.ts';
 import { asNamespace } from '../resources/namespace.ts';
+import type { Handler } from '../server.ts';
 import { withMember } from '../storage/objects.ts';
 
 export const handleFinalize: Handler = async (server, ctx, resource) => {

@@ -1,9 +1,9 @@
 import type { Kind } from '../../../api/kind.ts';
-import type { Handler } from '../handle.ts';
 import type { RequestInfo } from '../request-info.ts';
 import { handleGet } from '../handlers/read.ts';
 import { handlePatch } from '../handlers/patch.ts';
 import { handleUpdate } from '../handlers/update.ts';
+import type { Handler } from '../server.ts';
 import { handleBinding } from './binding.ts';
 import { handleEviction } from './eviction.ts';
 import { handleFinalize } from './finalize.ts';

@@ -5,10 +5,9 @@ import type { Endpoints, Service } from '../../../api/types.gen.ts';
 import { MINUTE } from '../../../lib/time.ts';
 import { RpcFailure, type HttpResponse } from '../../../sim/net/http.ts';
 import type { RequestContext } from '../context.ts';
-import type { Handler } from '../handle.ts';
 import { getObject } from '../handlers/read.ts';
 import { asPod } from '../resources/pod.ts';
-import type { Server } from '../server.ts';
+import type { Handler, Server } from '../server.ts';
 
 /** `https:web:443` names a scheme and a port. */
 export function splitName(text: string): { readonly name: string; readonly port: string } {

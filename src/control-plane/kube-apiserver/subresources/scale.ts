@@ -2,8 +2,7 @@
 import type { KubeObject, Scale } from '../../../api/types.gen.ts';
 import type { Scalable } from '../../../api/scale.ts';
 import type { RequestContext } from '../context.ts';
-import type { Handler } from '../handle.ts';
-import type { ServedResource, Server } from '../server.ts';
+import type { Handler, ServedResource, Server } from '../server.ts';
 import { scaleOf, withReplicas } from '../../../api/scale.ts';
 import { badRequest, conflict } from '../../../api/status.ts';
 import { AGE, ageOf, count, NAME, type Table } from '../../../api/table.ts';

@@ -1,7 +1,6 @@
 // Models pkg/registry/core/serviceaccount/storage/token.go. The token is signed with the cluster's service-account key.
 import type { BoundObjectReference, KubeObject, TokenRequest } from '../../../api/types.gen.ts';
-import type { Handler } from '../handle.ts';
-import type { Server } from '../server.ts';
+import type { Handler, Server } from '../server.ts';
 import type { TokenClaims } from '../../../api/service-account-token.ts';
 import { signToken } from '../../../api/service-account-token.ts';
 import { keyOf } from '../../../api/scheme.ts';

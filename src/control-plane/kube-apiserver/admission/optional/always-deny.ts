@@ -1,6 +1,6 @@
 // Models plugin/pkg/admission/deny.
 import { forbidden } from '../../../../api/status.ts';
-import type { AdmissionPlugin } from '../admission.ts';
+import type { AdmissionPlugin } from '../../server.ts';
 
 export const alwaysDeny: AdmissionPlugin = {
   name: 'AlwaysDeny',

@@ -2,7 +2,7 @@
 import { POD } from '../../../../api/kinds/index.ts';
 import type { Container } from '../../../../api/types.gen.ts';
 import { asPod } from '../../resources/pod.ts';
-import type { AdmissionPlugin } from '../admission.ts';
+import type { AdmissionPlugin } from '../../server.ts';
 
 export const alwaysPullImages: AdmissionPlugin = {
   name: 'AlwaysPullImages',

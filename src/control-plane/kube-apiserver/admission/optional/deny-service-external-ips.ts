@@ -2,7 +2,7 @@
 import { SERVICE } from '../../../../api/kinds/index.ts';
 import { forbidden } from '../../../../api/status.ts';
 import type { KubeObject, Service } from '../../../../api/types.gen.ts';
-import type { AdmissionPlugin } from '../admission.ts';
+import type { AdmissionPlugin } from '../../server.ts';
 
 const addressesOf = (object: KubeObject | undefined): readonly string[] =>
   (object as Service | undefined)?.spec?.externalIPs ?? [];

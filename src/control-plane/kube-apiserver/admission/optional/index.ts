@@ -1,6 +1,6 @@
 import { ADMISSION_PLUGIN_NAMES } from '../../../../api/admission-plugins.ts';
-import type { AdmissionPlugin } from '../admission.ts';
 import { sortBy } from '../../../../lib/order.ts';
+import type { AdmissionPlugin } from '../../server.ts';
 import { ADMISSION_PLUGINS } from '../index.ts';
 import { alwaysDeny } from './always-deny.ts';
 import { alwaysPullImages } from './always-pull-images.ts';

@@ -1,7 +1,7 @@
 // Creates the namespace of a new object. Models plugin/pkg/admission/namespace/autoprovision.
 import { NAMESPACE } from '../../../../api/kinds/index.ts';
 import { ensureAll } from '../../bootstrap/ensure.ts';
-import type { AdmissionPlugin } from '../admission.ts';
+import type { AdmissionPlugin } from '../../server.ts';
 
 export const namespaceAutoProvision: AdmissionPlugin = {
   name: 'NamespaceAutoProvision',

@@ -2,7 +2,7 @@
 import { NAMESPACE, POD } from '../../../../api/kinds/index.ts';
 import { forbidden } from '../../../../api/status.ts';
 import { asPod } from '../../resources/pod.ts';
-import type { AdmissionPlugin } from '../admission.ts';
+import type { AdmissionPlugin } from '../../server.ts';
 
 const ANNOTATION = 'scheduler.alpha.kubernetes.io/node-selector';
 
