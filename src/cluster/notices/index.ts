@@ -22,6 +22,7 @@ import { pullFailed } from './pull-failed.ts';
 import { rolloutDone } from './rollout-done.ts';
 import { rolloutStuck } from './rollout-stuck.ts';
 import { settingIgnored } from './setting-ignored.ts';
+import { staleBelief } from './stale-belief.ts';
 import { visitsFail } from './visits-fail.ts';
 import { visitsServed } from './visits-served.ts';
 
@@ -49,6 +50,7 @@ export const NOTICE_RULES: readonly NoticeRule[] = [
   rolloutDone,
   rolloutStuck,
   settingIgnored,
+  staleBelief,
   visitsFail,
   visitsServed,
 ];

@@ -20,7 +20,7 @@ describe('the story of applications', () => {
     await run.type('kubectl expose deployment shop --port=80 --type=LoadBalancer');
     await run.until(/^The Service shop has no external address yet\. The cloud/);
     await run.until(/^The Service shop has got the external address 203\.0\.113\.100\./);
-    await run.until(/^The load balancer 203\.0\.113\.100 leads to the Service shop\. It has 3 endpoints\./);
+    await run.until(/^All is well\. The load balancer 203\.0\.113\.100 leads to 3 pods of the Service shop\./);
     await run.type(`kubectl patch service shop -p '{"spec":{"type":"NodePort"}}'`);
   });
 
@@ -30,6 +30,10 @@ describe('the story of applications', () => {
     await run.until(/The new pod shop-\S+ runs on worker-1 and is Ready\.$/);
     await run.cluster.runFor(7 * SECOND);
     expect(run.story.topic).toBe('pod-replaced');
+    await run.type('kubectl delete pods -l app=shop --wait=false');
+    await run.until(
+      /^3 pods of shop were deleted, and their ReplicaSet has replaced them\. 3 of the 3 new pods are Ready/,
+    );
     await run.until(/^All is well/);
   });
 
@@ -84,7 +88,9 @@ describe('the story of applications', () => {
     const { next } = await run.until(/^The CronJob report waits .* The next Job starts in \d:\d\d\.$/);
     const before = count('job-started');
     await run.comes(must(next), () => count('job-started') > before);
-    await run.until(/^The Job report-\d+ has 1 of 2 completions\. 1 pod works on it\./);
+    await run.until(
+      /^The Job report-\d+ has 1 of 2 completions, and 1 pod works on it\. The CronJob report starts its next Job in 0:5\d/,
+    );
     await run.until(/^The Job report-\d+ is complete: 2 pods succeeded\. The next Job starts in 0:\d\d\.$/);
     await run.type('kubectl delete cronjob report');
   });

@@ -46,6 +46,11 @@ export function storyOf(moment: Moment): Story {
   return best ?? calm(moment);
 }
 
+/** The story has no problem to tell of, and nothing to wait for. */
+export function isCalm({ topic }: Story): boolean {
+  return ['calm', 'address-assigned', 'no-cloud'].includes(topic);
+}
+
 const MAX_BOOT = 180 * SECOND;
 
 /** The boot ends when names resolve for the first time, or with the first fault. */

@@ -8,7 +8,7 @@ import { PREFIX, readAs } from '../../stores/parse.ts';
 import type { StoredObject } from '../../stores/world.ts';
 import { storedUnder } from '../selectors/stored-under.ts';
 import { counted } from '../selectors/words.ts';
-import { object, Rank, sentences, type Countdown, type Moment, type Story, type Teller } from './story.ts';
+import { object, Rank, type Countdown, type Moment, type Story, type Teller } from './story.ts';
 
 /** The progress of Jobs, and the next run of CronJobs. */
 export const jobs: Teller = (moment) => {
@@ -19,28 +19,25 @@ export const jobs: Teller = (moment) => {
       ? []
       : [{ topic: 'cron', rank: Rank.routine, bad: false, says, next, subject: object(stored.key) }];
   });
-  return [
-    ...storedUnder(moment.world, PREFIX.jobs).flatMap((stored) => ofJob(moment, stored) ?? []),
-    ...waiting.sort((a, b) => (a.next?.at ?? 0) - (b.next?.at ?? 0)),
-  ];
+  waiting.sort((a, b) => (a.next?.at ?? 0) - (b.next?.at ?? 0));
+  const [first] = waiting;
+  const name = first?.subject?.kind === 'object' ? nameIn(first.subject.key) : '';
+  const next = first?.next && { ...first.next, text: `The CronJob ${name} starts its next Job` };
+  return [...storedUnder(moment.world, PREFIX.jobs).flatMap((stored) => ofJob(stored, next) ?? []), ...waiting];
 };
 
-function ofJob(moment: Moment, stored: StoredObject): Story | undefined {
+function ofJob(stored: StoredObject, next: Countdown | undefined): Story | undefined {
   const { spec, status } = readAs('jobs', stored);
   if (spec?.suspend === true || ['Complete', 'Failed'].some((type) => isConditionTrue(status?.conditions, type)))
     return undefined;
   const { succeeded = 0, active = 0, failed = 0 } = status ?? {};
-  const next = nextRunAfter(moment, stored);
   return {
     topic: 'job',
     rank: Rank.progress,
     bad: false,
-    says: `The Job ${nameIn(stored.key)} has ${succeeded} of ${counted(spec?.completions ?? 1, 'completion')}.`,
-    more: sentences(
-      `${counted(active, 'pod')} ${active === 1 ? 'works' : 'work'} on it.`,
-      failed > 0 && `${failed} failed, and its backoff limit is ${spec?.backoffLimit ?? 6}.`,
-      next !== undefined && 'A CronJob started it.',
-    ),
+    says: `The Job ${nameIn(stored.key)} has ${succeeded} of ${counted(spec?.completions ?? 1, 'completion')}, and ${counted(active, 'pod')} ${active === 1 ? 'works' : 'work'} on it.`,
+    next,
+    more: failed === 0 ? undefined : `${counted(failed, 'pod')} failed, and the limit is ${spec?.backoffLimit ?? 6}.`,
     subject: object(stored.key),
     waits: true,
   };

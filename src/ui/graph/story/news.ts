@@ -1,5 +1,6 @@
 import { isRolledOut } from '../../../cluster/notices/deployments.ts';
 import type { Notice } from '../../../cluster/notices/notice.ts';
+import { applicationOf, controllerOf } from '../../../cluster/notices/pods.ts';
 import { nameIn, read } from '../../../cluster/stored.ts';
 import { SECOND, type Micros } from '../../../sim/env.ts';
 import { readAs } from '../../stores/parse.ts';
@@ -12,7 +13,7 @@ import { nextRunAfter } from './jobs.ts';
 import { storyOfPod } from './pods.ts';
 import { newestRevision } from './rollouts.ts';
 import { noticesSince, Rank, sentences, type Moment, type Story, type Teller } from './story.ts';
-import { visitsText } from './visits.ts';
+import { failedVisits, visitsText } from './visits.ts';
 
 /** Notices that leave no state behind to tell about. They stay until they are old, or until the next problem or action. */
 export const news: Teller = (moment) => {
@@ -67,7 +68,7 @@ const NEWS: Readonly<Record<string, Tell>> = {
     };
   },
   'endpoints-back': (moment, _, stored) => {
-    const more = visitsText(moment, 'Visitors are served.');
+    const more = failedVisits(moment) === '' ? visitsText(moment, 'Visitors are served.') : undefined;
     if (stored?.key.endsWith('/kube-system/kube-dns')) return { rank: Rank.lasting, says: 'DNS works again.', more };
     return stored === undefined || stored.key.includes('/kube-system/') ? undefined : { rank: Rank.lasting, more };
   },
@@ -86,13 +87,7 @@ const NEWS: Readonly<Record<string, Tell>> = {
   },
   'node-ready': asItIs,
   'pod-lost': asItIs,
-  'pod-replaced': (moment, _, stored) => {
-    const pod = podsOf(moment.world).findLast(({ key }) => key === stored?.key);
-    if (pod === undefined || pod.old) return undefined;
-    if (pod.shape === 'running') return { more: `The new pod ${pod.name} runs on ${pod.node} and is Ready.` };
-    if (storyOfPod(moment, pod, 1)?.bad !== false) return undefined;
-    return { more: `The new pod ${pod.name} is starting${pod.node === '' ? '' : ` on ${pod.node}`}.`, waits: true };
-  },
+  'pod-replaced': replacement,
   'rollout-done': (moment, _, stored) => {
     const revision = stored && newestRevision(moment.world, stored);
     if (stored === undefined || revision === undefined || !isRolledOut(readAs('deployments', stored))) return undefined;
@@ -107,3 +102,22 @@ const NEWS: Readonly<Record<string, Tell>> = {
   },
   'setting-ignored': asItIs,
 };
+
+function replacement(moment: Moment, { at }: Notice, stored: StoredObject | undefined): Partial<Story> | undefined {
+  const all = podsOf(moment.world);
+  const pod = all.findLast(({ key }) => key === stored?.key);
+  if (stored === undefined || pod === undefined || pod.old) return undefined;
+  if (pod.shape !== 'running' && storyOfPod(moment, pod, 1)?.bad !== false) return undefined;
+  // One notice stands for all pods that are replaced together.
+  const together = all.filter(
+    (one) => one.controller === pod.controller && one.createdAt >= at && one.createdAt < at + 2 * SECOND,
+  );
+  const ready = together.filter(({ shape }) => shape === 'running').length;
+  if (together.length > 1) {
+    const object = readAs('pods', stored);
+    const says = `${together.length} pods of ${applicationOf(object)} were deleted, and their ${controllerOf(object)?.kind ?? ''} has replaced them.`;
+    return { says, more: `${ready} of the ${together.length} new pods are Ready.`, waits: ready < together.length };
+  }
+  if (pod.shape === 'running') return { more: `The new pod ${pod.name} runs on ${pod.node} and is Ready.` };
+  return { more: `The new pod ${pod.name} is starting${pod.node === '' ? '' : ` on ${pod.node}`}.`, waits: true };
+}

@@ -15,6 +15,7 @@ import { noticesSince, Rank, sentences, timeOf, type Moment, type Story, type Te
 import { failedVisits, visitsText } from './visits.ts';
 
 const MAX_NODES = 5;
+const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
 /** Nodes that are silent or NotReady. */
 export const nodes: Teller = (moment) => {
@@ -108,10 +109,15 @@ function afterEviction(moment: Moment, node: string, says: string): Pick<Story, 
   const [held] = withFate('held');
   if (held !== undefined) {
     const { name = '', namespace = '' } = held.metadata ?? {};
+    const stored = world.objects.get(`${PREFIX.nodes}${node}`);
+    if (stored && readAs('nodes', stored).spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE)) {
+      const more = `The cluster may now remove ${name} without an answer of the node.`;
+      return { topic: 'out-of-service', says: `${node} is declared out of service.`, more, waits: true };
+    }
     return {
       topic: 'pod-held',
       says: `${name} is not replaced: the silent ${node} cannot confirm that it has stopped.`,
-      more: `Its ${controllerOf(held)?.kind ?? ''} never runs two copies. Bring ${node} back, or delete the pod by force.`,
+      more: `Its ${controllerOf(held)?.kind ?? ''} never runs two copies. Bring ${node} back, or declare it out of service.`,
       subject: { kind: 'object', key: `${PREFIX.pods}${namespace}/${name}` },
     };
   }
@@ -125,8 +131,7 @@ function afterEviction(moment: Moment, node: string, says: string): Pick<Story, 
     replaced.length > 0 &&
       `The cluster has evicted ${podsText(replaced)} and ${areRunning ? 'replaced' : 'is replacing'} ${replaced.length === 1 ? 'it' : 'them'}${areRunning ? ' on other nodes' : ''}.`,
     lost.length > 0 && `No controller replaces ${podsText(lost)}.`,
-    evicted.length === 0 && 'It has no pod to evict.',
-    failedVisits(moment),
+    visitsText(moment, 'Visitors are served.'),
   );
   return { topic: 'node-evicted', rank: isNew && areRunning ? Rank.machine : Rank.lasting, says, more };
 }

@@ -118,7 +118,7 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
   if (!answer.bad) return undefined;
   const [detail = answer.says] = answer.details ?? [];
   if (detail.includes('Multi-Attach')) {
-    const more = 'The disk is still attached to another node. The cluster takes it from a silent node after 6 minutes.';
+    const more = 'Another node still has it. A silent node loses it when it is out of service, or after 6 minutes.';
     return {
       topic: 'disk-held',
       rank: Rank.pods,

@@ -54,12 +54,12 @@ function ofService(moment: Moment, stored: StoredObject, endpoints: Endpoints): 
   if (type !== 'LoadBalancer' || spec?.loadBalancerClass !== undefined) return undefined;
   const [address] = status?.loadBalancer?.ingress ?? [];
   if (address !== undefined) {
-    const says = `The load balancer ${address.ip ?? address.hostname ?? ''} leads to the Service ${name}.`;
-    const more = sentences(
-      `It has ${counted(endpoints.get(stored.key) ?? 0, 'endpoint')}.`,
-      visitsText(moment, SERVED),
-    );
-    return { topic: 'balancer', rank: Rank.routine, bad: false, says, more, subject };
+    const count = endpoints.get(stored.key) ?? 0;
+    const leads = `The load balancer ${address.ip ?? address.hostname ?? ''} leads to ${counted(count, 'pod')} of the Service ${name}.`;
+    const more = sentences(leads, visitsText(moment, SERVED));
+    return count === 0
+      ? undefined
+      : { topic: 'calm', rank: Rank.calm, bad: false, says: 'All is well.', more, subject };
   }
   const says = `The Service ${name} has no external address yet.`;
   return world.objects.has(`${PREFIX.leases}kube-system/cloud-controller-manager`)
@@ -74,7 +74,7 @@ function ofService(moment: Moment, stored: StoredObject, endpoints: Endpoints): 
       }
     : {
         topic: 'no-cloud',
-        rank: Rank.routine,
+        rank: Rank.calm,
         bad: false,
         says,
         more: 'It gets none, because this cluster has no cloud.',
@@ -134,9 +134,9 @@ function ofIngress(moment: Moment, stored: StoredObject, endpoints: Endpoints): 
     return { topic: 'ingress', rank: Rank.routine, bad: false, says, more: visitsText(moment, SERVED), subject };
   }
   const cause = `the Service ${broken.to} ${world.objects.has(broken.key) ? 'has no Ready pod' : 'does not exist'}`;
-  const status = recentVisits(moment).findLast((visit) => !isAnswered(visit))?.status;
+  const status = recentVisits(moment).findLast(({ status = 0 }) => status >= 500)?.status;
   const does = status === undefined ? 'cannot serve' : `answers ${status} for`;
   const says = `The Ingress ${name} ${does} ${broken.from}: ${cause}.`;
-  const rank = status === undefined ? Rank.lasting : Rank.traffic;
+  const rank = failedVisits(moment) === '' ? Rank.lasting : Rank.traffic;
   return { topic: 'ingress-fails', rank, bad: true, says, more: failedVisits(moment), subject };
 }

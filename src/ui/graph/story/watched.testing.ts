@@ -55,8 +55,6 @@ export class Watched {
       await this.cluster.runFor(SECOND / 4)
     ) {
       const { text } = this;
-      if (process.env['TELL'] && !told.has(text.replace(/\d+/g, 'N')))
-        process.stdout.write(`${this.cluster.now / SECOND} ${text}\n`); // TELL
       expect(text.length, text).toBeLessThanOrEqual(MAX_LENGTH);
       if (pattern.test(text)) return this.story;
       told.add(text.replace(/\d+/g, 'N'));
@@ -68,7 +66,6 @@ export class Watched {
   async comes({ at, margin }: { readonly at: Micros; readonly margin: Micros }, holds: () => boolean): Promise<void> {
     const { cluster } = this;
     while (!holds() && cluster.now <= at + margin) await cluster.runFor(SECOND / 4);
-    if (process.env['TELL']) process.stdout.write(`  off by ${(cluster.now - at) / SECOND}\n`); // TELL
     expect(Math.abs(cluster.now - at), this.text).toBeLessThanOrEqual(margin);
   }
 }

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import type { Micros } from '../../../sim/env.ts';
 import { openPanel, useFrame } from '../../app/frame/frame-store.ts';
-import { freshAt, storyOf, storyOfTarget } from '../../graph/story/index.ts';
+import { freshAt, isCalm, storyOf, storyOfTarget } from '../../graph/story/index.ts';
 import { restOf, sentences, type Story } from '../../graph/story/story.ts';
 import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { targetId } from '../../stores/view-store.ts';
@@ -10,7 +10,7 @@ import css from './story-bar.module.css';
 interface Props {
   /** It takes the bar while it renders something. */
   readonly children?: ReactNode;
-  /** The same, but only while the story is "All is well". */
+  /** The same, but only while all is well. */
   readonly calm?: ReactNode;
 }
 
@@ -23,7 +23,7 @@ export function StoryBar({ children, calm }: Props): ReactNode {
     <>
       <section className={css.bar} data-story={story.topic} aria-label="story">
         <div className={css.slot}>{children}</div>
-        <div className={css.slot}>{story.topic === 'calm' && calm}</div>
+        <div className={css.slot}>{isCalm(story) && calm}</div>
         <div className={`${css.story} ${story.bad ? css.bad : ''}`}>
           <p title={text}>
             <strong>{story.says}</strong> {rest}

@@ -1,0 +1,73 @@
+import { expect, test } from '@playwright/test';
+import { openCluster, run, SMALL } from './cluster-page.ts';
+import { passTime, statusOf } from './session.ts';
+
+const SECOND = 1_000_000;
+
+test('the large sentence follows a lost worker, and skips its waits', async ({ page }) => {
+  const cluster = await openCluster(page, SMALL);
+  const story = page.getByRole('region', { name: 'story' });
+  const skip = story.getByRole('button', { name: 'Skip the wait' });
+  const stop = story.getByRole('button', { name: 'Stop skipping' });
+  await run(cluster, 'kubectl create deployment shop --image=nginx --replicas=4');
+  await expect(story).toContainText('All is well. The cluster has 3 nodes and runs 4 Ready pods.');
+  await run(cluster, 'fault power-off worker-2');
+  await passTime(page, 1);
+  const lostAt = (await statusOf(page)).now;
+
+  await test.step('screen readers hear the story, but not each second', async () => {
+    const spoken = page.locator('[data-story-spoken]');
+    await expect(spoken).toContainText(/worker-2 is off, .* NotReady in about 0:\d\d/);
+    const [heard, shown] = [await spoken.textContent(), await story.textContent()];
+    await passTime(page, 2);
+    await expect(story).not.toHaveText(shown ?? '');
+    expect(await spoken.textContent()).toBe(heard);
+  });
+
+  await test.step('a paused run skips to the next notice and is paused again', async () => {
+    await skip.click();
+    await expect(story).toContainText(/worker-2 is off and NotReady\. 2 pods of shop are evicted in [45]:\d\d\./);
+    await expect(skip).toBeVisible();
+    await expect(story).toContainText(/in (5:00|4:5[5-9])\./);
+    expect(await statusOf(page)).toMatchObject({ running: false, speed: 1 });
+  });
+
+  await test.step('the user can stop a skip, and a running cluster then goes on', async () => {
+    await page.getByRole('button', { name: 'Run', exact: true }).click();
+    await skip.click();
+    await stop.click();
+    await expect(skip).toBeVisible();
+    expect(await statusOf(page)).toMatchObject({ running: true, speed: 1 });
+    await skip.click();
+    await expect(stop).toBeVisible();
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await expect(skip).toBeVisible();
+    expect(await statusOf(page)).toMatchObject({ running: false, speed: 1 });
+  });
+
+  await test.step('the past has its own story, and a skip there leaves the run alone', async () => {
+    const { now } = await statusOf(page);
+    const playhead = page.getByRole('slider', { name: 'playhead' });
+    await playhead.focus();
+    await page.keyboard.press('Home');
+    await expect(story).toContainText('The cluster is starting.');
+    while (Number(await playhead.getAttribute('aria-valuenow')) < lostAt / 1_000) await page.keyboard.press('PageUp');
+    await expect(story).toContainText('does not know yet');
+    await skip.click();
+    await expect(story).toContainText('worker-2 is off and NotReady.');
+    expect((await statusOf(page)).now).toBe(now);
+    expect(now - lostAt).toBeLessThan(300 * SECOND);
+    await playhead.press('End');
+  });
+
+  await test.step('with the map alone it explains the selection, and Why? opens the inspector', async () => {
+    await cluster.target('machine:worker-1').focus();
+    await page.keyboard.press('m');
+    await page.keyboard.press('Enter');
+    await expect(story).toContainText('worker-1: It is Ready');
+    await page.keyboard.press('Escape');
+    await expect(story).toContainText('worker-2 is off');
+    await story.getByRole('button', { name: 'Why?' }).click();
+    await expect(page.getByRole('complementary')).toContainText('its kubelet does not renew its lease');
+  });
+});
