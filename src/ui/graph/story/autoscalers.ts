@@ -13,7 +13,7 @@ export const autoscalers: Teller = ({ world }) =>
     const name = spec?.scaleTargetRef.name ?? '';
     const base = { rank: Rank.routine, bad: false, subject: object(stored.key) };
     const active = conditionOf(status?.conditions, 'ScalingActive');
-    const use = useOf(autoscaler);
+    const use = usageText(autoscaler);
     if (active?.status !== 'True') {
       const lacksRequest = active?.message?.includes('missing request') === true;
       const says = `The autoscaler of ${name} has no measurement${lacksRequest ? '' : ' yet'}.`;
@@ -52,7 +52,7 @@ export const autoscalers: Teller = ({ world }) =>
   });
 
 /** The first metric of a resource against its target. */
-export function useOf({ spec, status }: Partial<HorizontalPodAutoscaler>): string | undefined {
+export function usageText({ spec, status }: Partial<HorizontalPodAutoscaler>): string | undefined {
   const { name, current } = status?.currentMetrics?.find(({ resource }) => resource !== undefined)?.resource ?? {};
   const target = spec?.metrics?.find(({ resource }) => resource !== undefined && resource.name === name)?.resource
     ?.target;

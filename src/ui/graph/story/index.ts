@@ -54,7 +54,7 @@ export function isCalm({ topic }: Story): boolean {
 const MAX_BOOT = 180 * SECOND;
 
 /** The boot ends when names resolve for the first time, or with the first fault. */
-function isBooting({ world, history, now }: Moment): boolean {
+function isBooting({ history, now }: Moment): boolean {
   if (now > MAX_BOOT || history.faults.items.length > 0) return false;
   const versions = history.byKey.get(`${PREFIX.deployments}kube-system/coredns`) ?? [];
   return !versions.some(({ value }) => value?.includes('"readyReplicas":'));

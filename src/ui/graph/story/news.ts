@@ -8,7 +8,7 @@ import { podsOf } from '../../stores/pods.ts';
 import type { StoredObject } from '../../stores/world.ts';
 import { reachOf } from '../faults/reach.ts';
 import { counted } from '../selectors/words.ts';
-import { useOf } from './autoscalers.ts';
+import { usageText } from './autoscalers.ts';
 import { nextRunAfter } from './jobs.ts';
 import { storyOfPod } from './pods.ts';
 import { newestRevision } from './rollouts.ts';
@@ -55,7 +55,7 @@ const NEWS: Readonly<Record<string, Tell>> = {
   autoscaled: ({ history }, { at }, stored) => {
     // The measurement that led to the change.
     const value = history.byKey.get(stored?.key ?? '')?.findLast((revision) => revision.at <= at)?.value;
-    return value === undefined ? undefined : { more: useOf(read('autoscalers', { key: '', value })), waits: true };
+    return value === undefined ? undefined : { more: usageText(read('autoscalers', { key: '', value })), waits: true };
   },
   'disk-moved': ({ world }, { subject, text }) => {
     const pod = podsOf(world).findLast(({ node, key }) => {

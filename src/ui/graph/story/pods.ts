@@ -118,7 +118,7 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
   if (!answer.bad) return undefined;
   const [detail = answer.says] = answer.details ?? [];
   if (detail.includes('Multi-Attach')) {
-    const more = 'Another node still has it. A silent node loses it when it is out of service, or after 6 minutes.';
+    const more = 'Another node still has it. If that node is dead, declare it out of service.';
     return {
       topic: 'disk-held',
       rank: Rank.pods,
