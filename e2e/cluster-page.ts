@@ -60,10 +60,11 @@ export async function dropFault(
   if ((await item.count()) === 0) await page.getByRole('button', { name: 'All faults' }).click();
   await item.evaluate((element) => element.scrollIntoView({ block: 'center' }));
   const from = await boxOf(item);
-  const to = 'width' in onto ? onto : await boxOf(onto);
   await page.mouse.move(from.x + 40, from.y + from.height / 2);
   await page.mouse.down();
   await page.mouse.move(from.x + 120, from.y + 40, { steps: 3 });
+  // The map can move when the pointer leaves it.
+  const to = 'width' in onto ? onto : await boxOf(onto);
   await page.mouse.move(to.x + to.width * at.x, to.y + to.height * at.y, { steps: 6 });
   await page.mouse.up();
 }

@@ -74,6 +74,9 @@ test('the arrow keys go from worker to worker, and Enter selects one', async () 
 });
 
 test('a fault falls on the machine under the pointer; Belief shows who has not heard of it', async () => {
+  // The map makes room for the inspector when the pointer leaves it.
+  await page.mouse.move(0, 0);
+  await expect(machine('registry')).toBeInViewport({ ratio: 0.9 });
   await expect.poll(() => colourOf('worker-57')).toEqual([255, 255, 255, 255]);
   // After 40 s, the control plane notices.
   await pauseRun(page);
