@@ -20,11 +20,11 @@ import { Kernel } from '../sim/kernel/kernel.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import { tapNotes, type NoteTap } from '../sim/placement/tap.ts';
 import { createRandom } from '../sim/random.ts';
-import type { HostSpec } from '../sim/session.ts';
 import { areNodesReady, Cluster, DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { programs } from '../cluster/programs.ts';
 import { provision } from '../cluster/provision.ts';
 import { defaultTopology, Endpoint } from '../cluster/topology.ts';
+import type { HostSpec } from '../sim/host-spec.ts';
 
 /** The control plane is certainly up at this virtual time. */
 const UP = 20 * SECOND;

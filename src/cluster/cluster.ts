@@ -1,11 +1,12 @@
 import type { Lease, Node, Pod } from '../api/types.gen.ts';
 import { isConditionTrue } from '../api/conditions.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
+import type { HostSpec } from '../sim/host-spec.ts';
 import { Kernel } from '../sim/kernel/kernel.ts';
 import { drainTrace } from '../sim/kernel/trace.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import type { Placement } from '../sim/placement/placement.ts';
-import type { HostSpec, Input, InputAction } from '../sim/session.ts';
+import type { Input, InputAction } from '../sim/session.ts';
 import type { TraceEvent } from '../sim/trace.ts';
 import { GodView } from './god-view.ts';
 import { programs } from './programs.ts';

@@ -2,10 +2,11 @@ import { Cloud, INSTANCES, ZONES, type Instance } from '../api/protocols/cloud.t
 import { Dashboard, Door } from '../api/protocols/door.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
 import { MILLISECOND, SECOND, type JsonObject } from '../sim/env.ts';
-import type { HostSpec, InitProcess, Machines } from '../sim/session.ts';
+import type { Machines } from '../sim/session.ts';
 import { CNI_TEMPLATE } from '../node/runtime/cni.ts';
 import { Internet } from '../api/visitors.ts';
 import { LAPTOP_CONFIG } from '../cli/terminal/home.ts';
+import type { HostSpec, InitProcess } from '../sim/host-spec.ts';
 import { MACHINE_FILES } from '../unix/distribution.ts';
 import { addonManifests } from './addons/index.ts';
 import { componentsOf, etcdFlags, manifestsOf, type Component } from './static-pods.ts';

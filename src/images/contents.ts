@@ -1,6 +1,5 @@
 import type { Env } from '../sim/env.ts';
 import { sh } from '../unix/shell/late.ts';
-import type { CommandTable } from '../unix/task.ts';
 import { jq } from '../unix/commands/jq/late.ts';
 import { CURL_COMMANDS, DNS_COMMANDS, LINUX_NETWORK_COMMANDS, NETWORK_COMMANDS } from '../unix/commands/network.ts';
 import { APPLETS } from './linux/applets.ts';
@@ -15,16 +14,7 @@ import { STRESS_COMMANDS } from './test-tools/stress.ts';
 import { VISH_STRESS_COMMANDS } from './test-tools/vish-stress.ts';
 import { entrypoint } from './common/server.ts';
 import { WHOAMI_COMMANDS } from './apps/whoami.ts';
-
-/** An image's executables and files. */
-export interface ImageContent {
-  readonly commands: CommandTable;
-  readonly files?: Readonly<Record<string, string>>;
-  /** The user of its server in /etc/passwd: `mysql:999`. */
-  readonly account?: string;
-  /** Commands that start a stand-in instead of a program. */
-  readonly standIns?: readonly string[];
-}
+import type { ImageContent } from './common/content.ts';
 
 /** Contents by program name, as in ImageFamily. Control-plane programs have their own workers. */
 const CONTENTS: Readonly<Record<string, ImageContent>> = {

@@ -1,33 +1,20 @@
 import type { DiskSpace } from './disk-space.ts';
 import type { Action } from './action.ts';
+import type { Micros, JsonObject, Signal, Credentials, CloseReason, Protocol, MessageLabel, ExitStatus, IpRoute } from './basics.ts';
+import type { HostSpec } from './host-spec.ts';
 import type { HostServices } from './services.ts';
-import type { HostSpec } from './session.ts';
 import type { TraceNote } from './trace.ts';
 
-/** Virtual time or a duration in whole microseconds. */
-export type Micros = number;
-export const MICROSECOND: Micros = 1;
-export const MILLISECOND: Micros = 1_000;
-export const SECOND: Micros = 1_000_000;
-export const MINUTE: Micros = 60 * SECOND;
+export { MICROSECOND, MILLISECOND, SECOND, MINUTE, type Micros, type Json, type JsonObject, type ProcessId, type Signal, type Credentials, type CloseReason, type Protocol, type MessageLabel, type ExitStatus, type IpRoute } from './basics.ts';
 
 /** The lookahead: every message, timer and disk write takes at least this long. */
 export const LOOKAHEAD: Micros = 500;
-
-/** Plain JSON, the only data that crosses a process boundary. */
-export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
-export interface JsonObject {
-  readonly [key: string]: Json;
-}
 
 /**
  * A server's address: `10.0.0.11:2379`, `10.244.1.5:80`, `127.0.0.1:10248` (only for its own network namespace), `0.0.0.0:10250` (every
  * address of the host's network), or `unix:/run/containerd/containerd.sock` (only on this host).
  */
 export type Address = string;
-
-/** Id of a process: `host/process`, such as `cp-1/etcd`. */
-export type ProcessId = string;
 
 /** A program. It is called once when its process starts, registers listeners and timers through `env`, and returns. */
 export type Program = (env: Env) => void;
@@ -36,8 +23,6 @@ export type Program = (env: Env) => void;
 export type ProgramTable = Readonly<Record<string, Program>>;
 
 export type Cancel = () => void;
-/** SIGPWR: the machine's power goes soon. Only services with `delaysShutdown` receive it. */
-export type Signal = 'SIGTERM' | 'SIGKILL' | 'SIGINT' | 'SIGHUP' | 'SIGPWR';
 
 /** The only interface between a process and its surroundings. Everything that a process does goes through it and is recorded. */
 export interface Env {
@@ -121,12 +106,6 @@ export interface Random {
   hex(length: number): string;
 }
 
-/** A certificate and its private key, as PEM texts. */
-export interface Credentials {
-  readonly certificate: string;
-  readonly key: string;
-}
-
 export interface ListenHandlers {
   /** The server's certificate for all clients. */
   readonly credentials?: Credentials | undefined;
@@ -153,12 +132,6 @@ export interface ConnectionHandlers {
   /** `tls`: why one side rejected the other's certificate, as Go's crypto/tls says it. The request had no effect. */
   close?(reason: CloseReason, tls?: string): void;
 }
-
-/**
- * closed: the peer closed it. reset: the peer's process died, and its host reported it. refused: no process listens (definite). timeout: no
- * answer in time (indefinite). unreachable: there is no route, or a rule rejected the packet (definite before `open`).
- */
-export type CloseReason = 'closed' | 'reset' | 'refused' | 'timeout' | 'unreachable';
 
 export interface ConnectOptions {
   /** Time-out for the connection's setup. Default: 30 s. */
@@ -210,8 +183,6 @@ export const SYSTEM_AUTHORITIES = 'system';
 /** The certificates of a TLS client. */
 export type ClientTls = Pick<ConnectOptions, 'authorities' | 'credentials'>;
 
-export type Protocol = 'raft' | 'etcd' | 'api' | 'watch' | 'kubelet' | 'cri' | 'pod' | 'dns' | 'cloud';
-
 /** An ordered, reliable stream of messages (TCP). Packet loss causes delays. A cut link stalls the stream until a time-out. */
 export interface Connection {
   readonly id: string;
@@ -235,13 +206,6 @@ export interface Connection {
   splice(other: Connection): void;
   /** Closes the connection after the delivery of earlier messages. */
   close(): void;
-}
-
-export interface MessageLabel {
-  readonly protocol?: Protocol;
-  readonly text: string;
-  /** The mark on the map. request: filled dot, answer: ring, stream: dot with a tail. */
-  readonly shape?: 'request' | 'answer' | 'stream';
 }
 
 /** The process's files on its host's disk. After a crash or power-off, the data of the last finished fsync remains. */
@@ -302,13 +266,6 @@ export interface ChildHandlers {
   output?(text: string, stream: 'stdout' | 'stderr'): void;
 }
 
-/** `code`: 128 + the number of the signal, if one ended the process. `error`: the reason of a crash without engine-specific text. */
-export interface ExitStatus {
-  readonly code: number;
-  readonly signal?: Signal;
-  readonly error?: string;
-}
-
 export interface Child {
   readonly pid: number;
   readonly name: string;
@@ -329,16 +286,6 @@ export interface MachineControl {
   stop(host: string, grace: Micros): void;
   /** Takes a machine away with everything on its disk. */
   delete(host: string): void;
-}
-
-/** A row of the route table. */
-export interface IpRoute {
-  /** A network or an address. `0.0.0.0/0` is the default route. */
-  readonly to: string;
-  /** The next machine on the way. Undefined: the destination is on this machine's link. */
-  readonly via?: string;
-  /** Default: eth0. */
-  readonly device?: string;
 }
 
 /** An exchange that crosses the machine. `original`: the addresses of the first packet as it arrives. `reply`: those of its answer. */

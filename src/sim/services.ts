@@ -1,4 +1,5 @@
-import type { ExitStatus, JsonObject, Micros, Signal } from './env.ts';
+import type { ExitStatus, JsonObject, Micros, Signal } from './basics.ts';
+
 
 /** A host's service manager, as `systemctl` and `journalctl` see it. */
 export interface HostServices {

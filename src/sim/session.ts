@@ -1,4 +1,5 @@
-import type { Credentials, IpRoute, JsonObject, Micros, ProcessId, Signal } from './env.ts';
+import type { Credentials, JsonObject, Micros, ProcessId, Signal } from './basics.ts';
+import type { HostSpec } from './host-spec.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** The machines with their addresses and initial files. The kernel knows nothing else about the cluster. */
@@ -39,40 +40,6 @@ export interface Distrust {
   readonly error: string;
   /** The alert for the certificate's holder. */
   readonly alert: string;
-}
-
-export interface HostSpec {
-  readonly name: string;
-  readonly ip: string;
-  /** Machines of a zone share their power supply. */
-  readonly zone?: string;
-  /** Additional addresses of the host. */
-  readonly extraIps?: readonly string[];
-  /** The routes after power-on. Default: all machines are on one link. */
-  readonly routes?: readonly IpRoute[];
-  /** Address of the cloud's router, if this machine manages it. `routes` are then the routes of the cloud's network. */
-  readonly gateway?: string;
-  /** Processes that init starts at power-on and restarts after their end and `restartAfter`. */
-  readonly init: readonly InitProcess[];
-  /** Initial files by path. */
-  readonly files?: Readonly<Record<string, string>>;
-  /** Duration of an fsync in µs. */
-  readonly fsyncLatency?: Micros;
-  /** The machine's role on the map. */
-  readonly role:
-    'laptop' | 'door' | 'etcd' | 'control-plane' | 'balancer' | 'worker' | 'cloud' | 'internet' | 'registry';
-}
-
-export interface InitProcess {
-  readonly program: string;
-  readonly name: string;
-  readonly args: JsonObject;
-  readonly ownWorker?: boolean;
-  readonly restartAfter?: Micros;
-  /** Init restarts it only after a failure. */
-  readonly oneShot?: boolean;
-  /** A machine that shuts down waits for its end, up to a limit. Models systemd's inhibitor locks. */
-  readonly delaysShutdown?: boolean;
 }
 
 /** An action of a person or of the world outside, with the virtual time at which it takes effect. */

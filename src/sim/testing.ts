@@ -1,11 +1,12 @@
 import { SECOND, type JsonObject, type Micros, type ProgramTable, type Signal } from './env.ts';
+import type { HostSpec, InitProcess } from './host-spec.ts';
 import { Kernel } from './kernel/kernel.ts';
 import { checkFault, findProcess } from './kernel/inputs.ts';
 import { drainTrace } from './kernel/trace.ts';
 import type { World } from './kernel/world.ts';
 import { createInThread } from './placement/in-thread.ts';
 import type { Placement } from './placement/placement.ts';
-import type { HostSpec, InitProcess, Input, InputAction, Machines } from './session.ts';
+import type { Input, InputAction, Machines } from './session.ts';
 import type { TraceEvent, TraceNote } from './trace.ts';
 
 /** A few programs on a few machines in this thread, for unit tests of programs. */

@@ -1,7 +1,7 @@
 import type { Action } from './action.ts';
-import type { IpRoute, Json, MessageLabel, Micros, ProcessId, Protocol, CloseReason } from './env.ts';
-import type { Outage } from './faults/fault.ts';
-import type { HostSpec } from './session.ts';
+import type { IpRoute, Json, MessageLabel, Micros, ProcessId, Protocol, CloseReason } from './basics.ts';
+import type { Outage } from './faults/outage.ts';
+import type { HostSpec } from './host-spec.ts';
 
 /**
  * All events of a run, ordered by time, source and sequence number. The page shows only these records. Components never read them. `cause`

@@ -18,8 +18,8 @@ import type {
 } from './env.ts';
 import type { Skew } from './skew.ts';
 import type { Action } from './action.ts';
+import type { HostSpec } from './host-spec.ts';
 import type { MachineState, PowerAction, ServiceAction } from './services.ts';
-import type { HostSpec } from './session.ts';
 import type { TraceNote } from './trace.ts';
 
 /**

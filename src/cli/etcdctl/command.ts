@@ -3,7 +3,8 @@ import { createHttpClient } from '../../sim/net/http-client.ts';
 import type { HttpClient } from '../../sim/net/http.ts';
 import { readAll } from '../../unix/pipe.ts';
 import { Killed, type Command, type Task } from '../../unix/task.ts';
-import { etcdctl, type EtcdctlIo } from './etcdctl.ts';
+import type { EtcdctlIo } from './contract.ts';
+import { etcdctl } from './etcdctl.ts';
 
 /** etcdctl as a shell command. `endpoints`: the default of `--endpoints`. */
 export function etcdctlCommand(endpoints: readonly Address[]): Command {

@@ -1,6 +1,6 @@
+import type { EtcdctlCall, EtcdctlCommand } from './contract.ts';
 import { alarmDisarm, alarmList, compaction, defrag, moveLeader, snapshotSave } from './maintenance.ts';
 import { hashKv, health, status } from './endpoint.ts';
-import type { EtcdctlCall, EtcdctlCommand } from './etcdctl.ts';
 import { del, get, put } from './kv.ts';
 import { leaseGrant, leaseKeepAlive, leaseList, leaseRevoke, leaseTimeToLive } from './lease.ts';
 import { memberAdd, memberList, memberPromote, memberRemove, memberUpdate } from './member.ts';

@@ -10,7 +10,7 @@ import {
 import { formatDuration } from '../../lib/duration.ts';
 import { humanBytes } from '../../lib/human-bytes.ts';
 import { asciiTable } from '../../lib/ascii-table.ts';
-import type { EtcdctlCall } from './etcdctl.ts';
+import type { EtcdctlCall } from './contract.ts';
 import { format, printJson } from './output.ts';
 import { call, callEach, EtcdctlError } from './rpc.ts';
 

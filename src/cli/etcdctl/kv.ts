@@ -7,7 +7,7 @@ import {
   type RangeRequest,
   type RangeResponse,
 } from '../../api/protocols/etcd.ts';
-import type { EtcdctlCall } from './etcdctl.ts';
+import type { EtcdctlCall } from './contract.ts';
 import { format, printJson } from './output.ts';
 import { call, EtcdctlError } from './rpc.ts';
 

@@ -6,7 +6,7 @@ import {
   type ResponseHeader,
 } from '../../api/protocols/etcd.ts';
 import { SECOND } from '../../sim/env.ts';
-import type { EtcdctlCall } from './etcdctl.ts';
+import type { EtcdctlCall } from './contract.ts';
 import { format, printJson } from './output.ts';
 import { call, EtcdctlError } from './rpc.ts';
 

@@ -1,6 +1,6 @@
 import { ClusterDefaults } from '../../api/ports.ts';
 import { formatMicroTime } from '../../lib/time.ts';
-import type { EtcdctlIo } from './etcdctl.ts';
+import type { EtcdctlIo } from './contract.ts';
 
 /** The client's version in the names of its source files. */
 export const CLIENT = `v3@v${ClusterDefaults.etcdVersion}`;

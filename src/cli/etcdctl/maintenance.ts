@@ -9,8 +9,8 @@ import {
 } from '../../api/protocols/etcd.ts';
 import { formatDuration } from '../../lib/duration.ts';
 import { humanBytes } from '../../lib/human-bytes.ts';
+import type { EtcdctlCall } from './contract.ts';
 import { everyEndpoint } from './endpoint.ts';
-import type { EtcdctlCall } from './etcdctl.ts';
 import { CLIENT, log } from './log.ts';
 import { format, printJson } from './output.ts';
 import { call, callEach, EtcdctlError } from './rpc.ts';

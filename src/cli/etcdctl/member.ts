@@ -6,7 +6,7 @@ import {
   type MemberListResponse,
 } from '../../api/protocols/etcd.ts';
 import { asciiTable } from '../../lib/ascii-table.ts';
-import type { EtcdctlCall } from './etcdctl.ts';
+import type { EtcdctlCall } from './contract.ts';
 import { format, printJson } from './output.ts';
 import { call, EtcdctlError } from './rpc.ts';
 

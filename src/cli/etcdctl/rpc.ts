@@ -3,7 +3,7 @@ import { isObject } from '../../lib/json.ts';
 import { SECOND, type Address, type Micros } from '../../sim/env.ts';
 import { grpcHandshakeError } from '../../sim/net/http-client.ts';
 import { RpcFailure, type HttpClient } from '../../sim/net/http.ts';
-import type { EtcdctlCall } from './etcdctl.ts';
+import type { EtcdctlCall } from './contract.ts';
 import { CLIENT, log } from './log.ts';
 
 export class EtcdctlError extends Error {

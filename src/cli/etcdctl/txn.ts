@@ -8,7 +8,7 @@ import {
   type TxnResponse,
 } from '../../api/protocols/etcd.ts';
 import { words } from '../text/words.ts';
-import type { EtcdctlCall } from './etcdctl.ts';
+import type { EtcdctlCall } from './contract.ts';
 import { prefixEnd, printKv } from './kv.ts';
 import { format, printJson } from './output.ts';
 import { call, EtcdctlError } from './rpc.ts';

@@ -1,7 +1,7 @@
 // Models etcdctl/ctlv3/command/watch_command.go
 import { EtcdPaths, type WatchResponse } from '../../api/protocols/etcd.ts';
 import { decodeWatchResponse } from '../../api/protocols/etcd-watch-text.ts';
-import type { EtcdctlCall } from './etcdctl.ts';
+import type { EtcdctlCall } from './contract.ts';
 import { keyRange, printKv } from './kv.ts';
 import { format, printJson } from './output.ts';
 import { callAt, errorText, EtcdctlError } from './rpc.ts';

@@ -1,10 +1,8 @@
-import type { RestClient } from '../../client/contract.ts';
-import type { Address, ClientTls, Deferred, Env } from '../../sim/env.ts';
+import type { Deferred } from '../../sim/env.ts';
 import { LINUX_NETWORK_COMMANDS, NETWORK_COMMANDS } from '../../unix/commands/network.ts';
 import { FILE_COMMANDS } from '../../unix/commands/files.ts';
 import { FILTER_COMMANDS } from '../../unix/commands/filters.ts';
 import { SYSTEM_COMMANDS } from '../../unix/commands/system.ts';
-import type { FileSystem } from '../../unix/file-system.ts';
 import { PacedOutput, SCREEN_BURST } from '../../unix/paced-output.ts';
 import { Pipe } from '../../unix/pipe.ts';
 import { Jobs } from '../../unix/shell/jobs.ts';
@@ -12,28 +10,14 @@ import { Shell } from '../../unix/shell/interpreter.ts';
 import { sh } from '../../unix/shell/sh.ts';
 import { parseScript } from '../../unix/shell/parser.ts';
 import { runTask, Task, type ContainerContext } from '../../unix/task.ts';
-import type { CacheEntry } from '../kubectl/io.ts';
 import { sessionCommands } from './commands.ts';
 import { ETCD_PKI, HOME } from './home.ts';
+import type { Laptop } from './laptop.ts';
 import { INTERRUPTED, type TerminalOutput, type TerminalRequest } from './messages.ts';
 import { pasteHint } from './paste-hint.ts';
 import { PROFILE } from './profile.ts';
 
 const HISTORY_LIMIT = 500;
-
-/** The parts that all sessions of the laptop share. */
-export interface Laptop {
-  readonly env: Env;
-  readonly fs: FileSystem;
-  /** A client of an API server, with connections of its own. */
-  connect(server: Address, tls: ClientTls): RestClient;
-  /** `10.0.0.10:6443`. */
-  readonly server: string;
-  readonly etcdEndpoints: readonly Address[];
-  /** Name → IP of what one can ssh to. */
-  readonly machines: Readonly<Record<string, string>>;
-  readonly cache: Map<string, CacheEntry>;
-}
 
 /** One terminal: a shell that keeps its variables and directory from line to line. */
 export class Session {

@@ -7,7 +7,8 @@ import { machinesFrom } from './commands.ts';
 import { parseInput } from './messages.ts';
 import { samples } from './samples/index.ts';
 import { HOME } from './home.ts';
-import { Session, type Laptop } from './session.ts';
+import type { Laptop } from './laptop.ts';
+import { Session } from './session.ts';
 
 /**
  * The operator's laptop: terminals with a shell, kubectl and the other tools (messages.ts says how the page speaks with it).

@@ -1,9 +1,9 @@
 import { labelSelector, includesLabels, matchesLabels, type Selector } from '../../api/selector.ts';
 import type { Node, Pod, ReplicaSet, Service } from '../../api/types.gen.ts';
 import { compareStrings } from '../../lib/order.ts';
-import type { Snapshot } from './framework.ts';
 import { nodeInfo, withPods, type NodeInfo } from './node-info.ts';
 import { uidOf } from './pods.ts';
+import type { Snapshot } from './snapshot.ts';
 
 interface Entry {
   node: Node | undefined;

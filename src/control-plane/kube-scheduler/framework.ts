@@ -5,6 +5,7 @@ import type { Env } from '../../sim/env.ts';
 import type { CycleState } from './cycle-state.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { Nominator } from './nominator.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /** Kinds beside nodes and pods whose changes may make a pod schedulable. event-handlers.ts watches them if a plugin asks for them. */
 export type OtherKind =
@@ -45,19 +46,6 @@ export interface Rejection {
   readonly reasons: readonly string[];
   /** Preemption ignores the node, because removing pods cannot help. */
   readonly unresolvable?: boolean;
-}
-
-/** The nodes during one scheduling cycle. */
-export interface Snapshot {
-  readonly nodes: readonly NodeInfo[];
-  /** Pods that wait for victims on a node and are at least as important as the incoming pod, by the node's name. */
-  readonly nominated: ReadonlyMap<string, readonly Pod[]>;
-  /** Number of nodes with an image, by image name. */
-  readonly imageHolders: ReadonlyMap<string, number>;
-  /** Whether a Service, ReplicaSet or similar selects both pods (for the default spreading constraints). */
-  readonly selectsPod: (pod: Pod, other: Pod) => boolean;
-  /** Whether any object selects the pod. */
-  readonly hasSelector: (pod: Pod) => boolean;
 }
 
 /** Why each node was rejected, by the node's name. */

@@ -1,6 +1,6 @@
 import type { Pod } from '../../api/types.gen.ts';
-import type { Snapshot } from './framework.ts';
 import { priorityOf, uidOf } from './pods.ts';
+import type { Snapshot } from './snapshot.ts';
 
 interface Nomination {
   readonly pod: Pod;

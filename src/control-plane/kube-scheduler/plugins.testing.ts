@@ -3,8 +3,9 @@ import type { KubeObject, Node, Pod, Service, Taint } from '../../api/types.gen.
 import { SchedulerCache } from './cache.ts';
 import { CycleState } from './cycle-state.ts';
 import { fakeHandle } from './fake-handle.ts';
-import type { Rejection, SchedulerPlugin, Snapshot } from './framework.ts';
+import type { Rejection, SchedulerPlugin } from './framework.ts';
 import { createPlugins } from './plugins/index.ts';
+import type { Snapshot } from './snapshot.ts';
 
 interface NodeOptions {
   readonly cpu?: string;

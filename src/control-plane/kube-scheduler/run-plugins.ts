@@ -3,8 +3,9 @@ import { ApiError } from '../../client/client.ts';
 import { errorText } from '../../client/request-failure.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
 import type { CycleState } from './cycle-state.ts';
-import type { FailedCycle, NodeRejection, Rejection, SchedulerPlugin, Snapshot } from './framework.ts';
+import type { FailedCycle, NodeRejection, Rejection, SchedulerPlugin } from './framework.ts';
 import { withPods, type NodeInfo } from './node-info.ts';
+import type { Snapshot } from './snapshot.ts';
 
 // Models the Run…Plugins functions of pkg/scheduler/framework/runtime/framework.go.
 

@@ -3,9 +3,10 @@ import { compareStrings } from '../../lib/order.ts';
 import type { Random } from '../../sim/env.ts';
 import type { SchedulerVerdict } from '../../sim/trace.ts';
 import { CycleState } from './cycle-state.ts';
-import type { NodeRejection, Rejections, SchedulerPlugin, Snapshot } from './framework.ts';
+import type { NodeRejection, Rejections, SchedulerPlugin } from './framework.ts';
 import type { NodeInfo } from './node-info.ts';
 import { runFiltersWithNominated, runPreFilters } from './run-plugins.ts';
+import type { Snapshot } from './snapshot.ts';
 
 export type Outcome =
   | { readonly kind: 'fits'; readonly node: string; readonly verdicts: readonly SchedulerVerdict[] }

@@ -1,6 +1,6 @@
 import { SECOND } from '../../sim/env.ts';
+import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
-import type { ImageContent } from '../contents.ts';
 import { html, json, LostNeighbour, serviceImage, type ServiceSpec, type Visit } from './service.ts';
 
 /** Istio's sample: a page about a book that asks three services. */

@@ -1,9 +1,9 @@
 import { escapeHtml } from '../../lib/html-text.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command } from '../../unix/task.ts';
-import type { ImageContent } from '../contents.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { ask } from '../common/client.ts';
+import type { ImageContent } from '../common/content.ts';
 import {
   addressOf,
   GRPC_HEALTH,

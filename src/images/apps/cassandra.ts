@@ -4,7 +4,7 @@ import { findHost } from '../../unix/commands/find-host.ts';
 import type { Command, Task } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { ask } from '../common/client.ts';
-import type { ImageContent } from '../contents.ts';
+import type { ImageContent } from '../common/content.ts';
 import { serveBeside, serveUntilStopped, sync } from '../common/server.ts';
 
 const GOSSIP = 7000;

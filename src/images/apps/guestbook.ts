@@ -1,7 +1,7 @@
 import { resolveHost } from '../../unix/commands/find-host.ts';
 import type { Task } from '../../unix/task.ts';
+import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
-import type { ImageContent } from '../contents.ts';
 import { html, json, serviceImage, type ServiceSpec } from './service.ts';
 import { redis } from './stores.ts';
 

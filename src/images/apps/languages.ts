@@ -1,8 +1,8 @@
 import { unescapeUrl } from '../../lib/url.ts';
 import { formatHttpDate } from '../../lib/time.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
+import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
-import type { ImageContent } from '../contents.ts';
 import { accessLine, TYPES } from '../common/web-server.ts';
 import { Unsupported } from '../languages/python/lexer.ts';
 import { canParsePython, runPython } from '../languages/python/python.ts';

@@ -4,7 +4,7 @@ import { escapeHtml } from '../../lib/html-text.ts';
 import { formatHttpDate } from '../../lib/time.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { ask, type NoAnswer } from '../common/client.ts';
-import type { ImageContent } from '../contents.ts';
+import type { ImageContent } from '../common/content.ts';
 import { answerSafely, parameter, serveUntilStopped } from '../common/server.ts';
 
 /** A neighbour gave no useful answer. */

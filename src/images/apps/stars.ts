@@ -2,7 +2,7 @@
 import { SECOND } from '../../sim/env.ts';
 import type { Task } from '../../unix/task.ts';
 import { ask, reach } from '../common/client.ts';
-import type { ImageContent } from '../contents.ts';
+import type { ImageContent } from '../common/content.ts';
 import { flag } from '../common/server.ts';
 import { html, json, serviceImage, type ServiceSpec } from './service.ts';
 

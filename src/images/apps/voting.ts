@@ -1,7 +1,7 @@
 import { SECOND } from '../../sim/env.ts';
 import type { Command } from '../../unix/task.ts';
+import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
-import type { ImageContent } from '../contents.ts';
 import { html, LostNeighbour, serviceImage, type ServiceSpec } from './service.ts';
 import { redis, sql } from './stores.ts';
 

@@ -6,7 +6,7 @@ import { nc, respondText } from '../../unix/commands/netcat.ts';
 import type { Command, Task } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { ask } from '../common/client.ts';
-import type { ImageContent } from '../contents.ts';
+import type { ImageContent } from '../common/content.ts';
 import { entrypoint, flag, serveBeside, serveUntilStopped, sync } from '../common/server.ts';
 import { zkCli } from './zookeeper-client.ts';
 

@@ -4,8 +4,8 @@ import { CURL_COMMANDS } from '../../unix/commands/network.ts';
 import type { Command } from '../../unix/task.ts';
 import { LostNeighbour, webService, type Visit } from '../apps/service.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
-import type { ImageContent } from '../contents.ts';
 import { DEFINITION_FILE, type CustomImage } from '../../oci/custom-image.ts';
+import type { ImageContent } from '../common/content.ts';
 
 /** Asks the other services, then answers with the path's text or the last answer. */
 async function answer(

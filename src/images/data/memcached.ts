@@ -1,7 +1,7 @@
 import { respondText } from '../../unix/commands/netcat.ts';
 import type { Command } from '../../unix/task.ts';
+import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
-import type { ImageContent } from '../contents.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../common/server.ts';
 
 const MIB = 1024 * 1024;

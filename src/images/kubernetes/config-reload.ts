@@ -5,7 +5,7 @@ import { CURL_COMMANDS } from '../../unix/commands/network.ts';
 import type { Command, Task } from '../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { askUrl } from '../common/client.ts';
-import type { ImageContent } from '../contents.ts';
+import type { ImageContent } from '../common/content.ts';
 import { execInPlace, flag, logLine } from '../common/server.ts';
 
 const INTERVAL = 5 * SECOND;

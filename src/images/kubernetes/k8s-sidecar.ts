@@ -12,7 +12,7 @@ import { parseUrl } from '../../lib/url.ts';
 import type { Command } from '../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { askUrl } from '../common/client.ts';
-import type { ImageContent } from '../contents.ts';
+import type { ImageContent } from '../common/content.ts';
 import { componentEnv, untilSignalled } from '../common/server.ts';
 
 type Source = ConfigMap | Secret;

@@ -4,8 +4,8 @@ import { createRestClient } from '../../client/rest-client.ts';
 import { jq } from '../../unix/commands/jq/late.ts';
 import { CURL_COMMANDS } from '../../unix/commands/network.ts';
 import type { Command, ContainerContext } from '../../unix/task.ts';
+import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
-import type { ImageContent } from '../contents.ts';
 
 /** ~/.kube/cache of each container. */
 const caches = new WeakMap<ContainerContext, Map<string, CacheEntry>>();

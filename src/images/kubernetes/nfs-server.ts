@@ -3,8 +3,8 @@ import { parseJson } from '../../lib/json-int64.ts';
 import type { FileSystem } from '../../unix/file-system.ts';
 import { changesOf, changeTree, readTree, type FileTree } from '../../unix/file-tree.ts';
 import type { Command, Task } from '../../unix/task.ts';
+import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
-import type { ImageContent } from '../contents.ts';
 import { serveUntilStopped } from '../common/server.ts';
 
 /** The exported directory with the version of each change. */

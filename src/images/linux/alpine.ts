@@ -1,7 +1,7 @@
 import { isObject } from '../../lib/json.ts';
 import type { JsonObject } from '../../sim/env.ts';
+import type { ImageContent } from '../common/content.ts';
 import { BUSYBOX_COMMANDS } from './busybox.ts';
-import type { ImageContent } from '../contents.ts';
 
 const RELEASE = '/etc/alpine-release';
 

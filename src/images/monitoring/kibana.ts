@@ -9,7 +9,7 @@ import type { Command, Task } from '../../unix/task.ts';
 import { html, json, portFrom, redirect, webService, type Page, type ServiceSpec } from '../apps/service.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { askUrl } from '../common/client.ts';
-import type { ImageContent } from '../contents.ts';
+import type { ImageContent } from '../common/content.ts';
 
 const CONFIG = '/usr/share/kibana/config/kibana.yml';
 const NOT_READY: Page = { status: 503, text: 'Kibana server is not ready yet.' };

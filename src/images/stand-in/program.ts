@@ -6,9 +6,9 @@ import { lookUp, type Command, type CommandTable, type Task } from '../../unix/t
 import { webService } from '../apps/service.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { reach } from '../common/client.ts';
-import type { ImageContent } from '../contents.ts';
 import { execInPlace, untilSignalled } from '../common/server.ts';
 import { NOT_RUN, noticeOf, STAND_IN_ENTRYPOINT } from '../../oci/stand-in-notice.ts';
+import type { ImageContent } from '../common/content.ts';
 import { standInPorts } from './ports.ts';
 
 /** Fails and says why. A build learns that its step was not executed. */

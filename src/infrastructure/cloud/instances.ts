@@ -1,7 +1,7 @@
 import { Cloud, INSTANCES, MACHINE_TEMPLATE, type Instance } from '../../api/protocols/cloud.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { SECOND, type Env, type Micros } from '../../sim/env.ts';
-import type { HostSpec } from '../../sim/session.ts';
+import type { HostSpec } from '../../sim/host-spec.ts';
 import { Refusal, type Collection } from './api-server.ts';
 import type { Disks } from './disks.ts';
 import { Records } from './records.ts';

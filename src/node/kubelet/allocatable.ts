@@ -32,3 +32,6 @@ function forPods(
   const total = quantityValue(quantity);
   return Math.max(0, total - reserved[resource] - thresholdOf(eviction.hard, signal, total));
 }
+
+/** Linux's default for kernel.pid_max on machines with few processors, as the kubelet sees it. */
+export const MAX_PROCESSES = 62_000;

@@ -7,7 +7,6 @@ import { argvOf, parseFlags, type Flags } from '../../lib/flags.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import type { Disk, Env, Micros } from '../../sim/env.ts';
 import { ConfigurationError, withConfigurationFile } from './configuration-file.ts';
-import { DEFAULT_THRESHOLDS } from './eviction/thresholds.ts';
 
 /** Flags in `args.argv` with upstream's names. */
 export interface KubeletConfig {
@@ -182,3 +181,6 @@ function splitOnce(text: string, separator: string): [string, string] {
   const at = text.indexOf(separator);
   return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
 }
+
+/** Upstream's evictionHard. */
+export const DEFAULT_THRESHOLDS = 'memory.available<100Mi,nodefs.available<10%,imagefs.available<15%';

@@ -15,7 +15,6 @@ import type { Pleg } from './pleg.ts';
 import type { PodStore } from './pod-store.ts';
 import type { Probes } from './probes.ts';
 import type { StatusManager } from './status-manager.ts';
-import type { PersistentMount } from './volumes/persistent.ts';
 
 /** The reason why a container waits, from the last sync. */
 export interface WaitReason {
@@ -74,3 +73,13 @@ export function nodeRefOf(kubelet: Pick<Kubelet, 'config'>): {
 }
 
 export type PodUpdate = (pod: Pod) => void;
+
+/** A pod's persistent volume. */
+export interface PersistentMount {
+  readonly name: string;
+  /** Its files on the node, or the device of a raw block volume. Absent: its disk is not attached yet. */
+  readonly path?: string;
+  readonly isDevice?: boolean;
+  /** The disk's name in the node's status. */
+  readonly disk?: string;
+}

@@ -3,7 +3,6 @@ import type { Pod } from '../../api/types.gen.ts';
 import { logError } from '../../client/klog.ts';
 import { MINUTE, SECOND, type Cancel, type Env, type Micros } from '../../sim/env.ts';
 import { isStatic, podPath, uidOf } from './format.ts';
-import type { SyncResult } from './run-pod.ts';
 import type { RuntimeStatus } from './runtime-status.ts';
 
 /** Functions for each phase of a pod's life. */
@@ -231,4 +230,11 @@ function jitter(env: Env, delay: Micros): Micros {
 function graceOf({ metadata }: Pod): number | undefined {
   const { deletionGracePeriodSeconds: seconds } = metadata;
   return seconds === undefined ? undefined : secondsOf(seconds);
+}
+
+/** The result of a sync: done, failed, or waiting for a back-off. */
+export interface SyncResult {
+  readonly error?: string;
+  /** The reason for a container's wait, for the log. */
+  readonly waits?: string;
 }

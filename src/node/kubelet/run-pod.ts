@@ -24,16 +24,10 @@ import {
   uidOf,
 } from './format.ts';
 import { runHook } from './hooks.ts';
+import type { SyncResult } from './pod-workers.ts';
 import { handlerOf, RuntimeClassError } from './runtime-class.ts';
 import { mountedImages } from './volumes/image.ts';
 import { findContainer, podIpOf, restartCountOf, type RuntimeStatus } from './runtime-status.ts';
-
-/** The result of a sync: done, failed, or waiting for a back-off. */
-export interface SyncResult {
-  readonly error?: string;
-  /** The reason for a container's wait, for the log. */
-  readonly waits?: string;
-}
 
 type Start = { readonly ok: true } | { readonly reason: string; readonly message: string; readonly backOff: boolean };
 

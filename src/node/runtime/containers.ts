@@ -6,6 +6,7 @@ import type {
   CriMethods,
   PodSandboxConfig,
 } from '../../api/protocols/cri.ts';
+import type { ImageContent } from '../../images/common/content.ts';
 import { MILLISECOND, SECOND, type Child, type Env, type ExitStatus, type JsonObject } from '../../sim/env.ts';
 import { fileSize } from '../../sim/disk-space.ts';
 import { CriFailure, notFound } from './cri-error.ts';
@@ -21,7 +22,7 @@ import { lookUp } from '../../unix/task.ts';
 import type { ImageStore } from './image-store.ts';
 import { mountPoints, unpack } from './image-volumes.ts';
 import type { ImageFamily } from '../../oci/image.ts';
-import { contentOf, workerProgram, type ImageContent } from '../../images/contents.ts';
+import { contentOf, workerProgram } from '../../images/contents.ts';
 import { announcedPorts } from '../../oci/stand-in-notice.ts';
 import type { Logs } from './logs.ts';
 import { decodeContainer, RecordStore, type ContainerRecord } from './records.ts';

@@ -1,6 +1,6 @@
 import { MICROSECOND, MILLISECOND, MINUTE, SECOND, type Micros } from '../env.ts';
 import type { World } from '../kernel/world.ts';
-import type { OnMap } from './on-map.ts';
+import type { Outage } from './outage.ts';
 import type { Scene, SceneHost, SceneProcess } from './scene.ts';
 
 /** One way in which the world can fail. Its file says everything about it; index.ts lists it. */
@@ -35,20 +35,6 @@ export interface Lasting {
   heal(world: World): string;
   /** Something else has ended it: a machine was powered on, a paused process was killed. */
   isOver?(): boolean;
-}
-
-export interface Outage {
-  /** Machines and processes (`host/name`) that do nothing. */
-  readonly stopped: readonly string[];
-  /** Processes that end. */
-  readonly ended?: readonly string[];
-  readonly cuts: readonly Cut[];
-}
-
-/** No packet passes from the first machines to the second; the way back has a cut of its own. */
-export interface Cut {
-  readonly from: readonly string[];
-  readonly to: readonly string[];
 }
 
 export interface ActiveFault extends Lasting {
@@ -141,3 +127,24 @@ export function showMicros(micros: Micros): string {
   if (micros >= SECOND && micros % MILLISECOND === 0) return `${micros / SECOND}s`;
   return micros % MILLISECOND === 0 ? `${micros / MILLISECOND}ms` : `${micros}us`;
 }
+
+/** How the map offers a fault. */
+export interface OnMap {
+  /** `common` ones are shown first. */
+  readonly group: 'common' | 'network' | 'machine' | 'disk' | 'cloud';
+  /** Arms it from the keyboard. */
+  readonly key: string;
+  /** Name of a drawing in ui/app/icons.tsx. */
+  readonly icon: string;
+  readonly on: readonly Target['kind'][];
+  /** The words after `fault`. `where` is `worker-1`, `worker-1/kubelet` or `cp-1 | cp-2`. `host` is undefined for a link. */
+  command(where: string, host?: SceneHost): string;
+  /** Why it would do nothing on this machine. */
+  pointless?(host: SceneHost): string | undefined;
+}
+
+/** Something that a person points at. Components and pods are processes. */
+export type Target =
+  | { readonly kind: 'machine'; readonly host: string }
+  | { readonly kind: 'process'; readonly host: string; readonly name: string }
+  | { readonly kind: 'link'; readonly a: string; readonly b: string };

@@ -1,6 +1,7 @@
 import { reviewConnections } from '../kernel/transport.ts';
 import type { LinkFault, World } from '../kernel/world.ts';
-import { hostNamed, UsageError, type Cut, type Lasting } from './fault.ts';
+import { hostNamed, UsageError, type Lasting } from './fault.ts';
+import type { Cut } from './outage.ts';
 import type { Scene } from './scene.ts';
 
 /** The links that a fault concerns: from the hosts on the left to those on the right, and back unless it is one-way. */

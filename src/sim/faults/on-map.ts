@@ -1,26 +1,5 @@
-import { UsageError, type Fault } from './fault.ts';
+import { UsageError, type Fault, type OnMap, type Target } from './fault.ts';
 import type { Scene, SceneHost } from './scene.ts';
-
-/** How the map offers a fault. */
-export interface OnMap {
-  /** `common` ones are shown first. */
-  readonly group: 'common' | 'network' | 'machine' | 'disk' | 'cloud';
-  /** Arms it from the keyboard. */
-  readonly key: string;
-  /** Name of a drawing in ui/app/icons.tsx. */
-  readonly icon: string;
-  readonly on: readonly Target['kind'][];
-  /** The words after `fault`. `where` is `worker-1`, `worker-1/kubelet` or `cp-1 | cp-2`. `host` is undefined for a link. */
-  command(where: string, host?: SceneHost): string;
-  /** Why it would do nothing on this machine. */
-  pointless?(host: SceneHost): string | undefined;
-}
-
-/** Something that a person points at. Components and pods are processes. */
-export type Target =
-  | { readonly kind: 'machine'; readonly host: string }
-  | { readonly kind: 'process'; readonly host: string; readonly name: string }
-  | { readonly kind: 'link'; readonly a: string; readonly b: string };
 
 export type OfferedFault = Fault<object> & { readonly onMap: OnMap };
 

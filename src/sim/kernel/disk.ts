@@ -1,39 +1,7 @@
 import { SECOND, type Folder, type Micros } from '../env.ts';
-import { deliver, tellProcesses, type Host, type Process, type World } from './world.ts';
+import { deliver, tellProcesses, type Host, type HostDisk, type Process, type World } from './world.ts';
 import { hash32 } from '../random.ts';
 import type { DiskOp } from '../wire.ts';
-
-/** A machine's disk. `current`: the files that processes see. `durable`: the files after a power-off. */
-export interface HostDisk {
-  current: Map<string, string>;
-  readonly durable: Map<string, string>;
-  /** The group that last wrote each file. */
-  readonly owners: Map<string, string>;
-  /** Files written since their writer's last fsync, with the time of the last write. */
-  readonly dirty: Map<string, Dirty>;
-  /** The disk handles one fsync at a time. */
-  busyUntil: Micros;
-  readonly fsyncLatency: Micros;
-  /** Processes that wait for a change in a folder. */
-  readonly watches: Watch[];
-  /** Additional delay from faults. */
-  slowness: Micros;
-  /** Number of faults that fill the disk. */
-  full: number;
-  /** Cuts the power during the next fsync. */
-  tear: ((world: World) => void) | undefined;
-}
-
-interface Watch {
-  readonly process: Process;
-  readonly id: number;
-  readonly folder: string;
-}
-
-interface Dirty {
-  readonly by: number;
-  readonly at: Micros;
-}
 
 const DEFAULT_FSYNC: Micros = 2_000;
 /** Linux writes unsynced data back after vm.dirty_expire_centisecs. */

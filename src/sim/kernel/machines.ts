@@ -1,6 +1,6 @@
+import type { HostSpec } from '../host-spec.ts';
 import { createHost, powerOff, powerOn, shutDown } from './processes.ts';
 import type { Host, World } from './world.ts';
-import type { HostSpec } from '../session.ts';
 import type { MachineOrder } from '../wire.ts';
 
 /** Machines that a cloud adds and removes during a run. */

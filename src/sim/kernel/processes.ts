@@ -1,4 +1,5 @@
 import { LOOKAHEAD, SECOND, type ExecSpec, type ExitStatus, type Micros, type Signal } from '../env.ts';
+import type { HostSpec, InitProcess } from '../host-spec.ts';
 import { abandon } from './connect.ts';
 import { forgetFlows } from './datagrams.ts';
 import { createDisk, filesFor, loseUnsynced, syncAll } from './disk.ts';
@@ -16,7 +17,6 @@ import {
   tellProcesses,
   type World,
 } from './world.ts';
-import type { HostSpec, InitProcess } from '../session.ts';
 import { NO_SKEW, skewAt } from '../skew.ts';
 import type { PowerAction } from '../services.ts';
 import { commandOf, readUnit } from '../unit-file.ts';

@@ -13,14 +13,14 @@ import type {
   Tables,
 } from '../env.ts';
 import type { EventQueue, Scheduled } from '../event-queue.ts';
-import type { HostDisk } from './disk.ts';
-import type { HostSpec, InitProcess, Tls } from '../session.ts';
-import type { Service } from './journal.ts';
+import type { HostSpec, InitProcess } from '../host-spec.ts';
+import type { Tls } from '../session.ts';
 import type { PowerAction } from '../services.ts';
 import type { Skew } from '../skew.ts';
 import type { TraceHash } from '../trace-hash.ts';
 import type { DropReason, KernelRecord, RuleHit, TraceEvent, TraceNote } from '../trace.ts';
 import type { Delivery, EventResult, MissedEvent, ProcessEvent } from '../wire.ts';
+import type { Service } from './service.ts';
 
 /** State of the simulated world outside its processes. The functions in kernel-*.ts use it. */
 export interface World {
@@ -443,4 +443,36 @@ export function newCause(world: World, action: Action): string {
   const id = `k${world.nextCause++}`;
   world.trace.record('kernel', { kind: 'cause', id, action });
   return id;
+}
+
+/** A machine's disk. `current`: the files that processes see. `durable`: the files after a power-off. */
+export interface HostDisk {
+  current: Map<string, string>;
+  readonly durable: Map<string, string>;
+  /** The group that last wrote each file. */
+  readonly owners: Map<string, string>;
+  /** Files written since their writer's last fsync, with the time of the last write. */
+  readonly dirty: Map<string, Dirty>;
+  /** The disk handles one fsync at a time. */
+  busyUntil: Micros;
+  readonly fsyncLatency: Micros;
+  /** Processes that wait for a change in a folder. */
+  readonly watches: Watch[];
+  /** Additional delay from faults. */
+  slowness: Micros;
+  /** Number of faults that fill the disk. */
+  full: number;
+  /** Cuts the power during the next fsync. */
+  tear: ((world: World) => void) | undefined;
+}
+
+interface Watch {
+  readonly process: Process;
+  readonly id: number;
+  readonly folder: string;
+}
+
+interface Dirty {
+  readonly by: number;
+  readonly at: Micros;
 }

@@ -1,6 +1,6 @@
 import type { Action } from '../../sim/action.ts';
 import type { Json, Micros, ProcessId } from '../../sim/env.ts';
-import type { Outage } from '../../sim/faults/fault.ts';
+import type { Outage } from '../../sim/faults/outage.ts';
 import type { EtcdMemberNote, NodeUsage, RaftEntryNote, SchedulerVerdict, TraceNote } from '../../sim/trace.ts';
 import type { Residents } from './residents.ts';
 

@@ -1,6 +1,6 @@
 import { formatListedTime, formatMicroTime, SECOND } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
-import { FileError, WriteError } from '../file-system.ts';
+import { FileError } from '../file-system.ts';
 import { CGROUP_MOUNT } from '../control-group.ts';
 import { isEndless, readForever } from '../devices.ts';
 import { NULL_SINK, readAll } from '../pipe.ts';
@@ -8,29 +8,9 @@ import { lateCommand } from '../late-command.ts';
 import { virtualFile } from '../virtual-files.ts';
 import { programText, type Command, type CommandTable, type Task } from '../task.ts';
 import { chunksOf, FILE_STEPS } from './input.ts';
+import { eachOperand } from './operands.ts';
 import { groupName, modeText, userName } from './owner.ts';
 import { parseOptions } from './options.ts';
-
-/** Runs an action for each operand. It reports a failure in the C library's words and then returns exit code 1. */
-export async function eachOperand(
-  task: Task,
-  operands: readonly string[],
-  action: (operand: string) => Promise<void> | void,
-  prefix = '',
-): Promise<number> {
-  let code = 0;
-  for (const operand of operands) {
-    try {
-      await task.pace(FILE_STEPS);
-      await action(operand);
-    } catch (error) {
-      if (!(error instanceof FileError) || error instanceof WriteError) throw error;
-      await task.printError(`${task.name}: ${prefix === '' ? operand : `${prefix} '${operand}'`}: ${error.message}\n`);
-      code = 1;
-    }
-  }
-  return code;
-}
 
 /** Returns the text of the operand files or of standard input. */
 export async function readOperands(

@@ -4,10 +4,11 @@ import { lateCommand } from '../late-command.ts';
 import { runChild } from './run-child.ts';
 import type { Command, CommandTable } from '../task.ts';
 import { readAll } from '../pipe.ts';
-import { eachOperand, readOperands } from './files.ts';
+import { readOperands } from './files.ts';
 import { base64 } from './base64.ts';
 import { md5sum, sha1sum, sha256sum } from './checksums.ts';
 import { linesOf, piecesOf } from './input.ts';
+import { eachOperand } from './operands.ts';
 import { parseOptions } from './options.ts';
 import { head, tail, wc } from './parts.ts';
 

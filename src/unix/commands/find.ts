@@ -5,7 +5,7 @@ import { SECOND } from '../../lib/time.ts';
 import type { FileStatus } from '../attributes.ts';
 import { FileError } from '../file-system.ts';
 import type { Command, Task } from '../task.ts';
-import { eachOperand } from './files.ts';
+import { eachOperand } from './operands.ts';
 import { runChild } from './run-child.ts';
 
 interface Entry {

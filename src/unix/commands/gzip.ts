@@ -4,7 +4,7 @@ import { ByteDecoder, bytesToText, textToBytes } from '../../lib/byte-text.ts';
 import { FileError } from '../file-system.ts';
 import { readAll } from '../pipe.ts';
 import type { Command, Task } from '../task.ts';
-import { eachOperand } from './files.ts';
+import { eachOperand } from './operands.ts';
 import { parseOptions } from './options.ts';
 
 const SUFFIX = '.gz';

@@ -1,6 +1,6 @@
 import { FileError } from '../file-system.ts';
 import type { Command, CommandTable, Task } from '../task.ts';
-import { eachOperand } from './files.ts';
+import { eachOperand } from './operands.ts';
 import { nameOf } from './owner.ts';
 import { parseOptions } from './options.ts';
 

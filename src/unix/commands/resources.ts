@@ -4,7 +4,7 @@ import { attachedDisks } from '../block-devices.ts';
 import type { Command, CommandTable, Task } from '../task.ts';
 import { CGROUP_MOUNT } from '../control-group.ts';
 import { machineMemory } from '../virtual-files.ts';
-import { eachOperand } from './files.ts';
+import { eachOperand } from './operands.ts';
 import { parseOptions } from './options.ts';
 
 const BLOCK = 4_096;

@@ -1,8 +1,9 @@
 import { checkLength, limited } from '../../lib/limits.ts';
 import type { Match } from '../../lib/regexp.ts';
 import type { Command, Task } from '../task.ts';
-import { eachOperand, readOperands } from './files.ts';
+import { readOperands } from './files.ts';
 import { linesIn, linesOf } from './input.ts';
+import { eachOperand } from './operands.ts';
 import { parse, ScriptError, type Address, type Step } from './sed-script.ts';
 
 /** Edits text line by line. */

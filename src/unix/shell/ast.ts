@@ -1,5 +1,3 @@
-import type { Condition } from './conditional.ts';
-
 /** A word before expansion. */
 export type Word = readonly Part[];
 export type Part =
@@ -97,3 +95,11 @@ export type List = readonly AndOr[];
 export class SyntaxError extends Error {
   override readonly name = 'SyntaxError';
 }
+
+/** The contents of `[[ … ]]`. */
+export type Condition =
+  | { readonly kind: 'and' | 'or'; readonly left: Condition; readonly right: Condition }
+  | { readonly kind: 'not'; readonly of: Condition }
+  /** The operands of `test`: `-f FILE`, `A -lt B`, or one text. */
+  | { readonly kind: 'test'; readonly words: readonly Word[] }
+  | { readonly kind: 'match'; readonly subject: Word; readonly operator: string; readonly pattern: Word };

@@ -1,15 +1,7 @@
-import type { Word } from './ast.ts';
 import { expandPattern, expandText, type Expander } from './expand.ts';
 import type { Task } from '../task.ts';
+import type { Condition } from './ast.ts';
 import { matchesPattern } from './pattern.ts';
-
-/** The contents of `[[ … ]]`. */
-export type Condition =
-  | { readonly kind: 'and' | 'or'; readonly left: Condition; readonly right: Condition }
-  | { readonly kind: 'not'; readonly of: Condition }
-  /** The operands of `test`: `-f FILE`, `A -lt B`, or one text. */
-  | { readonly kind: 'test'; readonly words: readonly Word[] }
-  | { readonly kind: 'match'; readonly subject: Word; readonly operator: string; readonly pattern: Word };
 
 /** Evaluates a condition as bash does. Unlike `test`, it knows patterns, and words do not split. */
 export async function evaluateCondition(

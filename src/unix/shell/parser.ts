@@ -1,17 +1,6 @@
 import { deeper } from '../../lib/limits.ts';
-import {
-  SyntaxError,
-  type AndOr,
-  type Assignment,
-  type List,
-  type Node,
-  type Part,
-  type Pipeline,
-  type Redirect,
-  type Word,
-} from './ast.ts';
+import { SyntaxError, type AndOr, type Assignment, type Condition, type List, type Node, type Part, type Pipeline, type Redirect, type Word } from './ast.ts';
 import { assignmentOf, declared } from './assignments.ts';
-import type { Condition } from './conditional.ts';
 import { Lexer, type Token } from './lexer.ts';
 
 const RESERVED = new Set([

@@ -5,7 +5,7 @@ import { MILLISECOND, SECOND, type JsonObject, type Micros } from '../../sim/env
 import { Kernel } from '../../sim/kernel/kernel.ts';
 import { drainTrace } from '../../sim/kernel/trace.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
-import type { HostSpec, Input } from '../../sim/session.ts';
+import type { Input } from '../../sim/session.ts';
 import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
 import { createEtcdPki, memberFiles, operatorFiles } from '../../cluster/etcd-pki.ts';
 import { GodView } from '../../cluster/god-view.ts';
@@ -15,6 +15,7 @@ import { etcdHost } from '../../cluster/machines.ts';
 import { secretOfSeed } from '../../cluster/pki.ts';
 import { tls } from '../../cluster/tls.ts';
 import { defaultTopology, etcdMachines, type Topology } from '../../cluster/topology.ts';
+import type { HostSpec } from '../../sim/host-spec.ts';
 import { etcdClient, etcdKeeper, etcdWatcher, type MemberReport } from './etcd-clients.ts';
 import { LEADER, type EtcdPlan } from './etcd-plan.ts';
 import { notLinearizable, RegisterHistory } from './register-history.ts';

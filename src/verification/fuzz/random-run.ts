@@ -1,6 +1,5 @@
 import { MINUTE, SECOND, type Micros, type ProgramTable } from '../../sim/env.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
-import type { HostSpec } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { Cluster } from '../../cluster/cluster.ts';
 import { ownerClient } from './owner-client.ts';
@@ -15,6 +14,7 @@ import type { GodView } from '../../cluster/god-view.ts';
 import { InvariantChecks, type Violation } from '../../cluster/invariants/index.ts';
 import { programs } from '../../cluster/programs.ts';
 import { Endpoint, type Topology } from '../../cluster/topology.ts';
+import type { HostSpec } from '../../sim/host-spec.ts';
 
 export { etcdPlanOf, runEtcdPlan } from './etcd-run.ts';
 export { planOf, type RandomPlan } from './plan.ts';

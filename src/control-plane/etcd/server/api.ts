@@ -19,10 +19,8 @@ import { clusterMethods } from './cluster-api.ts';
 import { serveHealth } from './health.ts';
 import type { LeaseApi } from './lease-api.ts';
 import { maintenanceMethods } from './maintenance-api.ts';
+import type { Method } from './method.ts';
 import type { WatchStreams } from './watch-stream.ts';
-
-/** Answers one request. `body` is the parsed request. */
-export type Method = (body: Record<string, unknown>, call: Call, size: number) => void;
 
 export function serveClients(
   server: EtcdServer,

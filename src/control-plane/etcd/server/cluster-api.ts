@@ -3,11 +3,11 @@ import { EtcdPaths } from '../../../api/protocols/etcd.ts';
 import type { Member } from '../../../api/protocols/etcd.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { etcdFailure } from '../errors.ts';
-import type { Method } from './api.ts';
 import type { Call, EtcdServer } from './etcd-server.ts';
 import { newMemberId } from './identity.ts';
 import type { LeaseApi } from './lease-api.ts';
 import type { MemberChange } from './membership.ts';
+import type { Method } from './method.ts';
 
 /** A member is healthy after it has been connected for this long. */
 const HEALTH_INTERVAL = 5 * SECOND;

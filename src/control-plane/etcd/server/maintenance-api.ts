@@ -6,8 +6,8 @@ import { ClusterDefaults } from '../../../api/ports.ts';
 import { etcdFailure } from '../errors.ts';
 import { NONE } from '../raft/types.ts';
 import { alarmText } from './alarms.ts';
-import type { Method } from './api.ts';
 import type { Call, EtcdServer } from './etcd-server.ts';
+import type { Method } from './method.ts';
 
 export function maintenanceMethods(server: EtcdServer): [string, Method][] {
   const { keyspace } = server;

@@ -5,7 +5,7 @@ import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { ask, type NoAnswer } from '../../common/client.ts';
 import { html } from '../../apps/service.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { execInPlace, flag, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { query, type Login } from '../sql/client.ts';
 import { statementsOf } from '../sql/cursor.ts';

@@ -4,7 +4,7 @@ import { SECOND } from '../../../sim/env.ts';
 import { lookUp, type Command, type Task } from '../../../unix/task.ts';
 import { json, reasonOf, webService, type ServiceSpec, type Visit } from '../../apps/service.ts';
 import { reach } from '../../common/client.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { execInPlace } from '../../common/server.ts';
 import { expandVariables, portsOf } from '../../stand-in/ports.ts';
 import { isMainProcess, SHELL_TOOLS, standInPage, unknownProgram } from '../../stand-in/program.ts';

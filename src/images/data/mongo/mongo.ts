@@ -2,7 +2,7 @@ import { SECOND } from '../../../sim/env.ts';
 import type { Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { reach } from '../../common/client.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { bitnami, entrypoint } from '../../common/server.ts';
 import { mongod } from './server.ts';
 import { runInitFiles, setting } from '../sql/server.ts';

@@ -5,7 +5,7 @@ import { findHost } from '../../../unix/commands/find-host.ts';
 import type { Task } from '../../../unix/task.ts';
 import { ask } from '../../common/client.ts';
 import { isDocument, MongoError, type Document, type Value } from './documents.ts';
-import type { Operation } from './server.ts';
+import type { Operation } from './operation.ts';
 
 /** Members ask each other this often while they have no primary. */
 const HEARTBEAT = 2 * SECOND;

@@ -16,17 +16,7 @@ import {
   type Document,
   type Value,
 } from './documents.ts';
-
-/** One command for a collection, and the options of `find`. */
-export interface Operation {
-  readonly name: string;
-  readonly database: string;
-  readonly collection: string;
-  readonly args: readonly Value[];
-  readonly sort?: Document;
-  readonly limit?: number;
-  readonly skip?: number;
-}
+import type { Operation } from './operation.ts';
 
 const isOperation = (value: unknown): value is Operation => isObject(value) && Array.isArray(value['args']);
 const OVER_HTTP = 'It looks like you are trying to access MongoDB over HTTP on the native driver port.\n';

@@ -1,7 +1,7 @@
 import type { Command, Task } from '../../../unix/task.ts';
 import { askJson } from '../../common/client.ts';
 import { isDocument, type Document, type Value } from './documents.ts';
-import type { Operation } from './server.ts';
+import type { Operation } from './operation.ts';
 
 /** Reads JavaScript literals: objects, arrays, texts, numbers and ObjectId("…"). Throws SyntaxError. */
 function parseValues(text: string): readonly Value[] {

@@ -1,8 +1,8 @@
 import { formatMicroTime } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command } from '../../../unix/task.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
-import type { ImageContent } from '../../contents.ts';
 import { bitnami, entrypoint, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { Broker } from './broker.ts';
 import { control, plugins } from './control.ts';

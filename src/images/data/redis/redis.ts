@@ -1,5 +1,5 @@
+import type { ImageContent } from '../../common/content.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
-import type { ImageContent } from '../../contents.ts';
 import { bitnami, entrypoint, execInPlace } from '../../common/server.ts';
 import { cli } from './cli.ts';
 import { sentinel } from './sentinel.ts';

@@ -1,7 +1,6 @@
 // The columns of CREATE TABLE and the values that they accept. A constraint either holds or is refused.
 import { SqlError, type Cursor } from './cursor.ts';
 import { expressionReader, type Cell, type Scope } from './expression.ts';
-import type { Column } from './table.ts';
 
 const INTEGER = /^(?:(?:tiny|small|medium|big)?int|integer|int[248]|(?:small|big)?serial)\b/;
 const FRACTION = /^(?:decimal|numeric|float[48]?|double|real)\b/;
@@ -127,4 +126,17 @@ export function readColumns(cursor: Cursor, scope: Scope): readonly Column[] {
     const has = (kind: string): boolean => marks.some((one) => one[0] === kind && one[1] === column.name.toLowerCase());
     return { ...column, key: column.key || has('key'), unique: column.unique || has('unique') };
   });
+}
+
+export interface Column {
+  readonly name: string;
+  readonly type: string;
+  /** Takes the next number if a row has no value. */
+  readonly counts: boolean;
+  readonly key: boolean;
+  readonly unique: boolean;
+  readonly required: boolean;
+  readonly initial: Cell | 'now';
+  /** The column belongs to PostgreSQL or CockroachDB. */
+  readonly standard?: boolean;
 }

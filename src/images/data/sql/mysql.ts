@@ -1,8 +1,8 @@
 import { formatMicroTime, formatTime } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
-import type { ImageContent } from '../../contents.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../../common/server.ts';
 import type { Refusal } from './client.ts';
 import { initStatementsOf, SqlError } from './cursor.ts';

@@ -1,19 +1,6 @@
-import { stored } from './columns.ts';
+import { stored, type Column } from './columns.ts';
 import { SqlError } from './cursor.ts';
 import { timestamp, type Cell, type Row } from './expression.ts';
-
-export interface Column {
-  readonly name: string;
-  readonly type: string;
-  /** Takes the next number if a row has no value. */
-  readonly counts: boolean;
-  readonly key: boolean;
-  readonly unique: boolean;
-  readonly required: boolean;
-  readonly initial: Cell | 'now';
-  /** The column belongs to PostgreSQL or CockroachDB. */
-  readonly standard?: boolean;
-}
 
 export interface Table {
   readonly columns: readonly Column[];

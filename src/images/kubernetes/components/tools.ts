@@ -8,7 +8,7 @@ import { SYSTEM_COMMANDS } from '../../../unix/commands/system.ts';
 import { ownProgram } from '../../../unix/own-program.ts';
 import { sh } from '../../../unix/shell/late.ts';
 import type { Command, CommandTable } from '../../../unix/task.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { componentHelp } from './help.ts';
 
 /** A component answers questions about itself. A second one does not start, because the first has its port. */

@@ -11,7 +11,7 @@ import { isObject } from '../../../lib/json.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { RpcFailure } from '../../../sim/net/http.ts';
 import type { Command } from '../../../unix/task.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { componentEnv, flag } from '../../common/server.ts';
 import { expectedReplicas, type ClusterSize, type Mode } from './replicas.ts';
 

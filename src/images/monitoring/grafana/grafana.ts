@@ -8,7 +8,7 @@ import type { Command, Task } from '../../../unix/task.ts';
 import { json, portFrom, redirect, webService, type Page, type ServiceSpec, type Visit } from '../../apps/service.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { askUrl } from '../../common/client.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { dashboardPage, explorePage, homePage, loginPage } from './pages.ts';
 import { Store, type Dashboard } from './store.ts';
 

@@ -17,7 +17,7 @@ import { YamlError } from '../../../lib/yaml-parse.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { askUrl } from '../../common/client.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { componentEnv, flag, serveUntilStopped } from '../../common/server.ts';
 import {
   labelOf,

@@ -10,7 +10,7 @@ import { html, json, webService, type ServiceSpec } from '../../apps/service.ts'
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { askUrl } from '../../common/client.ts';
 import { list, record, texts, type Config } from '../../common/config-values.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { flag } from '../../common/server.ts';
 import { labelsText, matcher, PatternError, pickLabels, type Labels, type Matcher } from './labels.ts';
 import { promDuration } from './promql/parse.ts';

@@ -4,7 +4,7 @@ import type { Command, Task } from '../../../unix/task.ts';
 import { html, webService, type ServiceSpec } from '../../apps/service.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { reach } from '../../common/client.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { flag } from '../../common/server.ts';
 
 interface Exporter {

@@ -10,7 +10,7 @@ import { parseTime } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command } from '../../../unix/task.ts';
 import { html, webService, type ServiceSpec } from '../../apps/service.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { componentEnv, flag } from '../../common/server.ts';
 import type { Labels } from './labels.ts';
 

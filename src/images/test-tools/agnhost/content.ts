@@ -1,6 +1,6 @@
 import { CURL_COMMANDS, DNS_COMMANDS } from '../../../unix/commands/network.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
-import type { ImageContent } from '../../contents.ts';
 import { AGNHOST_COMMANDS } from './agnhost.ts';
 import { localhostCertificate } from './localhost-certificate.ts';
 

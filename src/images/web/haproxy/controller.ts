@@ -8,7 +8,7 @@ import type { Exchange } from '../../../sim/net/http.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { SHELL_COMMANDS } from '../../linux/busybox.ts';
 import { ask } from '../../common/client.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { certificatesOf, watchCluster, type Cluster } from '../ingress/cluster.ts';
 import { openPorts } from '../ingress/ports.ts';
 import { matchesHost, matchesPath, rulesOf, Turns, type Rule } from '../ingress/rules.ts';

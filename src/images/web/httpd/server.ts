@@ -4,8 +4,8 @@ import { serveHttp } from '../../../sim/net/http-server.ts';
 import { lateCommand } from '../../../unix/late-command.ts';
 import { sh } from '../../../unix/shell/late.ts';
 import type { Command } from '../../../unix/task.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { SHELL_COMMANDS } from '../../linux/busybox.ts';
-import type { ImageContent } from '../../contents.ts';
 import { accessLine, TYPES } from '../../common/web-server.ts';
 
 /** Apache's server. */

@@ -1,6 +1,5 @@
 // Annotations that the controller does not accept. Models internal/ingress/annotations.
-import type { Ingress } from '../../../api/types.gen.ts';
-import type { Source } from './configuration.ts';
+import type { EndpointSlice, Ingress, Secret, Service } from '../../../api/types.gen.ts';
 import { annotationsOf, DEFAULTS, listOf, type Settings } from './settings.ts';
 
 /** Annotations that can change nginx's whole configuration. The controller reads them in groups. */
@@ -73,4 +72,17 @@ export function denialOf(source: Source, ingress: Ingress): Denial | undefined {
       );
   }
   return undefined;
+}
+
+/** The cluster as the controller knows it. Keys are `namespace/name`. */
+export interface Source {
+  readonly ingresses: readonly Ingress[];
+  /** The controller's ConfigMap. */
+  readonly settings: Settings;
+  configMap(key: string): Settings | undefined;
+  secret(key: string): Secret | undefined;
+  service(key: string): Service | undefined;
+  slices(key: string): readonly EndpointSlice[];
+  /** `line`: the place in controller.go. */
+  warn(line: number, text: string): void;
 }

@@ -1,32 +1,11 @@
 // Makes nginx's configuration from the objects of the cluster. Models internal/ingress/controller of ingress-nginx.
 import { regexpOf, type Regexp } from '../../../lib/regexp.ts';
-import type {
-  EndpointSlice,
-  HTTPIngressPath,
-  Ingress,
-  IngressBackend,
-  Secret,
-  Service,
-  ServicePort,
-} from '../../../api/types.gen.ts';
+import type { EndpointSlice, HTTPIngressPath, Ingress, IngressBackend, ServicePort } from '../../../api/types.gen.ts';
 import { sortBy } from '../../../lib/order.ts';
 import type { Credentials } from '../../../sim/env.ts';
-import { denialOf } from './annotations.ts';
+import { denialOf, type Source } from './annotations.ts';
 import { authoritiesOf, credentialsOf, passwordsOf } from './certificate.ts';
 import { annotationsOf, DEFAULTS, isOn, settingsOf, type Settings } from './settings.ts';
-
-/** The cluster as the controller knows it. Keys are `namespace/name`. */
-export interface Source {
-  readonly ingresses: readonly Ingress[];
-  /** The controller's ConfigMap. */
-  readonly settings: Settings;
-  configMap(key: string): Settings | undefined;
-  secret(key: string): Secret | undefined;
-  service(key: string): Service | undefined;
-  slices(key: string): readonly EndpointSlice[];
-  /** `line`: the place in controller.go. */
-  warn(line: number, text: string): void;
-}
 
 export interface Backend {
   /** `default-web-8080`: the name in the access log. */

@@ -8,7 +8,7 @@ import type { Command, Task } from '../../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { ask } from '../../common/client.ts';
 import { html } from '../../apps/service.ts';
-import type { ImageContent } from '../../contents.ts';
+import type { ImageContent } from '../../common/content.ts';
 import { certificatesOf, watchCluster, type Certificates, type Cluster } from '../ingress/cluster.ts';
 import { openPorts } from '../ingress/ports.ts';
 import { Turns } from '../ingress/rules.ts';

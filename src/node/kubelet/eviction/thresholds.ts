@@ -1,8 +1,7 @@
 import { machineUsage } from '../../../unix/control-group.ts';
 import { MEMORY_SIZE } from '../../../sim/hardware.ts';
 import type { Env } from '../../../sim/env.ts';
-import { thresholdOf } from '../allocatable.ts';
-import { MAX_PROCESSES } from '../stats/summary.ts';
+import { MAX_PROCESSES, thresholdOf } from '../allocatable.ts';
 
 export type Signal = 'memory.available' | 'nodefs.available' | 'imagefs.available' | 'pid.available';
 export type Starved = 'memory' | 'ephemeral-storage' | 'pids';
@@ -15,9 +14,6 @@ const SIGNALS: Readonly<Record<Signal, { readonly resource: Starved; readonly pr
   'imagefs.available': { resource: 'ephemeral-storage', pressure: 'DiskPressure' },
   'pid.available': { resource: 'pids', pressure: 'PIDPressure' },
 };
-
-/** Upstream's evictionHard. */
-export const DEFAULT_THRESHOLDS = 'memory.available<100Mi,nodefs.available<10%,imagefs.available<15%';
 
 /** An amount that the node lacks. */
 export interface Shortage {

@@ -2,12 +2,10 @@ import { formatTime } from '../../../lib/time.ts';
 import { IDLE, SECOND, type InterfaceTraffic, type Micros } from '../../../sim/env.ts';
 import { MEMORY_SIZE } from '../../../sim/hardware.ts';
 import { machineUsage, usageOf } from '../../../unix/control-group.ts';
+import { MAX_PROCESSES } from '../allocatable.ts';
 import type { Kubelet } from '../context.ts';
 import { ephemeralStorageOf, measureDisk, type DiskUsage } from './disk-usage.ts';
 import { podAddress, podStats, type ContainerStats, type PodStats } from './pod-stats.ts';
-
-/** Linux's default for kernel.pid_max on machines with few processors, as the kubelet sees it. */
-export const MAX_PROCESSES = 62_000;
 const INODES = 6_553_600;
 
 type Traffic = Readonly<Record<string, InterfaceTraffic>>;

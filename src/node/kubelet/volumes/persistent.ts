@@ -14,16 +14,6 @@ import { fsGroupOf, SET_GROUP_ID } from './ownership.ts';
 import { mountNfs, unmountNfs } from './nfs.ts';
 import { podDirectory, VolumeError } from './plugin.ts';
 
-/** A pod's persistent volume. */
-export interface PersistentMount {
-  readonly name: string;
-  /** Its files on the node, or the device of a raw block volume. Absent: its disk is not attached yet. */
-  readonly path?: string;
-  readonly isDevice?: boolean;
-  /** The disk's name in the node's status. */
-  readonly disk?: string;
-}
-
 /** The controller manager has not attached the disk yet. */
 export class NotAttached extends Error {}
 

@@ -1,6 +1,7 @@
 import type { Pod } from '../../../../api/types.gen.ts';
 import type { StateKey } from '../../cycle-state.ts';
-import { MAX_NODE_SCORE, type SchedulerPlugin, type Snapshot } from '../../framework.ts';
+import { MAX_NODE_SCORE, type SchedulerPlugin } from '../../framework.ts';
+import type { Snapshot } from '../../snapshot.ts';
 
 const MB = 1024 * 1024;
 const MIN_THRESHOLD = 23 * MB;

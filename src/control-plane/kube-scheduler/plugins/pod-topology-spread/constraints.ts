@@ -2,8 +2,9 @@ import { matchesNode } from '../../../../api/node-affinity.ts';
 import { labelSelector, matchesLabels, type Selector } from '../../../../api/selector.ts';
 import { untoleratedTaint } from '../../../../api/taints.ts';
 import type { Pod, TopologySpreadConstraint } from '../../../../api/types.gen.ts';
-import type { PluginArgs, Snapshot } from '../../framework.ts';
+import type { PluginArgs } from '../../framework.ts';
 import type { NodeInfo } from '../../node-info.ts';
+import type { Snapshot } from '../../snapshot.ts';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 

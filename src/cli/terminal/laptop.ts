@@ -1,0 +1,19 @@
+import type { RestClient } from '../../client/contract.ts';
+import type { Address, ClientTls, Env } from '../../sim/env.ts';
+import type { FileSystem } from '../../unix/file-system.ts';
+import type { CacheEntry } from '../kubectl/io.ts';
+
+
+/** The parts that all sessions of the laptop share. */
+export interface Laptop {
+  readonly env: Env;
+  readonly fs: FileSystem;
+  /** A client of an API server, with connections of its own. */
+  connect(server: Address, tls: ClientTls): RestClient;
+  /** `10.0.0.10:6443`. */
+  readonly server: string;
+  readonly etcdEndpoints: readonly Address[];
+  /** Name → IP of what one can ssh to. */
+  readonly machines: Readonly<Record<string, string>>;
+  readonly cache: Map<string, CacheEntry>;
+}

@@ -1,0 +1,61 @@
+/** Virtual time or a duration in whole microseconds. */
+export type Micros = number;
+
+export const MICROSECOND: Micros = 1;
+
+export const MILLISECOND: Micros = 1_000;
+
+export const SECOND: Micros = 1_000_000;
+
+export const MINUTE: Micros = 60 * SECOND;
+
+/** Plain JSON, the only data that crosses a process boundary. */
+export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
+
+export interface JsonObject {
+  readonly [key: string]: Json;
+}
+
+/** Id of a process: `host/process`, such as `cp-1/etcd`. */
+export type ProcessId = string;
+
+/** SIGPWR: the machine's power goes soon. Only services with `delaysShutdown` receive it. */
+export type Signal = 'SIGTERM' | 'SIGKILL' | 'SIGINT' | 'SIGHUP' | 'SIGPWR';
+
+/** A certificate and its private key, as PEM texts. */
+export interface Credentials {
+  readonly certificate: string;
+  readonly key: string;
+}
+
+/**
+ * closed: the peer closed it. reset: the peer's process died, and its host reported it. refused: no process listens (definite). timeout: no
+ * answer in time (indefinite). unreachable: there is no route, or a rule rejected the packet (definite before `open`).
+ */
+export type CloseReason = 'closed' | 'reset' | 'refused' | 'timeout' | 'unreachable';
+
+export type Protocol = 'raft' | 'etcd' | 'api' | 'watch' | 'kubelet' | 'cri' | 'pod' | 'dns' | 'cloud';
+
+export interface MessageLabel {
+  readonly protocol?: Protocol;
+  readonly text: string;
+  /** The mark on the map. request: filled dot, answer: ring, stream: dot with a tail. */
+  readonly shape?: 'request' | 'answer' | 'stream';
+}
+
+/** `code`: 128 + the number of the signal, if one ended the process. `error`: the reason of a crash without engine-specific text. */
+export interface ExitStatus {
+  readonly code: number;
+  readonly signal?: Signal;
+  readonly error?: string;
+}
+
+/** A row of the route table. */
+export interface IpRoute {
+  /** A network or an address. `0.0.0.0/0` is the default route. */
+  readonly to: string;
+  /** The next machine on the way. Undefined: the destination is on this machine's link. */
+  readonly via?: string;
+  /** Default: eth0. */
+  readonly device?: string;
+}
