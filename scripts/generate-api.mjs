@@ -123,10 +123,27 @@ function isKind(id) {
 }
 
 function typesFile() {
-  const imports =
-    "import type { Int64, IntOrString, KubeObject, MicroTime, Quantity, Time } from './meta.ts';\nimport type { JsonObject } from '../lib/json.ts';\n\n" +
-    "export type { Int64, IntOrString, KubeList, KubeObject, MicroTime, Quantity, Time } from './meta.ts';\n";
-  return imports + ordered.map(interfaceOf).join('');
+  const head = `import type { JsonObject } from '../lib/json.ts';
+import type { Int64 } from '../lib/json-int64.ts';
+import type { IntOrString, MicroTime, Quantity, Time } from './scalars.ts';
+
+export type { Int64, IntOrString, MicroTime, Quantity, Time };
+
+/** The fields of every stored object. */
+export interface KubeObject {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly metadata: ObjectMeta;
+}
+
+export interface KubeList<T extends KubeObject = KubeObject> {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly metadata: ListMeta;
+  readonly items: readonly T[];
+}
+`;
+  return head + ordered.map(interfaceOf).join('');
 }
 
 function interfaceOf(id) {

@@ -19,6 +19,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   'control-plane/*': ['lib', 'sim', 'api', 'client'],
   'node/*': ['lib', 'sim', 'api', 'client', 'unix', 'oci'],
   'infrastructure/*': ['lib', 'sim', 'api', 'client', 'unix', 'oci'],
+  // The registry serves the images.
+  'infrastructure/registry': [...BASE, 'oci', 'images'],
   'addons/*': ['lib', 'sim', 'api', 'client'],
   'cli/terminal': [...BASE, ...COMMANDS],
   'cli/*': ['lib', 'sim', 'api', 'client', 'unix', 'cli/text'],
@@ -28,15 +30,9 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   gateway: ['lib', 'sim', 'api', 'client', 'cluster'],
   verification: [...BASE, ...PROGRAMS, 'cluster', 'gateway'],
   bin: ['verification', 'lib', 'sim', 'api', 'client', 'control-plane/*', 'cli/*', 'cluster', 'gateway'],
-  ui: ['lib', 'sim', 'api', 'client', 'cluster', 'cli/kubectl'],
+  // The page reads the terminal's messages and sample manifests, which are data.
+  ui: ['lib', 'sim', 'api', 'client', 'cluster', 'cli/kubectl', 'cli/terminal'],
 };
-
-/** Allowed imports between parts of one program, which share a process or a data table. */
-const alsoAllowed: ReadonlySet<string> = new Set([
-  'infrastructure/registry -> images', // the catalogue of images
-  'node/runtime -> images',
-  'ui -> cli/terminal', // the sample manifests, which are plain text
-]);
 
 const banned: readonly (readonly [RegExp, string])[] = [
   [/\bMath\.random\b|\bcrypto\.(randomUUID|getRandomValues|subtle)\b/, 'env.random'],
@@ -75,28 +71,22 @@ function importErrors(path: string, text: string): string[] {
   for (const match of text.matchAll(/(?:from|import)\s*\(?'(\.[^']+)'/g)) {
     const to = layer(relative(src, normalize(join(dirname(path), match[1] ?? ''))));
     const allowed = mayImport[from] ?? mayImport[rule(from)] ?? [];
-    if (to === from || allowed.includes(to) || allowed.includes(rule(to)) || alsoAllowed.has(`${from} -> ${to}`))
-      continue;
+    if (to === from || allowed.includes(to) || allowed.includes(rule(to))) continue;
     errors.push(`${relative(src, path)}: ${from} must not import ${to} (${match[1] ?? ''})`);
   }
   return errors;
 }
 
-/** A file's imports that exist at run time. */
-function runtimeImports(path: string, text: string): readonly string[] {
-  return [...text.matchAll(/^(?:import|export)\s(?!type\b)([^;]*?)\bfrom '(\.[^']+)';/gm)]
-    .filter(([, names = '']) =>
-      names
-        .replace(/[{}\s]/g, ' ')
-        .split(',')
-        .some((name) => /^ *(?!type )\S/.test(name)),
-    )
-    .map(([, , to = '']) => normalize(join(dirname(path), to)));
+/** A file's static imports, also those of types. */
+function staticImports(path: string, text: string): readonly string[] {
+  return [...text.matchAll(/^(?:import|export)\s[^;]*?\bfrom '(\.[^']+)';/gm)].map(([, to = '']) =>
+    normalize(join(dirname(path), to)),
+  );
 }
 
 /** Groups of files that import each other in a circle. */
 function importCycles(texts: readonly (readonly [string, string])[]): readonly string[] {
-  const left = new Map(texts.map(([path, text]) => [path, runtimeImports(path, text)]));
+  const left = new Map(texts.map(([path, text]) => [path, staticImports(path, text)]));
   // A file whose imports are all done is not part of a cycle.
   for (let size = -1; size !== left.size;) {
     size = left.size;
@@ -160,7 +150,7 @@ describe('the architecture', () => {
     expect(texts.flatMap(([path, text]) => importErrors(path, text))).toEqual([]);
   });
 
-  it('no files import each other in a circle', () => {
+  it('no files import each other in a circle, not even their types', () => {
     expect(importCycles(texts)).toEqual([]);
   });
 
@@ -195,9 +185,10 @@ describe('the architecture', () => {
       [join(src, 'a.ts'), "import { b } from './b.ts';"],
       [join(src, 'b.ts'), "import {\n  type X,\n  a,\n} from './a.ts';"],
       [join(src, 'c.ts'), "import { type D } from './d.ts';\nimport { a } from './a.ts';"],
-      [join(src, 'd.ts'), "import { c } from './c.ts';"],
+      [join(src, 'd.ts'), "import type { C } from './c.ts';"],
+      [join(src, 'e.ts'), "import { c } from './c.ts';"],
     ]);
-    expect(circle).toEqual(['a.ts', 'b.ts']);
+    expect(circle).toEqual(['a.ts', 'b.ts', 'c.ts', 'd.ts']);
     expect(importErrors(join(src, 'lib/heap.ts'), "import { x } from '../sim/env.ts';")).toHaveLength(1);
     expect(
       importErrors(join(src, 'node/kubelet/a.ts'), "import { x } from '../../control-plane/etcd/x.ts';"),

@@ -6,8 +6,7 @@ import { coredns } from '../src/addons/coredns/coredns.ts';
 import { sshd } from '../src/os/sshd.ts';
 import { kubeProxy } from '../src/node/kube-proxy/kube-proxy.ts';
 import { kubelet } from '../src/node/kubelet/kubelet.ts';
-import { imagePrograms } from '../src/cluster/image-programs.ts';
-import { containerRuntime } from '../src/node/runtime/runtime.ts';
+import { containerd, imagePrograms } from '../src/cluster/image-programs.ts';
 import { serveWorker } from '../src/sim/worker-main.ts';
 import { lateProgram } from '../src/sim/late-program.ts';
 import { withMounts } from '../src/unix/mounts.ts';
@@ -17,7 +16,7 @@ serveWorker({
   ...imagePrograms,
   'cloud-controller-manager': withMounts(cloudControllerManager),
   'cluster-autoscaler': withMounts(clusterAutoscaler),
-  containerd: containerRuntime,
+  containerd,
   coredns: withMounts(coredns),
   'dra-example-driver': withMounts(
     lateProgram(async () => (await import('../src/addons/dra-example-driver/dra-example-driver.ts')).draExampleDriver),

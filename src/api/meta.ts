@@ -1,31 +1,7 @@
 import type { Json, JsonObject } from '../lib/json.ts';
-import type { Int64 } from '../lib/json-int64.ts';
-import type { ListMeta, ObjectMeta } from './types.gen.ts';
+import type { KubeObject, ListMeta, ObjectMeta } from './types.gen.ts';
 
-export type { Int64 };
-
-/** RFC 3339 with seconds: `2026-11-22T13:21:48Z`. */
-export type Time = string;
-/** RFC 3339 with microseconds: `2026-11-22T13:21:48.000000Z`. */
-export type MicroTime = string;
-/** An amount such as `100m` or `64Mi`; see quantity.ts. */
-export type Quantity = string;
-/** A number, a percentage or a port's name. */
-export type IntOrString = number | string;
-
-/** The fields of every stored object. */
-export interface KubeObject {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly metadata: ObjectMeta;
-}
-
-export interface KubeList<T extends KubeObject = KubeObject> {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly metadata: ListMeta;
-  readonly items: readonly T[];
-}
+export type { Int64, IntOrString, KubeList, KubeObject, MicroTime, Quantity, Time } from './types.gen.ts';
 
 export interface GroupVersionKind {
   readonly group: string;

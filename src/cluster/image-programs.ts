@@ -1,7 +1,16 @@
-import type { ProgramTable } from '../sim/env.ts';
+import { preloaded } from '../images/preloaded.ts';
+import { containerRuntime } from '../node/runtime/runtime.ts';
+import type { Program, ProgramTable } from '../sim/env.ts';
 import { runContainer } from '../node/runtime/container/container.ts';
 import { isAlpine, onAlpine } from '../images/linux/alpine.ts';
 import { contentOf, PROGRAMS, withContent } from '../images/contents.ts';
+
+/** The container runtime with the images of `images/`. */
+export const containerd: Program = containerRuntime({
+  preloaded,
+  familyOf: async (env, host, path) => (await env.load(() => import('../images/catalogue.ts'))).familyOf(host, path),
+  contentOf,
+});
 
 /** Programs of a node's worker besides kubelet, containerd and kube-proxy. */
 export const imagePrograms: ProgramTable = Object.fromEntries(

@@ -3,8 +3,7 @@ import { SECOND, type Program } from '../sim/env.ts';
 import { createHttpClient } from '../sim/net/http-client.ts';
 import { createSim, type Sim } from '../sim/testing.ts';
 import { registry } from '../infrastructure/registry/registry.ts';
-import { imagePrograms } from './image-programs.ts';
-import { containerRuntime } from '../node/runtime/runtime.ts';
+import { containerd, imagePrograms } from './image-programs.ts';
 import { kubelet } from '../node/kubelet/kubelet.ts';
 
 /** Calls the kubelet's API from another machine and prints the data of each channel. */
@@ -58,7 +57,7 @@ export function nodeOf(files: readonly [string, string][]): Sim {
       },
       { name: 'hub', ip: '10.0.0.9', run: { registry: {}, asker: {} } },
     ],
-    programs: { ...imagePrograms, containerd: containerRuntime, kubelet, registry, asker },
+    programs: { ...imagePrograms, containerd, kubelet, registry, asker },
   });
 }
 

@@ -20,8 +20,7 @@ import { csiController } from '../addons/csi-controller/csi-controller.ts';
 import { kubeProxy } from '../node/kube-proxy/kube-proxy.ts';
 import { kubelet } from '../node/kubelet/kubelet.ts';
 import { registry } from '../infrastructure/registry/registry.ts';
-import { imagePrograms } from './image-programs.ts';
-import { containerRuntime } from '../node/runtime/runtime.ts';
+import { containerd, imagePrograms } from './image-programs.ts';
 import type { ProgramTable } from '../sim/env.ts';
 import { lateProgram } from '../sim/late-program.ts';
 import { withMounts } from '../unix/mounts.ts';
@@ -34,7 +33,7 @@ export const programs: ProgramTable = {
   'kube-controller-manager': withMounts(kubeControllerManager),
   'kube-scheduler': withMounts(kubeScheduler),
   'load-balancer': loadBalancer,
-  containerd: containerRuntime,
+  containerd,
   cloud,
   'cloud-controller-manager': withMounts(cloudControllerManager),
   'cloud-load-balancer': cloudLoadBalancer,

@@ -1,3 +1,4 @@
+import { workerProgram, type ImageContent } from '../oci/catalogue.ts';
 import type { Env } from '../sim/env.ts';
 import { sh } from '../unix/shell/late.ts';
 import { jq } from '../unix/commands/jq/late.ts';
@@ -14,7 +15,6 @@ import { STRESS_COMMANDS } from './test-tools/stress.ts';
 import { VISH_STRESS_COMMANDS } from './test-tools/vish-stress.ts';
 import { entrypoint } from './common/server.ts';
 import { WHOAMI_COMMANDS } from './apps/whoami.ts';
-import type { ImageContent } from './common/content.ts';
 
 /** Contents by program name, as in ImageFamily. Control-plane programs have their own workers. */
 const CONTENTS: Readonly<Record<string, ImageContent>> = {
@@ -116,9 +116,6 @@ const LATE: Readonly<Record<string, () => Promise<{ readonly content: ImageConte
 };
 
 export const PROGRAMS: readonly string[] = [CONTENTS, LATE, APPS].flatMap(Object.keys).sort();
-
-/** The name in PROGRAMS: all services of an application share one. */
-export const workerProgram = (program: string): string => program.split('/')[0] ?? '';
 
 /** Calls `start` with a program's content, at once or after loading it. Neither takes virtual time. */
 export function withContent(env: Env, program: string, start: (content: ImageContent) => void): void {

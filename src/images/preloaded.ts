@@ -1,6 +1,17 @@
+import { findRelease, type CatalogueEntry } from '../oci/releases.ts';
 import { controlPlane } from './kubernetes/control-plane.ts';
-import type { ImageFamily } from '../oci/image.ts';
 import { pause } from './kubernetes/pause.ts';
 
-/** Repositories of the images that every node has from the start. Nodes load the rest of the catalogue at their first pull. */
-export const preloaded: readonly ImageFamily[] = [...controlPlane, pause];
+let entries: ReadonlyMap<string, CatalogueEntry> | undefined;
+
+/** The images that every node has from the start, by their full names. Nodes load the rest of the catalogue at their first pull. */
+export function preloaded(): ReadonlyMap<string, CatalogueEntry> {
+  return (entries ??= new Map(
+    [...controlPlane, pause].flatMap((family) =>
+      (family.preloaded ?? []).flatMap((tag) => {
+        const entry = findRelease(family, { tag });
+        return entry === undefined ? [] : [[`${family.repository}:${tag}`, entry] as const];
+      }),
+    ),
+  ));
+}

@@ -9,8 +9,7 @@ import { createHttpClient } from '../sim/net/http-client.ts';
 import { createSim } from '../sim/testing.ts';
 import { registry } from '../infrastructure/registry/registry.ts';
 import { CNI_TEMPLATE } from '../node/runtime/cni.ts';
-import { containerRuntime } from '../node/runtime/runtime.ts';
-import { imagePrograms } from '../cluster/image-programs.ts';
+import { containerd, imagePrograms } from '../cluster/image-programs.ts';
 
 /**
  * Images on one machine without a cluster. Every container has its own address, and /etc/hosts knows its name. Commands:
@@ -111,7 +110,7 @@ class Machine {
       },
       { name: 'hub', ip: '10.0.0.9', run: { registry: {} } },
     ],
-    programs: { ...imagePrograms, containerd: containerRuntime, registry, docker },
+    programs: { ...imagePrograms, containerd, registry, docker },
   });
 
   async #ask(command: string, words: readonly string[], input: string): Promise<string> {

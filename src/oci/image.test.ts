@@ -4,12 +4,13 @@ import { createSim } from '../sim/testing.ts';
 import { FileSystem } from '../unix/file-system.ts';
 import { lookUp } from '../unix/task.ts';
 import { CATALOGUE, familyOf } from '../images/catalogue.ts';
-import { contentOf, PROGRAMS, workerProgram } from '../images/contents.ts';
+import { contentOf, PROGRAMS } from '../images/contents.ts';
 import { formatReference, parseReference } from './image.ts';
 import { digitsOfPi } from '../images/languages/perl.ts';
 import { findRelease, manifestsOf } from './releases.ts';
 import { releasesOf } from './tags.ts';
 import { tutorials } from '../images/apps/tutorials.ts';
+import { workerProgram } from './catalogue.ts';
 
 describe('references', () => {
   const digest = `sha256:${'0'.repeat(64)}`;

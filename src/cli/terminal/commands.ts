@@ -11,7 +11,7 @@ import type { TOOLS } from './tools.ts';
 import { visit } from './visit.ts';
 import { scp, ssh } from './ssh.ts';
 import { LAPTOP_CONFIG } from './home.ts';
-import type { Session } from './session.ts';
+import type { Session } from './laptop.ts';
 
 /** The commands that only the laptop has. */
 export function sessionCommands(session: Session): CommandTable {

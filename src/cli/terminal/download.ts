@@ -4,7 +4,7 @@ import { parseOptions, withLetters, type Options } from '../../unix/commands/opt
 import type { Command } from '../../unix/task.ts';
 import type { Download, DownloadFailure } from '../kubectl/io.ts';
 import { parseDownload } from './download-answers.ts';
-import type { Session } from './session.ts';
+import type { Session } from './laptop.ts';
 
 /** Sites with files that tutorials use. The page can read them, because they allow it to all pages. */
 const FILES =

@@ -1,7 +1,7 @@
 import type { Command, Task } from '../../unix/task.ts';
 import type { DownloadFailure } from '../kubectl/io.ts';
 import { parseClone, type Clone, type MissingFiles } from './download-answers.ts';
-import type { Session } from './session.ts';
+import type { Session } from './laptop.ts';
 
 const FATAL = 128;
 const GITHUB = /^(?:\w+:\/\/)?(?:[^@/]*@)?(?:www\.)?github\.com[/:]([\w-]+\/[\w.-]+?)(?:\.git)?\/?$/;

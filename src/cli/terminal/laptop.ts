@@ -2,7 +2,7 @@ import type { RestClient } from '../../client/contract.ts';
 import type { Address, ClientTls, Env } from '../../sim/env.ts';
 import type { FileSystem } from '../../unix/file-system.ts';
 import type { CacheEntry } from '../kubectl/io.ts';
-
+import type { TerminalRequest } from './messages.ts';
 
 /** The parts that all sessions of the laptop share. */
 export interface Laptop {
@@ -16,4 +16,13 @@ export interface Laptop {
   /** Name → IP of what one can ssh to. */
   readonly machines: Readonly<Record<string, string>>;
   readonly cache: Map<string, CacheEntry>;
+}
+
+/** A terminal, as its commands see it. */
+export interface Session {
+  readonly laptop: Laptop;
+  readonly history: readonly string[];
+  prompt(text: string): void;
+  /** Asks the page for what only it can do, and waits for its answer. */
+  ask(request: TerminalRequest): Promise<string | undefined>;
 }

@@ -10,7 +10,7 @@ import { build } from './docker/build.ts';
 import { fullName, localImages } from './docker/local-images.ts';
 import { loadImage } from './docker/registry.ts';
 import { ingressNginxYaml } from './samples/ingress-nginx.ts';
-import type { Session } from './session.ts';
+import type { Session } from './laptop.ts';
 
 const USAGE = `This cluster understands the minikube commands of tutorials:
 

@@ -12,7 +12,7 @@ import { parseScript } from '../../unix/shell/parser.ts';
 import { runTask, Task, type ContainerContext } from '../../unix/task.ts';
 import { sessionCommands } from './commands.ts';
 import { ETCD_PKI, HOME } from './home.ts';
-import type { Laptop } from './laptop.ts';
+import type { Laptop, Session } from './laptop.ts';
 import { INTERRUPTED, type TerminalOutput, type TerminalRequest } from './messages.ts';
 import { pasteHint } from './paste-hint.ts';
 import { PROFILE } from './profile.ts';
@@ -20,7 +20,7 @@ import { PROFILE } from './profile.ts';
 const HISTORY_LIMIT = 500;
 
 /** One terminal: a shell that keeps its variables and directory from line to line. */
-export class Session {
+export class ShellSession implements Session {
   readonly laptop: Laptop;
   readonly id: number;
   readonly history: string[] = [];
@@ -175,7 +175,7 @@ export class Session {
     this.#running.task.kill('INT');
   }
 
-  /** Asks the page for what only it can do, and waits for its answer. Answers name no request, so requests go one at a time. */
+  /** Answers name no request, so requests go one at a time. */
   async ask(request: TerminalRequest): Promise<string | undefined> {
     const interrupts = this.#interrupts;
     while (this.#answer !== undefined) await this.#answer.promise;

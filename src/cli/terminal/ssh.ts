@@ -9,7 +9,7 @@ import { runOnMachine, type Outcome, type RunRequest } from '../../unix/machine-
 import { readAll } from '../../unix/pipe.ts';
 import type { Task } from '../../unix/task.ts';
 import { pasteHint } from './paste-hint.ts';
-import type { Session } from './session.ts';
+import type { Session } from './laptop.ts';
 
 const SSH_TIMEOUT = 10 * SECOND;
 /** ssh's exit code for its own failures. */

@@ -8,7 +8,7 @@ import { parseInput } from './messages.ts';
 import { samples } from './samples/index.ts';
 import { HOME } from './home.ts';
 import type { Laptop } from './laptop.ts';
-import { Session } from './session.ts';
+import { ShellSession } from './session.ts';
 
 /**
  * The operator's laptop: terminals with a shell, kubectl and the other tools (messages.ts says how the page speaks with it).
@@ -30,9 +30,9 @@ export const terminal: Program = (env) => {
     etcdEndpoints: etcdEndpoints(machines),
     cache: new Map(),
   };
-  const sessions = new Map<number, Session>();
-  const sessionOf = (id: number): Session => {
-    const session = sessions.get(id) ?? new Session(laptop, id, () => sessions.delete(id));
+  const sessions = new Map<number, ShellSession>();
+  const sessionOf = (id: number): ShellSession => {
+    const session = sessions.get(id) ?? new ShellSession(laptop, id, () => sessions.delete(id));
     sessions.set(id, session);
     return session;
   };

@@ -1,5 +1,5 @@
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
-import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { html, json, LostNeighbour, serviceImage, type ServiceSpec, type Visit } from './service.ts';
 

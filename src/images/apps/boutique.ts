@@ -1,9 +1,9 @@
 import { escapeHtml } from '../../lib/html-text.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command } from '../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { ask } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 import {
   addressOf,
   GRPC_HEALTH,

@@ -1,10 +1,10 @@
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Exchange } from '../../sim/net/http.ts';
 import { findHost } from '../../unix/commands/find-host.ts';
 import type { Command, Task } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { ask } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 import { serveBeside, serveUntilStopped, sync } from '../common/server.ts';
 
 const GOSSIP = 7000;

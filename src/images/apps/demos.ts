@@ -1,7 +1,7 @@
 import { headerName } from '../../lib/http-text.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { MILLISECOND, SECOND } from '../../sim/env.ts';
 import type { Command } from '../../unix/task.ts';
-import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { flag } from '../common/server.ts';
 import { SHELL_TOOLS, standInPage } from '../stand-in/program.ts';

@@ -1,7 +1,7 @@
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command } from '../../unix/task.ts';
 import { ask } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 import { addressOf, html, json, portFrom, serviceImage, webService, type ServiceSpec } from './service.ts';
 
 /** Linkerd's demo. */

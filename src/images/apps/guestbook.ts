@@ -1,6 +1,6 @@
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { resolveHost } from '../../unix/commands/find-host.ts';
 import type { Task } from '../../unix/task.ts';
-import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { html, json, serviceImage, type ServiceSpec } from './service.ts';
 import { redis } from './stores.ts';

@@ -1,7 +1,7 @@
 import { unescapeUrl } from '../../lib/url.ts';
 import { formatHttpDate } from '../../lib/time.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
-import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { accessLine, TYPES } from '../common/web-server.ts';
 import { Unsupported } from '../languages/python/lexer.ts';

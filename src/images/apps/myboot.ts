@@ -1,9 +1,9 @@
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { SECOND } from '../../sim/env.ts';
 import { CURL_COMMANDS } from '../../unix/commands/network.ts';
 import type { Task } from '../../unix/task.ts';
 import { machineMemory } from '../../unix/virtual-files.ts';
-import type { ImageContent } from '../common/content.ts';
 import { serviceImage, type Page, type ServiceSpec, type Visit } from './service.ts';
 
 // Red Hat's tutorial breaks this Spring Boot application on purpose: its probes fail, it needs too much memory, and it writes a file.

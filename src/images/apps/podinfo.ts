@@ -1,10 +1,10 @@
 import { metricsText } from '../../lib/metrics-text.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command } from '../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { ask } from '../common/client.ts';
 import { CURL_COMMANDS } from '../../unix/commands/network.ts';
-import type { ImageContent } from '../common/content.ts';
 import { flag, serveBeside } from '../common/server.ts';
 import { json, serviceImage, webService, type ServiceSpec } from './service.ts';
 

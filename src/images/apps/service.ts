@@ -2,9 +2,9 @@ import type { Micros } from '../../sim/env.ts';
 import type { Exchange } from '../../sim/net/http.ts';
 import { escapeHtml } from '../../lib/html-text.ts';
 import { formatHttpDate } from '../../lib/time.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { ask, type NoAnswer } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 import { answerSafely, parameter, serveUntilStopped } from '../common/server.ts';
 
 /** A neighbour gave no useful answer. */

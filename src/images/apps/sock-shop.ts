@@ -1,9 +1,9 @@
 import { formatMicroTime } from '../../lib/time.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command } from '../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { ask } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 import { content as mongoServer } from '../data/mongo/mongo.ts';
 import { flag, untilSignalled } from '../common/server.ts';
 import { mysql as mysqlServer } from '../data/sql/mysql.ts';

@@ -1,8 +1,8 @@
 // Calico's demo of network policies: each star reports which others it reaches, and the collector shows them all.
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Task } from '../../unix/task.ts';
 import { ask, reach } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 import { flag } from '../common/server.ts';
 import { html, json, serviceImage, type ServiceSpec } from './service.ts';
 

@@ -4,7 +4,7 @@ import { isDocument, type Document, type Value } from '../data/mongo/documents.t
 import { command } from '../data/mongo/shell.ts';
 import type { Reply } from '../data/redis/database.ts';
 import { query, type Login } from '../data/sql/client.ts';
-import type { Result } from '../data/sql/engine.ts';
+import type { Result } from '../data/sql/store.ts';
 import { LostNeighbour, reasonOf } from './service.ts';
 
 /** Sends a command to a Redis server: `['RPUSH', 'votes', 'a']`. */

@@ -1,6 +1,6 @@
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command } from '../../unix/task.ts';
-import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { html, LostNeighbour, serviceImage, type ServiceSpec } from './service.ts';
 import { redis, sql } from './stores.ts';

@@ -1,7 +1,7 @@
 import { escapeHtml } from '../../lib/html-text.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import type { Task } from '../../unix/task.ts';
-import type { ImageContent } from '../common/content.ts';
 import type { Login } from '../data/sql/client.ts';
 import { setting } from '../data/sql/server.ts';
 import { html, redirect, serviceImage, type Page, type ServiceSpec, type Visit } from './service.ts';

@@ -1,12 +1,12 @@
 import { checkItems } from '../../lib/limits.ts';
 import { formatHttpDate } from '../../lib/time.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Exchange } from '../../sim/net/http.ts';
 import { nc, respondText } from '../../unix/commands/netcat.ts';
 import type { Command, Task } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { ask } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 import { entrypoint, flag, serveBeside, serveUntilStopped, sync } from '../common/server.ts';
 import { zkCli } from './zookeeper-client.ts';
 

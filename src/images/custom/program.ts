@@ -1,11 +1,11 @@
 import { parseDuration } from '../../lib/duration.ts';
 import { parseUrl } from '../../lib/url.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { CURL_COMMANDS } from '../../unix/commands/network.ts';
 import type { Command } from '../../unix/task.ts';
 import { LostNeighbour, webService, type Visit } from '../apps/service.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { DEFINITION_FILE, type CustomImage } from '../../oci/custom-image.ts';
-import type { ImageContent } from '../common/content.ts';
 
 /** Asks the other services, then answers with the path's text or the last answer. */
 async function answer(

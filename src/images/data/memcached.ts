@@ -1,6 +1,6 @@
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { respondText } from '../../unix/commands/netcat.ts';
 import type { Command } from '../../unix/task.ts';
-import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../common/server.ts';
 

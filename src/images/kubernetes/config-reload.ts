@@ -1,11 +1,11 @@
 // Helpers beside a server that tell it about changed files. Models jimmidyson/configmap-reload and weaveworks/watch.
 import { parseUrl } from '../../lib/url.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import { CURL_COMMANDS } from '../../unix/commands/network.ts';
 import type { Command, Task } from '../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { askUrl } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 import { execInPlace, flag, logLine } from '../common/server.ts';
 
 const INTERVAL = 5 * SECOND;

@@ -9,10 +9,10 @@ import { formatTime } from '../../lib/time.ts';
 import { SECOND } from '../../sim/env.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
 import { parseUrl } from '../../lib/url.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import type { Command } from '../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { askUrl } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 import { componentEnv, untilSignalled } from '../common/server.ts';
 
 type Source = ConfigMap | Secret;

@@ -1,10 +1,10 @@
 import { kubectlCommand } from '../../cli/kubectl/program.ts';
 import type { CacheEntry } from '../../cli/kubectl/io.ts';
 import { createRestClient } from '../../client/rest-client.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { jq } from '../../unix/commands/jq/late.ts';
 import { CURL_COMMANDS } from '../../unix/commands/network.ts';
 import type { Command, ContainerContext } from '../../unix/task.ts';
-import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 
 /** ~/.kube/cache of each container. */

@@ -1,9 +1,9 @@
 import { NFS_PORT, type NfsChanges } from '../../api/protocols/nfs.ts';
 import { parseJson } from '../../lib/json-int64.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import type { FileSystem } from '../../unix/file-system.ts';
 import { changesOf, changeTree, readTree, type FileTree } from '../../unix/file-tree.ts';
 import type { Command, Task } from '../../unix/task.ts';
-import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { serveUntilStopped } from '../common/server.ts';
 

@@ -1,6 +1,6 @@
 import { isObject } from '../../lib/json.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import type { JsonObject } from '../../sim/env.ts';
-import type { ImageContent } from '../common/content.ts';
 import { BUSYBOX_COMMANDS } from './busybox.ts';
 
 const RELEASE = '/etc/alpine-release';

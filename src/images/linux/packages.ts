@@ -1,10 +1,10 @@
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import { jq } from '../../unix/commands/jq/late.ts';
 import { ab } from '../../unix/commands/http-load.ts';
 import { CURL_COMMANDS, DNS_COMMANDS, LINUX_NETWORK_COMMANDS, NETWORK_COMMANDS } from '../../unix/commands/network.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { reach } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 import { execInPlace } from '../common/server.ts';
 import { STRESS_COMMANDS } from '../test-tools/stress.ts';
 

@@ -1,8 +1,8 @@
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { ab, hey } from '../../unix/commands/http-load.ts';
 import { jq } from '../../unix/commands/jq/late.ts';
 import { CURL_COMMANDS, DNS_COMMANDS, LINUX_NETWORK_COMMANDS, NETWORK_COMMANDS } from '../../unix/commands/network.ts';
 import type { Command } from '../../unix/task.ts';
-import type { ImageContent } from '../common/content.ts';
 import { DEBIAN_COMMANDS } from './busybox.ts';
 import { GIT_COMMANDS } from './git.ts';
 import { content as nginx } from '../web/nginx/program.ts';

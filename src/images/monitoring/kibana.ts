@@ -4,12 +4,12 @@ import { escapeHtml } from '../../lib/html-text.ts';
 import { formatNanoTime } from '../../lib/time.ts';
 import { parseUrl } from '../../lib/url.ts';
 import { parseYaml, YamlError } from '../../lib/yaml-parse.ts';
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command, Task } from '../../unix/task.ts';
 import { html, json, portFrom, redirect, webService, type Page, type ServiceSpec } from '../apps/service.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { askUrl } from '../common/client.ts';
-import type { ImageContent } from '../common/content.ts';
 
 const CONFIG = '/usr/share/kibana/config/kibana.yml';
 const NOT_READY: Page = { status: 503, text: 'Kibana server is not ready yet.' };

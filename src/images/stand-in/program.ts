@@ -1,4 +1,5 @@
 // The one program that replaces all programs that Kubarium does not run. It says so in its log and in every answer.
+import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import { CURL_COMMANDS, getent } from '../../unix/commands/network.ts';
 import { sh } from '../../unix/shell/late.ts';
@@ -8,7 +9,6 @@ import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { reach } from '../common/client.ts';
 import { execInPlace, untilSignalled } from '../common/server.ts';
 import { NOT_RUN, noticeOf, STAND_IN_ENTRYPOINT } from '../../oci/stand-in-notice.ts';
-import type { ImageContent } from '../common/content.ts';
 import { standInPorts } from './ports.ts';
 
 /** Fails and says why. A build learns that its step was not executed. */

@@ -7,7 +7,7 @@ import { formatTime } from '../../lib/time.ts';
 import { limitsOf, type GroupLimits } from '../../unix/control-group.ts';
 import { requestsOf } from './admission.ts';
 import { criResources, groupLimits } from './container-config.ts';
-import type { Kubelet } from './context.ts';
+import type { Kubelet, PodAllocations } from './context.ts';
 import { isRestartableInit, podRef, uidOf } from './format.ts';
 import { killContainer } from './run-pod.ts';
 import { findContainer, type RuntimeStatus } from './runtime-status.ts';
@@ -16,7 +16,7 @@ type Amounts = ReadonlyMap<string, ResourceRequirements | undefined>;
 const PENDING = 'PodResizePending';
 
 /** What each pod was promised on this node. A pod's new wishes count when the node has room for them. */
-export class Allocations {
+export class Allocations implements PodAllocations {
   readonly #byPod = new Map<string, Amounts>();
   readonly #pending = new Map<string, PodCondition>();
   /** Pods whose containers do not have their new resources yet. */

@@ -1,18 +1,17 @@
-import type { ConfigMap, Node, Pod, Secret, Service } from '../../api/types.gen.ts';
+import type { ConfigMap, Node, Pod, PodCondition, PodStatus, Secret, Service } from '../../api/types.gen.ts';
 import type { Client } from '../../client/client.ts';
 import type { EventRecorder, Informer } from '../../client/contract.ts';
 import type { Env, Micros } from '../../sim/env.ts';
-import type { Allocations } from './allocation.ts';
+import type { Rejection } from './admission.ts';
 import type { BackOff } from './back-off.ts';
 import type { KubeletConfig } from './config.ts';
 import type { CriClient } from './cri-client.ts';
 import type { DraManager } from './dra/manager.ts';
-import type { EvictionManager } from './eviction/manager.ts';
-import type { ImageCollector } from './image-collector.ts';
+import type { Pressure } from './eviction/thresholds.ts';
 import type { ImagePuller } from './image-puller.ts';
-import type { NodeShutdown } from './node-shutdown.ts';
 import type { Pleg } from './pleg.ts';
 import type { PodStore } from './pod-store.ts';
+import type { PodWorkers } from './pod-workers.ts';
 import type { Probes } from './probes.ts';
 import type { StatusManager } from './status-manager.ts';
 
@@ -36,10 +35,10 @@ export interface Kubelet {
   readonly probes: Probes;
   readonly statuses: StatusManager;
   readonly images: ImagePuller;
-  readonly imageCollector: ImageCollector;
-  readonly eviction: EvictionManager;
-  readonly shutdown: NodeShutdown;
-  readonly allocations: Allocations;
+  readonly imageCollector: ImageCollection;
+  readonly eviction: Evictions;
+  readonly shutdown: Shutdown;
+  readonly allocations: PodAllocations;
   readonly dra: DraManager;
   readonly restartBackOff: BackOff;
   /** By `uid_container`. */
@@ -54,6 +53,39 @@ export interface Kubelet {
   readonly secrets: ObjectSource<Secret>;
   /** The runtime's present problem, according to the node's conditions. */
   networkProblem(): string | undefined;
+}
+
+/** Implemented in image-collector.ts. */
+export interface ImageCollection {
+  start(): void;
+  deleteUnused(): Promise<void>;
+}
+
+/** Implemented in eviction/manager.ts. */
+export interface Evictions {
+  readonly pressures: readonly Pressure[];
+  start(kubelet: Kubelet, workers: PodWorkers): void;
+  admit(pod: Pod): Rejection | undefined;
+  conclude(pod: Pod, status: PodStatus): PodStatus;
+  forget(uid: string): void;
+}
+
+/** Implemented in node-shutdown.ts. */
+export interface Shutdown {
+  readonly active: boolean;
+  begin(kubelet: Kubelet, workers: PodWorkers, report: () => Promise<void>): void;
+  admit(): Rejection | undefined;
+  conclude(pod: Pod, status: PodStatus): PodStatus;
+}
+
+/** Implemented in allocation.ts. */
+export interface PodAllocations {
+  update(kubelet: Kubelet, pod: Pod): Pod;
+  pending(uid: string): PodCondition | undefined;
+  deferred(): readonly string[];
+  allocated(pod: Pod): Pod;
+  complete(kubelet: Kubelet, pod: Pod): void;
+  forget(uid: string): void;
 }
 
 /** Reads objects that pods refer to. */

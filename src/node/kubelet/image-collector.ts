@@ -2,7 +2,7 @@ import type { Image } from '../../api/protocols/cri.ts';
 import { logError, logInfo } from '../../client/klog.ts';
 import { sortBy } from '../../lib/order.ts';
 import { MINUTE, type Micros } from '../../sim/env.ts';
-import { nodeRefOf, type Kubelet } from './context.ts';
+import { nodeRefOf, type Kubelet, type ImageCollection } from './context.ts';
 import { RuntimeFailure } from './cri-client.ts';
 
 const PERIOD: Micros = 5 * MINUTE;
@@ -14,7 +14,7 @@ interface Seen {
 }
 
 /** Deletes images that no container uses, oldest use first. Models pkg/kubelet/images/image_gc_manager.go. */
-export class ImageCollector {
+export class ImageCollector implements ImageCollection {
   readonly #kubelet: Pick<Kubelet, 'env' | 'cri' | 'pleg' | 'recorder' | 'config'>;
   readonly #seen = new Map<string, Seen>();
 

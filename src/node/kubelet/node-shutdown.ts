@@ -7,7 +7,7 @@ import { secondsOf } from '../../lib/json-int64.ts';
 import { SECOND, type Env, type Micros } from '../../sim/env.ts';
 import type { Rejection } from './admission.ts';
 import type { KubeletConfig } from './config.ts';
-import { nodeRefOf, type Kubelet } from './context.ts';
+import { nodeRefOf, type Kubelet, type Shutdown } from './context.ts';
 import { disrupted } from './disruption.ts';
 import { uidOf } from './format.ts';
 import type { PodWorkers } from './pod-workers.ts';
@@ -15,7 +15,7 @@ import type { PodWorkers } from './pod-workers.ts';
 const SYSTEM_CRITICAL = 2_000_000_000;
 const MESSAGE = 'Pod was terminated in response to imminent node shutdown.';
 
-export class NodeShutdown {
+export class NodeShutdown implements Shutdown {
   readonly #env: Env;
   /** Uids of the pods that it ends. */
   readonly #ended = new Set<string>();

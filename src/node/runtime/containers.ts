@@ -6,7 +6,6 @@ import type {
   CriMethods,
   PodSandboxConfig,
 } from '../../api/protocols/cri.ts';
-import type { ImageContent } from '../../images/common/content.ts';
 import { MILLISECOND, SECOND, type Child, type Env, type ExitStatus, type JsonObject } from '../../sim/env.ts';
 import { fileSize } from '../../sim/disk-space.ts';
 import { CriFailure, notFound } from './cri-error.ts';
@@ -22,7 +21,7 @@ import { lookUp } from '../../unix/task.ts';
 import type { ImageStore } from './image-store.ts';
 import { mountPoints, unpack } from './image-volumes.ts';
 import type { ImageFamily } from '../../oci/image.ts';
-import { contentOf, workerProgram } from '../../images/contents.ts';
+import { workerProgram, type ImageContent } from '../../oci/catalogue.ts';
 import { announcedPorts } from '../../oci/stand-in-notice.ts';
 import type { Logs } from './logs.ts';
 import { decodeContainer, RecordStore, type ContainerRecord } from './records.ts';
@@ -133,7 +132,8 @@ export class Containers {
     if (record.state !== 'CONTAINER_CREATED')
       throw new CriFailure('Unknown', `container "${id}" is not in created state`);
     const { family, release, args, ip } = await this.prepare(record);
-    const content = family.ownWorker === true ? undefined : await contentOf(this.#env, family.program);
+    const content =
+      family.ownWorker === true ? undefined : await this.#parts.images.catalogue.contentOf(this.#env, family.program);
     this.#ownVolumes(record, family.config);
     const problem = startProblem(this.#env, family, content, args);
     if (problem !== undefined) this.#failStart(record, problem);

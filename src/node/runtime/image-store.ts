@@ -3,12 +3,11 @@ import { sparseFile } from '../../sim/disk-space.ts';
 import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import type { Image, PullLogin } from '../../api/protocols/cri.ts';
-import { memoize } from '../../lib/memoize.ts';
 import { sortBy } from '../../lib/order.ts';
 import { remembered } from '../../lib/remembered.ts';
 import { CriFailure } from './cri-error.ts';
 import { CUSTOM_TYPE, customEntry, UNKNOWN_HOST } from '../../oci/custom-image.ts';
-import { preloaded } from '../../images/preloaded.ts';
+import type { ImageCatalogue } from '../../oci/catalogue.ts';
 import { REGISTRIES } from '../../oci/registries.ts';
 import { findRelease, type CatalogueEntry } from '../../oci/releases.ts';
 import { formatReference, parseReference, type Reference } from '../../oci/image.ts';
@@ -22,13 +21,15 @@ const DIAL_TIMEOUT = 30 * SECOND;
 
 /** The node's images and their downloads. */
 export class ImageStore {
+  readonly catalogue: ImageCatalogue;
   readonly #env: Env;
   readonly #registry: string;
   readonly #records;
   readonly #pulls = new Map<string, Promise<string>>();
-  readonly #listed = remembered(imagesOf);
+  readonly #listed = remembered((records: readonly ImageRecord[]) => imagesOf(this.catalogue, records));
 
-  constructor(env: Env, registry: string) {
+  constructor(env: Env, registry: string, catalogue: ImageCatalogue) {
+    this.catalogue = catalogue;
     this.#env = env;
     this.#registry = registry;
     this.#records = new RecordStore(env, 'images', decodeImage);
@@ -56,7 +57,7 @@ export class ImageStore {
       const record = this.#records
         .values()
         .find((candidate) => image.repoDigests.some((digest) => digest.endsWith(candidate.digest)));
-      const entry = record === undefined ? undefined : entryOf(record);
+      const entry = record === undefined ? undefined : entryOf(this.catalogue, record);
       if (entry !== undefined) return { image, entry, name: shown };
     }
     return undefined;
@@ -140,8 +141,7 @@ export class ImageStore {
 
   /** All nodes know the same images as the registry, but most of them only after their first pull. */
   async #look(reference: Reference): Promise<CatalogueEntry | undefined> {
-    const { familyOf } = await this.#env.load(() => import('../../images/catalogue.ts'));
-    const family = familyOf(reference.host, reference.path);
+    const family = await this.catalogue.familyOf(this.#env, reference.host, reference.path);
     return family && findRelease(family, reference);
   }
 
@@ -153,7 +153,9 @@ export class ImageStore {
     name: string,
   ): Promise<void> {
     const present = new Set(
-      this.#records.values().flatMap((record) => entryOf(record)?.manifest.layers.map((layer) => layer.digest) ?? []),
+      this.#records
+        .values()
+        .flatMap((record) => entryOf(this.catalogue, record)?.manifest.layers.map((layer) => layer.digest) ?? []),
     );
     const wanted = entry.manifest.layers.filter((layer) => !present.has(layer.digest));
     const finished = this.#env.deferred<void>();
@@ -198,29 +200,24 @@ export class ImageStore {
   }
 
   #record(pulled: Pulled): void {
-    const entry = entryOf(pulled);
+    const entry = entryOf(this.catalogue, pulled);
     if (entry !== undefined) this.#env.disk.write(contentOf(pulled.digest), sparseFile(sizeOf(entry)));
     this.#records.put({ id: fileName(pulled.name), ...pulled, pulledAt: this.#env.now() });
     this.#env.disk.fsync(() => {});
   }
 
   #preload(): void {
-    for (const family of preloaded) {
-      for (const tag of family.preloaded ?? []) {
-        const entry = findRelease(family, { tag });
-        if (entry !== undefined) this.#record({ name: `${family.repository}:${tag}`, digest: entry.manifest.digest });
-      }
-    }
+    for (const [name, { manifest }] of this.catalogue.preloaded()) this.#record({ name, digest: manifest.digest });
     this.#env.disk.write(PRELOADED_MARK, '');
     this.#env.disk.fsync(() => {});
   }
 }
 
-function imagesOf(records: readonly ImageRecord[]): readonly Image[] {
+function imagesOf(catalogue: ImageCatalogue, records: readonly ImageRecord[]): readonly Image[] {
   const byDigest = new Map<string, { names: string[]; entry: CatalogueEntry }>();
   for (const record of sortBy(records, ({ name }) => name)) {
     const { name, digest } = record;
-    const entry = entryOf(record);
+    const entry = entryOf(catalogue, record);
     if (entry === undefined) continue;
     const known = byDigest.get(digest) ?? { names: [], entry };
     known.names.push(name);
@@ -249,14 +246,9 @@ function repositoryOf(name: string): string {
 
 type Pulled = Omit<ImageRecord, 'pulledAt'>;
 
-function entryOf({ name, entry }: Pulled): CatalogueEntry | undefined {
-  return entry ?? preloadedEntry(name);
+function entryOf(catalogue: ImageCatalogue, { name, entry }: Pulled): CatalogueEntry | undefined {
+  return entry ?? catalogue.preloaded().get(name);
 }
-
-const preloadedEntry = memoize((name) => {
-  const family = preloaded.find(({ repository }) => name.startsWith(`${repository}:`));
-  return family && findRelease(family, { tag: name.slice(family.repository.length + 1) });
-});
 
 const PRELOADED_MARK = '/var/lib/containerd/preloaded';
 

@@ -3,7 +3,6 @@ import type { Env } from '../../sim/env.ts';
 import type { MountPoint } from '../../unix/file-system.ts';
 import { CriFailure } from './cri-error.ts';
 import type { ImageStore } from './image-store.ts';
-import { contentOf } from '../../images/contents.ts';
 
 const SNAPSHOTS = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
 
@@ -30,7 +29,8 @@ export async function unpack({ disk, load }: Env, images: ImageStore, name: stri
   const { family } = found.entry;
   const folder = `${SNAPSHOTS}/${found.image.id.replace(/^sha256:/, '')}/fs`;
   if (disk.list(`${folder}/`).length > 0) return folder;
-  const content = family.ownWorker === undefined ? await contentOf({ load }, family.program) : undefined;
+  const content =
+    family.ownWorker === undefined ? await images.catalogue.contentOf({ load }, family.program) : undefined;
   for (const [path, text] of Object.entries({ ...content?.files, ...family.config.files }))
     disk.write(folder + path, text);
   return folder;

@@ -4,9 +4,8 @@ import { SECOND, type Env, type JsonObject, type Program } from '../../sim/env.t
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import { createSim, type Sim } from '../../sim/testing.ts';
 import { registry } from '../../infrastructure/registry/registry.ts';
-import { imagePrograms } from '../../cluster/image-programs.ts';
+import { containerd, imagePrograms } from '../../cluster/image-programs.ts';
 import { CNI_TEMPLATE } from './cni.ts';
-import { containerRuntime } from './runtime.ts';
 
 type Call = <M extends keyof CriMethods>(
   method: M,
@@ -37,7 +36,7 @@ function storyteller(stories: Readonly<Record<string, Story>>): Program {
 
 const programs = (stories: Readonly<Record<string, Story>>) => ({
   ...imagePrograms,
-  containerd: containerRuntime,
+  containerd,
   registry,
   storyteller: storyteller(stories),
 });

@@ -15,6 +15,7 @@ import type { Exchange } from '../../sim/net/http.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { remembered } from '../../lib/remembered.ts';
+import type { ImageCatalogue } from '../../oci/catalogue.ts';
 import { Containers } from './containers.ts';
 import { configureNetwork } from './cni.ts';
 import { CriFailure } from './cri-error.ts';
@@ -28,10 +29,14 @@ import { attachStream, execStream, execSync, portForward } from './streams.ts';
  * containerd: sandboxes, containers and images behind CRI. Containers are separate processes that outlive its restart, and its records are
  * on disk. `argv`: `--registry=203.0.113.20:5000`.
  */
-export const containerRuntime: Program = (env) => {
+export function containerRuntime(catalogue: ImageCatalogue): Program {
+  return (env) => serve(env, catalogue);
+}
+
+function serve(env: Env, catalogue: ImageCatalogue): void {
   const flags = parseFlags(argvOf(env.args));
   const logs = new Logs(env);
-  const images = new ImageStore(env, flags.get('registry') ?? registryAddress);
+  const images = new ImageStore(env, flags.get('registry') ?? registryAddress, catalogue);
   const sandboxes = new Sandboxes(env);
   const containers = new Containers(env, { logs, images, sandboxes });
   const runtime: Runtime = { env, logs, images, sandboxes, containers };
@@ -62,7 +67,7 @@ export const containerRuntime: Program = (env) => {
     { protocol: 'cri' },
   );
   env.onSignal(() => env.exit(0));
-};
+}
 
 export interface Runtime {
   readonly env: Env;

@@ -21,8 +21,9 @@ import { zoneOutageFault } from './zone-outage.ts';
 import type { OfferedFault } from './on-map.ts';
 import type { Scene } from './scene.ts';
 
-export { UsageError, type ActiveFault, type Cut, type Fault, type Outage } from './fault.ts';
-export { acceptedBy, commandOn, type OfferedFault, type Target } from './on-map.ts';
+export { UsageError, type ActiveFault, type Fault, type Target } from './fault.ts';
+export type { Cut, Outage } from './outage.ts';
+export { acceptedBy, commandOn, type OfferedFault } from './on-map.ts';
 export type { Scene, SceneHost, SceneProcess } from './scene.ts';
 
 /** Sorted by name. */

@@ -1,13 +1,13 @@
 import { Dashboard } from '../../api/protocols/door.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import type { Notice } from '../../cluster/notices/notice.ts';
-import type { CloseReason, Micros, ProcessId } from '../../sim/env.ts';
-import type { PacketRecord, RuleHit, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
+import type { Micros, ProcessId } from '../../sim/env.ts';
+import type { PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { isCommand, noteWrite, type Command } from './commands.ts';
 import { createChains, foldChains, foldWrite, type CommandChains } from './command-chains.ts';
 import { createRing, push, type Ring } from './ring.ts';
-import { endElection, foldElection, foldFault } from './spans.ts';
-import { foldConnection, foldLostDial } from './trips.ts';
+import { endElection, foldElection, foldFault, type ElectionSpan, type FaultSpan } from './spans.ts';
+import { foldConnection, foldLostDial, type Trip } from './trips.ts';
 import { hostOf, type Cause, type Revision, type Schedule, type World } from './world.ts';
 
 /** The recorded past, one list for each kind of record. Old records are dropped. */
@@ -68,23 +68,6 @@ export interface Answer {
   readonly cause?: string;
 }
 
-/** A connection for users' requests, with the packet rules that led it to its end. */
-export interface Trip {
-  /** The client began to connect. */
-  readonly at: Micros;
-  readonly connection: string;
-  readonly from: ProcessId;
-  /** A process, or the dialled address if the connection never opened. */
-  readonly to: string;
-  readonly dialled: string;
-  readonly path: readonly string[];
-  readonly rules: readonly RuleHit[];
-  readonly cause?: string;
-  /** Why it never opened, or broke. */
-  readonly failed?: CloseReason;
-  readonly failedAt?: Micros;
-}
-
 /** A packet that did not get through. */
 export interface Loss {
   readonly at: Micros;
@@ -96,24 +79,6 @@ export interface Loss {
 export interface VisitCount {
   readonly answered: number;
   readonly failed: number;
-}
-
-export interface FaultSpan {
-  readonly id: string;
-  readonly at: Micros;
-  readonly command: string;
-  readonly text: string;
-  readonly targets: readonly string[];
-  until?: Micros;
-  /** The result of the heal. */
-  healed?: string;
-}
-
-export interface ElectionSpan {
-  readonly at: Micros;
-  readonly term: number;
-  readonly host: string;
-  until?: Micros;
 }
 
 export interface ApiRequest {

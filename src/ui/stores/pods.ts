@@ -2,9 +2,9 @@ import type { ContainerStatus, Pod, PodCondition } from '../../api/types.gen.ts'
 import type { Micros } from '../../sim/env.ts';
 import { revisionOf } from './colours.ts';
 import { PREFIX, readAs } from './parse.ts';
-import { residentsOf, type Residents } from './residents.ts';
+import { residentsOf } from './residents.ts';
 import { isOutdated, versionsOf, type Versions } from './versions.ts';
-import type { ContainerState, MachineState, SandboxState, StoredObject, World } from './world.ts';
+import type { ContainerState, MachineState, Residents, SandboxState, StoredObject, World } from './world.ts';
 
 /** Fill and shape of a pod's square. `graph/map/pod-marks.ts` says what each means in Reality and in Belief. */
 export type PodShape = 'running' | 'pending' | 'unready' | 'pull' | 'crash' | 'terminating' | 'unknown' | 'done';

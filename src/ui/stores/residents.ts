@@ -1,13 +1,4 @@
-import type { ProcessState, SandboxState, World } from './world.ts';
-
-/**
- * The processes and pods of one machine, so that a view of one machine costs the same in a cluster of any size. The lists are
- * replaced and never changed: the same list means that nothing has changed.
- */
-export interface Residents {
-  readonly processes: readonly ProcessState[];
-  readonly sandboxes: readonly SandboxState[];
-}
+import type { ProcessState, Residents, SandboxState, World } from './world.ts';
 
 const NOTHING: Residents = { processes: [], sandboxes: [] };
 

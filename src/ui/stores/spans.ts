@@ -1,10 +1,9 @@
 // Records that last for a time: faults, and the terms of etcd's leaders.
 import type { Micros } from '../../sim/env.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
-import type { History } from './history.ts';
-import { push } from './ring.ts';
+import { push, type Ring } from './ring.ts';
 
-export function foldFault(history: History, event: Extract<TraceEvent, { kind: 'fault' }>): void {
+export function foldFault(history: Spans, event: Extract<TraceEvent, { kind: 'fault' }>): void {
   const open = history.faults.items.findLast((span) => span.id === event.id && span.until === undefined);
   if (event.state === 'healed') {
     if (open !== undefined) Object.assign(open, { until: event.at, healed: event.text });
@@ -15,7 +14,7 @@ export function foldFault(history: History, event: Extract<TraceEvent, { kind: '
 }
 
 export function foldElection(
-  history: History,
+  history: Spans,
   at: Micros,
   host: string,
   note: Extract<TraceNote, { type: 'raft.role' }>,
@@ -30,7 +29,31 @@ export function foldElection(
   push(history.elections, { at, term: note.term, host });
 }
 
-export function endElection(history: History, host: string, at: Micros): void {
+export function endElection(history: Spans, host: string, at: Micros): void {
   const open = history.elections.items.findLast((span) => span.host === host && span.until === undefined);
   if (open !== undefined) open.until = at;
+}
+
+export interface FaultSpan {
+  readonly id: string;
+  readonly at: Micros;
+  readonly command: string;
+  readonly text: string;
+  readonly targets: readonly string[];
+  until?: Micros;
+  /** The result of the heal. */
+  healed?: string;
+}
+
+export interface ElectionSpan {
+  readonly at: Micros;
+  readonly term: number;
+  readonly host: string;
+  until?: Micros;
+}
+
+/** The part of the history that this file writes. */
+interface Spans {
+  readonly faults: Ring<FaultSpan>;
+  readonly elections: Ring<ElectionSpan>;
 }

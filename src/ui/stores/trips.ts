@@ -1,6 +1,6 @@
 // The connections of pods and visitors in the history.
-import type { TraceEvent } from '../../sim/trace.ts';
-import type { Trip } from './history.ts';
+import type { CloseReason, Micros, ProcessId } from '../../sim/env.ts';
+import type { RuleHit, TraceEvent } from '../../sim/trace.ts';
 import { push, type Ring } from './ring.ts';
 
 export function foldConnection(trips: Ring<Trip>, event: Extract<TraceEvent, { kind: 'connection' }>): void {
@@ -63,4 +63,21 @@ function putTrip(trips: Ring<Trip>, trip: Trip): void {
   );
   if (known < 0) push(trips, trip);
   else trips.items[known] = trip;
+}
+
+/** A connection for users' requests, with the packet rules that led it to its end. */
+export interface Trip {
+  /** The client began to connect. */
+  readonly at: Micros;
+  readonly connection: string;
+  readonly from: ProcessId;
+  /** A process, or the dialled address if the connection never opened. */
+  readonly to: string;
+  readonly dialled: string;
+  readonly path: readonly string[];
+  readonly rules: readonly RuleHit[];
+  readonly cause?: string;
+  /** Why it never opened, or broke. */
+  readonly failed?: CloseReason;
+  readonly failedAt?: Micros;
 }

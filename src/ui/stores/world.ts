@@ -2,7 +2,6 @@ import type { Action } from '../../sim/action.ts';
 import type { Json, Micros, ProcessId } from '../../sim/env.ts';
 import type { Outage } from '../../sim/faults/outage.ts';
 import type { EtcdMemberNote, NodeUsage, RaftEntryNote, SchedulerVerdict, TraceNote } from '../../sim/trace.ts';
-import type { Residents } from './residents.ts';
 
 /**
  * The cluster at one instant according to the trace. Entries are replaced and never changed, so a copy of the maps is a copy of the world.
@@ -270,4 +269,13 @@ export function copyWorld(world: World): World {
 export function hostOf(source: string): string {
   const slash = source.indexOf('/');
   return slash < 0 ? source : source.slice(0, slash);
+}
+
+/**
+ * The processes and pods of one machine, so that a view of one machine costs the same in a cluster of any size. The lists are
+ * replaced and never changed: the same list means that nothing has changed.
+ */
+export interface Residents {
+  readonly processes: readonly ProcessState[];
+  readonly sandboxes: readonly SandboxState[];
 }

@@ -4,12 +4,10 @@ import { resolvePath } from '../file-system.ts';
 import { signalOther } from '../commands/processes.ts';
 import { echoText, formatPrintf } from '../commands/text.ts';
 import { evaluate } from './arithmetic.ts';
+import type { Builtin, ShellState } from './builtin.ts';
 import { testExpression } from './test-expression.ts';
 import { Exit, Jump, type Streams } from './control.ts';
 import { FORK_STEPS } from './forks.ts';
-import type { Shell } from './interpreter.ts';
-
-export type Builtin = (shell: Shell, args: readonly string[], streams: Streams) => Promise<number>;
 
 const ok: Builtin = async () => 0;
 
@@ -93,7 +91,7 @@ const read: Builtin = async (shell, args, streams) => {
   return line === undefined || (line === '' && text === '') ? 1 : 0;
 };
 
-function setArray(shell: Shell, name: string, items: readonly string[]): void {
+function setArray(shell: ShellState, name: string, items: readonly string[]): void {
   for (const key of [...shell.variables.keys()]) if (key.startsWith(`${name}[`)) shell.variables.delete(key);
   for (const [i, item] of items.entries()) shell.set(`${name}[${i}]`, item);
 }
@@ -249,7 +247,7 @@ const generations = new WeakMap<Task, number>();
 async function replaceTask(
   task: Task,
   argv: readonly string[],
-  shell: Shell,
+  shell: ShellState,
   command: (task: Task) => Promise<number>,
   streams: Streams,
 ): Promise<number> {
@@ -348,7 +346,7 @@ const command: Builtin = async (shell, args, streams) => {
   return code;
 };
 
-function pathOf({ task }: Shell, name: string): string | undefined {
+function pathOf({ task }: ShellState, name: string): string | undefined {
   if ('error' in lookUp(task.context.commands, task.fs, name, task.cwd)) return undefined;
   return name.includes('/') ? name : `/usr/bin/${name}`;
 }

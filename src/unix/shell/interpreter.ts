@@ -6,9 +6,10 @@ import { BrokenPipe, callbackSink, EMPTY_SOURCE, Pipe } from '../pipe.ts';
 import { lookUp, runTask, SIGNAL_NUMBERS, Task, type Command, type SignalName } from '../task.ts';
 import { ArithmeticError, evaluate } from './arithmetic.ts';
 import { SyntaxError, type AndOr, type Assignment, type List, type Node, type Pipeline } from './ast.ts';
+import type { Builtin, ShellState } from './builtin.ts';
 import { Exit, Jump, type Streams } from './control.ts';
 import { openRedirects } from './redirect.ts';
-import { BUILTINS, type Builtin } from './builtins.ts';
+import { BUILTINS } from './builtins.ts';
 import { evaluateCondition } from './conditional.ts';
 import { ExpansionError, expandPattern, expandText, expandWords, itemsOf, type Expander } from './expand.ts';
 import { checkFork, FORK_STEPS } from './forks.ts';
@@ -29,7 +30,7 @@ const MAX_VARIABLES = 4 * MAX_TEXT_LENGTH;
 const ENTRY_SIZE = 100;
 
 /** A shell with variables, functions, traps and jobs. It writes output as soon as commands produce it. */
-export class Shell implements Expander {
+export class Shell implements Expander, ShellState {
   readonly task: Task;
   readonly name: string;
   positional: readonly string[];

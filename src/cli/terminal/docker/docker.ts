@@ -3,7 +3,7 @@ import { parseYaml, splitYamlDocuments, YamlError } from '../../../lib/yaml-pars
 import { DAY, HOUR, MINUTE } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
-import type { Session } from '../session.ts';
+import type { Session } from '../laptop.ts';
 import { build } from './build.ts';
 import { fullName, keepImages, localImages, shortName, tagOf, type LocalImage } from './local-images.ts';
 import { askRegistry, loadImage, manifestPath, upload } from './registry.ts';

@@ -1,16 +1,16 @@
 // The program `cockroach`: the server and its client.
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { sh } from '../../../unix/shell/late.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { ask, type NoAnswer } from '../../common/client.ts';
 import { html } from '../../apps/service.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { execInPlace, flag, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { query, type Login } from '../sql/client.ts';
 import { statementsOf } from '../sql/cursor.ts';
-import type { Result } from '../sql/engine.ts';
 import { isDecimal } from '../sql/expression.ts';
+import type { Result } from '../sql/store.ts';
 import { Node, PORT, type Identity } from './node.ts';
 
 const start: Command = async (task) => {

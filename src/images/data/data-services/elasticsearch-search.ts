@@ -2,7 +2,6 @@
 import { isObject, readJson } from '../../../lib/json.ts';
 import type { Visit } from '../../apps/service.ts';
 import { parameter } from '../../common/server.ts';
-import type { Indices } from './elasticsearch.ts';
 
 /** The message names the part of a request that Kubarium lacks. */
 export class NotSimulated extends Error {
@@ -78,3 +77,16 @@ export function search({ body, target }: Visit, names: readonly string[], indice
     },
   };
 }
+
+export interface Index {
+  readonly uuid: string;
+  readonly documents: Record<string, { readonly version: number; readonly source: Source }>;
+  /** The number of old documents that the simulation has removed. */
+  forgotten?: number;
+}
+
+export type Indices = Record<string, Index>;
+
+/** Indices with JSON documents. Each node of a cluster has all of them, and sends its changes to the others. */
+
+export type Source = Readonly<Record<string, unknown>>;

@@ -6,19 +6,8 @@ import type { Task } from '../../../unix/task.ts';
 import type { Page, Visit } from '../../apps/service.ts';
 import { ask } from '../../common/client.ts';
 import { parameter } from '../../common/server.ts';
-import { NotSimulated, search } from './elasticsearch-search.ts';
+import { NotSimulated, search, type Index, type Indices, type Source } from './elasticsearch-search.ts';
 import type { Protocol } from './protocol.ts';
-
-/** Indices with JSON documents. Each node of a cluster has all of them, and sends its changes to the others. */
-
-type Source = Readonly<Record<string, unknown>>;
-interface Index {
-  readonly uuid: string;
-  readonly documents: Record<string, { readonly version: number; readonly source: Source }>;
-  /** The number of old documents that the simulation has removed. */
-  forgotten?: number;
-}
-export type Indices = Record<string, Index>;
 
 /** The simulation keeps only the newest documents of an index. Logs grow without end. */
 const MOST_DOCUMENTS = 1_000;

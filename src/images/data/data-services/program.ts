@@ -1,14 +1,15 @@
 // Starts the models of Elasticsearch, Kafka, MinIO, etcd and Consul. The other files of this folder answer their requests.
 import { formatMicroTime } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { lookUp, type Command, type Task } from '../../../unix/task.ts';
 import { json, reasonOf, webService, type ServiceSpec, type Visit } from '../../apps/service.ts';
 import { reach } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { execInPlace } from '../../common/server.ts';
 import { expandVariables, portsOf } from '../../stand-in/ports.ts';
 import { isMainProcess, SHELL_TOOLS, standInPage, unknownProgram } from '../../stand-in/program.ts';
-import { PROTOCOLS, type Protocol } from './protocol.ts';
+import type { Protocol } from './protocol.ts';
+import { PROTOCOLS } from './protocols.ts';
 
 interface Server {
   readonly protocol: Protocol;

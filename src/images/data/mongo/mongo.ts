@@ -1,8 +1,8 @@
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { reach } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { bitnami, entrypoint } from '../../common/server.ts';
 import { mongod } from './server.ts';
 import { runInitFiles, setting } from '../sql/server.ts';

@@ -1,7 +1,7 @@
 import { formatMicroTime } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command } from '../../../unix/task.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { Broker } from './broker.ts';

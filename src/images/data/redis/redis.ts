@@ -1,4 +1,4 @@
-import type { ImageContent } from '../../common/content.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, execInPlace } from '../../common/server.ts';
 import { cli } from './cli.ts';

@@ -1,14 +1,6 @@
 // Users and their rights. A user has all rights on a database or none.
 import { SqlError, type Cursor } from './cursor.ts';
-import type { Result, Store } from './engine.ts';
-
-export interface User {
-  password: string;
-  /** Databases with all rights. `*` means every one. */
-  readonly granted: string[];
-  /** The clients that may log in to MySQL: `%` for all, `localhost`, or an address. */
-  hosts: readonly string[];
-}
+import type { Result, Store } from './store.ts';
 
 interface Context {
   readonly cursor: Cursor;

@@ -1,6 +1,6 @@
 import type { Task } from '../../../unix/task.ts';
 import { askJson, type NoAnswer } from '../../common/client.ts';
-import type { Result } from './engine.ts';
+import type { Result } from './store.ts';
 
 export interface Login {
   readonly host: string;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { initStatementsOf, SqlError, statementsOf } from './cursor.ts';
-import { execute, type Store } from './engine.ts';
+import { execute } from './engine.ts';
+import type { Store } from './store.ts';
 
 const TABLE = "CREATE USER ann; CREATE TABLE t (id int PRIMARY KEY, name varchar(3)); INSERT INTO t VALUES (1, 'a')";
 

@@ -1,40 +1,11 @@
-import { alterUser, createUser, dropUser, grant, type User } from './accounts.ts';
+import { alterUser, createUser, dropUser, grant } from './accounts.ts';
 import { acceptsOption, readColumns, readNames } from './columns.ts';
 import { Cursor, SqlError } from './cursor.ts';
-import { expressionReader, type Cell, type Row, type Scope } from './expression.ts';
+import { expressionReader, type Cell, type Scope } from './expression.ts';
 import { readCondition, select } from './select.ts';
+import type { Tables, Store, Session, Result } from './store.ts';
 import { systemTable } from './system-tables.ts';
 import { insert, update, type Table } from './table.ts';
-
-type Tables = Map<string, Table>;
-
-/** All data of a database server. */
-export interface Store {
-  readonly databases: Map<string, Tables>;
-  readonly users: Map<string, User>;
-  /** Double quotes mean a name, as in the SQL standard. In MySQL they mean a text. */
-  readonly standard: boolean;
-  /** `shop.items` names a database. In PostgreSQL it names a schema. */
-  readonly namesDatabases: boolean;
-}
-
-export interface Session {
-  readonly now: number;
-  readonly version: string;
-  readonly user: string;
-  readonly database: string;
-  /** The value of `@@name`. */
-  readonly variables?: Readonly<Record<string, string>>;
-}
-
-export interface Result {
-  /** As PostgreSQL names a finished statement: `INSERT 0 1`. */
-  readonly tag: string;
-  /** Number of changed rows. Present if the statement changed data or the schema. */
-  readonly changed?: number;
-  readonly columns?: readonly string[];
-  readonly rows?: readonly Row[];
-}
 
 /** One statement during its execution. */
 class Statement {

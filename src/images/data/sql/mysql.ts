@@ -1,15 +1,15 @@
 import { formatMicroTime, formatTime } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../../common/server.ts';
 import type { Refusal } from './client.ts';
 import { initStatementsOf, SqlError } from './cursor.ts';
-import type { Result } from './engine.ts';
 import { mysqlClient, mysqladmin, mysqldumpClient } from './mysql-client.ts';
 import { Replication } from './replication.ts';
 import { runInitFiles, setting, SqlServer } from './server.ts';
+import type { Result } from './store.ts';
 
 /** The differences between MySQL and MariaDB. */
 interface Flavour {

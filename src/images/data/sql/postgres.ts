@@ -1,7 +1,7 @@
 import { formatMicroTime } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../../common/server.ts';
 import type { Refusal } from './client.ts';

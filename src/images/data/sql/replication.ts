@@ -2,8 +2,8 @@ import { SECOND } from '../../../sim/env.ts';
 import { createHttpClient } from '../../../sim/net/http-client.ts';
 import { findHost } from '../../../unix/commands/find-host.ts';
 import type { Task } from '../../../unix/task.ts';
-import type { Result } from './engine.ts';
 import type { SqlServer } from './server.ts';
+import type { Result } from './store.ts';
 
 /** Connection data of a replica, as MySQL keeps them in master.info. */
 interface Source {

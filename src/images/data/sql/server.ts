@@ -7,7 +7,8 @@ import { reach } from '../../common/client.ts';
 import { sync } from '../../common/server.ts';
 import type { Refusal } from './client.ts';
 import { SqlError } from './cursor.ts';
-import { execute, type Result, type Session, type Store } from './engine.ts';
+import { execute } from './engine.ts';
+import type { Result, Session, Store } from './store.ts';
 
 interface Settings {
   /** Keeps all statements that changed data. */

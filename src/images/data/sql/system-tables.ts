@@ -1,5 +1,5 @@
-import type { Session, Store } from './engine.ts';
 import type { Row } from './expression.ts';
+import type { Session, Store } from './store.ts';
 import type { Table } from './table.ts';
 
 /** Tables in which a server lists its databases, tables and users. */

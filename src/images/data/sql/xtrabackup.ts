@@ -1,9 +1,9 @@
 import { limited } from '../../../lib/limits.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { callbackSink, EMPTY_SOURCE } from '../../../unix/pipe.ts';
 import { sh } from '../../../unix/shell/late.ts';
 import { runTask, Task, type Command } from '../../../unix/task.ts';
 import { ask } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { flag, serveUntilStopped } from '../../common/server.ts';
 import { mysql } from './mysql.ts';
 import { query } from './client.ts';

@@ -1,10 +1,10 @@
 // The program `vault server`.
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Exchange, HttpRequest, HttpResponse } from '../../../sim/net/http.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { html } from '../../apps/service.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { answerSafely, execInPlace, flag, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { refuse } from './api.ts';
 import { vaultCommand } from './cli.ts';

@@ -2,13 +2,13 @@
 import { etcdctlCommand } from '../../../cli/etcdctl/command.ts';
 import { NETWORK_TOOLS } from '../../../os/network-tools.ts';
 import { Ports } from '../../../api/ports.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { FILE_COMMANDS } from '../../../unix/commands/files.ts';
 import { FILTER_COMMANDS } from '../../../unix/commands/filters.ts';
 import { SYSTEM_COMMANDS } from '../../../unix/commands/system.ts';
 import { ownProgram } from '../../../unix/own-program.ts';
 import { sh } from '../../../unix/shell/late.ts';
 import type { Command, CommandTable } from '../../../unix/task.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { componentHelp } from './help.ts';
 
 /** A component answers questions about itself. A second one does not start, because the first has its port. */

@@ -8,10 +8,10 @@ import { logText } from '../../../client/klog.ts';
 import { errorText } from '../../../client/request-failure.ts';
 import { ConfigMaps, Deployments, Nodes, ReplicaSets, StatefulSets, type Resource } from '../../../client/resources.ts';
 import { isObject } from '../../../lib/json.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { RpcFailure } from '../../../sim/net/http.ts';
 import type { Command } from '../../../unix/task.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { componentEnv, flag } from '../../common/server.ts';
 import { expectedReplicas, type ClusterSize, type Mode } from './replicas.ts';
 

@@ -1,5 +1,5 @@
 // Provisioners that people install for folders of the nodes or of an NFS server.
-import type { ImageContent } from '../../common/content.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { localPath } from './local-path.ts';
 import { nfs } from './nfs.ts';

@@ -3,7 +3,6 @@ import { checkItems, deeper } from '../../../lib/limits.ts';
 import { Unsupported } from '../python/lexer.ts';
 import { tokenize, unescape, type Token } from './lexer.ts';
 import { calculate } from './operators.ts';
-import type { Page } from './php.ts';
 import {
   append,
   End,
@@ -46,13 +45,26 @@ const LEVELS: readonly (readonly string[])[] = [
   ['*', '/', '%'],
 ];
 
+/** The running page, as its statements see it. */
+export interface Scope {
+  print(text: string): void;
+  turn(): Promise<void>;
+  variable(name: string): Expression & { set(value: Value): Promise<void> };
+  constant(name: string): Value;
+  define(name: string, parameters: readonly (readonly [string, Expression | undefined])[], body: Statement): void;
+  adopt(name: string): void;
+  leave(value: Value): void;
+  call(name: string, args: readonly Value[]): Promise<Value>;
+  create(name: string, args: readonly Value[]): Promise<Value>;
+}
+
 /** Turns tokens into functions. */
 export class Parser {
-  readonly #page: Page;
+  readonly #page: Scope;
   readonly #tokens: readonly Token[];
   #at = 0;
 
-  constructor(page: Page, tokens: readonly Token[]) {
+  constructor(page: Scope, tokens: readonly Token[]) {
     this.#page = page;
     this.#tokens = tokens;
   }

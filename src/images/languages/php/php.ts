@@ -4,7 +4,7 @@ import type { Task } from '../../../unix/task.ts';
 import { mysqli, pdo, redis } from './extensions.ts';
 import { functionsOf, type PhpFunction } from './functions.ts';
 import { tokenize } from './lexer.ts';
-import { Parser, type Expression, type Statement } from './parser.ts';
+import { Parser, type Expression, type Scope, type Statement } from './parser.ts';
 import { End, isArray, keyOf, Thrown, toText, type PhpArray, type Value } from './values.ts';
 
 export interface Request {
@@ -47,7 +47,7 @@ export async function renderPhp(task: Task, source: string, request?: Request): 
 }
 
 /** The state of a page: its variables, functions and output. */
-export class Page {
+export class Page implements Scope {
   text = '';
   readonly #task: Task;
   readonly #functions: Record<string, PhpFunction>;

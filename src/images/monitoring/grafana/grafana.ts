@@ -3,12 +3,12 @@ import { decodeBase64 } from '../../../lib/base64.ts';
 import { isObject, readJson } from '../../../lib/json.ts';
 import { formatMicroTime } from '../../../lib/time.ts';
 import { parseUrl, unescapeUrl } from '../../../lib/url.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { FileError } from '../../../unix/file-system.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { json, portFrom, redirect, webService, type Page, type ServiceSpec, type Visit } from '../../apps/service.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { askUrl } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { dashboardPage, explorePage, homePage, loginPage } from './pages.ts';
 import { Store, type Dashboard } from './store.ts';
 

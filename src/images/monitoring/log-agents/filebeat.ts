@@ -1,11 +1,11 @@
 // Elastic's log collector Filebeat.
 import { formatNanoTime } from '../../../lib/time.ts';
 import { parseYaml, YamlError } from '../../../lib/yaml-parse.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { record, type Config } from '../../common/config-values.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { flag, untilSignalled } from '../../common/server.ts';
 import { dayOf, elasticsearch, ship, type Entry } from './shipper.ts';
 import { Tail } from './tail.ts';

@@ -1,10 +1,10 @@
 // The log collector Fluent Bit.
 import { formatNanoTime } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { resolvePath } from '../../../unix/file-system.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { json, webService, type ServiceSpec } from '../../apps/service.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { filesLike, folderOf } from '../../common/files-like.ts';
 import { flag } from '../../common/server.ts';
 import { dayOf, elasticsearch, kubernetesOf, ship, type Entry, type Sink } from './shipper.ts';

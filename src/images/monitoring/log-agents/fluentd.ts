@@ -1,9 +1,9 @@
 // The log collector Fluentd: it reads its configuration, follows files and sends their lines on.
 import { formatMicroTime, formatNanoTime } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { resolvePath } from '../../../unix/file-system.ts';
 import type { Command, Task } from '../../../unix/task.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { filesLike, folderOf } from '../../common/files-like.ts';
 import { flag, untilSignalled } from '../../common/server.ts';

@@ -14,10 +14,10 @@ import { sortedStrings } from '../../../lib/order.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { parseUrl } from '../../../lib/url.ts';
 import { YamlError } from '../../../lib/yaml-parse.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { askUrl } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { componentEnv, flag, serveUntilStopped } from '../../common/server.ts';
 import {
   labelOf,

@@ -1,10 +1,10 @@
 // Exporters of servers that speak other protocols: they say whether the server answers.
 import { metricsText } from '../../../lib/metrics-text.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { html, webService, type ServiceSpec } from '../../apps/service.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { reach } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { flag } from '../../common/server.ts';
 
 interface Exporter {

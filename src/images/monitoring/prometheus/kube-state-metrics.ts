@@ -7,10 +7,10 @@ import { createInformers } from '../../../client/informers.ts';
 import * as resources from '../../../client/resources.ts';
 import { metricsText, type MetricFamily, type MetricSample } from '../../../lib/metrics-text.ts';
 import { parseTime } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command } from '../../../unix/task.ts';
 import { html, webService, type ServiceSpec } from '../../apps/service.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { componentEnv, flag } from '../../common/server.ts';
 import type { Labels } from './labels.ts';
 

@@ -2,12 +2,12 @@
 import { formatMicroTime, formatNanoTime } from '../../../lib/time.ts';
 import { parseUrl } from '../../../lib/url.ts';
 import { metricsText } from '../../../lib/metrics-text.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { webService, type ServiceSpec } from '../../apps/service.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { askUrl } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { componentEnv, flag } from '../../common/server.ts';
 import { apiRoutes, type Monitor } from './api.ts';
 import { ConfigurationError, readConfiguration, type Configuration, type Job } from './configuration.ts';

@@ -1,5 +1,5 @@
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { CURL_COMMANDS, DNS_COMMANDS } from '../../../unix/commands/network.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { AGNHOST_COMMANDS } from './agnhost.ts';
 import { localhostCertificate } from './localhost-certificate.ts';

@@ -1,10 +1,10 @@
 // The web server Caddy.
 import { unescapeUrl } from '../../../lib/url.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import type { Exchange, HttpResponse } from '../../../sim/net/http.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { ask } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { openPorts } from '../ingress/ports.ts';
 import { Turns } from '../ingress/rules.ts';
 import { fakeCertificate } from '../ingress-nginx/certificate.ts';

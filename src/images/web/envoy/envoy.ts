@@ -2,6 +2,7 @@
 import { readYaml } from '../../../lib/read-yaml.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { uuidText } from '../../../lib/uuid.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { MILLISECOND, SECOND } from '../../../sim/env.ts';
 import { createHttpClient } from '../../../sim/net/http-client.ts';
 import { RpcFailure, type Exchange } from '../../../sim/net/http.ts';
@@ -9,7 +10,6 @@ import { findHost } from '../../../unix/commands/find-host.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { ask } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { openPorts } from '../ingress/ports.ts';
 import { Turns } from '../ingress/rules.ts';
 import { fakeCertificate } from '../ingress-nginx/certificate.ts';

@@ -1,9 +1,9 @@
 // The proxy HAProxy with its own configuration file.
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { ask } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { openPorts } from '../ingress/ports.ts';
 import { Turns } from '../ingress/rules.ts';
 import { fakeCertificate } from '../ingress-nginx/certificate.ts';

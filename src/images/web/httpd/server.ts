@@ -1,10 +1,10 @@
 import { unescapeUrl } from '../../../lib/url.ts';
 import { formatHttpDate, toCivil } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { serveHttp } from '../../../sim/net/http-server.ts';
 import { lateCommand } from '../../../unix/late-command.ts';
 import { sh } from '../../../unix/shell/late.ts';
 import type { Command } from '../../../unix/task.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { SHELL_COMMANDS } from '../../linux/busybox.ts';
 import { accessLine, TYPES } from '../../common/web-server.ts';
 

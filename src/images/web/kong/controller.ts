@@ -2,11 +2,11 @@
 import type { Ingress } from '../../../api/types.gen.ts';
 import { inClusterClient } from '../../../client/component-client.ts';
 import { formatTime } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { ask } from '../../common/client.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { certificatesOf, watchCluster, type Cluster } from '../ingress/cluster.ts';
 import { rulesOf, type Rule } from '../ingress/rules.ts';
 import { publish } from '../ingress/status.ts';

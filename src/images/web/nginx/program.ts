@@ -1,12 +1,12 @@
 import { KERNEL_RELEASE } from '../../../sim/hardware.ts';
 import { formatHttpDate, toCivil } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import type { Credentials } from '../../../sim/env.ts';
 import { serveHttp } from '../../../sim/net/http-server.ts';
 import type { HttpServer } from '../../../sim/net/http.ts';
 import { findHost } from '../../../unix/commands/find-host.ts';
 import { resolverOf } from '../../../unix/commands/name-lookup.ts';
 import type { Command, Task } from '../../../unix/task.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { answerSafely, execInPlace } from '../../common/server.ts';
 import { answer, nameOf, settings, type Server } from './answer.ts';

@@ -2,13 +2,13 @@
 import type { LoadBalancerIngress } from '../../../api/types.gen.ts';
 import { inClusterClient } from '../../../client/component-client.ts';
 import { formatHttpDate, formatTime } from '../../../lib/time.ts';
+import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND, type Env } from '../../../sim/env.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { ask } from '../../common/client.ts';
 import { html } from '../../apps/service.ts';
-import type { ImageContent } from '../../common/content.ts';
 import { certificatesOf, watchCluster, type Certificates, type Cluster } from '../ingress/cluster.ts';
 import { openPorts } from '../ingress/ports.ts';
 import { Turns } from '../ingress/rules.ts';

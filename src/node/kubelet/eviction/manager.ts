@@ -4,7 +4,7 @@ import { TAINT_MEMORY_PRESSURE, tolerates } from '../../../api/taints.ts';
 import { SECOND, type Env, type Micros } from '../../../sim/env.ts';
 import type { Rejection } from '../admission.ts';
 import type { KubeletConfig } from '../config.ts';
-import { nodeRefOf, type Kubelet } from '../context.ts';
+import { nodeRefOf, type Kubelet, type Evictions } from '../context.ts';
 import { disrupted } from '../disruption.ts';
 import { isMirror, isStatic, podRef, uidOf } from '../format.ts';
 import type { PodWorkers } from '../pod-workers.ts';
@@ -29,7 +29,7 @@ interface Eviction {
 }
 
 /** Evicts pods one at a time until the node has enough memory, disk space and process ids. Models pkg/kubelet/eviction. */
-export class EvictionManager {
+export class EvictionManager implements Evictions {
   readonly #env: Env;
   /** Evicted pods by uid. */
   readonly #evicted = new Map<string, Eviction>();

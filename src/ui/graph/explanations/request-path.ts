@@ -1,8 +1,9 @@
 import { isAnswered } from '../../../api/visitors.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { RuleHit } from '../../../sim/trace.ts';
-import type { Answer, History, Loss, Message, Trip } from '../../stores/history.ts';
+import type { Answer, History, Loss, Message } from '../../stores/history.ts';
 import { nameOfProcess } from '../../stores/leaders.ts';
+import type { Trip } from '../../stores/trips.ts';
 import type { World } from '../../stores/world.ts';
 import { span } from '../selectors/time-text.ts';
 import { whyDropped, whyLedThere, whyNoEndpoint, whyNotForwarded } from './request-reasons.ts';
