@@ -22,6 +22,31 @@ describe('hard input in a terminal', () => {
     );
   });
 
+  // This comes first, because all programs of a thread share the loaded library.
+  it('matches a selector of devices in linear time', async () => {
+    const expression = `!"${'a'.repeat(40)}b".matches("^(a+)+$") && device.driver.matches("(?i:GPU)")`;
+    const object = (kind: string, spec: object) => ({
+      apiVersion: 'resource.k8s.io/v1',
+      kind,
+      metadata: { name: 'gpu' },
+      spec,
+    });
+    const pool = { name: 'gpu', generation: 1, resourceSliceCount: 1 };
+    const pod = {
+      containers: [{ name: 'c', image: 'busybox' }],
+      resourceClaims: [{ name: 'gpu', resourceClaimName: 'gpu' }],
+    };
+    const items = [
+      object('DeviceClass', { selectors: [{ cel: { expression } }] }),
+      object('ResourceSlice', { driver: 'gpu.example.com', nodeName: 'worker-1', pool, devices: [{ name: 'one' }] }),
+      object('ResourceClaim', { devices: { requests: [{ name: 'gpu', exactly: { deviceClassName: 'gpu' } }] } }),
+      { ...object('Pod', pod), apiVersion: 'v1' },
+    ];
+    save('gpu.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+    await cluster.type('kubectl create -f gpu.json; sleep 3');
+    expect(await cluster.type('kubectl get pod gpu -o jsonpath={.spec.nodeName}')).toBe('worker-1');
+  });
+
   it.each(['seq 1 1000000000', 'cat /dev/zero', 'yes', 'ssh cp-1 yes', 'kubectl exec box -- timeout 3 cat /dev/zero'])(
     'shows a bounded amount of %s until Ctrl-C',
     async (line) => {
@@ -67,6 +92,15 @@ describe('hard input in a terminal', () => {
     );
     await cluster.type('kubectl cp box:f f; kubectl cp box:r r; kubectl cp r box:r');
     expect(await cluster.type('wc -c f r; kubectl exec box -- md5sum -c sum')).toBe('5242880 f\n999 r\nr: OK\n');
+  });
+
+  it('keeps a database running after a statement that is too deep', async () => {
+    await cluster.type(
+      'kubectl run db --image=postgres --env=POSTGRES_PASSWORD=x; kubectl wait --for=condition=Ready pod/db --timeout=100s; sleep 10',
+    );
+    const ask = (sql: string) => cluster.type(`kubectl exec db -- psql -U postgres -At -c "${sql}"`);
+    expect(await ask(`SELECT ${'('.repeat(5_000)}1${')'.repeat(5_000)}`)).toContain('200 levels of nesting');
+    expect(await ask(`SELECT 7 WHERE '${'a'.repeat(60)}b' NOT LIKE '${'%a'.repeat(20)}'`)).toBe('7\n');
   });
 
   it('finds sudo anywhere in a line on a machine', async () => {
