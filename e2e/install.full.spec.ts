@@ -1,0 +1,139 @@
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import { expect, test, type Page } from '@playwright/test';
+import { booted } from './cluster-page.ts';
+import { waitForOutput } from './processes.ts';
+
+const checkout = process.cwd();
+const kubectl = process.env['KUBECTL'] ?? resolve('.cache/clients/kubectl');
+test.skip(() => !existsSync(kubectl), 'real kubectl is not here: node scripts/real-clients.mjs');
+
+/** A user's shell has none of the variables that npm sets for its scripts. */
+const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('npm_')));
+
+let scratch = '';
+const servers: ChildProcess[] = [];
+test.beforeEach(() => void (scratch = mkdtempSync(join(tmpdir(), 'kubarium-install-'))));
+test.afterEach(() => {
+  for (const server of servers.splice(0)) server.kill('SIGKILL');
+  rmSync(scratch, { recursive: true, force: true });
+});
+
+async function run(cwd: string, command: string, ...words: readonly string[]): Promise<string> {
+  const { stdout } = await promisify(execFile)(command, words, { cwd, env }).catch(
+    (error: Error & { stdout?: string }) => {
+      throw new Error(`${error.message}${error.stdout ?? ''}`);
+    },
+  );
+  return stdout;
+}
+
+/** An empty project with the package. */
+async function install(source: string): Promise<string> {
+  const project = join(scratch, 'my project');
+  mkdirSync(project);
+  await run(project, 'npm', 'install', '--prefix', project, '--prefer-offline', '--no-audit', '--no-fund', source);
+  expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['kubarium']);
+  return project;
+}
+
+const commandIn = (project: string): string => join(project, 'node_modules', '.bin', 'kubarium');
+
+function startServer(project: string, ...words: readonly string[]): ChildProcess {
+  const server = spawn(commandIn(project), words, { cwd: project, env: { ...env, XDG_CACHE_HOME: project } });
+  servers.push(server);
+  return server;
+}
+
+function packageFiles(project: string): readonly string[] {
+  const folder = join(project, 'node_modules', 'kubarium');
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  return names.map((name) => `${name} ${statSync(join(folder, name)).mtimeMs}`);
+}
+
+/** Follows the two lines that the command prints. */
+async function expectPageAndKubectl(project: string, page: Page): Promise<void> {
+  const server = startServer(project, '--port', '0');
+  const [url, line] = await Promise.all([
+    waitForOutput(server, /Kubarium: (\S+)\n/),
+    waitForOutput(server, /(export KUBECONFIG=.*)\n/),
+  ]);
+  await page.goto(`${url}#controlPlanes=1&workers=1&placement=in-thread`);
+  await booted(page);
+  const nodes = await run(project, 'sh', '-c', `${line}; "$0" --cache-dir=cache get nodes`, kubectl);
+  expect(nodes).toMatch(/cp-1 +Ready.*\nworker-1 +Ready/);
+  await page.close();
+}
+
+async function expectServeAndReplay(project: string): Promise<void> {
+  const flags = ['--control-planes=1', '--workers=0', '--speed=max', '--kubeconfig=config', '--recording=run.json'];
+  const server = startServer(project, 'serve', ...flags);
+  await waitForOutput(server, /"ready":(true)/);
+  server.kill('SIGINT');
+  expect(await once(server, 'exit')).toEqual([0, null]);
+  expect(await run(project, commandIn(project), 'replay', 'run.json')).toContain('"same":true');
+}
+
+/** The manual's example passes, and TypeScript accepts it. */
+async function expectExample(project: string): Promise<void> {
+  const [, example = ''] = /```js\n(.*?)```/s.exec(readFileSync('docs/real-clients.md', 'utf8')) ?? [];
+  writeFileSync(join(project, 'failure.test.mjs'), example);
+  const report = await run(project, process.execPath, '--test', '--test-reporter=tap', 'failure.test.mjs');
+  expect(report).toContain('ok 1 - the pods move');
+  const misuse = '// @ts-expect-error\nawait (await createCluster()).runFor(true);\n';
+  writeFileSync(join(project, 'typed.mts'), example + misuse);
+  const modules = join(checkout, 'node_modules');
+  const flags = [
+    '--noEmit',
+    '--strict',
+    '--module',
+    'nodenext',
+    '--types',
+    'node',
+    '--typeRoots',
+    join(modules, '@types'),
+  ];
+  await run(project, process.execPath, join(modules, 'typescript-native', 'bin', 'tsc'), ...flags, 'typed.mts');
+}
+
+test('the tarball gives the command and the library, which write nothing into the package', async ({ page }) => {
+  test.slow();
+  const [{ filename, version }] = JSON.parse(
+    await run(checkout, 'npm', 'pack', '--json', '--pack-destination', scratch),
+  );
+  const project = await install(join(scratch, filename));
+  const files = packageFiles(project);
+  expect(await run(project, commandIn(project), '--version')).toBe(`${version}\n`);
+  await expectPageAndKubectl(project, page);
+  await run(project, commandIn(project), 'export', 'site');
+  expect(readdirSync(join(project, 'site'), { recursive: true })).toEqual(readdirSync('dist', { recursive: true }));
+  await expectServeAndReplay(project);
+  await expectExample(project);
+  expect(packageFiles(project)).toEqual(files);
+});
+
+test('the git URL gives the command', async ({ page }) => {
+  test.slow();
+  // A repository of its own also has the changes that are not committed yet.
+  const repository = join(scratch, 'kubarium.git');
+  const identity = ['-c', 'user.name=test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgSign=false'];
+  const git = [...identity, '--git-dir', repository, '--work-tree', checkout];
+  await run(scratch, 'git', 'init', '--bare', repository);
+  await run(checkout, 'git', ...git, 'add', '--all');
+  await run(checkout, 'git', ...git, 'commit', '--quiet', '--message', 'Test');
+  await expectPageAndKubectl(await install(`git+${pathToFileURL(repository).href}`), page);
+});
