@@ -22,7 +22,7 @@ import { regexpOf } from './lib/regexp.ts';
 import { UTC } from './lib/time-zone.ts';
 import { parseYaml, YamlError } from './lib/yaml-parse.ts';
 import { evaluate as evaluatePromql } from './images/monitoring/prometheus/promql/evaluate.ts';
-import { ParseError, parsePromql } from './images/monitoring/prometheus/promql/parse.ts';
+import { parsePromql } from './images/monitoring/prometheus/promql/parse.ts';
 import { QueryError } from './images/monitoring/prometheus/promql/values.ts';
 import { AwkError } from './unix/commands/awk/lexer.ts';
 import { parseAwk } from './unix/commands/awk/parser.ts';
@@ -35,6 +35,7 @@ import { ArithmeticError, evaluate as evaluateArithmetic } from './unix/shell/ar
 import { SyntaxError as ShellSyntaxError } from './unix/shell/ast.ts';
 import { parseScript } from './unix/shell/parser.ts';
 import { YAMLParseError } from 'yaml';
+import { ParseError } from './images/monitoring/prometheus/promql/syntax-error.ts';
 
 await loadRegexps();
 const DATA = { a: [1, { b: 'x' }, [2, 3]], b: 'text' };

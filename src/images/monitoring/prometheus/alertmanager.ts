@@ -13,7 +13,7 @@ import { askUrl } from '../../common/client.ts';
 import { list, record, texts, type Config } from '../../common/config-values.ts';
 import { flag } from '../../common/server.ts';
 import { labelsText, matcher, PatternError, pickLabels, type Labels, type Matcher } from './labels.ts';
-import { promDuration } from './promql/parse.ts';
+import { promDuration } from './promql/duration.ts';
 
 interface Alert {
   readonly labels: Labels;

@@ -5,7 +5,10 @@ import type { Task } from '../../../unix/task.ts';
 import { list, record, texts, type Config } from '../../common/config-values.ts';
 import { filesLike } from '../../common/files-like.ts';
 import { PatternError, type Labels } from './labels.ts';
-import { parsePromql, ParseError, promDuration, type Expression } from './promql/parse.ts';
+import { promDuration } from './promql/duration.ts';
+import type { Expression } from './promql/expression.ts';
+import { parsePromql } from './promql/parse.ts';
+import { ParseError } from './promql/syntax-error.ts';
 import { relabelRule, type RelabelRule } from './relabel.ts';
 
 export interface Job {

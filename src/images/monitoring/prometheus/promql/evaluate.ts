@@ -5,8 +5,8 @@ import type { Micros } from '../../../../sim/env.ts';
 import { numberText } from '../exposition.ts';
 import { labelsText, pickLabels, sortedLabels, withoutName, type Labels } from '../labels.ts';
 import type { SeriesStore } from '../series.ts';
+import { isComparison, type Aggregation, type Binary, type Expression, type Selector } from './expression.ts';
 import { AGGREGATES, arithmetic, FUNCTIONS, quantile } from './functions.ts';
-import { isComparison, type Aggregation, type Binary, type Expression, type Selector } from './parse.ts';
 import { demand, QueryError, scalar, vector, type Range, type Sample, type Value } from './values.ts';
 
 type Store = Pick<SeriesStore, 'select'>;

@@ -1,366 +1,255 @@
-// Reads PromQL. Models promql/parser.
+// Reads PromQL with the grammar of Prometheus' editor. Models promql/parser.
+import { parser } from '@prometheus-io/lezer-promql';
 import { deeper, LimitError } from '../../../../lib/limits.ts';
-import { DAY, HOUR, MILLISECOND, MINUTE, SECOND, YEAR } from '../../../../lib/time.ts';
+import { MINUTE, SECOND } from '../../../../lib/time.ts';
 import type { Micros } from '../../../../sim/env.ts';
 import { matcher, NAME, PatternError, type Matcher } from '../labels.ts';
+import { promDuration } from './duration.ts';
+import { LEVELS, type Aggregation, type Binary, type Expression } from './expression.ts';
+import { isClosedString, ParseError, syntaxErrorAt, tokenStart } from './syntax-error.ts';
 
-export type Expression =
-  | { readonly kind: 'number'; readonly value: number }
-  | { readonly kind: 'string'; readonly value: string }
-  | Selector
-  /** `of[range:step]` */
-  | (Shift & { readonly kind: 'subquery'; readonly of: Expression; readonly range: Micros; readonly step: Micros })
-  | { readonly kind: 'call'; readonly name: string; readonly args: readonly Expression[] }
-  | Aggregation
-  | Binary
-  | { readonly kind: 'negative'; readonly of: Expression };
+const grammar = parser.configure({ strict: true });
+type Node = ReturnType<typeof grammar.parse>['topNode'];
 
-interface Shift {
-  readonly offset: Micros;
-}
+type Operator = Omit<Binary, 'left' | 'right'>;
+/** A part of an expression without parentheses. */
+type Item =
+  | { readonly kind: 'minus' }
+  | { readonly kind: 'operator'; readonly operator: Operator }
+  | { readonly kind: 'operand'; readonly operand: Expression };
 
-export interface Selector extends Shift {
-  readonly kind: 'selector';
-  readonly matchers: readonly Matcher[];
-  readonly range?: Micros;
-}
-
-export interface Aggregation {
-  readonly kind: 'aggregation';
-  readonly name: string;
-  readonly parameter?: Expression;
-  readonly of: Expression;
-  readonly labels: readonly string[];
-  readonly without: boolean;
-}
-
-export interface Binary {
-  readonly kind: 'binary';
-  readonly operator: string;
-  readonly left: Expression;
-  readonly right: Expression;
-  /** Comparisons return 0 or 1. */
-  readonly isBool: boolean;
-  /** The labels by which both sides match. */
-  readonly on?: readonly string[];
-  readonly ignoring: readonly string[];
-  /** The side that may have several series for each of the other. */
-  readonly many?: 'left' | 'right';
-  readonly include: readonly string[];
-}
-
-/** `position`: counted from 1. */
-export class ParseError extends Error {
-  override readonly name = 'ParseError';
-
-  constructor(position: number, text: string) {
-    super(`1:${position}: parse error: ${text}`);
-  }
-}
-
-const AGGREGATIONS: ReadonlySet<string> = new Set(
-  'avg bottomk count count_values group max min quantile stddev stdvar sum topk'.split(' '),
-);
 const WITH_PARAMETER: ReadonlySet<string> = new Set(['bottomk', 'count_values', 'quantile', 'topk']);
-
-/** Weakest first. */
-const LEVELS: readonly (readonly string[])[] = [
-  ['or'],
-  ['and', 'unless'],
-  ['==', '!=', '<=', '<', '>=', '>'],
-  ['+', '-'],
-  ['*', '/', '%', 'atan2'],
-];
-const POWER = '^';
-export const isComparison = (operator: string): boolean => LEVELS[2]?.includes(operator) ?? false;
-
-interface Token {
-  readonly kind: 'duration' | 'number' | 'word' | 'string' | 'sign' | 'end';
-  readonly text: string;
-  readonly at: number;
-}
-
-const UNITS: Readonly<Record<string, Micros>> = {
-  ms: MILLISECOND,
-  s: SECOND,
-  m: MINUTE,
-  h: HOUR,
-  d: DAY,
-  w: 7 * DAY,
-  y: YEAR,
-};
-const TOKEN =
-  /(?:\s|#.*)*(?:((?:\d+(?:ms|[smhdwy]))+)(?![\w.])|(0x[\da-f]+|(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)(?!\w)|([a-z_][\w:]*)|("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`)|(=~|!~|==|!=|<=|>=|[-+*/%^<>=(){}[\],:@]))/iy;
-const KINDS = ['duration', 'number', 'word', 'string', 'sign'] as const;
-
-/** `1h30m` in microseconds. Undefined for other texts. */
-export function promDuration(text: string): Micros | undefined {
-  if (text === '0') return 0;
-  if (!/^(?:\d+(?:ms|[smhdwy]))+$/.test(text)) return undefined;
-  return [...text.matchAll(/(\d+)(ms|[smhdwy])/g)].reduce(
-    (sum, [, count, unit = '']) => sum + Number(count) * (UNITS[unit] ?? 0),
-    0,
-  );
-}
-
-function tokensOf(text: string): readonly Token[] {
-  const tokens: Token[] = [];
-  let at = 0;
-  for (;;) {
-    if (/^(?:\s|#.*)*$/.test(text.slice(at))) return [...tokens, { kind: 'end', text: '<EOF>', at: text.length + 1 }];
-    TOKEN.lastIndex = at;
-    const match = TOKEN.exec(text);
-    if (match === null) {
-      const bad = /\S/.exec(text.slice(at))?.[0] ?? '';
-      const place = text.indexOf(bad, at);
-      const isQuote = /["'`]/.test(bad);
-      throw new ParseError(place + 1, isQuote ? 'unterminated quoted string' : `unexpected character: '${bad}'`);
-    }
-    const found = match.slice(1).findIndex((part) => part !== undefined);
-    const part = match[found + 1] ?? '';
-    at = TOKEN.lastIndex;
-    tokens.push({ kind: KINDS[found] ?? 'sign', text: part, at: at - part.length + 1 });
-  }
-}
+const CHAINS: ReadonlySet<string> = new Set(['BinaryExpr', 'MatrixSelector', 'OffsetExpr', 'SubqueryExpr']);
 
 /** Throws ParseError. */
 export function parsePromql(text: string): Expression {
-  const parser = new Parser(tokensOf(text));
-  if (parser.next.kind === 'end') throw new ParseError(1, 'no expression found in input');
   try {
-    const parsed = parser.expression();
-    parser.end();
-    return parsed;
+    const reader = new Reader(text);
+    return reader.expression(reader.child(treeOf(text), 0));
   } catch (error) {
-    throw error instanceof LimitError ? new ParseError(parser.next.at, error.message) : error;
+    throw error instanceof LimitError ? new ParseError(1, error.message) : error;
   }
 }
 
-class Parser {
-  readonly #tokens: readonly Token[];
-  #at = 0;
+function treeOf(text: string): Node {
+  try {
+    return grammar.parse(text).topNode;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    throw syntaxErrorAt(text, Number(/\d+$/.exec(error.message)?.[0] ?? 0));
+  }
+}
 
-  constructor(tokens: readonly Token[]) {
-    this.#tokens = tokens;
+function childrenOf(node: Node | null): readonly Node[] {
+  const children: Node[] = [];
+  for (let child = node?.firstChild ?? null; child !== null; child = child.nextSibling)
+    if (child.name !== 'LineComment') children.push(child);
+  return children;
+}
+
+/** Turns the grammar's tree into an Expression. */
+class Reader {
+  readonly #text: string;
+
+  constructor(text: string) {
+    this.#text = text;
   }
 
-  get next(): Token {
-    return this.#tokens[this.#at] ?? { kind: 'end', text: '<EOF>', at: 1 };
+  child(node: Node, index: number): Node {
+    const child = childrenOf(node).at(index);
+    if (child === undefined) throw syntaxErrorAt(this.#text, node.to);
+    return child;
   }
 
-  end(): void {
-    if (this.next.kind !== 'end') this.#fail();
+  /** The grammar reads `a + b offset 1m` as `(a + b) offset 1m` and `-2^2` as `(-2)^2`. So the parts are grouped again. */
+  expression(node: Node): Expression {
+    return deeper(() => grouped(this.#items(node).reverse()));
   }
 
-  #fail(expected = ''): never {
-    const { kind, text, at } = this.next;
-    const name = {
-      duration: 'duration',
-      number: 'number',
-      word: 'identifier',
-      string: 'string',
-      sign: '',
-      end: 'end of input',
-    };
-    const shown = kind === 'end' ? name.end : kind === 'sign' ? `<${text}>` : `${name[kind]} ${JSON.stringify(text)}`;
-    throw new ParseError(at, `unexpected ${shown}${expected === '' ? '' : `, expected ${expected}`}`);
+  #items(node: Node): Item[] {
+    const chain: Node[] = [];
+    let first = node;
+    for (; CHAINS.has(first.name); first = this.child(first, 0)) chain.push(first);
+    const items = deeper(() => this.#signed(first));
+    for (const link of chain.reverse()) {
+      const last = items.at(-1);
+      if (link.name === 'BinaryExpr') {
+        items.push({ kind: 'operator', operator: this.#operator(link) });
+        for (const item of deeper(() => this.#items(this.child(link, -1)))) items.push(item);
+      } else if (last?.kind === 'operand')
+        items[items.length - 1] = { kind: 'operand', operand: this.#shifted(last.operand, link) };
+    }
+    return items;
   }
 
-  #take(...texts: readonly string[]): string | undefined {
-    const { kind, text } = this.next;
-    const lower = text.toLowerCase();
-    if (kind === 'string' || !texts.includes(lower)) return undefined;
-    this.#at++;
-    return lower;
+  #signed(node: Node): Item[] {
+    const sign: Item[] = this.#text.charAt(node.from) === '-' ? [{ kind: 'minus' }] : [];
+    if (node.name === 'UnaryExpr') return [...sign, ...this.#items(this.child(node, -1))];
+    return [...sign, { kind: 'operand', operand: this.#operand(node) }];
   }
 
-  #demand(text: string): void {
-    if (this.#take(text) === undefined) this.#fail(JSON.stringify(text));
+  #operand(node: Node): Expression {
+    switch (node.name) {
+      case 'NumberDurationLiteral':
+        return { kind: 'number', value: numberOf(this.#textOf(node).replace(/^[-+](?:\s|#.*)*/, '')) };
+      case 'StringLiteral':
+        return { kind: 'string', value: this.#string(node) };
+      case 'ParenExpr':
+        return this.expression(this.child(node, 0));
+      case 'VectorSelector':
+        return this.#selector(node);
+      case 'FunctionCall':
+        return { kind: 'call', name: this.#textOf(this.child(node, 0)), args: this.#args(node) };
+      case 'AggregateExpr':
+        return this.#aggregation(node);
+      default:
+        throw this.#notSimulated(this.child(node, 1));
+    }
   }
 
-  expression(level = 0): Expression {
-    const operators = LEVELS[level];
-    if (operators === undefined) return this.#signed();
-    let left = this.expression(level + 1);
-    for (let operator = this.#take(...operators); operator !== undefined; operator = this.#take(...operators))
-      left = this.#binary(operator, left, () => this.expression(level + 1));
-    return left;
-  }
-
-  #signed(): Expression {
-    return deeper(() => {
-      if (this.#take('+') !== undefined) return this.#signed();
-      if (this.#take('-') !== undefined) return { kind: 'negative', of: this.#signed() };
-      const base = this.#shifted(this.#primary());
-      return this.#take(POWER) === undefined ? base : this.#binary(POWER, base, () => this.#signed());
-    });
-  }
-
-  #binary(operator: string, left: Expression, parseRight: () => Expression): Binary {
-    const isBool = this.#take('bool') !== undefined;
-    const matching = this.#take('on', 'ignoring');
-    const labels = matching === undefined ? [] : this.#labels();
-    const group = this.#take('group_left', 'group_right');
-    const include = group === undefined || this.next.text !== '(' ? [] : this.#labels();
+  #operator(node: Node): Operator {
+    const sign = this.child(node, 1);
+    const operator = this.#textOf(sign).toLowerCase();
+    const unknown = operator === '^' || LEVELS.flat().includes(operator) ? node.getChild('FillModifier') : sign;
+    if (unknown !== null) throw this.#notSimulated(unknown);
+    const [matching, labels = null, group, include = null] = childrenOf(node.getChild('MatchingModifierClause'));
     return {
       kind: 'binary',
       operator,
-      left,
-      isBool,
-      ...(matching === 'on' ? { on: labels } : {}),
-      ignoring: matching === 'ignoring' ? labels : [],
-      ...(group === undefined ? {} : { many: group === 'group_left' ? 'left' : 'right' }),
-      include,
-      right: parseRight(),
+      isBool: node.getChild('BoolModifier') !== null,
+      ...(matching?.name === 'On' ? { on: this.#labels(labels) } : {}),
+      ignoring: matching?.name === 'Ignoring' ? this.#labels(labels) : [],
+      ...(group === undefined ? {} : { many: group.name === 'GroupLeft' ? 'left' : 'right' }),
+      include: this.#labels(include),
     };
   }
 
-  #labels(): readonly string[] {
-    const names: string[] = [];
-    this.#demand('(');
-    while (this.#take(')') === undefined) {
-      if (this.next.kind !== 'word') this.#fail('label');
-      names.push(this.next.text);
-      this.#at++;
-      if (this.#take(',') === undefined && this.next.text !== ')') this.#fail('"," or ")"');
-    }
-    return names;
+  #aggregation(node: Node): Aggregation {
+    const name = this.#textOf(this.child(node, 0)).toLowerCase();
+    if (name.startsWith('limit')) throw this.#notSimulated(this.child(node, 0));
+    const [grouping, labels = null] = childrenOf(node.getChild('AggregateModifier'));
+    const args = this.#args(node);
+    const wanted = WITH_PARAMETER.has(name) ? 2 : 1;
+    const [parameter, of] = [args[0], args[wanted - 1]];
+    if (of === undefined || args.length !== wanted)
+      throw this.#errorAfter(
+        node,
+        `wrong number of arguments for aggregate expression provided, expected ${wanted}, got ${args.length}`,
+      );
+    const groups = { labels: this.#labels(labels), without: grouping?.name === 'Without' };
+    return { kind: 'aggregation', name, of, ...groups, ...(wanted === 2 && parameter ? { parameter } : {}) };
   }
 
-  #primary(): Expression {
-    const { kind, text } = this.next;
-    if (kind === 'number') {
-      this.#at++;
-      return { kind, value: Number(text) };
-    }
-    if (kind === 'string') {
-      this.#at++;
-      return { kind, value: unquote(text) };
-    }
-    if (this.#take('(') !== undefined) {
-      const inner = this.expression();
-      if (this.#take(')') === undefined) throw new ParseError(this.next.at, 'unclosed left parenthesis');
-      return inner;
-    }
-    if (text === '{') return this.#selector(this.#matchers());
-    if (kind !== 'word') this.#fail();
-    this.#at++;
-    const lower = text.toLowerCase();
-    if (lower === 'inf' || lower === 'nan') return { kind: 'number', value: lower === 'inf' ? Infinity : NaN };
-    if (AGGREGATIONS.has(lower) && /^(?:\(|by|without)$/i.test(this.next.text)) return this.#aggregation(lower);
-    if (this.next.text === '(') return { kind: 'call', name: text, args: this.#args() };
-    return this.#selector([matcher(NAME, '=', text), ...(this.next.text === '{' ? this.#matchers() : [])]);
+  #args(node: Node): readonly Expression[] {
+    return childrenOf(node.getChild('FunctionCallBody')).map((arg) => this.expression(arg));
   }
 
-  #selector(matchers: readonly Matcher[]): Selector {
+  #labels(node: Node | null): readonly string[] {
+    return childrenOf(node).map((label) => this.#label(label));
+  }
+
+  #label(node: Node): string {
+    return node.name === 'QuotedLabelName' ? this.#string(node) : this.#textOf(node);
+  }
+
+  #selector(node: Node): Expression {
+    const name = node.getChild('Identifier');
+    const matchers = [
+      ...(name === null ? [] : [matcher(NAME, '=', this.#textOf(name))]),
+      ...childrenOf(node.getChild('LabelMatchers')).map((each) => this.#matcher(each)),
+    ];
     if (matchers.every((each) => each.matches('')))
-      throw new ParseError(this.next.at, 'vector selector must contain at least one non-empty matcher');
+      throw this.#errorAfter(node, 'vector selector must contain at least one non-empty matcher');
     return { kind: 'selector', matchers, offset: 0 };
   }
 
-  #aggregation(name: string): Aggregation {
-    let grouping = this.#take('by', 'without');
-    let labels = grouping === undefined ? [] : this.#labels();
-    const args = this.#args();
-    if (grouping === undefined) {
-      grouping = this.#take('by', 'without');
-      if (grouping !== undefined) labels = this.#labels();
-    }
-    const wanted = WITH_PARAMETER.has(name) ? 2 : 1;
-    const of = args[wanted - 1];
-    if (of === undefined || args.length !== wanted)
-      throw new ParseError(
-        this.next.at,
-        `wrong number of arguments for aggregate expression provided, expected ${wanted}, got ${args.length}`,
-      );
-    const [parameter] = args;
-    const without = grouping === 'without';
-    return { kind: 'aggregation', name, of, labels, without, ...(wanted === 2 && parameter ? { parameter } : {}) };
-  }
-
-  #args(): readonly Expression[] {
-    const args: Expression[] = [];
-    this.#demand('(');
-    while (this.#take(')') === undefined) {
-      args.push(this.expression());
-      if (this.#take(',') === undefined && this.next.text !== ')')
-        throw new ParseError(this.next.at, 'unclosed left parenthesis');
-    }
-    return args;
-  }
-
-  #matchers(): readonly Matcher[] {
-    const found: Matcher[] = [];
-    this.#demand('{');
-    while (this.#take('}') === undefined) {
-      const { kind, text, at } = this.next;
-      if (kind !== 'word' && kind !== 'string') this.#fail('identifier or "}"');
-      this.#at++;
-      const type = this.#take('=', '!=', '=~', '!~');
-      if (type === undefined && kind === 'string') found.push(matcher(NAME, '=', unquote(text)));
-      else if (type === undefined) this.#fail('label matching operator');
-      else {
-        if (this.next.kind !== 'string') this.#fail('string');
-        found.push(this.#matcher(kind === 'string' ? unquote(text) : text, type as Matcher['type'], at));
-      }
-      if (this.#take(',') === undefined && this.next.text !== '}') this.#fail('"," or "}"');
-    }
-    return found;
-  }
-
-  #matcher(label: string, type: Matcher['type'], at: number): Matcher {
-    const value = unquote(this.next.text);
-    this.#at++;
+  #matcher(node: Node): Matcher {
+    if (node.name === 'QuotedLabelName') return matcher(NAME, '=', this.#string(node));
+    const type = this.#textOf(this.child(node, 1)) as Matcher['type'];
     try {
-      return matcher(label, type, value);
+      return matcher(this.#label(this.child(node, 0)), type, this.#string(this.child(node, 2)));
     } catch (error) {
-      if (error instanceof PatternError) throw new ParseError(at, error.message);
-      throw error;
+      throw error instanceof PatternError ? new ParseError(node.from + 1, error.message) : error;
     }
   }
 
-  /** Reads `[5m]`, `[1h:1m]` and `offset 1h`. */
-  #shifted(of: Expression): Expression {
-    let result = of;
-    if (this.#take('[') !== undefined) {
-      const range = this.#positiveDuration();
-      const isSubquery = this.#take(':') !== undefined;
-      const step = isSubquery && this.next.text !== ']' ? this.#positiveDuration() : MINUTE;
-      this.#demand(']');
-      if (isSubquery) result = { kind: 'subquery', of, range, step, offset: 0 };
-      else if (of.kind === 'selector') result = { ...of, range };
-      else throw new ParseError(this.next.at, 'ranges only allowed for vector selectors');
-    }
-    if (this.#take('offset') === undefined) return result;
-    const sign = this.#take('-') === undefined ? 1 : -1;
-    const offset = sign * this.#duration();
-    if (result.kind !== 'selector' && result.kind !== 'subquery')
-      throw new ParseError(
-        this.next.at,
+  /** Applies `[5m]`, `[1h:1m]` or `offset 1h`. */
+  #shifted(of: Expression, node: Node): Expression {
+    if (node.name === 'OffsetExpr') {
+      const offset = this.#duration(this.child(node, -1));
+      if (of.kind === 'selector' || of.kind === 'subquery') return { ...of, offset };
+      throw this.#errorAfter(
+        node,
         'offset modifier must be preceded by an instant vector selector or range vector selector or a subquery',
       );
-    return { ...result, offset };
+    }
+    const [range = 0, step = MINUTE] = node.getChildren('DurationExpr').map((duration) => {
+      const value = this.#duration(duration);
+      if (!(value > 0)) throw new ParseError(duration.from + 1, 'duration must be greater than 0');
+      return value;
+    });
+    if (node.name === 'SubqueryExpr') return { kind: 'subquery', of, range, step, offset: 0 };
+    if (of.kind !== 'selector') throw this.#errorAfter(node, 'ranges only allowed for vector selectors');
+    return { ...of, range };
   }
 
-  #positiveDuration(): Micros {
-    const { at } = this.next;
-    const value = this.#duration();
-    if (value <= 0) throw new ParseError(at, 'duration must be greater than 0');
-    return value;
+  #duration(node: Node): Micros {
+    const [, sign, text = ''] = /^(-?)\s*([\d.][\w.]*(?:(?<=e)[-+]\d+)?)$/i.exec(this.#textOf(node)) ?? [];
+    if (sign === undefined) throw this.#notSimulated(node);
+    return (sign === '-' ? -1 : 1) * (promDuration(text) ?? numberOf(text) * SECOND);
   }
 
-  #duration(): Micros {
-    const { kind, text } = this.next;
-    const value = kind === 'number' ? Number(text) * SECOND : promDuration(text);
-    if (value === undefined) this.#fail('number or duration');
-    this.#at++;
-    return value;
+  #string(node: Node): string {
+    const text = this.#textOf(node);
+    if (!isClosedString(text)) throw new ParseError(node.from + 1, 'unterminated quoted string');
+    const inner = text.slice(1, -1);
+    if (text.startsWith('`')) return inner;
+    return inner.replace(/\\(.)/g, (_, char: string) => (char === 'n' ? '\n' : char === 't' ? '\t' : char));
+  }
+
+  #textOf({ from, to }: Node): string {
+    return this.#text.slice(from, to);
+  }
+
+  #errorAfter(node: Node, text: string): ParseError {
+    return new ParseError(tokenStart(this.#text, node.to) + 1, text);
+  }
+
+  #notSimulated(node: Node): ParseError {
+    return new ParseError(node.from + 1, `Kubarium does not simulate ${JSON.stringify(this.#textOf(node))} in PromQL`);
   }
 }
 
-function unquote(text: string): string {
-  const inner = text.slice(1, -1);
-  return text.startsWith('`')
-    ? inner
-    : inner.replace(/\\(.)/g, (_, char: string) => (char === 'n' ? '\n' : char === 't' ? '\t' : char));
+/** A duration counts in seconds. */
+function numberOf(text: string): number {
+  const duration = promDuration(text);
+  if (duration !== undefined) return duration / SECOND;
+  return /^inf$/i.test(text) ? Infinity : Number(text.replaceAll('_', ''));
+}
+
+/** Groups items by the strength of their operators. It takes them from the end of `left`. */
+function grouped(left: Item[], level = 0): Expression {
+  const operators = LEVELS[level];
+  if (operators === undefined) return power(left);
+  let result = grouped(left, level + 1);
+  for (let next = take(left, operators); next !== undefined; next = take(left, operators))
+    result = { ...next, left: result, right: grouped(left, level + 1) };
+  return result;
+}
+
+/** `^` groups from the right and is stronger than a sign. */
+function power(left: Item[]): Expression {
+  return deeper(() => {
+    const first = left.pop();
+    if (first?.kind !== 'operand') return { kind: 'negative', of: power(left) };
+    const next = take(left, ['^']);
+    return next === undefined ? first.operand : { ...next, left: first.operand, right: power(left) };
+  });
+}
+
+function take(left: Item[], operators: readonly string[]): Operator | undefined {
+  const next = left.at(-1);
+  if (next?.kind !== 'operator' || !operators.includes(next.operator.operator)) return undefined;
+  left.pop();
+  return next.operator;
 }
