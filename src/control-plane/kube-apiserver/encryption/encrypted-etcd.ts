@@ -2,7 +2,7 @@
 import type { KeyValue, RequestOp, ResponseOp } from '../../../api/protocols/etcd.ts';
 import type { Random } from '../../../sim/env.ts';
 import { EtcdFailure, type EtcdClient } from '../storage/etcd-client.ts';
-import type { Cipher } from './providers.ts';
+import type { Cipher } from './ciphers.ts';
 
 /** One key of a provider. Without a cipher, values stay as they are. */
 export interface Transformer {

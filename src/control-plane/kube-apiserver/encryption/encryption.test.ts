@@ -1,7 +1,6 @@
 import { createCipheriv, type CipherGCM } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { CIPHERS } from './ciphers.ts';
-import { secretbox } from './secretbox.ts';
+import { CIPHERS, secretbox } from './ciphers.ts';
 
 const PLAIN = new TextEncoder().encode('{"kind":"Secret","data":{"password":"c2VjcmV0"}}');
 
@@ -28,6 +27,7 @@ describe.each([
     const data = own?.encrypt(PLAIN, () => iv) ?? new Uint8Array();
     expect([...data]).toEqual(expected);
     expect(own?.decrypt(data)).toEqual(PLAIN);
+    for (const length of [0, nonce, data.length - 1]) expect(own?.decrypt(data.subarray(0, length))).toBeUndefined();
   });
 });
 
