@@ -105,7 +105,7 @@ const withoutComments = (text: string) => text.replace(/\/\*[\s\S]*?\*\//g, '').
 
 function bannedErrors(path: string, text: string): string[] {
   const place = relative(src, path);
-  if (/^(ui|gateway|bin)\//.test(place) || wallClock.test(place)) return [];
+  if (/^(ui|gateway|bin)\//.test(place) || wallClock.test(place) || place === 'lib/stopped-clock.ts') return [];
   return withoutComments(text)
     .split('\n')
     .flatMap((line) => {

@@ -1,4 +1,6 @@
+import { diffArrays } from 'diff';
 import { checkItems, LimitError, MAX_ITEMS } from './limits.ts';
+import { withStoppedClock } from './stopped-clock.ts';
 
 /** The difference of two texts as `diff -u` prints it, or '' for equal texts. */
 export function unifiedDiff(fromName: string, toName: string, from: string, to: string): string {
@@ -49,30 +51,25 @@ function linesOf(text: string): string[] {
 /** The lines of one text times those of the other, without their common start and end. */
 const MAX_PAIRS = 25_000_000;
 
-/** Uses the longest common subsequence, which is fast enough for manifests. Throws LimitError. */
-function editsOf(a: readonly string[], b: readonly string[]): Edit[] {
+/** Throws LimitError. */
+function editsOf(a: string[], b: string[]): Edit[] {
   let [start, end] = [0, 0];
   const shorter = Math.min(a.length, b.length);
   while (start < shorter && a[start] === b[start]) start++;
   while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end++;
   const [rows, columns] = [a.length - start - end, b.length - start - end];
   if (rows * columns > MAX_PAIRS) throw new LimitError(`${MAX_PAIRS} pairs of lines to compare`);
-  const lengths = new Uint16Array(rows * columns);
-  const common = (i: number, j: number): number =>
-    i < start + rows && j < start + columns ? (lengths[(i - start) * columns + j - start] ?? 0) : 0;
-  for (let i = start + rows - 1; i >= start; i--)
-    for (let j = start + columns - 1; j >= start; j--)
-      lengths[(i - start) * columns + j - start] =
-        a[i] === b[j] ? common(i + 1, j + 1) + 1 : Math.max(common(i + 1, j), common(i, j + 1));
   const edits: Edit[] = [];
-  let [i, j] = [0, 0];
-  while (i < a.length || j < b.length) {
-    const [hasOld, hasNew] = [a.length - i > end, b.length - j > end];
-    const removes = hasOld && hasNew ? common(i + 1, j) >= common(i, j + 1) : a.length - i > b.length - j;
-    if (i < a.length && j < b.length && a[i] === b[j]) edits.push({ sign: ' ', line: a[i] ?? '', from: i++, to: j++ });
-    else if (removes) edits.push({ sign: '-', line: a[i] ?? '', from: i++, to: j });
-    else edits.push({ sign: '+', line: b[j] ?? '', from: i, to: j++ });
-  }
+  let [from, to] = [0, 0];
+  const add = (sign: Edit['sign'], lines: readonly string[]): void => {
+    for (const line of lines)
+      edits.push({ sign, line, from: sign === '+' ? from : from++, to: sign === '-' ? to : to++ });
+  };
+  // GNU diff also compares only the middle. This decides between equally short results.
+  const changes = withStoppedClock(() => diffArrays(a.slice(start, start + rows), b.slice(start, start + columns)));
+  add(' ', a.slice(0, start));
+  for (const { added, removed, value } of changes) add(added ? '+' : removed ? '-' : ' ', value);
+  add(' ', a.slice(start + rows));
   return edits;
 }
 
