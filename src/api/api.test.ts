@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decodeBase64, decodeBase64Error, encodeBase64 } from '../lib/base64.ts';
+import { decodeBase64, decodeBase64Error, decodeBase64Url, encodeBase64, encodeBase64Url } from '../lib/base64.ts';
 import { decode } from './decode.ts';
 import { decodeBody } from './decode-request.ts';
 import { toCoreEvent, toEventsV1 } from './events.ts';
@@ -127,6 +127,11 @@ describe('base64', () => {
       expect(encodeBase64(Buffer.from(text))).toBe(Buffer.from(text).toString('base64'));
       expect(Buffer.from(decodeBase64(Buffer.from(text).toString('base64'))).toString()).toBe(text);
     }
+    for (const text of ['', '?>?>~', 'größer?']) {
+      expect(encodeBase64Url(text)).toBe(Buffer.from(text).toString('base64url'));
+      expect(decodeBase64Url(Buffer.from(text).toString('base64url'))).toBe(text);
+    }
+    for (const text of ['Z', 'Zg==', 'Pz4/']) expect(decodeBase64Url(text)).toBeUndefined();
     expect(decodeBase64Error('Zm9v')).toBeUndefined();
     expect(decodeBase64Error('not!base64')).toBe('illegal base64 data at input byte 3');
   });

@@ -1,7 +1,7 @@
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
-import { encodeBase64Url, encodeBytesBase64Url } from '../lib/base64-url.ts';
+import { encodeBase64Url, encodeBytesBase64Url } from '../lib/base64.ts';
 
 /**
  * Proves that the signer of a text knows a bootstrap token: a JSON Web Signature without its content. Models

@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { isObject } from '../lib/json.ts';
 import { memoize } from '../lib/memoize.ts';
-import { decodeBase64Url, encodeBase64Url, encodeBytesBase64Url } from '../lib/base64-url.ts';
+import { decodeBase64Url, encodeBase64Url, encodeBytesBase64Url } from '../lib/base64.ts';
 import { pointOf, publicKeyInfo, secretOf, sign, type Key } from '../lib/x509/key.ts';
 
 interface Bound {

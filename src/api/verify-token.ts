@@ -2,7 +2,7 @@
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { isObject } from '../lib/json.ts';
 import { parseJson } from '../lib/json-int64.ts';
-import { decodeBase64Url, decodeBytesBase64Url } from '../lib/base64-url.ts';
+import { decodeBase64Url, decodeBytesBase64Url } from '../lib/base64.ts';
 import { isSignedBy } from '../lib/x509/key.ts';
 
 interface WebKey {

@@ -1,3 +1,5 @@
+import { bytesToText, textToBytes } from './byte-text.ts';
+
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
 /** Returns Go's error for a text that is not standard base64, or undefined. Line breaks are allowed. */
@@ -51,4 +53,33 @@ export function decodeBase64(text: string): Uint8Array {
     }
   }
   return bytes.slice(0, size);
+}
+
+export function textToBase64(text: string): string {
+  return encodeBase64(textToBytes(text));
+}
+
+export function base64ToText(text: string): string {
+  return bytesToText(decodeBase64(text));
+}
+
+/** Base64 for URLs, without padding. */
+export function encodeBytesBase64Url(bytes: readonly number[] | Uint8Array): string {
+  return encodeBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+export function encodeBase64Url(text: string): string {
+  return encodeBytesBase64Url(textToBytes(text));
+}
+
+/** Returns undefined for invalid base64. */
+export function decodeBytesBase64Url(text: string): Uint8Array | undefined {
+  if (text.length % 4 === 1 || /[^\w-]/.test(text)) return undefined;
+  return decodeBase64(text.replaceAll('-', '+').replaceAll('_', '/'));
+}
+
+/** Returns undefined for invalid base64. Invalid UTF-8 becomes U+FFFD. */
+export function decodeBase64Url(text: string): string | undefined {
+  const bytes = decodeBytesBase64Url(text);
+  return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
 }

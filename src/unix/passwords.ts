@@ -1,5 +1,6 @@
 // Passwords as Apache's htpasswd writes them.
 import { sha1 } from '@noble/hashes/legacy.js';
+import { encodeBase64 } from '../lib/base64.ts';
 import { md5 } from '../lib/md5.ts';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 
@@ -13,8 +14,7 @@ export function isPassword(password: string, stored: string): boolean {
   return stored.replace(/^\{PLAIN\}/, '') === password;
 }
 
-export const shaPassword = (password: string): string =>
-  `{SHA}${btoa(String.fromCharCode(...sha1(utf8ToBytes(password))))}`;
+export const shaPassword = (password: string): string => `{SHA}${encodeBase64(sha1(utf8ToBytes(password)))}`;
 
 /** Apache's variant of MD5 with a salt and a thousand rounds. */
 export function apr1(password: string, salt: string): string {

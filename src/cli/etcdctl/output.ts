@@ -1,5 +1,5 @@
 // Prints answers as JSON. Models etcdctl/ctlv3/command/printer_json.go: protobuf names, ids as numbers, bytes in base64.
-import { textToBase64 } from '../text/base64.ts';
+import { textToBase64 } from '../../lib/base64.ts';
 import type { EtcdctlCall, EtcdctlIo } from './contract.ts';
 
 export const format = ({ flags }: EtcdctlCall): string => flags.get('write-out') ?? 'simple';

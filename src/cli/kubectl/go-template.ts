@@ -1,8 +1,8 @@
+import { base64ToText } from '../../lib/base64.ts';
 import { Budget, checkLength, deeper, limited } from '../../lib/limits.ts';
 import { isInt64 } from '../../lib/json-int64.ts';
 import { isObject, readJson } from '../../lib/json.ts';
 import { compareNumbers, sortedKeys } from '../../lib/order.ts';
-import { base64ToText } from '../text/base64.ts';
 import { goJson } from '../text/go-json.ts';
 import { goQuote } from '../text/go-quote.ts';
 import { goValue } from '../text/go-value.ts';

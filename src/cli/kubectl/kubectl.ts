@@ -1,3 +1,4 @@
+import { base64ToText } from '../../lib/base64.ts';
 import { isKeyPair } from '../../lib/x509/key-pair.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { SECOND } from '../../lib/time.ts';
@@ -14,7 +15,6 @@ import { interruptible } from './interruptible.ts';
 import type { KubeConfigFile, KubectlIo } from './io.ts';
 import { str } from './object.ts';
 import type { Obj } from './server.ts';
-import { base64ToText } from '../text/base64.ts';
 import { preferencesFor, preferredFlags, withoutAlias } from './preferences.ts';
 import { RequestLog } from './request-log.ts';
 import { Server } from './server.ts';

@@ -1,4 +1,5 @@
 // The registries' images and their manifests. Most clusters pull none while they start, so this module loads late.
+import { textToBase64 } from '../../lib/base64.ts';
 import { SECOND, type Env } from '../../sim/env.ts';
 import type { Exchange } from '../../sim/net/http.ts';
 import { CUSTOM_TYPE, customEntry, readCustomImage, UNKNOWN_HOST } from '../../oci/custom-image.ts';
@@ -87,7 +88,7 @@ function sendCustom(env: Env, exchange: Exchange, image: Upload, blob: string | 
   const { manifest } = customEntry(image);
   const { authorization } = exchange.request.headers;
   const login = 'login' in image ? image.login : undefined;
-  if (login !== undefined && authorization !== `Basic ${btoa(`${login.username}:${login.password}`)}`)
+  if (login !== undefined && authorization !== `Basic ${textToBase64(`${login.username}:${login.password}`)}`)
     // Docker Hub has a separate server for logins, which answers first.
     return refuse(
       exchange,

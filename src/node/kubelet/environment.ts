@@ -2,7 +2,7 @@ import type { Container, EnvVar, FileKeySelector, Pod, Service } from '../../api
 import { metadataField, resourceUnits } from '../../api/field-refs.ts';
 import { sortBy, sortedKeys } from '../../lib/order.ts';
 import type { Kubelet } from './context.ts';
-import { base64Decode } from './base64.ts';
+import { base64ToText } from '../../lib/base64.ts';
 import { valueInEnvFile } from './env-file.ts';
 import { emptyDir } from './volumes/empty-dir.ts';
 import { pathOf } from './volumes/plugin.ts';
@@ -52,7 +52,7 @@ async function fromSource(kubelet: Kubelet, pod: Pod, source: From): Promise<Rea
     const { name = '', optional } = source.secretRef;
     const object = await kubelet.secrets.get(namespace, name);
     if (object === undefined && optional !== true) throw new ConfigError(`secret "${name}" not found`);
-    for (const key of sortedKeys(object?.data ?? {})) found.set(prefix + key, base64Decode(object?.data?.[key] ?? ''));
+    for (const key of sortedKeys(object?.data ?? {})) found.set(prefix + key, base64ToText(object?.data?.[key] ?? ''));
   }
   return found;
 }
@@ -89,7 +89,7 @@ async function valueOf(
     const value = object?.data?.[key];
     if (value === undefined && optional !== true)
       throw new ConfigError(`couldn't find key ${key} in Secret ${namespace}/${name}`);
-    return value === undefined ? undefined : base64Decode(value);
+    return value === undefined ? undefined : base64ToText(value);
   }
   if (from.fileKeyRef !== undefined) return valueInFile(kubelet, pod, from.fileKeyRef);
   return undefined;

@@ -1,7 +1,7 @@
 import type { PullLogin } from '../../api/protocols/cri.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { isObject } from '../../lib/json.ts';
-import { base64Decode } from './base64.ts';
+import { base64ToText } from '../../lib/base64.ts';
 import type { Kubelet } from './context.ts';
 import { podRef } from './format.ts';
 
@@ -16,7 +16,7 @@ export async function pullLogin(
   for (const { name = '' } of pod.spec.imagePullSecrets ?? []) {
     const secret = await secrets.get(pod.metadata.namespace ?? 'default', name);
     if (secret === undefined) missing.push(name);
-    const text = base64Decode(secret?.data?.['.dockerconfigjson'] ?? '');
+    const text = base64ToText(secret?.data?.['.dockerconfigjson'] ?? '');
     login ??= text === '' ? undefined : loginFor(image, text);
   }
   if (missing.length > 0)
@@ -43,7 +43,7 @@ function loginFor(image: string, config: string): PullLogin | undefined {
     const name = server.replace(/^https?:\/\//, '').replace(/\/.*$/, '');
     const known = /^(?:index\.|registry-1\.)?docker\.io$/.test(name) ? 'docker.io' : name;
     if (known !== host || !isObject(entry)) continue;
-    const [user, ...rest] = base64Decode(String(entry['auth'] ?? '')).split(':');
+    const [user, ...rest] = base64ToText(String(entry['auth'] ?? '')).split(':');
     return { username: String(entry['username'] ?? user), password: String(entry['password'] ?? rest.join(':')) };
   }
   return undefined;

@@ -1,3 +1,4 @@
+import { textToBase64 } from '../../lib/base64.ts';
 import { SECOND, type Env } from '../../sim/env.ts';
 import { sparseFile } from '../../sim/disk-space.ts';
 import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
@@ -266,7 +267,7 @@ function fileName(name: string): string {
 }
 
 function basic({ username, password }: PullLogin): string {
-  return `Basic ${btoa(`${username}:${password}`)}`;
+  return `Basic ${textToBase64(`${username}:${password}`)}`;
 }
 
 interface Refused {

@@ -1,4 +1,4 @@
-import { bytesToText, textToBytes } from '../../lib/byte-text.ts';
+import { base64ToText, textToBase64 } from '../../lib/base64.ts';
 import type { Command } from '../task.ts';
 import { readOperands } from './files.ts';
 import { parseOptions } from './options.ts';
@@ -14,7 +14,7 @@ export const base64: Command = async (task) => {
   let invalid = false;
   const code = await readOperands(task, operands, async (text) => {
     if (!flags.has('d')) {
-      const encoded = encodeBase64(text);
+      const encoded = textToBase64(text);
       if (!(columns >= 1)) return task.print(encoded);
       // Many lines go into one write.
       for (let at = 0; at < encoded.length;) {
@@ -32,22 +32,10 @@ export const base64: Command = async (task) => {
       0,
       /^(?:[^=]{2}==|[^=]{3}=)$/.test(plain.slice(whole, whole + 4)) && plain[letters] === '=' ? whole + 4 : whole,
     );
-    await task.print(decode(good));
+    await task.print(base64ToText(good));
     if (good === plain) return;
     invalid = true;
     await task.printError('base64: invalid input\n');
   });
   return invalid ? 1 : code;
 };
-
-export function encodeBase64(text: string): string {
-  const bytes = textToBytes(text);
-  let letters = '';
-  for (let at = 0; at < bytes.length; at += PIECE) letters += String.fromCharCode(...bytes.subarray(at, at + PIECE));
-  return btoa(letters);
-}
-
-function decode(text: string): string {
-  const letters = atob(text);
-  return bytesToText(new Uint8Array(letters.length).map((_, at) => letters.charCodeAt(at)));
-}

@@ -1,3 +1,4 @@
+import { textToBase64 } from '../../lib/base64.ts';
 import { followUrl, formatUrl, hostHeader, parseUrl, resolvedBy, type Url } from '../../lib/url.ts';
 import { SECOND, SYSTEM_AUTHORITIES, type Micros } from '../../sim/env.ts';
 import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
@@ -338,7 +339,7 @@ class Transfer {
     const type =
       this.#boundary === '' ? 'application/x-www-form-urlencoded' : `multipart/form-data; boundary=${this.#boundary}`;
     const all = {
-      ...(user === undefined ? {} : { authorization: `Basic ${btoa(user)}` }),
+      ...(user === undefined ? {} : { authorization: `Basic ${textToBase64(user)}` }),
       'user-agent': values.get('A') ?? 'curl/8.14.1',
       accept: '*/*',
       ...(referer === undefined ? {} : { referer }),

@@ -1,3 +1,4 @@
+import { textToBase64 } from '../../../lib/base64.ts';
 import type { Command, Context } from '../command.ts';
 import { CliError, usageError } from '../errors.ts';
 import type { FlagSpec } from '../flags.ts';
@@ -7,7 +8,6 @@ import { str } from '../object.ts';
 import type { Obj } from '../server.ts';
 import { commandHelp } from '../help.ts';
 import type { Json } from '../../../lib/json.ts';
-import { textToBase64 } from '../../text/base64.ts';
 import { GET_TABS, tabulate } from '../../text/tabwriter.ts';
 import { goQuote } from '../../text/go-quote.ts';
 import { setCluster, setCredentials } from './config/entries.ts';

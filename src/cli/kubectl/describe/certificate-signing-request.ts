@@ -1,9 +1,9 @@
 // Models describeCertificateSigningRequest.
+import { base64ToText } from '../../../lib/base64.ts';
 import { DerError } from '../../../lib/x509/der.ts';
 import { parseRequest } from '../../../lib/x509/certificate-request.ts';
 import { humanDuration } from '../../../lib/duration.ts';
 import { SECOND } from '../../../lib/time.ts';
-import { base64ToText } from '../../text/base64.ts';
 import { CliError } from '../errors.ts';
 import { annotationsOf, labelsOf, list, nameOf, num, str } from '../object.ts';
 import type { Obj } from '../server.ts';

@@ -1,4 +1,4 @@
-import { textToBase64 } from '../../text/base64.ts';
+import { textToBase64 } from '../../../lib/base64.ts';
 import { envLines, isUtf8 } from '../env-lines.ts';
 import { CliError } from '../errors.ts';
 import { bool, nameOf, namespaceOf, record, str, stringMap, strings } from '../object.ts';

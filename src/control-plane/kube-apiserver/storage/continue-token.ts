@@ -1,6 +1,6 @@
 // Models apiserver/pkg/storage/continue.go.
 import { badRequest } from '../../../api/status.ts';
-import { decodeBase64Url, encodeBase64Url } from '../../../lib/base64-url.ts';
+import { decodeBase64Url, encodeBase64Url } from '../../../lib/base64.ts';
 import { isObject } from '../../../lib/json.ts';
 import { scanJson } from '../../../api/json-scan.ts';
 

@@ -1,5 +1,5 @@
 // Verifies a service account's token as a program outside the cluster does it. Models test/images/agnhost/openidmetadata.
-import { decodeBase64Url } from '../../../lib/base64-url.ts';
+import { decodeBase64Url } from '../../../lib/base64.ts';
 import { isObject } from '../../../lib/json.ts';
 import { parseJson } from '../../../lib/json-int64.ts';
 import { parseUrl } from '../../../lib/url.ts';

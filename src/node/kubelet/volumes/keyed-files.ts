@@ -1,6 +1,6 @@
 import type { KeyToPath } from '../../../api/types.gen.ts';
 import { sortedKeys } from '../../../lib/order.ts';
-import { base64Decode } from '../base64.ts';
+import { base64ToText } from '../../../lib/base64.ts';
 import type { Payload, ProjectedFile } from './atomic-writer.ts';
 import { VolumeError } from './plugin.ts';
 
@@ -31,5 +31,5 @@ export function keyedFiles(
 }
 
 export function decodeAll(data: Readonly<Record<string, string>> | undefined): Record<string, string> {
-  return Object.fromEntries(sortedKeys(data ?? {}).map((key) => [key, base64Decode(data?.[key] ?? '')]));
+  return Object.fromEntries(sortedKeys(data ?? {}).map((key) => [key, base64ToText(data?.[key] ?? '')]));
 }

@@ -1,4 +1,4 @@
-import { encodeBase64 } from '../base64.ts';
+import { textToBase64 } from '../../../lib/base64.ts';
 import { checkItems, checkLength } from '../../../lib/limits.ts';
 import { regexpOf, type Regexp } from '../../../lib/regexp.ts';
 import type { Json } from '../../../lib/json.ts';
@@ -200,7 +200,7 @@ export function formatted(name: string, value: Json): string {
         .map((item) => (typeof item === 'string' ? `'${item.replace(/'/g, "'\\''")}'` : text(item)))
         .join(' ');
     case 'base64':
-      return encodeBase64(text(value));
+      return textToBase64(text(value));
     case 'base64d':
       try {
         return new TextDecoder().decode(Uint8Array.from(atob(text(value).trim()), (letter) => letter.charCodeAt(0)));

@@ -1,3 +1,4 @@
+import { textToBase64 } from '../../../../lib/base64.ts';
 import type { Command, Context } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import type { FlagSpec } from '../../flags.ts';
@@ -5,7 +6,6 @@ import { commandHelp } from '../../help.ts';
 import { list, record, str } from '../../object.ts';
 import type { Obj } from '../../server.ts';
 import { goQuote } from '../../../text/go-quote.ts';
-import { textToBase64 } from '../../../text/base64.ts';
 
 const text = (name: string, usage: string): FlagSpec => ({ name, type: 'string', usage });
 const EMBED: FlagSpec = {

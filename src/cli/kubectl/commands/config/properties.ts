@@ -1,7 +1,7 @@
+import { base64ToText, textToBase64 } from '../../../../lib/base64.ts';
 import { CliError } from '../../errors.ts';
 import type { KubeConfigFile } from '../../io.ts';
 import type { Obj } from '../../server.ts';
-import { base64ToText, textToBase64 } from '../../../text/base64.ts';
 import { goQuote } from '../../../text/go-quote.ts';
 
 type FieldType = 'text' | 'bool' | 'bytes';

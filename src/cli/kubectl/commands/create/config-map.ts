@@ -1,5 +1,5 @@
+import { textToBase64 } from '../../../../lib/base64.ts';
 import { standsForBytes } from '../../../../lib/byte-text.ts';
-import { textToBase64 } from '../../../text/base64.ts';
 import type { Command } from '../../command.ts';
 import { createGenerated, generatorFlags, oneName } from '../../generate.ts';
 import { withHash } from '../../append-hash.ts';

@@ -1,4 +1,4 @@
-import { textToBase64 } from '../../../text/base64.ts';
+import { textToBase64 } from '../../../../lib/base64.ts';
 import type { Command, Context } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import { createGenerated, generatorFlags, oneName } from '../../generate.ts';
