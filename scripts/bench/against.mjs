@@ -1,6 +1,6 @@
 // Checks out an earlier commit in .cache/against. This commit's programs measure it.
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail, root, run } from '../setup.mjs';
 
@@ -23,13 +23,23 @@ export function treeOf(commit) {
   const modules = join(tree, 'node_modules');
   if (lock(tree) === lock(root) && !existsSync(modules)) symlinkSync(join(root, 'node_modules'), modules);
   mkdirSync(join(tree, 'src', 'bin'), { recursive: true });
-  copyFileSync(join(root, MEASURING), join(tree, MEASURING));
+  writeFileSync(join(tree, MEASURING), measuringFor(commit));
   if (!bundles(tree)) {
     console.error(`${commit} lacks something that this commit's ${MEASURING} needs, so it measures itself`);
     rmSync(join(tree, MEASURING));
     run('git', ['-C', tree, 'checkout', '--', 'src']);
   }
   return tree;
+}
+
+/** The measuring program, with the paths that its modules had in the commit. */
+export function measuringFor(commit) {
+  const args = ['diff', '-M', '-l0', '--name-status', '--diff-filter=R', commit, 'HEAD', '--', 'src'];
+  const renames = spawnSync('git', args, { cwd: root, encoding: 'utf8' }).stdout;
+  let text = readFileSync(join(root, MEASURING), 'utf8');
+  for (const [, before, now] of renames.matchAll(/\tsrc\/(.*)\tsrc\/(.*)/g))
+    text = text.replaceAll(`'../${now}'`, `'../${before}'`);
+  return text;
 }
 
 /** Bundles the program and measures nothing. */
