@@ -2,6 +2,7 @@
 import type { Visit } from '../../../api/visitors.ts';
 import type { PodSpec } from '../../../api/types.gen.ts';
 import type { PodView } from '../../stores/pods.ts';
+import type { StoredObject } from '../../stores/world.ts';
 
 export interface AppPod extends PodView {
   /** The end of its name, which tells it from the others in its row. */
@@ -51,7 +52,8 @@ export interface Row {
   readonly stale: boolean;
   /** The number of pods that users can scale. */
   readonly wanted?: number;
-  readonly schedule?: { readonly text: string; readonly zone: string };
+  /** A CronJob, whose next run stands in place of the state. */
+  readonly schedule?: StoredObject;
   /** The pods that it makes. */
   readonly template: { readonly labels: Readonly<Record<string, string>>; readonly spec: PodSpec | undefined };
   readonly lines: readonly Line[];

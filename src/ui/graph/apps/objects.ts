@@ -3,6 +3,7 @@ import { objectOf, PREFIX, readAs, type Parsed } from '../../stores/parse.ts';
 import type { StoredObject, World } from '../../stores/world.ts';
 import { lateObjects } from '../map/believed-map.ts';
 import { beliefRows, prefixOfResource, type Believer } from '../selectors/beliefs.ts';
+import { storedUnder } from '../selectors/stored-under.ts';
 
 export type Kind = keyof Parsed;
 
@@ -32,21 +33,16 @@ export interface Owner {
 /** All objects of a kind, oldest first. */
 export type Objects = <K extends Kind>(kind: K) => readonly Entry<K>[];
 
-const lists = new WeakMap<World, Map<Kind, { readonly revision: number; readonly entries: readonly Entry[] }>>();
+const lists = new WeakMap<readonly StoredObject[], readonly Entry[]>();
 
 /** The objects in etcd. A list is read again only after its kind has changed. */
 export function storedObjects(world: World): Objects {
-  const known = lists.get(world) ?? new Map();
-  lists.set(world, known);
-  return (kind) => {
-    const revision = world.changed.get(PREFIX[kind]) ?? 0;
-    const before = known.get(kind);
-    if (before?.revision === revision) return before.entries;
-    const stored = kind === 'pods' ? world.pods : world.objects;
-    const entries = [];
-    for (const [key, one] of stored) if (key.startsWith(PREFIX[kind])) entries.push(entryOf(kind, one, false));
-    known.set(kind, { revision, entries: entries.sort(byCreation) });
-    return entries;
+  return <K extends Kind>(kind: K) => {
+    const stored = storedUnder(world, PREFIX[kind]);
+    const entries = lists.get(stored) ?? stored.map((one) => entryOf(kind, one, false)).sort(byCreation);
+    lists.set(stored, entries);
+    // The list was made for this kind.
+    return entries as readonly Entry<K>[];
   };
 }
 
@@ -83,9 +79,4 @@ export function groupBy<T>(all: readonly T[], keyOf: (one: T) => string): Map<st
     else group.push(one);
   }
   return groups;
-}
-
-/** `1 pod`, `2 pods` */
-export function counted(count: number, word: string): string {
-  return `${count} ${word}${count === 1 ? '' : 's'}`;
 }

@@ -2,8 +2,9 @@ import { conditionOf, isConditionTrue } from '../../../api/conditions.ts';
 import type { PodSpec, PodTemplateSpec } from '../../../api/types.gen.ts';
 import { colourOf, NO_COLOUR } from '../../stores/colours.ts';
 import type { World } from '../../stores/world.ts';
+import { counted } from '../selectors/words.ts';
 import type { AppPod, Line, Row } from './model.ts';
-import { byCreation, counted, groupBy, type Entry, type Objects } from './objects.ts';
+import { byCreation, groupBy, type Entry, type Objects } from './objects.ts';
 
 interface Sources {
   readonly world: World;
@@ -161,9 +162,8 @@ function cronJobRow(sources: Sources, entry: Entry<'cronjobs'>): Row {
     ...jobLine(sources, job),
     title: `Job …${job.name.slice(-4)}, ${jobState(job)}`,
   }));
-  const schedule = { text: spec?.schedule ?? '', zone: spec?.timeZone ?? '' };
   const row = { ...rowOf(entry, 'CronJob', spec?.jobTemplate?.spec?.template), lines };
-  return spec?.suspend === true ? { ...row, state: 'suspended' } : { ...row, state: '', schedule };
+  return spec?.suspend === true ? { ...row, state: 'suspended' } : { ...row, state: '', schedule: entry.stored };
 }
 
 /** Pods without an owner, static pods, and pods whose owner is of another kind or is gone. */

@@ -1,8 +1,9 @@
 import { formatSelector, includesLabels, setSelector } from '../../../api/selector.ts';
+import { counted } from '../selectors/words.ts';
 import { readyEndpoints } from './app-pods.ts';
 import { podsOfRow, type Card, type Row, type ServiceCard } from './model.ts';
 import { labelsOf } from './notes.ts';
-import { counted, groupBy, type Entry, type Objects } from './objects.ts';
+import { groupBy, type Entry, type Objects } from './objects.ts';
 
 /** A card for each Service. It stands beside the first row that it selects, else beside a row of its name, else alone. */
 export function serviceCards(objects: Objects, rows: readonly Row[], isShown: (namespace: string) => boolean) {

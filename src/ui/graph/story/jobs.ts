@@ -1,11 +1,9 @@
 import { isConditionTrue } from '../../../api/conditions.ts';
-import { nextTime, parseSchedule, ScheduleError } from '../../../api/cron-schedule.ts';
 import { nameIn } from '../../../cluster/stored.ts';
-import { parseTime } from '../../../lib/time.ts';
-import { timeZone } from '../../../lib/time-zone.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { PREFIX, readAs } from '../../stores/parse.ts';
 import type { StoredObject } from '../../stores/world.ts';
+import { nextRunOf } from '../selectors/next-run.ts';
 import { storedUnder } from '../selectors/stored-under.ts';
 import { counted } from '../selectors/words.ts';
 import { object, Rank, type Countdown, type Moment, type Story, type Teller } from './story.ts';
@@ -52,18 +50,6 @@ export function nextRunAfter(moment: Moment, job: StoredObject): Countdown | und
 }
 
 function nextRun({ now, epoch }: Moment, stored: StoredObject): Countdown | undefined {
-  const { spec, status } = readAs('cronjobs', stored);
-  const zone = timeZone(spec?.timeZone ?? '');
-  if (spec === undefined || spec.suspend === true || zone === undefined) return undefined;
-  if (spec.concurrencyPolicy === 'Forbid' && (status?.active ?? []).length > 0) return undefined;
-  try {
-    const schedule = parseSchedule(spec.schedule);
-    // An interval counts from the last run.
-    const last = parseTime(status?.lastScheduleTime ?? '') ?? epoch + stored.createdAt;
-    const at = nextTime(schedule, 'every' in schedule ? last : epoch + now, zone);
-    return at === undefined ? undefined : { text: 'The next Job starts', at: at - epoch, margin: 2 * SECOND };
-  } catch (error) {
-    if (error instanceof ScheduleError) return undefined;
-    throw error;
-  }
+  const at = nextRunOf(stored, epoch, now);
+  return at === undefined ? undefined : { text: 'The next Job starts', at, margin: 2 * SECOND };
 }

@@ -1,12 +1,14 @@
 import { Fragment, memo, type KeyboardEvent, type ReactNode } from 'react';
+import { SECOND } from '../../../sim/env.ts';
 import { scaleCommand } from '../../graph/apps/actions.ts';
 import { densityOf, NO_NODE } from '../../graph/apps/arrangement.ts';
 import type { Line, Note, Row } from '../../graph/apps/model.ts';
-import { nextRunOf } from '../../graph/apps/next-run.ts';
+import { nextRunOf } from '../../graph/selectors/next-run.ts';
 import { groupBy } from '../../graph/apps/objects.ts';
 import { duration } from '../../graph/selectors/time-text.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { useRun, useTrace } from '../../session/use-run.ts';
+import type { StoredObject } from '../../stores/world.ts';
 import { objectAt, tint, useChoose } from './choose.ts';
 import { PodCell } from './pod-cell.tsx';
 import css from './rows.module.css';
@@ -90,7 +92,7 @@ function Head({ row, image }: { readonly row: Row; readonly image: string | unde
         <small>
           {kind}
           {namespace === 'default' ? '' : ` in ${namespace}`} ·{' '}
-          <span data-bad={bad || undefined}>{schedule === undefined ? state : <NextRun {...schedule} />}</span>
+          <span data-bad={bad || undefined}>{schedule === undefined ? state : <NextRun cronJob={schedule} />}</span>
         </small>{' '}
         <b>{name}</b>
       </button>
@@ -99,11 +101,11 @@ function Head({ row, image }: { readonly row: Row; readonly image: string | unde
   );
 }
 
-function NextRun({ text, zone }: NonNullable<Row['schedule']>): ReactNode {
+function NextRun({ cronJob }: { readonly cronJob: StoredObject }): ReactNode {
   const { epoch } = useRun().options;
-  const seconds = useTrace(({ status }) => Math.floor((epoch + status.now) / 1_000_000));
-  const next = nextRunOf(text, zone, seconds * 1_000_000);
-  return next === undefined ? 'no next run' : `next run in ${duration(next - seconds * 1_000_000)}`;
+  const now = useTrace(({ status }) => status.now - ((epoch + status.now) % SECOND));
+  const next = nextRunOf(cronJob, epoch, now);
+  return next === undefined ? 'waits' : `next run in ${duration(next - now)}`;
 }
 
 function Scaler({ row, wanted }: { readonly row: Row; readonly wanted: number }): ReactNode {

@@ -1,0 +1,229 @@
+// The ten demos, each from its example and by mouse. With PICTURES=folder, each test saves its decisive moment without the terminal.
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { dropFault } from './cluster-page.ts';
+import { passTime, pauseRun } from './session.ts';
+
+const PICTURES = process.env['PICTURES'];
+
+async function open(page: Page, name: string, controlPlanes = 1) {
+  const errors: string[] = [];
+  page.on('pageerror', (error) => errors.push(error.message));
+  await page.goto(`./#example=${name}&controlPlanes=${controlPlanes}&placement=in-thread`);
+  const steps = page.getByRole('region', { name: 'example' });
+  await expect(steps).toHaveAttribute('aria-busy', 'false');
+  await passTime(page, 5);
+  const story = page.getByRole('region', { name: 'story' });
+  const terminal = page.locator('.xterm-rows:visible');
+  /** Clicks a button that types a command, and lets time pass. */
+  const press = async (button: Locator, seconds: number): Promise<void> => {
+    const inputs = () => page.evaluate(async () => (await window.kubarium.session()?.export())?.inputs.length ?? 0);
+    const before = await inputs();
+    await button.click();
+    await expect.poll(inputs).toBeGreaterThan(before);
+    // A fault needs an answer of the page before the time goes on.
+    await passTime(page, 0.3);
+    await expect(page.locator('[aria-busy]:has(> .xterm:visible)')).toHaveAttribute('aria-busy', 'false');
+    await passTime(page, seconds);
+  };
+  return {
+    story,
+    terminal,
+    press,
+    step: (label: string, seconds: number) => press(steps.getByRole('button', { name: label }), seconds),
+    row: (label: string) => page.getByRole('region', { name: label, exact: true }),
+    pods: (shape: string) => page.locator(`[data-pods][data-shape="${shape}"]`),
+    card: (kind: string) => page.locator(`[data-card="${kind}"]`),
+    /** Presses "Skip the wait" until the sentence says something. */
+    async skipTo(text: RegExp): Promise<void> {
+      for (let skips = 0; skips < 6 && !text.test(await story.innerText()); skips++) {
+        await story.getByRole('button', { name: 'Skip the wait' }).click();
+        await story
+          .getByRole('button', { name: 'Stop skipping' })
+          .waitFor({ timeout: 2_000 })
+          .catch(() => undefined);
+        await expect(story.getByRole('button', { name: 'Stop skipping' })).toHaveCount(0);
+        await passTime(page, 0.5);
+      }
+      await expect(story).toContainText(text);
+    },
+    async picture(): Promise<void> {
+      expect(errors).toEqual([]);
+      if (PICTURES === undefined) return;
+      await page.getByRole('button', { name: 'Show the map alone' }).click();
+      const style = '[aria-label=example] > *, [role=status] { visibility: hidden }';
+      await page.waitForTimeout(1_500);
+      await page.screenshot({ path: `${PICTURES}/${name}.png`, style });
+      await page.getByRole('button', { name: 'Show the map alone' }).click();
+    },
+  };
+}
+
+test('self-healing: a deleted pod gets a replacement', async ({ page }) => {
+  const { pods, press, story, terminal, picture } = await open(page, 'self-healing');
+  await pods('running').first().click();
+  await press(page.getByRole('group', { name: 'actions' }).getByRole('button', { name: 'Delete' }), 2.5);
+  await expect(terminal).toContainText(/kubectl delete pod shop-/);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: /^shop-.*, (deleted|stopping) on/ })).toHaveCount(1);
+  await expect(page.getByRole('button', { name: /^shop-.*, (starting|not Ready) on/ })).toHaveCount(1);
+  await expect(story).toContainText(/replac/);
+  await picture();
+  await passTime(page, 20);
+  await expect(page.locator('[data-pods][data-endpoint="live"]')).toHaveCount(3);
+});
+
+test('rolling update: a broken image stops halfway, and the undo repairs it', async ({ page }) => {
+  const { row, pods, step, card, story, picture } = await open(page, 'rolling-update');
+  await step('Roll out nginx:1.28', 4);
+  await expect(row('Deployment shop')).toContainText('updating');
+  await passTime(page, 45);
+  await step('Roll out a broken image', 20);
+  await expect(row('Deployment shop')).toContainText('update is stuck');
+  await expect(pods('pull')).toHaveCount(2);
+  await expect(pods('running')).toHaveCount(3);
+  await expect(card('visitors')).toContainText(' 0 failed');
+  await expect(story).toContainText('nginx:typo');
+  await picture();
+  await step('Undo it', 20);
+  await expect(row('Deployment shop')).toContainText('nginx:1.28 ReplicaSet, revision 4 · 4 of 4 Ready');
+});
+
+test('readiness: a busy pod and a wrong selector leave the Service @full', async ({ page }) => {
+  const { pods, step, card, picture } = await open(page, 'readiness');
+  await step('Make a pod busy', 5);
+  await expect(pods('unready')).toHaveCount(1);
+  await expect(pods('unready')).not.toHaveAttribute('data-endpoint');
+  await expect(card('service')).toContainText('2 endpoints 1 left out: not Ready');
+  await picture();
+  await step('Make it Ready', 5);
+  await expect(card('service')).toContainText('3 endpoints');
+  await step('Mistype the selector', 5);
+  await expect(card('service')).toContainText('No pod has the label app=shoop');
+  await expect(card('visitors')).toContainText(/[1-9]\d* failed/);
+  await step('Correct it', 2);
+  await expect(card('service')).toContainText('3 endpoints');
+});
+
+test('power off: visitors fail until the cluster notices, and the pods move five minutes later', async ({ page }) => {
+  const { pods, card, story, terminal, skipTo, picture } = await open(page, 'power-off');
+  const target = (id: string) => page.locator(`[data-target="${id}"]`);
+  await dropFault({ page, terminal, target }, 'power-off', target('machine:worker-2'), { x: 0.5, y: 0.1 });
+  await expect(target('machine:worker-2')).toHaveAttribute('data-look', 'off');
+  await passTime(page, 25.8);
+  await expect(target('machine:worker-2')).toContainText('The API still says Ready');
+  await expect(page.locator('[data-endpoint="dead"]')).toHaveCount(2);
+  await expect(card('visitors')).toContainText(/[1-9]\d* failed/);
+  await expect(story).toContainText('worker-2');
+  await picture();
+  await skipTo(/worker-2 is NotReady/);
+  await expect(card('service')).toContainText('4 endpoints');
+  await passTime(page, 310);
+  await expect(pods('running')).toHaveCount(6);
+});
+
+test('etcd: two members elect a leader, and one alone has no quorum @full', async ({ page }) => {
+  const { step, story, picture } = await open(page, 'quorum', 3);
+  await step('Power off the leader', 5);
+  await expect(story).toContainText(/leader|leads/);
+  await step('Power off a second member', 15);
+  await expect(story).toContainText('no quorum');
+  await expect(story).toContainText('still served');
+  await picture();
+  await page.getByRole('tab', { name: 'Apps' }).click();
+  const strip = page.getByRole('button', { name: /^Control plane/ });
+  await expect(strip).toContainText('etcd 1 of 3, no leader');
+  await expect(strip).toHaveAttribute('data-bad');
+  await step('Heal all', 60);
+  await expect(strip).toContainText(/etcd 3 of 3, cp-\d leads/);
+});
+
+test('jobs: a Job makes progress, and a CronJob counts down @full', async ({ page }) => {
+  const { row, pods, step, picture } = await open(page, 'jobs');
+  await passTime(page, 50);
+  await expect(row('Job import')).toContainText('4 of 6 done');
+  await expect(row('CronJob report')).toContainText(/next run in [01]:\d\d/);
+  await picture();
+  await step('Suspend the CronJob', 30);
+  await expect(row('CronJob report')).toContainText('suspended');
+  await expect(row('Job import')).toContainText('complete');
+  expect(await pods('done').count()).toBeGreaterThanOrEqual(7);
+});
+
+test('StatefulSet: a pod on a lost node waits for a person, and its disk follows it @full', async ({ page }) => {
+  const { row, step, story, picture } = await open(page, 'stateful-set');
+  const pod = page.getByRole('button', { name: /^db-1,/ });
+  const before = await pod.getAttribute('data-host');
+  await step('Power off the node of db-1', 420);
+  await expect(pod).toHaveAccessibleName(`db-1, Terminating on ${before}`);
+  await expect(story).toContainText('db-1');
+  await picture();
+  await step('Declare the node dead', 90);
+  await expect(pod).toHaveAttribute('data-shape', 'running');
+  await expect(pod).not.toHaveAttribute('data-host', before ?? '');
+  await expect(row('StatefulSet db').locator('div', { has: pod }).last()).toContainText('data-db-1');
+});
+
+test('DNS and NetworkPolicy: a policy is a barrier for one caller @full', async ({ page }) => {
+  const { step, story, terminal, picture } = await open(page, 'network-policy');
+  await expect(page.locator('[data-call="open"]')).toHaveCount(2);
+  await step('Look up the name', 1);
+  await expect(terminal).toContainText(/Address: 10\./);
+  await step('Let only frontend in', 5);
+  await expect(page.locator('[data-call="barred"]')).toHaveText('intruder calls blocked by a policy');
+  await expect(page.locator('[data-call="open"]')).toHaveText('frontend calls');
+  await expect(page.locator('[data-barrier]')).toHaveCount(1);
+  await picture();
+  await step('Stop the DNS', 15);
+  await expect(story).toContainText('DNS is down');
+});
+
+test('Ingress: each site reaches its pods through one load balancer @full', async ({ page }) => {
+  const { row, card, step, picture } = await open(page, 'ingress');
+  await expect(card('balancer')).toContainText('203.0.113.');
+  await expect(card('ingress')).toContainText('shop.example → shop blog.example → blog');
+  const landed = await page
+    .locator('[data-lands]')
+    .evaluateAll((all) => all.map((one) => one.getAttribute('data-lands')));
+  for (const name of ['shop', 'blog'])
+    await expect(
+      row(`Deployment ${name}`)
+        .locator(landed.map((uid) => `[data-pods="${uid}"]`).join())
+        .first(),
+    ).toBeVisible();
+  await step('Scale the blog to zero', 10.5);
+  await expect(card('visitors').filter({ hasText: 'blog.example' })).toContainText('error 503');
+  await expect(card('visitors').filter({ hasText: 'shop.example' })).toContainText(' 0 failed');
+  await picture();
+});
+
+test('autoscaling: a rush of visitors adds pods, and they go again @full', async ({ page }) => {
+  const { row, step, story, picture } = await open(page, 'autoscaling');
+  await passTime(page, 45);
+  const wanted = async () => Number(/(\d+) wanted/.exec(await row('Deployment shop').innerText())?.[1]);
+  const calm = await wanted();
+  await step('Send a rush of visitors', 45);
+  await expect.poll(wanted).toBeGreaterThan(calm);
+  await expect(row('Deployment shop')).toContainText(/Autoscaler: CPU \d+ %, target 50 %/);
+  await expect(story).toContainText(/autoscaler/i);
+  await picture();
+  await step('Stop the visitors', 400);
+  await expect(row('Deployment shop')).toContainText('1 wanted');
+});
+
+test('an address without parameters opens a shop with visitors and one invitation', async ({ page }) => {
+  await page.goto('./');
+  const line = page.getByRole('region', { name: 'example' });
+  await expect(line).toContainText('Drag Power off onto worker-2.');
+  await expect(page.getByRole('tab', { name: 'Machines' })).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('region', { name: 'story' })).toContainText(/served/);
+  await pauseRun(page);
+  if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/opening.png` });
+  await page.getByRole('button', { name: 'Examples' }).click();
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(10);
+  if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/dialog.png` });
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await line.getByRole('button', { name: 'Empty cluster' }).click();
+  await expect(line).toHaveCount(0);
+  await expect(page.locator('[data-key^="/registry/pods/default/"]')).toHaveCount(0);
+  expect(page.url()).toMatch(/#seed=1$/);
+});
