@@ -50,7 +50,7 @@ async function open(page: Page, name: string, controlPlanes = 1) {
       expect(errors).toEqual([]);
       if (PICTURES === undefined) return;
       await page.getByRole('button', { name: 'Show the map alone' }).click();
-      const style = '[aria-label=example] > *, [role=status] { visibility: hidden }';
+      const style = '[aria-label=example] > *, [class*=toast] { visibility: hidden }';
       await page.waitForTimeout(1_500);
       await page.screenshot({ path: `${PICTURES}/${name}.png`, style });
       await page.getByRole('button', { name: 'Show the map alone' }).click();
@@ -115,7 +115,7 @@ test('power off: visitors fail until the cluster notices, and the pods move five
   await expect(card('visitors')).toContainText(/[1-9]\d* failed/);
   await expect(story).toContainText('worker-2');
   await picture();
-  await skipTo(/worker-2 is NotReady/);
+  await skipTo(/worker-2 is off and NotReady/);
   await expect(card('service')).toContainText('4 endpoints');
   await passTime(page, 310);
   await expect(pods('running')).toHaveCount(6);

@@ -25,6 +25,8 @@ export function appPodsOf(views: readonly PodView[], { world, objects, words, si
     const answers = !silent.has(view.node) && !CANNOT_ANSWER.has(view.shape);
     return {
       ...view,
+      // A deleted pod runs on during its preStop hook, but it is on its way out.
+      shape: isLeaving(view, pod) ? 'terminating' : view.shape,
       short: shortName(view, pod),
       colour: colourOf(world, view.revision),
       word: wordOf(view, pod, words),
@@ -34,6 +36,10 @@ export function appPodsOf(views: readonly PodView[], { world, objects, words, si
       stale: entry?.stale === true,
     };
   });
+}
+
+function isLeaving({ shape }: PodView, { metadata }: Partial<Pod>): boolean {
+  return metadata?.deletionTimestamp !== undefined && (shape === 'running' || shape === 'unready');
 }
 
 const CANNOT_ANSWER: ReadonlySet<PodShape> = new Set(['unknown', 'crash', 'done', 'pending', 'pull']);
@@ -55,12 +61,12 @@ function shortName({ name }: PodView, { metadata }: Partial<Pod>): string {
   return name.length <= MAX_NAME ? name : `…${name.slice(1 - MAX_NAME)}`;
 }
 
-function wordOf({ shape, node }: PodView, pod: Partial<Pod>, words: PodSources['words']): string {
+function wordOf(view: PodView, pod: Partial<Pod>, words: PodSources['words']): string {
+  const { shape, node } = view;
   if (node === '' && shape === 'pending') return waitsFor(pod);
-  const isDeleted = pod.metadata?.deletionTimestamp !== undefined;
-  if (shape === 'running' || shape === 'unready')
-    return isDeleted ? 'deleted' : shape === 'running' ? '' : words[shape].word;
-  if (shape === 'unknown' && isDeleted) return 'Terminating';
+  if (isLeaving(view, pod)) return 'deleted';
+  if (shape === 'running') return '';
+  if (shape === 'unknown' && pod.metadata?.deletionTimestamp !== undefined) return 'Terminating';
   const statuses = pod.status?.containerStatuses ?? [];
   if (shape === 'pending' && statuses.some(({ state }) => state?.waiting?.reason === 'CreateContainerConfigError'))
     return 'bad config';

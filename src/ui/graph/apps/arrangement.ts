@@ -14,8 +14,8 @@ export interface Arrangement {
   readonly machineWidth: number;
 }
 
-const LANES: Readonly<Record<Card['kind'], number>> = { visitors: 9.2, balancer: 9.2, ingress: 12.4, service: 11.8 };
-const LABEL = 15.5;
+const LANES: Readonly<Record<Card['kind'], number>> = { visitors: 9.2, balancer: 9.9, ingress: 12.4, service: 12.2 };
+const LABEL = 16.4;
 export const NO_NODE = 6.4;
 /** A machine's column for two named pods side by side, for one, and for a count alone. */
 const WIDTHS = { roomy: 13, narrow: 8, least: 2.6 };

@@ -49,7 +49,7 @@ function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean 
   const { lanes, template, scale, compact, machineWidth } = arrange(apps, calls, columns, width);
   const loose = apps.cards.flatMap(({ row }) => (apps.rows.some(({ id }) => id === row) ? [] : row));
   const order = [...apps.rows.map(({ id }) => id), ...new Set(loose)];
-  const rows = `max-content repeat(${Math.max(1, order.length)}, ${compact ? 'auto' : 'minmax(min-content, 10em)'}) max-content`;
+  const rows = `max-content repeat(${Math.max(1, order.length)}, ${compact ? 'auto' : 'minmax(min-content, 12em)'}) max-content`;
   return (
     <div ref={scroller} className={css.scroller} tabIndex={-1}>
       <div

@@ -1,0 +1,107 @@
+// The Apps view by keyboard, by touch, in both themes and in a large cluster.
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test, type Page } from '@playwright/test';
+import { openCluster, run } from './cluster-page.ts';
+import { passTime, resumeRun } from './session.ts';
+
+const PICTURES = process.env['PICTURES'];
+const EXAMPLE = './#example=rolling-update&controlPlanes=1&workers=2&placement=in-thread';
+
+async function openApps(page: Page): Promise<void> {
+  await page.goto(EXAMPLE);
+  await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
+}
+
+const view = (page: Page) => page.getByRole('main', { name: 'applications of the cluster' });
+
+test('the keyboard reaches pods, actions and faults, and the accessibility checks pass', async ({ page }) => {
+  await openApps(page);
+  const terminal = page.locator('.xterm-rows:visible');
+  const pods = page.locator('[data-pods]');
+  await page.getByRole('button', { name: 'One pod more of shop' }).press('Enter');
+  await expect(terminal).toContainText('kubectl scale deployment/shop --replicas=5');
+  await expect(pods).toHaveCount(5);
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Tab');
+  await expect(pods.first()).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  await expect(pods.nth(1)).toHaveAttribute('aria-pressed', 'true');
+  const uid = await pods.nth(1).getAttribute('data-pods');
+
+  // Both views have the same selection.
+  const title = await page.getByRole('complementary', { name: 'inspector' }).getByRole('heading').first().innerText();
+  await page.getByRole('tab', { name: 'Machines' }).press('Enter');
+  await expect(page.getByRole('heading', { name: title })).toBeVisible();
+  await page.getByRole('tab', { name: 'Apps' }).press('Enter');
+  await expect(page.locator(`[data-pods="${uid}"]`)).toHaveAttribute('aria-pressed', 'true');
+
+  await page.getByRole('button', { name: /^Deployment ·/ }).press('Enter');
+  await page.getByRole('button', { name: 'Set an image' }).press('Enter');
+  await page.getByRole('textbox', { name: 'image of nginx' }).fill('nginx:typo; fault power-off cp-1');
+  await page.keyboard.press('Enter');
+  await expect(terminal).toContainText(`kubectl set image deployment/shop 'nginx=nginx:typo; fault power-off cp-1'`);
+
+  const worker = page.locator('[data-target="machine:worker-2"]');
+  await worker.press('Enter');
+  await page.getByRole('button', { name: 'Cordon' }).press('Enter');
+  await expect(worker).toContainText('cordoned');
+  await page.locator('[data-fault="power-off"]').press('Enter');
+  await worker.press('Enter');
+  await expect(worker).toHaveAttribute('data-look', 'off');
+  await passTime(page, 15);
+
+  for (const [colorScheme, width, height] of [
+    ['light', 1024, 768],
+    ['dark', 1920, 1080],
+  ] as const) {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await page.setViewportSize({ width, height });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
+    const { violations } = await new AxeBuilder({ page }).include('main').include('[aria-label=example]').analyze();
+    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+    if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-${colorScheme}.png` });
+  }
+
+  await page.getByRole('tab', { name: /^Belief/ }).click();
+  await expect(worker).toContainText('Ready');
+  await expect(worker).toHaveAttribute('data-look', 'plain');
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ hasTouch: true, viewport: { width: 1024, height: 768 } });
+
+  test('taps scale an application, show the system pods and inject a fault @full', async ({ page }) => {
+    await openApps(page);
+    await page.getByRole('button', { name: 'One pod fewer of shop' }).tap();
+    await expect(view(page)).toContainText('3 wanted');
+    await page.getByRole('button', { name: /^Show \d+ system pods/ }).tap();
+    await expect(page.getByRole('region', { name: 'Deployment coredns' })).toBeVisible();
+    await page.getByRole('button', { name: /^Namespaces/ }).tap();
+    await page.getByRole('checkbox', { name: /^default/ }).tap();
+    await expect(page.getByRole('region', { name: 'Deployment shop' })).toHaveCount(0);
+    await page.locator('[data-fault="power-off"]').tap();
+    await page.locator('[data-target="machine:worker-1"]').tap({ position: { x: 20, y: 10 } });
+    await expect(page.locator('[data-target="machine:worker-1"]')).toHaveAttribute('data-look', 'off');
+  });
+});
+
+test('500 pods on 20 workers become counts that fit the window @full', async ({ page }) => {
+  const cluster = await openCluster(page, '#controlPlanes=1&workers=20&placement=in-thread');
+  await page.getByRole('tab', { name: 'Apps' }).click();
+  await expect(view(page)).toContainText('No application runs here yet');
+  await run(cluster, 'kubectl create deployment big --image=nginx --replicas=470');
+  await run(cluster, 'kubectl create deployment small --image=nginx --replicas=30');
+  await passTime(page, 45);
+  const counted = () =>
+    page
+      .locator('[data-pods][data-shape="running"]')
+      .evaluateAll((all) => all.flatMap((one) => one.getAttribute('data-pods')?.split(' ')).length);
+  await expect.poll(counted).toBe(500);
+  await resumeRun(page);
+  await run(cluster, 'fault power-off worker-7');
+  await passTime(page, 5);
+  expect(await page.locator('[data-pods]').count()).toBeLessThan(60);
+  await expect(page.locator('[data-target="machine:worker-20"]')).toBeInViewport({ ratio: 1 });
+  if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-large.png` });
+});
