@@ -63,7 +63,10 @@ test('the keyboard reaches pods, actions and faults, and the accessibility check
     if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-${colorScheme}.png` });
   }
 
-  await page.getByRole('tab', { name: /^Belief/ }).click();
+  await page
+    .getByRole('tab', { name: /^Belief/ })
+    .first()
+    .click();
   await expect(worker).toContainText('Ready');
   await expect(worker).toHaveAttribute('data-look', 'plain');
 });

@@ -139,7 +139,8 @@ test('etcd: two members elect a leader, and one alone has no quorum @full', asyn
 
 test('jobs: a Job makes progress, and a CronJob counts down @full', async ({ page }) => {
   const { row, pods, step, picture } = await open(page, 'jobs');
-  await passTime(page, 50);
+  await expect(row('Job import')).toContainText('0 of 6 done');
+  await passTime(page, 48);
   await expect(row('Job import')).toContainText('4 of 6 done');
   await expect(row('CronJob report')).toContainText(/next run in [01]:\d\d/);
   await picture();

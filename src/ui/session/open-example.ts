@@ -12,6 +12,8 @@ import type { Run } from './run.ts';
 /** After this virtual time, the set-up goes on without what it waits for. */
 const MAX_WAIT = 3 * MINUTE;
 const TERMINAL = 1;
+/** At full speed the page would lag, and the run would pass the moment at which the example stands. */
+const HURRY = 15;
 
 /** Opens a new cluster and types an example's commands into its terminal. The cluster hurries until the example stands. */
 export async function openExample(page: Page, options: OpenOptions, example: Example): Promise<void> {
@@ -23,18 +25,18 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
     .set({ mode, example: { name, isReady: false } });
   const run = await opening;
   if (run === undefined) return;
-  const hurries = run.trace.getState().live.status.running;
-  if (hurries) await run.control.setSpeed(Infinity);
+  // An example that waits for no pod shows its point from the first one on.
+  if (pods > 0) await run.control.setSpeed(HURRY);
   for (const file of files) await typeSetUp(run, `kubectl apply -f ${file}`);
   const { machines } = run.state.getState();
   const hasCloud = options.topology['cloud'] === true;
   const stands = await until(run, (world) => {
     const ready = podsInApi(world).filter(({ namespace, shape }) => namespace === 'default' && shape === 'running');
-    if (ready.length < Math.max(1, pods)) return false;
+    if (ready.length < pods) return false;
     return visits === undefined || !hasCloud || hasAddress(world, visits.key);
   });
-  const { model, status } = run.trace.getState().live;
-  if (hurries && status.speed === Infinity) await run.control.setSpeed(1);
+  const { model } = run.trace.getState().live;
+  if ((await run.state.getState().session?.status())?.speed === HURRY) await run.control.setSpeed(1);
   const lines = visits === undefined ? [] : visitCommands({ world: model.world, machines }, visits);
   for (const line of lines) await typeSetUp(run, line);
   if (!stands) tell(run, 'The example is not complete: this cluster lacks something that it needs.', true);

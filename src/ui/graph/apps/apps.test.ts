@@ -7,7 +7,7 @@ import { pictureAt } from '../../stores/past.ts';
 import { createModel, foldEvent } from '../../stores/trace-store.ts';
 import { actionsOf, imageCommand } from './actions.ts';
 import { appsOf, type AppsChoice } from './apps.ts';
-import { densityOf } from './arrangement.ts';
+import { arrange, densityOf } from './arrangement.ts';
 import { callsOf, travelsOf } from './calls.ts';
 import { columnsOf } from './columns.ts';
 import { podsOfRow } from './model.ts';
@@ -145,6 +145,15 @@ it('has the requested and used resources, the cordon and the taints in the heads
   const { cpu, memory } = column('worker-1')?.load ?? expect.fail('no load');
   expect(described).toMatch(new RegExp(`cpu +\\S+ \\(${Math.floor(cpu.requested * 100)}%\\)`));
   expect(`${Math.floor((memory.used ?? 0) * 100)}%`).toBe(top);
+});
+
+it('stacks the cards in a narrow pane, so that the machines stay in sight', async () => {
+  await press('/registry/services/specs/default/shop', 'Send visitors');
+  const columns = columnsOf({ world, objects: apps().objects, machines, belief: false }, apps().pods);
+  const lanesAt = (width: number) => arrange(apps(), [], columns, width).lanes.map((lane) => lane.join('+'));
+  expect(lanesAt(80)).toEqual(['visitors', 'balancer', 'service']);
+  expect(lanesAt(50)).toEqual(['visitors+balancer', 'service']);
+  expect(lanesAt(41)).toEqual(['visitors+balancer+service']);
 });
 
 it('marks endpoints on a dead machine, which the scheduler still believes to run', async () => {

@@ -3,9 +3,11 @@ import type { Apps } from './apps.ts';
 import type { Call } from './calls.ts';
 import type { Card, Column } from './model.ts';
 
+/** The kinds of cards that share a column. They stand above each other. */
+export type Lane = readonly Card['kind'][];
+
 export interface Arrangement {
-  /** The kinds of cards that have a column, from the left. */
-  readonly lanes: readonly Card['kind'][];
+  readonly lanes: readonly Lane[];
   /** The CSS of the grid's columns. */
   readonly template: string;
   readonly scale: number;
@@ -14,32 +16,34 @@ export interface Arrangement {
   readonly machineWidth: number;
 }
 
-const LANES: Readonly<Record<Card['kind'], number>> = { visitors: 9.2, balancer: 9.9, ingress: 12.4, service: 12.2 };
+const CARDS: Readonly<Record<Card['kind'], number>> = { visitors: 9.2, balancer: 9.9, ingress: 12.4, service: 12.2 };
 const LABEL = 16.4;
 export const NO_NODE = 6.4;
 /** A machine's column for two named pods side by side, for one, and for a count alone. */
-const WIDTHS = { roomy: 13, narrow: 8, least: 2.6 };
+const WIDTHS = { roomy: 13, narrow: 7.4, least: 2.6 };
 const MAX_NAMED_COLUMNS = 8;
 const MAX_ROOMY_ROWS = 4;
 const SCALES = { least: 0.8, usual: 0.9, most: 1.25 };
 
+const widthOf = (lane: Lane): number => Math.max(...lane.map((kind) => CARDS[kind]));
+
 /** `width`: of the pane, in em at scale 1. */
 export function arrange(apps: Apps, calls: readonly Call[], columns: readonly Column[], width: number): Arrangement {
-  const used = new Set(apps.cards.map(({ kind }) => kind));
-  // Callers stand in the lane before the Services.
-  if (calls.length > 0) used.add('service');
-  if (calls.length > 0 && used.size === 1) used.add('visitors');
-  const lanes = (['visitors', 'balancer', 'ingress', 'service'] as const).filter((kind) => used.has(kind));
   const machines = Math.max(1, columns.length - 1);
-  const fixed = lanes.reduce((sum, kind) => sum + LANES[kind], LABEL + NO_NODE);
   const compact = apps.rows.length > MAX_ROOMY_ROWS;
   const least = machines > MAX_NAMED_COLUMNS ? WIDTHS.least : WIDTHS.narrow;
+  const fixedWith = (lanes: readonly Lane[]): number =>
+    lanes.reduce((sum, lane) => sum + widthOf(lane), LABEL + NO_NODE);
+  const choices = laneChoices(apps, calls);
+  const fits = (lanes: readonly Lane[]): boolean => (fixedWith(lanes) + machines * least) * SCALES.least <= width;
+  const lanes = choices.find(fits) ?? choices.at(-1) ?? [];
+  const fixed = fixedWith(lanes);
   // Steps keep the picture still while the pane changes a little.
   const scaleFor = (column: number): number => Math.floor((width / (fixed + machines * column)) * 40) / 40;
   const roomy = Math.min(apps.rows.length > 2 ? 1 : SCALES.most, scaleFor(WIDTHS.roomy));
   const scale = Math.max(SCALES.least, roomy, Math.min(SCALES.usual, scaleFor(least)));
   const machineWidth = Math.max(least, (width / scale - fixed) / machines);
-  const widths = [...lanes.map((kind) => LANES[kind]), LABEL, NO_NODE].map((em) => `${em}em`);
+  const widths = [...lanes.map(widthOf), LABEL, NO_NODE].map((em) => `${em}em`);
   return {
     lanes,
     template: `${widths.join(' ')} repeat(${machines}, ${machineWidth}em)`,
@@ -47,6 +51,18 @@ export function arrange(apps: Apps, calls: readonly Call[], columns: readonly Co
     compact,
     machineWidth,
   };
+}
+
+/** Each kind of card has a lane. In a narrow pane, the cards before the Services share one, and at last all cards do. */
+function laneChoices({ cards }: Apps, calls: readonly Call[]): Lane[][] {
+  const used = new Set(cards.map(({ kind }) => kind));
+  // Callers stand before the Services.
+  if (calls.length > 0) used.add('service');
+  if (calls.length > 0 && used.size === 1) used.add('visitors');
+  const kinds = (['visitors', 'balancer', 'ingress', 'service'] as const).filter((kind) => used.has(kind));
+  const apart = kinds.map((kind) => [kind]);
+  if (kinds.length < 2) return [apart];
+  return [apart, [kinds.slice(0, -1), kinds.slice(-1)], ...(calls.length > 0 ? [] : [[kinds]])];
 }
 
 /** Pods have names while there is room, then they are small marks, and then counts. */

@@ -1,4 +1,5 @@
 import { etcdLeader, leaseHolder, processOf } from '../../stores/leaders.ts';
+import { PREFIX, readAs } from '../../stores/parse.ts';
 import { podsOf } from '../../stores/pods.ts';
 import type { Target } from '../../stores/view-store.ts';
 import type { World } from '../../stores/world.ts';
@@ -12,6 +13,8 @@ export interface Part {
   /** The component that tells most about it. */
   readonly target: Target | undefined;
 }
+
+const COREDNS = `${PREFIX.deployments}kube-system/coredns`;
 
 /** The control plane in one line. `silent`: machines that are off, paused or cut off. */
 export function controlPlaneOf(world: World, machines: readonly MachineInfo[], silent: ReadonlySet<string>): Part[] {
@@ -32,6 +35,8 @@ export function controlPlaneOf(world: World, machines: readonly MachineInfo[], s
   const etcd = count('etcd', 'etcd', members);
   const leads = etcdLeader(world)?.host;
   const dns = podsOf(world).filter(({ namespace, owner }) => namespace === 'kube-system' && owner === 'coredns');
+  const deployment = world.objects.get(COREDNS);
+  const wanted = deployment === undefined ? dns.length : (readAs('deployments', deployment).spec?.replicas ?? 1);
   const answering = dns.filter(({ shape, node }) => shape === 'running' && !silent.has(node)).length;
   return [
     count('API', 'kube-apiserver', hosts),
@@ -40,9 +45,9 @@ export function controlPlaneOf(world: World, machines: readonly MachineInfo[], s
     leader('controllers', 'kube-controller-manager'),
     {
       name: 'DNS',
-      text: dns.length === 0 ? 'has no pods' : `${answering} of ${dns.length}`,
-      bad: answering === 0 || answering < dns.length,
-      target: { kind: 'object', key: '/registry/deployments/kube-system/coredns' },
+      text: wanted === 0 ? 'has no pods' : `${answering} of ${wanted}`,
+      bad: answering === 0 || answering < wanted,
+      target: { kind: 'object', key: COREDNS },
     },
   ];
 }

@@ -200,7 +200,7 @@ export const EXAMPLES: readonly Example[] = [
     pods: 1,
     visits: { ...SHOP, every: 3_000 },
     steps: [
-      { label: 'Send a rush of visitors', commands: (scene) => visitCommands(scene, { ...SHOP, every: 250 }) },
+      { label: 'Send a rush of visitors', commands: (scene) => visitCommands(scene, { ...SHOP, every: 125 }) },
       step('Stop the visitors', 'visit stop all'),
     ],
   },

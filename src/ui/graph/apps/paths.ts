@@ -12,6 +12,7 @@ const middle = ({ top, bottom }: Box): number => (top + bottom) / 2;
 
 /** From the right edge of a card to the left edge of the next card or row. `gap`: the distance of the bend from the latter. */
 export function linkBetween(from: Box, to: Box, gap: number): Point[] {
+  if (to.left < from.right) return linkInLane(from, to, gap);
   const y = middle(from);
   const isLevel = y > to.top + gap && y < to.bottom - gap;
   if (isLevel)
@@ -24,6 +25,23 @@ export function linkBetween(from: Box, to: Box, gap: number): Point[] {
     [from.right, y],
     [x, y],
     [x, middle(to)],
+    [to.left, middle(to)],
+  ];
+}
+
+/** Straight down to the next card of a lane, or around the cards at the left. */
+function linkInLane(from: Box, to: Box, gap: number): Point[] {
+  const isNext = to.top >= from.bottom && to.top - from.bottom < 2 * gap;
+  const [centre, beside] = [(from.left + from.right) / 2, from.left - gap];
+  if (isNext)
+    return [
+      [centre, from.bottom],
+      [centre, to.top],
+    ];
+  return [
+    [from.left, middle(from)],
+    [beside, middle(from)],
+    [beside, middle(to)],
     [to.left, middle(to)],
   ];
 }

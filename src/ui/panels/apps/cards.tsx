@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { SECOND } from '../../../sim/env.ts';
 import { visitCommand } from '../../graph/apps/actions.ts';
+import type { Lane } from '../../graph/apps/arrangement.ts';
 import type { Call } from '../../graph/apps/calls.ts';
 import type { Card } from '../../graph/apps/model.ts';
 import { thousands } from '../../graph/selectors/time-text.ts';
@@ -13,7 +14,7 @@ import { objectAt, tint, useChoose } from './choose.ts';
 interface Props {
   readonly cards: readonly Card[];
   readonly calls: readonly Call[];
-  readonly lanes: readonly Card['kind'][];
+  readonly lanes: readonly Lane[];
   /** Ids of the grid's rows. */
   readonly order: readonly string[];
 }
@@ -27,11 +28,16 @@ export function Cards({ cards, calls, lanes, order }: Props): ReactNode {
     reached.has(id) && visits.some(({ url }) => visitors.some((visitor) => visitor.url === url));
   return order.flatMap((row, i) =>
     lanes.map((lane, j) => {
-      const own = cards.filter((card) => card.row === row && card.kind === lane);
-      const callers = lanes[j + 1] === 'service' ? calls.filter((call) => call.row === row) : [];
+      const own = cards.filter((card) => card.row === row && lane.includes(card.kind));
+      const callers = lanes[j + 1]?.[0] === 'service' ? calls.filter((call) => call.row === row) : [];
       if (own.length + callers.length === 0) return null;
       return (
-        <div key={`${row} ${lane}`} className={css.stack} style={{ gridArea: `${i + 2} / ${j + 1}` }}>
+        <div
+          key={`${row} ${j}`}
+          data-shared={lane.length > 1 || undefined}
+          className={css.stack}
+          style={{ gridArea: `${i + 2} / ${j + 1}` }}
+        >
           {own.map((card) =>
             card.kind === 'visitors' ? (
               <Visitors key={card.id} card={card} />

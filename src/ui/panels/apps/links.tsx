@@ -71,18 +71,19 @@ function Arrow({ points, size }: { readonly points: readonly Point[]; readonly s
   const [x, y] = points.at(-1) ?? [];
   if (x === undefined || y === undefined) return null;
   const wing = size * 0.3;
-  return (
-    <path
-      d={
-        pathText(points) +
-        pathText([
-          [x - wing - 1, y - wing],
-          [x - 1, y],
-          [x - wing - 1, y + wing],
-        ])
-      }
-    />
-  );
+  const pointsDown = points.at(-2)?.[0] === x;
+  const head: Point[] = pointsDown
+    ? [
+        [x - wing, y - wing - 1],
+        [x, y - 1],
+        [x + wing, y - wing - 1],
+      ]
+    : [
+        [x - wing - 1, y - wing],
+        [x - 1, y],
+        [x - wing - 1, y + wing],
+      ];
+  return <path d={pathText(points) + pathText(head)} />;
 }
 
 function isOfRow(selected: Target | undefined, { from }: Call): boolean {
