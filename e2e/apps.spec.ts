@@ -20,7 +20,7 @@ test('the keyboard reaches pods, actions and faults, and the accessibility check
   const pods = page.locator('[data-pods]');
   await page.getByRole('button', { name: 'One pod more of shop' }).press('Enter');
   await expect(terminal).toContainText('kubectl scale deployment/shop --replicas=5');
-  await expect(pods).toHaveCount(5);
+  await expect(page.locator('[data-pods][data-shape="running"]')).toHaveCount(5);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await expect(pods.first()).toBeFocused();

@@ -202,8 +202,8 @@ test('autoscaling: a rush of visitors adds pods, and they go again @full', async
   await passTime(page, 45);
   const wanted = async () => Number(/(\d+) wanted/.exec(await row('Deployment shop').innerText())?.[1]);
   const calm = await wanted();
-  await step('Send a rush of visitors', 45);
-  await expect.poll(wanted).toBeGreaterThan(calm);
+  await step('Send a rush of visitors', 1);
+  await expect.poll(async () => (await passTime(page, 3), wanted()), { intervals: [400] }).toBeGreaterThan(calm);
   await expect(row('Deployment shop')).toContainText(/Autoscaler: CPU \d+ %, target 50 %/);
   await expect(story).toContainText(/autoscaler/i);
   await picture();

@@ -58,6 +58,7 @@ export interface Travel {
   /** The uid of the pod at which it ends. Undefined: it ends at the last card. */
   readonly pod: string | undefined;
   readonly failed: boolean;
+  readonly isVisit?: true;
 }
 
 /** The requests that began after a moment. The page keeps the newest ones only. */
@@ -100,7 +101,7 @@ function visitOf(world: World, history: History, apps: Apps, { cause = '', at }:
   const failed = answer === undefined ? isLost : (answer.status ?? 500) >= 500;
   // Without a pod, a request that no rule refused has not come as far as the Service.
   const stops = pod === undefined && service !== undefined && way.length > 2 && !service.lines.some(({ bad }) => bad);
-  return { id: cause, at, way: stops ? way.slice(0, -1) : way, pod, failed };
+  return { id: cause, at, way: stops ? way.slice(0, -1) : way, pod, failed, isVisit: true };
 }
 
 /** A proxy uses its connections again, so only the packets tell which pod got a request. */

@@ -63,7 +63,7 @@ export function callLine(row: Box, label: Box, gap: number, lane: number): Point
 
 /** From the point at which a request enters a row, along the row's lower edge, up to its pod. */
 export function landing([, y]: Point, row: Box, pod: Box, gap: number): Point[] {
-  const [edge, lane, rise] = [row.left + gap / 3, row.bottom - gap / 3, pod.left - gap * 0.8];
+  const [edge, lane, rise] = [row.left + gap / 4, row.bottom, pod.left - gap * 0.8];
   return [
     [edge, y],
     [edge, lane],

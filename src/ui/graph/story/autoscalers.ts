@@ -6,7 +6,7 @@ import { counted } from '../selectors/words.ts';
 import { object, Rank, sentences, type Story, type Teller } from './story.ts';
 
 /** Autoscalers between their changes. `news` tells of a change. */
-export const autoscalers: Teller = ({ world }) =>
+export const autoscalers: Teller = ({ world, history }) =>
   storedUnder(world, KEYS.autoscalers).map((stored): Story => {
     const autoscaler = read('autoscalers', stored);
     const { spec, status } = autoscaler;
@@ -41,12 +41,13 @@ export const autoscalers: Teller = ({ world }) =>
       };
     }
     const limit = conditionOf(status?.conditions, 'ScalingLimited')?.reason;
+    const { guessed = 0 } = history.autoscalings.get(autoscaler.metadata?.uid ?? '')?.at(-1)?.metric?.arithmetic ?? {};
     const end = limit === 'TooManyReplicas' ? ', its maximum' : limit === 'TooFewReplicas' ? ', its minimum' : '';
     return {
       ...base,
       topic: 'autoscaler',
       says: `The autoscaler keeps ${name} at ${pods}${end}.`,
-      more: use,
+      more: sentences(use, guessed > 0 ? 'It waits for measurements of the new pods.' : undefined),
       waits: true,
     };
   });

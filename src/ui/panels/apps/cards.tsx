@@ -60,7 +60,7 @@ function ObjectCard({ card, invites }: { readonly card: Card; readonly invites: 
   const commands = (kind === 'ingress' ? visits : visits.slice(0, 1)).map((visit) => visitCommand(visit));
   return (
     <div className={css.card} data-anchor={id} data-card={kind} data-stale={card.stale || undefined}>
-      <button {...useChoose(objectAt(key))} title={over}>
+      <button {...useChoose(objectAt(key))} title={`${title}\n${over}`}>
         <small>{over}</small> <b>{title}</b>
         {lines.map(({ text, bad, dot }) => (
           <span key={text} data-bad={bad || undefined} data-dot={dot}>

@@ -22,6 +22,7 @@ export const MachineColumn = memo(function MachineColumn({ column, place, width 
   const machine: Target | undefined = hosts.length === 1 && id !== '' ? { kind: 'machine', host: id } : undefined;
   const choose = useChoose(id === '' ? objectAt(WAITING_PODS) : machine);
   const isNarrow = width < NARROW && id !== '';
+  const name = isNarrow ? title.replace('worker-', 'w').replace(' more', '+') : title;
   const all = [title, state, ...remarks].filter((text) => text !== '').join(', ');
   return (
     <button
@@ -32,13 +33,13 @@ export const MachineColumn = memo(function MachineColumn({ column, place, width 
       aria-label={isNarrow ? all : undefined}
       data-target={machine && targetId(machine)}
       data-look={look}
+      data-name={id === '' ? undefined : name}
       data-narrow={isNarrow || undefined}
     >
       <span className={css.head}>
         <span className={css.name}>
           {look === 'off' && !isNarrow && <Icon name="power" />}
-          <b>{isNarrow ? title.replace('worker-', 'w').replace(' more', '+') : title}</b>{' '}
-          <span>{isNarrow ? shortState(column) : state}</span>
+          <b>{name}</b> <span>{isNarrow ? shortState(column) : state}</span>
         </span>
         {!isNarrow && remarks.map((remark) => <em key={remark}> {remark}</em>)}
         {load !== undefined && look !== 'off' && (

@@ -24,7 +24,10 @@ export function Requests({ apps, ruler }: { readonly apps: Apps; readonly ruler:
   if (running && speed > MAX_SPEED) return null;
   // In slow motion, the requests are slow too.
   const stretch = speed > MAX_SPEED ? 1 : Math.max(1, speed);
-  return travelsOf(world, history, apps, now - (TRAVEL + LINGER) * stretch)
+  const all = travelsOf(world, history, apps, now - (TRAVEL + LINGER) * stretch);
+  // In a busy picture, the visits and the failures matter most.
+  const shown = all.length <= MAX_SHOWN ? all : all.filter(({ isVisit, failed }) => isVisit || failed);
+  return shown
     .slice(-MAX_SHOWN)
     .map((travel) => (
       <Request
