@@ -6,11 +6,12 @@ import { createModel, foldEvent, NO_STATUS } from '../stores/trace-store.ts';
 import { BREAK, createPump, REDRAW } from './pump.ts';
 
 /** A browser with its own clock. `cost`: the clock advances by this time whenever it is read. */
-function page(cost = 0) {
+function page(cost = 0, fold = foldEvent) {
   let wall = 0;
   let timers: { readonly id: number; readonly at: number; readonly run: () => void }[] = [];
   let ids = 0;
   const told: { readonly wall: number; readonly touched: readonly Slice[]; readonly folded: number }[] = [];
+  const times: number[] = [];
   const tasks: number[] = [];
   const model = createModel();
   const surroundings = {
@@ -26,8 +27,11 @@ function page(cost = 0) {
   };
   const pump = createPump(
     model,
-    (event) => foldEvent(model, event),
-    (touched) => told.push({ wall, touched: [...(touched ?? [])], folded: model.world.machines.size }),
+    (event) => fold(model, event),
+    (touched, { now }) => {
+      times.push(now);
+      told.push({ wall, touched: [...(touched ?? [])], folded: model.world.machines.size });
+    },
     { ...surroundings, hidden: () => surroundings.hidden, drawn: (tell) => tell(surroundings.frame) },
   );
   /** Runs the timers until then. */
@@ -43,7 +47,7 @@ function page(cost = 0) {
     }
     wall = Math.max(wall, until);
   };
-  return { pump, told, tasks, pass, surroundings };
+  return { pump, told, times, tasks, pass, surroundings };
 }
 
 const machine = (host: string): TraceEvent => ({ kind: 'host', host, state: 'on', at: 0, source: host, seq: 0 });
@@ -88,6 +92,15 @@ describe('the pump', () => {
     for (const [i, wall] of tasks.entries()) if (i > 0) expect(wall - (tasks[i - 1] ?? 0)).toBeLessThan(25 + BREAK);
     expect(told.filter(({ touched }) => touched.length > 0).length).toBeGreaterThan(2);
     expect(told.at(-1)).toMatchObject({ folded: 7 });
+  });
+
+  it('reports the end of a replay, also if its last records change no panel', () => {
+    for (let count = 100; count <= 2_000; count += 100) {
+      const { pump, times, pass } = page(1, () => undefined);
+      pump.take(many(count), { ...status, running: false, speed: Infinity, now: 5 });
+      pass(10_000);
+      expect(times.at(-1), `${count} records`).toBe(5);
+    }
   });
 
   it('processes everything at once while nobody sees the page', () => {

@@ -104,7 +104,7 @@ export function createPump(
     }
     if (queue.length === 0) tellDrained();
     if (queue.length > 0) scheduled = after(BREAK, run);
-    else if (touched.size > 0) scheduled = after(Math.max(0, nextDraw - ended), run);
+    else if (postponed || touched.size > 0) scheduled = after(Math.max(0, nextDraw - ended), run);
   };
 
   const report = (changes: ReadonlySet<Slice> | undefined): void => {
