@@ -1,10 +1,10 @@
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
-import { resumeRun } from './session.ts';
+import { autosavesOf, resumeRun } from './session.ts';
 
 const FILES = 'https://raw.githubusercontent.com/a/b/main/';
 
-test('a shared link downloads nothing without consent', async ({ page }) => {
+test('a shared link downloads nothing without consent, also after a reload', async ({ page }) => {
   const asked: string[] = [];
   await page.route(/^https:/, (route) => {
     asked.push(route.request().url());
@@ -29,5 +29,15 @@ test('a shared link downloads nothing without consent', async ({ page }) => {
   await question.getByRole('button', { name: 'Download', exact: true }).click();
   await expect(terminal).toContainText('text of the mock');
   await expect(question).toHaveCount(0);
+  expect(asked).toEqual([`${FILES}second`]);
+
+  await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('text of the mock')]);
+  await page.goto('about:blank');
+  await page.goto('./#controlPlanes=1&workers=1&placement=in-thread');
+  await page.getByRole('button', { name: 'Continue', exact: true }).click();
+  await expect(page.getByText('Your run continues where you left it.').first()).toBeAttached();
+  await page.locator('.xterm:visible').click();
+  await page.keyboard.type(`curl ${FILES}third\n`);
+  await expect(question).toContainText(`${FILES}third`);
   expect(asked).toEqual([`${FILES}second`]);
 });

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
 import { expect, test, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { booted, openCluster, run } from './cluster-page.ts';
-import { recordingOf, statusOf } from './session.ts';
+import { booted, openCluster, run, type ClusterPage } from './cluster-page.ts';
+import { autosavesOf, recordingOf, statusOf } from './session.ts';
 
 const TINY = '#controlPlanes=1&workers=1&placement=in-thread';
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -20,18 +20,12 @@ const recording = (until: number, inputs: readonly object[]): string =>
     topology: { controlPlanes: 1, workers: 1 },
   });
 
-/** The autosaves, as JSON. */
-const stored = (page: Page): Promise<string[]> =>
-  page.evaluate(
-    () =>
-      new Promise((resolve) => {
-        const opening = indexedDB.open('kubarium');
-        opening.onsuccess = () => {
-          const reading = opening.result.transaction('runs').objectStore('runs').getAll();
-          reading.onsuccess = () => resolve(reading.result.map((one) => JSON.stringify(one)));
-        };
-      }),
-  );
+async function downloadsWithoutConsent(cluster: ClusterPage): Promise<void> {
+  const headers = { 'access-control-allow-origin': '*' };
+  await cluster.page.route(/^https:/, (route) => route.fulfill({ headers, body: 'text of the mock\n' }));
+  await run(cluster, 'curl https://raw.githubusercontent.com/a/b/main/file');
+  await expect(cluster.terminal).toContainText('text of the mock');
+}
 
 test('a reload keeps the run, the files and the drafts, and tabs keep their own', async ({ page, context }) => {
   const cluster = await openCluster(page, TINY);
@@ -41,7 +35,7 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
   await expect(page.locator('.view-lines')).toContainText('first-tab');
   await page.locator('.view-lines').click();
   await page.keyboard.insertText('my-draft');
-  await expect.poll(() => stored(page)).toEqual([expect.stringContaining('my-draft')]);
+  await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('my-draft')]);
 
   await page.reload();
   await expect(offerOf(page)).toContainText('last command: kubectl create configmap kept');
@@ -49,15 +43,16 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
   await said(page, 'Your run continues where you left it.');
   await run(cluster, 'clear; kubectl get configmap kept -o name; cat made.txt');
   await expect(cluster.terminal).toContainText(/configmap\/kept\s*first-tab/);
+  await downloadsWithoutConsent(cluster);
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.view-lines')).toContainText('my-draft');
-  await expect.poll(() => stored(page)).toHaveLength(1);
+  await expect.poll(() => autosavesOf(page)).toHaveLength(1);
 
   const second = await openCluster(await context.newPage(), TINY);
   await offerOf(second.page).getByRole('button', { name: 'New cluster' }).click();
   await run(second, 'echo second-tab > other.txt');
   await expect
-    .poll(async () => (await stored(page)).map((text) => /(first|second)-tab\\n/.exec(text)?.[1]).sort())
+    .poll(async () => (await autosavesOf(page)).map((text) => /(first|second)-tab\\n/.exec(text)?.[1]).sort())
     .toEqual(['first', 'second']);
   await page.close();
   await button(second.page, 'Files').click();
@@ -123,7 +118,7 @@ test('the terminal takes pasted text and endless output, and files come and go',
   const buffer = Buffer.from(`\ufeff${recording(2_000_000, [line(1_000_000, 'echo from-a-file')])}`, 'utf16le');
   await page.locator('[type=file]').first().setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
   await expect(terminal).toContainText('from-a-file');
-  await expect.poll(() => stored(page)).toEqual([expect.stringContaining('"isClosed":true')]);
+  await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('"isClosed":true')]);
 });
 
 test('a pasted link opens, its replay can pause and end, and a hub that hangs is replaced', async ({ page }) => {
@@ -138,7 +133,7 @@ test('a pasted link opens, its replay can pause and end, and a hub that hangs is
   await button(page, 'End here').click();
   await said(page, 'The replay ended here.');
   expect((await recordingOf(page)).inputs).toHaveLength(1);
-  expect(await stored(page)).toEqual([]);
+  expect(await autosavesOf(page)).toEqual([]);
 
   await button(page, 'Run').click();
   await run(cluster, 'echo before > kept.txt');

@@ -44,3 +44,16 @@ export async function passTime(page: Page, seconds: number): Promise<void> {
 export function terminateWorker(page: Page, worker: string): Promise<void> {
   return page.evaluate((name) => window.kubarium.session()?.terminateWorker(name), worker);
 }
+
+/** The autosaves, as JSON. */
+export const autosavesOf = (page: Page): Promise<string[]> =>
+  page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        const opening = indexedDB.open('kubarium');
+        opening.onsuccess = () => {
+          const reading = opening.result.transaction('runs').objectStore('runs').getAll();
+          reading.onsuccess = () => resolve(reading.result.map((one) => JSON.stringify(one)));
+        };
+      }),
+  );

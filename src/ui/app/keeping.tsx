@@ -129,7 +129,8 @@ function HangCard(): ReactNode {
   const undo = (): void => {
     if (before === undefined) return;
     const note = 'Your run continues without its last input.';
-    void page.open(optionsOfRecording(before.recording, page.hasDoor), { ...work.state.getState(), note });
+    const earlier = { ...work.state.getState(), isOwn: work.isOwn, note };
+    void page.open(optionsOfRecording(before.recording, page.hasDoor), earlier);
   };
   return (
     <section className={css.card} role="alert">

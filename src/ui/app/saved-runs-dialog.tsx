@@ -13,8 +13,8 @@ import { closeDialog, complain, Modal } from './modal.tsx';
 import { downloadFiles, ownFiles, writeFiles } from './user-files.ts';
 
 /** Replays a saved run. The editor has its files at once. */
-export function continueRun(page: Page, { id, savedAt, recording, files, drafts }: SavedRun): void {
-  const earlier = { files, drafts, saved: { id, savedAt } };
+export function continueRun(page: Page, { id, savedAt, isOwn, recording, files, drafts }: SavedRun): void {
+  const earlier = { files, drafts, isOwn, saved: { id, savedAt } };
   if (typeof recording !== 'string') return void page.open(optionsOfRecording(recording, page.hasDoor), earlier);
   const note = `The run cannot be replayed. This new cluster has its files. ${recording}`;
   void page.open(optionsOf(1, {}, page.hasDoor), { ...earlier, note });

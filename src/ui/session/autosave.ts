@@ -131,6 +131,7 @@ class Saver {
       id: this.#id,
       savedAt: Date.now(),
       isClosed: this.#isClosed,
+      isOwn: this.run.work.isOwn,
       recording,
       files: [...state.files],
       drafts: [...state.drafts],

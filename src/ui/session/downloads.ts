@@ -27,8 +27,8 @@ export class Downloads {
   #needsConsent: boolean;
 
   /**
-   * `needsConsent`: the run comes from a recording. Its loops, aliases and late inputs can ask for a download long after the replay, so the
-   * need lasts for the whole run.
+   * `needsConsent`: the run comes from a link or a file. Its loops, aliases and late inputs can ask for a download long after the replay, so
+   * the need lasts for the whole run.
    */
   constructor(needsConsent: boolean, answer: (session: number, text: string | undefined) => unknown) {
     this.#needsConsent = needsConsent;

@@ -26,7 +26,8 @@ export function createRun(options: OpenOptions, before?: ViewState, earlier?: Ea
   const stores = { state: createRunState(options), trace: createTraceStore(), view: createViewStore(before) };
   const control = createControl(stores);
   const terminals = new Terminals(stores.view);
-  const downloads = new Downloads(options.recording !== undefined, control.answer);
+  const work = new Work(options.recording, earlier);
+  const downloads = new Downloads(!work.isOwn, control.answer);
   terminals.playsRecording(options.recording !== undefined);
   terminals.answerWith({
     // The terminal prints the error message, if there is one.
@@ -44,7 +45,7 @@ export function createRun(options: OpenOptions, before?: ViewState, earlier?: Ea
     control,
     terminals,
     downloads,
-    work: new Work(options.recording, earlier),
+    work,
     playhead: createPlayhead(stores, control),
     dashboard: new Set(),
   };

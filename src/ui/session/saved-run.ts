@@ -14,13 +14,15 @@ export interface StoredRun {
   readonly savedAt: number;
   /** The user has left this run for another one, so the page does not offer it after a reload. */
   readonly isClosed: boolean;
+  /** The run began in this browser. False or missing: it may come from a link or a file. */
+  readonly isOwn: boolean;
   readonly recording: Recording | undefined;
   /** Pairs of path and text. */
   readonly files: readonly (readonly [string, string])[];
   readonly drafts: readonly (readonly [string, string])[];
 }
 
-export interface SavedRun extends Pick<StoredRun, 'id' | 'savedAt' | 'isClosed'> {
+export interface SavedRun extends Pick<StoredRun, 'id' | 'savedAt' | 'isClosed' | 'isOwn'> {
   /** A text says why the run cannot be replayed. Its files are still there. */
   readonly recording: Recording | string;
   readonly files: Files;
@@ -30,12 +32,13 @@ export interface SavedRun extends Pick<StoredRun, 'id' | 'savedAt' | 'isClosed'>
 /** Undefined: the value has another format, perhaps that of a newer version. */
 export function parseSavedRun(value: unknown): SavedRun | undefined {
   if (!isObject(value) || value['format'] !== AUTOSAVE_FORMAT) return undefined;
-  const { id, savedAt, isClosed, recording, files, drafts } = value;
+  const { id, savedAt, isClosed, isOwn, recording, files, drafts } = value;
   if (typeof id !== 'string' || typeof savedAt !== 'number') return undefined;
   return {
     id,
     savedAt,
     isClosed: isClosed === true,
+    isOwn: isOwn === true,
     recording: recordingOf(recording),
     files: filesOf(files),
     drafts: filesOf(drafts),

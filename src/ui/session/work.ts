@@ -10,6 +10,8 @@ export interface EarlierWork {
   readonly drafts: Files;
   /** The autosave that the run continues. */
   readonly saved?: { readonly id: string; readonly savedAt: number };
+  /** The user began the earlier run in this browser. */
+  readonly isOwn?: boolean;
   /** The page says this after the replay, and does not compare the hash. */
   readonly note?: string;
 }
@@ -27,6 +29,8 @@ export interface WorkState {
 export class Work {
   readonly state: StoreApi<WorkState>;
   readonly earlier: EarlierWork | undefined;
+  /** No part of the run comes from a link or a file, so its downloads need no consent. */
+  readonly isOwn: boolean;
   /** The replay was whole and exact, so this run contains the earlier one. */
   isExact = false;
   #replayed: Recording | undefined;
@@ -41,6 +45,7 @@ export class Work {
   constructor(replayed: Recording | undefined, earlier?: EarlierWork) {
     this.#replayed = replayed;
     this.earlier = earlier;
+    this.isOwn = replayed === undefined || earlier?.isOwn === true;
     this.#isRestoring = earlier !== undefined;
     const none: Files = new Map();
     this.state = createStore(() => ({ files: earlier?.files ?? none, drafts: earlier?.drafts ?? none, actions: 0 }));
