@@ -10,7 +10,10 @@ export function TerminalStatus(): ReactNode {
     <span className={css.status}>
       <b role="status">{ready && paused && 'The run is paused: commands run after you resume it.'}</b>
       <span hidden={ready && paused}>
-        Try <code>help</code>. <kbd>`</kbd> enters, <kbd>Esc</kbd> leaves the terminal
+        Try <code>help</code>. <kbd>`</kbd> enters,{' '}
+        <span className={css.keys}>
+          <kbd>Esc</kbd> leaves<span> the terminal</span>
+        </span>
       </span>
     </span>
   );
