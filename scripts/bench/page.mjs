@@ -5,6 +5,8 @@ import { chromium } from 'playwright-core';
 import { ensureChromium } from '../browsers.mjs';
 import { startLine, stop } from './child.mjs';
 
+/** The default cluster. An address without parameters opens an example. */
+const EMPTY = '#seed=1';
 const IDLE_SECONDS = 6;
 const CPU_SECONDS = 10;
 const PODS = 500;
@@ -63,7 +65,7 @@ export async function inBrowser(url, measure) {
 }
 
 export const boot = (url) =>
-  inBrowser(url, async (page, { ready, resolves }, browser) => {
+  inBrowser(url + EMPTY, async (page, { ready, resolves }, browser) => {
     const workers = page.workers().length;
     const total = await residentMegabytes(browser);
     await page.goto('about:blank');
@@ -106,7 +108,7 @@ async function cpuShare(browser, ms) {
 
 /** The CPU that the default cluster takes while nobody does anything. */
 export const cpu = (url) =>
-  inBrowser(url, async (page, _, browser) => {
+  inBrowser(url + EMPTY, async (page, _, browser) => {
     const measure = async (text, goal) => {
       await sleep(SETTLES_MS);
       const value = await cpuShare(browser, CPU_SECONDS * 1_000);
