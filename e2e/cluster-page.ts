@@ -34,11 +34,14 @@ export async function openCluster(page: Page, hash = '#seed=1'): Promise<Cluster
   };
 }
 
+/** A large cluster boots for minutes on a slow machine. */
+const BOOT_TIMEOUT = 300_000;
+
 /** Until every node is Ready, the run goes at full speed. */
 export async function booted(page: Page): Promise<void> {
   const status = () =>
     page.evaluate(async () => (await window.kubarium.session()?.status()) ?? { running: false, speed: 0 });
-  await expect.poll(status).toMatchObject({ running: true, speed: 1 });
+  await expect.poll(status, { timeout: BOOT_TIMEOUT }).toMatchObject({ running: true, speed: 1 });
 }
 
 /** Types a command and waits until it has ended. */

@@ -1,13 +1,15 @@
 // The logs of the control plane and of the machines: the page, kubectl and crictl show the same lines.
 import { expect, test } from '@playwright/test';
-import { openCluster, run, type ClusterPage } from './cluster-page.ts';
+import { openCluster, run, SMALL, type ClusterPage } from './cluster-page.ts';
 
 test.describe.serial('logs', () => {
   let cluster: ClusterPage;
 
   test.beforeAll(async ({ browser }) => {
-    cluster = await openCluster(await browser.newPage());
+    cluster = await openCluster(await browser.newPage(), SMALL);
   });
+
+  test.afterAll(() => cluster.page.close());
 
   const logOf = async (component: string) => {
     await cluster.target(`component:${component}`).click();

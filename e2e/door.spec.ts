@@ -5,13 +5,15 @@ import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type BrowserContext, type Page } from '@playwright/test';
 import { kubeconfigCommand } from '../src/gateway/kubeconfig.ts';
-import { dropFault, openCluster, RUNNING_PODS } from './cluster-page.ts';
+import { dropFault, openCluster, RUNNING_PODS, SMALL } from './cluster-page.ts';
 import { openProxy } from './kubectl-proxy.ts';
 import { replayInNode } from './replay.ts';
 import { recordingOf, statusOf } from './session.ts';
 
 const clients = '.cache/clients';
 const kubectlPath = process.env['KUBECTL'] ?? join(clients, 'kubectl');
+
+const THREE_WORKERS = '#controlPlanes=1&workers=3&placement=in-thread';
 
 test.skip(() => !existsSync(kubectlPath), 'real kubectl is not here: node scripts/real-clients.mjs');
 
@@ -118,11 +120,11 @@ test('one page has the door at a time: another page can take it, and gives it ba
   page,
   context,
 }) => {
-  await openCluster(page);
+  await openCluster(page, THREE_WORKERS);
   const kubeconfig = await connectDialog(page, 'yours');
   const shell = new Shell(kubeconfig);
   const second = await context.newPage();
-  await openCluster(second, '#seed=2&workers=1');
+  await openCluster(second, '#seed=2&controlPlanes=1&workers=1&placement=in-thread');
   await connectDialog(second, 'held');
   expect((await shell.kubectl('get', 'nodes', '-o', 'name')).text).toContain('worker-3');
 
@@ -152,7 +154,7 @@ test('one page has the door at a time: another page can take it, and gives it ba
 });
 
 test('a new run gets the door, and a run without a door says so @full', async ({ page }) => {
-  await openCluster(page);
+  await openCluster(page, SMALL);
   const shell = new Shell(await connectDialog(page, 'yours'));
   await page.keyboard.press('Escape');
   const watch = shell.kubectl('get', 'pods', '-w');

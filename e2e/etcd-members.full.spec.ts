@@ -2,8 +2,7 @@ import { expect, test } from '@playwright/test';
 import { openCluster, run } from './cluster-page.ts';
 
 test('the page replaces an etcd member that lost its data, and the new one votes', async ({ page }) => {
-  test.setTimeout(240_000);
-  const cluster = await openCluster(page, '#placement=in-thread');
+  const cluster = await openCluster(page, '#workers=1&placement=in-thread');
   const member = page.getByRole('columnheader', { name: 'cp-3' });
   const role = (expected: RegExp): Promise<void> => expect(member).toHaveAttribute('data-role', expected);
   const choose = (action: string): Promise<string[]> =>

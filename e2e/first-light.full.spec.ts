@@ -24,6 +24,8 @@ test.beforeAll(async ({ browser }) => {
   cluster = await openCluster(page, '#placement=workers');
 });
 
+test.afterAll(() => page.close());
+
 test.afterEach(async () => {
   await page.keyboard.press('Escape');
   await page.mouse.up();
@@ -42,7 +44,10 @@ const speed = (name: string) => page.getByRole('radio', { name, exact: true });
 /** The output of the last command on the screen. */
 async function printed(command: string): Promise<string> {
   await run(cluster, 'clear');
+  // The screen draws its text some frames after a command has ended.
+  await expect(cluster.terminal).toHaveText('laptop:~$');
   await run(cluster, command);
+  await expect(cluster.terminal).toHaveText(/\S[^]*laptop:~\$\s*$/);
   return cluster.terminal.innerText();
 }
 

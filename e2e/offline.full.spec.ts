@@ -25,7 +25,6 @@ const isReady = (page: Page) => expect(page.getByRole('radio', { name: '1×', ex
 test('after the first visit the page boots a cluster without a server, and a new build shows at the next reload', async ({
   page,
 }) => {
-  test.setTimeout(480_000);
   const dist = await mkdtemp(join(tmpdir(), 'kubarium-'));
   await cp(process.env['DIST'] ?? 'dist', dist, { recursive: true });
   const served = await serveDist('/any/path/', dist);
