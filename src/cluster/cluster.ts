@@ -1,7 +1,9 @@
 import type { Lease, Node, Pod } from '../api/types.gen.ts';
 import { isConditionTrue } from '../api/conditions.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
+import { UsageError } from '../sim/faults/index.ts';
 import type { HostSpec } from '../sim/host-spec.ts';
+import { checkFault } from '../sim/kernel/inputs.ts';
 import { Kernel } from '../sim/kernel/kernel.ts';
 import { drainTrace } from '../sim/kernel/trace.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
@@ -107,12 +109,12 @@ export class Cluster {
     this.#send({ session, kind: 'line', text: line });
     const end = this.now + limit;
     const waits = (view: GodView): boolean => {
-      const { prompt = false, wants } = view.sessions.get(session) ?? {};
-      return prompt || wants !== undefined;
+      const { prompt = false, wants, fault } = view.sessions.get(session) ?? {};
+      return prompt || wants !== undefined || fault !== undefined;
     };
     let done: boolean;
     do done = await this.runUntil(waits, end - this.now);
-    while (done && this.#answerDownload(session));
+    while (done && (this.#answerDownload(session) || this.#answerFault(session)));
     const text = this.view.sessions.get(session)?.text ?? '';
     if (done) return text;
     this.#send({ session, kind: 'interrupt' });
@@ -128,6 +130,22 @@ export class Cluster {
     const body = this.internet.get(wants);
     const text = body === undefined ? undefined : JSON.stringify({ status: 200, statusText: '200 OK', body });
     this.#send({ session, kind: 'answer', ...(text === undefined ? {} : { text }) });
+    return true;
+  }
+
+  /** Does the page's part of the command `fault`. Returns false if no such command waits. */
+  #answerFault(session: number): boolean {
+    const { fault, ...rest } = this.view.sessions.get(session) ?? { text: '', prompt: false };
+    if (fault === undefined) return false;
+    this.view.sessions.set(session, rest);
+    try {
+      checkFault(this.kernel.world, this.kernel.faults, fault);
+      this.fault(fault);
+      this.#send({ session, kind: 'answer' });
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      this.#send({ session, kind: 'answer', text: error.message });
+    }
     return true;
   }
 

@@ -46,7 +46,7 @@ export class GodView {
   /** Results of single visits. */
   readonly visits: (TraceNote & { type: 'internet' })[] = [];
   /** Output of the terminal's sessions since the last read, and whether the prompt is back. */
-  readonly sessions = new Map<number, { text: string; prompt: boolean; wants?: string }>();
+  readonly sessions = new Map<number, { text: string; prompt: boolean; wants?: string; fault?: string }>();
   readonly crashes: string[] = [];
   revision = 0;
   acknowledgedWrites = 0;
@@ -179,6 +179,7 @@ export class GodView {
       if (message.kind === 'output') session.text += message.text ?? '';
       if (message.kind === 'prompt') session.prompt = true;
       if (message.kind === 'download' || message.kind === 'clone') session.wants = message.url ?? '';
+      if (message.kind === 'fault') session.fault = message.text ?? '';
       this.sessions.set(message.session, session);
     }
   }

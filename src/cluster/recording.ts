@@ -11,7 +11,7 @@ export class RecordingError extends Error {
 }
 
 /** An hour of a busy client at the door. */
-const MAX_INPUTS = 1_000_000;
+export const MAX_INPUTS = 1_000_000;
 
 /** Reads an untrusted recording: from a file, a URL or another tab. Throws RecordingError. */
 export function parseRecording(value: unknown): Recording {
