@@ -54,6 +54,7 @@ const sources = [
   'src',
   'workers',
   'public',
+  'docs',
   'dashboard.html',
   'index.html',
   'vite.config.ts',

@@ -14,14 +14,29 @@ const ExamplesDialog = lazy(async () => ({
   default: (await import('../panels/examples/examples-dialog.tsx')).ExamplesDialog,
 }));
 
+const HelpDialog = lazy(() =>
+  import('../panels/help/help-dialog.tsx').then(
+    (loaded) => ({ default: loaded.HelpDialog }),
+    () => ({ default: NoHelp }),
+  ),
+);
+
+function NoHelp(): ReactNode {
+  const run = useRun();
+  return (
+    <Modal title="Help">
+      <p>The manual could not be loaded. Reload the page when you are online.</p>
+      <button type="button" className={css.button} onClick={() => closeDialog(run)}>
+        Close
+      </button>
+    </Modal>
+  );
+}
+
 export function Dialogs(): ReactNode {
   const dialog = useView((view) => view.dialog);
-  if (dialog === 'examples')
-    return (
-      <Suspense>
-        <ExamplesDialog />
-      </Suspense>
-    );
+  if (dialog === 'examples' || dialog === 'help')
+    return <Suspense>{dialog === 'help' ? <HelpDialog /> : <ExamplesDialog />}</Suspense>;
   if (dialog === 'reset') return <ResetDialog />;
   if (dialog === 'share') return <ShareDialog />;
   if (dialog === 'door') return <DoorDialog />;

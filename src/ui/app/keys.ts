@@ -116,6 +116,9 @@ function act(run: Run, event: KeyboardEvent): boolean {
     case '-':
       moveCamera(event.key === '+' ? 'in' : 'out');
       return true;
+    case '?':
+      run.view.getState().set({ dialog: 'help' });
+      return true;
     case '`':
       return enterTerminal();
     case '[':

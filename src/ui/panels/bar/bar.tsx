@@ -41,6 +41,16 @@ export function Bar(): ReactNode {
       >
         <Icon name={theme === 'dark' ? 'sun' : 'moon'} />
       </button>
+      <button
+        type="button"
+        className={css.tool}
+        title="Help (?)"
+        aria-label="Help"
+        aria-keyshortcuts="?"
+        onClick={() => set({ dialog: 'help' })}
+      >
+        <Icon name="help" />
+      </button>
     </header>
   );
 }

@@ -1,0 +1,32 @@
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test } from '@playwright/test';
+import { openCluster, SMALL } from './cluster-page.ts';
+import { pauseRun } from './session.ts';
+
+test('Help loads on demand, shows the manual and follows its links', async ({ page }) => {
+  const loaded: string[] = [];
+  page.on('request', (request) => loaded.push(request.url()));
+  await openCluster(page, SMALL);
+  await pauseRun(page);
+  const isLoaded = (): boolean => loaded.some((url) => url.includes('help-dialog'));
+  expect(isLoaded()).toBe(false);
+
+  const help = page.getByRole('dialog', { name: 'Help' });
+  const heading = (name: string) => help.getByRole('heading', { name, exact: true });
+  await page.getByRole('button', { name: 'Help', exact: true }).click();
+  await expect(heading('The page and its keys')).toBeVisible();
+  expect(isLoaded()).toBe(true);
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+
+  await help.getByRole('button', { name: 'The terminal' }).click();
+  await help.getByRole('link', { name: 'limits', exact: true }).click();
+  await expect(heading('Limits')).toBeInViewport();
+  await expect(heading('Limits')).toBeFocused();
+  await help.getByRole('button', { name: 'Back' }).click();
+  await expect(heading('The terminal')).toBeInViewport();
+
+  await page.keyboard.press('Escape');
+  await expect(help).toHaveCount(0);
+  await page.keyboard.press('?');
+  await expect(heading('The page and its keys')).toBeVisible();
+});
