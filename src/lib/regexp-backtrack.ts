@@ -1,7 +1,7 @@
 // Matches the expressions that RE2 cannot: back-references, look-around and large counts. It may need exponential time, so it counts steps.
 import { Budget, deeper } from './limits.ts';
 
-const MAX_STEPS = 2_000_000;
+export const MAX_STEPS = 2_000_000;
 const MAX_PROGRAM = 1_000_000;
 
 export class PatternSyntaxError extends Error {

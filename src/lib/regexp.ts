@@ -4,7 +4,7 @@ import { RE2JS, RE2JSException } from 're2js';
 import { Budget, checkItems, limited, LimitError } from './limits.ts';
 import { Backtracker, PatternSyntaxError } from './regexp-backtrack.ts';
 
-const MAX_PATTERN_LENGTH = 65_536;
+export const MAX_PATTERN_LENGTH = 65_536;
 /** The size of the compiled pattern times the characters that the searches in one text may read. */
 const MAX_WORK = 1_000_000_000;
 const NEEDS_BACKTRACKING = /\\[1-9k]|\(\?<?[=!]/;

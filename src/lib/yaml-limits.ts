@@ -2,8 +2,8 @@ import { isAlias, isCollection, isPair, isScalar, parseDocument } from 'yaml';
 import type { Alias, Document } from 'yaml';
 import { limitText, MAX_DEPTH, MAX_TEXT_LENGTH, MEBIBYTE } from './limits.ts';
 
-const MAX_LENGTH = 8 * MEBIBYTE;
-const MAX_ALIASES = 10_000;
+export const MAX_LENGTH = 8 * MEBIBYTE;
+export const MAX_ALIASES = 10_000;
 const TOO_DEEP = limitText(`${MAX_DEPTH} levels of nesting`);
 
 class Refusal extends Error {}

@@ -5,8 +5,8 @@ import type { Disk } from '../sim/env.ts';
 
 /** Files of zeros with more bytes are sparse. */
 export const MAX_STORED_ZEROS = 64 * 1_024;
-const MAX_STORED = 256 * MEBIBYTE;
-const MAX_FILES = 20_000;
+export const MAX_STORED = 256 * MEBIBYTE;
+export const MAX_FILES = 20_000;
 /** Each look at a path visits all its directories. */
 export const MAX_PATH_DEPTH = 64;
 export const TOO_DEEP = `File name too long: ${limitText(`${MAX_PATH_DEPTH} directories in a path`)}`;

@@ -24,7 +24,7 @@ import { Storage } from './storage.ts';
 const TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 const KUBELET_TIMEOUT = 10 * SECOND;
 
-const SETTINGS: Settings = {
+export const SETTINGS: Settings = {
   component: 'metrics-server',
   flags: `
     kubelet-insecure-tls:bool metric-resolution:duration secure-port:count

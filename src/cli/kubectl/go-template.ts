@@ -168,7 +168,7 @@ function tokenize(source: string): string[] {
   return words;
 }
 
-const MAX_STEPS = 2_000_000;
+export const MAX_STEPS = 2_000_000;
 
 interface Scope {
   readonly budget: Budget;

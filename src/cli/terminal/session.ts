@@ -9,7 +9,7 @@ import { Jobs } from '../../unix/shell/jobs.ts';
 import { Shell } from '../../unix/shell/interpreter.ts';
 import { sh } from '../../unix/shell/sh.ts';
 import { parseScript } from '../../unix/shell/parser.ts';
-import { runTask, Task, type ContainerContext } from '../../unix/task.ts';
+import { runTask, Task, type CommandTable, type ContainerContext } from '../../unix/task.ts';
 import { sessionCommands } from './commands.ts';
 import { ETCD_PKI, HOME } from './home.ts';
 import type { Laptop, Session } from './laptop.ts';
@@ -47,16 +47,7 @@ export class ShellSession implements Session {
       env: laptop.env,
       fs: laptop.fs,
       hostname: laptop.env.host,
-      commands: {
-        ...FILE_COMMANDS,
-        ...FILTER_COMMANDS,
-        ...SYSTEM_COMMANDS,
-        ...NETWORK_COMMANDS,
-        ...LINUX_NETWORK_COMMANDS,
-        sh,
-        bash: sh,
-        ...sessionCommands(this),
-      },
+      commands: laptopCommands(this),
       tasks: new Map(),
       nextPid: 2,
     };
@@ -218,4 +209,17 @@ export function needsMore(script: string): boolean {
   } catch (error) {
     return error instanceof SyntaxError && /unexpected end of file|unterminated|EOF in/.test(error.message);
   }
+}
+
+export function laptopCommands(session: Session): CommandTable {
+  return {
+    ...FILE_COMMANDS,
+    ...FILTER_COMMANDS,
+    ...SYSTEM_COMMANDS,
+    ...NETWORK_COMMANDS,
+    ...LINUX_NETWORK_COMMANDS,
+    sh,
+    bash: sh,
+    ...sessionCommands(session),
+  };
 }

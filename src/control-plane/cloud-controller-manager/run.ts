@@ -11,7 +11,7 @@ import { cloudNodeLifecycleController } from './cloud-node-lifecycle-controller.
 import { routeController } from './route-controller.ts';
 import { serviceLbController } from './service-lb-controller.ts';
 
-const SETTINGS: Settings = {
+export const SETTINGS: Settings = {
   component: 'cloud-controller-manager',
   flags: `${leaderFlags('/etc/kubernetes/cloud-controller-manager.conf')}
     cloud-config:file configure-cloud-routes:bool controllers use-service-account-credentials:bool

@@ -33,7 +33,7 @@ const ACCOUNTS: Readonly<Record<string, string>> = {
   'token-cleaner-controller': 'token-cleaner',
 };
 
-const SETTINGS: Settings = {
+export const SETTINGS: Settings = {
   component: 'kube-controller-manager',
   flags: `${leaderFlags('/etc/kubernetes/controller-manager.conf')}
     allocate-node-cidrs:bool cluster-cidr:cidr cluster-signing-cert-file:file cluster-signing-duration:period

@@ -17,7 +17,7 @@ import { serveHttp } from '../../sim/net/http-server.ts';
 import { DEFAULT_PROFILE, ProfileError, type Profile } from './configuration/profile.ts';
 import { createScheduler } from './scheduler.ts';
 
-const SETTINGS: Settings = {
+export const SETTINGS: Settings = {
   component: 'kube-scheduler',
   flags: `${leaderFlags('/etc/kubernetes/scheduler.conf')} config`,
   fields: `

@@ -51,7 +51,7 @@ async function deflate(text: string): Promise<string> {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-const MOST_INFLATED = 20_000_000;
+export const MOST_INFLATED = 20_000_000;
 
 async function inflate(text: string): Promise<string> {
   const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));

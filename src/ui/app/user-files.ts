@@ -14,7 +14,7 @@ import { closeDialog, download } from './modal.tsx';
 /** Each file becomes an input of the run, so recordings and links contain it. */
 const MAX_FILES = 1_000;
 const MAX_MB = 10;
-const MAX_RECORDING_MB = 200;
+export const MAX_RECORDING_MB = 200;
 const SKIPPED = /(?:^|\/)(?:\.git|node_modules)(?:\/|$)/;
 export const FILE_LIMITS = `${MAX_FILES} files and ${MAX_MB} MB at a time, without .git and node_modules`;
 const TOO_MUCH = `No file was copied. The limit is ${FILE_LIMITS}.`;

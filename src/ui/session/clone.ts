@@ -5,9 +5,9 @@ import { download, RAW } from './download.ts';
 
 const API = 'https://api.github.com/repos';
 /** A recording stores all files of a clone. */
-const MAX_FILES = 300;
-const MAX_FILE_MB = 1;
-const MAX_TOTAL_MB = 10;
+export const MAX_FILES = 300;
+export const MAX_FILE_MB = 1;
+export const MAX_TOTAL_MB = 10;
 const MB = 1_000_000;
 /** No download starts after this time. */
 const TIMEOUT_SECONDS = 120;

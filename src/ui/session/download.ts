@@ -13,8 +13,8 @@ export const readableUrl = (url: string): string =>
   PLACES.reduce((address, [pattern, place]) => address.replace(pattern, place), url);
 
 /** The time for a whole answer, with its body. */
-const TIMEOUT_SECONDS = 30;
-const MAX_MB = 10;
+export const TIMEOUT_SECONDS = 30;
+export const MAX_MB = 10;
 /** HTTP/2 sends no reason with a status. */
 const REASONS: Readonly<Record<number, string>> = { 403: 'Forbidden', 404: 'Not Found', 429: 'Too Many Requests' };
 

@@ -40,7 +40,7 @@ export interface Write extends Revision {
   readonly leader: string | undefined;
 }
 
-const MAX_COMMANDS = 10;
+export const MAX_COMMANDS = 10;
 /** Of each kind, a command keeps its first records. */
 export const MAX_RECORDS = 1_000;
 const MAX_CAUSES = 5_000;

@@ -33,7 +33,7 @@ interface Report {
   readonly server: string;
 }
 
-const MAX_WORKERS = 1_000;
+export const MAX_WORKERS = 1_000;
 /** The work of one request, in the steps of `Task.pace`. */
 const REQUEST_STEPS = 100;
 

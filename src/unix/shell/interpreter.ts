@@ -24,7 +24,7 @@ const QUICK = 10 * MILLISECOND;
 /** Cost of fork and exec for each command. */
 const FORK_TIME = MILLISECOND;
 /** Lists of commands inside each other, through functions, `eval`, `source` and subshells. */
-const MAX_NESTING = 1_000;
+export const MAX_NESTING = 1_000;
 /** Characters of all variables. Each variable counts as ENTRY_SIZE more. */
 const MAX_VARIABLES = 4 * MAX_TEXT_LENGTH;
 const ENTRY_SIZE = 100;

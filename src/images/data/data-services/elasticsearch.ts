@@ -10,7 +10,7 @@ import { NotSimulated, search, type Index, type Indices, type Source } from './e
 import type { Protocol } from './protocol.ts';
 
 /** The simulation keeps only the newest documents of an index. Logs grow without end. */
-const MOST_DOCUMENTS = 1_000;
+export const MOST_DOCUMENTS = 1_000;
 
 const countOf = ({ documents, forgotten = 0 }: Index): number => Object.keys(documents).length + forgotten;
 

@@ -8,7 +8,7 @@ export interface Point {
 }
 
 /** The simulation keeps values for four hours at the usual interval. The real server keeps them for 15 days. */
-const MOST_POINTS = 1_000;
+export const MOST_POINTS = 1_000;
 const RETENTION: Micros = 4 * HOUR;
 /** After so many new series, the store forgets old ones. */
 const CLEAN_AFTER = 1_000;

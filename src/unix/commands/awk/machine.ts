@@ -18,7 +18,7 @@ import { fromInput, toNumber, toText, type Table, type Value } from './values.ts
 /** A loop pauses after this many steps. */
 const PAUSE_STEPS = 2_000;
 /** Loops inside a function cannot pause. */
-const MAX_STEPS = 5_000_000;
+export const MAX_STEPS = 5_000_000;
 const MAX_CALL_DEPTH = 200;
 /** Characters of all arrays. Each element counts as ELEMENT_SIZE more. */
 const MAX_STORED = 4 * MAX_TEXT_LENGTH;

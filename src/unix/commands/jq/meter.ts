@@ -2,7 +2,7 @@
 import type { Json } from '../../../lib/json.ts';
 import { Budget, checkDepth, checkItems, checkLength } from '../../../lib/limits.ts';
 
-const MAX_STEPS = 5_000_000;
+export const MAX_STEPS = 5_000_000;
 /** Filters that run inside each other. */
 const MAX_NESTING = 500;
 /** A value counts as this many characters, besides its text. */

@@ -1,0 +1,25 @@
+// Types the manual's `sh` blocks into one cluster. Commands for the user's own computer are in blocks without a language.
+import { expect, it } from 'vitest';
+import { createCluster } from '../../gateway/library/index.ts';
+import { PAGE_FILES, readPage } from './pages.testing.ts';
+
+it('every terminal command of the manual succeeds', async ({ onTestFinished }) => {
+  const cluster = await createCluster({ controlPlanes: 1, workers: 2, cloud: true });
+  onTestFinished(() => cluster.stop());
+  const outputs: string[] = [];
+  for (const file of PAGE_FILES) {
+    const blocks = [...readPage(file).matchAll(/^```sh\n([\s\S]*?)\n```/gm)];
+    for (const line of blocks.flatMap(([, block = '']) => block.split('\n'))) {
+      const output = await cluster.type(line);
+      outputs.push(output);
+      expect.soft((await cluster.type('echo $?')).trim(), `${file}: ${line}\n${output}`).toBe('0');
+    }
+    // The next page starts with machines that work.
+    if (blocks.length > 0) await cluster.runFor('15s');
+  }
+  expect(await cluster.type('kubectl exec site -- curl -s localhost')).toContain('Hello from my image');
+  expect(await cluster.type('fault power-off worker-9')).toContain('unknown machine "worker-9"');
+  await cluster.type('fault power-off worker-2');
+  expect(await cluster.type('fault power-off worker-2')).toContain('off already');
+  expect(outputs.join('')).toContain('A stand-in answers on port');
+});

@@ -1,0 +1,228 @@
+// The lists of the manual come from the code. `UPDATE=1` rewrites them.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { SETTINGS as AUTOSCALER } from '../../addons/cluster-autoscaler/options.ts';
+import { SETTINGS as COREDNS } from '../../addons/coredns/settings.ts';
+import { SETTINGS as METRICS_SERVER } from '../../addons/metrics-server/metrics-server.ts';
+import { KINDS } from '../../api/kinds/index.ts';
+import { MOST_DISKS } from '../../api/protocols/cloud.ts';
+import { MOST_VISITORS } from '../../api/visitors.ts';
+import { COMMANDS as VERBS } from '../../cli/kubectl/commands/index.ts';
+import { MAX_STEPS as TEMPLATE_STEPS } from '../../cli/kubectl/go-template.ts';
+import { samples } from '../../cli/terminal/samples/index.ts';
+import { laptopCommands } from '../../cli/terminal/session.ts';
+import type { Session } from '../../cli/terminal/laptop.ts';
+import { parseTable, type Settings } from '../../client/command-line/settings.ts';
+import { MAX_INPUTS, parseRecording } from '../../cluster/recording.ts';
+import { defaultTopology, limits } from '../../cluster/topology.ts';
+import { SETTINGS as CLOUD_MANAGER } from '../../control-plane/cloud-controller-manager/run.ts';
+import { SETTINGS as ETCD } from '../../control-plane/etcd/server/settings.ts';
+import { SETTINGS as API_SERVER } from '../../control-plane/kube-apiserver/settings.ts';
+import { SETTINGS as MANAGER } from '../../control-plane/kube-controller-manager/kube-controller-manager.ts';
+import { SETTINGS as SCHEDULER } from '../../control-plane/kube-scheduler/kube-scheduler.ts';
+import { DOOR_LIMITS, UNREAD_LIMIT } from '../../gateway/door-server.ts';
+import { BODY_LIMIT } from '../../gateway/request-body.ts';
+import { CATALOGUE } from '../../images/catalogue.ts';
+import { MOST_DOCUMENTS } from '../../images/data/data-services/elasticsearch.ts';
+import { MOST_POINTS } from '../../images/monitoring/prometheus/series.ts';
+import { MAX_DEPTH, MAX_ITEMS, MAX_TEXT_LENGTH, MEBIBYTE } from '../../lib/limits.ts';
+import { MAX_STEPS as BACKTRACK_STEPS } from '../../lib/regexp-backtrack.ts';
+import { MAX_PATTERN_LENGTH } from '../../lib/regexp.ts';
+import { MAX_ALIASES, MAX_LENGTH as YAML_LENGTH } from '../../lib/yaml-limits.ts';
+import { SETTINGS as PROXY } from '../../node/kube-proxy/config.ts';
+import { SETTINGS as KUBELET } from '../../node/kubelet/settings.ts';
+import { STAND_IN } from '../../oci/stand-in-notice.ts';
+import { MINUTE } from '../../sim/env.ts';
+import { acceptedBy, faults, offeredFaults } from '../../sim/faults/index.ts';
+import { MOST_INFLATED } from '../../ui/app/share-link.ts';
+import { FILE_LIMITS, MAX_RECORDING_MB } from '../../ui/app/user-files.ts';
+import { MAX_COLUMNS } from '../../ui/graph/apps/columns.ts';
+import { EXAMPLES } from '../../ui/graph/apps/examples.ts';
+import { WORKLOADS } from '../../ui/graph/apps/workloads.ts';
+import { anchorOf } from '../../ui/markdown/parse.ts';
+import { PAGES } from '../../ui/panels/help/pages.ts';
+import * as clone from '../../ui/session/clone.ts';
+import * as download from '../../ui/session/download.ts';
+import { MAX_SAVED_RUNS } from '../../ui/session/saved-runs.ts';
+import { MAX_SKIP } from '../../ui/session/skip.ts';
+import { MAX_COMMANDS } from '../../ui/stores/command-chains.ts';
+import { MAX_STEPS as AWK_STEPS } from '../../unix/commands/awk/machine.ts';
+import { MAX_WORKERS } from '../../unix/commands/http-load.ts';
+import { MAX_STEPS as JQ_STEPS } from '../../unix/commands/jq/meter.ts';
+import { MAX_FILES, MAX_PATH_DEPTH, MAX_STORED } from '../../unix/file-limits.ts';
+import { OUTPUT_RATE } from '../../unix/paced-output.ts';
+import { MAX_PROCESSES } from '../../unix/shell/forks.ts';
+import { MAX_NESTING } from '../../unix/shell/interpreter.ts';
+import { code, codeBlock, DOCS, names, PAGE_FILES, readPage, table } from './pages.testing.ts';
+
+const count = (number: number): string => number.toLocaleString('en-US');
+const mebibytes = (bytes: number): string => `${bytes / MEBIBYTE} MiB`;
+
+const LIMITS = [
+  ['Workers', count(limits.workers.most)],
+  ['Cloud disks on one machine', count(MOST_DISKS)],
+  ['Regular visits at once', count(MOST_VISITORS)],
+  ['One text or file', mebibytes(MAX_TEXT_LENGTH)],
+  ['Items in one list', count(MAX_ITEMS)],
+  ['Levels of nested syntax', count(MAX_DEPTH)],
+  ['Nested calls in the shell', count(MAX_NESTING)],
+  ['Processes in one container', count(MAX_PROCESSES)],
+  ['Output to a terminal or log', `${OUTPUT_RATE / 1024} KiB in each virtual second; faster programs wait`],
+  ['Files on one disk', `${count(MAX_FILES)} files, ${mebibytes(MAX_STORED)}`],
+  ['Directories in a path', count(MAX_PATH_DEPTH)],
+  ['YAML', `${mebibytes(YAML_LENGTH)}, ${count(MAX_ALIASES)} aliases`],
+  ['Regular expression', `${count(MAX_PATTERN_LENGTH)} characters`],
+  ['Back-references and look-around', `${count(BACKTRACK_STEPS)} steps`],
+  ['Go template', `${count(TEMPLATE_STEPS)} steps`],
+  ['jq', `${count(JQ_STEPS)} steps`],
+  ['Function of awk', `${count(AWK_STEPS)} steps`],
+  ['Concurrent requests of `hey` and `ab`', count(MAX_WORKERS)],
+  ['Elasticsearch', `keeps the newest ${count(MOST_DOCUMENTS)} documents of an index`],
+  ['Prometheus', `keeps the newest ${count(MOST_POINTS)} to ${count(2 * MOST_POINTS)} values of a series`],
+  ['Download', `${download.MAX_MB} MB, ${download.TIMEOUT_SECONDS} s of real time`],
+  ['`git clone`', `${clone.MAX_FILES} files of ${clone.MAX_FILE_MB} MB, ${clone.MAX_TOTAL_MB} MB in total`],
+  ['Dropped files', FILE_LIMITS],
+  ['Recording', `${count(MAX_INPUTS)} inputs; ${MAX_RECORDING_MB} MB as a dropped file`],
+  ['Recording in a link', `${MOST_INFLATED / 1e6} MB before compression`],
+  ['Autosaves', `the last ${MAX_SAVED_RUNS} runs`],
+  ['Skip the wait', `${MAX_SKIP / MINUTE} minutes of the cluster's time at once`],
+  ['Follow my command', `the last ${MAX_COMMANDS} commands`],
+  ['Apps view', `${MAX_COLUMNS} machine columns`],
+  ['Real clients', `${count(DOOR_LIMITS.connections)} connections, ${count(DOOR_LIMITS.open)} open requests`],
+  ["A real client's request", `${mebibytes(BODY_LIMIT)} of body, ${mebibytes(UNREAD_LIMIT)} of unread answer`],
+];
+
+function parameters(): string {
+  const { workers, controlPlanes, etcd, etcdMembers, zones } = defaultTopology;
+  return table([
+    ['Parameter', 'Values', 'Default'],
+    ['`seed`', 'a whole number with up to nine digits', '1'],
+    ['`controlPlanes`', limits.controlPlanes.join(', '), `${controlPlanes}`],
+    ['`workers`', `${limits.workers.least} to ${limits.workers.most}`, `${workers}`],
+    ['`etcd`', '`stacked`, or `external` on machines of its own', code(etcd)],
+    ['`etcdMembers`', `${limits.etcdMembers.join(', ')}, for external etcd`, `${etcdMembers}`],
+    ['`zones`', limits.zones.join(', '), `${zones}`],
+    ['`cloud`', '`false`: Services get no load balancers', '`true`'],
+    ['`placement`', '`workers`, `pool` (machines share workers) or `in-thread`', '[automatic](performance.md#threads)'],
+    ['`example`', 'the name of an [example](teaching.md#the-examples)', ''],
+    ['`run`', 'a recording, which replaces all other parameters', ''],
+  ]);
+}
+
+function settingsOf({ component, flags, fields }: Settings): string {
+  const list = (text: string, prefix: string): string =>
+    names(
+      [...parseTable(text)]
+        .map(([name, { values }]) => `${prefix}${name}${values === undefined ? '' : `=${values.join('|')}`}`)
+        .sort(),
+    );
+  const file = fields === undefined ? [] : ['Fields of its configuration file:', list(fields, '')];
+  return [`### ${component}`, list(flags, '--'), ...file].join('\n\n');
+}
+
+const standIns = CATALOGUE.filter(({ program }) => program === STAND_IN);
+const simulated = CATALOGUE.filter(({ program }) => program !== STAND_IN);
+
+function imagesByRegistry(): string {
+  const repositories = simulated.map(({ repository }) => repository);
+  const registries = new Set(repositories.map((repository) => repository.split('/')[0] ?? ''));
+  return [...registries]
+    .map((registry) => {
+      const own = repositories.filter((repository) => repository.startsWith(`${registry}/`));
+      const paths = own.map((repository) => repository.slice(registry.length + 1).replace(/^library\//, ''));
+      return `## ${registry}\n\n${names(paths.sort())}`;
+    })
+    .join('\n\n');
+}
+
+/** The commands use their session only when they run. */
+const IDLE_SESSION = { laptop: { etcdEndpoints: [] } } as unknown as Session;
+
+const LISTS: Readonly<Record<string, () => string>> = {
+  commands: () => names(Object.keys(laptopCommands(IDLE_SESSION)).sort()),
+  examples: () =>
+    EXAMPLES.map(({ title, name, shows, files, steps }, index) =>
+      [
+        `### ${index + 1}. ${title}`,
+        shows,
+        `- Address: \`#example=${name}\`\n- Manifests: ${names(files)}\n- Steps: ${steps.map(({ label }) => label).join(' → ')}`,
+      ].join('\n\n'),
+    ).join('\n\n'),
+  'fault-usage': () => codeBlock('text', faults.map(({ usage }) => usage).join('\n')),
+  faults: () =>
+    table([
+      ['Fault', 'Name', 'Key', 'Target on the map', 'Effect'],
+      ...faults.map(({ name, label, summary }) => {
+        const offered = offeredFaults.find((fault) => fault.name === name);
+        const onMap = offered === undefined ? ['', ''] : [code(offered.onMap.key.toUpperCase()), acceptedBy(offered)];
+        return [label, code(name), ...onMap, summary];
+      }),
+    ]),
+  'image-counts': () =>
+    `The registry has ${count(simulated.length)} repositories with a shell, a model or a component, and ${count(standIns.length)} with a stand-in.`,
+  'image-yaml': () => codeBlock('yaml', samples['image.yaml'] ?? ''),
+  images: imagesByRegistry,
+  kinds: () => names([...new Set(KINDS.map(({ kind }) => kind))].sort()),
+  limits: () => table([['Subject', 'Limit'], ...LIMITS]),
+  parameters,
+  samples: () => names(Object.keys(samples).sort()),
+  settings: () =>
+    [API_SERVER, MANAGER, SCHEDULER, CLOUD_MANAGER, ETCD, KUBELET, PROXY, COREDNS, METRICS_SERVER, AUTOSCALER]
+      .map(settingsOf)
+      .join('\n\n'),
+  verbs: () => `Its verbs: ${names(VERBS.flatMap(({ name, hidden }) => (hidden === true ? [] : name)).sort())}`,
+  workloads: () => table([['Key', 'Workload'], ...WORKLOADS.map(({ key, label }) => [code(key), label])]),
+};
+
+function withLists(text: string): string {
+  return text.replace(/<!-- generated: (\S+) -->[\s\S]*?<!-- end -->/g, (_, name: string) => {
+    const list = LISTS[name];
+    if (list === undefined) throw new Error(`there is no list "${name}"`);
+    return `<!-- generated: ${name} -->\n\n${list()}\n\n<!-- end -->`;
+  });
+}
+
+const source = (path: string): string => readFileSync(join(DOCS, '..', 'src', path), 'utf8');
+const matches = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, found = '']) => found);
+
+describe('the manual', () => {
+  it.each(PAGE_FILES)('%s has the lists of the code (UPDATE=1 rewrites them)', (file) => {
+    const wanted = withLists(readPage(file));
+    if (process.env['UPDATE'] !== undefined) writeFileSync(join(DOCS, file), wanted);
+    expect(readPage(file)).toBe(wanted);
+  });
+
+  it('has every page in Help and in the README', () => {
+    const inReadme = matches(readPage('../README.md'), /^\| \[.*?\]\(docs\/(.*?)\)/gm);
+    expect(PAGES.map(({ file }) => file)).toEqual(inReadme);
+    expect(inReadme.sort()).toEqual([...PAGE_FILES].sort());
+  });
+
+  it.each([...PAGE_FILES, '../README.md', '../CHANGELOG.md'])('%s links to pages and headings that exist', (file) => {
+    const broken = matches(readPage(file), /(?<!!)\[[^\]]*\]\((?!https:)([^)]*)\)/g).filter((href) => {
+      const [path = '', anchor] = href.split('#');
+      const target = path === '' ? file : join(file, '..', path);
+      if (!existsSync(join(DOCS, target))) return true;
+      return anchor !== undefined && !matches(readPage(target), /^#+ (.*)/gm).some((text) => anchorOf(text) === anchor);
+    });
+    expect(broken).toEqual([]);
+  });
+
+  it('names every key of the page and every parameter of the address', () => {
+    const keys = matches(source('ui/app/keys.ts'), /(?:case |\[\s*)'(.|Enter|Escape)'[:,]/g);
+    const shown = (key: string): string =>
+      key === '`' ? '`` ` ``' : code(key === ' ' ? 'Space' : key.length === 1 ? key.toUpperCase() : key);
+    const section = readPage('page.md').split('## Keys')[1] ?? '';
+    expect(keys).toContain('g');
+    expect(keys.filter((key) => !section.includes(shown(key)))).toEqual([]);
+    const read = matches(source('ui/app/share-link.ts') + source('ui/app/start.tsx'), /words\.get\('(\w+)'\)/g);
+    expect(read).toContain('seed');
+    expect(read.filter((name) => !parameters().includes(`| ${code(name)} `))).toEqual([]);
+  });
+
+  it('shows a valid recording', () => {
+    const [json] = matches(readPage('saved-runs.md'), /```json\n([^`]*)```/g);
+    expect(parseRecording(json).inputs).toHaveLength(1);
+  });
+});

@@ -1,0 +1,34 @@
+// Reads the manual, and writes Markdown as Prettier does.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+export const DOCS = join(import.meta.dirname, '..', '..', '..', 'docs');
+
+export const PAGE_FILES: readonly string[] = readdirSync(DOCS).filter((name) => name.endsWith('.md'));
+
+export const readPage = (file: string): string => readFileSync(join(DOCS, file), 'utf8');
+
+export const code = (text: string): string => `\`${text}\``;
+
+export const codeBlock = (language: string, text: string): string => `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``;
+
+export function table(rows: readonly (readonly string[])[]): string {
+  const [head = [], ...body] = rows.map((row) => row.map((cell) => cell.replaceAll('|', '\\|')));
+  const widths = head.map((_, at) => Math.max(3, ...[head, ...body].map((row) => row[at]?.length ?? 0)));
+  return [head, widths.map((width) => '-'.repeat(width)), ...body]
+    .map((row) => `| ${row.map((cell, at) => cell.padEnd(widths[at] ?? 0)).join(' | ')} |`)
+    .join('\n');
+}
+
+const LINE_LENGTH = 160;
+
+/** A paragraph of names in code style. */
+export function names(all: Iterable<string>): string {
+  const lines: string[] = [];
+  for (const name of [...all].map(code)) {
+    const last = lines.at(-1);
+    if (last !== undefined && last.length + name.length < LINE_LENGTH) lines[lines.length - 1] = `${last}, ${name}`;
+    else lines.push(name);
+  }
+  return lines.join(',\n');
+}
