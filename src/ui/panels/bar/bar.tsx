@@ -43,7 +43,7 @@ export function Bar(): ReactNode {
       </button>
       <button
         type="button"
-        className={css.tool}
+        className={`${css.tool} ${css.extra}`}
         title="Help (?)"
         aria-label="Help"
         aria-keyshortcuts="?"
