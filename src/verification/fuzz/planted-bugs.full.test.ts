@@ -14,7 +14,7 @@ const src = join(import.meta.dirname, '..', '..');
 const directory = mkdtempSync(join(tmpdir(), 'kubarium-bugs-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const RUNS = join(src, 'cluster', 'random-run.ts');
+const RUNS = join(import.meta.dirname, 'random-run.ts');
 const RAFT_RUNS = join(src, 'control-plane', 'etcd', 'raft', 'random-raft.testing.ts');
 
 /** Bundles random runs with changes of the product and returns the bundle's address. */
