@@ -7,10 +7,17 @@ const hookRules =
     ? { 'react-hooks/rules-of-hooks': 'error', 'react-hooks/exhaustive-deps': 'error' }
     : hooks.configs.flat.recommended.rules;
 
+/** These scripts are older than the rules. Every other file gets them, in any folder. */
+const OLDER_SCRIPTS = [
+  'scripts/{bench,bundle,bundle-tests,go-types,kubernetes-texts,late-modules,real-clients,run,setup,start,test}.mjs',
+  'scripts/bench/{against,child,crowd,door,load,load-etcd,page}.mjs',
+  'scripts/generate-{api,protobuf,time-zones}.mjs',
+];
+
 export default tseslint.config(
   { ignores: ['dist', 'dist-node', '.cache', 'node_modules', '**/*.gen.ts', 'test-results', 'playwright-report'] },
   {
-    files: ['{src,workers,e2e}/**/*.{ts,tsx}', '*.config.ts'],
+    files: ['**/*.{ts,tsx,mts}'],
     extends: [tseslint.configs.strict],
     rules: {
       '@typescript-eslint/no-non-null-assertion': 'error',
@@ -28,7 +35,8 @@ export default tseslint.config(
     },
   },
   {
-    files: ['scripts/{browsers,kubarium,node-version,prepare}.mjs'],
+    files: ['**/*.{js,mjs,cjs}'],
+    ignores: OLDER_SCRIPTS,
     extends: [tseslint.configs.strict],
     rules: { eqeqeq: 'error' },
   },
