@@ -41,9 +41,10 @@ const SEEDS = ['--seeds', full ? '10' : '2', '--minutes', full ? '10' : '4', '--
 const cachedIn = (name) => ['--cache', '--cache-strategy', 'content', '--cache-location', join('.cache', name)];
 
 async function unit() {
+  const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'skipped-tests.mjs')}`];
   env.TEST_BUNDLES = await bundleTests();
   const names = files.map((file) => file.replace(/^src\//, '').replace(/\.tsx?$/, ''));
-  return node(bin('vitest', 'vitest.mjs'), 'run', '--reporter=default', ...names)();
+  return node(bin('vitest', 'vitest.mjs'), 'run', ...reporters, ...names)();
 }
 
 function sizes() {

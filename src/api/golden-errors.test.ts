@@ -1,6 +1,6 @@
 // Replays recorded errors against the pure parts of the API: decoding, defaults, strategies, validation and patches.
 import './kinds/late-definitions.testing.ts';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { isObject, stableStringify } from '../lib/json.ts';
 import { decodeBody, decodeValue } from './decode-request.ts';
@@ -24,8 +24,9 @@ import type { Pod, Scale, Status } from './types.gen.ts';
 import { validateEphemeralContainersUpdate, validatePodResize } from './validation/pod.ts';
 import { validateScale } from './validation/workloads.ts';
 import { admitUpdate, allocate, inject } from './golden-admission.testing.ts';
+import { GOLDEN } from './golden-scores.testing.ts';
 
-const FILE = new URL('../../../shared/reference/golden/errors.jsonl', import.meta.url);
+const FILE = new URL('errors.jsonl', GOLDEN);
 
 interface Request {
   readonly method: string;
@@ -177,7 +178,7 @@ function isRight(row: Row, status: Status): boolean {
   );
 }
 
-describe.skipIf(!existsSync(FILE))('recorded errors', () => {
+describe('recorded errors', () => {
   it('have the same texts', () => {
     const rows = readFileSync(FILE, 'utf8')
       .trim()

@@ -38,7 +38,7 @@ export class ServedKinds {
   constructor(served: Iterable<string>) {
     this.served = new Set(served);
     this.groupVersions = new Set([...this.served].map((each) => each.slice(0, each.lastIndexOf('/'))));
-    const folder = new URL('../../../shared/reference/openapi/discovery/', import.meta.url);
+    const folder = new URL('../verification/golden/discovery/', import.meta.url);
     for (const file of readdirSync(folder)) {
       const { groupVersion, resources } = JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as ResourceList;
       const group = groupVersion.includes('/') ? `.${groupVersion.split('/')[0] ?? ''}` : '';

@@ -1,17 +1,18 @@
 // Errors in kubectl's transcripts: several at once, in upstream's order.
 import './kinds/late-definitions.testing.ts';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { isObject, stableStringify } from '../lib/json.ts';
 import { decodeBody } from './decode-request.ts';
 import { inject } from './golden-admission.testing.ts';
+import { GOLDEN } from './golden-scores.testing.ts';
 import type { KubeObject } from './meta.ts';
 import { kindOf } from './scheme.ts';
 import { ApiError } from './status.ts';
 import { prepareForCreate, validateCreate, withDefaults } from './strategy/index.ts';
 
-const FILE = new URL('../../../shared/reference/golden/05-errors.jsonl', import.meta.url);
+const FILE = new URL('05-errors.jsonl', GOLDEN);
 
 interface Row {
   readonly argv?: readonly string[];
@@ -50,7 +51,7 @@ function answer(body: Record<string, unknown>): string {
   }
 }
 
-describe.skipIf(!existsSync(FILE))("errors in kubectl's transcripts", () => {
+describe("errors in kubectl's transcripts", () => {
   it('have the same texts', () => {
     const rows = readFileSync(FILE, 'utf8')
       .trim()

@@ -10,9 +10,7 @@ import type { KubeObject } from './meta.ts';
 import { kindOf } from './scheme.ts';
 import { ApiError } from './status.ts';
 import { prepareForCreate, validateCreate, withDefaults } from './strategy/index.ts';
-
-const ROOT = new URL('../../../shared/reference/', import.meta.url);
-const FILE = new URL('golden/manifests.jsonl', ROOT);
+import { THIRD_PARTY, thirdParty } from '../lib/third-party.testing.ts';
 
 interface Verdict {
   readonly exit: number;
@@ -88,9 +86,9 @@ function firstDifference(a: unknown, b: unknown, path = ''): string | undefined 
 const OTHER_REASONS =
   /namespaces "[^"]*" not found|no PriorityClass|RuntimeClass|no matches for kind|error parsing|resource mapping not found|is forbidden|already exists|error validating|provided IP/;
 
-describe.skipIf(!existsSync(FILE))('recorded manifests', () => {
+describe.skipIf(THIRD_PARTY === undefined)('recorded manifests', () => {
   it('get the same verdicts and defaults', () => {
-    const rows = readFileSync(FILE, 'utf8')
+    const rows = readFileSync(thirdParty('golden/manifests.jsonl'), 'utf8')
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line) as Row);
@@ -100,7 +98,7 @@ describe.skipIf(!existsSync(FILE))('recorded manifests', () => {
     for (const row of rows) {
       if (!row.docs.every(([apiVersion, kind]) => kindOf({ apiVersion, kind }) !== undefined) || row.docs.length === 0)
         continue;
-      const source = new URL(`manifests/${row.path}`, ROOT);
+      const source = thirdParty(`manifests/${row.path}`);
       if (!existsSync(source)) continue;
       const verdict = row.withNamespaces?.create ?? row.create;
       if (verdict.exit !== 0 && OTHER_REASONS.test(verdict.stderr)) continue;

@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'vitest';
 
-/** The recordings. Without them, the tests skip the comparison. */
-export const GOLDEN = new URL('../../../shared/reference/golden/', import.meta.url);
+/** The recordings of a real cluster. */
+export const GOLDEN = new URL('../verification/golden/', import.meta.url);
 
 const FILE = new URL('golden-scores.json', import.meta.url);
 
@@ -29,9 +29,7 @@ interface Committed {
 
 type Scores = Record<string, Record<string, Committed>>;
 
-const readScores = (): Scores => JSON.parse(readFileSync(FILE, 'utf8')) as Scores;
-
-/** Prints one line for each recording and the kinds that cost most. Fails below the committed score. UPDATE=1 commits the new score. */
+/** Prints one line for each recording and the kinds that cost most. Fails below the committed score. UPDATE=1 commits a better score. */
 export function judge(recording: string, who: string, answers: readonly Answer[]): void {
   const exact = answers.filter((each) => each.exact).length;
   const built = answers.filter(({ missing }) => missing === undefined);
@@ -40,18 +38,27 @@ export function judge(recording: string, who: string, answers: readonly Answer[]
   console.log(
     `golden ${recording}, ${who}: ${exact} of ${answers.length} (${percent(exact, answers.length)}); on the kinds built ${right} of ${built.length} (${percent(right, built.length)})${missingKinds(answers)}`,
   );
-  const scores = readScores();
-  if (process.env['UPDATE'] !== undefined) {
-    const goal = scores[recording]?.[who]?.goal ?? DEFAULT_GOAL;
-    scores[recording] = { ...scores[recording], [who]: { exact, goal } };
-    const sorted = Object.entries(scores).sort(([a], [b]) => (a < b ? -1 : 1));
-    writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(sorted), undefined, 2)}\n`);
-    return;
-  }
-  const least = scores[recording]?.[who];
-  expect(least, `no score of ${recording}, ${who} in golden-scores.json`).toBeDefined();
-  expect(exact, `answers of ${recording}, ${who}`).toBeGreaterThanOrEqual(least?.exact ?? 0);
-  expect(share, `share of ${recording}, ${who}, on the kinds built`).toBeGreaterThanOrEqual(least?.goal ?? 0);
+  checkScore(FILE, recording, who, { exact, share }, process.env['UPDATE'] !== undefined);
+}
+
+/** Fails below the score in `file`, also with `update`. Otherwise, `update` writes the new score. */
+export function checkScore(
+  file: URL,
+  recording: string,
+  who: string,
+  { exact, share }: { readonly exact: number; readonly share: number },
+  update: boolean,
+): void {
+  const scores = JSON.parse(readFileSync(file, 'utf8')) as Scores;
+  const committed = scores[recording]?.[who];
+  if (!update) expect(committed, `no score of ${recording}, ${who} in golden-scores.json`).toBeDefined();
+  const least = committed ?? { exact: 0, goal: DEFAULT_GOAL };
+  expect(exact, `answers of ${recording}, ${who}`).toBeGreaterThanOrEqual(least.exact);
+  expect(share, `share of ${recording}, ${who}, on the kinds built`).toBeGreaterThanOrEqual(least.goal);
+  if (!update) return;
+  scores[recording] = { ...scores[recording], [who]: { exact, goal: least.goal } };
+  const sorted = Object.entries(scores).sort(([a], [b]) => (a < b ? -1 : 1));
+  writeFileSync(file, `${JSON.stringify(Object.fromEntries(sorted), undefined, 2)}\n`);
 }
 
 const percent = (part: number, whole: number): string => (whole === 0 ? '-' : `${((part / whole) * 100).toFixed(1)} %`);

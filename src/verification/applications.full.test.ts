@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import type { Pod, Service } from '../api/types.gen.ts';
+import { THIRD_PARTY, thirdParty } from '../lib/third-party.testing.ts';
 import { MINUTE, SECOND } from '../sim/env.ts';
 import { Cluster, isReady } from '../cluster/cluster.ts';
 
@@ -102,8 +103,7 @@ const APPLICATIONS: Readonly<Record<string, Application>> = {
   },
 };
 
-/** The published manifests, if they are available. */
-const PUBLISHED = new URL('../../../shared/reference/manifests/apps/', import.meta.url);
+/** Pages of the published manifests, which are third-party data. */
 const FRONT_PAGES: Readonly<Record<string, Application['pages']>> = {
   bookinfo: [['productpage', '/productpage', 'William Shakespeare']],
   cassandra: [],
@@ -162,10 +162,10 @@ async function run({ objects, pages, lost }: Application): Promise<void> {
 describe('applications', () => {
   it.each(Object.entries(APPLICATIONS))('%s runs and answers', (_, application) => run(application), 300_000);
 
-  it.skipIf(!existsSync(PUBLISHED)).each(Object.entries(FRONT_PAGES))(
+  it.skipIf(THIRD_PARTY === undefined).each(Object.entries(FRONT_PAGES))(
     'the published %s runs and answers',
     async (name, pages) => {
-      const text = readFileSync(new URL(`${name}.yaml`, PUBLISHED), 'utf8');
+      const text = readFileSync(thirdParty(`manifests/apps/${name}.yaml`), 'utf8');
       const objects = parseAllDocuments(text)
         .map((document): Manifest | null => document.toJS())
         .filter((object) => object !== null)

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import type { Answer } from '../../api/golden-scores.testing.ts';
 import type { ServedKinds } from '../../api/golden-kinds.testing.ts';
 import { normalise } from './golden-normal.testing.ts';
@@ -66,8 +67,8 @@ export function score(step: RecordedCommand, actual: GoldenResult, kinds: Served
       inAnyOrder(argv, whole({ ...result, stdout: project(result.stdout), stderr: project(result.stderr) }));
     return [of(step), of(actual)];
   };
-  const [allExpected, allActual] = compare((text) => factsOfHelp(argv, text));
-  const [expected, got] = compare((text) => kinds.ofServed(argv, factsOfHelp(argv, text)));
+  const [allExpected, allActual] = compare((text) => withoutSentences(argv, text));
+  const [expected, got] = compare((text) => kinds.ofServed(argv, withoutSentences(argv, text)));
   return {
     command: argv.join(' '),
     exact: allExpected === allActual,
@@ -81,6 +82,12 @@ export function score(step: RecordedCommand, actual: GoldenResult, kinds: Served
 /** A drain ends pods at the same time, so their order varies. */
 function inAnyOrder(argv: readonly string[], text: string): string {
   return argv[1] === 'drain' ? text.split('\n').sort().join('\n') : text;
+}
+
+/** The recordings contain no sentences of upstream's documentation. They have the facts of a help text, and the hash of an explanation. */
+export function withoutSentences(argv: readonly string[], text: string): string {
+  if (argv[1] !== 'explain' || !/^KIND: /m.test(text)) return factsOfHelp(argv, text);
+  return `sha256:${createHash('sha256').update(normalise(text)).digest('hex')}`;
 }
 
 const HELP = /^(help|options)$/;

@@ -1,8 +1,6 @@
 // Replays recorded sessions about workloads. They come from another cluster than the first ones: its pods really run.
-import { existsSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { ServedKinds } from '../../api/golden-kinds.testing.ts';
-import { GOLDEN } from '../../api/golden-scores.testing.ts';
 import { MINUTE, SECOND } from '../../lib/time.ts';
 import { programs } from '../../cluster/programs.ts';
 import { kindsOf, Replay, replayStory } from '../../cluster/golden-replay.testing.ts';
@@ -19,7 +17,7 @@ const STORIES = [
   '20-priority-preemption',
 ];
 
-describe.skipIf(!existsSync(GOLDEN))('kubectl', () => {
+describe('kubectl', () => {
   const replay = new Replay({ controlPlanes: 1, workers: 3, door: false });
   let kinds: ServedKinds;
 

@@ -1,15 +1,13 @@
-// Replays recorded sessions with this repository's kubectl on a whole cluster. src/gateway replays them with the real kubectl.
-import { existsSync } from 'node:fs';
+// Replays recorded sessions with this repository's kubectl on a whole cluster. src/verification/kubectl replays them with the real kubectl.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { ServedKinds } from '../../api/golden-kinds.testing.ts';
-import { GOLDEN } from '../../api/golden-scores.testing.ts';
 import { programs } from '../../cluster/programs.ts';
 import { TOPOLOGY, withMachines } from './golden-cluster.testing.ts';
 import { kindsOf, Replay, replayStory } from '../../cluster/golden-replay.testing.ts';
 import { STORIES } from './golden-score.testing.ts';
 
 /** All sessions share one cluster, as in the recording. */
-describe.skipIf(!existsSync(GOLDEN))('kubectl', () => {
+describe('kubectl', () => {
   const replay = new Replay(TOPOLOGY, withMachines(programs));
   let kinds: ServedKinds;
 

@@ -1,6 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { THIRD_PARTY, thirdParty } from '../../lib/third-party.testing.ts';
 import { isLinearizable, register } from './linearizable.ts';
 import type { Operation, RegisterInput, RegisterOutput } from './linearizable.ts';
 
@@ -52,10 +52,8 @@ describe('a register', () => {
   });
 });
 
-/** Jepsen's recorded histories of a real etcd, if they are available. */
-const recorded = fileURLToPath(new URL('../../../../shared/reference/linearizability/', import.meta.url));
-
-test.skipIf(!existsSync(recorded))('agrees with other checkers about recorded histories', () => {
+test.skipIf(THIRD_PARTY === undefined)("agrees with other checkers about Jepsen's histories of etcd", () => {
+  const recorded = thirdParty('linearizability/');
   const verdicts = new Map(
     readFileSync(`${recorded}verdicts.csv`, 'utf8')
       .trim()

@@ -1,5 +1,5 @@
 // Replays recorded errors through the whole request path.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, it } from 'vitest';
 import { GOLDEN, judge, report, type Answer } from '../../api/golden-scores.testing.ts';
 import type { Harness, Parsed } from './harness.testing.ts';
@@ -73,7 +73,7 @@ function normal(message: string): string {
     .replaceAll(/"Bad_[a-z0-9]{5}"/g, '"Bad_xxxxx"');
 }
 
-describe.skipIf(!existsSync(FILE))('recorded errors', () => {
+describe('recorded errors', () => {
   it("match the real server's", async () => {
     const rows = readFileSync(FILE, 'utf8')
       .split('\n')

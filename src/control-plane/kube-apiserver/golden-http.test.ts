@@ -1,5 +1,5 @@
 // Replays recorded requests to a real server.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, it } from 'vitest';
 import { GOLDEN, judge, report } from '../../api/golden-scores.testing.ts';
 import type { Harness, Parsed } from './harness.testing.ts';
@@ -181,7 +181,7 @@ async function churn(harness: Harness): Promise<void> {
   await harness.call('DELETE', `${path}/w1`);
 }
 
-describe.skipIf(!existsSync(FILE))('recorded requests', () => {
+describe('recorded requests', () => {
   it("get the real server's answers", async () => {
     const rows = readFileSync(FILE, 'utf8')
       .split('\n')

@@ -9,9 +9,7 @@ import { kindOf, pathOf } from '../../api/scheme.ts';
 import { deepEqual, isObject, stableStringify } from '../../lib/json.ts';
 import type { Harness, Parsed } from './harness.testing.ts';
 import { createHarness, servedByHarness } from './harness.testing.ts';
-
-const ROOT = new URL('../../../../shared/reference/', import.meta.url);
-const FILE = new URL('golden/manifests.jsonl', ROOT);
+import { THIRD_PARTY, thirdParty } from '../../lib/third-party.testing.ts';
 
 interface Verdict {
   readonly exit: number;
@@ -100,13 +98,13 @@ async function outcomeOf(source: string, accepted: boolean): Promise<Outcome> {
   return { refusal: refusals.length === 0 ? undefined : refusals.join('; '), made };
 }
 
-describe.skipIf(!existsSync(FILE))('recorded manifests', () => {
+describe.skipIf(THIRD_PARTY === undefined)('recorded manifests', () => {
   it('get the same verdicts and the same stored objects', async () => {
-    const rows = readFileSync(FILE, 'utf8')
+    const rows = readFileSync(thirdParty('golden/manifests.jsonl'), 'utf8')
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line) as Row)
-      .filter(({ path }) => existsSync(new URL(`manifests/${path}`, ROOT)));
+      .filter(({ path }) => existsSync(thirdParty(`manifests/${path}`)));
     const kinds = await servedByHarness(await createHarness());
     const [verdicts, objects]: [Answer[], Answer[]] = [[], []];
     const wrong: string[] = [];
@@ -120,7 +118,7 @@ describe.skipIf(!existsSync(FILE))('recorded manifests', () => {
         for (const _ of verdict.objects) add(objects, false);
         continue;
       }
-      const source = readFileSync(new URL(`manifests/${path}`, ROOT), 'utf8');
+      const source = readFileSync(thirdParty(`manifests/${path}`), 'utf8');
       const { refusal, made } = await outcomeOf(source, verdict.exit === 0);
       const right = (refusal === undefined) === (verdict.exit === 0);
       add(verdicts, right);

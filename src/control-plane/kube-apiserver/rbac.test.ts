@@ -1,13 +1,13 @@
 // Permissions, and the server's texts about them.
 import { createPublicKey, verify } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Answer, Harness, Parsed } from './harness.testing.ts';
 import { createHarness } from './harness.testing.ts';
 import { stableStringify } from '../../lib/json.ts';
 
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';
-const REFERENCE = new URL('../../../../shared/reference/bootstrap/', import.meta.url);
+const REFERENCE = new URL('../../verification/golden/bootstrap/', import.meta.url);
 
 const withRbac = (): Promise<Harness> => createHarness({ flags: ['--authorization-mode=Node,RBAC'] });
 
@@ -27,7 +27,7 @@ function plain(object: Parsed): string {
 }
 
 describe('a fresh cluster', () => {
-  it.skipIf(!existsSync(REFERENCE)).each([
+  it.each([
     ['clusterroles', `${RBAC}/clusterroles`],
     ['clusterrolebindings', `${RBAC}/clusterrolebindings`],
     ['roles', `${RBAC}/roles`],
@@ -36,7 +36,7 @@ describe('a fresh cluster', () => {
     ['prioritylevelconfigurations', '/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations'],
   ])('has the recorded %s', async (plural, path) => {
     const { call } = await withRbac();
-    const recorded = JSON.parse(readFileSync(new URL(`bootstrap-${plural}.json`, REFERENCE), 'utf8')) as Parsed;
+    const recorded = JSON.parse(readFileSync(new URL(`${plural}.json`, REFERENCE), 'utf8')) as Parsed;
     const { body } = await call('GET', path);
     const { kind, apiVersion } = recorded.items[0];
     const ours = new Map<string, string>(

@@ -1,6 +1,6 @@
 // Replays recorded behaviour of a real control plane with the real programs and fake kubelets. The final objects and the recorded events
 // must match.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { isPodReady } from '../../api/pods.ts';
 import type { KubeObject, Node, Pod } from '../../api/types.gen.ts';
@@ -35,7 +35,7 @@ import { kubeApiserver } from '../kube-apiserver/kube-apiserver.ts';
 import { kubeScheduler } from '../kube-scheduler/kube-scheduler.ts';
 import { kubeControllerManager } from './kube-controller-manager.ts';
 
-const RECORDINGS = new URL('../../../../shared/reference/golden/behaviour/', import.meta.url);
+const RECORDINGS = new URL('../../verification/golden/behaviour/', import.meta.url);
 const API = '10.0.0.11:6443';
 
 interface Observed {
@@ -633,7 +633,7 @@ const SCENARIOS = [
   '28-pvc-binding',
 ];
 
-describe.skipIf(!existsSync(RECORDINGS))('recorded behaviours', () => {
+describe('recorded behaviours', () => {
   test.each(SCENARIOS)('%s', { timeout: 60_000 }, async (name) => {
     const lines = readRecording(name);
     const ours = await replay(lines);

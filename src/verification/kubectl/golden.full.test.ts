@@ -1,6 +1,6 @@
 // Replays recorded sessions with the real kubectl through the door. src/cli/kubectl replays them with ours.
 import { execFile } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, it } from 'vitest';
@@ -94,7 +94,7 @@ class Replay {
 }
 
 /** All sessions share one cluster, as in the recording. */
-describe.skipIf(realKubectl === undefined || !existsSync(GOLDEN))('real kubectl', () => {
+describe.skipIf(realKubectl === undefined)('real kubectl', () => {
   let replay: Replay;
   let kinds: ServedKinds;
 
