@@ -27,6 +27,13 @@ export interface PlantedBug extends Change {
   readonly changesMembers?: boolean;
 }
 
+const LATE_POD_WATCH: Change = {
+  file: 'client/create-informer.ts',
+  find: 'env.because(cause, () => applyEvent(type, object));',
+  replace:
+    "const apply = () => env.because(cause, () => applyEvent(type, object));\nif (resource.kind === 'Pod') env.after(500_000, apply); else apply();",
+};
+
 export const plantedBugs: readonly PlantedBug[] = [
   {
     name: 'a leader commits entries of earlier terms by counting, in Raft alone',
@@ -155,6 +162,8 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'control-plane/kube-scheduler/cache.ts',
     find: 'this.#place({ ...pod, spec: { ...pod.spec, nodeName: node } }, node);',
     replace: '',
+    // The watch of pods is late, so the scheduler sees no binding in time, however fast the API server is.
+    where: LATE_POD_WATCH,
     // Six demanding pods start at once, and the only worker has room for five.
     from: 142,
     seeds: 1,
@@ -275,12 +284,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     find: 'if (!isHolding(key)) return true;',
     replace: 'return true;',
     // The watch of pods is late, so the next check misses new pods.
-    where: {
-      file: 'client/create-informer.ts',
-      find: 'env.because(cause, () => applyEvent(type, object));',
-      replace:
-        "const apply = () => env.because(cause, () => applyEvent(type, object));\nif (resource.kind === 'Pod') env.after(500_000, apply); else apply();",
-    },
+    where: LATE_POD_WATCH,
     seeds: 1,
     minutes: 1,
     runs: 'cluster',
