@@ -26,6 +26,7 @@ export interface Identity {
 const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: string) => string>> = {
   'column count': () => 'INSERT has more expressions than target columns',
   'database exists': (name) => `database "${name}" already exists`,
+  'division by zero': () => 'division by zero',
   'duplicate key': (key, place) =>
     `duplicate key value violates unique constraint "${place.split('.')[0] ?? ''}_pkey"\nDETAIL: Key (${place.split('.')[1] ?? ''})=(${key}) already exists.`,
   'no column': (name) => `column "${name}" does not exist`,

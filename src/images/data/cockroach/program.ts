@@ -9,7 +9,7 @@ import { html } from '../../apps/service.ts';
 import { execInPlace, flag, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { query, type Login } from '../sql/client.ts';
 import { statementsOf } from '../sql/cursor.ts';
-import { isDecimal } from '../sql/expression.ts';
+import { isDecimal } from '../sql/operators.ts';
 import type { Result } from '../sql/store.ts';
 import { Node, PORT, type Identity } from './node.ts';
 

@@ -1,6 +1,7 @@
 // The columns of CREATE TABLE and the values that they accept. A constraint either holds or is refused.
 import { SqlError, type Cursor } from './cursor.ts';
 import { expressionReader, type Cell, type Scope } from './expression.ts';
+import { booleanOf } from './operators.ts';
 
 const INTEGER = /^(?:(?:tiny|small|medium|big)?int|integer|int[248]|(?:small|big)?serial)\b/;
 const FRACTION = /^(?:decimal|numeric|float[48]?|double|real)\b/;
@@ -29,10 +30,15 @@ export function stored({ name, type, standard = false }: Column, cell: Cell): Ce
     if (!fits(type, Math.round(Number(cell)), standard)) throw wrong();
     return Math.round(Number(cell));
   }
+  if (standard && type.startsWith('bool')) {
+    const value = booleanOf(text);
+    if (value === undefined) throw wrong();
+    return value;
+  }
   if (DATE.test(type) && !/^\d{4}-(?:0?[1-9]|1[0-2])-(?:0?[1-9]|[12]\d|3[01])(?:$|[ T])/.test(text)) throw wrong();
   if (TEXT.test(type) && [...text].length > Number(/\((\d+)/.exec(type)?.[1] ?? Infinity))
     throw new SqlError('too long', name, type);
-  return cell;
+  return TEXT.test(type) || type.endsWith('text') ? text : cell;
 }
 
 function readType(cursor: Cursor): string {

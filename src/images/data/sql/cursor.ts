@@ -2,6 +2,7 @@
 export type SqlProblem =
   | 'column count'
   | 'database exists'
+  | 'division by zero'
   | 'duplicate key'
   | 'no column'
   | 'no database'
@@ -168,7 +169,7 @@ export class Cursor {
 function unescape(text: string, quote: string): string {
   return text
     .replaceAll(quote + quote, quote)
-    .replace(/\\([\s\S])/g, (_, char: string) => (char === 'n' ? '\n' : char));
+    .replace(/\\([\s\S])/g, (all, char: string) => (char === 'n' ? '\n' : '%_'.includes(char) ? all : char));
 }
 
 /** Splits a script at its semicolons. Returns the text after the last one too. */

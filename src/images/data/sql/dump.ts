@@ -1,7 +1,8 @@
 import { formatTime } from '../../../lib/time.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { query, type Login } from './client.ts';
-import { isDecimal, type Cell, type Row } from './expression.ts';
+import type { Cell, Row } from './expression.ts';
+import { isDecimal } from './operators.ts';
 
 /** Writes a database as a script that the same database's client can run again. */
 

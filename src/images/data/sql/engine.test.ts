@@ -89,3 +89,25 @@ it('runs the script of a new database without its transactions and locks', () =>
   const script = 'START TRANSACTION; LOCK TABLES t WRITE; DELETE FROM t; UNLOCK TABLES; COMMIT; ROLLBACK';
   expect(initStatementsOf(script)).toEqual(['DELETE FROM t', 'ROLLBACK']);
 });
+
+it.each<[sql: string, postgres: string, mysql: string]>([
+  ['SELECT 7 / 2, -7 / 2, 7 % 2', '[[3,-3,1]]', '[["3.5000","-3.5000",1]]'],
+  ['SELECT 7.0 / 2, 2 / 3.0', '[["3.5000000000000000","0.66666666666666666667"]]', '[["3.50000","0.6667"]]'],
+  ['SELECT 0.1 + 0.2, 1.50 * 2', '[["0.3","3.00"]]', '[["0.3","3.00"]]'],
+  ['CREATE TABLE u (a float); INSERT INTO u VALUES (7); SELECT a / 2, SUM(a) / 2 FROM u', '[[3.5,3.5]]', '[[3.5,3.5]]'],
+  ['SELECT AVG(id) FROM t', '[["1.00000000000000000000"]]', '[["1.0000"]]'],
+  ['SELECT 1 / 0', 'division by zero: ', '[[null]]'],
+  ["SELECT id FROM t WHERE id = 'x'", 'wrong value: x', '[]'],
+  ["SELECT name LIKE 'A%', name = 'A', 'ab' LIKE 'a\\_' FROM t", '[["f","f","f"]]', '[[1,1,0]]'],
+  ["SELECT id FROM t WHERE name ILIKE 'A'", '[[1]]', 'not simulated: ILIKE'],
+  [
+    "SELECT NULL LIKE '%', 1 NOT IN (2, NULL), NOT NULL, NULL OR TRUE",
+    '[[null,null,null,"t"]]',
+    '[[null,null,null,1]]',
+  ],
+  ["SELECT 1 || 0, CONCAT('a', NULL), LENGTH('é')", '[["10","a",1]]', '[[1,null,2]]'],
+  ["INSERT INTO t VALUES (2, NULL), (3, 'B'); SELECT id FROM t ORDER BY name", '[[1],[3],[2]]', '[[2],[1],[3]]'],
+  ["CREATE TABLE u (a bool); INSERT INTO u VALUES (TRUE), (FALSE); SELECT a FROM u WHERE a = '1'", '[["t"]]', '[[1]]'],
+])('answers %s in each dialect', (sql, postgres, mysql) => {
+  expect([run(true, sql), run(false, sql)]).toEqual([postgres, mysql]);
+});

@@ -50,7 +50,9 @@ class Statement {
   scope(table?: Table): Scope {
     return {
       standard: this.store.standard,
+      dialect: !this.store.standard ? 'mysql' : this.store.namesDatabases ? 'cockroach' : 'postgres',
       ...this.session,
+      typeOf: (column) => table?.columns[column]?.type ?? '',
       column(name) {
         const wanted = name.toLowerCase();
         const index = table?.columns.findIndex((column) => column.name.toLowerCase() === wanted) ?? -1;

@@ -1,15 +1,17 @@
-import { Glob } from '../../../lib/glob.ts';
+import { byteLength } from '../../../lib/byte-text.ts';
 import { checkDepth, deeper, limited } from '../../../lib/limits.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { SqlError, type Cursor } from './cursor.ts';
+import { booleanOf, calculate, compare, exactInteger, like, order, type Cell, type Dialect } from './operators.ts';
 
-export type Cell = string | number | null;
+export type { Cell };
 export type Row = readonly Cell[];
 
 /** The values that functions and columns read. */
 export interface Scope {
   /** PostgreSQL, not MySQL. */
   readonly standard?: boolean;
+  readonly dialect: Dialect;
   readonly now: number;
   readonly version: string;
   readonly database: string;
@@ -17,6 +19,7 @@ export interface Scope {
   readonly variables?: Readonly<Record<string, string>>;
   /** The position of a column in the rows. Throws for an unknown one. */
   column(name: string): number;
+  typeOf(column: number): string;
 }
 
 /** An expression's value for a group of rows. Without GROUP BY, each row is a group. */
@@ -35,22 +38,26 @@ const constant =
   (cell: Cell): Value =>
   () =>
     cell;
-const truth = (value: boolean): Cell => (value ? 1 : 0);
-export const isTrue = (cell: Cell): boolean => cell !== null && cell !== 0 && cell !== '0' && cell !== '';
+export const isTrue = (cell: Cell): boolean => cell !== null && cell !== '' && cell !== 'f' && Number(cell) !== 0;
 
-/** Decimal numbers are texts, so that they keep their digits. */
-export const isDecimal = (cell: Cell): boolean => typeof cell === 'string' && /^-?\d+\.\d+$/.test(cell);
-
-function compare(left: Cell, right: Cell): number {
-  const numbers = typeof left === 'number' || typeof right === 'number' || (isDecimal(left) && isDecimal(right));
-  const [a, b] = numbers ? [Number(left), Number(right)] : [String(left), String(right)];
-  return a < b ? -1 : a > b ? 1 : 0;
+/** MySQL shows a truth value as a number. */
+function truthOf({ dialect }: Scope, value: boolean | null): Cell {
+  return value === null ? null : dialect === 'mysql' ? Number(value) : value ? 't' : 'f';
 }
 
-/** Orders cells. NULL comes first. */
-export function order(left: Cell, right: Cell): number {
-  if (left === null || right === null) return (left === null ? 0 : 1) - (right === null ? 0 : 1);
-  return compare(left, right);
+/** Three-valued logic: one `decisive` operand gives the result, even beside NULL. */
+function logic(decisive: boolean, cells: readonly Cell[]): boolean | null {
+  if (cells.some((cell) => cell !== null && isTrue(cell) === decisive)) return decisive;
+  return cells.includes(null) ? null : !decisive;
+}
+
+/** Expressions whose numbers may have a fraction. The division of such numbers keeps it. */
+const floats = new WeakSet<Value>();
+const booleans = new WeakSet<Value>();
+
+function asFloat(isFloat: boolean, value: Value): Value {
+  if (isFloat) floats.add(value);
+  return value;
 }
 
 const COMPARISONS: Readonly<Record<string, (order: number) => boolean>> = {
@@ -63,43 +70,28 @@ const COMPARISONS: Readonly<Record<string, (order: number) => boolean>> = {
   '>=': (n) => n >= 0,
 };
 
-function like(text: string, pattern: string): boolean {
-  const glob = pattern
-    .toLowerCase()
-    .replace(/[*?[\\]/g, '\\$&')
-    .replaceAll('%', '*')
-    .replaceAll('_', '?');
-  return new Glob(glob).test(text.toLowerCase());
-}
+type Aggregate = (dialect: Dialect, values: readonly Cell[], type?: 'float') => Cell;
 
-const AGGREGATES: Readonly<Record<string, (values: readonly Cell[]) => Cell>> = {
-  AVG: (values) => (values.length === 0 ? null : decimal(sum(values), values.length)),
-  COUNT: (values) => values.length,
-  MAX: (values) => [...values].sort(order).at(-1) ?? null,
-  MIN: (values) => [...values].sort(order)[0] ?? null,
-  SUM: (values) => {
-    const digits = Math.max(
-      0,
-      ...values.map((value) => (isDecimal(value) ? String(value).split('.')[1] : '')?.length ?? 0),
-    );
-    return values.length === 0 ? null : digits === 0 ? sum(values) : sum(values).toFixed(digits);
-  },
+const sum: Aggregate = (dialect, values, type) =>
+  values.length === 0 ? null : values.reduce((total, value) => calculate(dialect, '+', total, value, type), 0);
+
+const AGGREGATES: Readonly<Record<string, Aggregate>> = {
+  AVG: (dialect, values, type) => calculate(dialect, '/', sum(dialect, values, type), values.length, type ?? 'decimal'),
+  COUNT: (_, values) => values.length,
+  MAX: (dialect, values) => values.toSorted((a, b) => order(dialect, a, b)).at(-1) ?? null,
+  MIN: (dialect, values) => values.toSorted((a, b) => order(dialect, a, b))[0] ?? null,
+  SUM: sum,
 };
-const sum = (values: readonly Cell[]): number => values.reduce<number>((total, value) => total + Number(value), 0);
-
-/** A quotient with four decimals, as MySQL shows it. */
-function decimal(total: number, count: number): string {
-  return (Math.round((total * 10_000) / count) / 10_000).toFixed(4);
-}
 
 const FUNCTIONS: Readonly<Record<string, (scope: Scope, values: readonly Cell[]) => Cell>> = {
   COALESCE: (_, values) => values.find((value) => value !== null) ?? null,
-  CONCAT: (_, values) => (values.includes(null) ? null : limited(values.join(''))),
+  CONCAT: ({ dialect }, values) => (dialect === 'mysql' && values.includes(null) ? null : limited(values.join(''))),
   CURRENT_DATABASE: (scope) => scope.database,
   CURRENT_TIMESTAMP: (scope) => timestamp(scope.now),
   CURRENT_USER: (scope) => scope.user,
   DATABASE: (scope) => scope.database || null,
-  LENGTH: (_, [text = null]) => (text === null ? null : String(text).length),
+  LENGTH: ({ dialect }, [text = null]) =>
+    text === null ? null : dialect === 'mysql' ? byteLength(String(text)) : [...String(text)].length,
   LOWER: (_, [text = null]) => (text === null ? null : String(text).toLowerCase()),
   NOW: (scope) => timestamp(scope.now),
   UPPER: (_, [text = null]) => (text === null ? null : String(text).toUpperCase()),
@@ -114,14 +106,21 @@ export function timestamp(now: number): string {
 /** Reads expressions with the usual precedence of their operators. An `operand` has no comparison, so `NOT NULL` may follow it. */
 export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand'): () => Expression {
   let aggregate = false;
+  const { dialect } = scope;
+  const truth = (value: boolean | null): Cell => truthOf(scope, value);
 
-  const binary = (inner: () => Value, signs: readonly string[], apply: (sign: string, a: Cell, b: Cell) => Cell) => {
+  const binary = (
+    inner: () => Value,
+    signs: readonly string[],
+    apply: (sign: string, a: Cell, b: Cell, type?: 'float') => Cell,
+  ) => {
     return (): Value => {
       let [left, links] = [inner(), 0];
       for (let sign = signs.find((s) => cursor.accepts(s)); sign !== undefined;) {
         checkDepth(++links, MAX_OPERATORS);
         const [before, right, used] = [left, inner(), sign];
-        left = (group) => apply(used, before(group), right(group));
+        const type = floats.has(before) || floats.has(right) ? 'float' : undefined;
+        left = asFloat(type === 'float', (group) => apply(used, before(group), right(group), type));
         sign = signs.find((s) => cursor.accepts(s));
       }
       return left;
@@ -134,25 +133,28 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
       const all = cursor.accepts('*');
       const argument = all ? constant(1) : either();
       cursor.expect(')');
-      return (group) => {
+      const type = name !== 'COUNT' && floats.has(argument) ? 'float' : undefined;
+      return asFloat(type === 'float', (group) => {
         const values = group.map((row) => argument([row])).filter((value) => value !== null);
-        return AGGREGATES[name]?.(distinct ? [...new Set(values)] : values) ?? null;
-      };
+        return AGGREGATES[name]?.(dialect, distinct ? [...new Set(values)] : values, type) ?? null;
+      });
     }
     const run = Object.hasOwn(FUNCTIONS, name) ? FUNCTIONS[name] : undefined;
     if (run === undefined) throw new SqlError('not simulated', `the function ${name.toLowerCase()}()`);
     const values = cursor.sees(')') ? [] : cursor.list(() => either());
     cursor.expect(')');
-    return (group) =>
+    return asFloat(name === 'COALESCE' && values.some((value) => floats.has(value)), (group) =>
       run(
         scope,
         values.map((value) => value(group)),
-      );
+      ),
+    );
   };
   const primary = (): Value => {
     const token = cursor.take();
     if (token.kind === 'text') return constant(token.text);
-    if (token.kind === 'number') return constant(Number(token.text));
+    if (token.kind === 'number')
+      return constant(token.text.includes('.') ? token.text : exactInteger(Number(token.text)));
     if (token.text === '(') {
       const inner = either();
       cursor.expect(')');
@@ -160,7 +162,7 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
     }
     if (token.text === '-') {
       const inner = deeper(primary);
-      return (group) => -Number(inner(group));
+      return asFloat(floats.has(inner), (group) => calculate(dialect, '-', 0, inner(group)));
     }
     const word = token.kind === 'word' ? token.text.toUpperCase() : '';
     if (word === 'SELECT' || word === 'CASE')
@@ -174,61 +176,28 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
     if (word !== '' && cursor.accepts('(')) return call(word);
     if (token.kind !== 'word' && token.kind !== 'quoted') throw cursor.problem(token);
     const column = scope.column(cursor.accepts('.') ? cursor.name() : token.text);
-    return ([row]) => row?.[column] ?? null;
+    const isFloat = /^(?:float|double|real|(?:numeric|decimal)(?!.*, *[1-9]))/.test(scope.typeOf(column));
+    const cell: Value = ([row]) => row?.[column] ?? null;
+    if (dialect !== 'mysql' && scope.typeOf(column).startsWith('bool')) booleans.add(cell);
+    return asFloat(isFloat, cell);
   };
   const product = binary(
     () => deeper(primary),
     ['*', '/', '%'],
-    (sign, a, b) => {
-      if (a === null || b === null || (sign !== '*' && Number(b) === 0)) return null;
-      return sign === '*' ? Number(a) * Number(b) : sign === '/' ? Number(a) / Number(b) : Number(a) % Number(b);
-    },
+    (...operation) => calculate(dialect, ...operation),
   );
-  const total = binary(product, ['+', '-', '||'], (sign, a, b) => {
-    if (a === null || b === null) return null;
-    return sign === '||' ? limited(`${a}${b}`) : Number(a) + (sign === '+' ? Number(b) : -Number(b));
-  });
-  const test = (): Value => {
-    const left = total();
-    if (cursor.accepts('IS')) {
-      const not = cursor.accepts('NOT');
-      cursor.expect('NULL');
-      return (group) => truth((left(group) === null) !== not);
-    }
-    const not = cursor.accepts('NOT');
-    if (cursor.accepts('LIKE')) {
-      const pattern = total();
-      return (group) => truth(like(String(left(group)), String(pattern(group))) !== not);
-    }
-    if (cursor.accepts('IN')) {
-      cursor.expect('(');
-      const values = cursor.list(total);
-      cursor.expect(')');
-      return (group) => truth(values.some((value) => compare(left(group), value(group)) === 0) !== not);
-    }
-    if (cursor.accepts('BETWEEN')) {
-      const low = total();
-      cursor.expect('AND');
-      const high = total();
-      return (group) =>
-        truth((compare(left(group), low(group)) >= 0 && compare(left(group), high(group)) <= 0) !== not);
-    }
-    if (not) throw cursor.problem();
-    const sign = Object.keys(COMPARISONS).find((word) => cursor.accepts(word));
-    if (sign === undefined) return left;
-    const right = total();
-    return (group) => {
-      const [a, b] = [left(group), right(group)];
-      return a === null || b === null ? null : truth(COMPARISONS[sign]?.(compare(a, b)) === true);
-    };
-  };
+  const terms = binary(product, ['+', '-'], (...operation) => calculate(dialect, ...operation));
+  // In MySQL, `||` means OR.
+  const total = binary(terms, dialect === 'mysql' ? [] : ['||'], (_, a, b) =>
+    a === null || b === null ? null : limited(`${a}${b}`),
+  );
+  const test = (): Value => readTest(cursor, scope, total);
   const negation = (): Value => {
     if (!cursor.accepts('NOT')) return test();
-    const inner = deeper(negation);
-    return (group) => truth(!isTrue(inner(group)));
+    return negated(scope, deeper(negation));
   };
-  const both = binary(negation, ['AND'], (_, a, b) => truth(isTrue(a) && isTrue(b)));
-  const either: () => Value = binary(both, ['OR'], (_, a, b) => truth(isTrue(a) || isTrue(b)));
+  const both = binary(negation, ['AND'], (_, a, b) => truth(logic(false, [a, b])));
+  const either: () => Value = binary(both, ['OR', '||'], (_, a, b) => truth(logic(true, [a, b])));
 
   return () => {
     const from = cursor.token.at;
@@ -236,4 +205,60 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
     const value = kind === 'operand' ? total() : either();
     return { value, aggregate, text: cursor.text.slice(from, cursor.token.at).trim() };
   };
+}
+
+const negated =
+  (scope: Scope, inner: Value): Value =>
+  (group) => {
+    const cell = inner(group);
+    return truthOf(scope, cell === null ? null : !isTrue(cell));
+  };
+
+/** Reads an operand, and the comparison that may follow it. */
+function readTest(cursor: Cursor, scope: Scope, operand: () => Value): Value {
+  const left = operand();
+  const against =
+    (right: Value, holds: (a: string | number, b: string | number) => boolean): Value =>
+    (group) => {
+      const [a, b] = [left(group), right(group)];
+      return truthOf(scope, a === null || b === null ? null : holds(a, b));
+    };
+  // A text beside a column of truth values is a truth value.
+  const typed = (cell: string | number) => (booleans.has(left) ? (booleanOf(String(cell)) ?? cell) : cell);
+  const compared = (sign: string): Value =>
+    against(operand(), (a, b) => COMPARISONS[sign]?.(compare(scope.dialect, a, typed(b))) === true);
+  const joined =
+    (decisive: boolean, tests: readonly Value[]): Value =>
+    (group) =>
+      truthOf(
+        scope,
+        logic(
+          decisive,
+          tests.map((test) => test(group)),
+        ),
+      );
+  if (cursor.accepts('IS')) {
+    const not = cursor.accepts('NOT');
+    cursor.expect('NULL');
+    return (group) => truthOf(scope, (left(group) === null) !== not);
+  }
+  const not = cursor.accepts('NOT');
+  const signed = (test: Value): Value => (not ? negated(scope, test) : test);
+  const ignoresCase = cursor.accepts(scope.dialect === 'mysql' ? 'LIKE' : 'ILIKE');
+  if (ignoresCase || cursor.accepts('LIKE'))
+    return signed(against(operand(), (a, b) => like(String(a), String(b), ignoresCase)));
+  if (cursor.accepts('IN')) {
+    cursor.expect('(');
+    const tests = cursor.list(() => compared('='));
+    cursor.expect(')');
+    return signed(joined(true, tests));
+  }
+  if (cursor.accepts('BETWEEN')) {
+    const low = compared('>=');
+    cursor.expect('AND');
+    return signed(joined(false, [low, compared('<=')]));
+  }
+  if (not) throw cursor.problem();
+  const sign = Object.keys(COMPARISONS).find((word) => cursor.accepts(word));
+  return sign === undefined ? left : compared(sign);
 }

@@ -1,4 +1,4 @@
-import { isDecimal } from './expression.ts';
+import { isDecimal } from './operators.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { query, type Answer, type Login } from './client.ts';
 import { isLock, statementsOf } from './cursor.ts';

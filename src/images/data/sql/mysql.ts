@@ -58,6 +58,7 @@ const versionOf = (task: Task): string =>
 const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: string) => readonly [string, string]>> = {
   'column count': () => ['1136 (21S01)', "Column count doesn't match value count at row 1"],
   'database exists': (name) => ['1007 (HY000)', `Can't create database '${name}'; database exists`],
+  'division by zero': () => ['1365 (22012)', 'Division by 0'],
   'duplicate key': (key, place) => {
     const [table = '', column = '', kind] = place.split('.');
     return ['1062 (23000)', `Duplicate entry '${key}' for key '${table}.${kind === 'primary' ? 'PRIMARY' : column}'`];

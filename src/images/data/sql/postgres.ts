@@ -23,6 +23,7 @@ const NO_PASSWORD = `Error: Database is uninitialized and superuser password is 
 const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: string) => string>> = {
   'column count': () => 'INSERT has more target columns than expressions',
   'database exists': (name) => `database "${name}" already exists`,
+  'division by zero': () => 'division by zero',
   'duplicate key': (key, place) => {
     const [table = '', name = '', kind] = place.split('.');
     return `duplicate key value violates unique constraint "${table}_${kind === 'primary' ? 'pkey' : `${name}_key`}"\nDETAIL:  Key (${name})=(${key}) already exists.`;

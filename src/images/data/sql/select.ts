@@ -1,5 +1,6 @@
 import type { Cursor } from './cursor.ts';
-import { expressionReader, isTrue, order, type Cell, type Expression, type Row, type Scope } from './expression.ts';
+import { expressionReader, isTrue, type Cell, type Expression, type Row, type Scope } from './expression.ts';
+import { order } from './operators.ts';
 import type { Table } from './table.ts';
 
 interface Item extends Expression {
@@ -61,7 +62,7 @@ export function select(
   const groups = whole ? [rows] : keys === undefined ? rows.map((row) => [row]) : group(rows, keys);
   const sorted = groups.toSorted((a, b) => {
     for (const { key, sign } of sorting) {
-      const result = order(key.value(a), key.value(b)) * sign;
+      const result = order(scope.dialect, key.value(a), key.value(b)) * sign;
       if (result !== 0) return result;
     }
     return 0;
