@@ -2,18 +2,14 @@ import { MAX_TEXT_LENGTH } from '../lib/limits.ts';
 import { byteLength } from '../lib/byte-text.ts';
 import type { Disk } from '../sim/env.ts';
 import { fileSize, isSparse, sparseFile, type DiskSpace } from '../sim/disk-space.ts';
-import { compareStrings } from '../lib/order.ts';
 import {
   changeEntry,
   DIRECTORY_MARK,
   entriesOf,
   forgetEntry,
-  isMachineDirectory,
-  MACHINE_DIRECTORIES,
   ROOT_USER,
   SHARED_DIRECTORIES,
   splitPath,
-  STANDARD_DIRECTORIES,
   type Attributes,
   type Entries,
   type FileKind,
@@ -21,13 +17,10 @@ import {
   type User,
 } from './attributes.ts';
 import { MAX_PATH_DEPTH, quotaProblem, sparseAfter, TOO_DEEP, TOO_LARGE } from './file-limits.ts';
-import { blocksOf, devicesOf, findMounted, roundUp, spaceOf, type Mounted } from './mounted.ts';
+import { Layers, type MountPoint } from './layers.ts';
+import { blocksOf, roundUp, spaceOf, type Mounted } from './mounted.ts';
 
-export interface MountPoint {
-  readonly containerPath: string;
-  readonly hostPath: string;
-  readonly readonly: boolean;
-}
+export type { MountPoint };
 
 export interface FileSystemOptions {
   readonly user?: User;
@@ -59,7 +52,6 @@ export const NO_SPACE = 'No space left on device';
 const NOT_DIRECTORY = 'Not a directory';
 const READ_ONLY = 'Read-only file system';
 const PERMISSION_DENIED = 'Permission denied';
-const WHITEOUT = '.wh.';
 
 /** Creates a directory. Directories exist only as prefixes of their files, so an empty one needs a marker file. */
 export function makeHostDirectory(disk: Disk, hostPath: string, where?: 'memory'): void {
@@ -67,8 +59,7 @@ export function makeHostDirectory(disk: Disk, hostPath: string, where?: 'memory'
 }
 
 /**
- * A container's view of its files: the image's files, the changes on the host's disk above them, and mounted volumes. A removed file of the
- * image leaves a white-out, as in overlayfs.
+ * A container's view of its files: links, permissions and limits on top of its layers.
  */
 export class FileSystem {
   readonly user: User;
@@ -79,7 +70,7 @@ export class FileSystem {
   readonly #readOnlyRoot: boolean;
   readonly #capabilities: ReadonlySet<string> | undefined;
   readonly #onMemory: ((change: number) => void) | undefined;
-  readonly #mounted = new Map<MountPoint, Mounted | undefined>();
+  readonly #layers: Layers;
 
   constructor(
     disk: Disk,
@@ -92,6 +83,7 @@ export class FileSystem {
     this.#upper = upper;
     this.#lower = lower;
     this.#mounts = [...mounts].sort((a, b) => b.containerPath.length - a.containerPath.length);
+    this.#layers = new Layers(disk, upper, lower, this.#mounts);
     this.user = user;
     this.#readOnlyRoot = readOnlyRoot;
     this.#capabilities = capabilities;
@@ -115,13 +107,13 @@ export class FileSystem {
 
   #kind(path: string): FileKind | undefined {
     if (path === '/') return 'directory';
-    if (this.#readFile(path) !== undefined) return 'file';
-    return this.#isDirectory(path) ? 'directory' : undefined;
+    if (this.#layers.readFile(path) !== undefined) return 'file';
+    return this.#layers.isDirectory(path) ? 'directory' : undefined;
   }
 
   read(path: string): string {
     const real = this.#follow(path);
-    const text = this.#readFile(real);
+    const text = this.#layers.readFile(real);
     if (text === undefined) throw new FileError(this.#kind(real) === 'directory' ? IS_DIRECTORY : NO_SUCH_FILE);
     this.#demand(real, READ);
     return contentsOf(text);
@@ -130,7 +122,7 @@ export class FileSystem {
   /** The size of a file that has only zeros and is stored without them. Undefined for other paths. */
   sparseSize(path: string): number | undefined {
     const real = this.#follow(path);
-    const text = this.#readFile(real);
+    const text = this.#layers.readFile(real);
     if (text === undefined || !isSparse(text)) return undefined;
     this.#demand(real, READ);
     return fileSize(text);
@@ -152,17 +144,17 @@ export class FileSystem {
 
   /** A device keeps its data after the end of the new ones. */
   #overwritten(device: string, text: string): string {
-    const old = this.#readFile(device) ?? '';
+    const old = this.#layers.readFile(device) ?? '';
     return isSparse(text) || isSparse(old) ? text : text + old.slice(text.length);
   }
 
   append(path: string, text: string): void {
     const real = this.#follow(path);
     const isNew = this.#prepare(real);
-    const host = this.#hostPath(real);
+    const host = this.#layers.hostPath(real);
     const old = this.#disk.read(host);
-    const mounted = this.#mountedOn(real);
-    const before = old ?? this.#readFile(real) ?? '';
+    const mounted = this.#layers.mountedOn(real);
+    const before = old ?? this.#layers.readFile(real) ?? '';
     const sparse = sparseAfter(before, text);
     if (sparse !== undefined) {
       // The room on the machine's own disk is slow to measure.
@@ -182,12 +174,12 @@ export class FileSystem {
   }
 
   #put(path: string, text: string): void {
-    const host = this.#hostPath(path);
-    const mounted = this.#mountedOn(path);
+    const host = this.#layers.hostPath(path);
+    const mounted = this.#layers.mountedOn(path);
     const old = this.#disk.read(host);
     this.#checkLimits(text.length, text.length - (old?.length ?? 0), old === undefined);
     const growth = mounted === undefined ? 0 : blocksOf(text) - blocksOf(old);
-    if (!this.#hasRoom(mounted, growth) || !this.#disk.write(host, text, this.#where(path)))
+    if (!this.#hasRoom(mounted, growth) || !this.#disk.write(host, text, this.#layers.where(path)))
       throw new FileError(NO_SPACE);
     if (growth !== 0 && mounted?.type === 'tmpfs') this.#onMemory?.(growth);
   }
@@ -205,8 +197,8 @@ export class FileSystem {
     const real = this.#follow(path);
     this.#demandChange(real);
     this.#checkLimits(0, 0, true);
-    makeHostDirectory(this.#disk, this.#hostPath(real), this.#where(real));
-    this.#clearWhiteout(real);
+    makeHostDirectory(this.#disk, this.#layers.hostPath(real), this.#layers.where(real));
+    this.#layers.clearWhiteout(real);
     this.#own(real);
   }
 
@@ -214,22 +206,24 @@ export class FileSystem {
     const [directory, name] = splitPath(path);
     const parent = this.#follow(directory);
     const real = `${parent === '/' ? '' : parent}/${name}`;
-    const mount = this.#mountOf(real);
+    const mount = this.#layers.mountOf(real);
     this.#demandChange(real);
     if (mount !== undefined && mount.containerPath === real) throw new FileError('Device or resource busy');
-    const host = this.#hostPath(real);
+    const host = this.#layers.hostPath(real);
     if (this.#entries(parent)[name]?.link === undefined) {
       let freed = 0;
       for (const file of [...this.#disk.list(`${host}/`), host]) {
-        if (this.#onMemory !== undefined && this.#where(real) === 'memory') freed += blocksOf(this.#disk.read(file));
+        if (this.#onMemory !== undefined && this.#layers.where(real) === 'memory')
+          freed += blocksOf(this.#disk.read(file));
         this.#disk.remove(file);
       }
       if (freed > 0) this.#onMemory?.(-freed);
     }
-    forgetEntry(this.#disk, splitPath(host)[0], name, this.#where(real));
-    if (mount === undefined && this.#inLower(real)) this.#disk.write(this.#whiteoutOf(real), '');
+    forgetEntry(this.#disk, splitPath(host)[0], name, this.#layers.where(real));
+    if (mount === undefined && this.#layers.inLower(real)) this.#disk.write(this.#layers.whiteoutOf(real), '');
     // A directory remains when its last file goes.
-    if (this.#kind(parent) === undefined) makeHostDirectory(this.#disk, this.#hostPath(parent), this.#where(parent));
+    if (this.#kind(parent) === undefined)
+      makeHostDirectory(this.#disk, this.#layers.hostPath(parent), this.#layers.where(parent));
   }
 
   /** Creates a symbolic link. */
@@ -239,7 +233,13 @@ export class FileSystem {
     const real = `${parent === '/' ? '' : parent}/${name}`;
     if (this.#kind(real) !== undefined || this.linkTarget(path) !== undefined) throw new FileError('File exists');
     this.#demandChange(real);
-    changeEntry(this.#disk, splitPath(this.#hostPath(real))[0], name, { link: target }, this.#where(real));
+    changeEntry(
+      this.#disk,
+      splitPath(this.#layers.hostPath(real))[0],
+      name,
+      { link: target },
+      this.#layers.where(real),
+    );
   }
 
   /** The target of a symbolic link, or undefined for other files. */
@@ -260,8 +260,8 @@ export class FileSystem {
     if (kind === undefined) throw new FileError(NO_SUCH_FILE);
     const own = this.#attributes(real, kind);
     const mode = own.mode ?? (kind === 'file' ? 0o644 : SHARED_DIRECTORIES.has(real) ? 0o1777 : 0o755);
-    const text = kind === 'file' && own.device === undefined ? (this.#readFile(real) ?? '') : sparseFile(4096);
-    const modified = this.#disk.modifiedAt(this.#hostPath(real));
+    const text = kind === 'file' && own.device === undefined ? (this.#layers.readFile(real) ?? '') : sparseFile(4096);
+    const modified = this.#disk.modifiedAt(this.#layers.hostPath(real));
     const { uid = 0, gid = 0, device } = own;
     return {
       ...(device === undefined ? {} : { device }),
@@ -293,13 +293,13 @@ export class FileSystem {
   typeOf(path: string): 'overlay' | 'ext4' | 'tmpfs' {
     const real = this.#follow(path);
     if (this.#kind(real) === undefined) throw new FileError(NO_SUCH_FILE);
-    if (this.#where(real) === 'memory') return 'tmpfs';
-    return this.#mountOf(real) === undefined ? 'overlay' : 'ext4';
+    if (this.#layers.where(real) === 'memory') return 'tmpfs';
+    return this.#layers.mountOf(real) === undefined ? 'overlay' : 'ext4';
   }
 
   /** The size and use of the file system that contains a path. Models statfs(2). */
   space(path: string): DiskSpace {
-    const mounted = this.#mountedOn(this.#follow(path));
+    const mounted = this.#layers.mountedOn(this.#follow(path));
     return mounted === undefined ? this.#disk.space() : spaceOf(this.#disk, mounted);
   }
 
@@ -310,26 +310,7 @@ export class FileSystem {
     if (kind === undefined) throw new FileError(NO_SUCH_FILE);
     if (kind === 'file') throw new FileError(NOT_DIRECTORY);
     this.#demand(real, READ);
-    const prefix = real === '/' ? '/' : `${real}/`;
-    const names = new Set<string>();
-    const host = this.#hostPath(real);
-    if (host === '/' || host === '') for (const directory of MACHINE_DIRECTORIES) names.add(directory);
-    for (const file of this.#disk.list(host.endsWith('/') ? host : `${host}/`)) {
-      const name = file.slice(host.length).replace(/^\//, '').split('/')[0] ?? '';
-      if (name !== DIRECTORY_MARK && !name.startsWith(WHITEOUT) && name !== '') names.add(name);
-    }
-    for (const [name, { link }] of Object.entries(this.#entries(real))) if (link !== undefined) names.add(name);
-    if (this.#mountOf(real) === undefined) {
-      for (const file of this.#lower.keys()) {
-        if (!file.startsWith(prefix)) continue;
-        const name = file.slice(prefix.length).split('/')[0] ?? '';
-        if (name !== DIRECTORY_MARK && !this.#isWhitedOut(`${prefix}${name}`)) names.add(name);
-      }
-    }
-    for (const { containerPath } of this.#mounts) {
-      if (containerPath.startsWith(prefix)) names.add(containerPath.slice(prefix.length).split('/')[0] ?? '');
-    }
-    return [...names].sort(compareStrings);
+    return this.#layers.names(real);
   }
 
   /** Replaces all symbolic links in a path by their targets. */
@@ -353,19 +334,19 @@ export class FileSystem {
 
   /** Attributes of the entries of a directory without links in its path. */
   #entries(directory: string): Entries {
-    return entriesOf(this.#disk, this.#hostPath(directory === '' ? '/' : directory));
+    return entriesOf(this.#disk, this.#layers.hostPath(directory === '' ? '/' : directory));
   }
 
   #attributes(path: string, kind: FileKind): Attributes {
-    const host = this.#hostPath(path);
+    const host = this.#layers.hostPath(path);
     if (kind === 'directory') return entriesOf(this.#disk, host)['.'] ?? {};
     const [directory, name] = splitPath(host);
     return entriesOf(this.#disk, directory)[name] ?? {};
   }
 
   #setAttributes(path: string, change: Attributes): void {
-    const host = this.#hostPath(path);
-    const where = this.#where(path);
+    const host = this.#layers.hostPath(path);
+    const where = this.#layers.where(path);
     if (this.#kind(path) === 'directory') changeEntry(this.#disk, host, '.', change, where);
     else changeEntry(this.#disk, ...splitPath(host), change, where);
   }
@@ -398,46 +379,7 @@ export class FileSystem {
 
   #isReadOnly(path: string): boolean {
     const isOwnCgroup = this.#upper !== '' && /^\/sys\/fs\/cgroup(\/|$)/.test(path);
-    return this.#mountOf(path)?.readonly ?? (isOwnCgroup || (this.#readOnlyRoot && !/^\/dev(\/|$)/.test(path)));
-  }
-
-  /** Files of a tmpfs need memory instead of room on the disk. */
-  #where(path: string): 'memory' | undefined {
-    return this.#mountedOn(path)?.type === 'tmpfs' ? 'memory' : undefined;
-  }
-
-  #mountedOn(path: string): Mounted | undefined {
-    const mount = this.#mountOf(path);
-    if (mount === undefined) return this.#upper === '' ? findMounted(this.#disk, path) : devicesOf(this.#upper, path);
-    // A disk can grow while it is mounted.
-    if (!this.#mounted.has(mount) || this.#mounted.get(mount)?.type === 'ext4')
-      this.#mounted.set(mount, findMounted(this.#disk, mount.hostPath));
-    return this.#mounted.get(mount);
-  }
-
-  #readFile(path: string): string | undefined {
-    const written = this.#disk.read(this.#hostPath(path));
-    if (written !== undefined) return written;
-    if (this.#mountOf(path) !== undefined || this.#isWhitedOut(path)) return undefined;
-    return this.#lower.get(path);
-  }
-
-  #isDirectory(path: string): boolean {
-    const prefix = `${path}/`;
-    if (this.#mounts.some((mount) => mount.containerPath === path || mount.containerPath.startsWith(prefix)))
-      return true;
-    const host = this.#hostPath(path);
-    if (isMachineDirectory(host)) return true;
-    if (this.#disk.read(`${host}/${DIRECTORY_MARK}`) !== undefined) return true;
-    const ofImage = this.#mountOf(path) === undefined && !this.#isWhitedOut(path);
-    if (ofImage && STANDARD_DIRECTORIES.has(path)) return true;
-    // The disk has no directories, so the search for a prefix reads all its paths.
-    if (this.#disk.list(`${host}/`).length > 0) return true;
-    return ofImage && [...this.#lower.keys()].some((file) => file.startsWith(prefix));
-  }
-
-  #inLower(path: string): boolean {
-    return this.#lower.has(path) || [...this.#lower.keys()].some((file) => file.startsWith(`${path}/`));
+    return this.#layers.mountOf(path)?.readonly ?? (isOwnCgroup || (this.#readOnlyRoot && !/^\/dev(\/|$)/.test(path)));
   }
 
   /** Checks whether the process may write to a file. Returns whether the file is new. */
@@ -453,36 +395,8 @@ export class FileSystem {
       if (above === 'file') throw new FileError(NOT_DIRECTORY);
       this.#demand(parent, WRITE);
     }
-    this.#clearWhiteout(path);
+    this.#layers.clearWhiteout(path);
     return kind === undefined;
-  }
-
-  #mountOf(path: string): MountPoint | undefined {
-    return this.#mounts.find(({ containerPath }) => path === containerPath || path.startsWith(`${containerPath}/`));
-  }
-
-  #hostPath(path: string): string {
-    const mount = this.#mountOf(path);
-    if (mount === undefined) return `${this.#upper}${path === '/' ? '' : path}`;
-    const base = mount.hostPath === '/' ? '' : mount.hostPath;
-    return `${base}${path.slice(mount.containerPath.length)}` || '/';
-  }
-
-  #whiteoutOf(path: string): string {
-    const slash = path.lastIndexOf('/');
-    return `${this.#upper}${path.slice(0, slash)}/${WHITEOUT}${path.slice(slash + 1)}`;
-  }
-
-  #isWhitedOut(path: string): boolean {
-    for (let p = path; p !== ''; p = p.slice(0, p.lastIndexOf('/'))) {
-      if (this.#disk.read(this.#whiteoutOf(p)) !== undefined) return true;
-    }
-    return false;
-  }
-
-  #clearWhiteout(path: string): void {
-    const mark = this.#whiteoutOf(path);
-    if (this.#disk.read(mark) !== undefined) this.#disk.remove(mark);
   }
 }
 

@@ -1,26 +1,21 @@
 import { checkDepth, limited, LimitError, MAX_TEXT_LENGTH, MEBIBYTE, Quota } from '../../lib/limits.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { ROOT_USER } from '../attributes.ts';
-import { FileError } from '../file-system.ts';
 import { BrokenPipe, callbackSink, EMPTY_SOURCE, Pipe } from '../pipe.ts';
 import { lookUp, runTask, SIGNAL_NUMBERS, Task, type Command, type SignalName } from '../task.ts';
-import { ArithmeticError, evaluate } from './arithmetic.ts';
-import { SyntaxError, type AndOr, type Assignment, type List, type Node, type Pipeline } from './ast.ts';
-import type { Builtin, ShellState } from './builtin.ts';
+import { ArithmeticError } from './arithmetic.ts';
+import { SyntaxError, type AndOr, type List, type Node, type Pipeline } from './ast.ts';
+import type { ShellState } from './builtin.ts';
 import { Exit, Jump, type Streams } from './control.ts';
 import { openRedirects } from './redirect.ts';
-import { BUILTINS } from './builtins.ts';
-import { evaluateCondition } from './conditional.ts';
-import { ExpansionError, expandPattern, expandText, expandWords, itemsOf, type Expander } from './expand.ts';
+import { runCompound } from './compound.ts';
+import { ExpansionError, type Expander } from './expand.ts';
 import { checkFork, FORK_STEPS } from './forks.ts';
 import { Jobs } from './jobs.ts';
-import { BUSY_PAUSE, Pace } from './pace.ts';
+import { Pace } from './pace.ts';
 import { parseScript } from './parser.ts';
-import { matchesPattern } from './pattern.ts';
+import { runSimple } from './simple.ts';
 
-/** After so many turns whose command fails at once, each turn waits. */
-const QUICK_FAILURES = 200;
-const QUICK = 10 * MILLISECOND;
 /** Cost of fork and exec for each command. */
 const FORK_TIME = MILLISECOND;
 /** Lists of commands inside each other, through functions, `eval`, `source` and subshells. */
@@ -48,7 +43,7 @@ export class Shell implements Expander, ShellState {
   #wakeWait: (() => void) | undefined;
   status = 0;
   lastBackground: number | undefined;
-  readonly #pace: Pace;
+  readonly turns: Pace;
   #conditionDepth = 0;
   #files = 0;
   #nesting: number;
@@ -58,7 +53,7 @@ export class Shell implements Expander, ShellState {
 
   constructor(task: Task, name: string, positional: readonly string[], parent?: Shell, jobs?: Jobs) {
     this.task = task;
-    this.#pace = new Pace(task);
+    this.turns = new Pace(task);
     this.#nesting = parent === undefined ? 0 : parent.#nesting;
     this.name = name;
     this.positional = positional;
@@ -148,7 +143,7 @@ export class Shell implements Expander, ShellState {
       if (output.length > MAX_TEXT_LENGTH) throw new BrokenPipe();
       output += text;
     });
-    this.status = await this.#runSubshell(readsFile(list) ?? list, {
+    this.status = await this.runSubshell(readsFile(list) ?? list, {
       stdin: EMPTY_SOURCE,
       stdout,
       stderr: task.stderr,
@@ -329,80 +324,23 @@ export class Shell implements Expander, ShellState {
     return { child, done };
   }
 
-  async #runSubshell(list: List, streams: Streams): Promise<number> {
+  async runSubshell(list: List, streams: Streams): Promise<number> {
     return this.task.wait(this.#startSubshell(list, streams).done);
   }
 
   async runNode(node: Node, outer: Streams): Promise<number> {
-    await this.#pace.step();
+    await this.turns.step();
     if (node.kind === 'function') {
       this.functions.set(node.name, node.body);
       return 0;
     }
     const opened = await openRedirects(this, node.redirects, outer);
     if (opened === undefined) return 1;
-    if (node.kind === 'simple') return this.#runSimple(node, opened);
-    return this.#runCompound(node, opened);
+    if (node.kind === 'simple') return runSimple(this, node, opened);
+    return runCompound(this, node, opened);
   }
 
-  async #runCompound(node: Exclude<Node, { kind: 'simple' | 'function' }>, streams: Streams): Promise<number> {
-    switch (node.kind) {
-      case 'group':
-        return this.runList(node.body, streams);
-      case 'subshell':
-        return this.#runSubshell(node.body, streams);
-      case 'if':
-        for (const { condition, body } of node.branches) {
-          if ((await this.#condition(condition, streams)) === 0) return this.runList(body, streams);
-        }
-        this.status = 0;
-        return node.otherwise === undefined ? 0 : this.runList(node.otherwise, streams);
-      case 'arithmetic':
-        return evaluate(await expandText(this, node.expression), this) === 0n ? 1 : 0;
-      case 'while': {
-        this.status = 0;
-        let isFirst = true;
-        await this.#loop(async () => {
-          if (!isFirst && node.step !== undefined) evaluate(await expandText(this, node.step), this);
-          isFirst = false;
-          if (((await this.#condition(node.condition, streams)) === 0) === node.until) return false;
-          await this.runList(node.body, streams);
-          return true;
-        });
-        return this.status;
-      }
-      case 'for': {
-        const words = node.words === undefined ? [...this.positional] : await expandWords(this, node.words);
-        this.status = 0;
-        let next = 0;
-        await this.#loop(async () => {
-          const word = words[next++];
-          if (word === undefined) return false;
-          this.set(node.name, word);
-          await this.runList(node.body, streams);
-          return true;
-        });
-        return this.status;
-      }
-      case 'condition':
-        return (await evaluateCondition(this, node.condition, (args) => this.#test(args, streams))) ? 0 : 1;
-      case 'case': {
-        const subject = await expandText(this, node.subject);
-        for (const { patterns, body } of node.items) {
-          for (const pattern of patterns) {
-            if (matchesPattern(await expandPattern(this, pattern), subject)) return this.runList(body, streams);
-          }
-        }
-        return 0;
-      }
-    }
-  }
-
-  async #test(args: readonly string[], streams: Streams): Promise<boolean> {
-    return (await BUILTINS['test']?.(this, args, streams)) === 0;
-  }
-
-  async #condition(list: List, streams: Streams): Promise<number> {
+  async condition(list: List, streams: Streams): Promise<number> {
     this.#conditionDepth++;
     try {
       return await this.runList(list, streams);
@@ -411,100 +349,7 @@ export class Shell implements Expander, ShellState {
     }
   }
 
-  async #loop(turn: () => Promise<boolean>): Promise<void> {
-    let status = 0;
-    let failures = 0;
-    for (;;) {
-      await this.#pace.step();
-      const from = this.task.env.uptime();
-      try {
-        if (!(await turn())) break;
-        status = this.status;
-        failures = status !== 0 && this.task.env.uptime() - from < QUICK ? failures + 1 : 0;
-        if (failures > QUICK_FAILURES) await this.task.sleep(BUSY_PAUSE);
-      } catch (error) {
-        if (!(error instanceof Jump) || error.to === 'return') throw error;
-        status = 0;
-        if (--error.levels > 0) throw error;
-        if (error.to === 'break') break;
-      }
-    }
-    this.#pace.rest();
-    this.status = status;
-  }
-
-  async #runSimple(node: Extract<Node, { kind: 'simple' }>, streams: Streams): Promise<number> {
-    this.status = node.words.length === 0 ? 0 : this.status;
-    const argv = await expandWords(this, node.words);
-    const assigned = new Map<string, string>();
-    for (const assignment of node.assignments) await this.#assign(assignment, assigned);
-    if (this.options.xtrace)
-      await streams.stderr.write(`+ ${[...[...assigned].map(([k, v]) => `${k}=${v}`), ...argv].join(' ')}\n`);
-    const [word] = argv;
-    if (word === undefined) {
-      for (const [name, value] of assigned) this.set(name, value);
-      return this.status;
-    }
-    const alias = this.aliases.get(word);
-    if (alias !== undefined) return this.#callAlias(word, alias, argv.slice(1), streams);
-    const body = this.functions.get(word);
-    if (body !== undefined) return this.#callFunction(body, argv.slice(1), streams);
-    const builtin = Object.hasOwn(BUILTINS, word) ? BUILTINS[word] : undefined;
-    if (builtin !== undefined) {
-      const before = [...assigned.keys()].map((name) => [name, this.variables.get(name)] as const);
-      for (const [name, value] of assigned) this.set(name, value);
-      const status = await this.#runBuiltin(builtin, argv.slice(1), streams);
-      const arrays = new Map<string, string>();
-      for (const array of node.arrays ?? []) await this.#assign(array, arrays);
-      for (const [name, value] of arrays) this.set(name, value);
-      // `IFS= read line` changes the variable for this command only.
-      for (const [name, value] of before)
-        if (value === undefined) this.variables.delete(name);
-        else this.set(name, value);
-      return status;
-    }
-    return this.runCommand(argv, assigned, streams);
-  }
-
-  /** Adds the variables that an assignment changes. `a=(x y)` sets `a[0]` and `a[1]`. */
-  async #assign({ name, value, items, append }: Assignment, to: Map<string, string>): Promise<void> {
-    const known = append === true ? (itemsOf(this, `${name}[@]`) ?? []) : [];
-    if (items === undefined) {
-      const before = append === true ? (to.get(name) ?? this.get(name) ?? '') : '';
-      to.set(name, before + (await expandText(this, value)));
-      return;
-    }
-    for (let i = known.length; append !== true && this.variables.has(`${name}[${i}]`); i++)
-      this.variables.delete(`${name}[${i}]`);
-    for (const [index, item] of (await expandWords(this, items)).entries())
-      to.set(`${name}[${known.length + index}]`, item);
-  }
-
-  /** Reports a write error and continues the script. */
-  async #runBuiltin(builtin: Builtin, args: readonly string[], streams: Streams): Promise<number> {
-    try {
-      return await builtin(this, args, streams);
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      await streams.stderr.write(`${this.name}: ${error.message}\n`);
-      return 1;
-    }
-  }
-
-  /** Runs the text with the remaining words. An alias does not apply to itself: `alias ls='ls -l'`. */
-  async #callAlias(name: string, text: string, args: readonly string[], streams: Streams): Promise<number> {
-    const outer = this.positional;
-    this.positional = args;
-    this.aliases.delete(name);
-    try {
-      return await this.runText(`${text} "$@"`, streams);
-    } finally {
-      this.positional = outer;
-      this.aliases.set(name, text);
-    }
-  }
-
-  async #callFunction(body: Node, args: readonly string[], streams: Streams): Promise<number> {
+  async callFunction(body: Node, args: readonly string[], streams: Streams): Promise<number> {
     const outer = this.positional;
     this.positional = args;
     this.#locals.push(new Map());
@@ -533,7 +378,7 @@ export class Shell implements Expander, ShellState {
       );
       return directory ? 126 : 127;
     }
-    this.#pace.rest();
+    this.turns.rest();
     this.task.context.group?.spend(FORK_TIME);
     await this.task.sleep(FORK_TIME);
     checkFork(this.task);
