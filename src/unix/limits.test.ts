@@ -44,6 +44,7 @@ describe('commands without end', () => {
     ['yes | sort', '32 MiB for one text'],
     ['yes | head -c 3M | sort', 'items'],
     ['grep x /dev/zero', '32 MiB for one text'],
+    ['dd if=/dev/urandom of=f bs=1M count=100', '32 MiB for a file of random bytes'],
     ['yes > f', '32 MiB for the contents of a file'],
     ['yes | head -c 30M > f; for i in $(seq 20); do cp f f$i || break; done', '256 MiB of files'],
     ["printf '%999999999s' a", 'one text'],
@@ -133,6 +134,11 @@ describe('sizes', () => {
     ['head -c 40M /dev/zero > f; cat f | wc -c', '41943040\n'],
     ['echo é | wc -c; echo é😀 | wc -m; echo é > f; stat -c %s f', '3\n3\n3\n'],
     ['echo éa | head -c 1 | hexdump -C | head -n 1 | cut -c 11-12; echo aé | tail -c 3', 'c3\né\n'],
+    [
+      'for f in a b; do dd if=/dev/urandom of=$f bs=1k count=70 status=none; md5sum < $f; done | uniq | wc -l; wc -c a',
+      '2\n71680 a\n',
+    ],
+    ["printf '\\0001' | wc -c; printf '\\0101' | wc -c; printf '%b' '\\0101'; echo -e '\\0101'", '2\n2\nAA\n'],
     ['echo éé | dd bs=1 count=2 status=none', 'é'],
     [
       'head -c 3000 /dev/urandom > f; md5sum f > sum; tar cf t f; rm f; tar xf t; md5sum -c sum; wc -c f',

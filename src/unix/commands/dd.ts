@@ -1,4 +1,4 @@
-import { limited } from '../../lib/limits.ts';
+import { checkLength, limited, LimitError, MAX_TEXT_LENGTH, MEBIBYTE } from '../../lib/limits.ts';
 import { byteLength } from '../../lib/byte-text.ts';
 import { sparseFile } from '../../sim/disk-space.ts';
 import { SECOND } from '../../sim/env.ts';
@@ -8,11 +8,16 @@ import { MAX_STORED_ZEROS } from '../file-limits.ts';
 import type { Command, Task } from '../task.ts';
 import { bytesOf, parseSize } from './input.ts';
 import { parseOptions } from './options.ts';
+import { refuse } from './refuse.ts';
 
 /** Bytes that a disk takes each second. */
 const WRITE_RATE = 400 * 1024 * 1024;
 /** Processor time in microseconds. */
 const WORK_PER_KIB = 0.4;
+
+/** Operands that work, or that change no result. */
+const SIMULATED =
+  /^(?:(?:if|of|[io]?bs|count|status)=.*|(?:skip|seek)=0|(?:conv|[io]flag)=(?:,?(?:f(?:data)?sync|d?sync|direct|noerror|fullblock|nocache))+)$/;
 
 /** `dd if=/dev/zero of=FILE bs=1M count=100`: copies blocks. Models busybox's messages. */
 export const dd: Command = async (task) => {
@@ -27,6 +32,14 @@ export const dd: Command = async (task) => {
   }
   const from = words.has('if') ? task.path(words.get('if') ?? '') : undefined;
   const to = words.has('of') ? task.path(words.get('of') ?? '') : undefined;
+  const isNew = to === undefined || task.fs.kind(to) !== 'file' || task.fs.status(to).device !== undefined;
+  const other = task.argv.slice(1).find((word) => !SIMULATED.test(word) && !(isNew && word === 'conv=notrunc'));
+  const hole = count === 0 && isNew ? parseSize(words.get('seek') ?? '') * size : NaN;
+  if (to !== undefined && hole > 0) {
+    task.fs.write(to, sparseFile(hole));
+    return 0;
+  }
+  if (other !== undefined) return refuse(task, other);
   const began = task.env.uptime();
   let copied = 0;
   let problem: string | undefined;
@@ -68,7 +81,12 @@ export const fallocate: Command = async (task) => {
     await task.printError(`fallocate: fallocate failed: ${NO_SPACE}\n`);
     return 1;
   }
-  if (size > present) task.fs.write(path, sparseFile(size));
+  if (size <= present) return 0;
+  if (present === 0 || task.fs.sparseSize(path) !== undefined) task.fs.write(path, sparseFile(size));
+  else {
+    checkLength(size);
+    task.fs.append(path, '\0'.repeat(size - present));
+  }
   return 0;
 };
 
@@ -79,7 +97,11 @@ async function copy(task: Task, from: string | undefined, to: string | undefined
     task.compute();
     return task.forever();
   }
-  const zeros = endless ? wanted : Math.min(wanted, (from === undefined ? 0 : task.fs.sparseSize(from)) ?? 0);
+  // A file of zeros may have any size, because only its size is stored.
+  const isBlank = from === '/dev/zero' || (endless && to === '/dev/null');
+  if (endless && !isBlank && to !== undefined && wanted > MAX_TEXT_LENGTH)
+    throw new LimitError(`${MAX_TEXT_LENGTH / MEBIBYTE} MiB for a file of random bytes`);
+  const zeros = isBlank ? wanted : Math.min(wanted, (from === undefined ? 0 : task.fs.sparseSize(from)) ?? 0);
   if (to !== undefined && zeros > MAX_STORED_ZEROS) return fill(task, to, zeros);
   // A block device takes its data in one write.
   const isDevice = to !== undefined && task.fs.kind(to) === 'file' && task.fs.status(to).device !== undefined;

@@ -10,6 +10,8 @@ import { md5sum, sha1sum, sha256sum } from './checksums.ts';
 import { linesOf, piecesOf } from './input.ts';
 import { eachOperand } from './operands.ts';
 import { parseOptions } from './options.ts';
+import { refuse } from './refuse.ts';
+import { keyOrder } from './sort-order.ts';
 import { head, tail, wc } from './parts.ts';
 
 /** The characters of POSIX classes. */
@@ -27,28 +29,31 @@ const CLASSES: Readonly<Record<string, string>> = {
 const grep = lateCommand(async () => (await import('./grep.ts')).grep);
 
 const sort: Command = async (task) => {
-  const { flags, operands } = parseOptions(task.argv.slice(1), 'nruf', 'kt');
+  const options = parseOptions(task.argv.slice(1), 'bfhnrsuV', 'kt');
+  const { flags, operands, unknown } = options;
+  const byKeys = keyOrder(options);
+  if (unknown !== undefined) return refuse(task, `the option -${unknown}`);
+  if (byKeys === undefined) return refuse(task, 'this form of a key');
   const lines: string[] = [];
   const code = await readOperands(task, operands, async (text) => {
     for (const line of linesOf(text)) checkItems(lines.push(line));
   });
-  const sorted = lines
-    .map((line) => ({ line, number: flags.has('n') ? parseFloat(line) || 0 : 0 }))
-    .sort((a, b) => a.number - b.number || compareStrings(a.line, b.line))
-    .map(({ line }) => line);
-  if (flags.has('r')) sorted.reverse();
-  const kept = flags.has('u') ? sorted.filter((line, i) => line !== sorted[i - 1]) : sorted;
+  const tie = flags.has('s') || flags.has('u') ? 0 : flags.has('r') ? -1 : 1;
+  const sorted = lines.sort((a, b) => byKeys(a, b) || tie * compareStrings(a, b));
+  const kept = flags.has('u') ? sorted.filter((line, i) => i === 0 || byKeys(line, sorted[i - 1] ?? '') !== 0) : sorted;
   for (const line of kept) await task.print(`${line}\n`);
   return code;
 };
 
 const uniq: Command = async (task) => {
-  const { flags, operands } = parseOptions(task.argv.slice(1), 'cdu');
+  const { flags, operands, unknown } = parseOptions(task.argv.slice(1), 'cdiu');
+  if (unknown !== undefined) return refuse(task, `the option -${unknown}`);
+  const fold = (line: string): string => (flags.has('i') ? line.toLowerCase() : line);
   return readOperands(task, operands, async (text) => {
     const groups: { line: string; count: number }[] = [];
     for (const line of linesOf(text)) {
       const last = groups.at(-1);
-      if (last?.line === line) last.count++;
+      if (last !== undefined && fold(last.line) === fold(line)) last.count++;
       else groups.push({ line, count: 1 });
     }
     for (const { line, count } of groups) {
@@ -96,7 +101,7 @@ const tr: Command = async (task) => {
 };
 
 const cut: Command = async (task) => {
-  const { values, operands } = parseOptions(task.argv.slice(1), 's', 'dfcb');
+  const { flags, values, operands } = parseOptions(task.argv.slice(1), 's', 'dfcb');
   const separator = values.get('d') ?? '\t';
   const ranges = (values.get('f') ?? values.get('c') ?? values.get('b') ?? '1').split(',').map((range) => {
     const [from = '', to] = range.split('-');
@@ -108,6 +113,7 @@ const cut: Command = async (task) => {
   const chosen = (index: number): boolean => ranges.some(({ from, to }) => index + 1 >= from && index + 1 <= to);
   return readOperands(task, operands, async (text) => {
     for (const line of linesOf(text)) {
+      if (flags.has('s') && !line.includes(separator)) continue;
       if (!values.has('f')) await task.print(`${[...line].filter((_char, i) => chosen(i)).join('')}\n`);
       else if (!line.includes(separator)) await task.print(`${line}\n`);
       else

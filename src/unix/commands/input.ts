@@ -82,8 +82,10 @@ export function linesOf(text: string): string[] {
 
 const FACTORS: Readonly<Record<string, number>> = { c: 1, w: 2, b: 512, k: 1_024, m: 1_048_576, g: 1_073_741_824 };
 
-/** `5M` in bytes. NaN: the text is no size. */
+/** `5M` in bytes. `5MB` counts in thousands. NaN: the text is no size. */
 export function parseSize(text: string): number {
   const [, digits, suffix = 'c'] = /^(\d+)(?:([a-zA-Z])(?:i?B)?)?$/.exec(text) ?? [];
+  const decimal = { kb: 1e3, mb: 1e6, gb: 1e9 }[text.slice(-2).toLowerCase()];
+  if (digits !== undefined && decimal !== undefined) return Number(digits) * decimal;
   return digits === undefined ? NaN : Number(digits) * (FACTORS[suffix.toLowerCase()] ?? NaN);
 }

@@ -4,6 +4,7 @@ import { formatRfc1123z, formatTime, toCivil } from '../../lib/time.ts';
 import { sortedStrings } from '../../lib/order.ts';
 import { lateCommand } from '../late-command.ts';
 import { lookUp, runTask, Task, type Command, type CommandTable } from '../task.ts';
+import { refuse } from './refuse.ts';
 import { echoText, formatPrintf } from './text.ts';
 import { NULL_SINK } from '../pipe.ts';
 import { chroot } from './chroot.ts';
@@ -39,7 +40,10 @@ const sleep: Command = async (task) => {
 const date: Command = async (task) => {
   const args = task.argv.slice(1);
   const format = args.find((arg) => arg.startsWith('+'))?.slice(1);
-  const now = task.env.now();
+  const at = args.findIndex((arg) => /^(?:-u?[dsr]|--(?:date|set|reference))/.test(arg));
+  const seconds = /^(?:-u?d ?|--date[= ])@(\d{1,10})(?: |$)/.exec(args.slice(at).join(' '))?.[1];
+  if (at >= 0 && seconds === undefined) return refuse(task, 'other dates than now and -d @SECONDS');
+  const now = seconds === undefined ? task.env.now() : Number(seconds) * 1_000_000;
   if (args.includes('-R')) await task.print(`${formatRfc1123z(now)}\n`);
   else if (args.some((arg) => arg.startsWith('-I'))) await task.print(`${formatTime(now)}\n`);
   else await task.print(`${formatDate(now, format ?? '%a %b %e %H:%M:%S UTC %Y')}\n`);
@@ -171,6 +175,8 @@ const timeout: Command = async (task) => {
 const BUFFER = 4_096;
 
 const seq: Command = async (task) => {
+  const option = task.argv.find((word) => /^--?[a-z]/.test(word));
+  if (option !== undefined) return refuse(task, `the option ${option}`);
   const numbers = task.argv.slice(1).map(Number);
   if (numbers.length === 0 || numbers.some((n) => Number.isNaN(n))) {
     await task.printError(`seq: invalid number '${task.argv[1] ?? ''}'\n`);
@@ -180,8 +186,10 @@ const seq: Command = async (task) => {
     numbers.length === 1 ? [1, 1, numbers[0]] : numbers.length === 2 ? [numbers[0], 1, numbers[1]] : numbers;
   const by = step ?? 1;
   let lines = '';
-  for (let n = first ?? 1; by >= 0 ? n <= (last ?? 0) : n >= (last ?? 0); n += by) {
-    lines += `${n}\n`;
+  const digits = Math.min(15, Math.max(0, ...task.argv.slice(1, -1).map((word) => word.split('.')[1]?.length ?? 0)));
+  const rounded = (n: number): number => (digits === 0 ? n : Number(n.toFixed(digits)));
+  for (let n = first ?? 1; by >= 0 ? n <= (last ?? 0) : n >= (last ?? 0); n = rounded(n + by)) {
+    lines += `${digits === 0 ? n : n.toFixed(digits)}\n`;
     if (lines.length < BUFFER) continue;
     await task.print(lines);
     await task.pace(BUFFER / 8);
@@ -264,6 +272,14 @@ const expr: Command = async (task) => {
     '<=': a <= b,
     '>=': a >= b,
   };
+  if (task.argv.length > 4 || (operator !== undefined && !Object.hasOwn(results, operator)))
+    return refuse(task, 'more than one calculation or comparison');
+  const isNumeric = [left, right].every((word) => /^-?\d+$/.test(word));
+  if (!isNumeric && /^[<>]/.test(operator ?? '')) return refuse(task, 'the order of texts');
+  if (typeof results[operator ?? ''] === 'number' && (!isNumeric || !Number.isFinite(results[operator ?? '']))) {
+    await task.printError(`expr: ${isNumeric ? 'division by zero' : 'non-numeric argument'}\n`);
+    return 2;
+  }
   const result = operator === undefined ? left : (results[operator] ?? '');
   const text = typeof result === 'boolean' ? String(Number(result)) : String(result);
   await task.print(`${text}\n`);

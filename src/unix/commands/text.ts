@@ -15,14 +15,15 @@ export function echoText(args: readonly string[]): string {
   return `${escapes ? unescapeText(text) : text}${newline ? '\n' : ''}`;
 }
 
-export function unescapeText(text: string): string {
-  const unescaped = text.replace(
-    /\\(?:([abefnrtv\\])|0?([0-7]{1,3})|x([0-9a-fA-F]{1,2}))/g,
-    (_all, char?: string, octal?: string, hex?: string) => {
-      if (char !== undefined) return ESCAPES[char] ?? char;
-      return byteText(octal !== undefined ? parseInt(octal, 8) & 0xff : parseInt(hex ?? '0', 16));
-    },
-  );
+/** `echo -e` and `%b` allow a zero before the three digits of an octal number. A format of `printf` does not. */
+const IN_TEXT = /\\(?:([abefnrtv\\])|0?([0-7]{1,3})|x([0-9a-fA-F]{1,2}))/g;
+const IN_FORMAT = /\\(?:([abefnrtv\\"])|([0-7]{1,3})|x([0-9a-fA-F]{1,2}))/g;
+
+export function unescapeText(text: string, escapes = IN_TEXT): string {
+  const unescaped = text.replace(escapes, (_all, char?: string, octal?: string, hex?: string) => {
+    if (char !== undefined) return ESCAPES[char] ?? char;
+    return byteText(octal !== undefined ? parseInt(octal, 8) & 0xff : parseInt(hex ?? '0', 16));
+  });
   // Several bytes may be one character.
   return bytesToText(textToBytes(unescaped));
 }
@@ -41,19 +42,24 @@ const ESCAPES: Readonly<Record<string, string>> = {
 
 /** `printf` repeats the format while arguments remain. */
 export function formatPrintf(format: string, args: readonly string[]): string {
-  const plain = unescapeText(format);
+  const plain = unescapeText(format, IN_FORMAT);
   let [out, used, length] = ['', 0, 0];
   for (let before = -1; used > before && (before < 0 || used < args.length);) {
     before = used;
     out += plain.replace(
-      /%(?:%|([-0 +#]*)([1-9]\d*)?(?:\.(\d+))?([sdiuxXocbfq]))/g,
+      /%(?:%|([-0 +#]*)([1-9]\d*|\*)?(?:\.(\d+))?([sdiuxXocbfqe]))/g,
       (all, flags?: string, width?: string, precision?: string, type?: string) => {
         if (type === undefined) return '%';
-        const text = formatOne(type, args[used++] ?? '', precision);
-        const size = Number(width ?? 0);
-        checkLength((length += Math.max(size, text.length)));
-        if (flags?.includes('-') === true) return text.padEnd(size);
-        return text.padStart(size, flags?.includes('0') === true && type !== 's' ? '0' : ' ');
+        const given = Number(width === '*' ? integer(args[used++] ?? '') : (width ?? 0));
+        const size = Math.abs(given);
+        const value = formatOne(type, args[used++] ?? '', precision);
+        const isSigned = 'dife'.includes(type);
+        const sign = !isSigned ? '' : value.startsWith('-') ? '-' : flags?.includes('+') === true ? '+' : '';
+        const digits = sign === '-' ? value.slice(1) : value;
+        checkLength((length += Math.max(size, value.length)));
+        if (flags?.includes('-') === true || given < 0) return (sign + digits).padEnd(size);
+        if (flags?.includes('0') === true && type !== 's') return sign + digits.padStart(size - sign.length, '0');
+        return (sign + digits).padStart(size);
       },
     );
     checkLength(out.length);
@@ -70,17 +76,22 @@ function formatOne(type: string, argument: string, precision: string | undefined
     case 'c':
       return argument.slice(0, 1);
     case 'x':
-      return integer(argument).toString(16);
+      return BigInt.asUintN(64, integer(argument)).toString(16);
     case 'X':
-      return integer(argument).toString(16).toUpperCase();
+      return BigInt.asUintN(64, integer(argument)).toString(16).toUpperCase();
     case 'o':
-      return integer(argument).toString(8);
+      return BigInt.asUintN(64, integer(argument)).toString(8);
     case 'f':
       return fixed(Number(argument === '' ? 0 : argument), Number(precision ?? 6));
+    case 'e':
+      return Number(argument)
+        .toExponential(Math.min(Number(precision ?? 6), 100))
+        .replace(/(?<=e.)\d$/, '0$&');
     case 'q':
       return `'${argument.replace(/'/g, `'\\''`)}'`;
     default:
-      return String(integer(argument));
+      checkLength(Number(precision ?? 0));
+      return String(integer(argument)).replace(/\d+/, (digits) => digits.padStart(Number(precision ?? 0), '0'));
   }
 }
 
@@ -90,7 +101,11 @@ function fixed(value: number, digits: number): string {
   return value.toFixed(Math.min(digits, 100)) + '0'.repeat(Math.max(0, digits - 100));
 }
 
-function integer(text: string): number {
-  const value = Math.trunc(Number(text === '' ? 0 : text));
-  return Number.isNaN(value) ? 0 : value;
+/** `010` is octal, and `'A` is the code of a character. */
+function integer(text: string): bigint {
+  if (/^['"]./.test(text)) return BigInt(text.codePointAt(1) ?? 0);
+  if (/^0[0-7]{1,22}$/.test(text)) return BigInt(`0o${text}`);
+  if (/^-?\d{1,20}$/.test(text)) return BigInt(text);
+  const value = Math.trunc(Number(text));
+  return Number.isFinite(value) ? BigInt(value) : 0n;
 }

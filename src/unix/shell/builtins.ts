@@ -430,8 +430,8 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
     }
     return 0;
   },
-  umask: ok,
-  ulimit: ok,
+  umask: ignored('umask'),
+  ulimit: ignored('ulimit'),
   unset: async (shell, args) => {
     for (const name of args) {
       setArray(shell, name, []);
@@ -443,3 +443,11 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   typeset: exportNames,
   wait,
 };
+
+/** Scripts continue after these settings, but the user learns that they have no effect. */
+function ignored(name: string): Builtin {
+  return async (shell, _args, streams) => {
+    await streams.stderr.write(`${shell.name}: Kubarium does not simulate ${name}. It has no effect.\n`);
+    return 0;
+  };
+}
