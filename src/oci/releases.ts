@@ -1,4 +1,5 @@
 import { earlierBuild, manifestOf, type ImageFamily, type Manifest, type Reference } from './image.ts';
+import { STAND_IN } from './stand-in-notice.ts';
 import { openRelease, releasesOf, withoutDistribution, type Release } from './tags.ts';
 
 /** One image of a repository. */
@@ -26,10 +27,10 @@ function releasesIn(family: ImageFamily): Releases {
   return releases;
 }
 
-function releaseNamed({ tags }: ImageFamily, byTag: Map<string, Release>, tag: string): Release | undefined {
+function releaseNamed({ tags, program }: ImageFamily, byTag: Map<string, Release>, tag: string): Release | undefined {
   const known = byTag.get(tag) ?? byTag.get(withoutDistribution(tag));
   if (known !== undefined) return known;
-  const release = openRelease(tags, tag);
+  const release = openRelease(tags, tag, program !== STAND_IN);
   if (release !== undefined) byTag.set(tag, release);
   return release;
 }

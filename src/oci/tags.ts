@@ -71,15 +71,48 @@ function namesOf(rule: TagRule, versions: readonly string[]): ReadonlyMap<string
   return names;
 }
 
-/** The release of a tag that only an open range such as `1.*` contains. */
-export function openRelease({ versions, newer = '', variants }: TagRule, tag: string): Release | undefined {
-  // Variants of the newest version have tags such as `latest-rootless`.
-  const isIn = (word: string): boolean =>
-    word === 'latest'
-      ? tag.startsWith('latest-')
-      : word.endsWith('.*') &&
-        new RegExp(`^${word.slice(0, -2).replace('.', '\\.').replace('*', '\\d*')}(?:$|[.-])`).test(tag);
-  if (!`${versions} ${newer}`.split(' ').some(isIn)) return undefined;
+const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(/[a-z]+/g) ?? [];
+
+/** Words in the tags of official images: distributions, libraries and stages of a release. */
+const BASE_WORDS =
+  wordsIn(`alpine debian ubuntu oracle oraclelinux ubi wheezy jessie stretch buster bullseye bookworm trixie forky
+  trusty xenial bionic focal jammy noble resolute glibc musl uclibc otel threaded alpha beta rc`);
+/** Words in the tags of other images. Their tables do not list the variants. */
+const VARIANT_WORDS =
+  wordsIn(`a b m p r t u v x z slim minimal micro full lite core base basic distroless scratch static rootless nonroot root unprivileged
+  debug dev devel test preview pre snapshot nightly latest stable lts final ga release build patch hotfix security fips cpuv oss ce ee
+  community enterprise official amd arm aarch ppc le linux centos rhel ol al amazonlinux amazon photon mariner cbl azurelinux suse sles
+  chiseled extra composite aot nanoserver windowsservercore ltsc jdk jre java openjdk jvm eclipse temurin corretto amazoncorretto
+  adoptopenjdk hotspot openj ibm ibmjava semeru sapmachine graal graalvm zulu headless headful ea cli fpm zts apache nginx php node python
+  py ruby perl go onbuild management kafka scala pg postgres postgresql postgis mysql mariadb redis stack all git gke eks eksbuild k8s
+  boringcrypto busybox thanos cuda gpu cpu`);
+
+/** Whether the end of a tag has only numbers, hashes and known words. */
+function isKnownEnd(end: string, words: readonly string[]): boolean {
+  const isKnown = (part: string): boolean =>
+    part !== '' && (/^g?[0-9a-f]{7,}$/.test(part) || wordsIn(part).every((word) => words.includes(word)));
+  return end.split(/[-._]/).slice(1).every(isKnown);
+}
+
+/** The release of a tag that only an open range such as `1.*` contains. `checksWords`: a tag with an unknown word does not exist. */
+export function openRelease(
+  { versions, newer = '', variants }: TagRule,
+  tag: string,
+  checksWords: boolean,
+): Release | undefined {
+  const suffixes = variants
+    .map(({ suffix = '' }) => suffix)
+    .filter((suffix) => tag.includes(suffix.split('-')[0] ?? ''));
+  const own = wordsIn(`${versions} ${suffixes.join(' ')}`);
+  const isIn = (range: string, words: readonly string[]): boolean => {
+    // Variants of the newest version have tags such as `latest-rootless`.
+    if (range !== 'latest' && !range.endsWith('.*')) return false;
+    const start = range === 'latest' ? 'latest(?=-)' : range.slice(0, -2).replace('.', '\\.').replace('*', '\\d*');
+    const end = new RegExp(`^${start}($|[.-].*)`).exec(tag)?.[1];
+    return end !== undefined && (!checksWords || isKnownEnd(end, [...own, ...BASE_WORDS, ...words]));
+  };
+  const isListed = versions.split(' ').some((range) => isIn(range, VARIANT_WORDS));
+  if (!isListed && !newer.split(' ').some((range) => isIn(range, []))) return undefined;
   const variant = variants.find(({ suffix }) => suffix !== undefined && tag.includes(`-${suffix}`)) ?? variants[0];
   return { layers: [], ...variant, tags: [tag], version: tag.replace(/-.*$/, '') };
 }
