@@ -22,7 +22,11 @@ const VARIABLES = { KUBERNETES_SERVICE_HOST: '127.0.0.1', KUBERNETES_SERVICE_POR
 /** Starts a component alone. The file `/file` has the given text. */
 async function start(program: string, line: string, file = 'text', variables: JsonObject = {}) {
   const argv = [...(NEEDED[program] ?? []), ...line.split(' ').filter((word) => word !== '')];
-  const files = { '/file': file, '/kubeconfig': 'server: https://127.0.0.1:6443\n' };
+  const files = {
+    '/file': file,
+    '/etc/containerd/config.toml': file,
+    '/kubeconfig': 'server: https://127.0.0.1:6443\n',
+  };
   const run = { [program]: { argv, env: { ...VARIABLES, ...variables } } };
   const sim = createSim({ programs, hosts: [{ name: 'host', files, run }] });
   await sim.runFor(200 * MILLISECOND);
@@ -103,6 +107,13 @@ describe('a setting without effect gives a warning', () => {
     for (const { text } of notes) expect(log).toContain(text);
   });
 
+  it('containerd with a flag and a configuration file', async () => {
+    const text = 'version = 3\n# A comment\n[plugins.cri]\n  sandbox_image="pause:9"\n  SystemdCgroup = true\n';
+    const { ignored, log } = await start('containerd', '--log-level debug', text);
+    expect(ignored).toEqual(['--log-level=debug', '"sandbox_image = "pause:9"" in its configuration file']);
+    expect(log).toContain('level=warning msg="containerd ignores --log-level=debug.');
+  });
+
   it('etcd with a variable', async () => {
     const { ignored } = await start('etcd', '', '', { ETCD_NAME: 'a', ETCD_PORT: 'tcp://a', ETCDCTL_API: '3' });
     expect(ignored).toEqual(['the variable ETCD_NAME']);
@@ -151,6 +162,9 @@ describe('a wrong setting stops the component', () => {
     ['etcd', '--client-crl-file=/none', missing],
     ['kubelet', '--config=/file', missing, `${KUBELET}tlsCertFile: /none`],
     ['coredns', '-conf /none', missing],
+    ['kubelet', '--max-pod=5', 'failed to parse kubelet flag: unknown flag: --max-pod'],
+    ['kube-proxy', '--mode=ipvs', 'unknown flag: --mode'],
+    ['etcd', '--datadir=/a', 'flag provided but not defined: -datadir'],
     ['kube-apiserver', '--anonymous-auth=no', 'strconv.ParseBool: parsing "no": invalid syntax'],
     ['kube-apiserver', '--anonymous-auth false', 'does not take any arguments, got ["false"]'],
     ['kube-apiserver', '--default-not-ready-toleration-seconds=30s', 'strconv.ParseInt: parsing "30s"'],

@@ -1,4 +1,4 @@
-/** The flags of the control plane's components, as their `--help` lists them. */
+/** The flags of the components, as their `--help` lists them. */
 export const KNOWN_FLAGS: Readonly<Record<string, string>> = {
   'kube-apiserver': `
     admission-control admission-control-config-file advertise-address aggregator-reject-forwarding-redirect
@@ -97,4 +97,79 @@ export const KNOWN_FLAGS: Readonly<Record<string, string>> = {
     requestheader-extra-headers-prefix requestheader-group-headers requestheader-uid-headers
     requestheader-username-headers secure-port show-hidden-metrics-for-version tls-cert-file tls-cipher-suites
     tls-min-version tls-private-key-file tls-sni-cert-key v version vmodule write-config-to`,
+  kubelet: `
+    address allowed-unsafe-sysctls anonymous-auth application-metrics-count-limit authentication-token-webhook
+    authentication-token-webhook-cache-ttl authorization-mode authorization-webhook-cache-authorized-ttl
+    authorization-webhook-cache-unauthorized-ttl boot-id-file bootstrap-kubeconfig cert-dir cgroup-driver cgroup-root
+    cgroups-per-qos client-ca-file cloud-provider cluster-dns cluster-domain config config-dir container-hints
+    container-log-max-files container-log-max-size container-runtime-endpoint containerd containerd-namespace
+    contention-profiling cpu-cfs-quota cpu-cfs-quota-period cpu-manager-policy cpu-manager-policy-options
+    cpu-manager-reconcile-period enable-controller-attach-detach enable-debugging-handlers enable-load-reader
+    enable-server enforce-node-allocatable event-burst event-qps event-storage-age-limit event-storage-event-limit
+    eviction-hard eviction-max-pod-grace-period eviction-minimum-reclaim eviction-pressure-transition-period
+    eviction-soft eviction-soft-grace-period exit-on-lock-contention experimental-allocatable-ignore-eviction
+    experimental-mounter-path fail-cgroupv1 fail-swap-on feature-gates file-check-frequency
+    global-housekeeping-interval hairpin-mode healthz-bind-address healthz-port help hostname-override
+    housekeeping-interval http-check-frequency image-credential-provider-bin-dir image-credential-provider-config
+    image-gc-high-threshold image-gc-low-threshold image-service-endpoint kernel-memcg-notification kube-api-burst
+    kube-api-content-type kube-api-qps kube-reserved kube-reserved-cgroup kubeconfig kubelet-cgroups
+    local-storage-capacity-isolation lock-file log-cadvisor-usage log-flush-frequency log-json-info-buffer-size
+    log-json-split-stream log-text-info-buffer-size log-text-split-stream logging-format machine-id-file
+    make-iptables-util-chains manifest-url manifest-url-header max-housekeeping-interval max-open-files max-pods
+    maximum-dead-containers maximum-dead-containers-per-container memory-manager-policy minimum-container-ttl-duration
+    minimum-image-ttl-duration node-ip node-labels node-status-max-images node-status-update-frequency oom-score-adj
+    pod-cidr pod-manifest-path pod-max-pids pods-per-core port protect-kernel-defaults provider-id qos-reserved
+    read-only-port register-node register-with-taints registry-burst registry-qps reserved-cpus reserved-memory
+    resolv-conf root-dir rotate-certificates rotate-server-certificates runonce runtime-cgroups
+    runtime-request-timeout seccomp-default serialize-image-pulls storage-driver-buffer-duration storage-driver-db
+    storage-driver-host storage-driver-password storage-driver-secure storage-driver-table storage-driver-user
+    streaming-connection-idle-timeout sync-frequency system-cgroups system-reserved system-reserved-cgroup
+    tls-cert-file tls-cipher-suites tls-min-version tls-private-key-file topology-manager-policy
+    topology-manager-policy-options topology-manager-scope v version vmodule volume-plugin-dir volume-stats-agg-period`,
+  'kube-proxy': `
+    add-dir-header alsologtostderr bind-address bind-address-hard-fail cleanup cluster-cidr config config-sync-period
+    conntrack-max-per-core conntrack-min conntrack-tcp-be-liberal conntrack-tcp-timeout-close-wait
+    conntrack-tcp-timeout-established conntrack-udp-timeout conntrack-udp-timeout-stream detect-local-mode
+    feature-gates healthz-bind-address healthz-port help hostname-override init-only iptables-localhost-nodeports
+    iptables-masquerade-bit iptables-min-sync-period iptables-sync-period ipvs-exclude-cidrs ipvs-min-sync-period
+    ipvs-scheduler ipvs-strict-arp ipvs-sync-period ipvs-tcp-timeout ipvs-tcpfin-timeout ipvs-udp-timeout
+    kube-api-burst kube-api-content-type kube-api-qps kubeconfig log-backtrace-at log-dir log-file log-file-max-size
+    log-flush-frequency log-json-info-buffer-size log-json-split-stream log-text-info-buffer-size
+    log-text-split-stream logging-format logtostderr masquerade-all master metrics-bind-address metrics-port
+    nodeport-addresses one-output oom-score-adj pod-bridge-interface pod-interface-name-prefix profiling proxy-mode
+    show-hidden-metrics-for-version skip-headers skip-log-headers stderrthreshold v version vmodule write-config-to`,
+  etcd: `
+    advertise-client-urls auth-token auth-token-ttl auto-compaction-mode auto-compaction-retention auto-tls
+    backend-batch-interval backend-batch-limit backend-bbolt-freelist-type bcrypt-cost
+    bootstrap-defrag-threshold-megabytes cert-file cipher-suites client-cert-allowed-hostname client-cert-auth
+    client-cert-file client-crl-file client-key-file cluster-active-size cluster-remove-delay cluster-sync-interval
+    compact-hash-check-time compaction-batch-limit compaction-sleep-interval config config-file corrupt-check-time
+    cors data-dir discovery discovery-cacert discovery-cert discovery-dial-timeout discovery-endpoints
+    discovery-fallback discovery-insecure-skip-tls-verify discovery-insecure-transport discovery-keepalive-time
+    discovery-keepalive-timeout discovery-key discovery-password discovery-proxy discovery-request-timeout
+    discovery-srv discovery-srv-name discovery-token discovery-user distributed-tracing-address
+    distributed-tracing-instance-id distributed-tracing-sampling-rate distributed-tracing-service-name
+    downgrade-check-time election-timeout enable-distributed-tracing enable-grpc-gateway enable-log-rotation
+    enable-pprof experimental-bootstrap-defrag-threshold-megabytes experimental-compact-hash-check-enabled
+    experimental-compact-hash-check-time experimental-compaction-batch-limit experimental-compaction-sleep-interval
+    experimental-corrupt-check-time experimental-distributed-tracing-address
+    experimental-distributed-tracing-instance-id experimental-distributed-tracing-sampling-rate
+    experimental-distributed-tracing-service-name experimental-downgrade-check-time
+    experimental-enable-distributed-tracing experimental-enable-lease-checkpoint
+    experimental-enable-lease-checkpoint-persist experimental-initial-corrupt-check experimental-memory-mlock
+    experimental-peer-skip-client-san-verification experimental-snapshot-catchup-entries
+    experimental-stop-grpc-service-on-defrag experimental-txn-mode-write-with-shared-buffer
+    experimental-warning-apply-duration experimental-warning-unary-request-duration
+    experimental-watch-progress-notify-interval feature-gates force force-new-cluster grpc-keepalive-interval
+    grpc-keepalive-min-time grpc-keepalive-timeout heartbeat-interval help host-whitelist initial-advertise-peer-urls
+    initial-cluster initial-cluster-state initial-cluster-token initial-election-tick-advance key-file
+    listen-client-http-urls listen-client-urls listen-metrics-urls listen-peer-urls log-format log-level log-outputs
+    log-rotation-config-json logger max-concurrent-streams max-learners max-request-bytes max-result-buffer
+    max-retry-attempts max-snapshots max-txn-ops max-wals memory-mlock metrics name peer-auto-tls peer-cert-allowed-cn
+    peer-cert-allowed-hostname peer-cert-file peer-client-cert-auth peer-client-cert-file peer-client-key-file
+    peer-crl-file peer-election-timeout peer-heartbeat-interval peer-key-file peer-skip-client-san-verification
+    peer-trusted-ca-file pre-vote quota-backend-bytes raft-read-timeout raft-write-timeout retry-interval
+    self-signed-cert-validity snapshot snapshot-catchup-entries snapshot-count socket-reuse-address socket-reuse-port
+    strict-reconfig-check tls-max-version tls-min-version trusted-ca-file unsafe-no-fsync v v2-deprecation version vv
+    wal-dir warning-apply-duration warning-unary-request-duration watch-progress-notify-interval`,
 };

@@ -66,8 +66,12 @@ function reasonOf({ rule }: Setting): string | undefined {
 /** Without the list of a component's flags, a wrong name gives only a warning. */
 function unknownFlag(component: string, settings: readonly Setting[]): string | undefined {
   const known = KNOWN_FLAGS[component]?.split(/\s+/);
-  const unknown = settings.find(({ origin, name }) => origin === 'flag' && known?.includes(name) === false);
-  return unknown === undefined ? undefined : `unknown flag: --${unknown.name}`;
+  const unknown = settings.find(
+    ({ origin, name, rule }) => origin === 'flag' && rule === undefined && known?.includes(name) === false,
+  );
+  if (unknown === undefined) return undefined;
+  if (component === 'etcd') return `flag provided but not defined: -${unknown.name}`;
+  return `${component === 'kubelet' ? 'failed to parse kubelet flag: ' : ''}unknown flag: --${unknown.name}`;
 }
 
 function wrongValue({ origin, name, value, rule }: Setting): string | undefined {

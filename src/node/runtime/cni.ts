@@ -44,7 +44,7 @@ function parsed(text: string): unknown {
   }
 }
 
-const CONFIG = '/etc/containerd/config.toml';
+export const CONFIG = '/etc/containerd/config.toml';
 const TEMPLATE = '/etc/containerd/cni.template';
 
 /** Files of machines without a network agent: containerd writes the CNI configuration itself when it learns the node's addresses. */

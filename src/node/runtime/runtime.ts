@@ -10,6 +10,7 @@ import {
   type PodSandbox,
 } from '../../api/protocols/cri.ts';
 import { registryAddress } from '../../api/ports.ts';
+import { checked } from '../../client/command-line/checked.ts';
 import type { Env, Program } from '../../sim/env.ts';
 import type { Exchange } from '../../sim/net/http.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
@@ -23,6 +24,7 @@ import { logged } from './cri-log.ts';
 import { ImageStore } from './image-store.ts';
 import { Logs, selectLines } from './logs.ts';
 import { Sandboxes } from './sandboxes.ts';
+import { reportConfiguration, SETTINGS } from './settings.ts';
 import { attachStream, execStream, execSync, portForward } from './streams.ts';
 
 /**
@@ -30,10 +32,11 @@ import { attachStream, execStream, execSync, portForward } from './streams.ts';
  * on disk. `argv`: `--registry=203.0.113.20:5000`.
  */
 export function containerRuntime(catalogue: ImageCatalogue): Program {
-  return (env) => serve(env, catalogue);
+  return checked(SETTINGS, (env) => serve(env, catalogue));
 }
 
 function serve(env: Env, catalogue: ImageCatalogue): void {
+  reportConfiguration(env);
   const flags = parseFlags(argvOf(env.args));
   const logs = new Logs(env);
   const images = new ImageStore(env, flags.get('registry') ?? registryAddress, catalogue);
