@@ -182,8 +182,9 @@ describe('the cluster reacts as predicted', () => {
     await run.type('kubectl delete pod db-0 --force');
     await run.until(/has evicted 2 pods of shop and replaced them on other nodes\. No controller replaces bare\./, 1);
     await run.until(/^The pod db-0 waits for its disk on worker-1\./);
-    await run.type('kubectl taint node worker-2 node.kubernetes.io/out-of-service=x:NoExecute');
-    await run.until(/^A disk has followed db-0 from worker-2 to worker-1\./, 20);
+    await run.cluster.runFor(350 * SECOND);
+    await run.until(/^The pod db-0 waits for its disk on worker-1\./, 1);
+    await run.until(/^A disk has followed db-0 from worker-2 to worker-1\./, 30);
   });
 
   it('without room, without a controller manager, and with too many silent nodes', async () => {

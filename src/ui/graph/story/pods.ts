@@ -118,7 +118,8 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
   if (!answer.bad) return undefined;
   const [detail = answer.says] = answer.details ?? [];
   if (detail.includes('Multi-Attach')) {
-    const more = 'Another node still has it. If that node is dead, declare it out of service.';
+    const more =
+      'Another node still has it. A dead node loses it when it is out of service, or 6 minutes after its pod is gone.';
     return {
       topic: 'disk-held',
       rank: Rank.pods,

@@ -50,7 +50,7 @@ export function answerOfPod(world: World, history: History, stored: StoredObject
       ? { bad: true, says: `It runs but is not Ready: ${ready?.message ?? 'its readiness probe has not succeeded'}` }
       : { bad: true, says: 'It runs but is not Ready, so Services send it no requests.', details: [probe] };
   }
-  const failed = phase === 'Running' ? undefined : newestEvent(world, pod, CANNOT_START);
+  const failed = phase === 'Running' ? undefined : obstacleOf(world, pod);
   if (failed !== undefined) return { bad: true, says: 'Its containers cannot start yet.', details: [failed] };
   return phase === 'Running'
     ? { bad: false, says: `It runs on ${node}.`, details: placementOf(history, pod) }
@@ -64,6 +64,14 @@ export function answerOfPod(world: World, history: History, stored: StoredObject
 
 /** Reasons of the events for what a pod needs before its first container. */
 const CANNOT_START = ['FailedMount', 'FailedAttachVolume', 'FailedMapVolume', 'FailedCreatePodSandBox'];
+
+/** While a disk is not attached, the kubelet reports a time-out every two minutes. The older event names the cause. */
+function obstacleOf(world: World, pod: Partial<Pod>): string | undefined {
+  const newest = newestEvent(world, pod, CANNOT_START);
+  if (newest?.includes('Unable to attach or mount volumes') !== true) return newest;
+  const attach = newestEvent(world, pod, ['FailedAttachVolume', 'SuccessfulAttachVolume']);
+  return attach === undefined || attach.includes('Attach succeeded') ? newest : attach;
+}
 
 /** Exit codes of containers that a signal stopped. */
 const STOPPED = [0, 137, 143];
