@@ -34,6 +34,17 @@ import { formatPrintf } from './unix/commands/text.ts';
 import { ArithmeticError, evaluate as evaluateArithmetic } from './unix/shell/arithmetic.ts';
 import { SyntaxError as ShellSyntaxError } from './unix/shell/ast.ts';
 import { parseScript } from './unix/shell/parser.ts';
+import { SqlError } from './images/data/sql/cursor.ts';
+import { execute } from './images/data/sql/engine.ts';
+import type { Store } from './images/data/sql/store.ts';
+import { renderPhp } from './images/languages/php/php.ts';
+import { Unsupported } from './images/languages/python/lexer.ts';
+import { runPython } from './images/languages/python/python.ts';
+import { SECOND, type Program } from './sim/env.ts';
+import { createSim } from './sim/testing.ts';
+import { FileSystem } from './unix/file-system.ts';
+import { callbackSink, EMPTY_SOURCE } from './unix/pipe.ts';
+import { Task } from './unix/task.ts';
 import { YAMLParseError } from 'yaml';
 import { ParseError } from './images/monitoring/prometheus/promql/syntax-error.ts';
 
@@ -49,6 +60,46 @@ function runCel(text: string): unknown {
   const compiled = compile(text, new Map());
   return 'problem' in compiled ? compiled.problem : evaluateCel(compiled, new Map());
 }
+
+const SQL =
+  "1·0·2.5·a·b·'x'·'·NULL· ·(·)·,·*·/·%·-·||·=· NOT · AND · LIKE · IN (· IS ·SUM(·AVG(· FROM t · WHERE · ORDER BY · GROUP BY · LIMIT ";
+
+const runSql =
+  (standard: boolean) =>
+  (text: string): void => {
+    const store: Store = {
+      databases: new Map([['db', new Map()]]),
+      users: new Map(),
+      standard,
+      namesDatabases: !standard,
+    };
+    for (const sql of [
+      'CREATE TABLE t (a int, b text)',
+      "INSERT INTO t VALUES (1, 'x'), (NULL, NULL)",
+      `SELECT ${text}`,
+    ])
+      execute(store, { now: 0, version: '', user: 'ann', database: 'db' }, sql);
+  };
+
+/** Runs a program in a process for a virtual second, and throws what it throws. */
+const inProcess =
+  (interpret: (task: Task, text: string) => Promise<unknown>) =>
+  async (text: string): Promise<void> => {
+    const errors: unknown[] = [];
+    const program: Program = (env) => {
+      const fs = new FileSystem(env.disk, '', new Map(), []);
+      const sink = callbackSink(() => {});
+      const task = new Task(
+        { env, fs, hostname: 'box', commands: {}, tasks: new Map(), nextPid: 1 },
+        { argv: ['program'], vars: new Map(), cwd: '/', stdin: EMPTY_SOURCE, stdout: sink, stderr: sink, tty: false },
+      );
+      env.spawn(async () => {
+        await interpret(task, text).catch((error: unknown) => errors.push(error));
+      });
+    };
+    await createSim({ hosts: [{ name: 'box', run: { program: {} } }], programs: { program } }).runFor(SECOND);
+    if (errors.length > 0) throw errors[0];
+  };
 
 type Language = readonly [
   name: string,
@@ -126,6 +177,20 @@ const LANGUAGES: readonly Language[] = [
     [ScheduleError],
     '*·* ·* * * * ·1·31 2 ·0· ·/·-·,·mon·@every ·@daily·TZ=·1h·99999999999999999999',
   ],
+  ['PostgreSQL', runSql(true), [SqlError], SQL],
+  ['MySQL', runSql(false), [SqlError], SQL],
+  [
+    'Python',
+    inProcess(runPython),
+    [Unsupported],
+    'a·a=·1·-1·0·"a"·f"{·"·(·)·[·]·{·}·:·,·.·+·-·*·**·/·%·\n·\n ·not · and ·if · else ·while ·for a in ·def f():·print(·range(·int(',
+  ],
+  [
+    'PHP',
+    inProcess((task, text) => renderPhp(task, `<?php ${text}`)),
+    [Unsupported],
+    '$a·$a=·1·0·"a"·"$a·"·(·)·[·]·{·}·;·,·.·+·-·!·/·%·?·:·??·=>·echo ·if(1)·else ·while(1)·function f()·f(·str_repeat(·?>·<?php ',
+  ],
   ['label selector', parseSelector, [SelectorError], 'a·=·!=·!· in · notin ·(·)·,·>·1·/· '],
   ['field selector', parseFieldSelector, [FieldSelectorError], 'a·=·==·!=·,·\\·.'],
   ['quantity', parseQuantity, [QuantityError], '1·999999999·.·-·+·e·E·Ki·m·0'],
@@ -135,26 +200,26 @@ const LANGUAGES: readonly Language[] = [
 describe.each(LANGUAGES)('the parser for %s', (_name, run, errors, tokens) => {
   const token = fc.constantFrom(...tokens.split('·'));
   const short = (maxLength: number) => fc.array(token, { maxLength }).map((parts) => parts.join(''));
-  const check = (text: string): void => {
+  const check = async (text: string): Promise<void> => {
     try {
-      run(text);
+      await run(text);
     } catch (error) {
       if (![LimitError, ...errors].some((type) => error instanceof type)) throw error;
     }
   };
 
-  it('ends, and throws only its own errors', () => {
-    fc.assert(fc.property(fc.oneof(short(4), short(12), fc.string({ unit: 'binary' })), check), {
+  it('ends, and throws only its own errors', async () => {
+    await fc.assert(fc.asyncProperty(fc.oneof(short(4), short(12), fc.string({ unit: 'binary' })), check), {
       seed: 1,
       numRuns: 600,
     });
   });
 
-  it('does so for deep nesting and long chains', () => {
+  it('does so for deep nesting and long chains', async () => {
     const long = fc
       .tuple(short(2), token, short(1), token)
       .map(([start, open, inner, close]) => start + open.repeat(4_000) + inner + close.repeat(4_000));
-    fc.assert(fc.property(long, check), { seed: 1, numRuns: 20, endOnFailure: true });
+    await fc.assert(fc.asyncProperty(long, check), { seed: 1, numRuns: 20, endOnFailure: true });
   });
 });
 

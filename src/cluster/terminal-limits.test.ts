@@ -103,6 +103,46 @@ describe('hard input in a terminal', () => {
     expect(await ask(`SELECT 7 WHERE '${'a'.repeat(60)}b' NOT LIKE '${'%a'.repeat(20)}'`)).toBe('7\n');
   });
 
+  const HARD = '(a+)+\\1$';
+  it.each<[image: string, path: string, text: string]>([
+    ['nginx', '/etc/nginx/conf.d', `server { location ~ "${HARD}" { return 204; } location / { return 200; } }`],
+    [
+      'haproxy',
+      '/usr/local/etc/haproxy',
+      `frontend f\n  bind :80\n  use_backend b if { path_reg ${HARD} }\nbackend b\n`,
+    ],
+  ])('keeps %s running after a match that is too hard', async (image, path, text) => {
+    const name = `hard-${image}`;
+    const data = { [image === 'nginx' ? 'default.conf' : 'haproxy.cfg']: text };
+    const spec = {
+      containers: [{ name, image, volumeMounts: [{ name, mountPath: path }] }],
+      volumes: [{ name, configMap: { name } }],
+    };
+    const items = [
+      { kind: 'ConfigMap', data },
+      { kind: 'Pod', spec },
+    ].map((item) => ({ apiVersion: 'v1', metadata: { name }, ...item }));
+    save('hard.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+    await cluster.type(
+      `kubectl create -f hard.json; kubectl wait --for=condition=Ready pod/${name} --timeout=90s; sleep 1`,
+    );
+    const ip = await cluster.type(`kubectl get pod ${name} -o jsonpath={.status.podIP}`);
+    expect(await cluster.type(`kubectl exec box -- wget -qO- ${ip}/${'a'.repeat(40)}b`)).toContain(' 500 ');
+    expect(await cluster.type(`kubectl logs ${name}`)).toContain('steps to match a regular expression');
+  });
+
+  it('keeps CoreDNS running after a match that is too hard', async () => {
+    save('Corefile', `.:53 {\nhealth\nready\nrewrite name regex (a+)+\\1$ b\n}\n`);
+    await cluster.type(
+      'kubectl create cm coredns -n kube-system --from-file=Corefile --dry-run=client -o yaml | kubectl replace -f -',
+    );
+    await cluster.type('kubectl delete pod -n kube-system -l k8s-app=kube-dns; sleep 15');
+    expect(await cluster.type(`kubectl exec box -- nslookup ${'a'.repeat(40)}b.`)).toContain('SERVFAIL');
+    expect(await cluster.type('kubectl logs -n kube-system -l k8s-app=kube-dns')).toContain(
+      'steps to match a regular expression',
+    );
+  });
+
   it('finds sudo anywhere in a line on a machine', async () => {
     const line = 'echo $(sudo hostname); for i in 1 2; do sudo -E A=$i printenv A; done; echo "a; sudo b"';
     expect(await cluster.type(`ssh cp-1 '${line}'`)).toBe('cp-1\n1\n2\na; sudo b\n');
@@ -111,6 +151,7 @@ describe('hard input in a terminal', () => {
   it.each<[image: string, command: string, limit: string]>([
     ['python', `python -c 'print("a" * 10000000000)'`, 'one text'],
     ['python', `python -c 'a = []; a.append(a); print(a)'`, 'levels'],
+    ['perl', `perl -Mbignum=bpi -wle 'print bpi(99999)'`, 'digits'],
     ['php', `php -r 'function f() { f(); } f();'`, 'levels'],
     ['php', `php -r '$s = "a"; while (true) $s .= $s;'`, 'one text'],
   ])('names the limit in %s: %s', async (image, command, limit) => {

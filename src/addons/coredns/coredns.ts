@@ -8,6 +8,7 @@ import { inClusterClient } from '../../client/component-client.ts';
 import { createInformers } from '../../client/informers.ts';
 import { DurationError, formatDuration, parseDuration } from '../../lib/duration.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
+import { LimitError } from '../../lib/limits.ts';
 import { compareStrings } from '../../lib/order.ts';
 import type { Regexp } from '../../lib/regexp.ts';
 import type { DnsAnswer } from '../../sim/net/dns.ts';
@@ -172,11 +173,17 @@ function prepare(
   }
   for (const [address, servers] of listeners) {
     // The server with the longest zone answers.
-    const ask: Next = (question) => {
+    const ask: Next = async (question) => {
       const zones = servers.flatMap(({ block, answer }) => block.zones.map((zone) => ({ zone, answer })));
       const fitting = zones.filter(({ zone }) => isInZone(question.name, zone));
       const [best] = fitting.sort((a, b) => b.zone.length - a.zone.length);
-      return (best?.answer ?? REFUSED)(question);
+      try {
+        return await (best?.answer ?? REFUSED)(question);
+      } catch (error) {
+        if (!(error instanceof LimitError)) throw error;
+        env.print(`[ERROR] ${question.name} ${question.type}: ${error.message}\n`);
+        return { code: 'SERVFAIL', records: [] };
+      }
     };
     starts.push(() => {
       const stop = serveDns(env, address, (query, from, over) =>

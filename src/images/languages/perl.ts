@@ -1,7 +1,10 @@
+import { LimitError } from '../../lib/limits.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command, CommandTable } from '../../unix/task.ts';
 import type { ImageFamily } from '../../oci/image.ts';
 
+/** The computation cannot pause. */
+const MAX_DIGITS = 20_000;
 const LAYERS = [49_300_000, 25_600_000, 67_800_000, 235_900_000, 3_600, 15_800_000, 130];
 
 export const perl: ImageFamily = {
@@ -54,15 +57,16 @@ const run: Command = async (task) => {
   const at = args.findIndex((word) => /^-\w*[eE]$/.test(word));
   const script = at < 0 ? '' : (args[at + 1] ?? '').trim().replace(/;$/, '');
   const end = /l/.test(args[at] ?? '') ? '\n' : '';
-  const pi = /^print bpi\((\d{1,5})\)$/.exec(script);
+  const pi = /^print bpi\((\d+)\)$/.exec(script);
   if (pi !== null && args.some((word) => /^-Mbignum=.*\bbpi\b/.test(word))) {
     const count = Math.max(1, Number(pi[1]));
+    if (count > MAX_DIGITS) throw new LimitError(`${MAX_DIGITS} digits of π`);
     // The time grows with the square of the number of digits.
     await task.sleep(Math.floor((count * count * SECOND) / 1_000_000));
     await task.print(digitsOfPi(count) + end);
     return 0;
   }
-  const text = /^print\s*\(?\s*(?:"([^"$@]*)"|'([^']*)')\s*\)?$/.exec(script);
+  const text = /^print\s*(?:\(\s*)?(?:"([^"$@]*)"|'([^']*)')\s*\)?$/.exec(script);
   if (text !== null) {
     await task.print((text[1]?.replaceAll('\\n', '\n') ?? text[2] ?? '') + end);
     return 0;

@@ -13,6 +13,7 @@ import { serveHttp } from '../../../sim/net/http-server.ts';
 import { ROOT_USER } from '../../../unix/attributes.ts';
 import { CURL_COMMANDS } from '../../../unix/commands/network.ts';
 import type { Command, Task } from '../../../unix/task.ts';
+import { safely } from '../ingress/ports.ts';
 import { SHELL_COMMANDS } from '../../linux/busybox.ts';
 import { componentEnv, execInPlace, flag } from '../../common/server.ts';
 import { denialOf, riskOf, type Source } from './annotations.ts';
@@ -59,10 +60,15 @@ const controller: Command = async (task) => {
   const metrics = new Metrics(env, identity, flag(task, 'controller-class', 'k8s.io/ingress-nginx'), version);
   const proxy = new Proxy(task, (visit, answered) => metrics.served(visit, answered));
   const listen = (port: number, secure: boolean) =>
-    serveHttp(env, `${env.ip}:${port}`, (exchange) => env.spawn(() => proxy.serve(exchange, secure)), {
-      protocol: 'pod',
-      ...(secure ? { credentials: fake } : {}),
-    });
+    serveHttp(
+      env,
+      `${env.ip}:${port}`,
+      safely(task, (exchange) => proxy.serve(exchange, secure)),
+      {
+        protocol: 'pod',
+        ...(secure ? { credentials: fake } : {}),
+      },
+    );
   const plain = listen(80, false);
   const secure = listen(443, true);
   const measures = flag(task, 'enable-metrics', 'true') === 'true';

@@ -2,6 +2,7 @@ import type { Credentials } from '../../../sim/env.ts';
 import { serveHttp } from '../../../sim/net/http-server.ts';
 import type { Exchange, HttpServer } from '../../../sim/net/http.ts';
 import type { Task } from '../../../unix/task.ts';
+import { answerSafely } from '../../common/server.ts';
 import type { Certificates } from './cluster.ts';
 
 export interface ProxyPort {
@@ -11,20 +12,35 @@ export interface ProxyPort {
 
 /** Opens the ports of a proxy. Returns a function that sets the certificates of its hosts. `fallback`: the one for other hosts. */
 export function openPorts<Port extends ProxyPort>(
-  { env }: Task,
+  task: Task,
   ports: readonly Port[],
   fallback: Credentials,
   serve: (exchange: Exchange, port: Port) => Promise<void>,
 ): (certificates: Certificates) => void {
+  const { env } = task;
   const secured: HttpServer[] = [];
   for (const each of ports) {
-    const server = serveHttp(env, `${env.ip}:${each.port}`, (exchange) => env.spawn(() => serve(exchange, each)), {
-      protocol: 'pod',
-      ...(each.secure ? { credentials: fallback } : {}),
-    });
+    const server = serveHttp(
+      env,
+      `${env.ip}:${each.port}`,
+      safely(task, (exchange) => serve(exchange, each)),
+      {
+        protocol: 'pod',
+        ...(each.secure ? { credentials: fallback } : {}),
+      },
+    );
     if (each.secure) secured.push(server);
   }
   return (certificates) => {
     for (const server of secured) server.present({ credentials: fallback, certificates });
   };
+}
+
+/** A proxy answers 500 and continues if a request passes a limit, such as the steps of a regular expression. */
+export function safely(task: Task, serve: (exchange: Exchange) => Promise<void>): (exchange: Exchange) => void {
+  return (exchange) =>
+    task.env.spawn(async () => {
+      const served = await answerSafely<void | 'failed'>(task, exchange.request, () => serve(exchange), 'failed');
+      if (served === 'failed') exchange.respond(500);
+    });
 }
