@@ -46,7 +46,7 @@ export function columnsOf(sources: ColumnSources, shown: readonly AppPod[]): Col
   const down = rest.filter((host) => readiness(nodes.get(host)) !== 'Ready').length;
   const more = { id: 'more', hosts: rest, title: `${rest.length} more`, remarks: [] };
   return [
-    { id: '', hosts: [''], title: 'No node', look: 'plain', state: '', remarks: [] },
+    { id: '', hosts: [''], title: 'No node yet', look: 'plain', state: '', remarks: [] },
     ...columns,
     ...(rest.length === 0 ? [] : [{ ...more, look: down > 0 ? 'trouble' : 'plain', state: `${down} down` } as const]),
   ];

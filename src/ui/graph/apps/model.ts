@@ -23,6 +23,8 @@ export interface Line {
   /** The key of its ReplicaSet or Job. */
   readonly key?: string;
   readonly kind?: string;
+  /** During a rollout: whether its pods come or go. */
+  readonly age?: 'old' | 'new';
   readonly title: string;
   readonly detail: string;
   readonly colour: number;

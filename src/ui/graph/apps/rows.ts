@@ -60,6 +60,15 @@ function imageOf(spec: PodSpec | undefined): string {
 
 const readyText = (ready: number | undefined, wanted: number): string => `${ready ?? 0} of ${wanted} Ready`;
 
+/** The API counts the pods of a dead machine as Ready until it notices the failure. */
+function sizeText(ready: number | undefined, wanted: number, lines: readonly Line[]): string {
+  if (wanted === 0) return 'scaled to 0';
+  const isOutdated = lines.some(({ pods }) =>
+    pods.some(({ shape, endpoint }) => shape === 'unknown' && endpoint === 'dead'),
+  );
+  return `${isOutdated ? 'the API says ' : ''}${readyText(ready, wanted)}`;
+}
+
 function deploymentRow({ world, objects, take }: Sources, entry: Entry<'deployments'>): Row {
   const { spec, status } = entry.object;
   const wanted = spec?.replicas ?? 1;
@@ -81,8 +90,10 @@ function deploymentRow({ world, objects, take }: Sources, entry: Entry<'deployme
   const isStuck = isUpdating && (isBroken || conditionOf(status?.conditions, 'Progressing')?.status === 'False');
   const refused = isConditionTrue(status?.conditions, 'ReplicaFailure');
   const update = spec?.paused === true ? 'update paused' : isStuck ? 'update is stuck' : 'updating';
-  const state = refused ? 'cannot create pods' : isUpdating ? update : readyText(status?.readyReplicas, wanted);
-  return { ...rowOf(entry, 'Deployment', spec?.template), wanted, state, bad: isStuck || refused, lines };
+  const state = refused ? 'cannot create pods' : isUpdating ? update : sizeText(status?.readyReplicas, wanted, lines);
+  const aged = lines.map((line): Line => ({ ...line, age: line.id === newest[0]?.uid ? 'new' : 'old' }));
+  const row = rowOf(entry, 'Deployment', spec?.template);
+  return { ...row, wanted, state, bad: isStuck || refused, lines: isUpdating ? aged : lines };
 }
 
 const isFailing = ({ shape }: AppPod): boolean => shape === 'pull' || shape === 'crash';
@@ -91,7 +102,7 @@ function statefulSetRow(sources: Sources, entry: Entry<'statefulsets'>): Row {
   const { spec, status } = entry.object;
   const wanted = spec?.replicas ?? 1;
   const lines = revisionLines(sources, entry, spec?.template?.spec);
-  const state = lines.length > 1 ? 'updating' : readyText(status?.readyReplicas, wanted);
+  const state = lines.length > 1 ? 'updating' : sizeText(status?.readyReplicas, wanted, lines);
   return { ...rowOf(entry, 'StatefulSet', spec?.template), wanted, state, lines };
 }
 

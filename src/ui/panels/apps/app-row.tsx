@@ -142,7 +142,10 @@ function LineLabel({ line, place }: { readonly line: Line; readonly place: numbe
       className={css.line}
       style={{ gridRow: place, ...tint(line.colour) }}
     >
-      <span>{line.title}</span>{' '}
+      <span data-bad={line.pods.some(({ shape }) => shape === 'pull') || undefined}>
+        {line.age !== undefined && <b>{line.age}: </b>}
+        {line.title}
+      </span>{' '}
       <small>
         {line.kind !== undefined && <span>{line.kind}, </span>}
         {line.detail}

@@ -63,7 +63,7 @@ function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean 
         ))}
         <p className={css.key} style={{ gridColumn: lanes.length + 1 }}>
           <span>Bars: </span>
-          <i /> requested <i data-used /> used
+          <i /> requested / <i data-used /> used
         </p>
         {apps.rows.map((row, i) => (
           <AppRow

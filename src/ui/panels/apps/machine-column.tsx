@@ -79,7 +79,7 @@ function Load({
         <i style={{ width: `${Math.min(100, (used ?? 0) * 100)}%` }} />
       </span>
       <small>
-        {percent(requested)} · <b>{used === undefined ? '?' : percent(used)}</b> %
+        {percent(requested)}% / <b>{used === undefined ? '?' : `${percent(used)}%`}</b>
       </small>
     </span>
   );
