@@ -175,7 +175,9 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'control-plane/kube-apiserver/admission/resource-quota.ts',
     find: 'if (dryRun) return;',
     replace: 'if (!dryRun) return;',
-    seeds: 6,
+    // The first two seeds have no quota.
+    from: 3,
+    seeds: 4,
     minutes: 3,
     runs: 'cluster',
   },
@@ -189,7 +191,9 @@ export const plantedBugs: readonly PlantedBug[] = [
       find: 'if (present !== undefined && present !== machine)',
       replace: "if (present === 'none')",
     },
-    seeds: 6,
+    // The first two seeds have no disk.
+    from: 3,
+    seeds: 4,
     minutes: 3,
     runs: 'cluster',
   },
