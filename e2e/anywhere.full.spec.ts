@@ -41,7 +41,7 @@ test('without shared memory, an error in a worker is a crash with a reason, and 
   const served = await serveDist('/');
   const lines: string[] = [];
   try {
-    await page.goto(`${served.url}#placement=workers`);
+    await page.goto(`${served.url}#workers=1&placement=workers`);
     await booted(page);
     expect(await page.evaluate(() => window.crossOriginIsolated)).toBe(false);
     await page.exposeFunction('tellRecord', (text: string) => lines.push(text));
@@ -71,7 +71,7 @@ test('our own server sends the policy as a header for the page and its workers',
   expect(html.headers()['content-security-policy']).toContain("frame-ancestors 'none'");
   expect(html.headers()['cache-control']).toBe('no-store');
   expect(html.headers()['content-security-policy']).toContain("script-src 'self';");
-  await openCluster(page, '#placement=workers');
+  await openCluster(page, '#controlPlanes=1&workers=1&placement=workers');
   for (const url of new Set(page.workers().map((worker) => worker.url()))) {
     const script = await request.get(url);
     expect(script.headers()['content-security-policy'], url).toContain("script-src 'self';");

@@ -35,7 +35,7 @@ export async function openCluster(page: Page, hash = '#seed=1'): Promise<Cluster
 }
 
 /** A large cluster boots for minutes on a slow machine. */
-const BOOT_TIMEOUT = 300_000;
+const BOOT_TIMEOUT = 540_000;
 
 /** Until every node is Ready, the run goes at full speed. */
 export async function booted(page: Page): Promise<void> {

@@ -67,7 +67,7 @@ test('a stand-in says so, and a new pod with its name has a story of its own', a
 test('a new pod on a healed machine traces back to the command that made it @full', async () => {
   await fault('power-off worker-1');
   await passTime(page, 60);
-  await cluster.target('machine:worker-1').getByText('worker-1').click();
+  await cluster.target('machine:worker-1').getByText('worker-1', { exact: true }).click();
   await expect(answer).toContainText('NotReady because its kubelet does not renew its lease');
   await expect(answer).toContainText('worker-1 has no power');
   await fault('heal all');
