@@ -1,3 +1,4 @@
+import { bytesToText, textToBytes } from '../../lib/byte-text.ts';
 import { checkItems, MAX_ITEMS } from '../../lib/limits.ts';
 import { compareStrings } from '../../lib/order.ts';
 import { lateCommand } from '../late-command.ts';
@@ -114,7 +115,8 @@ const cut: Command = async (task) => {
   return readOperands(task, operands, async (text) => {
     for (const line of linesOf(text)) {
       if (flags.has('s') && !line.includes(separator)) continue;
-      if (!values.has('f')) await task.print(`${[...line].filter((_char, i) => chosen(i)).join('')}\n`);
+      if (values.has('b')) await task.print(`${bytesToText(textToBytes(line).filter((_byte, i) => chosen(i)))}\n`);
+      else if (!values.has('f')) await task.print(`${[...line].filter((_char, i) => chosen(i)).join('')}\n`);
       else if (!line.includes(separator)) await task.print(`${line}\n`);
       else
         await task.print(

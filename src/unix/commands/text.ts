@@ -12,15 +12,19 @@ export function echoText(args: readonly string[]): string {
     if (flags.includes('e')) escapes = true;
   }
   const text = args.slice(at).join(' ');
+  // `\c` ends all output.
+  const end = escapes ? [...text.matchAll(/\\./gs)].find(([escape]) => escape === '\\c')?.index : undefined;
+  if (end !== undefined) return unescapeText(text.slice(0, end));
   return `${escapes ? unescapeText(text) : text}${newline ? '\n' : ''}`;
 }
 
 /** `echo -e` and `%b` allow a zero before the three digits of an octal number. A format of `printf` does not. */
-const IN_TEXT = /\\(?:([abefnrtv\\])|0?([0-7]{1,3})|x([0-9a-fA-F]{1,2}))/g;
-const IN_FORMAT = /\\(?:([abefnrtv\\"])|([0-7]{1,3})|x([0-9a-fA-F]{1,2}))/g;
+const IN_TEXT = /\\(?:([abefnrtv\\])|0?([0-7]{1,3})|x([0-9a-fA-F]{1,2})|u([0-9a-fA-F]{1,4}))/g;
+const IN_FORMAT = /\\(?:([abefnrtv\\"])|([0-7]{1,3})|x([0-9a-fA-F]{1,2})|u([0-9a-fA-F]{1,4}))/g;
 
 export function unescapeText(text: string, escapes = IN_TEXT): string {
-  const unescaped = text.replace(escapes, (_all, char?: string, octal?: string, hex?: string) => {
+  const unescaped = text.replace(escapes, (_all, char?: string, octal?: string, hex?: string, unicode?: string) => {
+    if (unicode !== undefined) return String.fromCharCode(parseInt(unicode, 16));
     if (char !== undefined) return ESCAPES[char] ?? char;
     return byteText(octal !== undefined ? parseInt(octal, 8) & 0xff : parseInt(hex ?? '0', 16));
   });
@@ -47,13 +51,13 @@ export function formatPrintf(format: string, args: readonly string[]): string {
   for (let before = -1; used > before && (before < 0 || used < args.length);) {
     before = used;
     out += plain.replace(
-      /%(?:%|([-0 +#]*)([1-9]\d*|\*)?(?:\.(\d+))?([sdiuxXocbfqe]))/g,
+      /%(?:%|([-0 +#]*)([1-9]\d*|\*)?(?:\.(\d+))?([sdiuxXocbfqeg]))/g,
       (all, flags?: string, width?: string, precision?: string, type?: string) => {
         if (type === undefined) return '%';
         const given = Number(width === '*' ? integer(args[used++] ?? '') : (width ?? 0));
         const size = Math.abs(given);
         const value = formatOne(type, args[used++] ?? '', precision);
-        const isSigned = 'dife'.includes(type);
+        const isSigned = 'difeg'.includes(type);
         const sign = !isSigned ? '' : value.startsWith('-') ? '-' : flags?.includes('+') === true ? '+' : '';
         const digits = sign === '-' ? value.slice(1) : value;
         checkLength((length += Math.max(size, value.length)));
@@ -87,12 +91,23 @@ function formatOne(type: string, argument: string, precision: string | undefined
       return Number(argument)
         .toExponential(Math.min(Number(precision ?? 6), 100))
         .replace(/(?<=e.)\d$/, '0$&');
+    case 'g':
+      return shortest(Number(argument), Math.max(1, Math.min(Number(precision ?? 6), 100)));
     case 'q':
       return `'${argument.replace(/'/g, `'\\''`)}'`;
     default:
       checkLength(Number(precision ?? 0));
       return String(integer(argument)).replace(/\d+/, (digits) => digits.padStart(Number(precision ?? 0), '0'));
   }
+}
+
+/** `%g`: so many significant digits without the zeros at their end, with an exponent only for very large and small numbers. */
+function shortest(value: number, digits: number): string {
+  const [mantissa = '', exponent = '0'] = value.toExponential(digits - 1).split('e');
+  const trimmed = (text: string): string => (text.includes('.') ? text.replace(/\.?0*$/, '') : text);
+  const power = Number(exponent);
+  if (power >= -4 && power < digits) return trimmed(fixed(value, digits - 1 - power));
+  return `${trimmed(mantissa)}e${exponent.replace(/(?<=^.)\d$/, '0$&')}`;
 }
 
 /** JavaScript prints a hundred digits at most. */

@@ -5,6 +5,7 @@ import { signalOther } from '../commands/processes.ts';
 import { echoText, formatPrintf } from '../commands/text.ts';
 import { evaluate } from './arithmetic.ts';
 import type { Builtin, ShellState } from './builtin.ts';
+import { ignored, setOptions } from './set-options.ts';
 import { testExpression } from './test-expression.ts';
 import { Exit, Jump, type Streams } from './control.ts';
 import { FORK_STEPS } from './forks.ts';
@@ -204,25 +205,6 @@ const fg: Builtin = async (shell, args, streams) => {
   }
 };
 
-const setOptions: Builtin = async (shell, args) => {
-  const flags = { e: 'errexit', u: 'nounset', x: 'xtrace' } as const;
-  const rest = [...args];
-  while (rest[0] !== undefined && /^[-+]\w/.test(rest[0])) {
-    const word = rest.shift() ?? '';
-    const on = word.startsWith('-');
-    // `set -euo pipefail`
-    if (word.endsWith('o')) {
-      const name = rest.shift();
-      if (name === 'errexit' || name === 'nounset' || name === 'xtrace' || name === 'pipefail')
-        shell.options[name] = on;
-    }
-    for (const [flag, option] of Object.entries(flags)) if (word.includes(flag)) shell.options[option] = on;
-  }
-  if (rest[0] === '--') shell.positional = rest.slice(1);
-  else if (rest.length > 0) shell.positional = rest;
-  return 0;
-};
-
 const jump =
   (to: 'break' | 'continue'): Builtin =>
   async (_shell, args) => {
@@ -410,12 +392,15 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
     return 0;
   },
   read,
-  readonly: exportNames,
+  readonly: async (shell, args, streams) => {
+    await ignored('the protection of readonly')(shell, args, streams);
+    return exportNames(shell, args, streams);
+  },
   return: async (shell, args) => {
     throw new Jump('return', 1, Number(args[0] ?? shell.status) & 255);
   },
   set: setOptions,
-  shopt: ok,
+  shopt: ignored('shopt'),
   shift: async (shell, args) => {
     shell.positional = shell.positional.slice(Number(args[0] ?? 1));
     return 0;
@@ -443,11 +428,3 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   typeset: exportNames,
   wait,
 };
-
-/** Scripts continue after these settings, but the user learns that they have no effect. */
-function ignored(name: string): Builtin {
-  return async (shell, _args, streams) => {
-    await streams.stderr.write(`${shell.name}: Kubarium does not simulate ${name}. It has no effect.\n`);
-    return 0;
-  };
-}
