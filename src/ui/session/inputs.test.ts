@@ -128,9 +128,9 @@ describe('a recording', () => {
     const sources = readdirSync('src/ui', { recursive: true, encoding: 'utf8' }).filter(
       (file) => /\.tsx?$/.test(file) && !file.includes('.test.'),
     );
-    const senders = sources.filter((file) =>
-      /\.(input|terminateWorker)\((?!action|worker)/.test(readFileSync(`src/ui/${file}`, 'utf8')),
-    );
+    // An input that `inputs` makes is in the list. `terminal.input` presses keys in xterm.
+    const unlisted = /(?<!\bterminal)\.(input|terminateWorker)\((?!action|worker|inputs\.\w+\()/;
+    const senders = sources.filter((file) => unlisted.test(readFileSync(`src/ui/${file}`, 'utf8')));
     expect(senders.sort()).toEqual(['session/control.ts', 'session/door-link.ts']);
   });
 });
