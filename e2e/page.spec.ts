@@ -187,6 +187,7 @@ test('pulling a machine away cuts it off, and Escape cancels @full', async ({ pa
   await expect(page.getByRole('heading', { name: /^Cut worker-2 off/ })).toHaveCount(0);
   await page.mouse.up();
   await expect(page.getByRole('button', { name: /^Heal:/ })).toHaveCount(0);
+  await expect(page.getByRole('complementary', { name: 'inspector' })).toHaveCount(0);
   await lift();
   await page.mouse.up();
   await expect(page.getByRole('button', { name: /^Heal:.*worker-2/ })).toBeVisible();

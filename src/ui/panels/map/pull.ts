@@ -58,6 +58,8 @@ export function usePull(host: string): (event: ReactPointerEvent) => void {
       if (pressed.key === 'Escape') {
         pressed.stopPropagation();
         back();
+        // The button is still down, and its release is no click on the machine.
+        addEventListener('pointerup', swallowClick, { once: true });
         return;
       }
       const { pull } = run.view.getState();
