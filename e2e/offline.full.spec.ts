@@ -7,6 +7,9 @@ import { serveDist } from './serve-dist.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
+/** Chromium lets an update wait for up to five minutes while the old service worker is busy. */
+const UPDATE_TIMEOUT = 360_000;
+
 /** Names the caches once the newest service worker is in charge. */
 const keptBuilds = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {
@@ -46,7 +49,7 @@ test('after the first visit the page boots a cluster without a server, and a new
     await page.reload();
     await expect(page).toHaveTitle('New Kubarium');
     await isReady(page);
-    await expect.poll(() => keptBuilds(page), { timeout: 200_000 }).toHaveLength(2);
+    await expect.poll(() => keptBuilds(page), { timeout: UPDATE_TIMEOUT }).toHaveLength(2);
     await isWhole(page);
     expect(await keptBuilds(page)).toHaveLength(2);
     await oldTab.close();
