@@ -1,6 +1,5 @@
 import type { ProcessId, Signal } from './basics.ts';
 
-
 /**
  * An action that can be a cause. The trace keeps each one under an id, and messages and writes carry that id. This module is the
  * only one that turns an action into words.

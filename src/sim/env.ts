@@ -1,11 +1,37 @@
 import type { DiskSpace } from './disk-space.ts';
 import type { Action } from './action.ts';
-import type { Micros, JsonObject, Signal, Credentials, CloseReason, Protocol, MessageLabel, ExitStatus, IpRoute } from './basics.ts';
+import type {
+  Micros,
+  JsonObject,
+  Signal,
+  Credentials,
+  CloseReason,
+  Protocol,
+  MessageLabel,
+  ExitStatus,
+  IpRoute,
+} from './basics.ts';
 import type { HostSpec } from './host-spec.ts';
 import type { HostServices } from './services.ts';
 import type { TraceNote } from './trace.ts';
 
-export { MICROSECOND, MILLISECOND, SECOND, MINUTE, type Micros, type Json, type JsonObject, type ProcessId, type Signal, type Credentials, type CloseReason, type Protocol, type MessageLabel, type ExitStatus, type IpRoute } from './basics.ts';
+export {
+  MICROSECOND,
+  MILLISECOND,
+  SECOND,
+  MINUTE,
+  type Micros,
+  type Json,
+  type JsonObject,
+  type ProcessId,
+  type Signal,
+  type Credentials,
+  type CloseReason,
+  type Protocol,
+  type MessageLabel,
+  type ExitStatus,
+  type IpRoute,
+} from './basics.ts';
 
 /** The lookahead: every message, timer and disk write takes at least this long. */
 export const LOOKAHEAD: Micros = 500;

@@ -1,6 +1,5 @@
 import type { IpRoute, JsonObject, Micros } from './basics.ts';
 
-
 export interface HostSpec {
   readonly name: string;
   readonly ip: string;

@@ -1,6 +1,5 @@
 import type { ExitStatus, JsonObject, Micros, Signal } from './basics.ts';
 
-
 /** A host's service manager, as `systemctl` and `journalctl` see it. */
 export interface HostServices {
   /** Acts on a service that starts with the host. An unknown name has no effect. */

@@ -2,7 +2,6 @@ import type { Flags } from '../../lib/flags.ts';
 import type { Address, ClientTls, Micros } from '../../sim/env.ts';
 import type { HttpClient } from '../../sim/net/http.ts';
 
-
 /** The interface of etcdctl to its surroundings. */
 export interface EtcdctlIo {
   /** Default client URLs of `--endpoints`. */

@@ -1,7 +1,6 @@
 import type { Pod } from '../../api/types.gen.ts';
 import type { NodeInfo } from './node-info.ts';
 
-
 /** The nodes during one scheduling cycle. */
 export interface Snapshot {
   readonly nodes: readonly NodeInfo[];

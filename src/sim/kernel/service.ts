@@ -3,7 +3,6 @@ import type { InitProcess } from '../host-spec.ts';
 import type { JournalLine } from '../services.ts';
 import type { Unit } from '../unit-file.ts';
 
-
 /** The state of a service in its host's service manager. It survives a power-off. */
 export interface Service {
   readonly init: InitProcess;

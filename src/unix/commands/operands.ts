@@ -2,7 +2,6 @@ import { FileError, WriteError } from '../file-system.ts';
 import type { Task } from '../task.ts';
 import { FILE_STEPS } from './input.ts';
 
-
 /** Runs an action for each operand. It reports a failure in the C library's words and then returns exit code 1. */
 export async function eachOperand(
   task: Task,

@@ -1,5 +1,16 @@
 import { deeper } from '../../lib/limits.ts';
-import { SyntaxError, type AndOr, type Assignment, type Condition, type List, type Node, type Part, type Pipeline, type Redirect, type Word } from './ast.ts';
+import {
+  SyntaxError,
+  type AndOr,
+  type Assignment,
+  type Condition,
+  type List,
+  type Node,
+  type Part,
+  type Pipeline,
+  type Redirect,
+  type Word,
+} from './ast.ts';
 import { assignmentOf, declared } from './assignments.ts';
 import { Lexer, type Token } from './lexer.ts';
 

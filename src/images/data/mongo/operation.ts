@@ -1,6 +1,5 @@
 import type { Document, Value } from './documents.ts';
 
-
 /** One command for a collection, and the options of `find`. */
 export interface Operation {
   readonly name: string;
