@@ -9,7 +9,7 @@ import { readyIn } from './answers/endpoint.ts';
 import { hasPort } from './answers/ingress.ts';
 import { allowedBy, isolates } from './answers/policy.ts';
 import { selectorText } from './answers/service.ts';
-import { count, listed } from './words.ts';
+import { counted, listed } from '../selectors/words.ts';
 
 /** Why a Service had no ready endpoint. */
 export function whyNoEndpoint(history: History, namespace: string, name: string, at: Micros): string[] {
@@ -21,7 +21,7 @@ export function whyNoEndpoint(history: History, namespace: string, name: string,
     includesLabels(service.spec?.selector ?? {}, metadata?.labels),
   );
   if (pods.length === 0) return [`Its selector ${selector} matched no pod.`];
-  return [`Its selector ${selector} matched ${count(pods.length, 'pod')}, but none was a ready endpoint.`];
+  return [`Its selector ${selector} matched ${counted(pods.length, 'pod')}, but none was a ready endpoint.`];
 }
 
 /** Why a Service's rule on `host` led a request to the address of a dead pod. */

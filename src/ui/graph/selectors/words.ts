@@ -6,8 +6,8 @@ export function counted(count: number, word: string): string {
   return `${count} ${word}${count === 1 ? '' : 's'}`;
 }
 
-/** `a`, `a and b`, `a, b and 3 more` */
-export function listed(names: readonly string[], max = 3): string {
+/** `a`, `a and b`, `a, b, c and 3 more` */
+export function listed(names: readonly string[], max = 4): string {
   const shown = names.length > max ? [...names.slice(0, max - 1), `${names.length - max + 1} more`] : names;
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1) ?? ''}`;
 }

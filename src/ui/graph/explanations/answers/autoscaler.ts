@@ -5,7 +5,7 @@ import type { Autoscaling, History } from '../../../stores/history.ts';
 import { readAs } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
 import { duration, instant } from '../../selectors/time-text.ts';
-import { count } from '../words.ts';
+import { counted } from '../../selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
 
@@ -55,8 +55,8 @@ export function calculationOf(note: Autoscaling, range: Range): string[] {
   const { current, replicas, metric, stabilized, limit } = note;
   const does =
     replicas === current
-      ? `It keeps ${count(current, 'replica')}`
-      : `It scales from ${current} to ${count(replicas, 'replica')}`;
+      ? `It keeps ${counted(current, 'replica')}`
+      : `It scales from ${current} to ${counted(replicas, 'replica')}`;
   if (metric === undefined) return [`${does}, because ${current} is outside its range.`];
   const { arithmetic, name } = metric;
   const [value, target] = [arithmetic.value, arithmetic.target].map((one) => amountText(one, arithmetic, name));
@@ -66,7 +66,7 @@ export function calculationOf(note: Autoscaling, range: Range): string[] {
     `${does}: ${what} is at ${value}${of}, and the target is ${target}${arithmetic.pods === undefined ? ' for each pod' : ''}.`,
   ];
   const { guessed = 0 } = arithmetic;
-  if (guessed > 0) steps.push(`This includes a cautious guess for ${count(guessed, 'pod')} without usable metrics.`);
+  if (guessed > 0) steps.push(`This includes a cautious guess for ${counted(guessed, 'pod')} without usable metrics.`);
   steps.push(formulaOf(arithmetic, `${value} ÷ ${target}`, metric.replicas));
   if (stabilized !== undefined && stabilized.replicas !== metric.replicas) {
     const way = stabilized.replicas > metric.replicas ? 'down' : 'up';
@@ -84,7 +84,7 @@ function formulaOf({ value, target, pods, kept }: ScaleArithmetic, ratio: string
   if (kept === 'uncertain') return 'With this guess the direction is uncertain, so the metric asks for no change.';
   const exact = Number((((pods ?? 1) * value) / target).toFixed(2));
   const rounded = exact === replicas ? '' : `, rounded up to ${replicas}`;
-  return `${pods === undefined ? '' : `${count(pods, 'pod')} × `}${ratio} = ${exact}${rounded}.`;
+  return `${pods === undefined ? '' : `${counted(pods, 'pod')} × `}${ratio} = ${exact}${rounded}.`;
 }
 
 function limitText(limit: string, replicas: number, { minReplicas = 1, maxReplicas }: Range): string {

@@ -2,7 +2,7 @@ import { conditionOf } from '../../../../api/conditions.ts';
 import { formatSelector, labelSelector } from '../../../../api/selector.ts';
 import { readAs } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
-import { count } from '../words.ts';
+import { counted } from '../../selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
 
@@ -31,10 +31,10 @@ export function answerOfBudget(world: World, stored: StoredObject): Answer {
       says: `It protects nothing: it counts no pod${selector === '' ? '' : ` with ${selector}`}.`,
       missing: late,
     };
-  const allows = disruptionsAllowed === 0 ? 'no eviction' : count(disruptionsAllowed, 'eviction');
+  const allows = disruptionsAllowed === 0 ? 'no eviction' : counted(disruptionsAllowed, 'eviction');
   return {
     bad: currentHealthy < desiredHealthy,
-    says: `It allows ${allows} now: ${currentHealthy} of ${count(expectedPods, 'pod')} ${currentHealthy === 1 ? 'is' : 'are'} healthy, and ${desiredHealthy} must stay.`,
+    says: `It allows ${allows} now: ${currentHealthy} of ${counted(expectedPods, 'pod')} ${currentHealthy === 1 ? 'is' : 'are'} healthy, and ${desiredHealthy} must stay.`,
     details: [
       'It limits evictions, such as those of kubectl drain. It cannot stop kubectl delete or a failing machine.',
     ],

@@ -1,6 +1,6 @@
 import { readAs } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
-import { listed } from '../words.ts';
+import { listed } from '../../selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { claimsOf, namesOf, podsIn } from './users.ts';
 import { newestEvent } from './warnings.ts';

@@ -1,6 +1,6 @@
 import { readAs } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
-import { count, listed } from '../words.ts';
+import { counted, listed } from '../../selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { namesOf, podsIn, usesOf, type Use } from './users.ts';
 
@@ -22,7 +22,7 @@ export function answerOfConfiguration(world: World, stored: StoredObject, kind: 
   const used =
     pods.length === 0
       ? 'no pod mounts it or takes variables from it'
-      : `${count(pods.length, 'pod')} ${pods.length === 1 ? 'uses' : 'use'} it`;
+      : `${counted(pods.length, 'pod')} ${pods.length === 1 ? 'uses' : 'use'} it`;
   const details = (['files', 'variables', 'registry'] as const).flatMap((use) => {
     const names = namesOf(pods.flatMap(({ pod, uses }) => (uses.includes(use) ? [pod] : [])));
     return names.length === 0 ? [] : [USES[use](listed(names))];

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../../api/types.gen.ts';
 import type { ContainerState, World } from '../../../stores/world.ts';
-import { listed } from '../words.ts';
+import { listed } from '../../selectors/words.ts';
 
 /** The containers of a pod whose processes really run. */
 export function runningContainers({ sandboxes, processes }: World, uid: string): ContainerState[] {

@@ -4,7 +4,7 @@ import type { World } from '../../../stores/world.ts';
 import { writesOf } from '../../../stores/writes.ts';
 import { instant } from '../../selectors/time-text.ts';
 import type { Subject } from '../subject.ts';
-import { listed } from '../words.ts';
+import { listed } from '../../selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { runningContainers } from './containers.ts';
 import { missing } from './duties.ts';

@@ -1,11 +1,10 @@
 import { conditionOf } from '../../../../api/conditions.ts';
-import { nextTime, parseSchedule, ScheduleError } from '../../../../api/cron-schedule.ts';
-import { timeZone, UTC } from '../../../../lib/time-zone.ts';
 import type { Micros } from '../../../../sim/env.ts';
 import type { History } from '../../../stores/history.ts';
 import { readAs } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
-import { count } from '../words.ts';
+import { counted } from '../../selectors/words.ts';
+import { nextRunOf } from '../../selectors/next-run.ts';
 import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
 import { reasonsOfPods } from './workload.ts';
@@ -19,7 +18,7 @@ export function answerOfJob(world: World, history: History, stored: StoredObject
     return { bad: true, says: `It has failed: ${failed.message ?? failed.reason ?? ''}`, details };
   const succeeded = status?.succeeded ?? 0;
   if (conditionOf(status?.conditions, 'Complete')?.status === 'True')
-    return { bad: false, says: `It is complete: ${count(succeeded, 'pod')} ended successfully.` };
+    return { bad: false, says: `It is complete: ${counted(succeeded, 'pod')} ended successfully.` };
   if (spec?.suspend === true) return { bad: false, says: 'It is suspended, so it has no pods.' };
   const wanted = spec?.completions ?? 1;
   const late = missing(world, '', 'reconcile');
@@ -38,26 +37,13 @@ export function answerOfCronJob(world: World, stored: StoredObject, epoch: Micro
   const zone = spec?.timeZone === undefined ? '' : ` (${spec.timeZone})`;
   const active = status?.active?.length ?? 0;
   const late = missing(world, '', 'reconcile');
-  const next = nextRun(spec?.schedule ?? '', spec?.timeZone, epoch + world.now);
+  const next = nextRunOf(stored, epoch, world.now);
   const forbids = spec?.concurrencyPolicy === 'Forbid' && active > 0;
   return {
     bad: late.length > 0,
     details: forbids ? ['Its concurrencyPolicy is Forbid, so the next Job waits until the active one ends.'] : [],
-    ...(next === undefined || forbids || late.length > 0
-      ? {}
-      : { next: { text: 'Next Job in', at: next - epoch, since: stored.at } }),
+    ...(next === undefined || late.length > 0 ? {} : { next: { text: 'Next Job in', at: next, since: stored.at } }),
     missing: late,
     says: `It creates a Job at each time that fits ${spec?.schedule ?? ''}${zone}. ${active === 0 ? 'None is' : `${active} ${active === 1 ? 'is' : 'are'}`} active now.`,
   };
-}
-
-/** An interval such as `@every 1h` counts from the last run, so the clock alone does not tell its next time. */
-function nextRun(text: string, zone: string | undefined, now: Micros): Micros | undefined {
-  try {
-    const schedule = parseSchedule(text);
-    return 'every' in schedule ? undefined : nextTime(schedule, now, timeZone(zone ?? 'UTC') ?? UTC);
-  } catch (error) {
-    if (error instanceof ScheduleError) return undefined;
-    throw error;
-  }
 }

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../../api/types.gen.ts';
 import type { SchedulerVerdict } from '../../../../sim/trace.ts';
 import type { History } from '../../../stores/history.ts';
-import { listed } from '../words.ts';
+import { listed } from '../../selectors/words.ts';
 
 /** What a higher score of each plugin says about the chosen node. The most interesting reason comes first. */
 const REASONS: readonly (readonly [plugin: string, reason: string])[] = [

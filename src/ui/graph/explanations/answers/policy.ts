@@ -8,7 +8,7 @@ import type {
 } from '../../../../api/types.gen.ts';
 import { readAs } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
-import { count, listed } from '../words.ts';
+import { counted, listed } from '../../selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { namesOf, podsIn } from './users.ts';
 
@@ -35,7 +35,7 @@ export function answerOfPolicy(world: World, stored: StoredObject): Answer {
     return { bad: true, says: 'It has no effect: no network agent of this cluster enforces policies.' };
   return {
     bad: false,
-    says: `It selects ${count(pods.length, 'pod')} and allows ${allows}.`,
+    says: `It selects ${counted(pods.length, 'pod')} and allows ${allows}.`,
     details: [
       `It selects ${which}: ${listed(namesOf(pods))}.`,
       'Policies add up: a connection passes if any policy of the pod allows it.',

@@ -3,7 +3,7 @@ import type { Pod, Service } from '../../../../api/types.gen.ts';
 import type { History } from '../../../stores/history.ts';
 import { partsOfKey, PREFIX, readAs } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
-import { count, listed } from '../words.ts';
+import { counted, listed } from '../../selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { endpointsOf, silenceOf, whyStillListed, type ReadyEndpoint } from './endpoint.ts';
 import { podsIn } from './users.ts';
@@ -22,7 +22,7 @@ export function answerOfService(world: World, history: History, stored: StoredOb
     selector === '' ? 'It has no selector, so no controller chooses its endpoints.' : `Its selector is ${selector}.`;
   if (ready.length > 0) {
     const dead = deadAmong(world, ready);
-    const says = `Requests go to ${count(ready.length, 'ready endpoint')}`;
+    const says = `Requests go to ${counted(ready.length, 'ready endpoint')}`;
     if (dead === undefined) return { bad: false, says: `${says}.`, details: [chosen, ...details] };
     return { bad: true, says: `${says}, but ${dead.says}`, details: [dead.why, chosen, ...details] };
   }

@@ -3,7 +3,7 @@ import type { History } from '../../../stores/history.ts';
 import { objectOf, partsOfKey, readAs } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
 import { membersOf } from '../../selectors/members.ts';
-import { count } from '../words.ts';
+import { counted } from '../../selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
 import { silenceOf } from './endpoint.ts';
@@ -66,7 +66,7 @@ function rolloutOf(
   if (old === 0) return undefined;
   const { spec } = objectOf(stored) as Counted;
   const ready = pods.filter((pod) => !pod.old && pod.shape === 'running').length;
-  const numbers = `${ready} of ${wanted} new pods ${ready === 1 ? 'is' : 'are'} Ready, and ${count(old, 'old pod')} ${old === 1 ? 'remains' : 'remain'}`;
+  const numbers = `${ready} of ${wanted} new pods ${ready === 1 ? 'is' : 'are'} Ready, and ${counted(old, 'old pod')} ${old === 1 ? 'remains' : 'remain'}`;
   if (spec?.paused === true) return { bad: false, says: `Its rollout is paused: ${numbers}.` };
   const details = reasonsOfPods(world, history, stored.key, epoch);
   return { bad: details.length > 0, says: `Its rollout is not finished: ${numbers}.`, details };
@@ -85,7 +85,7 @@ function deadPodsOf(world: World, key: string, ready: number): Answer | undefine
     return silence === undefined ? [] : [`${pod.name}: ${silence}.`];
   });
   if (silences.length === 0) return undefined;
-  const says = `The API still counts ${count(ready, 'Ready pod')}, but ${silences.length} of them cannot answer.`;
+  const says = `The API still counts ${counted(ready, 'Ready pod')}, but ${silences.length} of them cannot answer.`;
   return { bad: true, says, details: silences.slice(0, MOST_REASONS) };
 }
 
