@@ -1,14 +1,30 @@
-import { expect, test } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import { openCluster, run, SMALL } from './cluster-page.ts';
 import { passTime, statusOf } from './session.ts';
 
 const SECOND = 1_000_000;
 
+/** Presses a button as soon as a skip has begun. The page does it, because a fast computer ends the skip before a second click arrives. */
+async function skipAndPress(page: Page, label: string): Promise<void> {
+  await page.evaluate(async (wanted) => {
+    const button = async (text: string): Promise<HTMLElement> => {
+      for (;;) {
+        const found = [...document.querySelectorAll('button')].find((one) => one.textContent === text);
+        if (found !== undefined) return found;
+        await new Promise((resolve) => setTimeout(resolve));
+      }
+    };
+    await button('Pause');
+    (await button('Skip the wait')).click();
+    await button('Stop skipping');
+    (await button(wanted)).click();
+  }, label);
+}
+
 test('the large sentence follows a lost worker, and skips its waits', async ({ page }) => {
   const cluster = await openCluster(page, SMALL);
   const story = page.getByRole('region', { name: 'story' });
   const skip = story.getByRole('button', { name: 'Skip the wait' });
-  const stop = story.getByRole('button', { name: 'Stop skipping' });
   await run(cluster, 'kubectl create deployment shop --image=nginx --replicas=4');
   await expect(story).toContainText('All is well. The cluster has 3 nodes and runs 4 Ready pods.');
   await run(cluster, 'fault power-off worker-2');
@@ -34,13 +50,10 @@ test('the large sentence follows a lost worker, and skips its waits', async ({ p
 
   await test.step('the user can stop a skip, and a running cluster then goes on', async () => {
     await page.getByRole('button', { name: 'Run', exact: true }).click();
-    await skip.click();
-    await stop.click();
+    await skipAndPress(page, 'Stop skipping');
     await expect(skip).toBeVisible();
     expect(await statusOf(page)).toMatchObject({ running: true, speed: 1 });
-    await skip.click();
-    await expect(stop).toBeVisible();
-    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await skipAndPress(page, 'Pause');
     await expect(skip).toBeVisible();
     expect(await statusOf(page)).toMatchObject({ running: false, speed: 1 });
   });
