@@ -144,10 +144,12 @@ test('jobs: a Job makes progress, and a CronJob counts down @full', async ({ pag
   await expect(row('Job import')).toContainText('4 of 6 done');
   await expect(row('CronJob report')).toContainText(/next run in [01]:\d\d/);
   await picture();
+  // The run starts at any second of a minute. After a whole minute, the CronJob has run for certain.
+  await passTime(page, 15);
   await step('Suspend the CronJob', 30);
   await expect(row('CronJob report')).toContainText('suspended');
   await expect(row('Job import')).toContainText('complete');
-  expect(await pods('done').count()).toBeGreaterThanOrEqual(7);
+  await expect.poll(() => pods('done').count()).toBeGreaterThanOrEqual(7);
 });
 
 test('StatefulSet: a pod on a lost node waits for a person, and its disk follows it @full', async ({ page }) => {

@@ -1,4 +1,4 @@
-import { MINUTE } from '../../sim/env.ts';
+import { MINUTE, SECOND } from '../../sim/env.ts';
 import { visitCommands, type Example } from '../graph/apps/examples.ts';
 import { PREFIX, readAs } from '../stores/parse.ts';
 import { podsInApi } from '../stores/pods.ts';
@@ -11,6 +11,8 @@ import type { Run } from './run.ts';
 
 /** After this virtual time, the set-up goes on without what it waits for. */
 const MAX_WAIT = 3 * MINUTE;
+/** kube-proxy learns of Ready pods a little later than the API. Visitors who came at once would be refused. */
+const SETTLE = 3 * SECOND;
 const TERMINAL = 1;
 /** At full speed the page would lag, and the run would pass the moment at which the example stands. */
 const HURRY = 15;
@@ -36,6 +38,8 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
     return visits === undefined || !hasCloud || hasAddress(world, visits.key);
   });
   const { model } = run.trace.getState().live;
+  const settled = model.world.now + SETTLE;
+  if (visits !== undefined) await until(run, ({ now }) => now >= settled);
   if ((await run.state.getState().session?.status())?.speed === HURRY) await run.control.setSpeed(1);
   const lines = visits === undefined ? [] : visitCommands({ world: model.world, machines }, visits);
   for (const line of lines) await typeSetUp(run, line);
