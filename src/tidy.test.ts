@@ -28,10 +28,12 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   images: [...BASE, ...COMMANDS, 'oci', 'os'],
   cluster: [...BASE, ...PROGRAMS, 'oci'],
   gateway: ['lib', 'sim', 'api', 'client', 'cluster'],
-  verification: [...BASE, ...PROGRAMS, 'cluster', 'gateway'],
-  bin: ['verification', 'lib', 'sim', 'api', 'client', 'control-plane/*', 'cli/*', 'cluster', 'gateway'],
+  course: ['lib', 'sim', 'api', 'cluster', 'cli/terminal'],
+  // The checker of lessons asks the page's Why?.
+  verification: [...BASE, ...PROGRAMS, 'cluster', 'course', 'gateway', 'ui'],
+  bin: ['verification', 'course', 'lib', 'sim', 'api', 'client', 'control-plane/*', 'cli/*', 'cluster', 'gateway'],
   // The page reads the terminal's messages and sample manifests, which are data.
-  ui: ['lib', 'sim', 'api', 'client', 'cluster', 'cli/kubectl', 'cli/terminal'],
+  ui: ['lib', 'sim', 'api', 'client', 'cluster', 'course', 'cli/kubectl', 'cli/terminal'],
 };
 
 const banned: readonly (readonly [RegExp, string])[] = [

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { Markdown, type LinkAction } from './markdown.tsx';
-import { MAX_MARKDOWN } from './parse.ts';
+import { MAX_MARKDOWN } from '../../lib/markdown.ts';
 
 const actionOf: LinkAction = (href) => (href === 'known.md' ? () => undefined : undefined);
 const html = (text: string): string =>

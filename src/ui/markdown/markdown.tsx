@@ -2,7 +2,7 @@
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { createElement, Fragment, useMemo, type ReactNode } from 'react';
 import css from './markdown.module.css';
-import { anchorOf, decodeEntities, externalUrl, known, parseMarkdown } from './parse.ts';
+import { anchorOf, decodeEntities, externalUrl, known, parseMarkdown } from '../../lib/markdown.ts';
 
 /** Gives the action of a relative link. Undefined: the link leads nowhere and shows as text. */
 export type LinkAction = (href: string) => (() => void) | undefined;

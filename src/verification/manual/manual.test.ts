@@ -40,7 +40,7 @@ import { FILE_LIMITS, MAX_RECORDING_MB } from '../../ui/app/user-files.ts';
 import { MAX_COLUMNS } from '../../ui/graph/apps/columns.ts';
 import { EXAMPLES } from '../../ui/graph/apps/examples.ts';
 import { WORKLOADS } from '../../ui/graph/apps/workloads.ts';
-import { anchorOf } from '../../ui/markdown/parse.ts';
+import { anchorOf } from '../../lib/markdown.ts';
 import { PAGES } from '../../ui/panels/help/pages.ts';
 import * as clone from '../../ui/session/clone.ts';
 import * as download from '../../ui/session/download.ts';
