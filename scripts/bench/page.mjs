@@ -6,7 +6,7 @@ import { ensureChromium } from '../browsers.mjs';
 import { startLine, stop } from './child.mjs';
 
 /** The default cluster. An address without parameters opens an example. */
-const EMPTY = '#seed=1';
+export const EMPTY = '#seed=1';
 const IDLE_SECONDS = 6;
 const CPU_SECONDS = 10;
 const PODS = 500;
@@ -56,7 +56,8 @@ export async function inBrowser(url, measure) {
     );
     const ready = (performance.now() - opened) / 1000;
     // The page runs at full speed until names resolve. Then it sets 1×, so no measurement may change the speed before.
-    await page.waitForFunction(async () => (await globalThis.kubarium.session().status()).speed === 1);
+    const speed = () => page.evaluate(async () => (await globalThis.kubarium.session().status()).speed);
+    while ((await speed()) !== 1) await sleep(50);
     const resolves = (performance.now() - opened) / 1000;
     return await measure(page, { ready, resolves }, browser);
   } finally {
@@ -79,7 +80,7 @@ export const boot = (url) =>
   });
 
 /** Memory of the renderer processes, from /proc. */
-async function residentMegabytes(browser) {
+export async function residentMegabytes(browser) {
   const renderers = (await processesOf(browser)).filter(({ type }) => type === 'renderer');
   return renderers.reduce((sum, { id }) => sum + resident(id), 0);
 }
@@ -106,6 +107,13 @@ async function cpuShare(browser, ms) {
   return ((await spent()) - before) / ((performance.now() - started) / 100_000);
 }
 
+/** Gives up after a while, because the cluster stays in one thread on a busy computer. */
+export async function untilInWorkers(page) {
+  const end = performance.now() + TAKES_OVER_MS;
+  const placement = () => page.evaluate(async () => (await globalThis.kubarium.session().status()).placement);
+  while ((await placement()) !== 'workers' && performance.now() < end) await sleep(250);
+}
+
 /** The CPU that the default cluster takes while nobody does anything. */
 export const cpu = (url) =>
   inBrowser(url + EMPTY, async (page, _, browser) => {
@@ -120,9 +128,7 @@ export const cpu = (url) =>
       await session.runUntil(60_000_000);
       await session.resume();
     });
-    // On a busy computer, the cluster stays in one thread.
-    const inWorkers = async () => (await globalThis.kubarium.session().status()).placement === 'workers';
-    await page.waitForFunction(inWorkers, undefined, { timeout: TAKES_OVER_MS, polling: 1_000 }).catch(() => undefined);
+    await untilInWorkers(page);
     const running = await measure('idle cluster at 1×', '≤ 25');
     await page.evaluate(() => globalThis.kubarium.session().pause());
     await sleep(COLLECTS_MS);

@@ -221,7 +221,7 @@ test('reports workers with their processes and events', async () => {
   await session.stop();
 });
 
-test('tells the placement whether the run is watched: at limited speed, and not while it runs to a given time', async () => {
+test('tells the placement whether the run is watched: at normal speed, and not while it runs to a given time', async () => {
   const heard: boolean[] = [];
   const session = open({ ...createInThread(programs), paced: (watched) => heard.push(watched) });
   await session.runUntil(50 * MILLISECOND);

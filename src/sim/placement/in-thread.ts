@@ -2,10 +2,10 @@ import type { ProgramTable } from '../env.ts';
 import { ProcessRunner } from '../process-runner.ts';
 import type { Delivery, EventResult } from '../wire.ts';
 import { createHop } from './hop.ts';
-import type { Placement, WindowOutcome } from './placement.ts';
+import type { Follower, WindowOutcome } from './placement.ts';
 
 /** Runs everything in this thread, for tests and replay. */
-export function createInThread(programs: ProgramTable): Placement {
+export function createInThread(programs: ProgramTable): Follower {
   const runner = new ProcessRunner(programs, createHop());
   const groups = new Map<string, number>();
   let inWindow = false;
@@ -30,6 +30,19 @@ export function createInThread(programs: ProgramTable): Placement {
       if (!(results instanceof Promise)) return { results };
       inWindow = true;
       return results.then((all) => settle(deliveries, all));
+    },
+    async repeat(windows) {
+      try {
+        for (const deliveries of windows) {
+          count(groups, deliveries);
+          const results = runner.run(deliveries, false);
+          if (results instanceof Promise) await results;
+        }
+        return true;
+      } catch {
+        // Code that loads late did not arrive.
+        return false;
+      }
     },
     end(group) {
       runner.drop(group);

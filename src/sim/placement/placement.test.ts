@@ -61,11 +61,12 @@ function relay(): Placement {
   const next = () => createWorkers({ create: fakeWorkers(programs) });
   const placement = createRelay({ first: createInThread(programs), next });
   placement.paced?.(true);
-  const run: Placement['run'] = (deliveries, observed) => {
+  const run = placement.run.bind(placement);
+  placement.run = (deliveries, observed) => {
     placement.rested?.();
-    return placement.run(deliveries, observed);
+    return run(deliveries, observed);
   };
-  return Object.create(placement, { run: { value: run } });
+  return placement;
 }
 
 const placements: readonly (readonly [string, () => Placement])[] = [
@@ -145,6 +146,71 @@ test('workers take over a run after they have repeated its steps', async () => {
     placement.stop();
   }
   await remove();
+});
+
+describe('the thread and the workers lead in turns', () => {
+  function open(maxBacklogBytes?: number, list = inputs) {
+    const made: string[] = [];
+    const next = () => createWorkers({ create: fakeWorkers(programs, made) });
+    const placement = createRelay({ first: createInThread(programs), next, maxBacklogBytes });
+    const sim = createSim({ hosts, programs, seed: 7, placement, inputs: list });
+    const watch = async (): Promise<void> => {
+      placement.paced?.(true);
+      await sim.runFor(100 * MILLISECOND);
+      placement.rested?.();
+      await expect.poll(() => placement.name, { timeout: 60_000, interval: 1 }).toBe('workers');
+    };
+    const hurry = async (until: number): Promise<void> => {
+      placement.paced?.(false);
+      await sim.runUntil(until);
+    };
+    return { placement, sim, made, watch, hurry };
+  }
+
+  test('a run that hurries returns to the thread, and keeps its hash and output', async () => {
+    const { placement, sim, made, watch, hurry } = open();
+    await hurry(200 * MILLISECOND);
+    expect(made).toEqual([]);
+    for (const until of [2_200 * MILLISECOND, 4 * SECOND]) {
+      await watch();
+      await sim.runFor(300 * MILLISECOND);
+      await hurry(until);
+      expect(placement.name).toBe('in-thread');
+    }
+    expect(await outcomeOf(sim)).toMatchObject({ hash: expected.hash, output: expected.output });
+    placement.stop();
+  });
+
+  test('a worker that is lost on one side is lost on the other', async () => {
+    const { placement, sim, watch, hurry } = open(undefined, []);
+    const lose = (): void => {
+      const lost = placement.terminate('a/kept').map((group) => ({ group, reason: 'terminated' }));
+      expect(lost).toHaveLength(1);
+      sim.kernel.lose(lost, sim.now);
+    };
+    await watch();
+    lose();
+    await hurry(3 * SECOND);
+    expect(placement.name).toBe('in-thread');
+    lose();
+    await watch();
+    await sim.runUntil(7 * SECOND);
+    const replayed = createSim({ hosts, programs, seed: 7, inputs: sim.kernel.inputs });
+    await replayed.runUntil(sim.now);
+    expect(replayed.hash()).toBe(sim.hash());
+    placement.stop();
+  });
+
+  test('a run stays in the thread if the workers would lack too much', async () => {
+    const { placement, sim, made, hurry } = open(10_000);
+    await hurry(3 * SECOND);
+    placement.paced?.(true);
+    await sim.runUntil(4 * SECOND);
+    placement.rested?.();
+    expect(made).toEqual([]);
+    expect(sim.hash()).toBe(expected.hash);
+    placement.stop();
+  });
 });
 
 test('threads that share memory give the same run, even if they are notified late', async () => {

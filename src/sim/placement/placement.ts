@@ -6,7 +6,7 @@ export interface Placement {
   readonly name: PlacementName;
   /** Handles the deliveries of one window in the order of time. Synchronous if there is nothing to await. */
   run(deliveries: readonly Delivery[], observed: boolean): WindowOutcome | Promise<WindowOutcome>;
-  /** Tells whether the run has a limited speed, at which users watch it. */
+  /** Tells whether the run has normal or lower speed, at which users watch it. */
   paced?(watched: boolean): void;
   /** The run has nothing to do for a moment. */
   rested?(): void;
