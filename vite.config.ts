@@ -6,6 +6,7 @@ import react from '@vitejs/plugin-react';
 import type { Plugin, PreviewServer, ViteDevServer } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { buildId } from './scripts/build-id.mjs';
 import { kubernetesTexts } from './scripts/kubernetes-texts.mjs';
 import { PageDoor } from './src/api/protocols/page-door.ts';
 import { isolation } from './src/gateway/isolation.ts';
@@ -85,10 +86,10 @@ const OFFLINE = 'offline.js';
 
 export default defineConfig({
   base: './',
-  plugins: [react(), kubernetesTexts(), isolated(), doorPlugin(), offlineFiles()],
+  plugins: [react(), kubernetesTexts(), buildId(), isolated(), doorPlugin(), offlineFiles()],
   worker: {
     format: 'es',
-    plugins: () => [kubernetesTexts()],
+    plugins: () => [kubernetesTexts(), buildId()],
     // A cluster starts more than 20 workers at once. Each loads one file, not one for each part that late modules share with it.
     rollupOptions: { output: { codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } } },
   },

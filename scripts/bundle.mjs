@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { buildId } from './build-id.mjs';
 import { kubernetesTexts } from './kubernetes-texts.mjs';
 import { root, sourceStamp } from './setup.mjs';
 
@@ -35,7 +36,7 @@ export async function buildForNode(options, plugins = [], external = []) {
   const { build } = await import('vite');
   await build({
     configFile: false,
-    plugins: [kubernetesTexts(), ...plugins],
+    plugins: [kubernetesTexts(), buildId(), ...plugins],
     root,
     logLevel: 'warn',
     build: { emptyOutDir: true, copyPublicDir: false, target: 'node20', ...options },

@@ -50,6 +50,7 @@ function hasPackages() {
 }
 
 const sources = [
+  'scripts/build-id.mjs',
   'scripts/kubernetes-texts.mjs',
   'src',
   'workers',

@@ -1,44 +1,67 @@
 import { isObject } from '../lib/json.ts';
 import type { Json, JsonObject } from '../sim/env.ts';
-import type { Input, Recording } from '../sim/session.ts';
+import type { Input, Recording, Timeline } from '../sim/session.ts';
+import { RecordingError, shortText, wholeNumber } from './recording-fields.ts';
+import { parseBranches } from './stored-branches.ts';
+import { parseStory } from './story/parse.ts';
 import { parseTopology } from './topology.ts';
 
-/** A recording that cannot be replayed. The message says what to do. */
-export class RecordingError extends Error {
-  constructor(what: string) {
-    super(`This is not a recording that Kubarium can play: ${what}. Export the run again, or start a new one.`);
-  }
-}
+export { RecordingError };
 
 /** An hour of a busy client at the door. */
 export const MAX_INPUTS = 1_000_000;
+export const MAX_TITLE_LENGTH = 120;
 
 /** Reads an untrusted recording: from a file, a URL or another tab. Throws RecordingError. */
 export function parseRecording(value: unknown): Recording {
   const given = typeof value === 'string' ? parseText(value) : value;
   if (!isObject(given)) throw new RecordingError('it is not a JSON object');
-  if (given['format'] !== 'kubarium/1') throw new RecordingError('its format is not "kubarium/1"');
-  const inputs = given['inputs'];
-  if (!Array.isArray(inputs)) throw new RecordingError('"inputs" is missing');
-  if (inputs.length > MAX_INPUTS) throw new RecordingError(`it has more than ${MAX_INPUTS} inputs`);
-  const topology = given['topology'];
+  const timeline = parseTimeline(given);
+  const { topology, title, moment, view } = given;
   if (!isJsonObject(topology)) throw new RecordingError('"topology" is missing');
   try {
     parseTopology(topology);
   } catch (error) {
     throw new RecordingError(error instanceof Error ? error.message : 'its topology cannot be read');
   }
-  const hash = given['hash'];
-  if (typeof hash !== 'string' || !/^[0-9a-f]*$/.test(hash)) throw new RecordingError('"hash" is not hexadecimal');
+  if (view !== undefined && !isJsonObject(view)) throw new RecordingError('"view" is not an object');
   return {
-    format: 'kubarium/1',
+    ...timeline,
+    ...(title === undefined ? {} : { title: shortText(title, 'title', MAX_TITLE_LENGTH) }),
     seed: wholeNumber(given['seed'], 'seed'),
     epoch: wholeNumber(given['epoch'], 'epoch'),
-    until: wholeNumber(given['until'], 'until'),
-    hash,
     topology,
-    inputs: inputs.map(parseInput),
+    ...parseBranches(given, parseTimeline),
+    ...(moment === undefined ? {} : { moment: Math.min(wholeNumber(moment, 'moment'), timeline.until) }),
+    ...(view === undefined ? {} : { view }),
   };
+}
+
+function parseTimeline(given: Readonly<Record<string, unknown>>): Timeline {
+  const format = parseFormat(given['format']);
+  const { build, inputs, hash, story } = given;
+  if (!Array.isArray(inputs)) throw new RecordingError('"inputs" is missing');
+  if (inputs.length > MAX_INPUTS) throw new RecordingError(`it has more than ${MAX_INPUTS} inputs`);
+  return {
+    format,
+    ...(build === undefined ? {} : { build: hexadecimal(build, 'build') }),
+    inputs: inputs.map(parseInput),
+    until: wholeNumber(given['until'], 'until'),
+    hash: hexadecimal(hash, 'hash'),
+    ...(story === undefined ? {} : { story: parseStory(story) }),
+  };
+}
+
+function parseFormat(format: unknown): Timeline['format'] {
+  if (format === 'kubarium/1' || format === 'kubarium/2') return format;
+  if (typeof format === 'string' && /^kubarium\/[1-9]\d{0,5}$/.test(format))
+    throw new RecordingError(`a later version has saved it in the format "${format}"`, 'Update Kubarium to open it.');
+  throw new RecordingError('its format is neither "kubarium/1" nor "kubarium/2"');
+}
+
+function hexadecimal(value: unknown, name: string): string {
+  if (typeof value !== 'string' || !/^[0-9a-f]*$/.test(value)) throw new RecordingError(`"${name}" is not hexadecimal`);
+  return value;
 }
 
 function parseText(text: string): unknown {
@@ -50,19 +73,17 @@ function parseText(text: string): unknown {
   }
 }
 
-function wholeNumber(value: unknown, name: string): number {
-  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0)
-    throw new RecordingError(`"${name}" is not a whole number`);
-  return value;
+/** A topology and a view are shallow. The limit protects the stack. */
+const MAX_DEPTH = 20;
+
+function isJsonObject(value: unknown, depth = 0): value is JsonObject {
+  return isObject(value) && Object.values(value).every((member) => isJson(member, depth + 1));
 }
 
-function isJsonObject(value: unknown): value is JsonObject {
-  return isObject(value) && Object.values(value).every(isJson);
-}
-
-function isJson(value: unknown): value is Json {
+function isJson(value: unknown, depth: number): value is Json {
   if (value === null || ['boolean', 'number', 'string'].includes(typeof value)) return true;
-  return Array.isArray(value) ? value.every(isJson) : isJsonObject(value);
+  if (depth > MAX_DEPTH) return false;
+  return Array.isArray(value) ? value.every((item) => isJson(item, depth + 1)) : isJsonObject(value, depth);
 }
 
 function parseInput(value: unknown, index: number): Input {

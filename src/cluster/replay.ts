@@ -1,7 +1,10 @@
+import { BUILD } from '../sim/build.ts';
 import { createSession } from '../sim/hub.ts';
 import type { Placement } from '../sim/placement/placement.ts';
 import type { Recording } from '../sim/session.ts';
 import { provision } from './provision.ts';
+import { judgeReplay, type Verdict } from './story/compare.ts';
+import { StoryObserver } from './story/observer.ts';
 import { parseTopology } from './topology.ts';
 
 export interface ReplayReport {
@@ -11,8 +14,14 @@ export interface ReplayReport {
   readonly events: number;
   readonly inputs: number;
   readonly placement: string;
-  /** The replay has the recorded hash. */
-  readonly same: boolean;
+  /** The replay has the recorded hash or, in another build, the recorded story. Null: the recording has no results. */
+  readonly same: boolean | null;
+  readonly verdict: Verdict['kind'];
+  /** The verdict in words. It names the first difference. */
+  readonly message: string;
+  /** The time of the first difference. */
+  readonly differsAtSeconds?: number;
+  readonly build: string;
 }
 
 /** Replays a recording up to its end. Throws if the run fails. */
@@ -20,10 +29,13 @@ export async function replayRecording(recording: Recording, placement: Placement
   const { seed, topology, epoch, inputs, until } = recording;
   const machines = provision(parseTopology(topology), seed, epoch);
   const session = createSession({ seed, topology, epoch, inputs, machines, placement });
+  const observer = new StoryObserver();
+  if (recording.story !== undefined) await session.observe(observer.see);
   await session.runUntil(until);
   const { now, hash, events, error } = await session.status();
   await session.stop();
   if (error !== undefined) throw new Error(error);
+  const { kind, text, difference } = judgeReplay(recording, { hash, story: observer.story() });
   return {
     seed,
     hash,
@@ -31,6 +43,10 @@ export async function replayRecording(recording: Recording, placement: Placement
     events,
     inputs: inputs.length,
     placement: placement.name,
-    same: hash === recording.hash,
+    same: kind === 'unknown' ? null : kind === 'exact' || kind === 'same',
+    verdict: kind,
+    message: text,
+    ...(difference === undefined ? {} : { differsAtSeconds: difference.at / 1_000_000 }),
+    build: BUILD,
   };
 }

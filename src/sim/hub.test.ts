@@ -196,7 +196,7 @@ test.each(placements)('a live run on %s replays to the same hash on every placem
   const recording = await session.export();
   await session.stop();
   expect(recording.inputs.length).toBeGreaterThanOrEqual(drags.length + 1);
-  expect(recording).toMatchObject({ format: 'kubarium/1', seed: 3, topology: { workers: 2 }, epoch: 0 });
+  expect(recording).toMatchObject({ format: 'kubarium/2', seed: 3, topology: { workers: 2 }, epoch: 0 });
   for (const [, elsewhere] of placements) expect(await replay(recording, elsewhere())).toBe(recording.hash);
   const [first, ...rest] = recording.inputs;
   if (first !== undefined) {

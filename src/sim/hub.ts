@@ -1,4 +1,5 @@
 import { must } from '../lib/assert.ts';
+import { BUILD } from './build.ts';
 import { LOOKAHEAD, type Micros, type ProcessId } from './env.ts';
 import { checkFault } from './kernel/inputs.ts';
 import { drainTrace } from './kernel/trace.ts';
@@ -162,7 +163,8 @@ class Hub implements HubSession {
     const { seed, topology, epoch } = this.#options;
     const inputs = this.#kernel.inputs;
     return {
-      format: 'kubarium/1',
+      format: 'kubarium/2',
+      build: BUILD,
       seed,
       topology,
       epoch,

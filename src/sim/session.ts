@@ -60,18 +60,67 @@ export type InputAction =
       readonly since?: Micros;
     };
 
-/** All data that is necessary to repeat a run. Saved as `.kubarium.json`. */
-export interface Recording {
-  readonly format: 'kubarium/1';
+/** The inputs of one branch of a run, and their results. */
+export interface Timeline {
+  /** `kubarium/1` names no build and has no story. */
+  readonly format: 'kubarium/1' | 'kubarium/2';
+  /** The build that has run these inputs (build.ts). */
+  readonly build?: string;
+  readonly inputs: readonly Input[];
+  /** End of the recording and its trace hash (hexadecimal). A replay in the same build must reach the same hash. */
+  readonly until: Micros;
+  readonly hash: string;
+  /** An observer of the run adds it (src/cluster/story). A replay in another build must tell the same story. */
+  readonly story?: Story;
+}
+
+/** All data that is necessary to repeat a run. Saved as `.kubarium.json`. Its own inputs are those of the shown branch. */
+export interface Recording extends Timeline {
   readonly seed: number;
   /** The description of the cluster (src/cluster/topology). The session does not interpret it. */
   readonly topology: JsonObject;
   /** Start of virtual time in microseconds since the Unix epoch. */
   readonly epoch: Micros;
-  readonly inputs: readonly Input[];
-  /** End of the recording and its trace hash (hexadecimal). A replay must reach the same hash. */
+  /** The shown branch. Absent: the run has only one. */
+  readonly branch?: BranchLabel;
+  readonly otherBranches?: readonly (BranchLabel & Timeline)[];
+  /** The sender's title, and the moment and view that the sender saw. Only the page interprets them. */
+  readonly title?: string;
+  readonly moment?: Micros;
+  readonly view?: JsonObject;
+}
+
+export type BranchId = 'A' | 'B' | 'C' | 'D' | 'E' | 'F';
+
+export interface BranchLabel {
+  readonly id: BranchId;
+  readonly name: string;
+  /** The parent, and the last moment that both share. The user may have deleted the parent. */
+  readonly from?: { readonly branch: BranchId; readonly at: Micros };
+}
+
+/** The results of a run that users can see. Both lists are in the order of time. */
+export interface Story {
+  /** The story is complete up to this time. */
   readonly until: Micros;
-  readonly hash: string;
+  readonly commands: readonly StoryCommand[];
+  readonly notices: readonly StoryNotice[];
+}
+
+/** The end of a typed line with its exit status, or of a client's write (`DELETE /api/…`) with its HTTP status. */
+export interface StoryCommand {
+  readonly at: Micros;
+  readonly line: string;
+  readonly status: number;
+}
+
+export interface StoryNotice {
+  readonly at: Micros;
+  readonly kind: string;
+  /** A machine, a program, or an object such as `pods/default/web-1`. Empty: a request. */
+  readonly about: string;
+  /** Links leave it out. */
+  readonly text?: string;
 }
 
 export type PlacementName = 'workers' | 'pool' | 'in-thread';

@@ -10,6 +10,6 @@ export async function replayFile(file: string, placement = createInThread(progra
   const recording = parseRecording(decodeText(readFileSync(file)));
   const report = await replayRecording(recording, placement);
   console.log(JSON.stringify(report));
-  if (!report.same) console.error(`the recording says ${recording.hash}: it is of another version, or was changed`);
-  return report.same;
+  if (report.verdict !== 'exact') console.error(report.message);
+  return report.same !== false;
 }

@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand';
 import { InvariantChecks } from '../../cluster/invariants/index.ts';
 import { NoticeFinder } from '../../cluster/notices/finder.ts';
+import { StoryWriter } from '../../cluster/story/writer.ts';
 import type { SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { createFlights, foldFlights, type Flights } from '../graph/map/flights.ts';
@@ -27,10 +28,13 @@ export interface Model extends Picture {
   readonly phases: PhaseLane;
   /** Adds to `history.notices`. */
   readonly finder: NoticeFinder;
+  /** Saved runs contain it. */
+  readonly story: StoryWriter;
 }
 
 export function createModel(): Model {
   const history = createHistory();
+  const story = new StoryWriter();
   return {
     world: createWorld(),
     history,
@@ -38,7 +42,11 @@ export function createModel(): Model {
     flights: createFlights(),
     checks: new InvariantChecks(),
     phases: createPhaseLane(),
-    finder: new NoticeFinder((notice) => push(history.notices, notice)),
+    finder: new NoticeFinder((notice) => {
+      push(history.notices, notice);
+      story.notice(notice);
+    }),
+    story,
   };
 }
 
@@ -53,6 +61,7 @@ export function foldEvent(model: Model, recorded: TraceEvent): Slice | undefined
   const slice = foldWorld(model.world, event);
   model.checks.seeOne(event);
   model.finder.see(event);
+  model.story.see(event);
   samplePhases(model.phases, model.world);
   return slice;
 }
