@@ -1,3 +1,5 @@
+import type { Micros } from '../../sim/env.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
 import { createRunState, type RunStores } from '../stores/run-state.ts';
 import { createTraceStore } from '../stores/trace-store.ts';
 import { createViewStore, type ViewState } from '../stores/view-store.ts';
@@ -9,6 +11,13 @@ import { createPlayhead, type Playhead } from './playhead.ts';
 import { Terminals } from './terminals.ts';
 import { Work, type EarlierWork } from './work.ts';
 
+/** Reads the trace as the hub sent it, after the page's own stores. */
+export interface TraceListener {
+  see(event: TraceEvent): void;
+  /** It has seen every record before this time. */
+  reached(now: Micros): void;
+}
+
 /** One run of a cluster, as the page knows it. Runs share no state, so a page can hold several. */
 export interface Run extends RunStores {
   readonly options: OpenOptions;
@@ -19,6 +28,7 @@ export interface Run extends RunStores {
   readonly work: Work;
   /** Listeners for the output of the laptop's dashboard process. */
   readonly dashboard: Set<(text: string) => void>;
+  readonly listeners: Set<TraceListener>;
 }
 
 /** `before`: the view of an earlier run. The new run keeps the user's choice of tabs. */
@@ -48,5 +58,6 @@ export function createRun(options: OpenOptions, before?: ViewState, earlier?: Ea
     work,
     playhead: createPlayhead(stores, control),
     dashboard: new Set(),
+    listeners: new Set(),
   };
 }

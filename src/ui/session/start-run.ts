@@ -26,6 +26,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
   const fold = (event: TraceEvent): Slice | undefined => {
     if (event.kind === 'machine' || event.kind === 'note') followMachine(run.state, event);
     const slice = foldEvent(live.model, event);
+    for (const listener of run.listeners) listener.see(event);
     if (event.kind !== 'output') return slice;
     if (event.process === TERMINAL) run.terminals.hear(event.text, event.at);
     if (event.process === Dashboard.process) for (const listener of run.dashboard) listener(event.text);
@@ -40,6 +41,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
     run.work.reached(status);
     pump.take(batch, status);
     await pump.drained();
+    for (const listener of run.listeners) listener.reached(status.now);
   };
   const opening = hub.open(run.options, watch, (report) => run.work.hear(report));
   const openDoor = (opened: HubRun): void => {

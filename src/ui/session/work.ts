@@ -45,7 +45,7 @@ export class Work {
   constructor(replayed: Recording | undefined, earlier?: EarlierWork) {
     this.#replayed = replayed;
     this.earlier = earlier;
-    this.isOwn = replayed === undefined || earlier?.isOwn === true;
+    this.isOwn = earlier?.isOwn ?? replayed === undefined;
     this.#isRestoring = earlier !== undefined;
     const none: Files = new Map();
     this.state = createStore(() => ({ files: earlier?.files ?? none, drafts: earlier?.drafts ?? none, actions: 0 }));

@@ -38,6 +38,8 @@ export interface Note {
   readonly key: string;
   readonly text: string;
   readonly bad: boolean;
+  /** An exercise shows this text, which names no fault. */
+  readonly plain?: string;
 }
 
 export interface Row {
@@ -70,7 +72,7 @@ export interface Card {
   /** The small first line. */
   readonly over: string;
   readonly title: string;
-  readonly lines: readonly { readonly text: string; readonly bad?: boolean; readonly dot?: boolean }[];
+  readonly lines: readonly (Pick<Note, 'text' | 'plain'> & { readonly bad?: boolean; readonly dot?: boolean })[];
   readonly stale: boolean;
   /** The id of the row beside which it stands. */
   readonly row: string;

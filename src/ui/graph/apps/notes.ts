@@ -28,8 +28,8 @@ export function notesOf(row: Row, objects: Objects): Note[] {
       // An encrypted Secret has no readable name, but it has its key.
       const key = `${PREFIX[kind]}${row.namespace}/${name}`;
       const isMissing = !optional && !objects(kind).some((one) => one.key === key);
-      const text = `${kind === 'secrets' ? 'Secret' : 'ConfigMap'} ${name}${isMissing ? ' is missing' : ''}`;
-      return { key, text, bad: isMissing };
+      const plain = `${kind === 'secrets' ? 'Secret' : 'ConfigMap'} ${name}`;
+      return isMissing ? { key, text: `${plain} is missing`, bad: true, plain } : { key, text: plain, bad: false };
     }),
     ...policies.map(policyNote),
   ];
@@ -67,7 +67,7 @@ function metricText(metric: MetricSpec, status: MetricStatus | undefined): strin
 function budgetNote({ key, object: { spec, status } }: Entry<'poddisruptionbudgets'>): Note {
   const rule = spec?.minAvailable === undefined ? `at most ${spec?.maxUnavailable} down` : `keep ${spec.minAvailable}`;
   const allowed = status?.disruptionsAllowed ?? 0;
-  return { key, text: `Budget: ${rule} · ${allowed === 0 ? 'none' : allowed} may go`, bad: false };
+  return { key, text: `Budget: ${rule} · ${allowed === 0 ? 'none' : allowed} may go`, bad: false, plain: 'Budget' };
 }
 
 function policyNote({ key, name, object: { spec } }: Entry<'networkpolicies'>): Note {
@@ -82,7 +82,7 @@ function policyNote({ key, name, object: { spec } }: Entry<'networkpolicies'>): 
           (spec?.egress ?? []).map(({ to }) => to),
         ),
   );
-  return { key, text: `NetworkPolicy ${name}: ${sides.join('; ')}`, bad: false };
+  return { key, text: `NetworkPolicy ${name}: ${sides.join('; ')}`, bad: false, plain: `NetworkPolicy ${name}` };
 }
 
 function sideText(word: 'from' | 'to', rules: readonly (readonly NetworkPolicyPeer[] | undefined)[]): string {

@@ -30,7 +30,7 @@ function cardOf(
     externalName !== undefined
       ? [{ text: `is ${externalName}` }]
       : wanted !== '' && selected.length === 0
-        ? [{ text: `No pod has the label ${wanted}`, bad: true }]
+        ? [{ text: `No pod has the label ${wanted}`, bad: true, plain: 'no endpoints' }]
         : endpointLines(slices, dead);
   const kind = clusterIP === 'None' ? 'Headless Service' : 'Service';
   return {

@@ -8,6 +8,7 @@ import { groupBy } from '../../graph/apps/objects.ts';
 import { duration } from '../../graph/selectors/time-text.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { useRun, useTrace } from '../../session/use-run.ts';
+import { useVeil } from '../../stores/guide.ts';
 import type { StoredObject } from '../../stores/world.ts';
 import { objectAt, tint, useChoose } from './choose.ts';
 import { PodCell } from './pod-cell.tsx';
@@ -160,9 +161,10 @@ function LineLabel({ line, place }: { readonly line: Line; readonly place: numbe
 }
 
 function NoteLabel({ note }: { readonly note: Note }): ReactNode {
+  const plain = useVeil() === 'exercise' ? note.plain : undefined;
   return (
-    <button {...useChoose(objectAt(note.key))} data-bad={note.bad || undefined}>
-      {note.text}
+    <button {...useChoose(objectAt(note.key))} data-bad={(note.bad && plain === undefined) || undefined}>
+      {plain ?? note.text}
     </button>
   );
 }

@@ -7,6 +7,7 @@ import type { Card } from '../../graph/apps/model.ts';
 import { thousands } from '../../graph/selectors/time-text.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { useRun } from '../../session/use-run.ts';
+import { useVeil } from '../../stores/guide.ts';
 import { useWorld } from '../../stores/use-world.ts';
 import css from './cards.module.css';
 import { objectAt, tint, useChoose } from './choose.ts';
@@ -56,16 +57,17 @@ export function Cards({ cards, calls, lanes, order }: Props): ReactNode {
 
 function ObjectCard({ card, invites }: { readonly card: Card; readonly invites: boolean }): ReactNode {
   const run = useRun();
+  const isExercise = useVeil() === 'exercise';
   const { id, key, kind, over, title, lines, visits } = card;
   const commands = (kind === 'ingress' ? visits : visits.slice(0, 1)).map((visit) => visitCommand(visit));
   return (
     <div className={css.card} data-anchor={id} data-card={kind} data-stale={card.stale || undefined}>
       <button {...useChoose(objectAt(key))} title={`${title}\n${over}`}>
         <small>{over}</small> <b>{title}</b>
-        {lines.map(({ text, bad, dot }) => (
+        {lines.map(({ text, plain = text, bad, dot }) => (
           <span key={text} data-bad={bad || undefined} data-dot={dot}>
             {' '}
-            {text}
+            {isExercise ? plain : text}
           </span>
         ))}
       </button>
@@ -115,6 +117,7 @@ function Visitors({ card }: { readonly card: Card }): ReactNode {
 const RESULTS = { open: '', refused: 'refused', lost: 'no answer', barred: 'blocked by a policy' } as const;
 
 function Caller({ call: { id, from, colour, dial } }: { readonly call: Call }): ReactNode {
+  const result = useVeil() === 'exercise' && dial.result === 'barred' ? 'lost' : dial.result;
   return (
     <button
       {...useChoose({ kind: 'request', id: dial.connection })}
@@ -126,7 +129,7 @@ function Caller({ call: { id, from, colour, dial } }: { readonly call: Call }): 
       <span>
         <b>{from.name}</b> calls
       </span>
-      {dial.result !== 'open' && <small data-bad> {RESULTS[dial.result]}</small>}
+      {dial.result !== 'open' && <small data-bad> {RESULTS[result]}</small>}
     </button>
   );
 }

@@ -4,6 +4,7 @@ import type { Call } from '../../graph/apps/calls.ts';
 import { podsOfRow } from '../../graph/apps/model.ts';
 import { along, callLine, landing, linkBetween, pathText, type Point } from '../../graph/apps/paths.ts';
 import { useView } from '../../session/use-run.ts';
+import { useVeil } from '../../stores/guide.ts';
 import type { Target } from '../../stores/view-store.ts';
 import { tint } from './choose.ts';
 import css from './links.module.css';
@@ -103,7 +104,7 @@ function CallLink({
   const [row, label] = [ruler.anchor(call.from.id), ruler.anchor(call.id)];
   const link = linkOf(ruler, call.id, call.to);
   const [x, y] = [(link[0]?.[0] ?? 0) + ruler.em * 0.55, link[0]?.[1] ?? 0];
-  const isBarred = call.dial.result === 'barred' && link.length > 0;
+  const isBarred = useVeil() !== 'exercise' && call.dial.result === 'barred' && link.length > 0;
   return (
     <g className={css.call} style={tint(call.colour)}>
       {row !== undefined && label !== undefined && lane !== undefined && call.from.id !== call.row && (

@@ -14,6 +14,7 @@ import { Facts } from './facts.tsx';
 import { Simulation } from './simulation.tsx';
 import { BeliefTab, EventsTab, LogsTab, RulesTab } from './tabs.tsx';
 import css from './inspector.module.css';
+import { Unveiled } from './unveiled.tsx';
 import { WhyTab } from './why-tab.tsx';
 
 const Actions = lazy(async () => ({ default: (await import('./actions.tsx')).Actions }));
@@ -107,14 +108,18 @@ function Tab({ tab, subject }: { readonly tab: InspectorTab; readonly subject: S
   if (subject.target.kind === 'request')
     return (
       <Suspense fallback={null}>
-        <RequestTab id={subject.target.id} />
+        <Unveiled>
+          <RequestTab id={subject.target.id} />
+        </Unveiled>
       </Suspense>
     );
   switch (tab) {
     case 'why':
       return (
         <>
-          <WhyTab subject={subject} />
+          <Unveiled>
+            <WhyTab subject={subject} />
+          </Unveiled>
           <Facts subject={subject} />
         </>
       );

@@ -6,6 +6,7 @@ import type { Subject } from '../../graph/explanations/subject.ts';
 import { duration, instant, sinceText } from '../../graph/selectors/time-text.ts';
 import { rowsOf, stepsOf, type Step } from '../../graph/explanations/why.ts';
 import { useRun, useTrace } from '../../session/use-run.ts';
+import { useVeil } from '../../stores/guide.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
 import css from './inspector.module.css';
 import { Moment } from './moment.tsx';
@@ -28,6 +29,7 @@ export function WhyTab({ subject }: { readonly subject: Subject }): ReactNode {
 
 function AnswerBox({ answer, now }: { readonly answer: Answer; readonly now: number }): ReactNode {
   const { bad, says, details = [], log = [], next, missing = [], image } = answer;
+  const predicts = useVeil() === undefined;
   return (
     <section className={`${css.now} ${bad ? '' : css.fine}`} aria-label="answer">
       <p>
@@ -38,7 +40,7 @@ function AnswerBox({ answer, now }: { readonly answer: Answer; readonly now: num
       ))}
       {image !== undefined && <ProvideImage key={image.image} image={image} />}
       {log.length > 0 && <pre className={css.lastLines}>{log.join('\n')}</pre>}
-      {next !== undefined && next.at > now && (
+      {predicts && next !== undefined && next.at > now && (
         <>
           <p>
             {next.text} <b className={css.count}>{duration(next.at - now)}</b>

@@ -3,6 +3,7 @@ import { createPortal } from 'react-dom';
 import { consequenceOf, pullConsequence, type Consequences } from '../../graph/faults/consequence.ts';
 import { faultKind, type FaultKind } from '../../graph/faults/fault-kinds.ts';
 import { useRunState, useTrace, useView } from '../../session/use-run.ts';
+import { useVeil } from '../../stores/guide.ts';
 import type { Drag, Pull } from '../../stores/view-store.ts';
 import { Icon } from '../../app/icons.tsx';
 import { useArmed } from './armed.ts';
@@ -70,10 +71,12 @@ function Carried({ fault, drag, pane }: CarriedProps): ReactNode {
 }
 
 function Card({ text, style }: { readonly text: Consequences; readonly style: CSSProperties }): ReactNode {
+  // The first line describes the fault, and the others predict.
+  const lines = text.lines.slice(0, useVeil() === undefined ? undefined : 1);
   return (
     <section className={css.consequence} style={style} role="status">
       <h3>{text.title}</h3>
-      {text.lines.map((line) => (
+      {lines.map((line) => (
         <p key={line}>{line}</p>
       ))}
     </section>

@@ -6,6 +6,7 @@ import { commandsOf, WORKLOADS } from '../../graph/apps/workloads.ts';
 import type { Run } from '../../session/run.ts';
 import { useRun, useView } from '../../session/use-run.ts';
 import { enterTerminal, runInTerminal } from '../../session/terminal-lines.ts';
+import { useVeil } from '../../stores/guide.ts';
 import { useWorld } from '../../stores/use-world.ts';
 import { armFault, disarm, startFaultDrag } from './fault-drag.ts';
 import css from './palette.module.css';
@@ -137,7 +138,7 @@ function Broken(): ReactNode {
   const world = useWorld('faults');
   const [all, setAll] = useState(false);
   const faults = [...world.faults.values()];
-  if (faults.length === 0) return null;
+  if (useVeil() === 'exercise' || faults.length === 0) return null;
   const shown = all || faults.length <= FIT ? faults : faults.slice(0, FIT - 1);
   return (
     <section className={css.broken}>

@@ -3,7 +3,9 @@ import type { Micros } from '../../../sim/env.ts';
 import { openPanel, useFrame } from '../../app/frame/frame-store.ts';
 import { freshAt, isCalm, storyOf, storyOfTarget } from '../../graph/story/index.ts';
 import { restOf, sentences, type Story } from '../../graph/story/story.ts';
+import { veiled } from '../../graph/story/veiled.ts';
 import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
+import { useGuide, useVeil } from '../../stores/guide.ts';
 import { targetId } from '../../stores/view-store.ts';
 import css from './story-bar.module.css';
 
@@ -49,14 +51,16 @@ function useStory(): { readonly story: Story; readonly now: Micros } {
   );
   const selected = useView((view) => view.selected);
   const explained = useFrame().inspector.open ? undefined : selected;
+  const veil = useVeil();
   const epoch = options.recording?.epoch ?? options.epoch;
   return useMemo(() => {
     void tick;
     const { model, status } = trace.getState();
     const { world, history } = model;
     const moment = { world, history, now: status.now, epoch, fresh: freshAt(status.running ? status.speed : 1) };
-    return { story: explained === undefined ? storyOf(moment) : storyOfTarget(moment, explained), now: status.now };
-  }, [trace, tick, epoch, explained]);
+    const story = explained === undefined ? storyOf(moment) : storyOfTarget(moment, explained);
+    return { story: veiled(story, moment, veil), now: status.now };
+  }, [trace, tick, epoch, explained, veil]);
 }
 
 function Buttons({ story: { subject, next, waits } }: { readonly story: Story }): ReactNode {
@@ -65,6 +69,7 @@ function Buttons({ story: { subject, next, waits } }: { readonly story: Story })
   const replaying = useRunState((state) => state.replaying);
   const why = (): void => {
     view.getState().set({ selected: subject, tab: 'why' });
+    useGuide.setState({ front: 'inspector' });
     openPanel('inspector', true);
   };
   // The button stays while it has the focus, so that the keyboard keeps its place.

@@ -2,6 +2,7 @@ import { memo, type ReactNode } from 'react';
 import { flagsOf, placeFlags } from '../../graph/selectors/timeline-flags.ts';
 import { visitBars } from '../../graph/selectors/timeline-lanes.ts';
 import { useRun } from '../../session/use-run.ts';
+import { useVeil } from '../../stores/guide.ts';
 import css from './timeline.module.css';
 
 export const percent = (at: number, end: number): string => `${((at / end) * 100).toFixed(3)}%`;
@@ -10,6 +11,7 @@ export const percent = (at: number, end: number): string => `${((at / end) * 100
 export const Line = memo(function Line({ end }: { readonly end: number; readonly second: number }): ReactNode {
   const { model, status } = useRun().trace.getState().live;
   const visits = visitBars(model.history, end);
+  const flags = useVeil() === 'exercise' ? [] : flagsOf(model.history);
   return (
     <div className={css.lane}>
       <span className={css.name}>{visits.length > 0 ? 'Timeline and visits' : 'Timeline'}</span>
@@ -25,7 +27,7 @@ export const Line = memo(function Line({ end }: { readonly end: number; readonly
             ),
           )}
         </svg>
-        {placeFlags(flagsOf(model.history), end).map(({ at, kind, text, room }) => (
+        {placeFlags(flags, end).map(({ at, kind, text, room }) => (
           <span
             key={`${at} ${text}`}
             className={css.flag}

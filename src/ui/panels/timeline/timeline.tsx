@@ -6,6 +6,7 @@ import { FAULTS } from '../../graph/faults/fault-kinds.ts';
 import { instant, mark } from '../../graph/selectors/time-text.ts';
 import { lanesOf, phaseAreas, scaleOf, visitsNear, type Scale } from '../../graph/selectors/timeline-lanes.ts';
 import { useRun, useTrace } from '../../session/use-run.ts';
+import { useVeil } from '../../stores/guide.ts';
 import { isPast } from '../../stores/trace-store.ts';
 import { useSlowNow } from '../../stores/use-world.ts';
 import { Line, percent } from './line.tsx';
@@ -61,11 +62,12 @@ const Lanes = memo(function Lanes({ end }: { readonly end: number; readonly seco
   const run = useRun();
   const { model, status } = run.trace.getState().live;
   const lanes = lanesOf(model.history, status.now, end);
+  const faults = useVeil() === 'exercise' ? [] : lanes.faults;
   const areas = phaseAreas(model.phases, status.now, end);
   return (
     <>
       <Lane name="faults">
-        {lanes.faults.map((span) => {
+        {faults.map((span) => {
           const kind = FAULTS.find((fault) => fault.name === span.verb);
           return (
             <span

@@ -1,0 +1,49 @@
+// A prediction as plain data. Its input and its result need no run.
+
+export interface Option {
+  readonly id: string;
+  readonly label: string;
+}
+
+export interface Question {
+  /** Differs for each question of each lesson. */
+  readonly id: string;
+  readonly kind: 'when' | 'which' | 'number' | 'choice';
+  /** Markdown that may come from anywhere. */
+  readonly text: string;
+  readonly options: readonly Option[];
+  /** The answer can have several options. */
+  readonly many: boolean;
+  /** The order of the options counts. */
+  readonly ordered: boolean;
+}
+
+/** `when`: seconds. `number`: the number. `which` and `choice`: the ids of options. */
+export type Guess = number | readonly string[];
+
+/** `300 ms`, `1.5 s`, `47 s`, `5 min 40 s` */
+export function secondsText(seconds: number): string {
+  if (seconds < 0.9995) return `${Math.round(seconds * 1_000)} ms`;
+  if (seconds < 9.95) return `${Math.round(seconds * 10) / 10} s`;
+  const whole = Math.round(seconds);
+  if (whole < 60) return `${whole} s`;
+  return `${Math.floor(whole / 60)} min${whole % 60 === 0 ? '' : ` ${whole % 60} s`}`;
+}
+
+export function guessText({ kind, options, ordered }: Question, guess: Guess): string {
+  if (typeof guess === 'number') return kind === 'when' ? secondsText(guess) : String(guess);
+  const labels = guess.map((id) => options.find((option) => option.id === id)?.label ?? id);
+  return labels.length === 0 ? 'none' : labels.join(ordered ? ' → ' : ', ');
+}
+
+export function isGuessFor({ kind, options, many }: Question, value: unknown): value is Guess {
+  if (kind === 'when' || kind === 'number') return typeof value === 'number' && Number.isFinite(value) && value >= 0;
+  if (!Array.isArray(value) || new Set(value).size < value.length || (!many && value.length !== 1)) return false;
+  return value.every((id) => options.some((option) => option.id === id));
+}
+
+/** The options after a click on one of them. */
+export function toggled({ many }: Question, chosen: readonly string[], id: string): readonly string[] {
+  if (!many) return [id];
+  return chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id];
+}

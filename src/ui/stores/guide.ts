@@ -1,0 +1,20 @@
+import { create } from 'zustand';
+
+/** The state of a lesson, as far as the rest of the page needs it. It outlasts a change of the run. */
+export interface Guide {
+  /** A lesson takes the inspector's column. */
+  readonly isOpen: boolean;
+  /** The lesson shares the column with the inspector of the selection. */
+  readonly front: 'lesson' | 'inspector';
+  /** The lesson has paused the run, and lets it run for each command. */
+  readonly isHolding?: boolean;
+  /**
+   * `future`: questions will come, so the page predicts nothing. `prediction`: a question is open, so it explains nothing either.
+   * `exercise`: it also hides the faults, which the learner must find.
+   */
+  readonly veil?: 'future' | 'prediction' | 'exercise' | undefined;
+}
+
+export const useGuide = create<Guide>()(() => ({ isOpen: false, front: 'lesson' }));
+
+export const useVeil = (): Guide['veil'] => useGuide((guide) => guide.veil);
