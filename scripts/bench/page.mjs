@@ -79,10 +79,10 @@ export const boot = (url) =>
     ];
   });
 
-/** Memory of the renderer processes, from /proc. */
+/** Memory of the tab's process, from /proc. Chromium has spare renderers beside it. */
 export async function residentMegabytes(browser) {
   const renderers = (await processesOf(browser)).filter(({ type }) => type === 'renderer');
-  return renderers.reduce((sum, { id }) => sum + resident(id), 0);
+  return Math.max(...renderers.map(({ id }) => resident(id)));
 }
 
 async function processesOf(browser) {

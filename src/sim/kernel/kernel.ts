@@ -84,14 +84,12 @@ export class Kernel {
   /** Time of the next event, if any. */
   nextTime(): Micros | undefined {
     const effect = this.#effects[this.#effectsHead];
-    const times = [
-      this.world.queue.peekTime(),
-      effect === undefined ? undefined : effect.result.at + LOOKAHEAD,
-      this.#inputs[this.#inputsHead]?.at,
-    ];
-    let next: Micros | undefined;
-    for (const time of times) if (time !== undefined && (next === undefined || time < next)) next = time;
-    return next;
+    const next = Math.min(
+      this.world.queue.peekTime() ?? Infinity,
+      effect === undefined ? Infinity : effect.result.at + LOOKAHEAD,
+      this.#inputs[this.#inputsHead]?.at ?? Infinity,
+    );
+    return next === Infinity ? undefined : next;
   }
 
   /** Adds an input at or after the horizon. Inputs of one instant keep their order. */

@@ -15,8 +15,8 @@ export interface Relay {
 
 /** Workers that lack more than this give up, and the run stays in one thread. From half of it on, they work even if the run has no rest. */
 const MAX_BACKLOG_BYTES = 384_000_000;
-/** A larger batch would block the hub while it encodes the messages. */
-const MAX_BATCH_WINDOWS = 4_000;
+/** A batch cannot be stopped, so a larger one would take the processors from a run that begins to hurry. */
+const MAX_BATCH_WINDOWS = 1_000;
 /** The thread repeats about two seconds of an idle cluster at once, because many small batches cost more. */
 const THREAD_BATCH_WINDOWS = 300;
 /** If the thread lacks more steps, the workers leave no time for it. The computer is then too busy for workers. */

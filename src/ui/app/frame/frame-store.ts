@@ -28,9 +28,14 @@ export function toggleAlone(): void {
   choose({ ...choice, alone: choice.alone === undefined ? {} : undefined });
 }
 
-/** Pixels of a rem: tokens.css makes it larger on large screens. */
+let measured: { readonly window: string; readonly rem: number } | undefined;
+
+/** Pixels of a rem: tokens.css makes it larger on large screens. Asking for a style costs a layout, so each size of the window asks once. */
 export function remNow(): number {
-  return parseFloat(getComputedStyle(document.documentElement).fontSize);
+  const window = `${innerWidth}x${innerHeight}`;
+  if (measured?.window !== window)
+    measured = { window, rem: parseFloat(getComputedStyle(document.documentElement).fontSize) };
+  return measured.rem;
 }
 
 function watchWindow(changed: () => void): () => void {
