@@ -13,12 +13,14 @@ import { ApiError } from './api/status.ts';
 import { parseTemplate, renderTemplate, TemplateError } from './cli/kubectl/go-template.ts';
 import { JsonPathError, parseJsonPath, renderJsonPath } from './cli/kubectl/jsonpath.ts';
 import { GoJsonError, parseGoJson } from './cli/text/go-json-parse.ts';
+import { parseRecording, RecordingError } from './cluster/recording.ts';
 import { parseYaml as parseYamlBody } from './control-plane/kube-apiserver/yaml.ts';
 import { DurationError, parseDuration } from './lib/duration.ts';
 import { Glob } from './lib/glob.ts';
 import { LimitError } from './lib/limits.ts';
 import { readYaml } from './lib/read-yaml.ts';
 import { regexpOf } from './lib/regexp.ts';
+import { LinkError } from './lib/sealed-text.ts';
 import { UTC } from './lib/time-zone.ts';
 import { parseYaml, YamlError } from './lib/yaml-parse.ts';
 import { evaluate as evaluatePromql } from './images/monitoring/prometheus/promql/evaluate.ts';
@@ -42,6 +44,7 @@ import { Unsupported } from './images/languages/python/lexer.ts';
 import { runPython } from './images/languages/python/python.ts';
 import { SECOND, type Program } from './sim/env.ts';
 import { createSim } from './sim/testing.ts';
+import { parseLinkText, recordingInLink } from './ui/share/run-link.ts';
 import { FileSystem } from './unix/file-system.ts';
 import { callbackSink, EMPTY_SOURCE } from './unix/pipe.ts';
 import { Task } from './unix/task.ts';
@@ -51,6 +54,9 @@ import { ParseError } from './images/monitoring/prometheus/promql/syntax-error.t
 await loadRegexps();
 const DATA = { a: [1, { b: 'x' }, [2, 3]], b: 'text' };
 const YAML = '-·- ·: ·a·b: ·\n·  ·[·]·{·}·,·&x ·*x·<<: ·"·\'·|·? ·!!str ·#·---\n·1·~';
+const RECORDING = '{"format":"kubarium/2","seed":1,"topology":{},"epoch":0,"inputs":[],"until":1,"hash":""}';
+const RECORDING_FIELDS =
+  '"story":·"view":·"title":·"moment":·"build":·"branch":·"otherBranches":·{"until":1,"commands":·,"notices":·{"id":"A","name":""·,"from":·[·]·{·}·{}·[]·,·1·"a"·null';
 
 const runJsonPath = (text: string): string => renderJsonPath(parseJsonPath(text), DATA, { allowMissingKeys: true });
 const runTemplate = (text: string): string => renderTemplate(parseTemplate(text), DATA);
@@ -190,6 +196,19 @@ const LANGUAGES: readonly Language[] = [
     inProcess((task, text) => renderPhp(task, `<?php ${text}`)),
     [Unsupported],
     '$a·$a=·1·0·"a"·"$a·"·(·)·[·]·{·}·;·,·.·+·-·!·/·%·?·:·??·=>·echo ·if(1)·else ·while(1)·function f()·f(·str_repeat(·?>·<?php ',
+  ],
+  ['recording', (text) => parseRecording(`${RECORDING.slice(0, -1)},${text}}`), [RecordingError], RECORDING_FIELDS],
+  [
+    'lines of a link',
+    (text) => parseLinkText(`${RECORDING}\n${text}`, 'old'),
+    [RecordingError],
+    '1 ·-z ·\n· ·f·l1 ·t·j·c0 ·n·s·a·"·\\·{·}·[·{"kind":"signal"}·zzzzzzzzzzzzzz',
+  ],
+  [
+    'links',
+    (text) => recordingInLink(new URLSearchParams(text)),
+    [LinkError, RecordingError],
+    'r=·run=·&·.·a·AAAA·-_·%·=· ·0123abcd·q64FAA',
   ],
   ['label selector', parseSelector, [SelectorError], 'a·=·!=·!· in · notin ·(·)·,·>·1·/· '],
   ['field selector', parseFieldSelector, [FieldSelectorError], 'a·=·==·!=·,·\\·.'],

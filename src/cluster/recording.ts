@@ -66,7 +66,7 @@ function hexadecimal(value: unknown, name: string): string {
 
 function parseText(text: string): unknown {
   try {
-    const parsed: unknown = JSON.parse(text);
+    const parsed: unknown = JSON.parse(text.replace(/^\ufeff/, ''));
     return parsed;
   } catch {
     throw new RecordingError('it is not JSON');

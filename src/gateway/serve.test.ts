@@ -78,6 +78,7 @@ describe('npm run serve', () => {
     expect(ended.stderr).toContain('--token is no longer needed');
     const saved = readFileSync(recording, 'utf8');
     expect(parseRecording(saved).inputs.length).toBeGreaterThan(1);
+    expect(parseRecording(saved).story?.until).toBeGreaterThan(0);
     expect(saved).not.toContain('abcdef');
   }, 60_000);
 

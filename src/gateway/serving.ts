@@ -30,6 +30,8 @@ const wallNow = (): Micros => Date.now() * 1_000;
 
 export interface ServingOptions extends Omit<ServeOptions, 'kubeconfig' | 'recording'> {
   readonly programs?: ProgramTable;
+  /** Gets the trace from the beginning. */
+  readonly observer?: Parameters<Session['observe']>[0] | undefined;
   /** Gets the kubeconfig as soon as the door has an address. The door answers 503 until every node is Ready. */
   readonly listening?: (kubeconfig: string) => void;
 }
@@ -57,6 +59,7 @@ export async function startServing(options: ServingOptions): Promise<Serving> {
   const address = `https://127.0.0.1:${await listenLocally(door.server, options.port)}`;
   const kubeconfig = kubeconfigOf(address, pki);
   options.listening?.(kubeconfig);
+  if (options.observer !== undefined) await session.observe(options.observer);
   await bootUntilReady(session, topology, notes);
   await goOn(session, epoch, wallNow(), speed);
   open = true;

@@ -1,6 +1,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { StoryObserver } from '../../cluster/story/observer.ts';
 import { quotePath, writeKubeconfig } from '../../gateway/kubeconfig.ts';
 import type { ServeOptions } from '../../gateway/serve-options.ts';
 import { startServing, type Serving } from '../../gateway/serving.ts';
@@ -14,6 +15,7 @@ const log = (text: string): void => console.error(text);
 export async function serve(options: ServeOptions): Promise<void> {
   let serving: Serving | undefined;
   let ending = false;
+  const observer = options.recording === undefined ? undefined : new StoryObserver();
   const end = async (code: number): Promise<void> => {
     if (ending) return;
     ending = true;
@@ -21,7 +23,10 @@ export async function serve(options: ServeOptions): Promise<void> {
     if (serving !== undefined) {
       await serving.close();
       if (options.recording !== undefined)
-        writeFileSync(options.recording, JSON.stringify(await serving.session.export()));
+        writeFileSync(
+          options.recording,
+          JSON.stringify({ ...(await serving.session.export()), story: observer?.story() }),
+        );
     }
     process.exit(code);
   };
@@ -31,7 +36,7 @@ export async function serve(options: ServeOptions): Promise<void> {
   log(`booting ${topology.controlPlanes} control planes and ${topology.workers} workers, seed ${seed} …`);
   const kubeconfig = resolve(options.kubeconfig ?? join(mkdtempSync(join(tmpdir(), 'kubarium-')), 'kubeconfig'));
   const listening = (text: string): void => writeKubeconfig(kubeconfig, text);
-  const { session, address } = (serving = await startServing({ ...options, listening }));
+  const { session, address } = (serving = await startServing({ ...options, listening, observer: observer?.see }));
   console.log(JSON.stringify({ ready: true, server: address, kubeconfig }));
   log(`every node is Ready. Try: kubectl --kubeconfig ${quotePath(kubeconfig)} get nodes`);
   const look = async (): Promise<void> => {

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { HttpsClient } from '../https-client.testing.ts';
-import { createCluster, type Cluster } from './index.ts';
+import { createCluster, replay, type Cluster } from './index.ts';
 
 const SMALL = { controlPlanes: 1, workers: 1 };
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: nginx}]}\n';
@@ -44,6 +44,20 @@ describe('createCluster', () => {
     await expect(createCluster({ seed: 0.5 })).rejects.toThrow('seed must be a whole number');
     await expect(createCluster({ ...SMALL, ...{ nodes: 2 } })).rejects.toThrow('unknown option nodes');
     expect(await cluster.type('echo ok')).toBe('ok\n');
+  });
+
+  it('saves a run, whose replay compares the hash in this build and the story in another one', async () => {
+    const short = await createCluster({ controlPlanes: 1, workers: 0 });
+    await short.type('kubectl delete pod x');
+    const saved = await short.save();
+    await short.stop();
+    expect(await replay(saved)).toMatchObject({ same: true, verdict: 'exact' });
+    const other = saved.replace(/"build":"\w+"/, '"build":"ffffffff"').replace('"status":1', '"status":0');
+    expect(await replay(other)).toMatchObject({
+      same: false,
+      message: expect.stringMatching(/At 0:\d\d, `kubectl delete pod x` ended with 1; the recording has 0\.$/),
+    });
+    await expect(replay('{}')).rejects.toThrow('not a recording');
   });
 
   it('answers real clients between calls and during them, until it stops', async () => {

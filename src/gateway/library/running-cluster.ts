@@ -8,13 +8,17 @@ import { Cluster as Simulation, DEFAULT_EPOCH } from '../../cluster/cluster.ts';
 import { parseCondition } from '../../cluster/conditions/index.ts';
 import { programs } from '../../cluster/programs.ts';
 import { doorPki } from '../../cluster/provision.ts';
-import { parseTopology } from '../../cluster/topology.ts';
+import { StoryObserver } from '../../cluster/story/observer.ts';
+import { parseTopology, topologyJson } from '../../cluster/topology.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { MILLISECOND } from '../../lib/time.ts';
+import { BUILD } from '../../sim/build.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { checkFault } from '../../sim/kernel/inputs.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
 import { tapOutput } from '../../sim/placement/tap.ts';
+import type { Recording } from '../../sim/session.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
 import { DoorServer } from '../door-server.ts';
 import { newSecret } from '../guard.ts';
 import { kubeconfigOf, writeKubeconfig } from '../kubeconfig.ts';
@@ -34,6 +38,8 @@ const STOPPED = 'the cluster was stopped';
 export class RunningCluster implements Cluster {
   readonly #simulation: Simulation;
   readonly #pki: DoorPki;
+  readonly #start: Pick<Recording, 'seed' | 'topology' | 'epoch'>;
+  readonly #observer = new StoryObserver();
   /** The end of the last call. */
   #queue: Promise<unknown> = Promise.resolve();
   #door: DoorServer | undefined;
@@ -68,8 +74,13 @@ export class RunningCluster implements Cluster {
     const epoch = startTime === undefined ? DEFAULT_EPOCH : startTime.getTime() * MILLISECOND;
     const topology = parseTopology({ controlPlanes, workers, zones, cloud, door: true, secret: newSecret() });
     const placement = tapOutput(createInThread(programs), Door.program, (text) => this.#door?.hear(text));
-    // This check also ends a call that is under way.
-    this.#simulation = new Simulation({ topology, seed, epoch, placement, onTrace: () => this.#checkRunning() });
+    const onTrace = (events: readonly TraceEvent[]): void => {
+      this.#observer.see(events);
+      // This check also ends a call that is under way.
+      this.#checkRunning();
+    };
+    this.#simulation = new Simulation({ topology, seed, epoch, placement, onTrace });
+    this.#start = { seed, topology: topologyJson(topology), epoch };
     this.#pki = doorPki(topology, seed, epoch);
   }
 
@@ -165,6 +176,20 @@ export class RunningCluster implements Cluster {
       await this.runFor(Math.min(now - last, MAX_STEP_MS));
       last = now;
     }
+  }
+
+  save(): Promise<string> {
+    return this.#inTurn(async ({ kernel, now }) => {
+      const results = { until: now, hash: kernel.hash(), story: this.#observer.story() };
+      const recording: Recording = {
+        format: 'kubarium/2',
+        build: BUILD,
+        ...this.#start,
+        inputs: kernel.inputs,
+        ...results,
+      };
+      return JSON.stringify(recording);
+    });
   }
 
   async stop(): Promise<void> {

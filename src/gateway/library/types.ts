@@ -49,6 +49,18 @@ export interface Cluster {
   runUntil(condition: string | (() => boolean | Promise<boolean>), options?: TimeoutOptions): Promise<number>;
   /** Opens the API on 127.0.0.1 for real clients. From now on, virtual time passes between calls, as fast as real time. */
   serve(options?: { readonly port?: number }): Promise<Kubeconfig>;
+  /** Resolves to the run so far as the text of a `.kubarium.json` file, for `replay`, the command and the page. */
+  save(): Promise<string>;
   /** Ends the cluster and closes its port. Unfinished calls fail. */
   stop(): Promise<void>;
+}
+
+export interface ReplayResult {
+  /** The replay has the recorded hash or, in another version, the recorded story. Null: the recording has no results. */
+  readonly same: boolean | null;
+  readonly verdict: 'exact' | 'same' | 'different' | 'changed' | 'unknown';
+  /** The verdict in words. It names the first difference. */
+  readonly message: string;
+  /** The time of the first difference. */
+  readonly differsAtSeconds?: number;
 }

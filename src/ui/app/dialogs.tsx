@@ -1,14 +1,10 @@
 import { lazy, Suspense, useState, type ReactNode } from 'react';
-import { parseRecording } from '../../cluster/recording.ts';
 import { limits, parseTopology } from '../../cluster/topology.ts';
-import type { Recording } from '../../sim/session.ts';
-import type { Run } from '../session/run.ts';
-import { optionsOf, optionsOfRecording } from '../session/options.ts';
+import { optionsOf } from '../session/options.ts';
 import { usePage, useRun, useRunState, useView } from '../session/use-run.ts';
 import css from './app.module.css';
 import { DoorDialog } from './door-dialog.tsx';
-import { closeDialog, complain, download, Modal } from './modal.tsx';
-import { linkTo } from './share-link.ts';
+import { closeDialog, complain, Modal } from './modal.tsx';
 
 const ExamplesDialog = lazy(async () => ({
   default: (await import('../panels/examples/examples-dialog.tsx')).ExamplesDialog,
@@ -38,7 +34,6 @@ export function Dialogs(): ReactNode {
   if (dialog === 'examples' || dialog === 'help')
     return <Suspense>{dialog === 'help' ? <HelpDialog /> : <ExamplesDialog />}</Suspense>;
   if (dialog === 'reset') return <ResetDialog />;
-  if (dialog === 'share') return <ShareDialog />;
   if (dialog === 'door') return <DoorDialog />;
   return null;
 }
@@ -156,100 +151,6 @@ function ResetDialog(): ReactNode {
           </button>
         </div>
       </form>
-    </Modal>
-  );
-}
-
-const FILE = 'run.kubarium.json';
-
-/** A hub that hangs or has died gives no answer, so the page's own copy takes its place. */
-async function recordingOf({ state, work }: Run): Promise<Recording | undefined> {
-  const { session, hangs, failure, replaying } = state.getState();
-  return hangs === true || failure !== undefined || replaying ? work.recording() : session?.export();
-}
-
-function ShareDialog(): ReactNode {
-  const page = usePage();
-  const run = useRun();
-  const [link, setLink] = useState('');
-  const [copied, setCopied] = useState(false);
-  const share = async (): Promise<void> => {
-    const recording = await recordingOf(run);
-    if (recording === undefined) return;
-    const made = await linkTo(recording);
-    setLink(made);
-    // Without permission, the user copies it from the field.
-    await navigator.clipboard.writeText(made).then(
-      () => setCopied(true),
-      () => setCopied(false),
-    );
-  };
-  const save = async (): Promise<void> => {
-    const recording = await recordingOf(run);
-    if (recording === undefined) return;
-    download(FILE, JSON.stringify(recording, null, 1), 'application/json');
-  };
-  const load = async (file: File | undefined): Promise<void> => {
-    if (file === undefined) return;
-    run.view.getState().set({ toast: undefined });
-    try {
-      const { decodeText } = await import('../../lib/decode-text.ts');
-      const text = decodeText(new Uint8Array(await file.arrayBuffer()));
-      const options = optionsOfRecording(parseRecording(text), page.hasDoor);
-      closeDialog(run);
-      await page.open(options);
-    } catch (error) {
-      complain(run, error);
-    }
-  };
-  return (
-    <Modal title="This run">
-      <p>
-        A recording holds the seed, the machines and everything that you did. Everybody who opens it sees the same run.
-      </p>
-      {link !== '' && (
-        <input
-          readOnly
-          aria-label="link to this run"
-          style={{ width: '100%' }}
-          value={link}
-          onFocus={(event) => event.target.select()}
-        />
-      )}
-      <div className={css.row}>
-        <label className={css.button} style={{ margin: 0, cursor: 'pointer', color: 'inherit' }}>
-          Open a file
-          <input
-            type="file"
-            accept=".json,application/json"
-            className="visually-hidden"
-            onChange={(event) => {
-              void load(event.target.files?.[0]);
-              // Allows the user to choose the same file again after a correction.
-              event.target.value = '';
-            }}
-          />
-        </label>
-        <button
-          type="button"
-          className={css.button}
-          onClick={() => void save().catch((error: unknown) => complain(run, error))}
-        >
-          Save as a file
-        </button>
-        <button
-          type="button"
-          className={`${css.button} ${css.main}`}
-          onClick={() => void share().catch((error: unknown) => complain(run, error))}
-        >
-          {copied ? 'Copied' : 'Copy a link'}
-        </button>
-      </div>
-      <div className={css.row}>
-        <button type="button" className={css.button} onClick={() => closeDialog(run)}>
-          Close
-        </button>
-      </div>
     </Modal>
   );
 }

@@ -6,6 +6,8 @@ import { duration } from '../graph/selectors/time-text.ts';
 import { declineOffer, startAutosave, useAutosave } from '../session/autosave.ts';
 import { optionsOfRecording } from '../session/options.ts';
 import { usePage, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { DifferenceCard, InvitationCard } from '../share/replay-cards.tsx';
+import { ShareDialog } from '../share/share-dialog.tsx';
 import app from './app.module.css';
 import { DropZone } from './drop-zone.tsx';
 import { FilesDialog } from './files-dialog.tsx';
@@ -37,10 +39,13 @@ export function Keeping(): ReactNode {
       <div className={css.cards}>
         <ContinueCard />
         <StorageCard />
+        <InvitationCard />
+        <DifferenceCard />
         {hangs ? <HangCard /> : replaying && <ReplayCard />}
       </div>
       <DropZone />
       {dialog === 'files' && <FilesDialog />}
+      {dialog === 'share' && <ShareDialog />}
       {dialog === 'saved' && <SavedRunsDialog />}
     </>
   );

@@ -54,9 +54,11 @@ const OFFLINE_DELAY = 2_000;
 async function openAddress(page: Page): Promise<void> {
   try {
     const words = new URLSearchParams(location.hash.slice(1));
-    const options = await optionsFromUrl(location.hash, page.hasDoor);
+    if (words.has('r') || words.has('run'))
+      return await (await import('../share/open-shared.ts')).openLink(page, words);
+    const options = optionsFromUrl(location.hash, page.hasDoor);
     const name = words.size === 0 ? OPENING.name : words.get('example');
-    if (name === null || options.recording !== undefined) return void (await page.open(options));
+    if (name === null) return void (await page.open(options));
     const example = exampleNamed(name);
     if (example === undefined)
       throw new Error(`example must be one of ${EXAMPLES.map((one) => one.name).join(', ')}: got ${name}`);
@@ -66,7 +68,7 @@ async function openAddress(page: Page): Promise<void> {
     if (run?.state.getState().session !== undefined) return tell(run, `The link is damaged. ${messageOf(error)}`, true);
     page.fail({
       title: 'The link is damaged',
-      text: 'This link contains no valid recording. Ask for it once more, or start a new run.',
+      text: 'This link names no valid run. Ask for it once more, or start a new run.',
       detail: messageOf(error),
     });
   }

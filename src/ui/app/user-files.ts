@@ -5,10 +5,10 @@ import { textToBytes } from '../../lib/byte-text.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import { visibleFiles, type Files } from '../session/laptop-files.ts';
 import { tell } from '../session/messages.ts';
-import { optionsOfRecording } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import type { EarlierWork } from '../session/work.ts';
+import { openShared } from '../share/open-shared.ts';
 import { closeDialog, download } from './modal.tsx';
 
 /** Each file becomes an input of the run, so recordings and links contain it. */
@@ -30,7 +30,7 @@ export async function takeFiles(page: Page, run: Run, picked: readonly Picked[])
     files.length === 1 && megabytes <= MAX_RECORDING_MB ? files.filter(([path]) => !path.includes('/')) : [];
   const text = only === undefined ? '' : await textOf(only[1]);
   if (text.trimStart().startsWith('{') && /"format"\s*:\s*"kubarium\//.test(text))
-    return void (await page.open(optionsOfRecording(parseRecording(text), page.hasDoor)));
+    return openShared(page, parseRecording(text));
   if (files.length > MAX_FILES || megabytes > MAX_MB) throw new Error(TOO_MUCH);
   if (files.length === 0) throw new Error('There is no file to copy.');
   const texts = await Promise.all(files.map(async ([path, file]) => [path, await textOf(file)] as const));

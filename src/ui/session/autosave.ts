@@ -56,7 +56,7 @@ export function startAutosave(page: Page): void {
 /** A tab offers its own last run. A new tab offers the newest one, unless it opens a link. */
 async function findOffer(): Promise<void> {
   const own = ownRun();
-  const isLink = /[#&](?:run|example)=/.test(location.hash);
+  const isLink = /[#&](?:r|run|example)=/.test(location.hash);
   const runs = await listSavedRuns();
   const last = runs.find(({ id }) => id === own) ?? (isLink ? undefined : runs[0]);
   if (last?.isClosed === false && last.id !== useAutosave.getState().id) useAutosave.setState({ offer: last });
@@ -153,10 +153,10 @@ class Saver {
   }
 
   async #store(stored: StoredRun): Promise<void> {
-    const { earlier, isExact } = this.run.work;
+    const { earlier, hasSameStory } = this.run.work;
     await storeRun(stored);
     if (!this.#isClosed) ownRun(this.#id);
-    if (isExact && earlier?.saved !== undefined && !this.#hasReplaced) {
+    if (hasSameStory && earlier?.saved !== undefined && !this.#hasReplaced) {
       this.#hasReplaced = true;
       await retireRun(earlier.saved, 'delete');
     }

@@ -1,3 +1,4 @@
+import type { Verdict } from '../../cluster/story/compare.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Recording, Session } from '../../sim/session.ts';
 import { PREFIX, readAs } from '../stores/parse.ts';
@@ -43,13 +44,15 @@ function resolvesNames({ objects }: World): boolean {
   return false;
 }
 
-/** Plays a recording at full speed, up to its end or until the user ends it. The run is then paused. */
+/** Plays a recording at full speed, up to its end or until the user ends it. The run is then paused. Undefined: the user has ended it. */
 export async function replay(
   { state, trace }: RunStores,
   opened: HubRun,
-  { until, hash }: Recording,
-): Promise<ReplayEnd> {
+  recording: Recording,
+): Promise<Verdict | undefined> {
   const { session } = opened;
+  const { until } = recording;
+  const { judgeReplay } = await import('../../cluster/story/compare.ts');
   await session.resume();
   await new Promise<void>((resolve) => {
     const endReplay = (): void => {
@@ -68,11 +71,10 @@ export async function replay(
   // Tells the page the new speed.
   await session.pause();
   await shown(trace, status.now);
-  if (status.now < until && status.error === undefined) return 'early';
-  return status.hash === hash ? 'same' : 'different';
+  if (status.error !== undefined) return { kind: 'different', text: `The replay has failed: ${status.error}` };
+  if (status.now < until) return undefined;
+  return judgeReplay(recording, { hash: status.hash, story: trace.getState().live.model.story.story() });
 }
-
-export type ReplayEnd = 'same' | 'different' | 'early';
 
 const shows = ({ live: { status } }: TraceState, until: Micros): boolean =>
   status.now >= until || status.error !== undefined;

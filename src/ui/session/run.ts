@@ -36,7 +36,7 @@ export function createRun(options: OpenOptions, before?: ViewState, earlier?: Ea
   const stores = { state: createRunState(options), trace: createTraceStore(), view: createViewStore(before) };
   const control = createControl(stores);
   const terminals = new Terminals(stores.view);
-  const work = new Work(options.recording, earlier);
+  const work = new Work(options.recording, earlier, () => stores.trace.getState().live.model.story.story());
   const downloads = new Downloads(!work.isOwn, control.answer);
   terminals.playsRecording(options.recording !== undefined);
   terminals.answerWith({

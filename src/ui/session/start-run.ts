@@ -1,10 +1,11 @@
 import { Dashboard } from '../../api/protocols/door.ts';
+import type { Verdict } from '../../cluster/story/compare.ts';
 import type { Session } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import type { Slice } from '../stores/fold-world.ts';
 import { followMachine } from '../stores/run-state.ts';
 import { foldEvent, TERMINAL } from '../stores/trace-store.ts';
-import { bootCluster, replay, type ReplayEnd } from './boot.ts';
+import { bootCluster, replay } from './boot.ts';
 import type { DoorOffer } from './door.ts';
 import type { Hub, HubRun, Watch } from './hub.ts';
 import { inputs } from './inputs.ts';
@@ -61,14 +62,14 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
     if (recording === undefined) {
       openDoor(opened);
       await bootCluster(run, session);
-      for (const [path, text] of run.work.handOver(false)) await session.input(inputs.file(path, text));
+      for (const [path, text] of run.work.handOver()) await session.input(inputs.file(path, text));
       if (run.work.earlier?.note !== undefined) tell(run, run.work.earlier.note, true);
       return !stopped;
     }
     // Real clients must wait, because their requests would change the replay.
-    const end = await replay(run, opened, recording);
+    const verdict = await replay(run, opened, recording);
     if (stopped) return false;
-    await afterReplay(run, session, end);
+    await afterReplay(run, session, verdict);
     openDoor(opened);
     return true;
   };
@@ -90,17 +91,18 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
 }
 
 /** Hands a replayed run over to the user. A run that continues earlier work gets all its files, whatever the replay did. */
-async function afterReplay(run: Run, session: Session, end: ReplayEnd): Promise<void> {
+async function afterReplay(run: Run, session: Session, verdict: Verdict | undefined): Promise<void> {
   const { earlier } = run.work;
-  const lacking = run.work.handOver(end === 'same');
-  run.state.setState({ replaying: false });
+  const lacking = run.work.handOver(verdict?.kind);
+  run.state.setState({ replaying: false, ...(verdict && { verdict }) });
   run.terminals.playsRecording(false);
-  if (end === 'early') tell(run, EARLY);
+  if (verdict === undefined) tell(run, EARLY);
   else if (earlier?.note !== undefined) tell(run, earlier.note);
-  else if (end === 'different') tell(run, DIFFERENT, true);
-  else tell(run, earlier === undefined ? SAME : CONTINUED);
+  // A card names a difference.
+  else if (verdict.kind !== 'different' && verdict.kind !== 'changed')
+    tell(run, earlier === undefined ? verdict.text : CONTINUED);
   for (const [path, text] of lacking) await session.input(inputs.file(path, text));
-  if (earlier !== undefined && end !== 'early') await session.resume();
+  if (earlier !== undefined && verdict !== undefined) await session.resume();
 }
 
 /** Milliseconds for which a new run waits for the end of the last one. */
@@ -117,8 +119,6 @@ const EARLY = 'The replay ended here. The run is paused, and it is yours now.';
 const CONTINUED = 'Your run continues where you left it.';
 const ONE_THREAD =
   'This browser has no nested module workers, so the whole cluster runs in one thread. A current Firefox, Chrome, Edge or Safari has them.';
-const SAME = 'This is the recorded run, event for event.';
-const DIFFERENT = 'The run differs from the recorded one: it was made by another version of Kubarium.';
 const NOT_STARTED = {
   title: 'The cluster could not be started',
   text: 'Nothing was lost: start again, or choose another seed or size.',

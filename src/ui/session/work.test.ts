@@ -56,7 +56,22 @@ test('earlier files stay in view during a replay, and come back if the replay lo
   const work = new Work(START, { files, drafts: new Map() });
   work.hear({ files: new Map([['a', '1']]) });
   expect(work.state.getState().files).toEqual(files);
-  expect(work.handOver(false)).toEqual(new Map([['b', '2']]));
+  expect(work.handOver()).toEqual(new Map([['b', '2']]));
+});
+
+test('a replay with the same story replaces the earlier autosave, and still gets the files that it lacks', () => {
+  const results = (['exact', 'same', 'different', 'unknown', undefined] as const).map((verdict) => {
+    const work = new Work(START, { files: new Map([['a', '1']]), drafts: new Map() });
+    const { size } = work.handOver(verdict);
+    return [work.hasSameStory, size];
+  });
+  expect(results).toEqual([
+    [true, 0],
+    [true, 1],
+    [false, 1],
+    [false, 1],
+    [false, 1],
+  ]);
 });
 
 test('the page hears of changed files in the home directory, without credentials and marks', () => {

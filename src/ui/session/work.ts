@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand';
 import { Dashboard } from '../../api/protocols/door.ts';
-import type { Input, InputAction, Recording, SessionStatus } from '../../sim/session.ts';
+import type { Verdict } from '../../cluster/story/compare.ts';
+import type { Input, InputAction, Recording, SessionStatus, Story } from '../../sim/session.ts';
 import type { Report } from './hub.ts';
 import { visibleFiles, type Files } from './laptop-files.ts';
 
@@ -12,7 +13,7 @@ export interface EarlierWork {
   readonly saved?: { readonly id: string; readonly savedAt: number };
   /** The user began the earlier run in this browser. */
   readonly isOwn?: boolean;
-  /** The page says this after the replay, and does not compare the hash. */
+  /** The page says this after the replay, and does not compare the results. */
   readonly note?: string;
 }
 
@@ -31,8 +32,9 @@ export class Work {
   readonly earlier: EarlierWork | undefined;
   /** No part of the run comes from a link or a file, so its downloads need no consent. */
   readonly isOwn: boolean;
-  /** The replay was whole and exact, so this run contains the earlier one. */
-  isExact = false;
+  /** The replay was whole and has told the recorded story, so this run contains the earlier one. */
+  hasSameStory = false;
+  readonly #story: (() => Story) | undefined;
   #replayed: Recording | undefined;
   /** The earlier files stay in view until the laptop has them. */
   #isRestoring: boolean;
@@ -42,7 +44,8 @@ export class Work {
   readonly #disk = new Map<string, string>();
   readonly #setUp = new Set<string>();
 
-  constructor(replayed: Recording | undefined, earlier?: EarlierWork) {
+  constructor(replayed: Recording | undefined, earlier?: EarlierWork, story?: () => Story) {
+    this.#story = story;
     this.#replayed = replayed;
     this.earlier = earlier;
     this.isOwn = earlier?.isOwn ?? replayed === undefined;
@@ -90,10 +93,11 @@ export class Work {
   }
 
   /** The run has booted, or its replay has ended. Returns the earlier files that its laptop lacks. */
-  handOver(isExact: boolean): Files {
+  handOver(verdict?: Verdict['kind']): Files {
+    const isExact = verdict === 'exact';
     this.#replayed = undefined;
     this.#isRestoring = false;
-    this.isExact = isExact;
+    this.hasSameStory = isExact || verdict === 'same';
     if (this.earlier === undefined) return new Map();
     const { files } = this.earlier;
     const lacking = isExact ? [] : [...visibleFiles(files)].filter(([path, text]) => this.#disk.get(path) !== text);
@@ -105,7 +109,7 @@ export class Work {
   /** The run so far. During a replay, it is the whole recording. */
   recording(): Recording | undefined {
     if (this.#replayed !== undefined || this.#start === undefined) return this.#replayed;
-    return { ...this.#start, inputs: [...this.#inputs], ...this.#end };
+    return { ...this.#start, inputs: [...this.#inputs], ...this.#end, ...(this.#story && { story: this.#story() }) };
   }
 
   /** The run up to the last action that the hub began, and that action. */

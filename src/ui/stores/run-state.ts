@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand';
 import { machinesOf } from '../../cluster/machines.ts';
+import type { Verdict } from '../../cluster/story/compare.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { Session } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
@@ -17,6 +18,8 @@ export interface RunState {
   readonly failure?: Failure;
   /** A recording is playing. Users can act after its end. */
   readonly replaying: boolean;
+  /** The result of a replay that has reached its end. */
+  readonly verdict?: Verdict;
   /** The run goes at full speed to the next notice. */
   readonly skipping: boolean;
   /** Ends the replay at the present moment. */

@@ -15,6 +15,7 @@ import { laptopCommands } from '../../cli/terminal/session.ts';
 import type { Session } from '../../cli/terminal/laptop.ts';
 import { parseTable, type Settings } from '../../client/command-line/settings.ts';
 import { MAX_INPUTS, parseRecording } from '../../cluster/recording.ts';
+import { MAX_STORY_ENTRIES } from '../../cluster/story/writer.ts';
 import { defaultTopology, limits } from '../../cluster/topology.ts';
 import { SETTINGS as CLOUD_MANAGER } from '../../control-plane/cloud-controller-manager/run.ts';
 import { SETTINGS as ETCD } from '../../control-plane/etcd/server/settings.ts';
@@ -29,13 +30,13 @@ import { MOST_POINTS } from '../../images/monitoring/prometheus/series.ts';
 import { MAX_DEPTH, MAX_ITEMS, MAX_TEXT_LENGTH, MEBIBYTE } from '../../lib/limits.ts';
 import { MAX_STEPS as BACKTRACK_STEPS } from '../../lib/regexp-backtrack.ts';
 import { MAX_PATTERN_LENGTH } from '../../lib/regexp.ts';
+import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
 import { MAX_ALIASES, MAX_LENGTH as YAML_LENGTH } from '../../lib/yaml-limits.ts';
 import { SETTINGS as PROXY } from '../../node/kube-proxy/config.ts';
 import { SETTINGS as KUBELET } from '../../node/kubelet/settings.ts';
 import { STAND_IN } from '../../oci/stand-in-notice.ts';
 import { MINUTE } from '../../sim/env.ts';
 import { acceptedBy, faults, offeredFaults } from '../../sim/faults/index.ts';
-import { MOST_INFLATED } from '../../ui/app/share-link.ts';
 import { FILE_LIMITS, MAX_RECORDING_MB } from '../../ui/app/user-files.ts';
 import { MAX_COLUMNS } from '../../ui/graph/apps/columns.ts';
 import { EXAMPLES } from '../../ui/graph/apps/examples.ts';
@@ -46,6 +47,7 @@ import * as clone from '../../ui/session/clone.ts';
 import * as download from '../../ui/session/download.ts';
 import { MAX_SAVED_RUNS } from '../../ui/session/saved-runs.ts';
 import { MAX_SKIP } from '../../ui/session/skip.ts';
+import { MAX_LINK_BYTES } from '../../ui/share/run-link.ts';
 import { MAX_COMMANDS } from '../../ui/stores/command-chains.ts';
 import { MAX_STEPS as AWK_STEPS } from '../../unix/commands/awk/machine.ts';
 import { MAX_WORKERS } from '../../unix/commands/http-load.ts';
@@ -84,7 +86,11 @@ const LIMITS = [
   ['`git clone`', `${clone.MAX_FILES} files of ${clone.MAX_FILE_MB} MB, ${clone.MAX_TOTAL_MB} MB in total`],
   ['Dropped files', FILE_LIMITS],
   ['Recording', `${count(MAX_INPUTS)} inputs; ${MAX_RECORDING_MB} MB as a dropped file`],
-  ['Recording in a link', `${MOST_INFLATED / 1e6} MB before compression`],
+  [
+    'Recording in a link',
+    `Share makes links of ${count(MAX_LINK_LENGTH)} characters; the page opens ${MAX_LINK_BYTES / 1e6} MB before compression`,
+  ],
+  ['Story of a recording', `the first ${count(MAX_STORY_ENTRIES)} commands and notices`],
   ['Autosaves', `the last ${MAX_SAVED_RUNS} runs`],
   ['Skip the wait', `${MAX_SKIP / MINUTE} minutes of the cluster's time at once`],
   ['Follow my command', `the last ${MAX_COMMANDS} commands`],
@@ -106,7 +112,7 @@ function parameters(): string {
     ['`cloud`', '`false`: Services get no load balancers', '`true`'],
     ['`placement`', '`workers`, `pool` (machines share workers) or `in-thread`', '[automatic](performance.md#threads)'],
     ['`example`', 'the name of an [example](teaching.md#the-examples)', ''],
-    ['`run`', 'a recording, which replaces all other parameters', ''],
+    ['`r`, `run`', 'a recording, which replaces all other parameters', ''],
   ]);
 }
 

@@ -1,0 +1,40 @@
+// Turns the shown run into what the user gives away.
+import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
+import type { Recording } from '../../sim/session.ts';
+import { thousands } from '../graph/selectors/time-text.ts';
+import type { Run } from '../session/run.ts';
+import { isPast } from '../stores/trace-store.ts';
+import { linkTo } from './run-link.ts';
+import { viewJson } from './shared-view.ts';
+
+/** Compression would keep the page busy, and cannot bring so much text into a link. */
+const MAX_INPUT_TEXT = 2_000_000;
+
+/** The run with a title, and with the shown moment and view. It needs no answer of the hub. Undefined: the run has not started. */
+export function sharedRecording({ work, trace, view, state }: Run, title: string): Recording | undefined {
+  const recording = work.recording();
+  if (recording === undefined) return undefined;
+  const { title: _title, ...untitled } = recording;
+  const titled = title.trim() === '' ? untitled : { title: title.trim(), ...untitled };
+  // The page does not yet show the moment and the view of a recording that it replays.
+  if (state.getState().replaying) return titled;
+  const moment = isPast(trace.getState()) ? { moment: trace.getState().status.now } : {};
+  return { ...titled, ...moment, view: viewJson(view.getState()) };
+}
+
+export function isTooLarge({ inputs }: Recording): boolean {
+  return inputs.reduce((sum, input) => sum + (input.kind === 'text' ? input.text.length : 1), 0) > MAX_INPUT_TEXT;
+}
+
+/** A link, or the reason why only a file will do. */
+export function offerLink(recording: Recording): { readonly link: string } | { readonly reason: string } {
+  const link = isTooLarge(recording) ? undefined : linkTo(recording);
+  if (link !== undefined && link.length <= MAX_LINK_LENGTH) return { link };
+  const size =
+    link === undefined
+      ? 'This run is too large for a link.'
+      : `The link would have ${thousands(link.length)} characters.`;
+  return {
+    reason: `${size} Chats and mail programs cut links above ${thousands(MAX_LINK_LENGTH)} characters, so send the file.`,
+  };
+}

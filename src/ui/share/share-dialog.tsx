@@ -1,0 +1,122 @@
+import { useState, type ReactNode } from 'react';
+import { MAX_TITLE_LENGTH, parseRecording } from '../../cluster/recording.ts';
+import { decodeText } from '../../lib/decode-text.ts';
+import type { Recording } from '../../sim/session.ts';
+import app from '../app/app.module.css';
+import { closeDialog, complain, download, Modal } from '../app/modal.tsx';
+import { MAX_RECORDING_MB } from '../app/user-files.ts';
+import { duration } from '../graph/selectors/time-text.ts';
+import { usePage, useRun, useTrace, useView } from '../session/use-run.ts';
+import { isPast } from '../stores/trace-store.ts';
+import { targetName } from '../stores/view-store.ts';
+import { CopiedText } from './copied-text.tsx';
+import { offerLink, sharedRecording } from './offer.ts';
+import { openShared } from './open-shared.ts';
+import css from './share.module.css';
+
+const FILE = 'run.kubarium.json';
+const MAIN = `${app.button} ${app.main}`;
+
+export function ShareDialog(): ReactNode {
+  const run = useRun();
+  const [title, setTitle] = useState(run.options.recording?.title ?? '');
+  const [offer, setOffer] = useState<ReturnType<typeof offerLink>>();
+  const withRecording = (action: (recording: Recording) => void): void => {
+    try {
+      const recording = sharedRecording(run, title);
+      if (recording === undefined) throw new Error('The cluster has not started, so there is no run to share.');
+      action(recording);
+    } catch (error) {
+      complain(run, error);
+    }
+  };
+  const save = (recording: Recording): void => download(FILE, JSON.stringify(recording, null, 1), 'application/json');
+  const reason = offer !== undefined && 'reason' in offer ? offer.reason : undefined;
+  return (
+    <Modal title="This run">
+      <div className={css.share}>
+        <label className={css.field}>
+          Title
+          <input
+            value={title}
+            maxLength={MAX_TITLE_LENGTH}
+            placeholder="A worker loses power"
+            onChange={(event) => {
+              setTitle(event.target.value);
+              setOffer(undefined);
+            }}
+          />
+        </label>
+        <Contents />
+        <div className={css.buttons}>
+          <button
+            type="button"
+            className={reason === undefined ? MAIN : app.button}
+            onClick={() => withRecording((recording) => setOffer(offerLink(recording)))}
+          >
+            Copy a link
+          </button>
+          <button
+            type="button"
+            className={reason === undefined ? app.button : MAIN}
+            onClick={() => withRecording(save)}
+          >
+            Save as a file
+          </button>
+        </div>
+        {offer !== undefined && 'link' in offer && <CopiedText name="link to this run" text={offer.link} />}
+        {reason !== undefined && (
+          <p className={css.reason} role="status">
+            {reason}
+          </p>
+        )}
+        <div className={`${css.buttons} ${css.part}`}>
+          <OpenFile />
+          <button type="button" className={`${app.button} ${css.end}`} onClick={() => closeDialog(run)}>
+            Close
+          </button>
+        </div>
+      </div>
+    </Modal>
+  );
+}
+
+function Contents(): ReactNode {
+  const moment = useTrace((state) => (isPast(state) ? duration(state.status.now) : 'its end'));
+  const view = useView(({ mode }) => (mode === 'apps' ? 'Apps' : 'Machines'));
+  const selected = useView((state) => state.selected && targetName(state.selected));
+  return (
+    <p>
+      The run opens at {moment}, in the {view} view{selected !== undefined && `, with ${selected} selected`}. It
+      contains everything that you did, also your Secrets. A file keeps all branches, and a link keeps the shown one.
+    </p>
+  );
+}
+
+function OpenFile(): ReactNode {
+  const page = usePage();
+  const run = useRun();
+  const load = async (file: File): Promise<void> => {
+    run.view.getState().set({ toast: undefined });
+    if (file.size > MAX_RECORDING_MB * 1_000_000) throw new Error(`The file is larger than ${MAX_RECORDING_MB} MB.`);
+    const recording = parseRecording(decodeText(new Uint8Array(await file.arrayBuffer())));
+    closeDialog(run);
+    await openShared(page, recording);
+  };
+  return (
+    <label className={`${app.button} ${css.open}`}>
+      Open a file
+      <input
+        type="file"
+        accept=".json,application/json"
+        className="visually-hidden"
+        onChange={(event) => {
+          const file = event.target.files?.[0];
+          if (file !== undefined) load(file).catch((error: unknown) => complain(run, error));
+          // Allows the user to choose the same file again after a correction.
+          event.target.value = '';
+        }}
+      />
+    </label>
+  );
+}

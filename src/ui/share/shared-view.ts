@@ -1,0 +1,41 @@
+// The part of the view that links and files carry.
+import { isObject } from '../../lib/json.ts';
+import type { JsonObject } from '../../sim/env.ts';
+import type { InspectorTab, Mode, RightTab, Target, ViewState } from '../stores/view-store.ts';
+
+const MODES: readonly Mode[] = ['machines', 'apps'];
+const TABS: readonly InspectorTab[] = ['why', 'yaml', 'events', 'logs', 'belief', 'rules'];
+const RECORDS: readonly RightTab[] = ['etcd', 'dashboard', 'messages', 'events', 'invariants', 'internet'];
+
+export type SharedView = Partial<Pick<ViewState, 'mode' | 'tab' | 'right' | 'selected'>>;
+
+export function viewJson({ mode, tab, right, selected }: SharedView): JsonObject {
+  // The copy has no undefined members.
+  const copy: JsonObject = JSON.parse(JSON.stringify({ mode, tab, right, selected }));
+  return copy;
+}
+
+/** Leaves out what this version does not know. A view never keeps a run from opening. */
+export function parseView(view: JsonObject = {}): SharedView {
+  const mode = MODES.find((one) => one === view['mode']);
+  const tab = TABS.find((one) => one === view['tab']);
+  const right = RECORDS.find((one) => one === view['right']);
+  return {
+    ...(mode && { mode }),
+    ...(tab && { tab }),
+    ...(right && { right }),
+    selected: parseTarget(view['selected']),
+  };
+}
+
+function parseTarget(value: unknown): Target | undefined {
+  if (!isObject(value)) return undefined;
+  const { kind, host, program, uid, key, a, b, id } = value;
+  const isText = (member: unknown): member is string => typeof member === 'string';
+  if (kind === 'machine' && isText(host)) return { kind, host };
+  if (kind === 'component' && isText(host) && isText(program)) return { kind, host, program };
+  if (kind === 'pod' && isText(uid) && isText(key) && isText(host)) return { kind, uid, key, host };
+  if (kind === 'link' && isText(a) && isText(b)) return { kind, a, b };
+  if (kind === 'object' && isText(key)) return isText(uid) ? { kind, key, uid } : { kind, key };
+  return kind === 'request' && isText(id) ? { kind, id } : undefined;
+}
