@@ -60,7 +60,7 @@ function open(placement: Placement = createInThread(programs), inputs: readonly 
   return createSession({ seed: 3, machines, topology: { workers: 2 }, epoch: 0, placement, inputs, clock });
 }
 
-async function replay(recording: Recording, placement = createInThread(programs)): Promise<string> {
+async function replay(recording: Recording, placement: Placement = createInThread(programs)): Promise<string> {
   const session = open(placement, recording.inputs);
   await session.runUntil(recording.until);
   const { hash } = await session.export();
