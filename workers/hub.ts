@@ -4,6 +4,7 @@ import { machinesOf } from '../src/cluster/machines.ts';
 import { parseTopology, topologyJson } from '../src/cluster/topology.ts';
 import { programs } from '../src/cluster/programs.ts';
 import { doorPki, provision } from '../src/cluster/provision.ts';
+import { choicesFor } from '../src/cluster/choices.ts';
 import { parseRecording } from '../src/cluster/recording.ts';
 import { createSession } from '../src/sim/hub.ts';
 import { createInThread } from '../src/sim/placement/in-thread.ts';
@@ -94,6 +95,7 @@ const hub: HubWorker = {
   async open(options, watch, report) {
     const recording = options.recording === undefined ? undefined : parseRecording(options.recording);
     const topology = parseTopology(recording?.topology ?? options.topology);
+    const recorded = recording === undefined ? undefined : await choicesFor(recording);
     const spares = createSpares(perProcess, (program) => (Object.hasOwn(files, program) ? program : 'machine'));
     const placement = placementOf(options, spares);
     // The workers start while the certificates are made.
@@ -105,6 +107,7 @@ const hub: HubWorker = {
     };
     const machines = provision(topology, seed, epoch);
     const flow = createFlowControl(watch);
+    const choices: (readonly [string, string])[] = [];
     const session: HubSession = createSession({
       seed,
       epoch,
@@ -112,6 +115,8 @@ const hub: HubWorker = {
       machines,
       placement: topology.door ? tapOutput(placement, Door.program, hear) : placement,
       inputs,
+      choices: recorded,
+      onChoice: (subject, value) => choices.push([subject, value]),
       until: recording?.until,
       onInput: (input) => report({ input }),
       congestion: flow.congestion,
@@ -121,6 +126,7 @@ const hub: HubWorker = {
     await session.observe((batch, status) => {
       const files = changedFiles();
       if (files.size > 0) report({ files });
+      if (choices.length > 0) report({ choices: choices.splice(0) });
       flow.send(batch, status);
     }, BATCH);
     await session.setSpeed(Infinity);

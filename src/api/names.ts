@@ -227,9 +227,11 @@ export function pathSegment(text: string): string[] {
 
 const SUFFIX_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
+export const MAX_NAME_PREFIX = 58;
+
 /** Completes `metadata.generateName`; `pick(n)` draws an integer from 0 to n−1. */
 export function generateName(prefix: string, pick: (bound: number) => number): string {
-  return prefix.slice(0, 58) + randomSuffix(5, pick);
+  return prefix.slice(0, MAX_NAME_PREFIX) + randomSuffix(5, pick);
 }
 
 export function randomSuffix(length: number, pick: (bound: number) => number): string {

@@ -101,15 +101,6 @@ export function alreadyExists(resource: Resource, name: string): ApiError {
   );
 }
 
-export function generateNameConflict(resource: Resource, name: string): ApiError {
-  return failure(
-    409,
-    'AlreadyExists',
-    `${groupResource(resource)} ${quote(name)} already exists, the server was not able to generate a unique name for the object`,
-    { ...detailsOf(resource, name), retryAfterSeconds: 1 },
-  );
-}
-
 export const MODIFIED_SINCE =
   'the object has been modified; please apply your changes to the latest version and try again';
 

@@ -19,6 +19,7 @@ import type { HttpClientOptions } from '../sim/net/http.ts';
 import { Kernel } from '../sim/kernel/kernel.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import { tapNotes, type NoteTap } from '../sim/placement/tap.ts';
+import { createChooser } from '../sim/choices.ts';
 import { createRandom } from '../sim/random.ts';
 import { areNodesReady, Cluster, DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { programs } from '../cluster/programs.ts';
@@ -302,13 +303,13 @@ function cycles(): void {
     () => [],
   );
   for (let i = 0; i < SCHEDULED_NODES; i++) cache.setNode(node(i));
-  const random = createRandom(1, 'bench');
+  const choices = createChooser(1, {}, createRandom(1, 'bench'), () => undefined);
   const plugins = createPlugins(fakeHandle());
   const pods = Array.from({ length: 2 * SCHEDULED_PODS }, (_, i) => pod(i));
   const started = performance.now();
   let start = 0;
   for (const each of pods) {
-    const outcome = schedulePod(each, cache.snapshot(), plugins, random, start);
+    const outcome = schedulePod(each, cache.snapshot(), plugins, choices, start);
     start = (start + outcome.examined) % SCHEDULED_NODES;
     if (outcome.kind === 'fits') cache.assume(each, outcome.node);
   }

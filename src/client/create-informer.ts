@@ -1,7 +1,7 @@
 import type { KubeObject } from '../api/types.gen.ts';
 import { SortedMap } from '../lib/sorted-map.ts';
 import { MILLISECOND, SECOND } from '../sim/env.ts';
-import type { Cancel, Env, Micros } from '../sim/env.ts';
+import type { Cancel, Env, Micros, Random } from '../sim/env.ts';
 import { RpcFailure } from '../sim/net/http.ts';
 import type { WatchStep } from '../sim/trace.ts';
 import { ApiError } from './client.ts';
@@ -37,6 +37,7 @@ export const createInformer: CreateInformer = <T extends KubeObject>(
   const indexes = createIndexes<T>();
   const handlers = new Set<Handler<T>>();
   const waiters: (() => void)[] = [];
+  const random = env.choices.random(`informer ${env.host} ${env.name} ${JSON.stringify([resource.plural, options])}`);
   let resourceVersion = '';
   let synced = false;
   let started = false;
@@ -106,7 +107,7 @@ export const createInformer: CreateInformer = <T extends KubeObject>(
         ...options,
         resourceVersion,
         allowBookmarks: true,
-        timeoutSeconds: MIN_WATCH_SECONDS + env.random.below(MIN_WATCH_SECONDS),
+        timeoutSeconds: MIN_WATCH_SECONDS + random.below(MIN_WATCH_SECONDS),
       },
       {
         event(type, object, cause) {
@@ -136,7 +137,7 @@ export const createInformer: CreateInformer = <T extends KubeObject>(
   }
 
   async function reflect(): Promise<void> {
-    const backoff = createBackoff(env);
+    const backoff = createBackoff(env, random);
     let listed = false;
     let from = '0';
     while (!stopped) {
@@ -214,14 +215,14 @@ function isTooOld(error: unknown): boolean {
   return error instanceof ApiError && (error.code === 410 || /Too large resource version/.test(error.message));
 }
 
-function createBackoff(env: Env): () => Micros {
+function createBackoff(env: Env, random: Random): () => Micros {
   let next = MIN_BACKOFF;
   let last = 0;
   return () => {
     const now = env.uptime();
     if (now - last > BACKOFF_RESET) next = MIN_BACKOFF;
     last = now;
-    const delay = next + env.random.below(next);
+    const delay = next + random.below(next);
     next = Math.min(MAX_BACKOFF, next * 2);
     return Math.min(delay, MAX_BACKOFF);
   };

@@ -1,5 +1,6 @@
 import type { Lease, LeaseSpec } from '../api/types.gen.ts';
 import { formatMicroTime } from '../lib/time.ts';
+import { choose } from '../sim/choices.ts';
 import { SECOND } from '../sim/env.ts';
 import type { Cancel, Env, Micros } from '../sim/env.ts';
 import { RpcFailure } from '../sim/net/http.ts';
@@ -11,6 +12,8 @@ import { Leases } from './resources.ts';
 
 /** Waits between attempts to acquire vary up to 1 + this many tenths of the retry period. */
 const JITTER_TENTHS = 12;
+/** A candidate lets a recorded holder go first for this time, which is longer than a wait between two attempts. */
+const YIELD_TIME = 5 * SECOND;
 
 /** Models client-go/tools/leaderelection with a Lease lock. */
 export const runLeaderElection: RunLeaderElection = (env, client, options) => {
@@ -18,11 +21,12 @@ export const runLeaderElection: RunLeaderElection = (env, client, options) => {
   const renewDeadline = options.renewDeadline ?? 10 * SECOND;
   const lock = createLock(env, client, options);
   const name = `${options.namespace}/${options.lease}`;
+  const jitter = env.choices.random(`lease jitter ${name} ${env.host}`);
 
   env.spawn(async () => {
     logInfo(env, 'leaderelection.go:258', 'Attempting to acquire leader lease...', { lock: name });
     while (!(await lock.tryAcquireOrRenew())) {
-      await env.sleep(retryPeriod + env.random.below(Math.floor((retryPeriod * JITTER_TENTHS) / 10)));
+      await env.sleep(retryPeriod + jitter.below(Math.floor((retryPeriod * JITTER_TENTHS) / 10)));
     }
     env.trace({ type: 'lease', lease: name, holder: options.identity, state: 'acquired' });
     record(options, lock.observed(), 'became leader');
@@ -85,6 +89,7 @@ function createLock(env: Env, client: Client, options: LeaderElectionOptions): L
   /** By this host's monotonic clock: the holder's own times are never compared with ours. */
   let observedAt: Micros = 0;
   let reported = '';
+  let yielding: { readonly subject: string; readonly until: Micros } | undefined;
 
   const holder = (): string => observed?.spec.holderIdentity ?? '';
   const stillHeld = (): boolean =>
@@ -109,6 +114,16 @@ function createLock(env: Env, client: Client, options: LeaderElectionOptions): L
       renewTime: now,
       leaseTransitions: previous === undefined ? 0 : (previous.leaseTransitions ?? 0) + (mine ? 0 : 1),
     };
+  }
+
+  /** Whether a recording gives the free lease to another machine. Only the control plane has a candidate on each of its machines. */
+  function yields(free: Lease | undefined): boolean {
+    const last = free?.spec.holderIdentity ?? '';
+    if (namespace !== 'kube-system' || last === identity) return false;
+    const subject = `lease ${name} ${free === undefined ? 0 : (free.spec.leaseTransitions ?? 0) + 1}`;
+    if (yielding?.subject !== subject) yielding = { subject, until: env.uptime() + YIELD_TIME };
+    const first = choose(env.choices, subject, env.host, (host) => !last.startsWith(`${host}_`));
+    return first !== env.host && env.uptime() < yielding.until;
   }
 
   async function create(): Promise<void> {
@@ -143,12 +158,14 @@ function createLock(env: Env, client: Client, options: LeaderElectionOptions): L
     try {
       const found = await read();
       if (found === undefined) {
+        if (yields(undefined)) return false;
         step = 'CREATE';
         await create();
         return true;
       }
       observe(found);
       if (stillHeld() && holder() !== identity) return false;
+      if (yields(found)) return false;
       step = 'UPDATE';
       await update(found);
       return true;

@@ -8,7 +8,7 @@ import { Kernel } from '../sim/kernel/kernel.ts';
 import { drainTrace } from '../sim/kernel/trace.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import type { Placement } from '../sim/placement/placement.ts';
-import type { Input, InputAction } from '../sim/session.ts';
+import type { Choices, Input, InputAction } from '../sim/session.ts';
 import type { TraceEvent } from '../sim/trace.ts';
 import { GodView } from './god-view.ts';
 import { programs } from './programs.ts';
@@ -23,6 +23,7 @@ export interface ClusterOptions {
   readonly seed?: number;
   readonly epoch?: Micros;
   readonly inputs?: readonly Input[];
+  readonly choices?: Choices | undefined;
   readonly placement?: Placement;
   /** Additional machines, such as clients of a test. */
   readonly hosts?: readonly HostSpec[];
@@ -48,6 +49,7 @@ export class Cluster {
       seed,
       epoch,
       machines,
+      choices: options.choices,
       placement: options.placement ?? createInThread(programs),
       ...(options.inputs === undefined ? {} : { inputs: options.inputs }),
     });

@@ -1,5 +1,6 @@
 import { isObject } from '../lib/json.ts';
-import type { Json, JsonObject } from '../sim/env.ts';
+import { STREAMS, UNMATCHED } from '../sim/choices.ts';
+import type { Choices, Json, JsonObject } from '../sim/env.ts';
 import type { Input, Recording, Timeline } from '../sim/session.ts';
 import { RecordingError, shortText, wholeNumber } from './recording-fields.ts';
 import { parseBranches } from './stored-branches.ts';
@@ -39,13 +40,15 @@ export function parseRecording(value: unknown): Recording {
 
 function parseTimeline(given: Readonly<Record<string, unknown>>): Timeline {
   const format = parseFormat(given['format']);
-  const { build, inputs, hash, story } = given;
+  const { build, inputs, hash, story, choices } = given;
   if (!Array.isArray(inputs)) throw new RecordingError('"inputs" is missing');
   if (inputs.length > MAX_INPUTS) throw new RecordingError(`it has more than ${MAX_INPUTS} inputs`);
   return {
     format,
     ...(build === undefined ? {} : { build: hexadecimal(build, 'build') }),
     inputs: inputs.map(parseInput),
+    ...(format === 'kubarium/1' ? { choices: { [STREAMS]: [format, UNMATCHED] } } : {}),
+    ...(choices === undefined ? {} : { choices: parseChoices(choices) }),
     until: wholeNumber(given['until'], 'until'),
     hash: hexadecimal(hash, 'hash'),
     ...(story === undefined ? {} : { story: parseStory(story) }),
@@ -57,6 +60,13 @@ function parseFormat(format: unknown): Timeline['format'] {
   if (typeof format === 'string' && /^kubarium\/[1-9]\d{0,5}$/.test(format))
     throw new RecordingError(`a later version has saved it in the format "${format}"`, 'Update Kubarium to open it.');
   throw new RecordingError('its format is neither "kubarium/1" nor "kubarium/2"');
+}
+
+function parseChoices(value: unknown): Choices {
+  const isList = (values: unknown) => Array.isArray(values) && values.every((each) => typeof each === 'string');
+  if (!isObject(value) || !Object.values(value).every(isList))
+    throw new RecordingError('"choices" does not list texts for each subject');
+  return value as Choices;
 }
 
 function hexadecimal(value: unknown, name: string): string {

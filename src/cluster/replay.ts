@@ -2,6 +2,7 @@ import { BUILD } from '../sim/build.ts';
 import { createSession } from '../sim/hub.ts';
 import type { Placement } from '../sim/placement/placement.ts';
 import type { Recording } from '../sim/session.ts';
+import { choicesFor } from './choices.ts';
 import { provision } from './provision.ts';
 import { judgeReplay, type Verdict } from './story/compare.ts';
 import { StoryObserver } from './story/observer.ts';
@@ -27,8 +28,9 @@ export interface ReplayReport {
 /** Replays a recording up to its end. Throws if the run fails. */
 export async function replayRecording(recording: Recording, placement: Placement): Promise<ReplayReport> {
   const { seed, topology, epoch, inputs, until } = recording;
+  const choices = await choicesFor(recording);
   const machines = provision(parseTopology(topology), seed, epoch);
-  const session = createSession({ seed, topology, epoch, inputs, machines, placement });
+  const session = createSession({ seed, topology, epoch, inputs, choices, machines, placement });
   const observer = new StoryObserver();
   if (recording.story !== undefined) await session.observe(observer.see);
   await session.runUntil(until);

@@ -16,6 +16,9 @@ export interface JsonObject {
   readonly [key: string]: Json;
 }
 
+/** The choices of a run: each subject with its values in order, such as `{ "node default/web-0": ["worker-2"] }`. */
+export type Choices = Readonly<Record<string, readonly string[]>>;
+
 /** Id of a process: `host/process`, such as `cp-1/etcd`. */
 export type ProcessId = string;
 

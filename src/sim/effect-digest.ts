@@ -10,7 +10,8 @@ const hash = new TraceHash();
 export function digestOf(effects: readonly Effect[]): number {
   let matters = false;
   for (const effect of effects) {
-    if (effect.kind === 'note' || effect.kind === 'step' || effect.kind === 'join') continue;
+    if (effect.kind === 'note' || effect.kind === 'step' || effect.kind === 'join' || effect.kind === 'choice')
+      continue;
     if (!matters) hash.reset();
     matters = true;
     addEffect(effect);
@@ -19,7 +20,7 @@ export function digestOf(effects: readonly Effect[]): number {
 }
 
 /** Covers every request of a process, but no engine-specific texts. */
-function addEffect(effect: Exclude<Effect, { kind: 'note' | 'step' | 'join' }>): void {
+function addEffect(effect: Exclude<Effect, { kind: 'note' | 'step' | 'join' | 'choice' }>): void {
   switch (effect.kind) {
     case 'timer':
       hash.number(effect.id);

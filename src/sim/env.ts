@@ -20,6 +20,7 @@ export {
   MILLISECOND,
   SECOND,
   MINUTE,
+  type Choices,
   type Micros,
   type Json,
   type JsonObject,
@@ -59,7 +60,9 @@ export interface Env {
   /** Address of the process's network namespace: the host's or a pod's. */
   readonly ip: string;
   readonly args: JsonObject;
+  /** The process's stream. Each draw shifts all later ones, so choices that users can see use `choices`. */
   readonly random: Random;
+  readonly choices: Chooser;
   readonly disk: Disk;
   /** Running children of an earlier process with this name, adopted at start. */
   readonly adopted: readonly Child[];
@@ -130,6 +133,18 @@ export interface Random {
   chance(numerator: number, denominator: number): boolean;
   /** `length` hexadecimal digits. */
   hex(length: number): string;
+}
+
+/** Choices that depend only on the run's seed and their subject. See `sim/choices`. */
+export interface Chooser {
+  /** The run comes from a `kubarium/1` recording. Then `random` returns the process's stream. */
+  readonly usesStreams: boolean;
+  /** Random numbers for this subject. Every call in every process gets the same ones. */
+  random(subject: string): Random;
+  /** The values of the recording that the run started with. */
+  recorded(subject: string): readonly string[];
+  /** Adds a value to the run's recording. No process of this run can read it. */
+  report(subject: string, value: string): void;
 }
 
 export interface ListenHandlers {

@@ -83,6 +83,7 @@ class Hub implements HubSession {
     this.#pace = new Pace(this.#clock, options.realTime);
     this.#kernel = new Kernel(options);
     this.#kernel.onInput = options.onInput;
+    this.#kernel.choices.onChoice = options.onChoice;
     this.#until = options.until ?? Infinity;
     void this.#drive();
   }
@@ -169,6 +170,7 @@ class Hub implements HubSession {
       topology,
       epoch,
       inputs,
+      choices: this.#kernel.choices.all(),
       until: this.#kernel.horizon,
       hash: this.#kernel.hash(),
     };

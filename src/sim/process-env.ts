@@ -18,7 +18,6 @@ import type {
   ListenHandlers,
   MachineControl,
   Micros,
-  Random,
 } from './env.ts';
 import { compareStrings } from '../lib/order.ts';
 import type { ChildState, EndState, FilesEvent, ProcessState } from './process-state.ts';
@@ -41,7 +40,7 @@ const ignore = (): void => {};
 
 export function createEnv(
   state: ProcessState,
-  random: Random,
+  { random, choices }: Pick<Env, 'random' | 'choices'>,
   args: JsonObject,
   files: Map<string, string>,
   adopted: readonly Child[],
@@ -66,6 +65,7 @@ export function createEnv(
     ip: state.ip,
     args,
     random,
+    choices,
     adopted,
     disk: createDisk(state, files, () => state.epoch + state.at + skewAt(state.skew, state.at)),
     net: createNet(state),

@@ -1,6 +1,7 @@
 import { AssertionError } from '../lib/assert.ts';
+import { createChooser } from './choices.ts';
 import { digestOf } from './effect-digest.ts';
-import type { Child, ConnectionHandlers, ProgramTable } from './env.ts';
+import type { Child, Choices, ConnectionHandlers, ProgramTable } from './env.ts';
 import { createChild, createEnd, createEnv, tellChild, type EnvHost } from './process-env.ts';
 import { MISSED_LIMIT, type ChildState, type ProcessState, type Waiting } from './process-state.ts';
 import { createRandom } from './random.ts';
@@ -23,6 +24,7 @@ export class ProcessRunner {
   readonly #unsettled = new Set<ProcessState>();
   readonly #envHost: EnvHost;
   #observed = true;
+  #choices: Choices = {};
 
   constructor(programs: ProgramTable, hop: Hop) {
     this.#programs = programs;
@@ -117,13 +119,17 @@ export class ProcessRunner {
     this.#open(state, at, start.cause, results);
     const adopted = adopt(state, start);
     const random = createRandom(start.seed, start.incarnation);
+    this.#choices = start.choices ?? this.#choices;
+    const choices = createChooser(start.seed, this.#choices, random, (subject, value) => {
+      if (!state.dead) state.effects.push({ kind: 'choice', subject, value });
+    });
     const program = Object.hasOwn(this.#programs, start.program) ? this.#programs[start.program] : undefined;
     try {
       if (program === undefined) {
         const error = `exec: "${start.program}": executable file not found in $PATH`;
         state.effects.push({ kind: 'exit', code: 127, error });
         this.#forget(state);
-      } else program(createEnv(state, random, start.args, files, adopted, this.#envHost));
+      } else program(createEnv(state, { random, choices }, start.args, files, adopted, this.#envHost));
     } catch (error) {
       this.#crash(state, error);
     }

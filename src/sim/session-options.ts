@@ -1,4 +1,4 @@
-import type { JsonObject, Micros } from './env.ts';
+import type { Choices, JsonObject, Micros } from './env.ts';
 import type { WallClock } from './pacing.ts';
 import type { Placement } from './placement/placement.ts';
 import type { Input, Machines, Session } from './session.ts';
@@ -13,6 +13,10 @@ export interface SessionOptions {
   readonly placement: Placement;
   /** Inputs of a recording to replay. */
   readonly inputs?: readonly Input[];
+  /** Recorded choices. They take precedence where they are valid. */
+  readonly choices?: Choices | undefined;
+  /** Hears each new choice of the run. */
+  readonly onChoice?: (subject: string, value: string) => void;
   /** The end of the recording. The run pauses there until `endReplay`. */
   readonly until?: Micros | undefined;
   /** Hears each input before it takes effect. */

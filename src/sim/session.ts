@@ -1,6 +1,8 @@
-import type { Credentials, JsonObject, Micros, ProcessId, Signal } from './basics.ts';
+import type { Choices, Credentials, JsonObject, Micros, ProcessId, Signal } from './basics.ts';
 import type { HostSpec } from './host-spec.ts';
 import type { TraceEvent } from './trace.ts';
+
+export type { Choices };
 
 /** The machines with their addresses and initial files. The kernel knows nothing else about the cluster. */
 export interface Machines {
@@ -67,6 +69,8 @@ export interface Timeline {
   /** The build that has run these inputs (build.ts). */
   readonly build?: string;
   readonly inputs: readonly Input[];
+  /** They take precedence in a replay. `neededChoices` keeps only those that the inputs depend on. */
+  readonly choices?: Choices;
   /** End of the recording and its trace hash (hexadecimal). A replay in the same build must reach the same hash. */
   readonly until: Micros;
   readonly hash: string;

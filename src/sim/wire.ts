@@ -1,4 +1,5 @@
 import type {
+  Choices,
   CloseReason,
   ConnectOptions,
   Credentials,
@@ -126,6 +127,8 @@ export interface StartInfo {
   readonly diskFull?: boolean;
   /** The host's files for the first process of its group. The group's processes share one copy. */
   readonly files?: Readonly<Record<string, string>>;
+  /** The run's recorded choices, for the first process of its group. */
+  readonly choices?: Choices;
   readonly adopted: readonly AdoptedChild[];
   readonly cause?: string;
 }
@@ -217,6 +220,7 @@ export type Effect =
   | { readonly kind: 'inspect'; readonly id: number; readonly journal: string }
   | { readonly kind: 'machine'; readonly order: MachineOrder; readonly cause?: string }
   | { readonly kind: 'note'; readonly note: TraceNote; readonly cause?: string }
+  | { readonly kind: 'choice'; readonly subject: string; readonly value: string }
   | { readonly kind: 'step'; readonly id: string; readonly action: Action; readonly cause?: string }
   | { readonly kind: 'join'; readonly id: string; readonly causes: readonly string[] };
 

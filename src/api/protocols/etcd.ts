@@ -65,12 +65,21 @@ export interface RangeRequest {
   readonly serializable?: boolean;
   readonly keysOnly?: boolean;
   readonly countOnly?: boolean;
+  /** Not upstream's, and only in a transaction: asks for `deleted` of all keys with this prefix. */
+  readonly deletedWith?: string;
 }
 export interface RangeResponse {
   readonly header: ResponseHeader;
   readonly kvs: readonly KeyValue[];
   readonly more: boolean;
   readonly count: number;
+  readonly deleted?: Deleted;
+}
+/** Not upstream's. etcd counts the deletions of keys without a lease, because the names and uids of new objects depend on them. */
+export interface Deleted {
+  readonly counts: readonly (readonly [key: string, deletions: number])[];
+  /** How often the data went through `snapshot restore`. */
+  readonly restores: number;
 }
 export interface PutRequest {
   readonly key: string;
@@ -97,7 +106,8 @@ export interface DeleteRangeResponse {
 export interface Compare {
   readonly key: string;
   readonly rangeEnd?: string;
-  readonly target: 'VERSION' | 'CREATE' | 'MOD' | 'VALUE' | 'LEASE';
+  /** DELETIONS and RESTORES are not upstream's. See `Deleted`. */
+  readonly target: 'VERSION' | 'CREATE' | 'MOD' | 'VALUE' | 'LEASE' | 'DELETIONS' | 'RESTORES';
   readonly result: 'EQUAL' | 'GREATER' | 'LESS' | 'NOT_EQUAL';
   readonly value: number | string;
 }

@@ -29,6 +29,7 @@ import { Store } from './storage/store.ts';
 import { fieldMark, WatchCache } from './storage/watch-cache.ts';
 import { WatchHub } from './storage/watch-hub.ts';
 import { StartHooks } from './start-hooks.ts';
+import { GeneratedNames } from './storage/generated-names.ts';
 
 export function createServer(
   env: Env,
@@ -40,6 +41,7 @@ export function createServer(
   admission = ADMISSION_PLUGINS,
 ): Server {
   const hub = new WatchHub(env, etcd);
+  const store = new Store(etcd);
   const caches = new Map<string, WatchCache>();
   const cacheOf = (kind: Kind): WatchCache => {
     const { storagePrefix, indexedField } = kind;
@@ -50,6 +52,7 @@ export function createServer(
           ? undefined
           : (object: KubeObject) => fieldMark(selectableFieldOf(kind, object, indexedField));
       cache = new WatchCache(env, etcd, hub, storagePrefix, markOf);
+      cache.onDeleted = (key) => store.deletions.sawDeletion(key);
       caches.set(storagePrefix, cache);
       if (isCached(kind)) cache.start();
     }
@@ -66,7 +69,8 @@ export function createServer(
     env,
     options,
     etcd,
-    store: new Store(etcd),
+    store,
+    names: new GeneratedNames(env.choices, store.deletions),
     resources,
     authenticator: new Authenticator(options),
     authorizer: createAuthorizer(options.authorizationModes, rbac, cacheOf),

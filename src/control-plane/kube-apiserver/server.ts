@@ -14,6 +14,7 @@ import type { FlowControl } from './flow-control/flow-control.ts';
 import type { Options } from './options.ts';
 import type { EventLeases } from './storage/event-leases.ts';
 import type { EtcdApi } from './storage/etcd-client.ts';
+import type { GeneratedNames } from './storage/generated-names.ts';
 import type { Stored } from './storage/objects.ts';
 import type { Store } from './storage/store.ts';
 import type { WatchCache } from './storage/watch-cache.ts';
@@ -40,6 +41,7 @@ export interface Server {
   readonly options: Options;
   readonly etcd: EtcdApi;
   readonly store: Store;
+  readonly names: GeneratedNames;
   readonly resources: readonly ServedResource[];
   readonly authenticator: RequestAuthenticator;
   readonly authorizer: Authorizer;
@@ -77,6 +79,8 @@ export interface AdmissionAttributes {
   readonly name: string;
   readonly user: User;
   readonly dryRun: boolean;
+  /** Identifies a new object for random choices, also before it has a name. */
+  readonly subject?: string;
   /** Plugins add texts for `Warning` headers. */
   readonly warnings: string[];
   /** Plugins add annotations. */

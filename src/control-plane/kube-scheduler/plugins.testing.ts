@@ -6,6 +6,7 @@ import { fakeHandle } from './fake-handle.ts';
 import type { Rejection, SchedulerPlugin } from './framework.ts';
 import { createPlugins } from './plugins/index.ts';
 import type { Snapshot } from './snapshot.ts';
+import type { Chooser } from '../../sim/env.ts';
 
 interface NodeOptions {
   readonly cpu?: string;
@@ -102,3 +103,11 @@ export function scoreAll(plugin: SchedulerPlugin, pod: Pod, snapshot: Snapshot):
   const scores = plugin.normalize?.(raw, snapshot.nodes, cycle) ?? raw;
   return Object.fromEntries(snapshot.nodes.map(({ name }, index) => [name, scores[index] ?? 0]));
 }
+
+/** The first of the best nodes wins. */
+export const firstNode: Chooser = {
+  usesStreams: false,
+  random: () => ({ below: () => 0, chance: () => false, hex: () => '' }),
+  recorded: () => [],
+  report: () => undefined,
+};

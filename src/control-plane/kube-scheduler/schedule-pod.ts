@@ -1,7 +1,8 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { compareStrings } from '../../lib/order.ts';
-import type { Random } from '../../sim/env.ts';
+import type { Chooser } from '../../sim/env.ts';
 import type { SchedulerVerdict } from '../../sim/trace.ts';
+import { chooseNode } from './choose-node.ts';
 import { CycleState } from './cycle-state.ts';
 import type { NodeRejection, Rejections, SchedulerPlugin } from './framework.ts';
 import type { NodeInfo } from './node-info.ts';
@@ -35,7 +36,7 @@ export function schedulePod(
   pod: Pod,
   snapshot: Snapshot,
   plugins: readonly SchedulerPlugin[],
-  random: Random,
+  choices: Chooser,
   start: number,
   cycle = new CycleState(),
 ): Outcome & { readonly examined: number } {
@@ -72,7 +73,12 @@ export function schedulePod(
   }
   if (feasible.length === 0) return { ...unschedulable(rejections, plugins, filters), examined };
   const verdicts = score(pod, feasible, snapshot, plugins, cycle);
-  return { kind: 'fits', node: choose(verdicts, random), verdicts: [...verdicts, ...verdictsOf(rejections)], examined };
+  return {
+    kind: 'fits',
+    node: chooseNode(pod, verdicts, choices),
+    verdicts: [...verdicts, ...verdictsOf(rejections)],
+    examined,
+  };
 }
 
 function unschedulable(
@@ -110,13 +116,6 @@ function score(
     const scores = Object.fromEntries(byPlugin.map(({ name, scores: all }) => [name, all[index] ?? 0]));
     return { node: node.name, scores, total: Object.values(scores).reduce((a, b) => a + b, 0) };
   });
-}
-
-/** Draws one of the best nodes evenly (Models selectHost's reservoir sampling). */
-function choose(verdicts: readonly SchedulerVerdict[], random: Random): string {
-  const best = verdicts.reduce((most, { total }) => Math.max(most, total ?? 0), Number.MIN_SAFE_INTEGER);
-  const candidates = verdicts.filter(({ total }) => total === best);
-  return candidates[candidates.length === 1 ? 0 : random.below(candidates.length)]?.node ?? '';
 }
 
 /** "0/3 nodes are available: 2 node(s) were unschedulable, 3 Insufficient cpu." (Models framework.FitError). */

@@ -6,9 +6,9 @@ import { createPlugins } from './plugins/index.ts';
 import { normalized } from './plugins/image-locality/image-locality.ts';
 import { fitMessage, nodesToFind, schedulePod, type Outcome } from './schedule-pod.ts';
 import { backoff, SchedulingQueue } from './scheduling-queue.ts';
+import { firstNode } from './plugins.testing.ts';
 
 const plugins = createPlugins(fakeHandle());
-const random = { below: () => 0, chance: () => false, hex: () => '' };
 
 function node(
   name: string,
@@ -55,7 +55,7 @@ function schedule(nodes: readonly Node[], placed: readonly Pod[], incoming: Pod)
   );
   nodes.forEach((each) => cache.setNode(each));
   placed.forEach((each) => cache.setPod(each));
-  return schedulePod(incoming, cache.snapshot(), plugins, random, 0);
+  return schedulePod(incoming, cache.snapshot(), plugins, firstNode, 0);
 }
 
 function verdict(nodes: readonly Node[], placed: readonly Pod[], incoming: Pod): string {
@@ -252,9 +252,11 @@ describe('assumed pods', () => {
     cache.setNode(node('a', { cpu: '1' }));
     const first = pod('first', { cpu: '1' });
     cache.assume(first, 'a');
-    expect(schedulePod(pod('second', { cpu: '1' }), cache.snapshot(), plugins, random, 0).kind).toBe('unschedulable');
+    expect(schedulePod(pod('second', { cpu: '1' }), cache.snapshot(), plugins, firstNode, 0).kind).toBe(
+      'unschedulable',
+    );
     cache.forget(first);
-    expect(schedulePod(pod('second', { cpu: '1' }), cache.snapshot(), plugins, random, 0).kind).toBe('fits');
+    expect(schedulePod(pod('second', { cpu: '1' }), cache.snapshot(), plugins, firstNode, 0).kind).toBe('fits');
   });
 });
 

@@ -18,7 +18,7 @@ export function schedulingCycle(parts: Parts, entry: QueuedPod, start: number): 
   const { pod } = entry;
   const cycle = new CycleState();
   const snapshot = nominator.addTo(cache.snapshot(), pod);
-  const outcome = attempt(parts, entry, () => schedulePod(pod, snapshot, plugins, env.random, start, cycle));
+  const outcome = attempt(parts, entry, () => schedulePod(pod, snapshot, plugins, env.choices, start, cycle));
   if (outcome === undefined) return 0;
   if (outcome.kind === 'fits') {
     reserve(parts, entry, outcome, cycle);

@@ -312,12 +312,13 @@ export class NodeSync {
 
   async #keepLease(): Promise<void> {
     const { env } = this.#kubelet;
+    const jitter = env.choices.random(`node lease ${env.host}`);
     for (;;) {
       const done = await this.#renewLease();
       await env.sleep(
         done
-          ? LEASE_RENEW + env.random.below(Math.floor((LEASE_RENEW * 4) / 100))
-          : 200 * MILLISECOND * (1 + env.random.below(10)),
+          ? LEASE_RENEW + jitter.below(Math.floor((LEASE_RENEW * 4) / 100))
+          : 200 * MILLISECOND * (1 + jitter.below(10)),
       );
     }
   }

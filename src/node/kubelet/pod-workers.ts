@@ -1,7 +1,7 @@
 import { secondsOf } from '../../lib/json-int64.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { logError } from '../../client/klog.ts';
-import { MINUTE, SECOND, type Cancel, type Env, type Micros } from '../../sim/env.ts';
+import { MINUTE, SECOND, type Cancel, type Env, type Micros, type Random } from '../../sim/env.ts';
 import { isStatic, podPath, uidOf } from './format.ts';
 import type { RuntimeStatus } from './runtime-status.ts';
 
@@ -22,6 +22,7 @@ type Stage = 'sync' | 'terminating' | 'terminated' | 'finished';
 
 export interface PodWorker {
   readonly uid: string;
+  readonly random: Random;
   pod: Pod | undefined;
   stage: Stage;
   grace: number | undefined;
@@ -132,6 +133,7 @@ export class PodWorkers {
   #add(uid: string): PodWorker {
     const worker: PodWorker = {
       uid,
+      random: this.#env.choices.random(`sync ${uid}`),
       pod: undefined,
       stage: 'sync',
       grace: undefined,
@@ -182,7 +184,7 @@ export class PodWorkers {
       }
     } catch (error) {
       if (!(error instanceof Error) || error.name !== 'RuntimeFailure') throw error;
-      this.#wakeAfter(worker, jitter(this.#env, ERROR_BACKOFF));
+      this.#wakeAfter(worker, jitter(worker.random, ERROR_BACKOFF));
     }
   }
 
@@ -203,7 +205,7 @@ export class PodWorkers {
     }
     const delay =
       problem === undefined ? RESYNC : problem.includes('network is not ready') ? NETWORK_BACKOFF : ERROR_BACKOFF;
-    this.#wakeAfter(worker, jitter(this.#env, delay));
+    this.#wakeAfter(worker, jitter(worker.random, delay));
   }
 
   #wakeAfter(worker: PodWorker, delay: Micros): void {
@@ -223,8 +225,8 @@ function isNewlyWanted({ metadata }: Pod, before: Pod | undefined): boolean {
   );
 }
 
-function jitter(env: Env, delay: Micros): Micros {
-  return delay + env.random.below(Math.floor(delay / 2));
+function jitter(random: Random, delay: Micros): Micros {
+  return delay + random.below(Math.floor(delay / 2));
 }
 
 function graceOf({ metadata }: Pod): number | undefined {

@@ -191,7 +191,8 @@ export class Probes {
       const period = (probe.periodSeconds ?? 10) * SECOND;
       if (!first) await this.#pause(worker, period);
       // After the kubelet's start, the first probes are spread over one period.
-      else if (this.#env.uptime() - this.#startedAt < period) await this.#pause(worker, this.#env.random.below(period));
+      else if (this.#env.uptime() - this.#startedAt < period)
+        await this.#pause(worker, this.#env.choices.random(`probe ${uid} ${worker.container} ${kind}`).below(period));
       if (worker.stopped) break;
       const current = findContainer(this.#pleg.get(uid), worker.container);
       if (current === undefined) continue;

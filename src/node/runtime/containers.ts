@@ -27,6 +27,7 @@ import type { Logs } from './logs.ts';
 import { decodeContainer, RecordStore, type ContainerRecord } from './records.ts';
 import type { Sandboxes } from './sandboxes.ts';
 import { simulationOf, workloadOf } from './simulation.ts';
+import { Ids } from './ids.ts';
 
 /** Time to create a container's snapshot and start its shim. */
 const CREATE_TIME = 20 * MILLISECOND;
@@ -45,6 +46,7 @@ interface Parts {
 
 export class Containers {
   readonly #env: Env;
+  readonly #ids: Ids;
   readonly #parts: Parts;
   readonly #records: RecordStore<ContainerRecord>;
   readonly #children = new Map<string, Child>();
@@ -54,6 +56,7 @@ export class Containers {
 
   constructor(env: Env, parts: Parts) {
     this.#env = env;
+    this.#ids = new Ids(env, (id) => this.#records.get(id) !== undefined);
     this.#parts = parts;
     this.#records = new RecordStore(env, 'containers', decodeContainer);
     const adopted = new Map(env.adopted.map((child) => [child.name, child]));
@@ -97,7 +100,7 @@ export class Containers {
         'NotFound',
         `failed to create containerd container: error unpacking image: image "${config.image}": not found`,
       );
-    const id = this.#env.random.hex(64);
+    const id = this.#ids.next(`${sandbox.id} ${config.metadata.name} ${config.metadata.attempt}`);
     const { annotations, labels } = config;
     const added = this.#records.add({
       id,

@@ -6,6 +6,7 @@ import { CriFailure, notFound } from './cri-error.ts';
 import { nextAddress } from './ipam.ts';
 import { mapPorts, unmapPorts, type Mapped } from './port-mappings.ts';
 import { decodeSandbox, RecordStore, type SandboxRecord } from './records.ts';
+import { Ids } from './ids.ts';
 
 /** Time to create a network namespace and its interface. */
 const SETUP_TIME = 120 * MILLISECOND;
@@ -13,6 +14,7 @@ const SETUP_TIME = 120 * MILLISECOND;
 /** Pod sandboxes. Each has an address of the pod network, or the node's own. */
 export class Sandboxes {
   readonly #env: Env;
+  readonly #ids: Ids;
   readonly #records: RecordStore<SandboxRecord>;
   /** Addresses of sandboxes that are being created. */
   readonly #reserved = new Set<string>();
@@ -20,6 +22,7 @@ export class Sandboxes {
 
   constructor(env: Env) {
     this.#env = env;
+    this.#ids = new Ids(env, (id) => this.#records.get(id) !== undefined);
     this.#records = new RecordStore(env, 'sandboxes', decodeSandbox);
     for (const record of this.#records.values()) {
       // A reboot removes all network namespaces.
@@ -32,7 +35,7 @@ export class Sandboxes {
   }
 
   async run(config: PodSandboxConfig): Promise<string> {
-    const id = this.#env.random.hex(64);
+    const id = this.#ids.next(`${config.metadata.uid} ${config.metadata.attempt}`);
     const ip = config.hostNetwork ? this.#env.ip : this.#allocate(id, config);
     if (!config.hostNetwork) {
       this.#reserved.add(ip);

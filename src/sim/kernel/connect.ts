@@ -1,5 +1,5 @@
 import { SECOND, type CloseReason, type Micros } from '../env.ts';
-import { blockedAlong, listenKey, listenerAt, route, sendAlong, type Route } from './network.ts';
+import { blockedAlong, listenKey, listenerAt, route, sendAlong, subjectOf, type Route } from './network.ts';
 import {
   certificateFor,
   certificateOf,
@@ -66,6 +66,7 @@ export function connect(
   // The client's end and its connection refer to each other.
   const connection: Connection = {
     id,
+    subject: subjectOf(world, process, address, id),
     protocol: options.protocol ?? (process.host.podAddresses.has(ip) ? 'pod' : 'api'),
     dialled: address,
     deadAfter: options.deadAfter ?? DEAD_AFTER,
@@ -113,10 +114,10 @@ function trySyn(world: World, connection: Connection, ip: string, port: number, 
   connection.synTries++;
   // conntrack remembers the translation of the first SYN, so a repeated one goes to the same endpoint.
   connection.rules = [];
-  const found = route(world, client.host, ip, connection.dialled, `${connection.id}#0`, 'tcp', connection.rules);
+  const found = route(world, client.host, ip, connection.dialled, `${connection.subject}#0`, 'tcp', connection.rules);
   connection.path = found.path;
   connection.back = [...found.path].reverse();
-  const passage = sendAlong(world, found.path, connection.id, ++client.out.attempts);
+  const passage = sendAlong(world, found.path, connection.subject, ++client.out.attempts);
   if (isBlocked(passage)) {
     retrySyn(world, connection, ip, port, { where: passage.where, why: passage.why });
     return;
@@ -173,7 +174,7 @@ function synArrives(
     return;
   }
   const listener = listenerAt(found, connection.dialled);
-  const back = sendAlong(world, connection.back, `${connection.id}'`, connection.synTries);
+  const back = sendAlong(world, connection.back, `${connection.subject}'`, connection.synTries);
   const vanished = !isAnsweredBy(found.host, found.ip, found.loopback);
   if (isBlocked(back) || vanished) {
     // The answer was lost, or no host has the address any more.

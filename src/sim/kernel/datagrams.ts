@@ -1,6 +1,6 @@
 import { SECOND, type Micros } from '../env.ts';
 import { countDatagram } from './interfaces.ts';
-import { blockedAlong, boundAt, listenKey, route, sendAlong, type Route } from './network.ts';
+import { blockedAlong, boundAt, listenKey, route, sendAlong, subjectOf, type Route } from './network.ts';
 import { isBlocked } from './transport.ts';
 import { deliver, type DatagramSocket, type Flow, type Host, type Process, type World } from './world.ts';
 import { splitAddress } from '../net/netfilter.ts';
@@ -22,7 +22,7 @@ export function openSocket(world: World, process: Process, id: number, address: 
     const reason = key === undefined ? 'cannot assign requested address' : 'address in use';
     return deliver(world, process, { kind: 'bind-error', socket: id, reason });
   }
-  const socket: DatagramSocket = { id, key, port: splitAddress(key).port, process, sent: 0 };
+  const socket: DatagramSocket = { id, key, port: splitAddress(key).port, process, subject: '', sent: 0 };
   host.sockets.set(key, socket);
   process.sockets.set(id, socket);
 }
@@ -44,12 +44,13 @@ export function sendDatagram(
   if (socket === undefined) return;
   socket.sent++;
   const name = `${process.uid}.${socket.id}`;
+  socket.subject ||= subjectOf(world, process, effect.to, name);
   const flow = flowTo(world, socket, name, effect);
   if ('kind' in flow) {
     if (flow.kind === 'rejected') refuse(world, socket, flow.path, effect.to);
     return;
   }
-  const passage = sendAlong(world, flow.path, name, socket.sent);
+  const passage = sendAlong(world, flow.path, socket.subject, socket.sent);
   const arrives = isBlocked(passage) ? undefined : Math.max(at + passage.latency, world.now);
   record(world, socket, effect, flow, at, arrives);
   if (isBlocked(passage) || arrives === undefined) return;
@@ -74,7 +75,7 @@ function flowTo(
     return known;
   }
   const { host, ip } = socket.process;
-  const found = route(world, host, ip, to, `${name}#${socket.sent}`, 'udp', [], UDP_HEADERS + payload.length);
+  const found = route(world, host, ip, to, `${socket.subject}#${socket.sent}`, 'udp', [], UDP_HEADERS + payload.length);
   if (found.kind !== 'path') return found;
   const { path, hops } = found;
   const source = `${found.source}:${socket.port}`;
@@ -117,7 +118,7 @@ function receive(
 
 /** The host at the end of the path answers that no process has the port. */
 function refuse(world: World, sender: DatagramSocket, path: readonly Host[], by: string): void {
-  const passage = sendAlong(world, [...path].reverse(), `${sender.process.uid}.${sender.id}'`, sender.sent);
+  const passage = sendAlong(world, [...path].reverse(), `${sender.subject}'`, sender.sent);
   if (isBlocked(passage)) return;
   world.queue.schedule(world.now + passage.latency, () => {
     if (sender.process.alive && sender.process.sockets.has(sender.id))

@@ -46,6 +46,7 @@ export function applyEffect(world: World, process: Process, effect: Effect, at: 
     case 'note':
     case 'step':
     case 'join':
+    case 'choice':
       return;
     case 'send': {
       const from = process.ends.get(effect.end);
@@ -73,7 +74,7 @@ export function applyEffect(world: World, process: Process, effect: Effect, at: 
 
 type LivingEffect = Exclude<
   Effect,
-  { kind: 'timer' | 'cancel' | 'send' | 'note' | 'step' | 'join' | 'print' | 'disk' | 'exit' }
+  { kind: 'timer' | 'cancel' | 'send' | 'note' | 'step' | 'join' | 'choice' | 'print' | 'disk' | 'exit' }
 >;
 
 function applyOfLiving(world: World, process: Process, effect: LivingEffect, at: Micros): void {

@@ -1,4 +1,5 @@
-import { LOOKAHEAD, type Micros } from '../env.ts';
+import { ChoiceLog } from '../choices.ts';
+import { LOOKAHEAD, type Choices, type Micros } from '../env.ts';
 import { EventQueue } from '../event-queue.ts';
 import { applyEffect, applyTimer, recordEffect } from './effects.ts';
 import { applyInput, createFaultBook, reviewFaults, withMutes, type FaultBook, type KernelInput } from './inputs.ts';
@@ -17,6 +18,7 @@ export interface KernelOptions {
   readonly machines: Machines;
   readonly placement: Placement;
   readonly inputs?: readonly Input[];
+  readonly choices?: Choices | undefined;
 }
 
 interface PendingEffects {
@@ -28,6 +30,7 @@ interface PendingEffects {
 export class Kernel {
   readonly world: World;
   readonly faults: FaultBook = createFaultBook();
+  readonly choices: ChoiceLog;
   readonly #placement: Placement;
   /** Effects that wait for their time, ordered by time and process. */
   #effects: PendingEffects[] = [];
@@ -47,6 +50,7 @@ export class Kernel {
   constructor(options: KernelOptions) {
     this.#placement = options.placement;
     this.#inputs = withMutes(options.inputs ?? []);
+    this.choices = new ChoiceLog(options.choices);
     this.world = createWorld(options);
     for (const host of this.world.hosts.values()) {
       this.world.queue.schedule(0, () => powerOn(this.world, host));
@@ -201,6 +205,7 @@ export class Kernel {
       }
       for (const effect of result.effects) {
         if (effect.kind === 'timer' || effect.kind === 'cancel') applyTimer(world, process, effect, result.at);
+        else if (effect.kind === 'choice') this.choices.add(effect.subject, effect.value);
         else if (world.trace.observed) recordEffect(world, process, effect, result.at);
       }
       if (matters) this.#effects.push({ process, result });
@@ -246,10 +251,11 @@ function compareResults(a: EventResult, b: EventResult): number {
   return a.at - b.at || a.process - b.process;
 }
 
-function createWorld({ seed, epoch, machines }: KernelOptions): World {
+function createWorld({ seed, epoch, machines, choices = {} }: KernelOptions): World {
   const hosts = machines.hosts.map((spec, index) => createHost(spec, index));
   const world: World = {
     seed,
+    choices,
     epoch,
     now: 0,
     queue: new EventQueue(),

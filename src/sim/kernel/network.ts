@@ -1,7 +1,8 @@
 import { LOOKAHEAD, MILLISECOND, NO_PACKETS, SECOND, type Micros } from '../env.ts';
 import { isLoopback, isOwn, isRouted, nextHop } from './routes.ts';
-import type { Blocked, Hop, Host, LatencyTable, LinkFault, Listener, World } from './world.ts';
+import type { Blocked, Hop, Host, LatencyTable, LinkFault, Listener, Process, World } from './world.ts';
 import { splitAddress, traverse, type NatContext, type NatPacket, type Verdict } from '../net/netfilter.ts';
+import { usesStreams } from '../choices.ts';
 import { hash32 } from '../random.ts';
 import type { Machines } from '../session.ts';
 import type { RuleHit } from '../trace.ts';
@@ -36,6 +37,17 @@ export interface Passage {
   readonly latency: Micros;
   /** Delay of a second copy, if there is one. */
   readonly copy?: Micros;
+}
+
+/**
+ * The subject of a new exchange: its process, its address, and how many such exchanges came before. `id` would change with every other
+ * process and timer.
+ */
+export function subjectOf(world: World, process: Process, address: string, id: string): string {
+  if (usesStreams(world.choices)) return id;
+  const before = process.dialled.get(address) ?? 0;
+  process.dialled.set(address, before + 1);
+  return `${process.id} ${address} ${before}`;
 }
 
 /** Decides what happens to a packet on this path, by a hash of its sender and number. */

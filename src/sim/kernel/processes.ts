@@ -209,6 +209,7 @@ function start(
     sockets: new Map(),
     ends: new Map(),
     spliced: new Map(),
+    dialled: new Map(),
     effectSeq: 0,
   };
   if (link !== undefined) link.process = process;
@@ -242,7 +243,7 @@ function startInfo(world: World, process: Process, cause: string | undefined): S
     skew: host.skew,
     ...(host.disk.full > 0 ? { diskFull: true } : {}),
     adopted: adopt(process),
-    ...(first ? { files: filesFor(world, host.disk, group, host.name) } : {}),
+    ...(first ? { files: filesFor(world, host.disk, group, host.name), choices: world.choices } : {}),
     ...(cause === undefined ? {} : { cause }),
   };
 }

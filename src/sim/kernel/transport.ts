@@ -47,7 +47,7 @@ export function createEnd(connection: Connection, key: string, process: End['pro
     alert: undefined,
     lastHeard: 0,
     deadCheck: undefined,
-    out: createPipe(key),
+    out: createPipe(key === connection.id ? connection.subject : `${connection.subject}'`),
   };
 }
 
@@ -261,7 +261,7 @@ function answerReset(world: World, from: End, to: End, message: Message): void {
 export function sendReset(world: World, closed: End, cause?: string): void {
   const other = peerOf(closed);
   if (other === undefined || other.state === 'closed') return;
-  const passage = sendAlong(world, pathFrom(closed), closed.key, ++closed.out.attempts);
+  const passage = sendAlong(world, pathFrom(closed), closed.out.name, ++closed.out.attempts);
   if (isBlocked(passage)) {
     // A lost packet is repeated at the peer's next probe, a blocked one only after the path works again.
     if (passage.why === 'loss') world.queue.schedule(world.now + SECOND, () => sendReset(world, closed, cause));

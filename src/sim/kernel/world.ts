@@ -21,10 +21,13 @@ import type { TraceHash } from '../trace-hash.ts';
 import type { DropReason, KernelRecord, RuleHit, TraceEvent, TraceNote } from '../trace.ts';
 import type { Delivery, EventResult, MissedEvent, ProcessEvent } from '../wire.ts';
 import type { Service } from './service.ts';
+import type { Choices } from '../basics.ts';
 
 /** State of the simulated world outside its processes. The functions in kernel-*.ts use it. */
 export interface World {
   readonly seed: number;
+  /** The recorded choices that the run started with. */
+  readonly choices: Choices;
   /** Start of virtual time in microseconds since the Unix epoch. */
   readonly epoch: Micros;
   now: Micros;
@@ -178,6 +181,8 @@ export interface Process {
   readonly ends: Map<string, End>;
   /** The other end of each spliced connection. */
   readonly spliced: Map<string, string>;
+  /** Counts its connections to each address. */
+  readonly dialled: Map<string, number>;
   effectSeq: number;
 }
 
@@ -210,6 +215,8 @@ export interface DatagramSocket {
   readonly key: string;
   readonly port: number;
   readonly process: Process;
+  /** Decides the fate of its packets. The first packet sets it. */
+  subject: string;
   /** Counts the sent packets. */
   sent: number;
 }
@@ -248,6 +255,8 @@ export interface ClosedConnection extends Omit<Tracking, 'replied'> {
 
 export interface Connection {
   readonly id: string;
+  /** Decides its endpoint behind a Service and the fate of its packets. */
+  readonly subject: string;
   readonly protocol: Protocol;
   readonly dialled: string;
   readonly deadAfter: Micros;

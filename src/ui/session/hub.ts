@@ -27,6 +27,8 @@ export type Watch = (batch: readonly TraceEvent[], status: SessionStatus) => Pro
 export interface Report {
   /** This input takes effect now. */
   readonly input?: Input;
+  /** The run has made these choices. */
+  readonly choices?: readonly (readonly [subject: string, value: string])[];
   /** Changed files of the laptop's home directory, by relative path. Undefined: the file is gone. */
   readonly files?: ReadonlyMap<string, string | undefined>;
 }

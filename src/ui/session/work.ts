@@ -1,7 +1,8 @@
 import { createStore, type StoreApi } from 'zustand';
 import { Dashboard } from '../../api/protocols/door.ts';
 import type { Verdict } from '../../cluster/story/compare.ts';
-import type { Input, InputAction, Recording, SessionStatus, Story } from '../../sim/session.ts';
+import { ChoiceLog } from '../../sim/choices.ts';
+import type { Choices, Input, InputAction, Recording, SessionStatus, Story } from '../../sim/session.ts';
 import type { Report } from './hub.ts';
 import { visibleFiles, type Files } from './laptop-files.ts';
 
@@ -41,6 +42,7 @@ export class Work {
   #start: Recording | undefined;
   #end = { until: 0, hash: '' };
   readonly #inputs: Input[] = [];
+  readonly #choices: (readonly [subject: string, value: string])[] = [];
   readonly #disk = new Map<string, string>();
   readonly #setUp = new Set<string>();
 
@@ -63,7 +65,8 @@ export class Work {
     this.#end = { until: now, hash };
   }
 
-  hear({ input, files }: Report): void {
+  hear({ input, files, choices = [] }: Report): void {
+    for (const choice of choices) this.#choices.push(choice);
     if (input !== undefined) {
       this.#inputs.push(input);
       const isSetUp = input.kind === 'text' && this.#setUp.delete(input.text);
@@ -109,7 +112,13 @@ export class Work {
   /** The run so far. During a replay, it is the whole recording. */
   recording(): Recording | undefined {
     if (this.#replayed !== undefined || this.#start === undefined) return this.#replayed;
-    return { ...this.#start, inputs: [...this.#inputs], ...this.#end, ...(this.#story && { story: this.#story() }) };
+    return {
+      ...this.#start,
+      inputs: [...this.#inputs],
+      choices: this.#allChoices(),
+      ...this.#end,
+      ...(this.#story && { story: this.#story() }),
+    };
   }
 
   /** The run up to the last action that the hub began, and that action. */
@@ -118,6 +127,12 @@ export class Work {
     const last = this.#inputs[index];
     if (last === undefined || this.#start === undefined) return undefined;
     return { recording: { ...this.#start, inputs: this.#inputs.slice(0, index), until: last.at, hash: '' }, last };
+  }
+
+  #allChoices(): Choices {
+    const log = new ChoiceLog(this.#start?.choices);
+    for (const [subject, value] of this.#choices) log.add(subject, value);
+    return log.all();
   }
 
   #count(): void {

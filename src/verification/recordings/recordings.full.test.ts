@@ -1,43 +1,78 @@
-// Users saved these runs from the page of release e4066bff. Their hashes differ in later releases, but their stories must stay.
+// Users saved a to c from the page of release e4066bff, and a script made d with that release. Their hashes differ in later releases, but
+// their stories must stay.
 import { readFileSync } from 'node:fs';
+import { inflateRawSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { isReady, podsOf, readyNodes } from '../../cluster/cluster.ts';
-import { GodView } from '../../cluster/god-view.ts';
-import { programs } from '../../cluster/programs.ts';
-import { provision } from '../../cluster/provision.ts';
+import { choicesFor, neededChoices } from '../../cluster/choices.ts';
+import { Cluster, isReady, podsOf, readyNodes } from '../../cluster/cluster.ts';
 import { parseRecording } from '../../cluster/recording.ts';
 import { parseTopology } from '../../cluster/topology.ts';
-import { createSession } from '../../sim/hub.ts';
-import { createInThread } from '../../sim/placement/in-thread.ts';
+import type { Recording } from '../../sim/session.ts';
 
-async function replayed(name: string) {
-  const { seed, topology, epoch, inputs, until } = parseRecording(
-    readFileSync(`src/verification/recordings/${name}.json`, 'utf8'),
-  );
-  const machines = provision(parseTopology(topology), seed, epoch);
-  const session = createSession({ seed, topology, epoch, inputs, machines, placement: createInThread(programs) });
-  const view = new GodView();
-  await session.observe((events) => view.fold(events));
-  await session.runUntil(until);
-  await session.stop();
+const textOf = (file: string): string => readFileSync(`src/verification/recordings/${file}`, 'utf8');
+const saved = (name: string): Recording => parseRecording(textOf(`${name}.json`));
+
+async function replayed(recording: Recording) {
+  const choices = await choicesFor(recording);
+  const leaders = new Set<string>();
+  const cluster = new Cluster({ ...recording, topology: parseTopology(recording.topology), choices });
+  await cluster.runUntil(({ members }) => {
+    for (const [name, { role, term }] of members) if (role === 'leader') leaders.add(`${term} ${name}`);
+    return false;
+  }, recording.until);
+  const { view } = cluster;
   const printed = [...view.sessions.values()].map(({ text }) => text).join('');
-  return { view, printed, pods: podsOf(view, 'default').filter(isReady) };
+  const pods = podsOf(view, 'default').filter(isReady);
+  const places = pods.map(({ metadata, spec }) => `${metadata.name.slice(-5)} ${spec.nodeName}`).sort();
+  return { cluster, view, printed, pods, places, leaders: [...leaders] };
 }
 
 it('deletes the pod that the user named, and ends with its replacement', async () => {
-  const { printed, pods } = await replayed('a-delete-pod-power-off');
+  const { printed, places } = await replayed(saved('a-delete-pod-power-off'));
   expect(printed).toContain('pod "web-7957885594-bbm4t" deleted');
-  expect(pods.map(({ metadata }) => metadata.name?.slice(-5)).sort()).toEqual(['bzccg', 'jnzss', 'pkd5b']);
+  expect(printed).toMatch(/worker-2 +NotReady/);
+  expect(printed).toMatch(/jnzss +1\/1 +Running +1 /);
+  expect(places).toEqual(['bzccg worker-3', 'jnzss worker-2', 'pkd5b worker-1']);
 });
 
-it("applies the editor's manifest, and elects a leader after the kill", async () => {
-  const { view, pods } = await replayed('b-editor-visitors-etcd-leader');
+it('reads the same run from its link', () => {
+  const text = inflateRawSync(Buffer.from(textOf('link.txt').trim().replace('#run=', ''), 'base64url')).toString();
+  const { inputs, choices } = saved('a-delete-pod-power-off');
+  expect(parseRecording(text)).toMatchObject({ inputs, choices });
+});
+
+it("applies the editor's manifest, and elects the killed leader again", async () => {
+  const { pods, leaders, printed } = await replayed(saved('b-editor-visitors-etcd-leader'));
   expect(pods).toHaveLength(6);
-  expect(view.elections).toBeGreaterThan(1);
+  expect(leaders).toEqual(['2 cp-3', '3 cp-3']);
+  expect(printed.match(/etcd-cp-\d(?= +\S+ +Running +1 )/g)).toEqual(['etcd-cp-3']);
 });
 
 it('adds a machine, and scales in the dashboard', async () => {
-  const { view, pods } = await replayed('c-dashboard-add-machine');
+  const { view, pods } = await replayed(saved('c-dashboard-add-machine'));
   expect(readyNodes(view)).toContain('worker-4');
   expect(new Set(pods.map(({ spec }) => spec.nodeName)).size).toBe(4);
+});
+
+it('finds the replacements, addresses and ports of a run whose streams have shifted', async () => {
+  const { printed } = await replayed(saved('d-replacements-services'));
+  expect(printed.match(/pod "\S+" deleted/g)).toHaveLength(4);
+  expect(printed).not.toContain('NotFound');
+  expect(printed).toContain('It works!');
+  expect(printed).toMatch(/service\/api +ClusterIP +10\.106\.232\.206.*80:30626/s);
+});
+
+it('deletes the pod of the first release, also after the run is saved again', async () => {
+  const recording = saved('cb377fd3-delete-pod');
+  const { cluster, printed, pods } = await replayed(recording);
+  expect(printed).toContain('pod "web-7957885594-6fddq" deleted');
+  expect(pods).toHaveLength(3);
+  const again: Recording = { ...recording, format: 'kubarium/2', choices: cluster.kernel.choices.all() };
+  const link = parseRecording(JSON.stringify({ ...again, choices: neededChoices(again) }));
+  expect((await replayed(link)).cluster.hash()).toBe(cluster.hash());
+});
+
+it('gives no pod a name that the user has mistyped', async () => {
+  const mistyped = parseRecording(textOf('a-delete-pod-power-off.json').replace('bbm4t', 'bbm4z'));
+  expect(await choicesFor(mistyped)).toEqual({ streams: ['kubarium/1'] });
 });

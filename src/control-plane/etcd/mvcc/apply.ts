@@ -155,8 +155,11 @@ function checkPlan(at: Keyspace, plan: Plan): void {
 function runPlan(at: Keyspace, txn: WriteTxn, plan: Plan, header: HeaderOf): TxnResponse {
   const responses = plan.ops.map((op): ResponseOp => {
     if ('plan' in op) return { txn: runPlan(at, txn, op.plan, header) };
-    if ('range' in op)
-      return { range: rangeWith((key, end, options) => txn.range(key, end, options), op.range, header) };
+    if ('range' in op) {
+      const range = rangeWith((key, end, options) => txn.range(key, end, options), op.range, header);
+      const { deletedWith } = op.range;
+      return { range: deletedWith === undefined ? range : { ...range, deleted: at.store.deletedWith(deletedWith) } };
+    }
     if ('put' in op) {
       const prevKv = put(at, txn, op.put);
       return { put: putResponse(op.put, prevKv, header(txn.revision)) };
@@ -169,13 +172,13 @@ function runPlan(at: Keyspace, txn: WriteTxn, plan: Plan, header: HeaderOf): Txn
 
 function holds(store: Store, compare: Compare): boolean {
   const { kvs } = store.range(compare.key, compare.rangeEnd);
-  if (kvs.length > 0) return kvs.every((kv) => compareHolds(kv, compare));
+  if (kvs.length > 0) return kvs.every((kv) => compareHolds(store, kv, compare));
   // A missing key has no value, and its other fields are zero.
-  return compare.target !== 'VALUE' && compareHolds(undefined, compare);
+  return compare.target !== 'VALUE' && compareHolds(store, undefined, compare);
 }
 
-function compareHolds(kv: KeyValue | undefined, compare: Compare): boolean {
-  const order = orderOf(kv, compare);
+function compareHolds(store: Store, kv: KeyValue | undefined, compare: Compare): boolean {
+  const order = orderOf(store, kv, compare);
   switch (compare.result) {
     case 'EQUAL':
       return order === 0;
@@ -188,7 +191,7 @@ function compareHolds(kv: KeyValue | undefined, compare: Compare): boolean {
   }
 }
 
-function orderOf(kv: KeyValue | undefined, { target, value }: Compare): number {
+function orderOf(store: Store, kv: KeyValue | undefined, { key, target, value }: Compare): number {
   switch (target) {
     case 'VALUE':
       return compareStrings(kv?.value ?? '', String(value));
@@ -200,6 +203,10 @@ function orderOf(kv: KeyValue | undefined, { target, value }: Compare): number {
       return compareNumbers(kv?.modRevision ?? 0, Number(value));
     case 'LEASE':
       return compareNumbers(leaseNumber(kv?.lease), leaseNumber(value));
+    case 'DELETIONS':
+      return compareNumbers(store.deletionsOf(key), Number(value));
+    case 'RESTORES':
+      return compareNumbers(store.restores, Number(value));
   }
 }
 

@@ -308,3 +308,13 @@ test('a watcher is not up to date before it has its part of a transaction', () =
   hub.notify(applyTxn(at, { compare: [], success: puts, failure: [] }, undefined, header).changes);
   expect(behind).toEqual([false, true]);
 });
+
+test('mvcc counts the deletions of keys without a lease across compactions and snapshots', () => {
+  const store = new Store();
+  for (const [key, lease] of [['a'], ['a'], ['ab'], ['b'], ['ac', '7']] as const) {
+    store.write(undefined, (txn) => txn.put(key, '', lease));
+    store.write(undefined, (txn) => txn.deleteRange(key, undefined));
+  }
+  store.compact(store.revision);
+  expect(Object.fromEntries(Store.fromImage(store.image()).deletedWith('a').counts)).toEqual({ a: 2, ab: 1 });
+});

@@ -1,5 +1,5 @@
 // Stores every version of every key since the last compaction. Models server/storage/mvcc (kvstore.go, kvstore_txn.go, index.go).
-import type { KeyValue } from '../../../api/protocols/etcd.ts';
+import type { Deleted, KeyValue } from '../../../api/protocols/etcd.ts';
 import { fnv1a32 } from '../../../lib/fnv.ts';
 import { SortedMap } from '../../../lib/sorted-map.ts';
 import { etcdFailure } from '../errors.ts';
@@ -28,6 +28,7 @@ export interface StoreImage {
   readonly revision: number;
   readonly compactRevision: number;
   readonly changes: readonly Change[];
+  readonly deleted?: Deleted;
 }
 
 export class Store {
@@ -38,6 +39,9 @@ export class Store {
   /** Ordered by revision. */
   private history: Change[] = [];
   private bytes = 0;
+  /** Compactions keep these counts. */
+  private deletions = new Map<string, number>();
+  private restored = 0;
 
   get revision(): number {
     return this.current;
@@ -51,6 +55,18 @@ export class Store {
   /** Size of all data that is not compacted, in bytes. */
   get sizeInUse(): number {
     return this.bytes;
+  }
+
+  get restores(): number {
+    return this.restored;
+  }
+
+  deletionsOf(key: string): number {
+    return this.deletions.get(key) ?? 0;
+  }
+
+  deletedWith(prefix: string): Deleted {
+    return { counts: [...this.deletions].filter(([key]) => key.startsWith(prefix)), restores: this.restored };
   }
 
   get(key: string, revision = this.current): KeyValue | undefined {
@@ -96,6 +112,8 @@ export class Store {
   write(cause: string | undefined, write: (txn: WriteTxn) => void): readonly Change[] {
     const txn = new WriteTxn(this, this.current, cause, (change) => this.add(change));
     write(txn);
+    for (const { key, kv } of txn.changes)
+      if (kv === undefined && this.get(key)?.lease === undefined) this.deletions.set(key, this.deletionsOf(key) + 1);
     if (txn.changes.length > 0) this.current++;
     return txn.changes;
   }
@@ -167,7 +185,12 @@ export class Store {
   }
 
   image(): StoreImage {
-    return { revision: this.current, compactRevision: this.compacted, changes: this.history };
+    return {
+      revision: this.current,
+      compactRevision: this.compacted,
+      changes: this.history,
+      deleted: this.deletedWith(''),
+    };
   }
 
   static fromImage(image: StoreImage): Store {
@@ -175,6 +198,8 @@ export class Store {
     for (const change of image.changes) store.add(change);
     store.current = image.revision;
     store.compacted = image.compactRevision;
+    store.deletions = new Map(image.deleted?.counts);
+    store.restored = image.deleted?.restores ?? 0;
     return store;
   }
 }

@@ -139,7 +139,7 @@ export function reset(core: Core, term: number): void {
 /** Draws a new time-out at each change of role or term, so that split votes end. */
 function resetElectionTimeout(core: Core): void {
   const { electionTicks, random } = core.config;
-  core.randomizedElectionTimeout = electionTicks + random(electionTicks);
+  core.randomizedElectionTimeout = electionTicks + random(electionTicks, core.term);
   core.config.observe?.({ kind: 'election-timer', ticks: core.randomizedElectionTimeout });
 }
 

@@ -60,6 +60,7 @@ export function hup(core: Core, kind: Campaign = core.config.preVote ? 'pre-elec
 }
 
 function campaign(core: Core, kind: Campaign): void {
+  if (kind === 'election' && core.config.mayCampaign?.(core.term + 1) === false) return core.votes.clear();
   const preVote = kind === 'pre-election';
   if (preVote) becomePreCandidate(core);
   else becomeCandidate(core);

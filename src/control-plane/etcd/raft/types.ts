@@ -155,7 +155,9 @@ export interface RaftConfig {
   /** A leader that is removed or demoted steps down at once. Default: its owner stops it. */
   readonly stepDownOnRemoval?: boolean;
   /** Returns an integer in [0, limit). */
-  readonly random: (limit: number) => number;
+  readonly random: (limit: number, term: number) => number;
+  /** False: the member does not become a candidate of this term before its next time-out. */
+  readonly mayCampaign?: (term: number) => boolean;
   readonly observe?: (event: RaftEvent) => void;
   /** Models raft.Logger. `source`: the place in upstream's raft.go. */
   readonly log?: (level: 'info' | 'warn', source: string, text: string) => void;

@@ -115,6 +115,7 @@ export class Keyspace {
     const head: Head = {
       revision,
       compactRevision,
+      deleted: this.store.deletedWith(''),
       leases: this.lessor.image(),
       membership: this.membership.image(),
       alarms: this.alarms.list(),
@@ -131,9 +132,9 @@ export class Keyspace {
 
   restore(data: string): void {
     const { head, rows } = splitImage(data);
-    const { revision, compactRevision, leases, membership, alarms } = head;
+    const { revision, compactRevision, deleted, leases, membership, alarms } = head;
     const changes = JSON.parse(`[${rows.slice(1).replaceAll('\n', ',')}]`) as readonly Change[];
-    this.store = Store.fromImage({ revision, compactRevision, changes });
+    this.store = Store.fromImage({ revision, compactRevision, changes, deleted });
     const attached: [string, string][] = [];
     for (const { key, lease } of this.store.range('\0', '\0').kvs) if (lease !== undefined) attached.push([key, lease]);
     this.lessor = Lessor.fromImage(this.minLeaseTtl, leases, attached);
@@ -158,7 +159,8 @@ export function restoredImage(data: string, membership: MembershipImage, bump: n
   const { head, rows } = splitImage(data);
   const revision = head.revision + bump;
   const compactRevision = bump > 0 ? revision : head.compactRevision;
-  const restored: Head = { ...head, revision, compactRevision, membership };
+  const deleted = { counts: head.deleted?.counts ?? [], restores: (head.deleted?.restores ?? 0) + 1 };
+  const restored: Head = { ...head, revision, compactRevision, deleted, membership };
   return JSON.stringify(restored) + rows;
 }
 

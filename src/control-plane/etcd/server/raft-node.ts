@@ -30,6 +30,7 @@ import { RaftTrace } from './raft-trace.ts';
 import { LoggedRequest, requestOf } from './request.ts';
 import type { State, Storage } from './storage.ts';
 import type { Identity } from './tls.ts';
+import { ElectionChoices } from './election-choices.ts';
 
 /** etcd logs a warning if a write takes longer. */
 const EXPECTED_FSYNC: Micros = SECOND;
@@ -69,6 +70,7 @@ export class RaftNode {
   private snapshotting = false;
   private snapshotIndex: number;
   private boosted = false;
+  private lastLeader: MemberId = NONE;
 
   constructor(env: Env, options: EtcdOptions, from: Bootstrapped, identity: Identity, machine: StateMachine) {
     this.env = env;
@@ -82,6 +84,7 @@ export class RaftNode {
     const { restored } = from;
     this.snapshotIndex = restored.snapshot?.index ?? 0;
     if (restored.snapshot !== undefined) machine.restore(restored.snapshot);
+    const elections = new ElectionChoices(env.choices, options.name);
     this.raft = new Raft(
       {
         id: this.id,
@@ -93,7 +96,8 @@ export class RaftNode {
         maxSizePerMessage: MAX_SIZE_PER_MESSAGE,
         maxInflightMessages: MAX_INFLIGHT_MESSAGES,
         maxUncommittedSize: MAX_UNCOMMITTED_SIZE,
-        random: (limit) => env.random.below(limit),
+        random: (limit, term) => elections.timeout(limit, term),
+        mayCampaign: (term) => elections.mayCampaign(term, (name) => this.canWin(name)),
         observe: (event) => this.observe(event),
         log: (level, source, text) => logRaft(env, level, source, text),
       },
@@ -120,6 +124,7 @@ export class RaftNode {
     };
     return new Peers(this.env, identity, known, {
       message: (message) => {
+        if (message.type === 'MsgHeartbeat') this.lastLeader = message.from;
         this.raft.step(message);
         this.pump();
       },
@@ -138,6 +143,11 @@ export class RaftNode {
     // A single member needs no other vote, so it starts an election at once.
     if (this.machine.membership.list().length === 1) this.boostFirstElection();
     this.pump();
+  }
+
+  /** An election follows the silence of the last leader, so waiting for that member would only make the outage longer. */
+  private canWin(name: string): boolean {
+    return this.machine.membership.list().some((each) => each.name === name && each.id !== this.lastLeader);
   }
 
   private seek(id: MemberId, peerUrls: readonly string[]): void {

@@ -9,6 +9,7 @@ import { isMirrorPod } from '../../../api/pods.ts';
 import { forbidden } from '../../../api/status.ts';
 import { MILLISECOND } from '../../../lib/time.ts';
 import { asPod } from '../resources/pod.ts';
+import type { Random } from '../../../sim/env.ts';
 
 const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 const VOLUME_PREFIX = 'kube-api-access-';
@@ -19,7 +20,7 @@ const ATTEMPTS_FOR_DEFAULT = 10;
 
 export const serviceAccount: AdmissionPlugin = {
   name: 'ServiceAccount',
-  async admit(server, { operation, kind, subresource }, object) {
+  async admit(server, { operation, kind, subresource, subject = '' }, object) {
     if (kind !== POD || operation !== 'CREATE' || subresource !== '') return object;
     const pod = asPod(object);
     if (isMirrorPod(pod)) {
@@ -29,7 +30,9 @@ export const serviceAccount: AdmissionPlugin = {
     const name = pod.spec?.serviceAccountName ?? '';
     const named = withServiceAccount(pod, name === '' ? 'default' : name);
     const account = await accountOf(server, named);
-    const mounted = shouldMount(named, account) ? mountToken(server, named) : named;
+    const mounted = shouldMount(named, account)
+      ? mountToken(named, server.env.choices.random(`token volume ${subject}`))
+      : named;
     return withPullSecrets(mounted, account);
   },
 };
@@ -56,7 +59,7 @@ async function accountOf(server: Server, pod: Pod): Promise<ServiceAccount> {
   const key = `${SERVICE_ACCOUNT.storagePrefix}${namespace}/${name}`;
   const known = cache.get(key);
   if (known !== undefined) return asAccount(known);
-  const pause = (100 + server.env.random.below(100)) * MILLISECOND;
+  const pause = (100 + server.env.choices.random(`account ${key}`).below(100)) * MILLISECOND;
   const attempts = name === 'default' ? ATTEMPTS_FOR_DEFAULT : 1;
   for (let attempt = 0; attempt < attempts; attempt++) {
     if (attempt > 0) await server.env.sleep(pause);
@@ -74,10 +77,10 @@ function shouldMount(pod: Pod, account: ServiceAccount): boolean {
   return pod.spec?.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true;
 }
 
-function mountToken(server: Server, pod: Pod): Pod {
+function mountToken(pod: Pod, random: Random): Pod {
   const { volumes = [], containers = [], initContainers } = pod.spec ?? { containers: [] };
   const existing = volumes.find((volume) => volume.name.startsWith(VOLUME_PREFIX));
-  const name = existing?.name ?? VOLUME_PREFIX + randomSuffix(5, (limit) => server.env.random.below(limit));
+  const name = existing?.name ?? VOLUME_PREFIX + randomSuffix(5, (limit) => random.below(limit));
   let used = false;
   const mount = (container: Container): Container => {
     const mounts = container.volumeMounts ?? [];

@@ -9,7 +9,7 @@ import { formatTime } from '../../../lib/time.ts';
 import { complete, LOOPBACK } from '../controllers/system-objects.ts';
 import { dangling } from '../flow-control/dangling.ts';
 import { withMember, withMetadata } from '../storage/objects.ts';
-import { newUid } from '../uid.ts';
+import { uidFrom } from '../uid.ts';
 
 /** Keys per transaction. etcd accepts 128 operations. */
 const BATCH = 100;
@@ -19,6 +19,7 @@ const BATCH = 100;
  * caches contain all of them.
  */
 export async function ensureAll(server: Server, contents: readonly Content[]): Promise<void> {
+  if (!server.env.choices.usesStreams) await server.store.readDeletions();
   for (let from = 0; from < contents.length; from += BATCH) {
     const batch = contents.slice(from, from + BATCH);
     let revision = 0;
@@ -48,7 +49,10 @@ function made(server: Server, { kind, ...content }: Content): KubeObject {
   const now = formatTime(server.env.now());
   const object = withDefaults(kind, complete(kind, content));
   const managedFields = trackUpdate(kind, undefined, object, { manager: LOOPBACK.manager, subresource: '', now });
-  const identified = withMetadata(object, { uid: newUid(server.env), creationTimestamp: now });
+  const random = server.env.choices.random(
+    `uid ${server.store.deletions.subjectOf(keyOfContent({ kind, ...content }))}`,
+  );
+  const identified = withMetadata(object, { uid: uidFrom(random), creationTimestamp: now });
   const prepared = withMetadata(prepareForCreate(kind, identified), { managedFields });
   return kind === FLOW_SCHEMA
     ? withMember(prepared, 'status', { conditions: [dangling(object, true, now)] })

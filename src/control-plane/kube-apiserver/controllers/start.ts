@@ -39,7 +39,7 @@ export function startControllers(server: Server): void {
   env.spawn(async () => {
     const policy = options.authorizationModes.includes('RBAC') ? [...policyObjects(), ...controllerAccounts()] : [];
     const isServed = (group: string, version: string): boolean => servesGroupVersion(server, group, version);
-    await env.sleep(env.random.below(HEAD_START));
+    await env.sleep(env.choices.random(`head start ${env.host}`).below(HEAD_START));
     await untilDone(server, () =>
       ensureAll(server, [
         ...policy,

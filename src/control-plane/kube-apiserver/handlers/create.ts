@@ -5,24 +5,20 @@ import type { RequestContext, WriteContext } from '../context.ts';
 import type { ServedResource, Server } from '../server.ts';
 import type { Stored } from '../storage/objects.ts';
 import { trackUpdate } from '../../../api/managed-fields/managers.ts';
-import { generateName } from '../../../api/names.ts';
 import { keyOf } from '../../../api/scheme.ts';
 import { asWritten, prepareForCreate, validateCreate, withDefaults } from '../../../api/strategy/index.ts';
-import { alreadyExists, ApiError, badRequest, generateNameConflict, plainError } from '../../../api/status.ts';
+import { alreadyExists, ApiError, badRequest, plainError } from '../../../api/status.ts';
 import { warningsFor } from '../../../api/warnings.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { admit, checkAdmission } from '../admission/admission.ts';
 import { decodeRequestBody } from '../decode.ts';
 import { writeOptions } from '../request-options.ts';
 import { withMetadata } from '../storage/objects.ts';
-import { newUid } from '../uid.ts';
+import { Identity } from './identity.ts';
 import { respondForm } from './read.ts';
 import { validatePrivileged } from './privileged.ts';
 
 export type ManagedFields = NonNullable<KubeObject['metadata']['managedFields']>;
-
-/** Most attempts to find a free name for a generateName. */
-const MAX_NAMES = 8;
 
 export async function handleCreate(server: Server, ctx: RequestContext, resource: ServedResource): Promise<void> {
   const options = writeOptions('CreateOptions', ctx.query);
@@ -55,34 +51,35 @@ export async function createObject(
   applied?: ManagedFields,
 ): Promise<Stored> {
   const { kind } = resource;
+  const identity = new Identity(server, resource, given.metadata, dryRun);
   const attributes = {
     operation: 'CREATE',
     kind,
     subresource: '',
     namespace: given.metadata.namespace ?? '',
     name: given.metadata.name ?? '',
+    subject: identity.subject(),
     user: ctx.user,
     dryRun,
     warnings: ctx.warnings,
     audit: ctx.audit,
   } as const;
-  const now = formatTime(server.env.now());
-  const defaulted = withDefaults(kind, given);
-  const managedFields =
-    applied ?? trackUpdate(kind, undefined, ownedIn(kind, defaulted), { manager: ctx.manager, subresource: '', now });
-  const admitted = await admit(server, attributes, withMetadata(defaulted, { managedFields: undefined }));
-  resource.rules.authorize?.(server, resource, ctx.user, admitted);
-  const identified = withMetadata(admitted, {
-    uid: newUid(server.env),
-    creationTimestamp: now,
-  });
-  const generated = (identified.metadata.name ?? '') === '' && (identified.metadata.generateName ?? '') !== '';
-  for (let attempt = 1; ; attempt++) {
-    const named = generated ? withGeneratedName(server, identified) : identified;
-    const stored = await createNamed(server, ctx, resource, named, managedFields, attributes, dryRun);
-    if (stored !== undefined) return stored;
-    if (!generated) throw await existsError(server, resource, named);
-    if (attempt >= MAX_NAMES) throw generateNameConflict(kind, named.metadata.name);
+  try {
+    const now = formatTime(server.env.now());
+    const defaulted = withDefaults(kind, given);
+    const managedFields =
+      applied ?? trackUpdate(kind, undefined, ownedIn(kind, defaulted), { manager: ctx.manager, subresource: '', now });
+    const admitted = await admit(server, attributes, withMetadata(defaulted, { managedFields: undefined }));
+    resource.rules.authorize?.(server, resource, ctx.user, admitted);
+    for (let isFirst = true; ; isFirst = false) {
+      const named = withMetadata(admitted, { ...identity.choose(), creationTimestamp: now });
+      const stored = await createNamed(server, resource, named, managedFields, attributes, identity, isFirst);
+      if (stored !== undefined) return stored;
+      if (!identity.tryAgain()) throw await existsError(server, resource, named);
+    }
+  } catch (error) {
+    identity.release();
+    throw error;
   }
 }
 
@@ -94,32 +91,30 @@ function ownedIn(kind: Kind, object: KubeObject): KubeObject {
   });
 }
 
-function withGeneratedName(server: Server, object: KubeObject): KubeObject {
-  const name = generateName(object.metadata.generateName ?? '', (limit) => server.env.random.below(limit));
-  return withMetadata(object, { name });
-}
-
-/** Returns undefined if the name exists. */
+/** Returns undefined if etcd refuses the identity. Only the first attempt warns and is checked, so a quota counts the object once. */
 async function createNamed(
   server: Server,
-  ctx: Pick<RequestContext, 'warnings'>,
   resource: ServedResource,
   object: KubeObject,
   managedFields: ManagedFields,
   attributes: Parameters<typeof checkAdmission>[1],
-  dryRun: boolean,
+  { assumption }: Identity,
+  isFirst: boolean,
 ): Promise<Stored | undefined> {
   const { kind, rules } = resource;
+  const { dryRun } = attributes;
   const plain = prepareForCreate(kind, object);
   const prepared = rules.stamp?.(plain, formatTime(server.env.now()), attributes.user) ?? plain;
   reject(validateCreate(kind, prepared) ?? validatePrivileged(server, kind, prepared));
   const reservation = await rules.reserveForCreate?.(server, prepared, dryRun);
   const complete = reservation?.object ?? prepared;
   try {
-    for (const text of warningsFor(kind, complete)) ctx.warnings.push(text);
-    await checkAdmission(server, { ...attributes, name: complete.metadata.name }, complete, undefined);
+    if (isFirst) {
+      for (const text of warningsFor(kind, complete)) attributes.warnings.push(text);
+      await checkAdmission(server, { ...attributes, name: complete.metadata.name }, complete, undefined);
+    }
     const tracked = managedFields.length === 0 ? complete : withMetadata(complete, { managedFields });
-    const stored = await store(server, resource, tracked, dryRun);
+    const stored = await store(server, resource, tracked, dryRun, assumption);
     if (stored === undefined) await reservation?.revert();
     else reservation?.commit();
     return stored;
@@ -135,6 +130,7 @@ async function store(
   resource: ServedResource,
   object: KubeObject,
   dryRun: boolean,
+  assumption: Identity['assumption'],
 ): Promise<Stored | undefined> {
   const { kind } = resource;
   const key = keyOf(kind, object.metadata.namespace, object.metadata.name);
@@ -146,7 +142,7 @@ async function store(
     throw plainError('resourceVersion should not be set on objects to be created');
   }
   const lease = kind.expires ? await server.eventLeases.next() : undefined;
-  return server.store.create(key, toStore, lease);
+  return server.store.create(key, toStore, lease, assumption);
 }
 
 /** Throws the problem, if there is one. */

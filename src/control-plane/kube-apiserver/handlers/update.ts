@@ -17,7 +17,7 @@ import { writeOptions } from '../request-options.ts';
 import { preconditionFailed } from '../storage/errors.ts';
 import { withMetadata, withResourceVersion } from '../storage/objects.ts';
 import { revisionOf } from '../storage/store.ts';
-import { newUid } from '../uid.ts';
+import { Identity } from './identity.ts';
 import type { ManagedFields } from './create.ts';
 import { inNamespace, reject } from './create.ts';
 import { respondForm } from './read.ts';
@@ -86,7 +86,13 @@ export async function updateObject(
   const lease = kind.expires ? await server.eventLeases.next() : undefined;
   for (;;) {
     try {
-      const outcome = await server.store.update(key, resource.cache.get(key), (current) => update.next(current), lease);
+      const outcome = await server.store.update(
+        key,
+        resource.cache.get(key),
+        (current) => update.next(current),
+        lease,
+        () => update.identity?.assumption,
+      );
       update.reservation?.commit();
       return outcome;
     } catch (error) {
@@ -128,6 +134,8 @@ function withManagedFields(object: KubeObject, managedFields: ManagedFields): Ku
 
 class Update {
   reservation: Reservation | undefined;
+  /** Of the object that the update creates. */
+  identity: Identity | undefined;
   readonly #server: Server;
   readonly #ctx: WriteContext;
   readonly #resource: ServedResource;
@@ -192,13 +200,15 @@ class Update {
 
   async #create(): Promise<KubeObject> {
     const { kind } = this.#resource;
-    const attributes = this.#attributes('CREATE');
+    const identity = new Identity(this.#server, this.#resource, this.#plan, this.#plan.dryRun);
+    const attributes = { ...this.#attributes('CREATE'), subject: identity.subject() };
+    this.identity = identity;
     const wanted = await this.#plan.transform(undefined);
     const managedFields = this.#track(undefined, wanted);
     const admitted = await admit(this.#server, attributes, withMetadata(wanted, { managedFields: undefined }));
     this.#authorize(admitted, undefined);
     const identified = withMetadata(admitted, {
-      uid: newUid(this.#server.env),
+      uid: identity.choose().uid,
       creationTimestamp: formatTime(this.#server.env.now()),
       resourceVersion: undefined,
     });

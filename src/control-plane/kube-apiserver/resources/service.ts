@@ -2,8 +2,10 @@
 import type { KubeObject, Service, ServicePort, ServiceSpec } from '../../../api/types.gen.ts';
 import type { StatusCause } from '../../../api/types.gen.ts';
 import type { Reservation, Rules, Server } from '../server.ts';
+import { SERVICE } from '../../../api/kinds/index.ts';
+import { keyOf } from '../../../api/scheme.ts';
 import { invalid } from '../../../api/status.ts';
-import { AllocationError } from '../services/ip-allocator.ts';
+import { AllocationError, type Owner } from '../services/ip-allocator.ts';
 import { withMember } from '../storage/objects.ts';
 import { DEFAULT_RULES } from './rules.ts';
 
@@ -65,7 +67,8 @@ async function reserve(
   const revert = async (): Promise<void> => {
     for (const step of undo.reverse()) await step();
   };
-  const owner = { namespace: object.metadata.namespace ?? '', name: object.metadata.name };
+  const { namespace = '', name } = object.metadata;
+  const owner = { namespace, name, subject: server.store.deletions.subjectOf(keyOf(SERVICE, namespace, name)) };
   const fail = (causes: readonly StatusCause[]): never => {
     throw invalid({ group: '', kind: 'Service' }, object.metadata.name, causes);
   };
@@ -74,7 +77,7 @@ async function reserve(
     if (needsClusterIp(spec) && spec.clusterIP !== 'None') {
       spec = await takeClusterIp(server, spec, before, owner, dryRun, undo, fail);
     }
-    spec = await takeNodePorts(server, spec, before, dryRun, undo, fail);
+    spec = await takeNodePorts(server, spec, before, owner, dryRun, undo, fail);
   } catch (error) {
     await revert();
     throw error;
@@ -99,7 +102,7 @@ async function takeClusterIp(
   server: Server,
   spec: ServiceSpec,
   before: ServiceSpec,
-  owner: { readonly namespace: string; readonly name: string },
+  owner: Owner,
   dryRun: boolean,
   undo: Undo,
   fail: Fail,
@@ -124,6 +127,7 @@ async function takeNodePorts(
   server: Server,
   spec: ServiceSpec,
   before: ServiceSpec,
+  owner: Owner,
   dryRun: boolean,
   undo: Undo,
   fail: Fail,
@@ -138,7 +142,7 @@ async function takeNodePorts(
     else if (mine.has(nodePort)) ports.push(port);
     else {
       const field = `spec.ports[${i}].nodePort`;
-      const taken = await takeNodePort(server, nodePort, field, dryRun, undo, fail);
+      const taken = await takeNodePort(server, nodePort, owner, field, dryRun, undo, fail);
       mine.add(taken);
       ports.push({ ...port, nodePort: taken });
     }
@@ -148,13 +152,14 @@ async function takeNodePorts(
   const wanted = spec.healthCheckNodePort ?? 0;
   return {
     ...withPorts,
-    healthCheckNodePort: await takeNodePort(server, wanted, 'spec.healthCheckNodePort', dryRun, undo, fail),
+    healthCheckNodePort: await takeNodePort(server, wanted, owner, 'spec.healthCheckNodePort', dryRun, undo, fail),
   };
 }
 
 async function takeNodePort(
   server: Server,
   wanted: number,
+  owner: Owner,
   field: string,
   dryRun: boolean,
   undo: Undo,
@@ -162,7 +167,7 @@ async function takeNodePort(
 ): Promise<number> {
   try {
     let port = wanted;
-    if (port === 0) port = await server.nodePorts.takeNext(dryRun);
+    if (port === 0) port = await server.nodePorts.takeNext(owner, field, dryRun);
     else await server.nodePorts.take(port, dryRun);
     if (!dryRun) undo.push(() => server.nodePorts.release(port));
     return port;

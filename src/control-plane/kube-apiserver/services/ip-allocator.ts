@@ -4,7 +4,8 @@ import type { EtcdApi } from '../storage/etcd-client.ts';
 import type { Cidr } from '../../../lib/ipv4.ts';
 import { must } from '../../../lib/assert.ts';
 import { formatTime } from '../../../lib/time.ts';
-import { newUid } from '../uid.ts';
+import { choose } from '../../../sim/choices.ts';
+import { uidFrom } from '../uid.ts';
 import { contains, formatIpv4, parseCidr, parseIpv4 } from '../../../lib/ipv4.ts';
 
 const PREFIX = '/registry/ipaddresses/';
@@ -18,6 +19,8 @@ export class AllocationError extends Error {
 export interface Owner {
   readonly namespace: string;
   readonly name: string;
+  /** Tells this Service from earlier ones with its name. */
+  readonly subject: string;
 }
 
 export class IpAllocator {
@@ -70,9 +73,17 @@ export class IpAllocator {
   async #takeIn(range: Cidr, owner: Owner, dryRun: boolean): Promise<string | undefined> {
     const reserved = range.size < 32 ? 0 : Math.min(256, Math.max(16, Math.floor(range.size / 16)));
     const free = range.size - 2 - reserved;
+    const { choices } = this.#env;
+    const subject = `address ${owner.subject}`;
+    const random = choices.random(subject);
+    const tried = new Set<string>();
+    const isValid = (ip: string): boolean => !tried.has(ip) && contains(range, parseIpv4(ip) ?? 0);
     for (let i = 0; i < MAX_TRIES && free > 0; i++) {
-      const ip = formatIpv4(range.base + 1 + reserved + this.#env.random.below(free));
-      if (dryRun || (await this.#claim(ip, owner))) return ip;
+      const own = formatIpv4(range.base + 1 + reserved + random.below(free));
+      if (dryRun) return own;
+      const ip = choose(choices, subject, own, isValid);
+      if (await this.#claim(ip, owner)) return ip;
+      tried.add(ip);
     }
     return undefined;
   }
@@ -85,14 +96,14 @@ export class IpAllocator {
     return (await this.#etcd.range({ key: PREFIX + ip, countOnly: true })).count > 0;
   }
 
-  async #claim(ip: string, { namespace, name }: Owner): Promise<boolean> {
+  async #claim(ip: string, { namespace, name, subject }: Owner): Promise<boolean> {
     const key = PREFIX + ip;
     const object = {
       kind: 'IPAddress',
       apiVersion: 'networking.k8s.io/v1',
       metadata: {
         name: ip,
-        uid: newUid(this.#env),
+        uid: uidFrom(this.#env.choices.random(`uid ${ip} ${subject}`)),
         creationTimestamp: formatTime(this.#env.now()),
         labels: {
           'ipaddress.kubernetes.io/ip-family': 'IPv4',

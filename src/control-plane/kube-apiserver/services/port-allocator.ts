@@ -1,11 +1,12 @@
 // Stores all reserved node ports in one bitmap and changes it by compare and swap. Models pkg/registry/core/service/portallocator and its
 // storage.
-import type { Env } from '../../../sim/env.ts';
+import type { Env, Random } from '../../../sim/env.ts';
 import type { KeyValue } from '../../../api/protocols/etcd.ts';
 import type { EtcdApi } from '../storage/etcd-client.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { isObject } from '../../../lib/json.ts';
-import { AllocationError } from './ip-allocator.ts';
+import { choose } from '../../../sim/choices.ts';
+import { AllocationError, type Owner } from './ip-allocator.ts';
 
 const KEY = '/registry/ranges/servicenodeports';
 
@@ -37,15 +38,23 @@ export class PortAllocator {
   }
 
   /** Reserves a free port. It prefers the upper part, so that the lower one stays free for explicit requests. */
-  async takeNext(dryRun: boolean): Promise<number> {
+  async takeNext(owner: Owner, field: string, dryRun: boolean): Promise<number> {
+    const { choices } = this.#env;
+    const subject = `port ${owner.subject} ${field}`;
     let taken = 0;
     await this.#change((bits) => {
       const reserved = Math.min(128, Math.max(16, Math.floor(this.#size / 32)));
-      const offset = freeFrom(bits, reserved, this.#size, this.#env) ?? freeFrom(bits, 0, reserved, this.#env);
+      const random = choices.random(subject);
+      const offset = freeFrom(bits, reserved, this.#size, random) ?? freeFrom(bits, 0, reserved, random);
       if (offset === undefined) throw new AllocationError('range is full');
       taken = this.#from + offset;
       if (dryRun) return false;
-      set(bits, offset, true);
+      const isFree = (port: string): boolean => {
+        const index = Number(port) - this.#from;
+        return Number.isInteger(index) && index >= 0 && index < this.#size && !has(bits, index);
+      };
+      taken = Number(choose(choices, subject, String(taken), isFree));
+      set(bits, taken - this.#from, true);
       return true;
     });
     return taken;
@@ -116,9 +125,9 @@ function set(bits: Uint8Array, index: number, on: boolean): void {
 }
 
 /** The first free place in [from, to) after a random start. */
-function freeFrom(bits: Uint8Array, from: number, to: number, env: Env): number | undefined {
+function freeFrom(bits: Uint8Array, from: number, to: number, random: Random): number | undefined {
   const size = to - from;
-  const start = env.random.below(size);
+  const start = random.below(size);
   for (let i = 0; i < size; i++) {
     const index = from + ((start + i) % size);
     if (!has(bits, index)) return index;

@@ -45,6 +45,7 @@ export function createFakeEtcd(env: Env, startRevision = 1): FakeEtcd {
   const watches: Watch[] = [];
   const streams = new Map<object, EtcdWatchHandlers>();
   const leases: number[] = [];
+  const deletions = new Map<string, number>();
   const header = () => ({ clusterId: '1', memberId: '1', revision, raftTerm: 1 });
 
   const answer = <T>(make: () => T): Promise<T> => {
@@ -75,10 +76,23 @@ export function createFakeEtcd(env: Env, startRevision = 1): FakeEtcd {
       .sort((a, b) => compareStrings(a.key, b.key));
     const limit = request.limit ?? 0;
     const kvs = request.countOnly === true ? [] : limit > 0 ? all.slice(0, limit) : all;
-    return { header: header(), kvs, more: kvs.length < all.length && request.countOnly !== true, count: all.length };
+    const { deletedWith: prefix } = request;
+    const deleted =
+      prefix === undefined
+        ? {}
+        : { deleted: { counts: [...deletions].filter(([key]) => key.startsWith(prefix)), restores: 0 } };
+    return {
+      header: header(),
+      kvs,
+      more: kvs.length < all.length && request.countOnly !== true,
+      count: all.length,
+      ...deleted,
+    };
   }
 
   function holds({ key, target, result, value }: Compare): boolean {
+    if (target === 'RESTORES') return value === 0;
+    if (target === 'DELETIONS') return value === (deletions.get(key) ?? 0);
     const kv = current.get(key);
     const actual =
       target === 'MOD'
@@ -126,6 +140,7 @@ export function createFakeEtcd(env: Env, startRevision = 1): FakeEtcd {
       const gone = [...next.values()].filter((kv) => inRange(kv.key, key, rangeEnd));
       for (const before of gone) {
         next.delete(before.key);
+        deletions.set(before.key, (deletions.get(before.key) ?? 0) + 1);
         const kv = { key: before.key, value: '', createRevision: 0, modRevision: revision + 1, version: 0 };
         events.push({ type: 'DELETE', kv, prevKv: before, ...causeOf() });
       }

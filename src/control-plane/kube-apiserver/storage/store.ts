@@ -1,9 +1,11 @@
 import type { KubeObject } from '../../../api/types.gen.ts';
 import type { KeyValue, RequestOp, TxnResponse } from '../../../api/protocols/etcd.ts';
 import type { EtcdApi } from './etcd-client.ts';
+import type { Assumption } from './deletions.ts';
 import type { Stored } from './objects.ts';
 import { must } from '../../../lib/assert.ts';
 import { deepEqual } from '../../../lib/json.ts';
+import { Deletions } from './deletions.ts';
 import { decodeStored, encodeStored, withResourceVersion } from './objects.ts';
 
 /** Changes the current object. May run several times. */
@@ -16,6 +18,7 @@ export interface Updated {
 
 /** Stores objects by key. Each write is a transaction that fails if the object has changed. Models apiserver/pkg/storage/etcd3. */
 export class Store {
+  readonly deletions = new Deletions();
   readonly #etcd: EtcdApi;
 
   constructor(etcd: EtcdApi) {
@@ -34,15 +37,20 @@ export class Store {
     return header.revision;
   }
 
-  /** Returns undefined if the key exists. */
-  async create(key: string, object: KubeObject, lease?: string): Promise<Stored | undefined> {
+  /** Learns how often etcd has deleted each key. */
+  async readDeletions(): Promise<void> {
+    const key = '/registry/';
+    this.#learn(
+      key,
+      await this.#etcd.txn({ compare: [], success: [this.deletions.assume(key).otherwise], failure: [] }),
+    );
+  }
+
+  /** Returns undefined if the key exists or the assumption is wrong. */
+  async create(key: string, object: KubeObject, lease?: string, assumption?: Assumption): Promise<Stored | undefined> {
     const value = encodeStored(object);
     const put = { key, value, ...(lease === undefined ? {} : { lease }) };
-    const response = await this.#etcd.txn({
-      compare: [{ key, target: 'MOD', result: 'EQUAL', value: 0 }],
-      success: [{ put }],
-      failure: [],
-    });
+    const response = await this.#writeIf(key, 0, { put }, [], assumption);
     return response.succeeded ? decodeStored({ value, modRevision: response.header.revision }) : undefined;
   }
 
@@ -58,9 +66,15 @@ export class Store {
 
   /**
    * Applies `change` and retries after conflicts. Starts with `suggestion`, which may be outdated: if `change` fails or changes nothing
-   * there, it runs again with the latest state.
+   * there, it runs again with the latest state. `assumed`: the assumption of a `change` that creates the object.
    */
-  async update(key: string, suggestion: Stored | undefined, change: Change, lease?: string): Promise<Updated> {
+  async update(
+    key: string,
+    suggestion: Stored | undefined,
+    change: Change,
+    lease?: string,
+    assumed?: () => Assumption | undefined,
+  ): Promise<Updated> {
     let fresh = suggestion === undefined;
     let current = suggestion ?? (await this.get(key));
     for (;;) {
@@ -80,7 +94,7 @@ export class Store {
       }
       const value = encodeStored(outcome.object, current);
       const put = { key, value, ...(lease === undefined ? {} : { lease }) };
-      const response = await this.#swap(key, current, { put });
+      const response = await this.#swap(key, current, { put }, current === undefined ? assumed?.() : undefined);
       if (response.succeeded) {
         const object = decodeStored({ value, modRevision: response.header.revision });
         return { object, created: current === undefined };
@@ -117,12 +131,30 @@ export class Store {
     return undefined;
   }
 
-  async #swap(key: string, current: Stored | undefined, operation: RequestOp): Promise<TxnResponse> {
-    return this.#etcd.txn({
-      compare: [{ key, target: 'MOD', result: 'EQUAL', value: revisionOf(current) }],
+  #swap(key: string, current: Stored | undefined, operation: RequestOp, assumption?: Assumption): Promise<TxnResponse> {
+    return this.#writeIf(key, revisionOf(current), operation, [{ range: { key } }], assumption);
+  }
+
+  async #writeIf(
+    key: string,
+    revision: number,
+    operation: RequestOp,
+    failure: readonly RequestOp[],
+    assumption?: Assumption,
+  ): Promise<TxnResponse> {
+    const response = await this.#etcd.txn({
+      compare: [{ key, target: 'MOD', result: 'EQUAL', value: revision }, ...(assumption?.compare ?? [])],
       success: [operation],
-      failure: [{ range: { key } }],
+      failure: assumption === undefined ? failure : [...failure, assumption.otherwise],
     });
+    this.#learn(key, response);
+    return response;
+  }
+
+  #learn(key: string, { responses }: TxnResponse): void {
+    const last = responses.at(-1);
+    if (last !== undefined && 'range' in last && last.range.deleted !== undefined)
+      this.deletions.learn(key, last.range.deleted);
   }
 }
 

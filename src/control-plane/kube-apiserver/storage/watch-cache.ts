@@ -57,6 +57,8 @@ const PROGRESS_PERIOD = 100 * MILLISECOND;
  */
 export class WatchCache {
   readonly prefix: string;
+  /** Hears each deletion, also across new lists. */
+  onDeleted: ((key: string) => void) | undefined;
   readonly #env: Env;
   readonly #etcd: EtcdApi;
   readonly #hub: WatchHub;
@@ -294,6 +296,7 @@ export class WatchCache {
     if (type === 'DELETE') {
       if (previous === undefined) return undefined;
       this.#objects.delete(key);
+      this.onDeleted?.(key);
       this.#marked.replace(key, previous, undefined);
       return { type: 'DELETED', revision, key, object: withResourceVersion(previous, revision), previous, ...because };
     }

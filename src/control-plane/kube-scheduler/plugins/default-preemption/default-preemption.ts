@@ -18,7 +18,8 @@ export function defaultPreemption(handle: Handle, args?: PluginArgs): SchedulerP
     postFilter(pod, failed) {
       const refused = notEligible(pod, failed);
       if (refused !== undefined) return { kind: 'unschedulable', message: `preemption: ${refused}` };
-      const found = preempt(pod, failed, budgets.list(), handle.env.random, minimum);
+      const random = handle.env.choices.random(`preemption ${pod.metadata.uid}`);
+      const found = preempt(pod, failed, budgets.list(), random, minimum);
       if (typeof found === 'string') return { kind: 'unschedulable', message: `preemption: ${found}`, clears: true };
       const { node, victims } = found;
       for (const other of handle.nominator.lessImportant(pod, node)) {

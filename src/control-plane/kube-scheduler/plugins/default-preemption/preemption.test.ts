@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Node, Pod, PodDisruptionBudget } from '../../../../api/types.gen.ts';
 import { CycleState } from '../../cycle-state.ts';
 import { fakeHandle } from '../../fake-handle.ts';
-import { makeNode, makePod, snapshotOf } from '../../plugins.testing.ts';
+import { makeNode, makePod, snapshotOf, firstNode } from '../../plugins.testing.ts';
 import { runPostFilters } from '../../run-plugins.ts';
 import { schedulePod } from '../../schedule-pod.ts';
 import { createPlugins } from '../index.ts';
@@ -14,7 +14,7 @@ const plugins = createPlugins(fakeHandle());
 function failedCycle(nodes: readonly Node[], placed: readonly Pod[], incoming: Pod) {
   const snapshot = snapshotOf(nodes, placed);
   const cycle = new CycleState();
-  const outcome = schedulePod(incoming, snapshot, plugins, random, 0, cycle);
+  const outcome = schedulePod(incoming, snapshot, plugins, firstNode, 0, cycle);
   if (outcome.kind === 'fits') throw new Error(`fits on ${outcome.node}`);
   return { snapshot, cycle, rejections: outcome.rejections, filters: outcome.filters };
 }

@@ -14,6 +14,7 @@ import { SchedulerCache } from '../../cache.ts';
 import { fakeHandle } from '../../fake-handle.ts';
 import { fitMessage, schedulePod } from '../../schedule-pod.ts';
 import { createPlugins } from '../index.ts';
+import { firstNode } from '../../plugins.testing.ts';
 
 const ZONE = 'topology.kubernetes.io/zone';
 
@@ -110,8 +111,7 @@ function verdict(incoming: Pod, placed: readonly Pod[], ...objects: readonly Kub
   nodes.forEach((each) => cache.setNode(each));
   placed.forEach((each) => cache.setPod(each));
   const plugins = createPlugins(fakeHandle(...nodes, ...objects));
-  const random = { below: () => 0, chance: () => false, hex: () => '' };
-  const outcome = schedulePod(incoming, cache.snapshot(), plugins, random, 0);
+  const outcome = schedulePod(incoming, cache.snapshot(), plugins, firstNode, 0);
   return outcome.kind === 'fits' ? outcome.node : fitMessage(nodes.length, outcome.rejections, outcome.preFilter);
 }
 

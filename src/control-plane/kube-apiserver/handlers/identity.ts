@@ -1,0 +1,95 @@
+import type { KubeObject } from '../../../api/types.gen.ts';
+import type { ServedResource, Server } from '../server.ts';
+import type { Assumption } from '../storage/deletions.ts';
+import { generateName, MAX_NAME_PREFIX } from '../../../api/names.ts';
+import { keyOf } from '../../../api/scheme.ts';
+import { choose } from '../../../sim/choices.ts';
+import { newUid, uidFrom } from '../uid.ts';
+
+/** Chooses the name and the uid of one new object. They depend on the objects that came before it with this name or prefix. */
+export class Identity {
+  /** What etcd must confirm for the last result of `choose`. */
+  assumption: Assumption | undefined;
+  readonly #server: Server;
+  readonly #resource: ServedResource;
+  readonly #namespace: string | undefined;
+  /** Undefined: the client has named the object. */
+  readonly #prefix: string | undefined;
+  readonly #dryRun: boolean;
+  #name: string | undefined;
+  #isNameRecorded = false;
+  #subject = '';
+
+  constructor(
+    server: Server,
+    resource: ServedResource,
+    metadata: Pick<KubeObject['metadata'], 'name' | 'namespace' | 'generateName'>,
+    dryRun: boolean,
+  ) {
+    const name = metadata.name ?? '';
+    const prefix = metadata.generateName ?? '';
+    this.#server = server;
+    this.#resource = resource;
+    this.#namespace = metadata.namespace;
+    this.#dryRun = dryRun;
+    if (name === '' && prefix !== '') this.#prefix = prefix.slice(0, MAX_NAME_PREFIX);
+    else this.#name = name;
+  }
+
+  /** The subject for choices of admission plugins. A run with streams needs none, and must draw its name later. */
+  subject(): string {
+    return this.#server.env.choices.usesStreams ? '' : this.#subjectOf(this.#chosenName());
+  }
+
+  choose(): { readonly name: string; readonly uid: string } {
+    const { env, store } = this.#server;
+    const drawn = env.choices.usesStreams ? newUid(env) : undefined;
+    const name = this.#chosenName();
+    this.#subject = this.#subjectOf(name);
+    // etcd does not count the deletions of events.
+    if (this.#resource.kind.expires)
+      return { name, uid: drawn ?? uidFrom(env.choices.random(`uid ${this.#subject} ${env.now()}`)) };
+    const subject = `uid ${this.#subject}`;
+    const own = drawn ?? uidFrom(env.choices.random(subject));
+    const uid = this.#dryRun ? own : choose(env.choices, subject, own, () => true);
+    // Values from a stream are new without a check.
+    const isDrawn = uid === drawn && !this.#isNameRecorded;
+    this.assumption = isDrawn ? undefined : store.deletions.assume(this.#key(name), this.#key(this.#prefix ?? name));
+    return { name, uid };
+  }
+
+  /** etcd has refused the object. Returns false if its name is simply taken, and true if `choose` has another answer now. */
+  tryAgain(): boolean {
+    const name = this.#chosenName();
+    if (this.#prefix === undefined) return this.assumption !== undefined && this.#subjectOf(name) !== this.#subject;
+    this.#server.names.hold(this.#key(name));
+    this.#name = undefined;
+    return true;
+  }
+
+  /** The request has failed. */
+  release(): void {
+    if (this.#prefix === undefined || this.#name === undefined || this.#dryRun) return;
+    this.#server.names.release(this.#key(this.#name));
+  }
+
+  #chosenName(): string {
+    return (this.#name ??= this.#generate(this.#prefix ?? ''));
+  }
+
+  #generate(prefix: string): string {
+    const { env, names } = this.#server;
+    if (this.#resource.kind.expires) return generateName(prefix, (limit) => env.random.below(limit));
+    const { suffix, isRecorded } = names.next(this.#key(prefix), this.#resource.cache, this.#dryRun);
+    this.#isNameRecorded = isRecorded;
+    return prefix + suffix;
+  }
+
+  #subjectOf(name: string): string {
+    return this.#server.store.deletions.subjectOf(this.#key(name));
+  }
+
+  #key(name: string): string {
+    return keyOf(this.#resource.kind, this.#namespace, name);
+  }
+}

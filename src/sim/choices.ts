@@ -1,0 +1,63 @@
+import type { Choices } from './basics.ts';
+import type { Chooser, Random } from './env.ts';
+import { createRandom } from './random.ts';
+
+/** A run with this subject among its choices draws from its processes' streams, as the releases of `kubarium/1` did. */
+export const STREAMS = 'streams';
+/** A value of STREAMS: the inputs may mention values that the streams do not give. `choicesFor` repairs that. */
+export const UNMATCHED = 'unmatched';
+/** Lists the subjects whose recorded values changed the run. */
+export const OVERRULED = 'overruled';
+
+export function valuesOf(choices: Choices, subject: string): readonly string[] {
+  return (Object.hasOwn(choices, subject) ? choices[subject] : undefined) ?? [];
+}
+
+export function usesStreams(choices: Choices): boolean {
+  return Object.hasOwn(choices, STREAMS);
+}
+
+/** `stream`: the process's own random numbers. */
+export function createChooser(seed: number, choices: Choices, stream: Random, report: Chooser['report']): Chooser {
+  const isOld = usesStreams(choices);
+  return {
+    usesStreams: isOld,
+    random: (subject) => (isOld ? stream : createRandom(seed, subject)),
+    recorded: (subject) => valuesOf(choices, subject),
+    report,
+  };
+}
+
+/**
+ * Returns `own`, unless the recording chose otherwise and one of its values is valid. A recording lists every value that was tried, so it
+ * never changes the run that made it.
+ */
+export function choose(chooser: Chooser, subject: string, own: string, isValid: (value: string) => boolean): string {
+  const recorded = chooser.recorded(subject);
+  if (recorded.length === 0) chooser.report(subject, own);
+  const value = recorded.includes(own) ? own : (recorded.find(isValid) ?? own);
+  if (value !== own) chooser.report(OVERRULED, subject);
+  return value;
+}
+
+/** The recorded choices of a run, and those that its processes have reported. */
+export class ChoiceLog {
+  readonly #values: Map<string, Set<string>>;
+  /** Hears each new value. */
+  onChoice: ((subject: string, value: string) => void) | undefined;
+
+  constructor(recorded: Choices = {}) {
+    this.#values = new Map(Object.entries(recorded).map(([subject, values]) => [subject, new Set(values)]));
+  }
+
+  add(subject: string, value: string): void {
+    const values = this.#values.get(subject) ?? new Set();
+    if (values.has(value)) return;
+    this.#values.set(subject, values.add(value));
+    this.onChoice?.(subject, value);
+  }
+
+  all(): Choices {
+    return Object.fromEntries([...this.#values].map(([subject, values]) => [subject, [...values]]));
+  }
+}
