@@ -19,8 +19,7 @@ import type { HttpClientOptions } from '../sim/net/http.ts';
 import { Kernel } from '../sim/kernel/kernel.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import { tapNotes, type NoteTap } from '../sim/placement/tap.ts';
-import { createChooser } from '../sim/choices.ts';
-import { createRandom } from '../sim/random.ts';
+import { createChoices } from '../sim/choices.ts';
 import { areNodesReady, Cluster, DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { programs } from '../cluster/programs.ts';
 import { provision } from '../cluster/provision.ts';
@@ -303,7 +302,7 @@ function cycles(): void {
     () => [],
   );
   for (let i = 0; i < SCHEDULED_NODES; i++) cache.setNode(node(i));
-  const choices = createChooser(1, {}, createRandom(1, 'bench'), () => undefined);
+  const { choices } = createChoices({ seed: 1, incarnation: 'bench' }, {}, () => undefined);
   const plugins = createPlugins(fakeHandle());
   const pods = Array.from({ length: 2 * SCHEDULED_PODS }, (_, i) => pod(i));
   const started = performance.now();

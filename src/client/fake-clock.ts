@@ -2,7 +2,7 @@ import { Heap } from '../lib/heap.ts';
 import { textOf } from '../sim/action.ts';
 import type { Deferred, Env, Micros, Random } from '../sim/env.ts';
 import type { TraceNote } from '../sim/trace.ts';
-import { createChooser } from '../sim/choices.ts';
+import { createChoices } from '../sim/choices.ts';
 
 /** An Env for tests, with timers in virtual time. Promises settle between two timers. */
 export interface FakeClock {
@@ -64,15 +64,14 @@ export function createFakeClock(name = 'test', epoch: Micros = 1_763_817_600_000
   const absent = (): never => {
     throw new Error('a fake Env has no network, disk or children');
   };
-  const random = createRandom();
   const env: Env = {
     name,
     host: 'host',
     pid: 1,
     ip: '10.0.0.1',
     args: {},
-    random,
-    choices: createChooser(1, {}, random, () => undefined),
+    random: createRandom(),
+    choices: createChoices({ seed: 1, incarnation: name }, {}, () => undefined).choices,
     adopted: [],
     now: () => epoch + time,
     uptime: () => time,

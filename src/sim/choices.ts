@@ -1,5 +1,5 @@
 import type { Choices } from './basics.ts';
-import type { Chooser, Random } from './env.ts';
+import type { Chooser, Env, Random } from './env.ts';
 import { createRandom } from './random.ts';
 
 /** A run with this subject among its choices draws from its processes' streams, as the releases of `kubarium/1` did. */
@@ -17,15 +17,28 @@ export function usesStreams(choices: Choices): boolean {
   return Object.hasOwn(choices, STREAMS);
 }
 
-/** `stream`: the process's own random numbers. */
-export function createChooser(seed: number, choices: Choices, stream: Random, report: Chooser['report']): Chooser {
-  const isOld = usesStreams(choices);
-  return {
+/** The random numbers and choices of one start of a process. */
+export function createChoices(
+  { seed, incarnation }: { readonly seed: number; readonly incarnation: string },
+  recorded: Choices,
+  report: Chooser['report'],
+): Pick<Env, 'random' | 'choices'> {
+  const random = createRandom(seed, incarnation);
+  const isOld = usesStreams(recorded);
+  const streams = new Map<string, Random>();
+  const stream = (subject: string): Random => {
+    const known = streams.get(subject) ?? createRandom(seed, `${incarnation} ${subject}`);
+    streams.set(subject, known);
+    return known;
+  };
+  const choices: Chooser = {
     usesStreams: isOld,
-    random: (subject) => (isOld ? stream : createRandom(seed, subject)),
-    recorded: (subject) => valuesOf(choices, subject),
+    random: (subject) => (isOld ? random : createRandom(seed, subject)),
+    stream: (subject) => (isOld ? random : stream(subject)),
+    recorded: (subject) => valuesOf(recorded, subject),
     report,
   };
+  return { random, choices };
 }
 
 /**

@@ -137,10 +137,12 @@ export interface Random {
 
 /** Choices that depend only on the run's seed and their subject. See `sim/choices`. */
 export interface Chooser {
-  /** The run comes from a `kubarium/1` recording. Then `random` returns the process's stream. */
+  /** The run comes from a `kubarium/1` recording. Then `random` and `stream` return the process's stream. */
   readonly usesStreams: boolean;
   /** Random numbers for this subject. Every call in every process gets the same ones. */
   random(subject: string): Random;
+  /** This process's own stream for a subject. Each call continues it, and other subjects do not shift it. */
+  stream(subject: string): Random;
   /** The values of the recording that the run started with. */
   recorded(subject: string): readonly string[];
   /** Adds a value to the run's recording. No process of this run can read it. */

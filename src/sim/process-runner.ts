@@ -1,10 +1,9 @@
 import { AssertionError } from '../lib/assert.ts';
-import { createChooser } from './choices.ts';
+import { createChoices } from './choices.ts';
 import { digestOf } from './effect-digest.ts';
 import type { Child, Choices, ConnectionHandlers, ProgramTable } from './env.ts';
 import { createChild, createEnd, createEnv, tellChild, type EnvHost } from './process-env.ts';
 import { MISSED_LIMIT, type ChildState, type ProcessState, type Waiting } from './process-state.ts';
-import { createRandom } from './random.ts';
 import type { Arrival, Effect, EventResult, MissedEvent, ProcessEvent, StartInfo } from './wire.ts';
 
 /** Waits until all pending microtasks have run. */
@@ -118,9 +117,8 @@ export class ProcessRunner {
     this.#processes.set(uid, state);
     this.#open(state, at, start.cause, results);
     const adopted = adopt(state, start);
-    const random = createRandom(start.seed, start.incarnation);
     this.#choices = start.choices ?? this.#choices;
-    const choices = createChooser(start.seed, this.#choices, random, (subject, value) => {
+    const choices = createChoices(start, this.#choices, (subject, value) => {
       if (!state.dead) state.effects.push({ kind: 'choice', subject, value });
     });
     const program = Object.hasOwn(this.#programs, start.program) ? this.#programs[start.program] : undefined;
@@ -129,7 +127,7 @@ export class ProcessRunner {
         const error = `exec: "${start.program}": executable file not found in $PATH`;
         state.effects.push({ kind: 'exit', code: 127, error });
         this.#forget(state);
-      } else program(createEnv(state, { random, choices }, start.args, files, adopted, this.#envHost));
+      } else program(createEnv(state, choices, start.args, files, adopted, this.#envHost));
     } catch (error) {
       this.#crash(state, error);
     }

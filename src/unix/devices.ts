@@ -19,7 +19,7 @@ export function isEndless(path: string): boolean {
 export function deviceBytes(task: Task, path: string, count: number): string {
   if (path === '/dev/zero') return '\0'.repeat(count);
   const bytes: string[] = [];
-  const digits = task.env.random.hex(count * 2);
+  const digits = task.env.choices.stream('urandom').hex(count * 2);
   for (let at = 0; at < digits.length; at += 2) {
     bytes.push(byteText(parseInt(digits.slice(at, at + 2), 16)));
   }

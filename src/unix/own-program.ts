@@ -9,7 +9,7 @@ export const ownProgram =
     env.exec(
       {
         program,
-        name: `${program}-${env.random.hex(6)}`,
+        name: `${program}-${env.choices.stream(program).hex(6)}`,
         args: { argv: [...task.argv.slice(1)], cwd, mounts: fs.mounts.map((mount) => ({ ...mount })) },
         ownWorker: true,
         withParent: true,

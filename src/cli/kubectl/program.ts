@@ -125,7 +125,7 @@ function kubectlIo(
     sleep: (delay) => env.sleep(delay),
     deferred: () => env.deferred(),
     load: (get) => env.load(get),
-    pick: (bound) => env.random.below(bound),
+    pick: (bound) => env.choices.stream('kubectl').below(bound),
     network: {
       listen: (address, handlers) => env.listen(address, handlers),
       serve: (address, handle, options) => serveHttp(env, address, handle, options),

@@ -62,7 +62,7 @@ class Options {
 
 type Run = (task: Task, options: Options) => Promise<number>;
 
-const newKey = ({ env }: Task): Key => deriveKey(env.random.hex(64), 'openssl');
+const newKey = ({ env }: Task): Key => deriveKey(env.choices.stream('openssl').hex(64), 'openssl');
 
 function keyOf(text: string | undefined): Key | undefined {
   const secret = secretOf(text ?? '');
@@ -132,7 +132,7 @@ function issue(
 ): string {
   const [notBefore, days] = [env.now(), Number(options.value('days') ?? 30)];
   const times = { notBefore, notAfter: notBefore + days * DAY };
-  return signCertificate({ ...content, ...times, usages: [], serial: env.random.hex(32) }, signer);
+  return signCertificate({ ...content, ...times, usages: [], serial: env.choices.stream('openssl').hex(32) }, signer);
 }
 
 const x509: Run = async (task, options) => {
@@ -308,13 +308,13 @@ DONE
 const rand: Run = async (task, options) => {
   const count = Number(options.words.at(-1));
   checkItems(count);
-  const hex = task.env.random.hex(count * 2);
+  const hex = task.env.choices.stream('openssl').hex(count * 2);
   await options.output(`${options.has('hex') ? hex : encodeBase64(hexToBytes(hex))}\n`);
   return 0;
 };
 
 const passwd: Run = async (task, options) => {
-  const salt = options.value('salt') ?? task.env.random.hex(8);
+  const salt = options.value('salt') ?? task.env.choices.stream('openssl').hex(8);
   const last = options.words.at(-1) ?? '';
   const password = last.startsWith('-') ? (await task.wait(readAll(task.stdin))).trimEnd() : last;
   await task.print(`${apr1(password, salt)}\n`);

@@ -36,7 +36,7 @@ export const htpasswd: Command = async (task) => {
     return 3;
   }
   const { apr1, shaPassword } = await task.env.load(() => import('../../unix/passwords.ts'));
-  const salt = Array.from({ length: 8 }, () => SALT[task.env.random.below(64)] ?? '').join('');
+  const salt = Array.from({ length: 8 }, () => SALT[task.env.choices.stream('htpasswd').below(64)] ?? '').join('');
   const line = `${user}:${flags.includes('s') ? shaPassword(password) : apr1(password, salt)}\n`;
   if (path === undefined) {
     await task.print(`${line}\n`);

@@ -104,10 +104,13 @@ export function scoreAll(plugin: SchedulerPlugin, pod: Pod, snapshot: Snapshot):
   return Object.fromEntries(snapshot.nodes.map(({ name }, index) => [name, scores[index] ?? 0]));
 }
 
+const zeros = { below: () => 0, chance: () => false, hex: () => '' };
+
 /** The first of the best nodes wins. */
 export const firstNode: Chooser = {
   usesStreams: false,
-  random: () => ({ below: () => 0, chance: () => false, hex: () => '' }),
+  random: () => zeros,
+  stream: () => zeros,
   recorded: () => [],
   report: () => undefined,
 };

@@ -61,7 +61,7 @@ export const CERTIFICATE_COMMANDS: readonly KubeadmCommand[] = [
   {
     name: 'certs certificate-key',
     about: 'Generate certificate keys',
-    run: ({ task }) => task.print(`${task.env.random.hex(64)}\n`),
+    run: ({ task }) => task.print(`${task.env.choices.stream('certificate key').hex(64)}\n`),
   },
   {
     name: 'certs check-expiration',

@@ -24,7 +24,7 @@ export const TOKEN_COMMANDS: readonly KubeadmCommand[] = [
   {
     name: 'token generate',
     about: 'Generate and print a bootstrap token, but do not create it on the server',
-    run: ({ task }) => task.print(`${generate(task.env.random)}\n`),
+    run: ({ task }) => task.print(`${generate(task.env.choices.stream('token'))}\n`),
   },
   { name: 'token list', about: 'List bootstrap tokens on the server', run: list },
 ];
@@ -38,7 +38,7 @@ function generate(random: Random): string {
 
 async function create(call: Call): Promise<void> {
   const { task, flags, args } = call;
-  const [token = generate(task.env.random)] = args;
+  const [token = generate(task.env.choices.stream('token'))] = args;
   const [, id, secret] = TOKEN.exec(token) ?? [];
   if (id === undefined || secret === undefined)
     throw new KubeadmError(`the bootstrap token ${JSON.stringify(token)} was not of the form ${PATTERNS[0] ?? ''}`);

@@ -138,7 +138,9 @@ const ls: Command = async (task) => {
 /** `mktemp -d /tmp/work.XXXXXX` */
 const mktemp: Command = async (task) => {
   const words = task.argv.slice(1).filter((word) => !word.startsWith('-'));
-  const path = (words[0] ?? '/tmp/tmp.XXXXXXXXXX').replace(/X+$/, (end) => task.env.random.hex(end.length));
+  const path = (words[0] ?? '/tmp/tmp.XXXXXXXXXX').replace(/X+$/, (end) =>
+    task.env.choices.stream('mktemp').hex(end.length),
+  );
   const target = task.path(path);
   if (task.argv.some((word) => /^-\w*d/.test(word))) task.fs.makeDirectory(target);
   else task.fs.write(target, '');

@@ -65,7 +65,7 @@ export const shuf: Command = async (task) => {
   const count = Math.min(Number(values.get('n') ?? total), total);
   checkItems(count);
   for (let at = 0; at < count; at++) {
-    const other = at + task.env.random.below(total - at);
+    const other = at + task.env.choices.stream('shuf').below(total - at);
     const chosen = moved.get(other) ?? other;
     moved.set(other, moved.get(at) ?? at);
     await task.print(`${values.has('i') ? low + chosen : (lines[chosen] ?? '')}\n`);

@@ -96,7 +96,7 @@ export class Shell implements Expander, ShellState {
       case 'PWD':
         return this.task.cwd;
       case 'RANDOM':
-        return String(this.task.env.random.below(32_768));
+        return String(this.task.env.choices.stream('RANDOM').below(32_768));
       default:
         return /^\d+$/.test(name) ? this.positional[Number(name) - 1] : this.variables.get(name);
     }

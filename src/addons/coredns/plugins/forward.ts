@@ -31,7 +31,7 @@ export const forward: Plugin = {
     let turn = 0;
     const first = (): number => {
       if (upstreams.length < 2 || policy === 'sequential') return 0;
-      return policy === 'round_robin' ? turn++ : env.random.below(upstreams.length);
+      return policy === 'round_robin' ? turn++ : env.choices.stream('upstream').below(upstreams.length);
     };
     return async (question, next) => {
       if (!isInZone(question.name, zone) || except.some((each) => isInZone(question.name, each))) return next(question);

@@ -117,7 +117,8 @@ export async function build(task: Task, words: readonly string[]): Promise<Local
     );
     return undefined;
   }
-  const [name = `docker.io/library/${task.env.random.hex(12)}:latest`, ...others] = tags.map(fullName);
+  const [name = `docker.io/library/${task.env.choices.stream('docker').hex(12)}:latest`, ...others] =
+    tags.map(fullName);
   const request: BuildRequest = {
     image: name,
     dockerfile: task.fs.read(dockerfile),
@@ -128,7 +129,7 @@ export async function build(task: Task, words: readonly string[]): Promise<Local
   const answer = await askRegistry(task, { method: 'POST', path: BUILD_PATH, body: JSON.stringify(request) });
   if (answer === undefined) return undefined;
   const { steps, image, bytes = 0, standIn, problem }: BuildAnswer = JSON.parse(answer.body);
-  const id = task.env.random.hex(64);
+  const id = task.env.choices.stream('docker').hex(64);
   await task.printError(report(steps, name, id, image === undefined));
   if (image === undefined) {
     const last = steps.at(-1);

@@ -351,9 +351,10 @@ export class EtcdServer implements StateMachine {
     this.reads.confirmed(states);
   }
 
-  newLeaseId(): string {
+  newLeaseId(ttl: number): string {
+    const random = this.env.choices.stream(`lease ${ttl}`);
     // A positive signed 64-bit number: upstream clears the highest bit.
-    return (this.env.random.below(7) + 1).toString(16) + this.env.random.hex(15);
+    return (random.below(7) + 1).toString(16) + random.hex(15);
   }
 }
 

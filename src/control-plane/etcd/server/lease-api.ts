@@ -22,7 +22,7 @@ export class LeaseApi {
   }
 
   grant({ ttl, id }: LeaseGrantRequest, call: Call): void {
-    const wanted = id === undefined || id === '' || id === '0' ? this.server.newLeaseId() : id;
+    const wanted = id === undefined || id === '' || id === '0' ? this.server.newLeaseId(ttl) : id;
     this.server.propose({ leaseGrant: { id: wanted, ttl } }, 30, call);
   }
 

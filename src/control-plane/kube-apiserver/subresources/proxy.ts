@@ -42,7 +42,8 @@ export const handleServiceProxy: Handler = async (server, ctx) => {
     const chosen = subset.ports?.find((each) => (each.name ?? '') === portName);
     return chosen === undefined ? [] : (subset.addresses ?? []).map(({ ip }) => `${ip}:${chosen.port}`);
   });
-  const address = addresses[server.env.random.below(Math.max(1, addresses.length))];
+  const address =
+    addresses[server.env.choices.stream(`proxy ${namespace}/${name}`).below(Math.max(1, addresses.length))];
   if (address === undefined) throw serviceUnavailable(`no endpoints available for service "${ctx.info.name}"`);
   return forward(server, ctx, address);
 };

@@ -215,7 +215,10 @@ export class Proxy {
     const chosen = canaries.find((canary) => {
       const { settings } = canary;
       const total = numberOf(settings, 'canary-weight-total') ?? 100;
-      return isAsked(canary, headers) ?? this.#task.env.random.below(total) < Number(settings['canary-weight'] ?? 0);
+      return (
+        isAsked(canary, headers) ??
+        this.#task.env.choices.stream('canary').below(total) < Number(settings['canary-weight'] ?? 0)
+      );
     });
     return chosen?.backend ?? backend;
   }
@@ -275,7 +278,7 @@ export class Proxy {
   /** Round robin, which begins anywhere. A session keeps its endpoint while it exists. */
   #next({ name, endpoints }: Backend, sticky: string | undefined): string {
     if (sticky !== undefined) return preferred(endpoints, sticky);
-    const turn = this.#turns.get(name) ?? this.#task.env.random.below(endpoints.length);
+    const turn = this.#turns.get(name) ?? this.#task.env.choices.stream(name).below(endpoints.length);
     this.#turns.set(name, turn + 1);
     return endpoints[turn % endpoints.length] ?? '';
   }

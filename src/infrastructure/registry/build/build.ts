@@ -51,7 +51,7 @@ class BuildError extends Error {
 
 export async function build(env: Env, uploads: Uploads, request: BuildRequest): Promise<BuildAnswer> {
   const steps: BuildStep[] = [];
-  const id = env.random.hex(8);
+  const id = env.choices.stream('build').hex(8);
   try {
     const instructions = parseDockerfile(request.dockerfile);
     const given = new Map(Object.entries(request.args));
