@@ -56,28 +56,6 @@ test('the past is a recorded broadcast: it replays and steps while the cluster g
   expect((await statusOf(page)).speed).toBe(1);
 });
 
-test('the past refuses faults and workloads; a typed command goes back to the present first', async () => {
-  const { inputs } = await recordingOf(page);
-  const goBack = async () => {
-    await page.getByRole('slider', { name: 'playhead' }).focus();
-    await page.keyboard.press('Home');
-    await expect(past()).toBeVisible();
-  };
-  await goBack();
-  await dropFault(cluster, 'power-off', cluster.target('machine:worker-2'));
-  await expect(page.getByText('To change the cluster, go back to now first')).toHaveCount(2);
-  await page.keyboard.press('1');
-  await page.keyboard.press('h');
-  // Any other key ends the wait for a word.
-  await page.keyboard.press('Tab');
-  expect((await recordingOf(page)).inputs).toEqual(inputs);
-
-  await run(cluster, 'echo from the present');
-  await expect(past()).toHaveCount(0);
-  await expect(cluster.terminal).toContainText('from the presentfrom the present');
-  await expect(cluster.target('machine:worker-2')).toHaveAttribute('data-state', 'on');
-});
-
 test('lines typed while a command runs are run when it ends; a paused run says so', async () => {
   await page.locator('.xterm:visible').click();
   await type('sleep 2');

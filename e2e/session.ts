@@ -1,10 +1,11 @@
 import type { Page } from '@playwright/test';
 import type { Recording, Session, SessionStatus, WorkerStatus } from '../src/sim/session.ts';
+import type { Branches } from '../src/ui/session/branches/branches.ts';
 
 declare global {
   interface Window {
     /** src/ui/app/main.tsx provides it for the console. */
-    readonly kubarium: { readonly session: () => Session | undefined };
+    readonly kubarium: { readonly session: () => Session | undefined; readonly branches: () => Promise<Branches> };
   }
 }
 

@@ -117,40 +117,50 @@ const hub: HubWorker = {
       inputs,
       choices: recorded,
       onChoice: (subject, value) => choices.push([subject, value]),
-      until: recording?.until,
+      until: options.unobserved === true ? undefined : recording?.until,
       onInput: (input) => report({ input }),
       congestion: flow.congestion,
     });
     const changedFiles = followLaptop(machines, () => session.filesOf('laptop'));
+    const observe = async (): Promise<void> => {
+      await session.observe((batch, status) => {
+        const files = changedFiles();
+        if (files.size > 0) report({ files });
+        if (choices.length > 0) report({ choices: choices.splice(0) });
+        flow.send(batch, status);
+      }, BATCH);
+    };
+    const closeDoor = async (): Promise<void> => {
+      if (behindDoor?.session !== session) return;
+      link?.shut();
+      behindDoor = undefined;
+    };
     // A new run starts at once, because the page is busy with its first picture now.
-    await session.observe((batch, status) => {
-      const files = changedFiles();
-      if (files.size > 0) report({ files });
-      if (choices.length > 0) report({ choices: choices.splice(0) });
-      flow.send(batch, status);
-    }, BATCH);
+    if (options.unobserved !== true) await observe();
     await session.setSpeed(Infinity);
     if (recording === undefined) await session.resume();
     return proxy<HubRun>({
       session,
+      observe,
+      closeDoor,
+      schedule: async (more) => session.schedule(more),
       endReplay: () => session.endReplay(),
       async openDoor(offer, tell) {
         if (!topology.door) {
           link?.leave();
           return tell({ kind: 'without' });
         }
+        const { inputs: all } = await session.export();
+        if (behindDoor?.session !== session) link?.shut();
         behindDoor = { session, tell };
         link ??= new DoorLink({
           tell: (state) => behindDoor?.tell(state),
           connect: (handlers) => connectDoor(offer, handlers),
         });
-        link.open(session, inputs, doorPki(topology, seed, epoch));
+        link.open(session, all, doorPki(topology, seed, epoch));
       },
       async close() {
-        if (behindDoor?.session === session) {
-          link?.shut();
-          behindDoor = undefined;
-        }
+        await closeDoor();
         await session.stop();
         spares.stop();
       },

@@ -1,7 +1,7 @@
 import { must } from '../lib/assert.ts';
 import { BUILD } from './build.ts';
 import { LOOKAHEAD, type Micros, type ProcessId } from './env.ts';
-import { checkFault } from './kernel/inputs.ts';
+import { checkFault, withMutes } from './kernel/inputs.ts';
 import { drainTrace } from './kernel/trace.ts';
 import { Kernel } from './kernel/kernel.ts';
 import { createTurn } from './placement/hop.ts';
@@ -180,6 +180,12 @@ class Hub implements HubSession {
     await this.pause();
     if (this.#until !== Infinity && this.#kernel.horizon < this.#until) this.#kernel.dropPendingInputs();
     this.#until = Infinity;
+  }
+
+  schedule(inputs: readonly Input[]): void {
+    if (inputs.some(({ at }) => at < this.#kernel.horizon)) throw new RangeError('an input lies in the past');
+    for (const input of withMutes(inputs)) if (input.at >= this.#kernel.horizon) this.#kernel.addInput(input);
+    this.#poke();
   }
 
   filesOf(host: string): ReadonlyMap<string, string> {

@@ -32,6 +32,8 @@ export interface SessionOptions {
 export interface HubSession extends Session {
   /** Pauses the run and lets it pass `until`. Before that time, it also forgets the remaining inputs of the recording. */
   endReplay(): Promise<void>;
+  /** Adds recorded inputs. Throws if the run has passed the time of one. */
+  schedule(inputs: readonly Input[]): void;
   /** The present files of a machine. */
   filesOf(host: string): ReadonlyMap<string, string>;
 }

@@ -97,7 +97,7 @@ export class Kernel {
   }
 
   /** Adds an input at or after the horizon. Inputs of one instant keep their order. */
-  addInput(input: Input): void {
+  addInput(input: KernelInput): void {
     let index = this.#inputs.length;
     while (index > this.#inputsHead && (this.#inputs[index - 1]?.at ?? 0) > input.at) index--;
     this.#inputs.splice(index, 0, input);

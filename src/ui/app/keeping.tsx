@@ -3,7 +3,11 @@ import { useEffect, type ReactNode } from 'react';
 import { parseInput } from '../../cli/terminal/messages.ts';
 import type { Input } from '../../sim/session.ts';
 import { duration } from '../graph/selectors/time-text.ts';
+import { BranchCard } from '../panels/branches/branch-card.tsx';
+import { BranchLayer } from '../panels/branches/branch-layer.tsx';
+import { useBranches } from '../panels/branches/use-branches.ts';
 import { declineOffer, startAutosave, useAutosave } from '../session/autosave.ts';
+import { recordingOfAll } from '../session/branches/branch.ts';
 import { optionsOfRecording } from '../session/options.ts';
 import { usePage, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { DifferenceCard, InvitationCard } from '../share/replay-cards.tsx';
@@ -42,7 +46,9 @@ export function Keeping(): ReactNode {
         <InvitationCard />
         <DifferenceCard />
         {hangs ? <HangCard /> : replaying && <ReplayCard />}
+        <BranchCard />
       </div>
+      <BranchLayer />
       <DropZone />
       {dialog === 'files' && <FilesDialog />}
       {dialog === 'share' && <ShareDialog />}
@@ -77,6 +83,7 @@ function ContinueCard(): ReactNode {
 
 function StorageCard(): ReactNode {
   const { work } = useRun();
+  const branches = useBranches().state;
   const problem = useAutosave((state) => state.problem);
   const isDismissed = useAutosave((state) => state.dismissed === state.problem);
   if (problem === undefined || isDismissed) return null;
@@ -88,7 +95,9 @@ function StorageCard(): ReactNode {
         <button
           type="button"
           className={MAIN}
-          onClick={() => download('run.kubarium.json', JSON.stringify(work.recording()), 'application/json')}
+          onClick={() =>
+            download('run.kubarium.json', JSON.stringify(recordingOfAll(branches.getState())), 'application/json')
+          }
         >
           Download the run
         </button>

@@ -153,7 +153,7 @@ function letter(run: Run, key: string): boolean {
   }
   const workload = WORKLOADS.find((one) => one.key === key);
   if (workload === undefined) return false;
-  runInTerminal(run, commandsOf(workload, run.trace.getState().live.model.world));
+  runInTerminal(run, commandsOf(workload, run.trace.getState().model.world));
   return true;
 }
 

@@ -31,10 +31,10 @@ export function startPage(hub: Hub | undefined): Page {
 }
 
 function Root({ page }: { readonly page: Page }): ReactNode {
-  const { run, opened } = useStore(page.state);
+  const { run, opened, switched } = useStore(page.state);
   return (
     <PageContext value={page}>
-      <RunContext value={run}>{run !== undefined && <App key={opened} />}</RunContext>
+      <RunContext value={run}>{run !== undefined && <App key={`${opened} ${switched}`} />}</RunContext>
     </PageContext>
   );
 }

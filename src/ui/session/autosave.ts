@@ -1,5 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { create } from 'zustand';
+import { recordingOfAll } from './branches/branch.ts';
+import { branchesOf, type BranchesState } from './branches/branches.ts';
 import { messageOf } from './messages.ts';
 import type { Page } from './page.ts';
 import type { Run } from './run.ts';
@@ -37,12 +39,14 @@ export function startAutosave(page: Page): void {
   savedPages.add(page);
   let saver: Saver | undefined;
   const follow = (): void => {
-    const { run } = page.state.getState();
-    if (run === undefined || run === saver?.run) return;
+    const { run, opened } = page.state.getState();
+    if (run === undefined || opened === saver?.opened) return;
     if (saver !== undefined) useAutosave.setState({ offer: undefined });
     saver?.close();
-    saver = new Saver(run);
+    saver = new Saver(page, run);
   };
+  // The branches must hear of a new run first.
+  branchesOf(page);
   void findOffer().catch(() => undefined);
   follow();
   page.state.subscribe(follow);
@@ -78,8 +82,11 @@ function ownRun(id?: string): string | undefined {
   }
 }
 
+/** Saves an opened run with all its branches. The files are those of the shown branch. */
 class Saver {
   readonly run: Run;
+  readonly opened: number;
+  #branches: BranchesState;
   readonly #id = bytesToHex(crypto.getRandomValues(new Uint8Array(8)));
   readonly #stop: () => void;
   #soon: number | undefined;
@@ -87,11 +94,14 @@ class Saver {
   #isClosed = false;
   #isStored = false;
   #hasReplaced = false;
-  /** The state and the virtual time of the last save. */
-  #saved: readonly [unknown, number | undefined] | undefined;
+  /** The state, the branches and the virtual time of the last save. */
+  #saved: readonly unknown[] | undefined;
 
-  constructor(run: Run) {
+  constructor(page: Page, run: Run) {
+    const { state } = branchesOf(page);
     this.run = run;
+    this.opened = page.state.getState().opened;
+    this.#branches = state.getState();
     const saveSoon = (): void => {
       this.#soon ??= window.setTimeout(() => {
         this.#soon = undefined;
@@ -100,16 +110,29 @@ class Saver {
         else void this.save();
       }, AFTER_CHANGE);
     };
-    const unsubscribe = run.work.state.subscribe(saveSoon);
+    let unsubscribe = run.work.state.subscribe(saveSoon);
+    const unfollow = state.subscribe((now, before) => {
+      if (page.state.getState().opened !== this.opened || now.list === before.list) return;
+      this.#branches = now;
+      unsubscribe();
+      unsubscribe = this.#shown.work.state.subscribe(saveSoon);
+      saveSoon();
+    });
     const timer = setInterval(saveSoon, WHILE_RUNNING);
     this.#stop = () => {
       unsubscribe();
+      unfollow();
       clearInterval(timer);
     };
     useAutosave.setState({ id: this.#id });
     const earlier = run.work.earlier?.saved;
     if (earlier !== undefined) ownRun(earlier.id);
     saveSoon();
+  }
+
+  get #shown(): Run {
+    const { list, shown } = this.#branches;
+    return list.find(({ id }) => id === shown)?.run ?? this.run;
   }
 
   close(): void {
@@ -122,10 +145,13 @@ class Saver {
   async save(): Promise<void> {
     clearTimeout(this.#soon);
     this.#soon = undefined;
-    const state = this.run.work.state.getState();
-    const recording = this.run.work.recording();
-    if (state.actions === 0 || (this.#saved?.[0] === state && this.#saved[1] === recording?.until)) return;
-    this.#saved = [state, recording?.until];
+    const { list } = this.#branches;
+    const state = this.#shown.work.state.getState();
+    const recording = recordingOfAll(this.#branches);
+    const present = [state, list, recording?.until];
+    const isWorthSaving = state.actions > 0 || this.#shown !== this.run || this.#isStored;
+    if (!isWorthSaving || present.every((part, i) => part === this.#saved?.[i])) return;
+    this.#saved = present;
     const stored: StoredRun = {
       format: AUTOSAVE_FORMAT,
       id: this.#id,

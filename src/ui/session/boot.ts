@@ -80,7 +80,7 @@ const shows = ({ live: { status } }: TraceState, until: Micros): boolean =>
   status.now >= until || status.error !== undefined;
 
 /** Resolves when the page shows everything up to this time. */
-function shown(trace: TraceStore, until: Micros): Promise<void> {
+export function shown(trace: TraceStore, until: Micros): Promise<void> {
   if (shows(trace.getState(), until)) return Promise.resolve();
   return new Promise((resolve) => {
     const stop = trace.subscribe((state) => {

@@ -13,6 +13,9 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub {
       const run = asRemote<HubRun>(await remote.open(options, proxy(watch), proxy(report)));
       return {
         session: localSession(asRemote<Session>(run.session)),
+        observe: () => run.observe(),
+        schedule: (inputs) => run.schedule(inputs),
+        closeDoor: () => run.closeDoor(),
         endReplay: () => run.endReplay(),
         openDoor: (offer, tell) => run.openDoor(offer, proxy(tell)),
         close: () => run.close(),

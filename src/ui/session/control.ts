@@ -4,7 +4,7 @@ import type { InputAction, Session, Speed } from '../../sim/session.ts';
 import type { RunStores } from '../stores/run-state.ts';
 import { injectFault, tellFault } from './faults.ts';
 import { inputs, type ProvidedImage } from './inputs.ts';
-import { messageOf, refusedInPast, REPLAYING } from './messages.ts';
+import { messageOf, REPLAYING } from './messages.ts';
 
 /** Everything that the page can do to a run. Each promise resolves to false if the run did not take the request. */
 export interface Control {
@@ -28,33 +28,45 @@ export interface Control {
   answer(session: number, text: string | undefined): Promise<boolean>;
 }
 
-export function createControl(run: RunStores): Control {
-  const send = (input: InputAction): Promise<boolean> =>
-    ask(run, (session) =>
-      run.state.getState().replaying ? Promise.reject(new Error(REPLAYING)) : session.input(input),
-    );
-  const change = async (input: InputAction): Promise<boolean> => !refusedInPast(run) && send(input);
+/** `acting` gives the run that takes an action: a new branch if the page shows the past. Undefined: the action is refused. */
+export function createControl(run: RunStores, acting: (action: InputAction) => RunStores | undefined): Control {
+  const change = async (input: InputAction): Promise<boolean> => {
+    const target = acting(input);
+    return target !== undefined && send(target, input);
+  };
+  // These inputs are no actions of their own, so they start no branch.
+  const assist = async (input: InputAction): Promise<boolean> =>
+    run.state.getState().isReadOnly !== true && send(run, input);
   return {
     toggle: () => ask(run, (session) => session.toggle()),
     step: () => ask(run, (session) => session.step()),
     setSpeed: (speed) => ask(run, (session) => session.setSpeed(speed)),
     async fault(command) {
-      if (!refusedInPast(run)) tellFault(run, command, await injectFault(run, command));
+      const target = acting(inputs.fault(command));
+      if (target !== undefined) tellFault(target, command, await injectFault(target, command));
     },
-    type: (session, line) => send(inputs.line(session, line)),
-    interrupt: (session) => send(inputs.interrupt(session)),
-    endOfInput: (session) => send(inputs.eof(session)),
+    type: (session, line) => change(inputs.line(session, line)),
+    interrupt: (session) => change(inputs.interrupt(session)),
+    endOfInput: (session) => change(inputs.eof(session)),
     visit: (visit) => change(inputs.visit(visit)),
     stopVisits: (url) => change(inputs.stopVisits(url)),
     provide: (image) => change(inputs.image(image)),
-    request: (input) => send(inputs.request(input)),
+    request: (input) => assist(inputs.request(input)),
     file: (path, text) => change(inputs.file(path, text)),
-    answer: (session, text) => send(inputs.answer(session, text)),
+    answer: (session, text) => assist(inputs.answer(session, text)),
   };
+}
+
+function send(run: RunStores, input: InputAction): Promise<boolean> {
+  return ask(run, (session) =>
+    run.state.getState().replaying ? Promise.reject(new Error(REPLAYING)) : session.input(input),
+  );
 }
 
 /** Sends a request to the session and shows its errors. */
 async function ask({ state, view }: RunStores, action: (session: Session) => Promise<unknown>): Promise<boolean> {
+  const { arriving } = state.getState();
+  if (arriving !== undefined) await arriving.done;
   const { session } = state.getState();
   if (session === undefined) return false;
   try {

@@ -14,6 +14,8 @@ export interface FaultResult {
 
 /** All faults and heals use this function. `command`: the words after `fault`. */
 export async function injectFault({ state, trace }: RunStores, command: string): Promise<FaultResult> {
+  const { arriving } = state.getState();
+  if (arriving !== undefined) await arriving.done;
   const { session, replaying } = state.getState();
   if (session === undefined) return { text: 'The cluster is still starting', bad: true };
   if (replaying) return { text: REPLAYING, bad: true };

@@ -15,6 +15,8 @@ export interface OpenOptions {
   readonly epoch: Micros;
   /** A recording to replay. It overrides seed, topology and epoch. A damaged one is rejected with advice. */
   readonly recording?: Recording;
+  /** The run sends no trace until `observe`, and it does not stop at the end of its recording. */
+  readonly unobserved?: boolean;
 }
 
 /** Milliseconds between two batches. Drawing more often would cost more than an idle cluster. */
@@ -36,12 +38,17 @@ export interface Report {
 /** A run in the hub. */
 export interface HubRun {
   readonly session: Session;
+  /** Starts the trace of an `unobserved` run. */
+  observe(): Promise<void>;
+  /** Adds inputs that have their times already. The run must not have passed them. */
+  schedule(inputs: readonly Input[]): Promise<void>;
   /** Ends the replay at the present moment, and pauses the run. */
   endReplay(): Promise<void>;
   /** Ends the run and its workers. */
   close(): Promise<void>;
   /** Connects real clients with this run instead of any other. Their requests become its inputs. */
   openDoor(offer: DoorOffer, tell: (state: DoorState) => void): Promise<void>;
+  closeDoor(): Promise<void>;
 }
 
 /** The worker that runs clusters. */

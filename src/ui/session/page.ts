@@ -11,11 +11,17 @@ export interface PageState {
   readonly run?: Run;
   /** Counts the runs since the page opened. */
   readonly opened: number;
+  /** Counts the changes from one branch to another. */
+  readonly switched: number;
+  /** The execution of the run that the page opened last. */
+  readonly started?: Started | undefined;
 }
 
 /** The page: its hub, and the run that it shows. */
 export interface Page {
   readonly state: StoreApi<PageState>;
+  readonly hub: Hub | undefined;
+  readonly offer: DoorOffer | undefined;
   /** The page's server can connect real clients. */
   readonly hasDoor: boolean;
   /** Ends the shown run and opens another one. Resolves to that run when users can act on it, or to undefined if it fails. */
@@ -27,26 +33,27 @@ export interface Page {
 }
 
 export function createPage(hub: Hub | undefined, offer: DoorOffer | undefined): Page {
-  const state = createStore<PageState>()(() => ({ opened: 0 }));
+  const state = createStore<PageState>()(() => ({ opened: 0, switched: 0 }));
   const hasDoor = offer !== undefined;
-  let started: Started | undefined;
   let stopping: Promise<void> | undefined;
   const show = (options: OpenOptions, earlier?: EarlierWork): Run => {
     const { run: before, opened } = state.getState();
     const run = createRun(options, before?.view.getState(), earlier);
-    state.setState({ run, opened: opened + 1 });
+    state.setState({ run, opened: opened + 1, started: undefined });
     return run;
   };
   return {
     state,
+    hub,
+    offer,
     hasDoor,
     async open(options, earlier) {
+      stopping = state.getState().started?.stop() ?? stopping;
       const run = show(options, earlier);
-      stopping = started?.stop() ?? stopping;
-      started = undefined;
       await stopping;
       if (hub === undefined || state.getState().run !== run) return undefined;
-      started = startRun(run, hub, offer);
+      const started = startRun(run, hub, offer);
+      state.setState({ started });
       return (await started.ready) ? run : undefined;
     },
     fail: (failure) => (state.getState().run ?? show(optionsOf(1, {}, hasDoor))).state.setState({ failure }),

@@ -27,7 +27,7 @@ export interface Playhead {
   setSpeed(speed: Speed): void;
   /** To the next notice, or to a time if no notice comes before it. */
   skip(until: Micros | undefined): void;
-  stopSkip(): void;
+  stopSkip(): Promise<void>;
 }
 
 /** The speed `max` of a replay: virtual seconds per second. */
@@ -92,7 +92,7 @@ export function createPlayhead(run: RunStores, control: Control): Playhead {
       lookAt((nextNotice(trace, now, until)?.at ?? until ?? Infinity) + AFTER_NOTICE);
       if (running && isPast(trace.getState())) replay = startReplay(trace, backToNow);
     },
-    stopSkip: () => void skip.stop(),
+    stopSkip: () => skip.stop(),
   };
 }
 

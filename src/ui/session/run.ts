@@ -1,12 +1,14 @@
 import type { Micros } from '../../sim/env.ts';
+import type { InputAction } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { createRunState, type RunStores } from '../stores/run-state.ts';
-import { createTraceStore } from '../stores/trace-store.ts';
-import { createViewStore, type ViewState } from '../stores/view-store.ts';
+import { createTraceStore, isPast, type Model } from '../stores/trace-store.ts';
+import { createViewStore, type ViewState, type ViewStore } from '../stores/view-store.ts';
 import { createControl, type Control } from './control.ts';
 import { Downloads } from './downloads.ts';
 import { injectFault, tellFault } from './faults.ts';
 import type { OpenOptions } from './hub.ts';
+import { tell } from './messages.ts';
 import { createPlayhead, type Playhead } from './playhead.ts';
 import { Terminals } from './terminals.ts';
 import { Work, type EarlierWork } from './work.ts';
@@ -29,12 +31,24 @@ export interface Run extends RunStores {
   /** Listeners for the output of the laptop's dashboard process. */
   readonly dashboard: Set<(text: string) => void>;
   readonly listeners: Set<TraceListener>;
+  /** The run that takes an action of the user. In the past, it is a new branch. Undefined: the action is refused. */
+  acting: (action: InputAction) => Run | undefined;
+}
+
+/** A branch shares its view with the other branches, and takes its past from its parent. */
+export interface Inherited {
+  readonly view: ViewStore;
+  readonly model: Model | undefined;
 }
 
 /** `before`: the view of an earlier run. The new run keeps the user's choice of tabs. */
-export function createRun(options: OpenOptions, before?: ViewState, earlier?: EarlierWork): Run {
-  const stores = { state: createRunState(options), trace: createTraceStore(), view: createViewStore(before) };
-  const control = createControl(stores);
+export function createRun(options: OpenOptions, before?: ViewState, earlier?: EarlierWork, inherited?: Inherited): Run {
+  const stores = {
+    state: createRunState(options),
+    trace: createTraceStore(inherited?.model),
+    view: inherited?.view ?? createViewStore(before),
+  };
+  const control = createControl(stores, (action) => run.acting(action));
   const terminals = new Terminals(stores.view);
   const work = new Work(options.recording, earlier, () => stores.trace.getState().live.model.story.story());
   const downloads = new Downloads(!work.isOwn, control.answer);
@@ -49,7 +63,7 @@ export function createRun(options: OpenOptions, before?: ViewState, earlier?: Ea
     download: (request, session) => downloads.request(request, session),
     cancel: (session) => downloads.cancel(session),
   });
-  return {
+  const run: Run = {
     ...stores,
     options,
     control,
@@ -59,5 +73,12 @@ export function createRun(options: OpenOptions, before?: ViewState, earlier?: Ea
     playhead: createPlayhead(stores, control),
     dashboard: new Set(),
     listeners: new Set(),
+    // The branches replace this function when their code has loaded.
+    acting() {
+      if (!isPast(stores.trace.getState())) return run;
+      tell(run, 'The page is still loading. Try again in a moment.', true);
+      return undefined;
+    },
   };
+  return run;
 }

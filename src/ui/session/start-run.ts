@@ -7,7 +7,7 @@ import { followMachine } from '../stores/run-state.ts';
 import { foldEvent, TERMINAL } from '../stores/trace-store.ts';
 import { bootCluster, replay } from './boot.ts';
 import type { DoorOffer } from './door.ts';
-import type { Hub, HubRun, Watch } from './hub.ts';
+import type { Hub, HubRun, Report, Watch } from './hub.ts';
 import { inputs } from './inputs.ts';
 import { messageOf, tell } from './messages.ts';
 import { browser, createPump } from './pump.ts';
@@ -18,11 +18,19 @@ import { watchHub } from './watchdog.ts';
 export interface Started {
   /** Resolves when the cluster has booted, or its recording has ended. False: the run failed or was stopped before. */
   readonly ready: Promise<boolean>;
-  stop(): Promise<void>;
+  readonly opened: Promise<HubRun>;
+  /** `restartsHub`: a hub that does not close the run in time is replaced. Its other runs end too. */
+  stop(restartsHub?: boolean): Promise<void>;
+}
+
+/** A branch does not boot. It takes a replay over. */
+export interface Launch {
+  open(watch: Watch, report: (report: Report) => void): Promise<HubRun>;
+  arrive(opened: HubRun): Promise<boolean>;
 }
 
 /** Lets the hub execute a run, and feeds its trace to the run's stores. `offer`: the server's offer to connect real clients. */
-export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Started {
+export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined, launch?: Launch): Started {
   const { live, folded } = run.trace.getState();
   const fold = (event: TraceEvent): Slice | undefined => {
     if (event.kind === 'machine' || event.kind === 'note') followMachine(run.state, event);
@@ -44,7 +52,8 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
     await pump.drained();
     for (const listener of run.listeners) listener.reached(status.now);
   };
-  const opening = hub.open(run.options, watch, (report) => run.work.hear(report));
+  const hear = (report: Report): void => run.work.hear(report);
+  const opening = launch?.open(watch, hear) ?? hub.open(run.options, watch, hear);
   const openDoor = (opened: HubRun): void => {
     if (offer !== undefined) void opened.openDoor(offer, (door) => run.state.setState({ door }));
   };
@@ -56,6 +65,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
       () => session.status(),
       (hangs) => run.state.setState({ hangs }),
     );
+    if (launch !== undefined) return launch.arrive(opened);
     run.state.setState({ session });
     void hub.hasWorkers().then((has) => has || tell(run, ONE_THREAD, true));
     const { recording } = run.options;
@@ -74,18 +84,19 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined): Star
     return true;
   };
   return {
+    opened: opening,
     ready: opening.then(play).catch((error: unknown) => {
       run.state.setState({ failure: { ...NOT_STARTED, detail: messageOf(error) } });
       return false;
     }),
-    async stop() {
+    async stop(restartsHub = true) {
       stopped = true;
       pump.stop();
-      run.playhead.stopSkip();
+      void run.playhead.stopSkip();
       run.playhead.backToNow();
       stopWatching?.();
       const closing = opening.then((opened) => opened.close()).catch(() => undefined);
-      if (run.state.getState().hangs === true || !(await endsInTime(closing))) hub.restart();
+      if (restartsHub && (run.state.getState().hangs === true || !(await endsInTime(closing)))) hub.restart();
     },
   };
 }

@@ -1,10 +1,12 @@
-import { refusedInPast } from './messages.ts';
+import { inputs } from './inputs.ts';
 import type { Run } from './run.ts';
 
 /** Types lines into the front terminal, as a person would. They appear on the screen and in the history. */
-export function runInTerminal(run: Run, lines: readonly string[]): void {
-  if (refusedInPast(run)) return;
-  if (run.state.getState().session === undefined) {
+export function runInTerminal(shown: Run, lines: readonly string[]): void {
+  const run = shown.acting(inputs.line(0, lines[0] ?? ''));
+  if (run === undefined) return;
+  const { session, arriving } = run.state.getState();
+  if (session === undefined && arriving === undefined) {
     run.view.getState().set({ toast: { text: 'The cluster is still starting', bad: false } });
     return;
   }

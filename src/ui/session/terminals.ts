@@ -1,5 +1,6 @@
 import { INTERRUPTED, type TerminalOutput, type TerminalRequest } from '../../cli/terminal/messages.ts';
 import { isObject } from '../../lib/json.ts';
+import type { LineState } from '../../lib/line-editor.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { ViewStore } from '../stores/view-store.ts';
 
@@ -26,16 +27,32 @@ export interface Typist {
   keys(keys: string): void;
 }
 
-const MAX_MISSED = 500;
+/** A terminal's screen shows about this much. */
+const MAX_KEPT_MESSAGES = 2_000;
+const MAX_KEPT_CHARACTERS = 1_000_000;
+
+interface Heard {
+  readonly message: TerminalOutput;
+  readonly at: Micros;
+}
+
+interface Log {
+  readonly heard: Heard[];
+  characters: number;
+}
 
 /** Connects the terminal program of one run with the screens and the editor of the page. */
 export class Terminals {
+  /** The half-typed line and the history of each screen. All branches share them. */
+  typed = new Map<number, LineState>();
   readonly #view: ViewStore;
   readonly #listeners = new Map<number, TerminalListener>();
-  /** Output from before the terminal's screen existed. */
-  readonly #missed = new Map<number, (readonly [TerminalOutput, Micros])[]>();
+  /** The newest messages of each session. A new screen starts with them. */
+  readonly #logs = new Map<number, Log>();
   /** Requests without an answer, by session. */
   readonly #open = new Map<number, TerminalRequest>();
+  /** Requests that the editor has, by session. */
+  readonly #edited = new Map<number, TerminalRequest>();
   readonly #answerers: Answerers = {};
   /** A recording is playing. Its inputs contain the answers. */
   #recorded = false;
@@ -49,13 +66,14 @@ export class Terminals {
 
   join(session: number, listener: TerminalListener): () => void {
     this.#listeners.set(session, listener);
-    for (const [message, at] of this.#missed.get(session) ?? []) listener(message, at);
-    this.#missed.delete(session);
+    for (const { message, at } of this.#logs.get(session)?.heard ?? []) this.#tell(listener, message, at);
     return () => void this.#listeners.delete(session);
   }
 
   answerWith(answerers: Answerers): void {
     Object.assign(this.#answerers, answerers);
+    // A new editor continues the work of the last one.
+    if (answerers.edit !== undefined) for (const [session, request] of this.#edited) this.#open.set(session, request);
     this.#answerAll();
   }
 
@@ -90,27 +108,49 @@ export class Terminals {
   hear(text: string, at: Micros): void {
     for (const line of text.split('\n')) {
       const message = parse(line);
-      if (message === undefined) continue;
-      const { session } = message;
-      this.#open.delete(session);
-      if (isRequest(message)) {
-        this.#open.set(session, message);
-        this.#answerAll();
-        continue;
-      }
-      if (message.kind === 'output' && message.text === INTERRUPTED) this.#answerers.cancel?.(session);
-      const listener = this.#listeners.get(session);
-      if (listener !== undefined) listener(message, at);
-      else this.#keep(message, at);
+      if (message !== undefined) this.#take({ message, at });
     }
   }
 
-  #keep(message: TerminalOutput, at: Micros): void {
+  /** Takes what the terminals of another branch printed before a time. */
+  copyOutput(parent: Terminals, before: Micros): void {
+    for (const { heard } of parent.#logs.values()) for (const one of heard) if (one.at < before) this.#take(one);
+  }
+
+  /** An input has answered the session at this time, so an earlier request is not open. */
+  wasAnswered(session: number, at: Micros): void {
+    if ((this.#logs.get(session)?.heard.at(-1)?.at ?? 0) <= at) this.#open.delete(session);
+  }
+
+  #take({ message, at }: Heard): void {
     const { session } = message;
-    this.#missed.set(session, [...(this.#missed.get(session) ?? []), [message, at] as const].slice(-MAX_MISSED));
+    this.#open.delete(session);
+    this.#edited.delete(session);
+    this.#keep({ message, at });
+    if (isRequest(message)) {
+      this.#open.set(session, message);
+      return this.#answerAll();
+    }
+    if (message.kind === 'output' && message.text === INTERRUPTED) this.#answerers.cancel?.(session);
+    const listener = this.#listeners.get(session);
+    if (listener !== undefined) return this.#tell(listener, message, at);
     // A recording brings its terminals along.
     const { sessions, set } = this.#view.getState();
     if (!sessions.includes(session)) set({ sessions: [...sessions, session] });
+  }
+
+  #tell(listener: TerminalListener, message: TerminalOutput, at: Micros): void {
+    if (message.kind === 'exit') this.#logs.delete(message.session);
+    if (!isRequest(message)) listener(message, at);
+  }
+
+  #keep(one: Heard): void {
+    const log = this.#logs.get(one.message.session) ?? { heard: [], characters: 0 };
+    this.#logs.set(one.message.session, log);
+    log.heard.push(one);
+    log.characters += sizeOf(one);
+    while (log.heard.length > MAX_KEPT_MESSAGES || (log.characters > MAX_KEPT_CHARACTERS && log.heard.length > 2))
+      log.characters -= sizeOf(log.heard.shift());
   }
 
   #answerAll(): void {
@@ -122,11 +162,16 @@ export class Terminals {
       else if (edit === undefined) {
         this.#view.getState().set({ left: { kind: 'editor' }, edited: true });
         continue;
-      } else edit(request, session);
+      } else {
+        this.#edited.set(session, request);
+        edit(request, session);
+      }
       this.#open.delete(session);
     }
   }
 }
+
+const sizeOf = (one: Heard | undefined): number => (one?.message.kind === 'output' ? one.message.text.length : 0);
 
 const isRequest = (message: TerminalOutput): message is TerminalOutput & TerminalRequest =>
   !['echo', 'exit', 'output', 'prompt'].includes(message.kind);

@@ -2,6 +2,7 @@ import { createStore, type StoreApi } from 'zustand';
 import { Dashboard } from '../../api/protocols/door.ts';
 import type { Verdict } from '../../cluster/story/compare.ts';
 import { ChoiceLog } from '../../sim/choices.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Choices, Input, InputAction, Recording, SessionStatus, Story } from '../../sim/session.ts';
 import type { Report } from './hub.ts';
 import { visibleFiles, type Files } from './laptop-files.ts';
@@ -27,6 +28,12 @@ export interface WorkState {
   readonly actions: number;
 }
 
+/** The run had this hash at this time. */
+export interface Mark {
+  readonly at: Micros;
+  readonly hash: string;
+}
+
 /** The page's own copy of what the user made in a run. It needs no answer of the hub. */
 export class Work {
   readonly state: StoreApi<WorkState>;
@@ -35,6 +42,10 @@ export class Work {
   readonly isOwn: boolean;
   /** The replay was whole and has told the recorded story, so this run contains the earlier one. */
   hasSameStory = false;
+  /** At most one for each virtual second. Replays are checked against them. */
+  readonly marks: Mark[] = [];
+  /** The inputs up to this time have set the scene, so Undo leaves them alone. */
+  setUpUntil: Micros = -1;
   readonly #story: (() => Story) | undefined;
   #replayed: Recording | undefined;
   /** The earlier files stay in view until the laptop has them. */
@@ -63,6 +74,7 @@ export class Work {
 
   reached({ now, hash }: SessionStatus): void {
     this.#end = { until: now, hash };
+    if (now >= (this.marks.at(-1)?.at ?? 0) + SECOND) this.marks.push({ at: now, hash });
   }
 
   hear({ input, files, choices = [] }: Report): void {
@@ -70,6 +82,7 @@ export class Work {
     if (input !== undefined) {
       this.#inputs.push(input);
       const isSetUp = input.kind === 'text' && this.#setUp.delete(input.text);
+      if (isSetUp) this.setUpUntil = input.at;
       if (this.#replayed === undefined && !isSetUp && isAction(input)) this.#count();
     }
     if (files === undefined) return;

@@ -6,6 +6,8 @@ import app from '../app/app.module.css';
 import { closeDialog, complain, download, Modal } from '../app/modal.tsx';
 import { MAX_RECORDING_MB } from '../app/user-files.ts';
 import { duration } from '../graph/selectors/time-text.ts';
+import { recordingOfAll } from '../session/branches/branch.ts';
+import { branchesOf } from '../session/branches/branches.ts';
 import { usePage, useRun, useTrace, useView } from '../session/use-run.ts';
 import { isPast } from '../stores/trace-store.ts';
 import { targetName } from '../stores/view-store.ts';
@@ -18,6 +20,7 @@ const FILE = 'run.kubarium.json';
 const MAIN = `${app.button} ${app.main}`;
 
 export function ShareDialog(): ReactNode {
+  const page = usePage();
   const run = useRun();
   const [title, setTitle] = useState(run.options.recording?.title ?? '');
   const [offer, setOffer] = useState<ReturnType<typeof offerLink>>();
@@ -30,7 +33,12 @@ export function ShareDialog(): ReactNode {
       complain(run, error);
     }
   };
-  const save = (recording: Recording): void => download(FILE, JSON.stringify(recording, null, 1), 'application/json');
+  const save = (recording: Recording): void =>
+    download(
+      FILE,
+      JSON.stringify(recordingOfAll(branchesOf(page).state.getState(), recording), null, 1),
+      'application/json',
+    );
   const reason = offer !== undefined && 'reason' in offer ? offer.reason : undefined;
   return (
     <Modal title="This run">

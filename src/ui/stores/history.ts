@@ -34,6 +34,8 @@ export interface History {
   readonly elections: Ring<ElectionSpan>;
   readonly notices: Ring<Notice>;
   readonly requests: Ring<ApiRequest>;
+  /** Writes that an API server has refused. */
+  readonly refusals: Ring<{ readonly at: Micros }>;
   readonly commands: Ring<Command>;
   /** Writes per bucket of virtual time. */
   readonly writes: Map<number, number>;
@@ -121,6 +123,7 @@ export function createHistory(): History {
     elections: createRing(500),
     notices: createRing(1_000),
     requests: createRing(2_000),
+    refusals: createRing(20_000),
     commands: createRing(1_000),
     writes: new Map(),
     visits: new Map(),
@@ -210,6 +213,8 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
     case 'api.request': {
       const { type: _, object: _object, ...rest } = note;
       push(history.requests, { at: event.at, source: event.source, ...rest, ...cause });
+      // Controllers meet conflicts and missing objects in their usual work.
+      if (note.code >= 400 && note.code !== 404 && note.code !== 409) push(history.refusals, { at: event.at });
       return;
     }
     default:

@@ -68,7 +68,7 @@ export function neighbour(live: Model, at: Micros, step: 1 | -1): Micros | undef
  * The history as it was at a moment. Causes and revisions are found by their id: the past names none that came later, so
  * these maps are shared.
  */
-function historyAt(history: History, at: Micros): History {
+export function historyAt(history: History, at: Micros): History {
   const { causes, joins, byRevision, chains } = history;
   const byKey = once(() => cutLists(history.byKey, at));
   const schedules = once(() => cutLists(history.schedules, at));
@@ -85,6 +85,7 @@ function historyAt(history: History, at: Micros): History {
     trips: cut(history.trips, at),
     losses: cut(history.losses, at),
     requests: cut(history.requests, at),
+    refusals: cut(history.refusals, at),
     commands: {
       ...history.commands,
       items: cut(history.commands, at).items.map((command) => ({

@@ -2,6 +2,7 @@ import { createStore, type StoreApi } from 'zustand';
 import { machinesOf } from '../../cluster/machines.ts';
 import type { Verdict } from '../../cluster/story/compare.ts';
 import { parseTopology } from '../../cluster/topology.ts';
+import type { Micros } from '../../sim/env.ts';
 import type { Session } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { layoutOf, machinesAfter, type Layout, type MachineInfo } from '../graph/map/layout.ts';
@@ -14,7 +15,11 @@ import type { ViewStore } from './view-store.ts';
 export interface RunState {
   readonly layout: Layout;
   readonly machines: readonly MachineInfo[];
-  readonly session?: Session;
+  readonly session?: Session | undefined;
+  /** A replay brings this branch to its moment. Actions wait for it. */
+  readonly arriving?: Arriving | undefined;
+  /** Somebody else drives the run. Each action starts a branch, as in the past. */
+  readonly isReadOnly?: boolean;
   readonly failure?: Failure;
   /** A recording is playing. Users can act after its end. */
   readonly replaying: boolean;
@@ -27,6 +32,13 @@ export interface RunState {
   /** The hub has not answered for a long time. */
   readonly hangs?: boolean;
   readonly door: DoorState;
+}
+
+export interface Arriving {
+  readonly done: Promise<unknown>;
+  readonly now: Micros;
+  readonly until: Micros;
+  readonly events: number;
 }
 
 /** The three stores of a run. */

@@ -2,6 +2,7 @@ import { createStore, type StoreApi } from 'zustand';
 import { InvariantChecks } from '../../cluster/invariants/index.ts';
 import { NoticeFinder } from '../../cluster/notices/finder.ts';
 import { StoryWriter } from '../../cluster/story/writer.ts';
+import type { Micros } from '../../sim/env.ts';
 import type { SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { createFlights, foldFlights, type Flights } from '../graph/map/flights.ts';
@@ -25,6 +26,8 @@ export interface Picture {
 export interface Model extends Picture {
   readonly journal: Journal;
   readonly checks: InvariantChecks;
+  /** A branch took the model from its parent at this time. The checks have ended there. */
+  readonly checkedUntil?: Micros;
   readonly phases: PhaseLane;
   /** Adds to `history.notices`. */
   readonly finder: NoticeFinder;
@@ -59,7 +62,7 @@ export function foldEvent(model: Model, recorded: TraceEvent): Slice | undefined
   foldFlights(model.flights, model.world, event, model.history);
   if (belongsInJournal(event)) record(model.journal, model.world, event);
   const slice = foldWorld(model.world, event);
-  model.checks.seeOne(event);
+  if (model.checkedUntil === undefined) model.checks.seeOne(event);
   model.finder.see(event);
   model.story.see(event);
   samplePhases(model.phases, model.world);
@@ -120,8 +123,7 @@ export const NO_STATUS: SessionStatus = {
   hash: '',
 };
 
-export function createTraceStore(): TraceStore {
-  const first = createModel();
+export function createTraceStore(first = createModel()): TraceStore {
   return createStore<TraceState>()((set) => ({
     model: first,
     ticks: NO_TICKS,

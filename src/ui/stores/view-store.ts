@@ -72,7 +72,7 @@ export interface ViewState {
   /** "Follow my command" is open: the id of the command's cause, and the shown step. */
   readonly follow?: { readonly command: string | undefined; readonly step?: FollowStep | undefined } | undefined;
   readonly entry?: number | undefined;
-  readonly dialog?: 'examples' | 'help' | 'reset' | 'share' | 'door' | 'files' | 'saved' | undefined;
+  readonly dialog?: 'examples' | 'help' | 'reset' | 'share' | 'door' | 'files' | 'saved' | 'branches' | undefined;
   readonly said: string;
   readonly toast?: { readonly text: string; readonly bad: boolean } | undefined;
   set(change: Partial<Omit<ViewState, 'set' | 'select' | 'say'>>): void;

@@ -3,9 +3,9 @@ import { Endpoint } from '../../../cluster/topology.ts';
 import { typingOf } from '../../app/page-typing.ts';
 import { objectWithUid } from '../../graph/editing/edited-version.ts';
 import { createClusterClient } from '../../session/cluster-client.ts';
-import { refusedInPast } from '../../session/messages.ts';
+import { branchesOf } from '../../session/branches/branches.ts';
 import type { Run } from '../../session/run.ts';
-import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
+import { usePage, useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { isPast } from '../../stores/trace-store.ts';
 import type { Cluster } from './cluster.ts';
@@ -33,15 +33,24 @@ function clusterOf(run: Run): Cluster {
 
 /** The dashboard of the cluster in the page. It always shows the present. */
 export function PageDashboard(): ReactNode {
+  const page = usePage();
   const run = useRun();
   const ready = useRunState((state) => state.session !== undefined && !state.replaying);
   const past = useTrace(isPast);
+  const isReadOnly = useRunState((state) => state.isReadOnly === true);
   const paused = useTrace((state) => !state.live.status.running);
   const large = useView((view) => view.large);
   const set = useView((view) => view.set);
   if (!ready) return <p className={css.empty}>The dashboard opens when the run has started.</p>;
-  if (past)
-    return <p className={css.empty}>The dashboard shows the present only. Press Esc on the map to go back to now.</p>;
+  if (past || isReadOnly)
+    return (
+      <p className={css.empty}>
+        {past ? 'The dashboard shows the present only.' : 'The dashboard cannot ask a run that is not yours.'}{' '}
+        <button type="button" className={css.button} onClick={() => void branchesOf(page).start({ running: true })}>
+          Use it in a new branch from this moment
+        </button>
+      </p>
+    );
   const waits = paused && (
     <p className={css.paused}>
       The run is paused, so the API server cannot answer the dashboard.{' '}
@@ -62,7 +71,6 @@ export function PageDashboard(): ReactNode {
 }
 
 function selectOnMap(run: Run, uid: string): void {
-  if (refusedInPast(run)) return;
   const { world } = run.trace.getState().live.model;
   const stored = objectWithUid(world, uid);
   if (stored === undefined) return;

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { instant, thousands } from '../../graph/selectors/time-text.ts';
 import { invariants } from '../../../cluster/invariants/index.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
-import { useRun } from '../../session/use-run.ts';
+import { usePage, useRun } from '../../session/use-run.ts';
 import css from './dock.module.css';
 
 /** Rules that always hold in a correct cluster. The page checks them on every record. */
@@ -11,6 +11,10 @@ export function InvariantList(): ReactNode {
   useSlowTick(3);
   const { model, live } = run.trace.getState();
   const { broken } = model.checks;
+  const { checkedUntil } = live.model;
+  const page = usePage();
+  const replay = async (): Promise<void> =>
+    (await import('../../session/branches/branches.ts')).branchesOf(page).replayWhole();
   return (
     <div className={css.scroll} tabIndex={0} role="region" aria-label="checks">
       <p className={css.summary}>
@@ -19,6 +23,14 @@ export function InvariantList(): ReactNode {
             ? `${invariants.length} checks pass`
             : `${broken.size} of ${invariants.length} checks fail`}
         </b>
+        {checkedUntil !== undefined && (
+          <span>
+            The checks ended at {instant(checkedUntil)}, where the branch began.{' '}
+            <button type="button" className={css.button} onClick={() => void replay()}>
+              Check the whole branch
+            </button>
+          </span>
+        )}
         <span>{thousands(live.status.eventsPerSecond)} events/s</span>
         <span>seed {run.options.seed}</span>
         <span>The checks test the simulation. They also pass when the cluster is broken.</span>
@@ -30,7 +42,11 @@ export function InvariantList(): ReactNode {
             return (
               <tr key={invariant.name}>
                 <td className={failure === undefined ? css.holds : css.fails}>
-                  {failure === undefined ? 'holds' : `broken at ${instant(failure.at)}`}
+                  {failure === undefined
+                    ? checkedUntil === undefined
+                      ? 'holds'
+                      : 'held'
+                    : `broken at ${instant(failure.at)}`}
                 </td>
                 <td>
                   <b>{invariant.name}</b>

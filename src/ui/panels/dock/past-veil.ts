@@ -17,6 +17,8 @@ const MOST_MARKS = 1_000;
 export interface PastVeil {
   /** Everything on the screen had been printed at this moment. */
   mark(at: Micros): void;
+  /** The user types, and must see the line. */
+  lift(): void;
   dispose(): void;
 }
 
@@ -24,13 +26,14 @@ export interface PastVeil {
 export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement, write: Write): PastVeil {
   const marks: Mark[] = [];
   let shownAt: Micros | undefined;
+  let isLifted = false;
   const veil = document.createElement('p');
   veil.className = css.veil ?? '';
-  veil.textContent = 'What follows was printed later. Typing goes back to now.';
+  veil.textContent = 'What follows was printed later. A command that you type starts a branch here.';
 
   const cover = (): void => {
     const screen = terminal.element?.querySelector('.xterm-screen');
-    if (shownAt === undefined || screen === null || screen === undefined) return veil.remove();
+    if (shownAt === undefined || isLifted || screen === null || screen === undefined) return veil.remove();
     const row = screen.clientHeight / terminal.rows;
     const first = lineAt(shownAt) - terminal.buffer.active.viewportY;
     veil.style.top = `${Math.max(0, first) * row}px`;
@@ -44,6 +47,8 @@ export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement,
     const at = isPast(state) ? state.status.now : undefined;
     if (at === shownAt) return;
     shownAt = at;
+    isLifted &&= at !== undefined && state.status.running;
+    if (isLifted) return;
     if (at === undefined) terminal.scrollToBottom();
     else terminal.scrollToLine(Math.max(0, lineAt(at) - terminal.rows + 1));
     cover();
@@ -59,6 +64,14 @@ export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement,
         marks.push({ at: near ? last.at : at, marker: terminal.registerMarker(0) });
         if (marks.length > MOST_MARKS) for (const old of marks.splice(0, MOST_MARKS / 4)) old.marker.dispose();
       }),
+    lift() {
+      // "Follow my command" shows the past, but the user has not chosen a moment.
+      if (run.view.getState().follow !== undefined) run.playhead.backToNow();
+      if (shownAt === undefined) return;
+      isLifted = true;
+      veil.remove();
+      terminal.scrollToBottom();
+    },
     dispose() {
       stop();
       scrolling.dispose();

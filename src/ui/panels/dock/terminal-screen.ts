@@ -52,7 +52,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   terminal.open(place);
   terminal.attachCustomKeyEventHandler(isForTerminal);
   const write = createScreenWriter((text, done) => terminal.write(text, done));
-  let line: LineState = EMPTY_LINE;
+  let line: LineState = run.terminals.typed.get(session) ?? EMPTY_LINE;
   let prompt = PROMPT;
   /** Output after the last newline. The line continues after it. */
   let partial = '';
@@ -184,7 +184,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
 
   const complete = (): void => {
     if (busy) return;
-    const { world } = run.trace.getState().live.model;
+    const { world } = run.trace.getState().model;
     const found = completeLine(line.text.slice(0, line.cursor), world);
     if (found.insert !== '') redraw(() => (line = insert(line, found.insert)));
     else if (found.choices.length > 1)
@@ -196,7 +196,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const takePasted = (event: ClipboardEvent): void => {
     event.preventDefault();
     event.stopPropagation();
-    run.playhead.backToNow();
+    past.lift();
     terminal.scrollToBottom();
     showAbove(pasted.reveal());
     const { state, effects } = paste(line, event.clipboardData?.getData('text/plain') ?? '');
@@ -235,11 +235,12 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   };
 
   const typing = terminal.onData((data) => {
-    run.playhead.backToNow();
+    past.lift();
     showAbove(pasted.reveal());
     take(data);
   });
   const past = createPastVeil(run, terminal, place, write);
+  write(drawn());
   const leave = run.terminals.join(session, (message, at) => {
     if (message.kind === 'output') output(message.text);
     else if (message.kind === 'echo') echo(message.text);
@@ -285,7 +286,6 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const watcher = new ResizeObserver(size);
   watcher.observe(place);
   void document.fonts.ready.then(size);
-  write(drawn());
 
   return {
     paint: () => {
@@ -303,6 +303,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       });
     },
     dispose() {
+      run.terminals.typed.set(session, line);
       run.terminals.setTypist(undefined);
       watcher.disconnect();
       drawing.dispose();

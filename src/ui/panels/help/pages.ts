@@ -1,6 +1,7 @@
 const TEXTS = import.meta.glob<string>('../../../../docs/*.md', { query: '?raw', import: 'default', eager: true });
 
-const ORDER = 'page why teaching faults terminal images image-list saved-runs real-clients limits settings performance';
+const ORDER =
+  'page branches why teaching faults terminal images image-list saved-runs real-clients limits settings performance';
 
 export interface HelpPage {
   /** The file in docs/. */

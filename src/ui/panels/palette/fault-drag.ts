@@ -1,6 +1,5 @@
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import { aimAt, faultKind, type FaultKind } from '../../graph/faults/fault-kinds.ts';
-import { refusedInPast } from '../../session/messages.ts';
 import type { Run } from '../../session/run.ts';
 import { targetId, type Drag, type Target } from '../../stores/view-store.ts';
 import { shownNames } from '../../stores/shown-names.ts';
@@ -51,7 +50,7 @@ export function startFaultDrag(run: Run, fault: string, event: ReactPointerEvent
 /** Arms a fault: the next click or Enter on the map applies it. The focused target shows its preview at once. */
 export function armFault(run: Run, name: string): void {
   const fault = faultKind(name);
-  if (fault === undefined || refusedInPast(run)) return;
+  if (fault === undefined) return;
   const target = keyboardTarget(run);
   run.view.getState().set({
     armed: name,
@@ -67,7 +66,7 @@ export function disarm(run: Run): void {
 /** Applies a fault to a target, or explains why it is impossible. */
 export function applyFault(run: Run, name: string, target: Target): void {
   const fault = faultKind(name);
-  if (fault === undefined || refusedInPast(run)) return;
+  if (fault === undefined) return;
   const aim = aimAt(run.trace.getState().model.world, fault, target);
   if (aim.command === undefined) {
     run.view.getState().set({ said: shownNames(aim.reason), toast: { text: shownNames(aim.reason), bad: true } });

@@ -28,7 +28,7 @@ export function Palette(): ReactNode {
               aria-keyshortcuts={workload.key}
               aria-label={workload.label}
               title={['Types into the terminal:', ...workload.commands].join('\n')}
-              onClick={(event) => typeCommands(run, commandsOf(workload, run.trace.getState().live.model.world), event)}
+              onClick={(event) => typeCommands(run, commandsOf(workload, run.trace.getState().model.world), event)}
             >
               <Icon name={workload.icon} />
               <span>{workload.label}</span>

@@ -91,7 +91,7 @@ function Buttons({ story: { subject, next, waits } }: { readonly story: Story })
           onFocus={({ target }) => setFocused(target.matches(':focus-visible'))}
           onBlur={() => setFocused(false)}
           onClick={() => {
-            if (skipping) playhead.stopSkip();
+            if (skipping) void playhead.stopSkip();
             else if (canSkip) playhead.skip(next && next.at + next.margin);
           }}
         >

@@ -24,6 +24,8 @@ export function Timeline({ lanes }: { readonly lanes: boolean }): ReactNode {
         {lanes && <Axis end={scale.end} step={scale.step} />}
         {lanes ? <Lanes end={scale.end} second={second} /> : <Line end={scale.end} second={second} />}
         <Heads scale={scale} now={now} />
+        {/* The controls of branches load late, and draw themselves into this element. */}
+        <div id="timeline-tools" />
         <button
           type="button"
           className={css.expand}
@@ -38,7 +40,7 @@ export function Timeline({ lanes }: { readonly lanes: boolean }): ReactNode {
   );
 }
 
-const Axis = memo(function Axis({ end, step }: { readonly end: number; readonly step: number }): ReactNode {
+export const Axis = memo(function Axis({ end, step }: { readonly end: number; readonly step: number }): ReactNode {
   const marks: number[] = [];
   for (let at = 0; at < end; at += step) marks.push(at);
   return (
@@ -58,7 +60,7 @@ const Axis = memo(function Axis({ end, step }: { readonly end: number; readonly 
 const TERM = [css.t0, css.t1, css.t2, css.t3];
 
 /** Draws at most four times per second of virtual time. */
-const Lanes = memo(function Lanes({ end }: { readonly end: number; readonly second: number }): ReactNode {
+export const Lanes = memo(function Lanes({ end }: { readonly end: number; readonly second: number }): ReactNode {
   const run = useRun();
   const { model, status } = run.trace.getState().live;
   const lanes = lanesOf(model.history, status.now, end);
@@ -134,7 +136,7 @@ function Lane({
   readonly children: ReactNode;
 }): ReactNode {
   return (
-    <div className={`${css.lane} ${tall === true ? css.tall : ''}`}>
+    <div className={`${css.lane} ${tall === true ? css.tall : ''}`} data-lane={name}>
       <span className={css.name}>{name}</span>
       <div className={css.track}>{children}</div>
     </div>
@@ -147,7 +149,7 @@ function Now(): ReactNode {
 }
 
 /** The playhead and the present. Dragging or the arrow keys move the playhead to the past. */
-function Heads({ scale, now }: { readonly scale: Scale; readonly now: number }): ReactNode {
+export function Heads({ scale, now }: { readonly scale: Scale; readonly now: number }): ReactNode {
   const run = useRun();
   const moment = useTrace((state) => (isPast(state) ? state.status.now : undefined));
   const at = moment ?? now;

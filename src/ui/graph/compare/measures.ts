@@ -1,0 +1,125 @@
+// The figures by which two branches are compared. All of them cover the same span of time.
+import { isAnswered } from '../../../api/visitors.ts';
+import type { Micros } from '../../../sim/env.ts';
+import type { Input } from '../../../sim/session.ts';
+import { WRITE_BUCKET, type History } from '../../stores/history.ts';
+import type { PhaseLane, PhaseSample } from '../../stores/phase-lane.ts';
+
+export interface Span {
+  readonly from: Micros;
+  readonly until: Micros;
+}
+
+export interface Recorded {
+  readonly history: Pick<History, 'visits' | 'answers' | 'elections' | 'refusals'>;
+  readonly phases: Pick<PhaseLane, 'samples'>;
+}
+
+export interface Measures {
+  readonly visits: number;
+  readonly failedVisits: number;
+  readonly leaderless: Micros;
+  /** The sum of the times for which pods were not Ready. */
+  readonly podTimeNotReady: Micros;
+  /** From the start of the span to the end of the last trouble. Undefined: there is still trouble at the end. */
+  readonly wellAfter: Micros | undefined;
+  readonly refusedWrites: number;
+}
+
+interface Line {
+  readonly inputs: readonly Input[];
+  readonly until: Micros;
+}
+
+/** From the first input that two branches do not share, to the end of the shorter branch. */
+export function spanOf(a: Line, b: Line): Span {
+  const until = Math.min(a.until, b.until);
+  let i = 0;
+  while (i < a.inputs.length && isSame(a.inputs[i], b.inputs[i])) i++;
+  return { from: Math.min(until, a.inputs[i]?.at ?? until, b.inputs[i]?.at ?? until), until };
+}
+
+export function isSame(a: Input | undefined, b: Input | undefined): boolean {
+  return a === b || (a !== undefined && a.at === b?.at && contentOf(a) === contentOf(b));
+}
+
+const contentOf = (input: Input): string => JSON.stringify(input, Object.keys(input).sort());
+
+export function measure({ history, phases }: Recorded, span: Span): Measures {
+  const visits = visitsIn(history, span);
+  const leaderless = gapsOf(history.elections.items, span);
+  const notReady = notReadyIn(phases.samples, span);
+  const failed = visits.filter((visit) => visit.failed > 0);
+  const ends = [...leaderless, ...notReady].map(({ until }) => until);
+  const last = Math.max(span.from, ...ends, failed.at(-1)?.at ?? 0);
+  const stillFails = failed.length > 0 && failed.at(-1) === visits.at(-1);
+  return {
+    visits: sum(visits.map(({ answered, failed }) => answered + failed)),
+    failedVisits: sum(visits.map(({ failed }) => failed)),
+    leaderless: sum(leaderless.map(({ from, until }) => until - from)),
+    podTimeNotReady: sum(notReady.map(({ from, until, pods }) => (until - from) * pods)),
+    wellAfter: stillFails || ends.includes(span.until) ? undefined : last - span.from,
+    refusedWrites: history.refusals.items.filter(({ at }) => at >= span.from && at < span.until).length,
+  };
+}
+
+/** The start of the first visit that failed in one branch and not in the other. */
+export function firstNoticed(a: Recorded, b: Recorded, span: Span): Micros | undefined {
+  const failures = ({ history }: Recorded): Visits[] =>
+    visitsIn(history, span).flatMap((visits) => Array.from({ length: visits.failed }, () => visits));
+  const [first, second] = [failures(a), failures(b)];
+  for (let i = 0; i < Math.max(first.length, second.length); i++) {
+    const [one, other] = [first[i]?.at ?? Infinity, second[i]?.at ?? Infinity];
+    // The same failure can come a little later in one branch.
+    if (Math.abs(one - other) <= WRITE_BUCKET) continue;
+    return Math.max(span.from, Math.min(one, other) - ((one < other ? first : second)[i]?.took ?? 0));
+  }
+  return undefined;
+}
+
+interface Visits {
+  readonly at: Micros;
+  readonly took?: Micros;
+  readonly answered: number;
+  readonly failed: number;
+}
+
+/** The page keeps the newest visits one by one, and only counts of older ones. */
+function visitsIn({ visits, answers }: Recorded['history'], { from, until }: Span): Visits[] {
+  const oldest = answers.items[0]?.at ?? 0;
+  const exactFrom = answers.dropped === 0 ? 0 : (Math.floor(oldest / WRITE_BUCKET) + 1) * WRITE_BUCKET;
+  const counted = [...visits].map(([bucket, count]) => ({ at: bucket * WRITE_BUCKET, ...count }));
+  const exact = answers.items.map((answer) => ({
+    at: answer.at,
+    took: answer.took,
+    answered: isAnswered(answer) ? 1 : 0,
+    failed: isAnswered(answer) ? 0 : 1,
+  }));
+  return [...counted.filter(({ at }) => at < exactFrom), ...exact.filter(({ at }) => at >= exactFrom)].filter(
+    ({ at }) => at >= from && at < until,
+  );
+}
+
+/** The parts of a span that no term of a leader covers. */
+function gapsOf(terms: readonly { readonly at: Micros; readonly until?: Micros }[], span: Span): Span[] {
+  const gaps: Span[] = [];
+  let covered = span.from;
+  for (const { at, until = Infinity } of [...terms, { at: span.until }]) {
+    if (covered < Math.min(at, span.until)) gaps.push({ from: covered, until: Math.min(at, span.until) });
+    covered = Math.max(covered, until);
+  }
+  return gaps;
+}
+
+/** Pods that are done, or that go away, are not expected to be Ready. */
+function notReadyIn(samples: readonly PhaseSample[], span: Span): (Span & { readonly pods: number })[] {
+  return samples
+    .map(({ at, counts: { pending, unready, pull, crash, unknown } }, i) => ({
+      from: Math.max(at, span.from),
+      until: Math.min(samples[i + 1]?.at ?? Infinity, span.until),
+      pods: pending + unready + pull + crash + unknown,
+    }))
+    .filter(({ from, until, pods }) => pods > 0 && from < until);
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);

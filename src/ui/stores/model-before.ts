@@ -1,0 +1,165 @@
+// The model of a new branch. Up to a moment it is its parent's, so the hub need not send that part of the trace again.
+import { isAnswered } from '../../api/visitors.ts';
+import { InvariantChecks } from '../../cluster/invariants/index.ts';
+import { NoticeFinder } from '../../cluster/notices/finder.ts';
+import { storyUntil, StoryWriter } from '../../cluster/story/writer.ts';
+import { LOOKAHEAD, type Micros } from '../../sim/env.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
+import { createFlights } from '../graph/map/flights.ts';
+import type { CommandChain, CommandChains } from './command-chains.ts';
+import { WRITE_BUCKET, type History, type VisitCount } from './history.ts';
+import { oldest, worldAt, type Journal } from './journal.ts';
+import { historyAt } from './past.ts';
+import { countUntil, push, type Ring } from './ring.ts';
+import type { Model } from './trace-store.ts';
+import { foldConnection, foldLostDial, type Trip } from './trips.ts';
+import type { World } from './world.ts';
+
+/**
+ * The last moment before `at` at which the model can be cut. 0: the journal is too short. A pause moves records by up to `LOOKAHEAD`, so no
+ * record of the journal may be that near.
+ */
+export function cutBefore({ journal, world }: Model, at: Micros): Micros {
+  let cut = Math.min(at, world.now) - 2 * LOOKAHEAD;
+  for (const { events } of journal.segments.toReversed()) {
+    for (let i = countUntil(events, cut + LOOKAHEAD) - 1; i >= 0; i--) {
+      const time = events[i]?.at ?? 0;
+      if (time < cut) return cut;
+      cut = time - LOOKAHEAD - 1;
+    }
+  }
+  return 0;
+}
+
+export interface ModelBefore {
+  readonly model: Model;
+  /** Shows the finder of notices what has happened so far. Run it to its end before the model gets new records. */
+  readonly catchUp: Iterable<unknown>;
+}
+
+/** A model of its own with all records before `cut`. It checks no invariants, because their state cannot be cut. */
+export function modelBefore(parent: Model, cut: Micros): ModelBefore {
+  const last = cut - 1;
+  const journal = journalAt(parent.journal, last);
+  const history = ownHistory(parent, journal, last);
+  const checks = new InvariantChecks();
+  for (const [name, violation] of parent.checks.broken) if (violation.at < cut) checks.broken.set(name, violation);
+  const story = new StoryWriter(storyUntil(parent.story.story(), last));
+  const finder = new NoticeFinder((notice) => {
+    if (notice.at < cut) return;
+    push(history.notices, notice);
+    story.notice(notice);
+  });
+  const samples = parent.phases.samples.filter(({ at }) => at < cut);
+  const { every } = parent.phases;
+  const model: Model = {
+    world: worldAt(journal, last),
+    flights: createFlights(),
+    phases: { samples, every, nextAt: (samples.at(-1)?.at ?? 0) + every },
+    checkedUntil: Math.min(cut, parent.checkedUntil ?? cut),
+    history,
+    journal,
+    checks,
+    finder,
+    story,
+  };
+  return { model, catchUp: show(finder, journal) };
+}
+
+function* show(finder: NoticeFinder, journal: Journal): Iterable<unknown> {
+  const [first] = journal.segments;
+  if (first !== undefined && oldest(journal) > 0) finder.see(allObjects(first.start));
+  for (const { events } of journal.segments) {
+    for (const event of events) finder.see(event);
+    yield;
+  }
+}
+
+/** One write that stands for the records that the journal has dropped. */
+function allObjects({ now, revision, objects }: World): TraceEvent {
+  const note = { type: 'etcd.apply', member: '', index: 0, revision, changes: [...objects.values()] } as const;
+  return { kind: 'note', at: now, source: 'kernel', seq: 0, note };
+}
+
+/** Only the last segment of a journal grows, so the others are shared. */
+function journalAt({ segments }: Journal, last: Micros): Journal {
+  const kept = segments.filter(({ start }) => start.now <= last);
+  return {
+    segments: kept.map((one) => (one === kept.at(-1) ? { ...one, events: until(one.events, last) } : one)),
+  };
+}
+
+function until<T extends { readonly at: Micros }>(items: readonly T[], last: Micros): T[] {
+  return items.filter(({ at }) => at <= last);
+}
+
+/** The picture of the past shares parts with the present. A branch writes to them, so it needs copies. */
+function ownHistory(model: Model, journal: Journal, last: Micros): History {
+  const parent = model.history;
+  const past = historyAt(parent, last);
+  const faults = past.faults.items.map(({ healed, ...span }) =>
+    healed === undefined || span.until === undefined ? span : { ...span, healed },
+  );
+  return {
+    ...past,
+    causes: new Map([...parent.causes].filter(([, { at }]) => at <= last)),
+    joins: new Map(parent.joins),
+    byRevision: new Map([...parent.byRevision].filter(([, [write]]) => write !== undefined && write.at <= last)),
+    chains: chainsAt(parent.chains, last),
+    faults: { ...past.faults, items: faults },
+    elections: { ...past.elections, items: past.elections.items.map((span) => ({ ...span })) },
+    trips: tripsAt(model, last),
+    visits: visitsAt(past.visits, journal, last),
+  };
+}
+
+/** Later records change a trip. So the connections that have some are read again from the journal. */
+function tripsAt({ history, journal }: Model, last: Micros): Ring<Trip> {
+  const records = journal.segments.flatMap(({ events }) =>
+    events.filter((event) => event.kind === 'connection' || event.kind === 'drop'),
+  );
+  const changed = new Set(records.slice(countUntil(records, last)).map(({ connection }) => connection));
+  const trips = { ...history.trips, items: history.trips.items.filter(({ connection }) => !changed.has(connection)) };
+  for (const record of until(records, last)) {
+    if (!changed.has(record.connection)) continue;
+    if (record.kind === 'drop') foldLostDial(trips, record);
+    else foldConnection(trips, record);
+  }
+  trips.items.sort((a, b) => a.at - b.at);
+  return trips;
+}
+
+/** The last bucket may hold later visits, so it is counted again. */
+function visitsAt(visits: History['visits'], { segments }: Journal, last: Micros): History['visits'] {
+  const bucket = Math.floor(last / WRITE_BUCKET);
+  const answers = segments
+    .flatMap(({ events }) => events.slice(countUntil(events, bucket * WRITE_BUCKET - 1)))
+    .flatMap((event) => (event.kind === 'note' && event.note.type === 'internet' ? [isAnswered(event.note)] : []));
+  const answered = answers.filter(Boolean).length;
+  const count: VisitCount = { answered, failed: answers.length - answered };
+  if (answers.length > 0) visits.set(bucket, count);
+  else visits.delete(bucket);
+  return visits;
+}
+
+function chainsAt({ list }: CommandChains, last: Micros): CommandChains {
+  const commands = until(list, last).map(({ ended, ...command }): CommandChain => {
+    const hasEnded = ended !== undefined && ended <= last;
+    const causes = [...command.causes];
+    const later = causes.findIndex(([, cause]) => cause !== undefined && cause.at > last);
+    return {
+      ...command,
+      ...(hasEnded ? { ended } : { printed: '' }),
+      causes: new Map(later < 0 ? causes : causes.slice(0, later)),
+      servers: new Map(command.servers),
+      packets: until(command.packets, last),
+      calls: until(command.calls, last),
+      notes: until(command.notes, last),
+      writes: until(command.writes, last),
+    };
+  });
+  const pairs = commands.flatMap((command) =>
+    [command.id, ...command.causes.keys()].map((id) => [id, command] as const),
+  );
+  return { list: commands, byCause: new Map(pairs) };
+}
