@@ -180,7 +180,7 @@ export class RunningCluster implements Cluster {
 
   save(): Promise<string> {
     return this.#inTurn(async ({ kernel, now }) => {
-      const results = { until: now, hash: kernel.hash(), story: this.#observer.story() };
+      const results = { until: now, hash: kernel.hash(), choices: kernel.choices.all(), story: this.#observer.story() };
       const recording: Recording = {
         format: 'kubarium/2',
         build: BUILD,

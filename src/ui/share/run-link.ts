@@ -1,5 +1,6 @@
 // Recordings in links. docs/saved-runs.md describes the text inside `#r=`.
 import { parseInput } from '../../cli/terminal/messages.ts';
+import { neededChoices } from '../../cluster/choices.ts';
 import { parseRecording, RecordingError } from '../../cluster/recording.ts';
 import { STORY_NOTICES } from '../../cluster/story/compare.ts';
 import { decodeBytesBase64Url } from '../../lib/base64.ts';
@@ -24,11 +25,13 @@ export function linkTo(recording: Recording, file?: string): string {
   return url.href;
 }
 
-/** `r=build.data.check`. It holds only the shown branch. */
+/** `r=build.data.check`. It holds only the shown branch, and only the choices that its inputs depend on. */
 export function runFragment(recording: Recording): string {
   const { build = NO_BUILD, inputs: all, story, branch: _branch, otherBranches: _others, ...fields } = recording;
-  const { format, seed, topology, epoch, until, hash, ...rest } = fields;
-  const head = JSON.stringify({ format, seed, topology, epoch, until, hash, ...rest });
+  const { format, seed, topology, epoch, until, hash, choices: _choices, ...rest } = fields;
+  const needed = neededChoices(recording);
+  const choices = Object.keys(needed).length > 0 ? needed : undefined;
+  const head = JSON.stringify({ format, seed, topology, epoch, until, hash, choices, ...rest });
   const lines = [head, ...timedLines(all, 1, inputWords), ...(story === undefined ? [] : storyLines(story))];
   return `r=${seal(lines.join('\n'), { label: build, dictionary })}`;
 }
