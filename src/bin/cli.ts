@@ -37,6 +37,15 @@ const COMMANDS: readonly Command[] = [
     },
   },
   {
+    name: 'check',
+    usage: 'FILE… [--seeds 1] [--verbose]',
+    summary:
+      'Plays lessons as a learner would, and prints each mistake with its line. Exits with code 1 if there is one.',
+    async run(words) {
+      if (!(await (await import('./commands/check.ts')).checkFiles(words))) process.exitCode = 1;
+    },
+  },
+  {
     name: 'export',
     usage: 'DIR',
     summary: 'Writes the page as static files for any web server.',

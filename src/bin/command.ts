@@ -16,6 +16,8 @@ export interface Syntax {
   readonly flags?: readonly string[];
   /** Names of the required words without a flag. */
   readonly operands: readonly string[];
+  /** More words of the last kind may follow. */
+  readonly takesMore?: boolean;
 }
 
 export interface Words {
@@ -28,7 +30,7 @@ export function parseWords(words: readonly string[], syntax: Syntax): Words {
   const operands: string[] = [];
   for (let i = 0; i < words.length; i++) {
     const word = words[i] ?? '';
-    if (!word.startsWith('-') && operands.length < syntax.operands.length) {
+    if (!word.startsWith('-') && (syntax.takesMore === true || operands.length < syntax.operands.length)) {
       operands.push(word);
       continue;
     }

@@ -124,6 +124,21 @@ export class Cluster {
     return `${text}^C`;
   }
 
+  /** As `runUntil`, and does the page's part for the commands of all terminals. */
+  async runAnswering(done: () => boolean, limit: Micros): Promise<boolean> {
+    const end = this.now + limit;
+    const answers = (): boolean =>
+      [...this.view.sessions.keys()].some((session) => this.#answerDownload(session) || this.#answerFault(session));
+    while (await this.runUntil(() => done() || answers(), end - this.now)) if (done()) return true;
+    return false;
+  }
+
+  /** Runs given inputs up to this time. They contain the answers to the commands' requests. */
+  async replayUntil(at: Micros): Promise<void> {
+    if (at > this.now) await this.#run(at);
+    for (const [session, { text, prompt }] of this.view.sessions) this.view.sessions.set(session, { text, prompt });
+  }
+
   /** Does the page's part if a command wants a file: the real internet has only those of `internet`. Returns false if none does. */
   #answerDownload(session: number): boolean {
     const { wants, ...rest } = this.view.sessions.get(session) ?? { text: '', prompt: false };

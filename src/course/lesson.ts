@@ -103,8 +103,10 @@ export interface Show {
 export interface Why {
   readonly kind: 'why';
   readonly line: number;
-  /** Words for `Judge.target`. */
+  /** The words of a question: `node worker-2`, `pod web deleted`. */
   readonly target: string;
+  /** The answer's chain must start there. `any`: the checker only asks for an answer. */
+  readonly from: 'do' | 'setup' | 'any';
 }
 
 /** A query or a condition of `cluster/queries`. */
@@ -172,6 +174,8 @@ export interface Prediction {
   readonly isOrdered: boolean;
   /** A guess may be this far from the fact. Default: a quarter of the time for `when`, 0 for `number`. */
   readonly tolerance: number | undefined;
+  /** Words of the text that look like the answer and are not. */
+  readonly given: readonly string[];
   /** The options of a `choice`, or the typical mistakes of another kind. */
   readonly options: readonly Option[];
 }

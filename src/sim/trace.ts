@@ -363,7 +363,7 @@ export type TraceNote =
     }
   /** A component has started with a setting that Kubarium does not simulate. `setting`: `--flag` or `field`. `text`: a sentence for users. */
   /** A command of the laptop's terminal has ended. */
-  | { readonly type: 'command.end'; readonly line: string; readonly status: number }
+  | { readonly type: 'command.end'; readonly session: number; readonly line: string; readonly status: number }
   | { readonly type: 'setting.ignored'; readonly component: string; readonly setting: string; readonly text: string }
   /** The use of each node, as metrics-server has measured it: millicores and bytes. The next note comes after `every`. */
   | { readonly type: 'usage'; readonly every: Micros; readonly nodes: Readonly<Record<string, NodeUsage>> }

@@ -29,6 +29,9 @@ export type TerminalOutput =
   | { readonly session: number; readonly kind: 'exit' }
   | ({ readonly session: number } & TerminalRequest);
 
+/** The terminal of a lesson's set-up. The page does not show it. */
+export const SETUP_SESSION = 99;
+
 /** The output after Ctrl-C. The terminal then waits for no answer. */
 export const INTERRUPTED = '^C\n';
 

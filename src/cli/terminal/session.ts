@@ -124,7 +124,7 @@ export class ShellSession implements Session {
         if (this.#running !== running) return;
         this.#running = undefined;
         this.#shell = shell;
-        env.trace({ type: 'command.end', line: script, status: code });
+        this.#output.afterwards(() => env.trace({ type: 'command.end', session: this.id, line: script, status: code }));
         const hint = pasteHint(script, code);
         if (hint !== '') this.#send({ session: this.id, kind: 'output', text: hint });
         this.#showPrompt();

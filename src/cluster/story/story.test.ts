@@ -123,7 +123,7 @@ describe('the writer of a story', () => {
   it('ends the story at its limit', () => {
     const writer = new StoryWriter();
     for (let at = 1; at < MAX_STORY_ENTRIES + 5; at++)
-      writer.see({ ...base, at, kind: 'note', note: { type: 'command.end', line: '', status: 0 } });
+      writer.see({ ...base, at, kind: 'note', note: { type: 'command.end', session: 1, line: '', status: 0 } });
     expect(writer.story()).toMatchObject({ until: MAX_STORY_ENTRIES, commands: { length: MAX_STORY_ENTRIES } });
   });
 });

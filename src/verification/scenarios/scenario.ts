@@ -6,11 +6,10 @@ import type { JsonObject } from '../../lib/json.ts';
 import { parseTime } from '../../lib/time.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { Cluster, DEFAULT_EPOCH, readyNodes } from '../../cluster/cluster.ts';
-import { parseCondition } from '../../cluster/conditions/index.ts';
 import type { GodView } from '../../cluster/god-view.ts';
 import { InvariantChecks } from '../../cluster/invariants/index.ts';
-import { NoticeFinder } from '../../cluster/notices/finder.ts';
-import type { Notice } from '../../cluster/notices/notice.ts';
+import { parseClaim } from '../../cluster/queries/expression.ts';
+import { Facts } from '../../cluster/queries/facts.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 
 /**
@@ -22,8 +21,7 @@ import { parseTopology } from '../../cluster/topology.ts';
 export class Scenario {
   #cluster: Cluster | undefined;
   readonly #checks = new InvariantChecks();
-  readonly #notices: Notice[] = [];
-  readonly #finder = new NoticeFinder((notice) => this.#notices.push(notice));
+  readonly #facts = new Facts();
 
   async run(command: string, words: readonly string[], input: string): Promise<string> {
     if (command === 'boot') return this.#boot(words);
@@ -65,7 +63,7 @@ export class Scenario {
         return nodeText(cluster.view.get<Node>(`/registry/minions/${words[0] ?? ''}`));
       case 'notices':
         return (
-          this.#notices
+          this.#facts.notices
             .splice(0)
             .map(({ severity, kind, text }) => `${severity} ${kind}: ${text}`)
             .join('\n') || 'none'
@@ -87,7 +85,7 @@ export class Scenario {
       epoch: parseTime(String(epoch)) ?? DEFAULT_EPOCH,
       onTrace: (events) => {
         this.#checks.see(events);
-        for (const event of events) this.#finder.see(event);
+        for (const event of events) this.#facts.see(event);
       },
     });
     const ready = await this.#cluster.boot();
@@ -99,14 +97,14 @@ export class Scenario {
   async #wait(cluster: Cluster, words: readonly string[]): Promise<string> {
     const within = words.indexOf('within');
     if (within < 0) throw new Error('usage: wait CONDITION within 60s');
-    const holds = parseCondition(words.slice(0, within).join(' '));
-    let checked = -1;
-    const hasCome = (view: GodView): boolean => {
-      if (view.revision === checked) return false;
-      checked = view.revision;
-      return holds(view);
-    };
+    const holds = parseClaim(words.slice(0, within).join(' '));
     const from = cluster.now;
+    let checked = -1;
+    const hasCome = (): boolean => {
+      if (this.#facts.version === checked) return false;
+      checked = this.#facts.version;
+      return holds(this.#facts, from);
+    };
     const came = await cluster.runUntil(hasCome, parseDuration(words[within + 1] ?? ''));
     return came ? `after ${Math.round((cluster.now - from) / SECOND)} s` : 'did not come';
   }

@@ -1,0 +1,41 @@
+import { readFileSync, statSync } from 'node:fs';
+import { MAX_LESSON } from '../../course/parse.ts';
+import { decodeText } from '../../lib/decode-text.ts';
+import { checkLesson, MAX_SEEDS } from '../../verification/lessons/check.ts';
+import { parseWords, UsageError } from '../command.ts';
+
+/** A character takes up to four bytes. */
+const MAX_BYTES = 4 * MAX_LESSON;
+
+function readLessonFile(file: string): string {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  if (stats?.isFile() !== true) throw new Error(stats === undefined ? 'there is no such file' : 'this is not a file');
+  if (stats.size > MAX_BYTES) throw new Error(`a lesson has at most ${MAX_LESSON} characters`);
+  return decodeText(readFileSync(file));
+}
+
+async function checkFile(file: string, seeds: number, isVerbose: boolean): Promise<boolean> {
+  try {
+    const options = { seeds, ...(isVerbose && { listener: console.log }) };
+    const { mistakes, measured } = await checkLesson(readLessonFile(file), options);
+    for (const line of measured) console.log(`  ${line}`);
+    for (const { line, message } of mistakes) console.error(`${file}:${line}: ${message}`);
+    if (mistakes.length === 0) console.log(`${file}: passes`);
+    return mistakes.length === 0;
+  } catch (error) {
+    console.error(`${file}: ${error instanceof Error ? error.message : String(error)}`);
+    return false;
+  }
+}
+
+/** Returns false if a lesson has a mistake. */
+export async function checkFiles(words: readonly string[]): Promise<boolean> {
+  const rest = words.filter((word) => word !== '--verbose');
+  const { flags, operands } = parseWords(rest, { flags: ['seeds'], operands: ['FILE'], takesMore: true });
+  const seeds = Number(flags.get('seeds') ?? 1);
+  if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_SEEDS)
+    throw new UsageError(`--seeds takes a number from 1 to ${MAX_SEEDS}`);
+  let passes = true;
+  for (const file of operands) passes = (await checkFile(file, seeds, rest.length < words.length)) && passes;
+  return passes;
+}

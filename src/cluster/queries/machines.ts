@@ -1,0 +1,74 @@
+// Queries about machines, processes, faults and etcd.
+import { parseSelection, selectFrom } from './objects.ts';
+import { from, hostOf, type Facts, type Member } from './facts.ts';
+import { sortedSet, type NamedQuery } from './query.ts';
+
+function membersWhere({ members }: Facts, isSo: (member: Member) => boolean): string[] {
+  return sortedSet([...members].filter(([, member]) => isSo(member)).map(([host]) => host));
+}
+
+/** Of the running members that call themselves leader, the one with the highest term. */
+function leaderOf({ members }: Facts): string {
+  const leaders = [...members].filter(([, { role }]) => role === 'leader');
+  return leaders.sort(([, a], [, b]) => b.term - a.term)[0]?.[0] ?? '';
+}
+
+const memberOf = (facts: Facts, host = leaderOf(facts)): Member | undefined => facts.members.get(host);
+
+function holderOf({ objects }: Facts, lease: string): string {
+  const selection = parseSelection([`lease/${lease}`, '-n', 'kube-system', '.spec.holderIdentity']);
+  return selectFrom(objects.values(), selection).flatMap(selection.valuesOf)[0]?.split('_')[0] ?? '';
+}
+
+function cutFrom({ faults }: Facts, host: string): string[] {
+  const cuts = [...faults.values()].flatMap(({ outage }) => outage?.cuts ?? []);
+  const sides = cuts.flatMap((cut) => [cut.from.includes(host) ? cut.to : [], cut.to.includes(host) ? cut.from : []]);
+  return sortedSet(sides.flat()).filter((other) => other !== host);
+}
+
+export const MACHINE_QUERIES: readonly NamedQuery[] = [
+  { usage: 'address MACHINE', ask: ({ addresses }, [host = '']) => addresses.get(host) ?? '' },
+  { usage: 'cut-from MACHINE', ask: (facts, [host = '']) => cutFrom(facts, host) },
+  {
+    usage: 'ended PROGRAM',
+    ask: ({ exits }, [name], since) =>
+      sortedSet(from(exits, since).flatMap(({ process, program }) => (program === name ? [hostOf(process)] : []))),
+  },
+  { usage: 'etcd-commit [MACHINE]', ask: (facts, [host]) => memberOf(facts, host)?.commit ?? 0 },
+  { usage: 'etcd-followers', ask: (facts) => membersWhere(facts, ({ role }) => role === 'follower') },
+  {
+    usage: 'etcd-healthy',
+    ask(facts) {
+      const leader = memberOf(facts);
+      return membersWhere(facts, (one) => one.term === leader?.term && (one === leader || one.leader !== undefined));
+    },
+  },
+  { usage: 'etcd-key KEY', ask: ({ objects }, [key = '']) => objects.get(key)?.value ?? '' },
+  { usage: 'etcd-leader', ask: leaderOf },
+  { usage: 'etcd-leaders', ask: (facts) => membersWhere(facts, ({ role }) => role === 'leader') },
+  { usage: 'etcd-members [MACHINE]', ask: (facts, [host]) => sortedSet(memberOf(facts, host)?.members ?? []) },
+  { usage: 'etcd-role MACHINE', ask: (facts, [host]) => memberOf(facts, host)?.role ?? 'down' },
+  { usage: 'etcd-term [MACHINE]', ask: (facts, [host]) => memberOf(facts, host)?.term ?? 0 },
+  {
+    usage: 'faults [TEXT]',
+    ask: ({ faults }, [text = '']) =>
+      [...faults.values()].map(({ command }) => command).filter((command) => command.includes(text)),
+  },
+  { usage: 'holder LEASE', ask: (facts, [lease = '']) => holderOf(facts, lease) },
+  {
+    usage: 'injected [TEXT]',
+    ask: ({ injections }, [text = ''], since) =>
+      from(injections, since)
+        .map(({ command }) => command)
+        .filter((command) => command.includes(text)),
+  },
+  {
+    usage: 'machines-off',
+    ask: ({ machines }) => sortedSet([...machines].filter(([, state]) => state === 'off').map(([host]) => host)),
+  },
+  {
+    usage: 'running PROGRAM',
+    ask: ({ processes }, [name]) =>
+      sortedSet([...processes].filter(([, program]) => program === name).map(([process]) => hostOf(process))),
+  },
+];

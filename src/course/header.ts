@@ -1,0 +1,99 @@
+// The front matter of a lesson. The list of lessons needs nothing else.
+import { parseTopology } from '../cluster/topology.ts';
+import { normalText } from '../lib/decode-text.ts';
+import type { JsonObject } from '../sim/env.ts';
+import { LESSON_FORMAT, type Header, type Mistake } from './lesson.ts';
+
+export const MAX_WORKERS = 12;
+const MAX_FIELD = 400;
+const MAX_SEED = 1_000_000_000;
+const KEYS = ['format', 'title', 'summary', 'part', 'learned', 'minutes', 'kind', 'seed', 'machines', 'view'];
+const MACHINE_KEYS = ['controlPlanes', 'workers', 'etcd', 'etcdMembers', 'cloud', 'zones', 'controlPlaneNodes'];
+
+export interface FrontMatter {
+  readonly header: Header;
+  /** The number of its lines. */
+  readonly length: number;
+  /** The line of each key. */
+  readonly lines: ReadonlyMap<string, number>;
+}
+
+/** `src/lessons/14-silent-machine.md` gives `silent-machine`. */
+export function lessonName(path: string): string {
+  return path.replace(/^.*[/\\]/, '').replace(/^\d+-|\.md$/g, '');
+}
+
+/** Undefined: the front matter has a mistake. */
+export function parseHeader(text: string): Header | undefined {
+  const mistakes: Mistake[] = [];
+  const { header } = readFrontMatter(normalText(text).split('\n'), mistakes);
+  return mistakes.length === 0 ? header : undefined;
+}
+
+export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): FrontMatter {
+  const start = lines.findIndex((line) => line.trim() !== '');
+  const end = lines[start]?.trim() === '---' ? lines.findIndex((line, i) => i > start && line.trim() === '---') : -1;
+  if (end < 0) mistakes.push({ line: 1, message: 'a lesson starts with "---", "title: …" and "---" on three lines' });
+  const fields = new Map<string, { readonly line: number; readonly text: string }>();
+  for (let i = start + 1; i < end; i++) {
+    const [key = '', ...rest] = (lines[i] ?? '').split(':').map((part, at) => (at === 0 ? part.trim() : part));
+    const fail = (message: string): number => mistakes.push({ line: i + 1, message });
+    const text = rest.join(':').trim();
+    if (key === '' || key.startsWith('#')) continue;
+    if (!KEYS.includes(key)) fail(`unknown key "${key.slice(0, 40)}"; there are: ${KEYS.join(', ')}`);
+    else if (fields.has(key)) fail(`"${key}" is given twice`);
+    else if (text.length > MAX_FIELD) fail(`"${key}" has more than ${MAX_FIELD} characters`);
+    else fields.set(key, { line: i + 1, text: text.replace(/^"(.*)"$|^'(.*)'$/, '$1$2') });
+  }
+  const field = <T>(key: string, fallback: T, read: (text: string) => T): T => {
+    const { line = 1, text = '' } = fields.get(key) ?? {};
+    try {
+      return text === '' ? fallback : read(text);
+    } catch (error) {
+      mistakes.push({ line, message: `${key}: ${error instanceof Error ? error.message : ''}` });
+      return fallback;
+    }
+  };
+  field('format', LESSON_FORMAT, oneOf([LESSON_FORMAT]));
+  const header: Header = {
+    title: field('title', '', String),
+    summary: field('summary', '', String),
+    part: field('part', '', String),
+    learned: field('learned', '', String),
+    minutes: field('minutes', 5, wholeNumber(1, 180)),
+    kind: field('kind', 'lesson', oneOf(['lesson', 'exercise'])),
+    seed: field('seed', 1, wholeNumber(0, MAX_SEED)),
+    machines: field('machines', {}, machinesOf),
+    view: field('view', 'machines', oneOf(['machines', 'apps'])),
+  };
+  if (end >= 0 && header.title === '') mistakes.push({ line: start + 1, message: 'the title is missing' });
+  return { header, length: end + 1, lines: new Map([...fields].map(([key, { line }]) => [key, line])) };
+}
+
+export const oneOf =
+  <const T extends string>(words: readonly T[]) =>
+  (text: string): T => {
+    const found = words.find((word) => word === text);
+    if (found === undefined) throw new Error(`write ${words.join(' or ')}, not "${text}"`);
+    return found;
+  };
+
+const wholeNumber =
+  (least: number, most: number) =>
+  (text: string): number => {
+    if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
+    throw new Error(`write a whole number from ${least} to ${most}, not "${text}"`);
+  };
+
+/** `controlPlanes=1 workers=2 cloud=true` */
+function machinesOf(text: string): JsonObject {
+  const pairs = text.split(/[\s,]+/).map((word) => {
+    const [key = '', value = ''] = word.split('=');
+    if (!MACHINE_KEYS.includes(key) || value === '')
+      throw new Error(`write KEY=VALUE, not "${word}"; the keys are: ${MACHINE_KEYS.join(', ')}`);
+    return [key, /^\d+$/.test(value) ? Number(value) : value === 'true' || (value !== 'false' && value)] as const;
+  });
+  const machines = Object.fromEntries(pairs);
+  if (parseTopology(machines).workers > MAX_WORKERS) throw new Error(`a lesson has at most ${MAX_WORKERS} workers`);
+  return machines;
+}

@@ -1,0 +1,188 @@
+import { parseClaim, parseQuery } from '../cluster/queries/expression.ts';
+import { Facts, isReadByFacts } from '../cluster/queries/facts.ts';
+import { fillPlaceholders, itemsOf, QueryError, textOf, wordOf, type Value } from '../cluster/queries/value.ts';
+import { SECOND, type Micros } from '../sim/env.ts';
+import type { TraceEvent } from '../sim/trace.ts';
+import type { Expression, Lesson, Prediction, Step } from './lesson.ts';
+import { StepWatch, type Bench, type StepResult } from './step-watch.ts';
+import { findTarget, type LessonTarget } from './target.ts';
+import { needsProof } from './verdict.ts';
+
+export { needsProof };
+export type { StepResult } from './step-watch.ts';
+
+/** The end of the set-up. It is JSON. With it, a new judge finds the same results in a replay or a branch. */
+export interface Start {
+  readonly at: Micros;
+  readonly values: Readonly<Record<string, Value>>;
+}
+
+/** The judge finds the same results without the other records. */
+export const mattersToJudge = isReadByFacts;
+
+/** Conditions about time alone are looked at this often. */
+const TICK = SECOND / 2;
+
+/** Follows a lesson through a run. Its results depend only on the trace, so the page and the checker agree at every speed. */
+export class Judge implements Bench {
+  readonly lesson: Lesson;
+  readonly facts = new Facts();
+  readonly values = new Map<string, Value>();
+  /** The results of the steps that have begun. A step begins when the one before it ends. */
+  results: readonly StepResult[] = [];
+  /** Grows with each change of `results` and `values`. */
+  version = 0;
+  #start: Start | undefined;
+  #watch: StepWatch | undefined;
+  #due: Micros = Infinity;
+  #looked = -1;
+  readonly #proved = new Map<string, readonly string[]>();
+
+  constructor(lesson: Lesson, seed: number, start?: Start) {
+    this.lesson = lesson;
+    for (const { name, values } of lesson.vary) {
+      const count = values.length;
+      this.values.set(name, values[(((seed - lesson.seed) % count) + count) % count] ?? '');
+    }
+    if (start !== undefined) this.#expect(start);
+  }
+
+  /** The line that the open step waits for. */
+  get awaited(): Expression | undefined {
+    return this.#watch?.awaited;
+  }
+
+  see(event: TraceEvent): void {
+    if (event.at >= this.#due) this.reach(event.at);
+    if (!mattersToJudge(event)) return;
+    this.facts.see(event);
+    if (this.facts.version !== this.#looked) this.#look(event.at);
+  }
+
+  /** Tells the judge that it has seen all records before this time. */
+  reach(now: Micros): void {
+    while (this.#due <= now) {
+      const at = this.#due;
+      this.facts.now = at;
+      if (this.#start !== undefined && this.results.length === 0) {
+        for (const [name, value] of Object.entries(this.#start.values)) this.set(name, value);
+        this.#open(at);
+      }
+      this.#due = Infinity;
+      this.#look(at);
+    }
+  }
+
+  /** Ends the set-up and opens the first step. */
+  begin(at: Micros): Start {
+    const start = { at, values: Object.fromEntries(this.values) };
+    this.#expect(start);
+    this.reach(at);
+    return start;
+  }
+
+  #expect(start: Start): void {
+    this.#start = start;
+    this.#due = start.at;
+  }
+
+  #look(now: Micros): void {
+    this.#looked = this.facts.version;
+    for (let watch = this.#watch; watch !== undefined; watch = this.#watch) {
+      watch.look(now);
+      this.#publish(watch.result);
+      this.#due = Math.min(watch.due, now - (now % TICK) + TICK);
+      if (watch.result.doneAt === undefined) return;
+      this.#open(now);
+    }
+  }
+
+  #publish(result: StepResult): void {
+    if (this.results.at(-1) === result) return;
+    this.results = [...this.results.slice(0, -1), result];
+    this.version++;
+  }
+
+  #open(now: Micros): void {
+    const step = this.lesson.steps[this.results.length];
+    [this.#watch, this.#due] = [undefined, Infinity];
+    if (step === undefined) return;
+    // The record that ended the last step must not count again.
+    const since = now + 1;
+    const before = this.results.at(-1)?.origin ?? since;
+    for (const { name, text } of step.lets) this.set(name, this.ask(text, before));
+    const asked = step.predictions.filter(({ kind }) => kind === 'which');
+    const result: StepResult = {
+      ...{ since, origin: step.solution.length === 0 ? before : since, isLate: false, trueOptions: {} },
+      among: Object.fromEntries(asked.map((one) => [one.name, this.#among(one, before)])),
+      facts: this.#provedIn(step),
+    };
+    this.#watch = new StepWatch(step, this, result);
+    this.results = [...this.results, result];
+    this.version++;
+  }
+
+  #among(prediction: Prediction, since: Micros): readonly string[] {
+    if (!needsProof(prediction)) return [...new Set(itemsOf(this.ask(prediction.among?.text ?? '', since)))];
+    return this.lesson.setup.flatMap((one) => (one.kind === 'line' && one.isSuspect ? [this.command(one.text)] : []));
+  }
+
+  #provedIn({ predictions }: Step): StepResult['facts'] {
+    return Object.fromEntries([...this.#proved].filter(([name]) => predictions.some((one) => one.name === name)));
+  }
+
+  /** Gives the fact of a prediction that needs a proof. */
+  provide(name: string, needed: readonly string[]): void {
+    this.#proved.set(name, needed);
+    this.set(name, needed);
+    const withProof = (result: StepResult, step: Step | undefined): StepResult =>
+      step === undefined ? result : { ...result, facts: { ...result.facts, ...this.#provedIn(step) } };
+    this.results = this.results.map((result, i) => withProof(result, this.lesson.steps[i]));
+    if (this.#watch !== undefined) this.#watch.result = this.results.at(-1) ?? this.#watch.result;
+  }
+
+  set(name: string, value: Value): void {
+    this.values.set(name, value);
+    this.version++;
+  }
+
+  #valueOf(name: string, other: Judge | undefined): Value | undefined {
+    return name.startsWith('other.') ? other?.values.get(name.slice('other.'.length)) : this.values.get(name);
+  }
+
+  /** `other`: the judge of a branch. The query then reads the branch. */
+  #evaluate(parse: typeof parseQuery, text: string, since: Micros, other?: Judge): Value | undefined {
+    const lookup = (name: string): Value => {
+      const value = this.#valueOf(name, other);
+      if (value === undefined) throw new QueryError(`{{${name}}} has no value yet`);
+      return value;
+    };
+    try {
+      return parse(text, lookup)((other ?? this).facts, since);
+    } catch {
+      // Learners can store objects of any shape, and a value can spoil a selector. Such a query has no answer.
+      return undefined;
+    }
+  }
+
+  holds(text: string, since: Micros, other?: Judge): boolean {
+    return this.#evaluate(parseClaim, text, since, other) === true;
+  }
+
+  ask(text: string, since: Micros, other?: Judge): Value {
+    return this.#evaluate(parseQuery, text, since, other) ?? '';
+  }
+
+  /** Fills the placeholders of a text. `other`: the judge of a branch. */
+  readonly fill = (text: string, other?: Judge): string =>
+    fillPlaceholders(text, (name) => textOf(this.#valueOf(name, other) ?? '…'));
+
+  /** Fills the placeholders of a command or a file. */
+  command(text: string): string {
+    return fillPlaceholders(text, (name) => wordOf(this.values.get(name) ?? '', ' '));
+  }
+
+  target(words: string): LessonTarget | undefined {
+    return findTarget(this.facts, this.command(words));
+  }
+}

@@ -1,0 +1,108 @@
+// The blocks that hold commands: setup, do, cheat, otherwise, let and until.
+import { MILLISECOND, MINUTE, SECOND } from '../sim/env.ts';
+import { fieldOf, statementsOf, type Block, type Row } from './blocks.ts';
+import type { Command, Expression, Goal, Let, Line, Run, Script, Wait } from './lesson.ts';
+import type { Reader } from './reader.ts';
+
+const MAX_COMMANDS = 100;
+const MAX_LINE = 2_000;
+/** A script looks at a condition at most this often. */
+const MAX_LOOKS = 10_000;
+
+function split({ line, text }: Row): readonly [string, Row] {
+  const [word = ''] = text.split(/\s/, 1);
+  return [word, { line, text: text.slice(word.length).trim() }];
+}
+
+/** `NAME = QUERY` */
+export function readLet(reader: Reader, row: Row): Let {
+  const { line } = row;
+  const [name, rest] = split(row);
+  const [equals, query] = split(rest);
+  if (equals !== '=') reader.fail(line, 'write NAME = QUERY');
+  const { text } = equals === '=' ? reader.query(query) : query;
+  return { kind: 'let', line, text, name: reader.define({ line, text: name }) };
+}
+
+/** `CONDITION [for 10s] [within 60s] [every 1s]` */
+function readWait(reader: Reader, { line, text }: Row): Wait {
+  const times = new Map<string, number>();
+  let rest = text;
+  for (let found; (found = / (for|within|every) +(\d\S*)$/.exec(rest)) !== null;) {
+    times.set(found[1] ?? '', reader.duration({ line, text: found[2] ?? '' }));
+    rest = rest.slice(0, found.index).trimEnd();
+  }
+  const lasts = times.get('for') ?? 0;
+  const within = times.get('within') ?? MINUTE;
+  const every = Math.max(MILLISECOND / 2, times.get('every') ?? SECOND);
+  if ((within + lasts) / every > MAX_LOOKS) reader.fail(line, `"every" allows ${MAX_LOOKS} looks: shorten "within"`);
+  reader.time += within + lasts;
+  return { kind: 'wait', ...reader.condition({ line, text: rest }), lasts, within, every };
+}
+
+function readRun(reader: Reader, row: Row): Run {
+  const duration = reader.duration(row);
+  reader.time += duration;
+  return { kind: 'run', line: row.line, duration };
+}
+
+function readLine(reader: Reader, row: Row, isSetUp: boolean): Line {
+  const [word, rest] = split(row);
+  if (word === 'suspect' && !isSetUp) reader.fail(row.line, '"suspect" belongs into setup');
+  if (word === 'suspect' && !rest.text.startsWith('suspect'))
+    return { ...readLine(reader, rest, isSetUp), isSuspect: true };
+  const result = word === 'try' ? 'any' : word === 'start' ? 'unawaited' : 'success';
+  const text = reader.filled(result === 'success' ? row : rest);
+  if (text === '') reader.fail(row.line, 'a command is missing');
+  return { kind: 'line', line: row.line, text, result, isSuspect: false };
+}
+
+function limited(reader: Reader, block: Block): Row[] {
+  const rows = statementsOf(block);
+  const long = rows.find(({ text }) => text.length > MAX_LINE);
+  if (rows.length === 0) reader.fail(block.line, `this "${block.kind}" block is empty`);
+  if (rows.length > MAX_COMMANDS) reader.fail(block.line, `a block has at most ${MAX_COMMANDS} commands`);
+  if (long !== undefined) reader.fail(long.line, `a command has at most ${MAX_LINE} characters`);
+  return long === undefined ? rows.slice(0, MAX_COMMANDS) : [];
+}
+
+export function readScript(reader: Reader, block: Block): Script {
+  const isSetUp = block.kind === 'setup';
+  return limited(reader, block).map((row): Command => {
+    const [word, rest] = split(row);
+    if (word === 'wait') return readWait(reader, rest);
+    if (word === 'run') return readRun(reader, rest);
+    if (word !== 'let') return readLine(reader, row, isSetUp);
+    if (!isSetUp) reader.fail(row.line, `a learner does not run this block, so "let" cannot stand in it`);
+    return readLet(reader, rest);
+  });
+}
+
+export const readLets = (reader: Reader, block: Block): Let[] =>
+  limited(reader, block).map((row) => readLet(reader, row));
+
+export const readConditions = (reader: Reader, block: Block): Expression[] =>
+  limited(reader, block).map((row) => reader.condition(row));
+
+export function readGoal(reader: Reader, block: Block): Goal {
+  let acted: Expression | undefined;
+  const stages: (Wait | Run | Let)[] = [];
+  const requires: (Expression & { say: string })[] = [];
+  for (const [i, row] of limited(reader, block).entries()) {
+    const [word, rest] = split(row);
+    const say = fieldOf(row, ['say']);
+    const last = requires.at(-1);
+    if (word === 'acted' && i === 0) acted = reader.condition(rest);
+    else if (word === 'wait') stages.push(readWait(reader, rest));
+    else if (word === 'run') stages.push(readRun(reader, rest));
+    else if (word === 'let') stages.push(readLet(reader, rest));
+    else if (word === 'require') requires.push({ ...reader.condition(rest), say: '' });
+    else if (say !== undefined && last?.say === '') last.say = reader.markdown(say);
+    else reader.fail(row.line, 'a line of "until" starts with acted (only the first), wait, run, let or require');
+  }
+  for (const { line, say } of requires)
+    if (say === '') reader.fail(line, 'add a line "say: …" that tells the learner why the result does not count');
+  if (acted === undefined && stages.every(({ kind }) => kind === 'let'))
+    reader.fail(block.line, '"until" needs a line with acted, wait or run');
+  return { line: block.line, acted, stages, requires };
+}

@@ -1,0 +1,152 @@
+import { fieldOf, statementsOf, textOfRows, type Block } from './blocks.ts';
+import { oneOf } from './header.ts';
+import type { Expression, Goal, Let, Otherwise, Part, Prediction, Script, Show, Step, Text, Why } from './lesson.ts';
+import { readPrediction, type OpenPrediction } from './parse-prediction.ts';
+import { readConditions, readGoal, readLets, readScript } from './parse-script.ts';
+import type { Reader } from './reader.ts';
+
+const MAX_PREDICTIONS = 4;
+const MAX_CHEATS = 6;
+const MAX_SPEED = 100;
+const BEFORE_GOAL = ['let', 'predict', 'do', 'hint', 'cheat'];
+const SINGLE = ['do', 'until', 'otherwise'];
+const WITH_WORDS = ['heading', 'predict', 'otherwise', 'cheat'];
+
+const SHOW: Readonly<Record<string, (text: string) => Partial<Show>>> = {
+  view: (text) => ({ view: oneOf(['machines', 'apps'])(text) }),
+  select: (select) => ({ select }),
+  tab: (text) => ({ tab: oneOf(['why', 'yaml', 'events', 'logs', 'belief', 'rules'])(text) }),
+  records: (text) => ({ records: oneOf(['etcd', 'dashboard', 'messages', 'events', 'invariants', 'internet'])(text) }),
+  belief: (text) => ({ belief: /\/|\{\{/.test(text) ? text : oneOf(['on', 'off', 'MACHINE/PROGRAM'])(text) }),
+  traffic: (text) => ({ traffic: oneOf(['all', 'usual'])(text) }),
+  editor: (editor) => ({ editor }),
+  follow: (text) => ({ follow: oneOf(['on', 'off'])(text) }),
+  speed(text) {
+    if (Number(text) >= 1 / MAX_SPEED && Number(text) <= MAX_SPEED) return { speed: Number(text) };
+    throw new Error(`write a number from ${1 / MAX_SPEED} to ${MAX_SPEED}`);
+  },
+};
+
+function readShow(reader: Reader, block: Block): Show {
+  let show: Show = { kind: 'show', line: block.line };
+  for (const row of statementsOf(block)) {
+    const field = fieldOf(row, Object.keys(SHOW));
+    try {
+      if (field === undefined) throw new Error(`write KEY: VALUE; the keys are: ${Object.keys(SHOW).join(', ')}`);
+      show = { ...show, ...SHOW[field.key]?.(reader.filled(field)) };
+    } catch (error) {
+      reader.fail(row.line, error instanceof Error ? error.message : '');
+    }
+  }
+  return show;
+}
+
+function readWhy(reader: Reader, block: Block, fallback: Why['from']): Why {
+  const [subject, second, third] = statementsOf(block);
+  const word = second === undefined ? fallback : fieldOf(second, ['from'])?.text;
+  const from = (['do', 'setup', 'any'] as const).find((one) => one === word);
+  if (subject === undefined || from === undefined || third !== undefined)
+    reader.fail(block.line, 'write a subject such as "node worker-2", and if needed a line "from: do|setup|any"');
+  return { kind: 'why', line: block.line, target: subject ? reader.filled(subject) : '', from: from ?? 'any' };
+}
+
+const readText = (reader: Reader, { rows, line }: Block): Text => ({
+  kind: 'text',
+  line,
+  markdown: reader.markdown({ line: rows[0]?.line ?? line, text: textOfRows(rows) }),
+});
+
+function readPart(reader: Reader, block: Block, from: Why['from']): Part[] {
+  if (block.kind === 'text') return [readText(reader, block)];
+  if (block.kind === 'show') return [readShow(reader, block)];
+  return block.kind === 'why' ? [readWhy(reader, block, from)] : [];
+}
+
+function checkOrder(reader: Reader, blocks: readonly Block[]): void {
+  const seen = new Set<string>();
+  const hasGoal = blocks.some(({ kind }) => kind === 'until');
+  const counts = { predict: MAX_PREDICTIONS, cheat: MAX_CHEATS };
+  for (const { kind, line, words } of blocks) {
+    if (SINGLE.includes(kind) && seen.has(kind))
+      reader.fail(line, `a step has one "${kind}". Start the next step with a heading: ## Title`);
+    else if (BEFORE_GOAL.includes(kind) && seen.has('until'))
+      reader.fail(line, `"${kind}" comes before the step's "until". Start the next step with a heading: ## Title`);
+    else if (BEFORE_GOAL.includes(kind) && kind !== 'let' && !hasGoal)
+      reader.fail(line, `a step with "${kind}" needs an "until"`);
+    else if ((kind === 'expect' || kind === 'otherwise') && !seen.has('until'))
+      reader.fail(line, `"${kind}" comes after the step's "until"`);
+    else if ((kind === 'otherwise' || kind === 'cheat') && !blocks.some((one) => one.kind === 'do'))
+      reader.fail(line, `a step with "${kind}" needs a "do"`);
+    if (words !== '' && !WITH_WORDS.includes(kind)) reader.fail(line, `no words follow "${kind}" on this line`);
+    seen.add(kind);
+  }
+  for (const [name, most] of Object.entries(counts)) {
+    const surplus = blocks.filter(({ kind }) => kind === name)[most];
+    if (surplus !== undefined) reader.fail(surplus.line, `a step has at most ${most} "${name}" blocks`);
+  }
+}
+
+/** The blocks before `until`. */
+function readOpening(reader: Reader, blocks: readonly Block[], index: number) {
+  const lastPrediction = blocks.findLastIndex(({ kind }) => kind === 'predict');
+  const lets: Let[] = blocks.flatMap((block) => (block.kind === 'let' ? readLets(reader, block) : []));
+  const [intro, task]: [Part[], Part[]] = [[], []];
+  const open: OpenPrediction[] = [];
+  const hints: Text[] = [];
+  const cheats: Script[] = [];
+  let solution: Script = [];
+  for (const [i, block] of blocks.entries()) {
+    (lastPrediction < 0 || i < lastPrediction ? intro : task).push(...readPart(reader, block, 'any'));
+    if (block.kind === 'hint') hints.push(readText(reader, block));
+    if (block.kind === 'do') solution = readScript(reader, block);
+    if (block.kind === 'cheat') cheats.push(readScript(reader, block));
+    const prediction = block.kind === 'predict' && readPrediction(reader, block, `p${index + 1}-${open.length + 1}`);
+    if (prediction) open.push(prediction);
+  }
+  return { lets, intro, task, open, hints, cheats, solution };
+}
+
+function readReveal(reader: Reader, blocks: readonly Block[], from: Why['from']) {
+  const reveal = blocks.flatMap((block) => readPart(reader, block, from));
+  const expects: Expression[] = blocks.flatMap((one) => (one.kind === 'expect' ? readConditions(reader, one) : []));
+  return { reveal, expects };
+}
+
+function readOtherwise(reader: Reader, [block, ...rest]: readonly Block[]): Otherwise | undefined {
+  if (block === undefined) return undefined;
+  const { line, words } = block;
+  if (words === '') reader.fail(line, 'name the other way: "otherwise With a shorter toleration"');
+  const script = readScript(reader, block);
+  reader.hasBranch = true;
+  const after = readReveal(reader, rest, 'any');
+  reader.hasBranch = false;
+  return { line, label: reader.filled({ line, text: words }), script, ...after };
+}
+
+function checkMeasure(reader: Reader, predictions: readonly Prediction[], goal: Goal, solution: Script): void {
+  if (solution.length === 0 && goal.acted !== undefined)
+    reader.fail(goal.acted.line, 'a step with "acted" needs a "do" with the model solution');
+  if (solution.length > 0 && goal.acted === undefined && predictions.some(({ kind }) => kind === 'when'))
+    reader.fail(goal.line, `"predict when" counts from the learner's action: start "until" with "acted CONDITION"`);
+}
+
+/** `isExercise`: Why? then explains the fault of the set-up, and not the learner's action. */
+export function readStep(reader: Reader, blocks: readonly Block[], index: number, isExercise: boolean): Step {
+  checkOrder(reader, blocks);
+  const indexOf = (name: string): number => (blocks.findIndex(({ kind }) => kind === name) + 1 || Infinity) - 1;
+  const [goalAt, otherAt] = [indexOf('until'), indexOf('otherwise')];
+  const heading = blocks.find(({ kind }) => kind === 'heading');
+  const { open, ...opening } = readOpening(reader, blocks.slice(0, goalAt), index);
+  const title = heading === undefined ? '' : reader.filled({ line: heading.line, text: heading.words });
+  const until = blocks[goalAt];
+  const goal = until && readGoal(reader, until);
+  for (const { name } of open) reader.define(name);
+  const predictions = open.map((one) => one.finish());
+  if (goal !== undefined) checkMeasure(reader, predictions, goal, opening.solution);
+  const from = isExercise || opening.solution.length === 0 ? 'any' : 'do';
+  return {
+    ...{ line: blocks[0]?.line ?? 1, title, ...opening, predictions, goal },
+    ...readReveal(reader, blocks.slice(goalAt + 1, otherAt), from),
+    otherwise: readOtherwise(reader, blocks.slice(otherAt)),
+  };
+}

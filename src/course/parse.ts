@@ -1,0 +1,112 @@
+// Reads a lesson that may come from anywhere. docs/lesson-format.md describes the text.
+import { parseRecording, RecordingError } from '../cluster/recording.ts';
+import { parseTopology } from '../cluster/topology.ts';
+import { normalText } from '../lib/decode-text.ts';
+import { MINUTE } from '../sim/env.ts';
+import type { Recording } from '../sim/session.ts';
+import { blocksOf, START_BLOCKS, statementsOf, textOfRows, type Block } from './blocks.ts';
+import { MAX_WORKERS, readFrontMatter } from './header.ts';
+import type { Lesson, Mistake, Script, Step } from './lesson.ts';
+import { readScript } from './parse-script.ts';
+import { readStep } from './parse-step.ts';
+import { MAX_DURATION, Reader } from './reader.ts';
+import { needsProof } from './verdict.ts';
+
+/** Characters of a file, and of its steps alone. */
+export const MAX_LESSON = 1_000_000;
+const MAX_STEP_TEXT = 60_000;
+const MAX_STEPS = 30;
+const MAX_FILES = 20;
+const MAX_SUSPECTS = 8;
+const MAX_TIME = 180 * MINUTE;
+const MAX_MISTAKES = 50;
+
+export interface Parsed {
+  /** Undefined: the text has a mistake. */
+  readonly lesson: Lesson | undefined;
+  readonly mistakes: readonly Mistake[];
+}
+
+export function parseLesson(text: string): Parsed {
+  const reader = new Reader();
+  if (text.length > MAX_LESSON) reader.fail(1, `a lesson has at most ${MAX_LESSON} characters`);
+  const lesson = text.length > MAX_LESSON ? undefined : readLesson(reader, normalText(text).split('\n'));
+  const mistakes = reader.mistakes.sort((a, b) => a.line - b.line).slice(0, MAX_MISTAKES);
+  return { lesson: mistakes.length === 0 ? lesson : undefined, mistakes };
+}
+
+function readLesson(reader: Reader, lines: readonly string[]): Lesson {
+  const { header, length, lines: places } = readFrontMatter(lines, reader.mistakes);
+  const blocks = blocksOf(lines, length, reader.mistakes);
+  const all = (name: string): Block[] => blocks.filter(({ kind }) => kind === name);
+  const recording = readRecording(reader, all('recording'));
+  const vary = all('vary').flatMap((block) => readVary(reader, block));
+  const files = all('file').map((block, i) => readFile(reader, block, i));
+  const setup = all('setup').flatMap((block) => readScript(reader, block));
+  const steps = groupSteps(reader, blocks).map((own, i) => readStep(reader, own, i, header.kind === 'exercise'));
+  reader.filled({ line: places.get('learned') ?? 1, text: header.learned });
+  if (steps.length === 0) reader.fail(length || 1, 'the lesson has no text');
+  if (reader.time > MAX_TIME) reader.fail(1, `the waits of a lesson add up to at most ${MAX_TIME / MINUTE} minutes`);
+  checkSuspects(reader, setup, steps);
+  return { ...header, ...(recording && { seed: recording.seed }), recording, vary, files, setup, steps };
+}
+
+/** A heading starts a step. Blocks before the first text belong to the first step. */
+function groupSteps(reader: Reader, blocks: readonly Block[]): Block[][] {
+  const groups: Block[][] = [];
+  let size = 0;
+  for (const block of blocks.filter(({ kind }) => !START_BLOCKS.includes(kind))) {
+    const last = groups.at(-1);
+    const isNew = block.kind === 'heading' && last?.some(({ kind }) => kind !== 'show' && kind !== 'let');
+    if (last === undefined || isNew) groups.push([block]);
+    else last.push(block);
+    size += textOfRows(block.rows).length + block.words.length + block.kind.length;
+    if (groups.length <= MAX_STEPS && size <= MAX_STEP_TEXT) continue;
+    reader.fail(block.line, `a lesson has at most ${MAX_STEPS} steps, with ${MAX_STEP_TEXT} characters together`);
+    return groups.slice(0, -1);
+  }
+  return groups;
+}
+
+function readRecording(reader: Reader, [block, second]: readonly Block[]): Recording | undefined {
+  if (second !== undefined) reader.fail(second.line, 'a lesson has one recording');
+  if (block === undefined) return undefined;
+  try {
+    const recording = parseRecording(textOfRows(block.rows));
+    const { workers, secret } = parseTopology(recording.topology);
+    if (workers > MAX_WORKERS) reader.fail(block.line, `a lesson has at most ${MAX_WORKERS} workers`);
+    if (secret !== '') reader.fail(block.line, `learners must not get the run's secret: set "secret" to ""`);
+    if (recording.until > MAX_DURATION || recording.inputs.some(({ at }) => at > recording.until))
+      reader.fail(block.line, `a lesson's recording has at most ${MAX_DURATION / MINUTE} minutes, and no later input`);
+    return recording;
+  } catch (error) {
+    if (!(error instanceof RecordingError)) throw error;
+    return void reader.fail(block.line, error.message);
+  }
+}
+
+/** `NAME: one | two | three` */
+function readVary(reader: Reader, block: Block): Lesson['vary'] {
+  return statementsOf(block).map(({ line, text }) => {
+    const [name = '', ...rest] = text.split(':');
+    const values = rest.join(':').split('|');
+    if (values.some((value) => value.trim() === '')) reader.fail(line, 'write NAME: VALUE | VALUE | VALUE');
+    return { name: reader.define({ line, text: name.trim() }), values: values.map((value) => value.trim()) };
+  });
+}
+
+function readFile(reader: Reader, { line, words: path, rows }: Block, index: number): Lesson['files'][number] {
+  if (path.length > 100 || !path.split('/').every((part) => /^\w[\w.-]*$/.test(part)))
+    reader.fail(line, 'write "file NAME" with a name in the home directory, such as web.yaml');
+  if (index === MAX_FILES) reader.fail(line, `a lesson has at most ${MAX_FILES} files`);
+  return { path, text: `${reader.filled({ line: line + 1, text: textOfRows(rows) })}\n` };
+}
+
+function checkSuspects(reader: Reader, setup: Script, steps: readonly Step[]): void {
+  const suspects = setup.filter((command) => command.kind === 'line' && command.isSuspect);
+  const surplus = suspects[MAX_SUSPECTS];
+  const asking = steps.flatMap(({ predictions }) => predictions).find(needsProof);
+  if (surplus !== undefined) reader.fail(surplus.line, `a lesson has at most ${MAX_SUSPECTS} suspects`);
+  if (asking !== undefined && suspects.length < 2)
+    reader.fail(asking.line, '"needed" asks for two or more lines of setup that start with "suspect"');
+}

@@ -1,0 +1,164 @@
+import { itemsOf, wordOf, type Value } from '../cluster/queries/value.ts';
+import type { Micros } from '../sim/env.ts';
+import type { Expression, Goal, Guess, Prediction, Step } from './lesson.ts';
+import { needsProof } from './verdict.ts';
+
+/** The judge's findings about one step. A change makes a new object. */
+export interface StepResult {
+  /** The step before it ended just before this time. */
+  readonly since: Micros;
+  /** The learner's action. A repeated action starts the measurement again. */
+  readonly actedAt?: Micros;
+  /** Times and counts start here. */
+  readonly origin: Micros;
+  readonly doneAt?: Micros;
+  /** The goal takes longer than with the model solution. */
+  readonly isLate: boolean;
+  /** Markdown: the reason why the present state does not count. */
+  readonly blocked?: string | undefined;
+  /** By the name of a `which` prediction: the names that the learner can pick. */
+  readonly among: Readonly<Record<string, readonly string[]>>;
+  /** By the name of a prediction, from `doneAt` on. Undefined: this run did not decide it. */
+  readonly facts: Readonly<Record<string, Guess | undefined>>;
+  /** By the name of a choice: the options whose conditions held at the goal. */
+  readonly trueOptions: Readonly<Record<string, readonly number[]>>;
+}
+
+/** The judge, as a step sees it. */
+export interface Bench {
+  holds(text: string, since: Micros): boolean;
+  ask(text: string, since: Micros): Value;
+  set(name: string, value: Value): void;
+  fill(text: string): string;
+}
+
+/** The time that the model solution may need from the action to the goal. */
+export function allowanceOf({ stages }: Goal): Micros {
+  return stages.reduce(
+    (sum, stage) =>
+      sum + (stage.kind === 'run' ? stage.duration : stage.kind === 'wait' ? stage.within + stage.lasts : 0),
+    0,
+  );
+}
+
+/** Follows one step from its start to its goal. */
+export class StepWatch {
+  result: StepResult;
+  /** The watch must look at this time, also if nothing happens. */
+  due: Micros = Infinity;
+  readonly #step: Step;
+  readonly #bench: Bench;
+  #stage = 0;
+  #stageAt: Micros;
+  #heldSince: Micros | undefined;
+  #isActed = false;
+  readonly #times = new Map<string, Micros>();
+  /** Requirements that were met at some time. The learner hears at once when one of them breaks. */
+  readonly #met = new Set<Expression>();
+
+  constructor(step: Step, bench: Bench, result: StepResult) {
+    this.#step = step;
+    this.#bench = bench;
+    this.result = result;
+    this.#stageAt = result.since;
+  }
+
+  /** The line that the step waits for. */
+  get awaited(): Expression | undefined {
+    const { goal } = this.#step;
+    if (goal?.acted !== undefined && this.result.actedAt === undefined) return goal.acted;
+    const stage = goal?.stages[this.#stage];
+    return stage?.kind === 'wait' && this.#heldSince === undefined
+      ? stage
+      : goal?.requires.find((one) => !this.#holds(one));
+  }
+
+  look(now: Micros): void {
+    const { goal, predictions, solution } = this.#step;
+    this.due = Infinity;
+    if (goal === undefined) return this.#change({ doneAt: now });
+    if (goal.acted !== undefined && !this.#hasActed(goal.acted, now)) return;
+    const broken = goal.requires.filter((one) => !this.#holds(one));
+    for (const one of goal.requires) if (!broken.includes(one)) this.#met.add(one);
+    const isThrough = this.#passStages(goal, now, broken.length > 0);
+    for (const { kind, name, answer } of predictions)
+      if (kind === 'when' && !this.#times.has(name) && this.#holds(answer))
+        this.#times.set(name, now - this.result.origin);
+    if (isThrough && broken.length === 0) return this.#finish(now);
+    const say = broken.find((one) => isThrough || this.#met.has(one))?.say;
+    const start = this.result.actedAt ?? (solution.length === 0 ? this.result.since : Infinity);
+    const [blocked, isLate] = [say && this.#bench.fill(say), now - start > allowanceOf(goal) && goal.stages.length > 0];
+    if (blocked !== this.result.blocked || isLate !== this.result.isLate) this.#change({ blocked, isLate });
+  }
+
+  #change(change: Partial<StepResult>): void {
+    this.result = { ...this.result, ...change };
+  }
+
+  #holds(condition: Expression | undefined): boolean {
+    return condition !== undefined && this.#bench.holds(condition.text, this.result.origin);
+  }
+
+  #hasActed({ text }: Expression, now: Micros): boolean {
+    const wasActed = this.#isActed;
+    this.#isActed = this.#bench.holds(text, this.result.since);
+    if (this.#isActed && !wasActed) {
+      this.#change({ actedAt: now, origin: now });
+      this.#times.clear();
+      this.#enter(0, now);
+    }
+    return this.result.actedAt !== undefined;
+  }
+
+  #enter(stage: number, now: Micros): void {
+    [this.#stage, this.#stageAt, this.#heldSince] = [stage, now, undefined];
+  }
+
+  /** Returns true if all stages have come. The last one stays open while a requirement is broken. */
+  #passStages({ stages }: Goal, now: Micros, isBroken: boolean): boolean {
+    const last = stages.findLastIndex(({ kind }) => kind !== 'let');
+    for (let stage = stages[this.#stage]; stage !== undefined; stage = stages[this.#stage]) {
+      if (stage.kind === 'let') this.#bench.set(stage.name, this.#bench.ask(stage.text, this.result.origin));
+      else {
+        this.#heldSince = stage.kind === 'run' || this.#holds(stage) ? (this.#heldSince ?? now) : undefined;
+        if (this.#heldSince === undefined) return false;
+        const end = stage.kind === 'run' ? this.#stageAt + stage.duration : this.#heldSince + stage.lasts;
+        if (now < end) this.due = end;
+        if (now < end) return false;
+        if (isBroken && this.#stage === last) return true;
+      }
+      this.#enter(this.#stage + 1, now);
+    }
+    return true;
+  }
+
+  #finish(now: Micros): void {
+    const facts = new Map<string, Guess | undefined>();
+    const trueOptions = new Map<string, readonly number[]>();
+    for (const prediction of this.#step.predictions.filter((one) => !needsProof(one))) {
+      const { kind, name, options } = prediction;
+      const holding = options.flatMap(({ condition }, i) => (this.#holds(condition) ? [i] : []));
+      const fact = kind === 'choice' ? (holding.length === 1 ? holding[0] : undefined) : this.#measure(prediction);
+      if (kind === 'choice') trueOptions.set(name, holding);
+      facts.set(name, fact);
+      this.#bench.set(name, this.#valueOf(prediction, fact));
+    }
+    this.#change({
+      ...{ doneAt: now, blocked: undefined, trueOptions: Object.fromEntries(trueOptions) },
+      facts: { ...this.result.facts, ...Object.fromEntries(facts) },
+    });
+  }
+
+  #measure({ kind, name, answer }: Prediction): Guess | undefined {
+    if (kind === 'when') return this.#times.get(name);
+    const value = this.#bench.ask(answer?.text ?? '', this.result.origin);
+    if (kind === 'which') return [...new Set(itemsOf(value))];
+    return /^-?\d+(\.\d+)?$/.test(wordOf(value)) ? Number(wordOf(value)) : undefined;
+  }
+
+  #valueOf({ kind, options }: Prediction, fact: Guess | undefined): Value {
+    if (typeof fact !== 'number') return fact ?? 'unknown';
+    if (kind === 'choice') return this.#bench.fill(options[fact]?.label ?? '');
+    return kind === 'when' ? { micros: fact } : fact;
+  }
+}

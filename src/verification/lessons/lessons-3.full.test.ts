@@ -1,0 +1,3 @@
+import { describeLessons, share } from './lessons.testing.ts';
+
+describeLessons(share(2));

@@ -1,0 +1,3 @@
+import { describeLessons, QUICK } from './lessons.testing.ts';
+
+describeLessons(QUICK);
