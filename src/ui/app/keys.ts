@@ -4,6 +4,7 @@ import { commandsOf, WORKLOADS } from '../graph/apps/workloads.ts';
 import { moveCamera } from '../panels/map/camera.ts';
 import { showBelief, showNextBelief } from '../panels/map/show-belief.ts';
 import { applyFault, armFault, disarm, keyboardTarget } from '../panels/palette/fault-drag.ts';
+import { ask } from '../panels/why/ask.ts';
 import type { Run } from '../session/run.ts';
 import { useRun } from '../session/use-run.ts';
 import { enterTerminal, runInTerminal } from '../session/terminal-lines.ts';
@@ -116,9 +117,12 @@ function act(run: Run, event: KeyboardEvent): boolean {
     case '-':
       moveCamera(event.key === '+' ? 'in' : 'out');
       return true;
-    case '?':
-      run.view.getState().set({ dialog: 'help' });
+    case '?': {
+      const { selected, set } = run.view.getState();
+      if (selected === undefined) set({ dialog: 'help' });
+      else ask(run, selected);
       return true;
+    }
     case '`':
       return enterTerminal();
     case '[':

@@ -5,13 +5,14 @@ import type { Micros, ProcessId } from '../../sim/env.ts';
 import type { PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { isCommand, noteWrite, type Command } from './commands.ts';
 import { createChains, foldChains, foldWrite, type CommandChains } from './command-chains.ts';
+import { createKeptRecords, keepNote, keepPacket, type KeptRecords } from './kept-records.ts';
 import { createRing, push, type Ring } from './ring.ts';
 import { endElection, foldElection, foldFault, type ElectionSpan, type FaultSpan } from './spans.ts';
 import { foldConnection, foldLostDial, type Trip } from './trips.ts';
 import { hostOf, type Cause, type Revision, type Schedule, type World } from './world.ts';
 
 /** The recorded past, one list for each kind of record. Old records are dropped. */
-export interface History {
+export interface History extends KeptRecords {
   readonly revisions: Ring<Revision>;
   /** Several objects can have a key, one after another. `writesOf` tells them apart. */
   readonly byKey: Map<string, Revision[]>;
@@ -106,6 +107,7 @@ const FORGETS_EVERY = 1_000;
 
 export function createHistory(): History {
   return {
+    ...createKeptRecords(),
     revisions: createRing(12_000),
     byKey: new Map(),
     byRevision: new Map(),
@@ -145,6 +147,7 @@ export function foldHistory(history: History, world: World, event: TraceEvent): 
       return;
     case 'packet':
       push(history.messages, event);
+      keepPacket(history, event);
       return;
     case 'drop':
       markDropped(history, event.connection, event.packet, event.where, event.why);
@@ -167,6 +170,7 @@ export function foldHistory(history: History, world: World, event: TraceEvent): 
       if (event.state === 'off') endElection(history, event.host, event.at);
       return;
     case 'note':
+      keepNote(history, event, event.note);
       foldNote(history, world, event, event.note);
       return;
     default:

@@ -1,5 +1,6 @@
 // Records that last for a time: faults, and the terms of etcd's leaders.
 import type { Micros } from '../../sim/env.ts';
+import type { Outage } from '../../sim/faults/outage.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { push, type Ring } from './ring.ts';
 
@@ -9,8 +10,17 @@ export function foldFault(history: Spans, event: Extract<TraceEvent, { kind: 'fa
     if (open !== undefined) Object.assign(open, { until: event.at, healed: event.text });
     return;
   }
-  const { id, at, command, text, targets } = event;
-  push(history.faults, { id, at, command, text, targets, ...(event.lasts === true ? {} : { until: at }) });
+  const { id, at, command, text, targets, cause, outage } = event;
+  push(history.faults, {
+    id,
+    at,
+    command,
+    text,
+    targets,
+    cause,
+    outage,
+    ...(event.lasts === true ? {} : { until: at }),
+  });
 }
 
 export function foldElection(
@@ -40,6 +50,9 @@ export interface FaultSpan {
   readonly command: string;
   readonly text: string;
   readonly targets: readonly string[];
+  /** The id of its action. */
+  readonly cause?: string | undefined;
+  readonly outage?: Outage | undefined;
   until?: Micros;
   /** The result of the heal. */
   healed?: string;

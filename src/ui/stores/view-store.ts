@@ -11,7 +11,17 @@ export type Target =
   /** Without a uid: the object that has this key at the shown moment, or had it last. */
   | { readonly kind: 'object'; readonly key: string; readonly uid?: string }
   /** A visit, by its cause, or a connection. */
-  | { readonly kind: 'request'; readonly id: string };
+  | { readonly kind: 'request'; readonly id: string }
+  /** A typed line or a client's change, by its cause. */
+  | { readonly kind: 'command'; readonly id: string }
+  /** The run as a whole. The inspector lists the questions about it. */
+  | { readonly kind: 'run' };
+
+/** The subject of a space-time diagram. A write that etcd never got has only its cause. */
+export type DiagramOf =
+  | { readonly kind: 'write'; readonly index?: number | undefined; readonly cause?: string | undefined }
+  | { readonly kind: 'election'; readonly term: number }
+  | { readonly kind: 'visit'; readonly cause: string };
 
 export type InspectorTab = 'why' | 'yaml' | 'events' | 'logs' | 'belief' | 'rules';
 export type LeftTab =
@@ -72,6 +82,12 @@ export interface ViewState {
   /** "Follow my command" is open: the id of the command's cause, and the shown step. */
   readonly follow?: { readonly command: string | undefined; readonly step?: FollowStep | undefined } | undefined;
   readonly entry?: number | undefined;
+  /** The question that the user has chosen, and the `targetId` of its subject. */
+  readonly asked?: { readonly about: string; readonly name: string } | undefined;
+  /** The map lights this step of an answer. */
+  readonly lit?: FollowStep | undefined;
+  /** Messages shows a diagram instead of the list. */
+  readonly diagram?: DiagramOf | undefined;
   readonly dialog?: 'examples' | 'help' | 'reset' | 'share' | 'door' | 'files' | 'saved' | 'branches' | undefined;
   readonly said: string;
   readonly toast?: { readonly text: string; readonly bad: boolean } | undefined;
@@ -120,7 +136,10 @@ export function targetId(target: Target): string {
     case 'object':
       return `object:${target.key}`;
     case 'request':
-      return `request:${target.id}`;
+    case 'command':
+      return `${target.kind}:${target.id}`;
+    case 'run':
+      return 'run';
   }
 }
 
@@ -138,6 +157,8 @@ export function targetName(target: Target): string {
     case 'object':
       return target.key.replace(/^\/registry\//, '');
     case 'request':
-      return 'the request';
+    case 'command':
+    case 'run':
+      return `the ${target.kind}`;
   }
 }

@@ -51,6 +51,8 @@ export function factsOf(place: Place, subject: Subject): Fact[] {
     case 'object':
       return objectFacts(place.world, target.key, subject.stored !== undefined);
     case 'request':
+    case 'command':
+    case 'run':
       return [];
   }
 }

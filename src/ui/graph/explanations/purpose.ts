@@ -16,6 +16,8 @@ export function purposeOf(target: Target, machines: readonly MachineInfo[], kind
     case 'link':
       return carriedBy(target, machines);
     case 'request':
+    case 'command':
+    case 'run':
       return undefined;
     case 'object':
       if (target.key === WAITING_PODS)

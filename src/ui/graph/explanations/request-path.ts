@@ -28,6 +28,8 @@ export interface RequestPath {
   readonly steps: readonly PathStep[];
   /** The machines that its packets crossed, one line for each connection. The last one may have failed. */
   readonly lines: readonly { readonly hosts: readonly string[]; readonly bad: boolean }[];
+  /** Its connections in the order of the steps, each with the dead machine that it was led to. */
+  readonly trips: readonly (Trip & { readonly dead?: string | undefined })[];
 }
 
 /** A proxy behind a proxy behind … */
@@ -46,7 +48,7 @@ export function pathOf(world: World, history: History, id: string): RequestPath 
   const cause = visit?.cause ?? first?.cause;
   const sender = first?.from ?? 'internet/internet';
   addQueries(world, history, steps, cause, sender, first?.at ?? Infinity);
-  const telling: Telling = { world, history, steps, lines, opened: [] };
+  const telling: Telling = { world, history, steps, lines, opened: [], trips: [] };
   const failure = first === undefined ? undefined : follow(telling, first, 0);
   if (visit !== undefined) steps.push(resultOf(visit));
   const { bad, texts } =
@@ -59,6 +61,7 @@ export function pathOf(world: World, history: History, id: string): RequestPath 
     bad,
     steps,
     lines,
+    trips: telling.trips,
   };
 }
 
@@ -180,6 +183,7 @@ interface Telling {
   readonly lines: RequestPath['lines'][number][];
   /** The connections that reached a process, in the order of the steps. */
   readonly opened: Trip[];
+  readonly trips: RequestPath['trips'][number][];
 }
 
 /** Tells one connection and those that its server opened for the same reason. Returns why the request failed. */
@@ -192,6 +196,7 @@ function follow(telling: Telling, trip: Trip, depth: number): readonly string[] 
   if (failed !== undefined) {
     const losses = history.losses.items.filter((loss) => loss.connection === trip.connection);
     const dead = deadHostOf(world, trip, losses);
+    telling.trips.push({ ...trip, dead });
     const router = rules.findLast(({ does }) => does.startsWith('DNAT'))?.host ?? '';
     const reason =
       dead === undefined
@@ -203,6 +208,7 @@ function follow(telling: Telling, trip: Trip, depth: number): readonly string[] 
   }
   lines.push({ hosts: path, bad: false });
   telling.opened.push(trip);
+  telling.trips.push(trip);
   steps.push({ at, who: nameOf(world, trip.to), does: 'took the connection' });
   if (depth >= DEEPEST || trip.cause === undefined) return undefined;
   let failure: readonly string[] | undefined;
@@ -229,7 +235,7 @@ function stepOfRule(at: Micros, { host, chains, does, comment }: RuleHit): PathS
 }
 
 /** Where the packet rules led a connection. */
-function addressOf({ rules, dialled }: Trip): string {
+export function addressOf({ rules, dialled }: Trip): string {
   return rules.findLast(({ does }) => does.startsWith('DNAT'))?.does.replace('DNAT to ', '') ?? dialled;
 }
 

@@ -60,8 +60,8 @@ export function whyDropped(history: History, comment: string, at: Micros): strin
   ];
 }
 
-/** Why an ingress controller answered by itself. The first text continues "… answered 503, because". */
-export function whyNotForwarded(history: History, url: string, at: Micros): string[] | undefined {
+/** The Ingress that had a rule for an address, and the rule's backend. */
+export function routeOf(history: History, url: string, at: Micros) {
   const { host: hostname = '', path = '/' } = parseUrl(url) ?? {};
   const [pathname = '/'] = path.split('?');
   const ingresses = objectsAt(history, 'ingresses', '', at);
@@ -74,7 +74,13 @@ export function whyNotForwarded(history: History, url: string, at: Micros): stri
   const [route] = routes.sort((a, b) => b.host.length - a.host.length || (b.path ?? '').length - (a.path ?? '').length);
   const fallback = ingresses.find(({ spec }) => spec?.defaultBackend !== undefined);
   const { metadata, backend } = route ?? { metadata: fallback?.metadata, backend: fallback?.spec?.defaultBackend };
-  if (backend === undefined) return [`no Ingress has a rule for ${hostname}${pathname}.`];
+  return { metadata, backend, asked: hostname + pathname };
+}
+
+/** Why an ingress controller answered by itself. The first text continues "… answered 503, because". */
+export function whyNotForwarded(history: History, url: string, at: Micros): string[] | undefined {
+  const { metadata, backend, asked } = routeOf(history, url, at);
+  if (backend === undefined) return [`no Ingress has a rule for ${asked}.`];
   const name = backend.service?.name;
   if (name === undefined) return undefined;
   const namespace = metadata?.namespace ?? '';

@@ -1,3 +1,4 @@
+import { sentenceOf } from '../../../sim/action.ts';
 import type { IconName } from '../../app/icons.tsx';
 import type { History } from '../../stores/history.ts';
 import { etcdLeader, leaseHolder, processOf } from '../../stores/leaders.ts';
@@ -102,6 +103,13 @@ export function subjectOf(world: World, target: Target, history?: History): Subj
         leads: false,
         processes: [],
       };
+    case 'command': {
+      const action = history?.commands.items.findLast(({ id }) => id === target.id)?.action;
+      const { does = '', code = does } = action === undefined ? {} : sentenceOf(action);
+      return { target, title: 'Your command', under: code, icon: 'laptop', leads: false, processes: [] };
+    }
+    case 'run':
+      return { target, title: 'Why?', under: 'questions about this run', icon: 'help', leads: false, processes: [] };
   }
 }
 

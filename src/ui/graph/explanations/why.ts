@@ -4,12 +4,14 @@ import { parseObject, type ApiObject } from '../../stores/parse.ts';
 import { chainOf, type History } from '../../stores/history.ts';
 import { writesOf } from '../../stores/writes.ts';
 import { changeText } from './change-text.ts';
+import type { FollowStep } from './follow/step.ts';
 import type { Cause, Revision, Schedule } from '../../stores/world.ts';
 
 /** A recorded step in the story of an object. A diamond marks a person's action, a dot a program's. */
 export interface Step {
   readonly key: string;
-  readonly by: 'you' | 'fault' | 'program';
+  /** Nothing records the last three: time that passes, work that was due and not done, and predictions. */
+  readonly by: 'you' | 'fault' | 'program' | 'wait' | 'missing' | 'future';
   readonly says: Sentence;
   readonly at: number;
   readonly revision?: number;
@@ -17,6 +19,18 @@ export interface Step {
   readonly schedule?: Schedule;
   /** Other changes that the same piece of work answered. */
   readonly others?: number;
+  /** The length of a wait. */
+  readonly lasts?: number;
+  /** Its time is not known, and `at` only gives its place in the order. */
+  readonly isUntimed?: boolean;
+  /** The answer depends on it, so other steps are folded first. */
+  readonly isKey?: boolean;
+  readonly bad?: boolean;
+  readonly detail?: string | undefined;
+  /** Its entry in etcd's log, if `revision` does not tell it. */
+  readonly index?: number;
+  /** Its place on the map, if `source` does not tell it. */
+  readonly place?: Pick<FollowStep, 'actors' | 'lines'>;
 }
 
 export function describeCause(history: History, id: string): string {
@@ -38,7 +52,7 @@ export function stepsOf(history: History, key: string, uid: string | undefined, 
 const order = (step: Step): number => (step.by !== 'program' ? 0 : step.revision === undefined ? 1 : 2);
 
 /** The object of a story. Actions know only names, so its first write tells it from others with that name. */
-interface About extends ObjectName {
+export interface About extends ObjectName {
   readonly origin: Revision | undefined;
 }
 
@@ -56,7 +70,7 @@ function sentenceAbout({ action, id }: Cause, about: About): Sentence {
   return sentenceOf({ ...action, kind: `another ${action.kind}` }, about);
 }
 
-function nameOf(revision: Revision | undefined): ObjectName {
+export function nameOf(revision: Revision | undefined): ObjectName {
   const { kind = '', metadata = {} } = parseObject(revision?.value ?? revision?.before ?? '');
   const { namespace, name = '' } = metadata;
   return namespace === undefined ? { kind, name } : { kind, namespace, name };
@@ -96,11 +110,11 @@ export function isDecision({ created, before, value }: Revision): boolean {
 }
 
 /** The kernel records an input, and the process that reads it records the same more precisely. */
-function isEcho({ action }: Cause, next: Cause | undefined): boolean {
+export function isEcho({ action }: Cause, next: Cause | undefined): boolean {
   return action.by === 'input' && (next?.action.by === 'terminal' || next?.action.by === 'client');
 }
 
-function stepOf(history: History, cause: Cause, about: About): Step {
+export function stepOf(history: History, cause: Cause, about: About): Step {
   const { id, action, at, source, parent } = cause;
   const by = action.by === 'fault' ? 'fault' : isPerson(action) ? 'you' : 'program';
   const others = (history.joins.get(parent ?? '')?.length ?? 1) - 1;
@@ -126,13 +140,14 @@ export const MOST_ROWS = 7;
 const reportOf = ({ says }: Step): string => `${says.who} ${says.does}`.replaceAll(/\d+/g, '');
 
 /**
- * At most seven rows: the newest step, what people did and the first step stay; the others give way, the oldest first. What a program repeats is
+ * At most seven rows: the newest step, the first, what people did, waits and key steps stay; the others give way, the oldest first. What a program repeats is
  * told once.
  */
-export function rowsOf(steps: readonly Step[]): Row[] {
+export function rowsOf(steps: readonly Step[], max = MOST_ROWS): Row[] {
   const last = steps.length - 1;
-  const weight = (i: number): number => (i === last ? 3 : i === 0 ? 2 : steps[i]?.by === 'program' ? 0 : 1);
-  const newest = new Map(steps.map((step, i) => [step.by === 'program' ? reportOf(step) : step.key, i]));
+  const isPlain = (step: Step | undefined): boolean => step?.by === 'program' && step.isKey !== true;
+  const weight = (i: number): number => (i === last ? 3 : i === 0 ? 2 : isPlain(steps[i]) ? 0 : 1);
+  const newest = new Map(steps.map((step, i) => [isPlain(step) ? reportOf(step) : step.key, i]));
   const told = new Set([0, ...newest.values()]);
   const byWeight = [...steps.keys()].filter((i) => told.has(i)).sort((a, b) => weight(b) - weight(a) || b - a);
   let rows = foldAllBut(steps, new Set());
@@ -140,7 +155,7 @@ export function rowsOf(steps: readonly Step[]): Row[] {
   for (const i of byWeight) {
     shown.add(i);
     const next = foldAllBut(steps, shown);
-    if (next.length > MOST_ROWS) shown.delete(i);
+    if (next.length > max) shown.delete(i);
     else rows = next;
   }
   return rows;

@@ -50,7 +50,7 @@ export function fatesOf(world: World, nodes: readonly string[], taints: readonly
   return [...groups.values()].sort((a, b) => Math.sign(a.tolerates - b.tolerates) || 0);
 }
 
-function tolerationOf(pod: Partial<Pod>, taints: readonly Taint[]): Micros {
+export function tolerationOf(pod: Partial<Pod>, taints: readonly Taint[] = [UNREACHABLE]): Micros {
   if (controllerOf(pod)?.kind === 'Node') return Infinity;
   const limits = taints.flatMap((taint) => {
     const fitting = (pod.spec?.tolerations ?? []).filter((one) => tolerates(one, taint));

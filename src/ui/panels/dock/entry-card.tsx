@@ -11,6 +11,7 @@ import { nameOfProcess } from '../../stores/leaders.ts';
 import { useRun } from '../../session/use-run.ts';
 import type { Revision, World } from '../../stores/world.ts';
 import { uidOf } from '../../stores/writes.ts';
+import { DiagramButton } from '../space-time/diagram-button.tsx';
 import css from './etcd-log.module.css';
 
 /** Shows how an entry changed its object, its author and cause, and how many watchers have seen it. */
@@ -39,6 +40,9 @@ export function EntryCard({
         <Close />
         <h3>entry {index}</h3>
         <p>{entry?.text ?? ''}</p>
+        <DiagramButton
+          of={entry?.text?.startsWith('no-op') ? { kind: 'election', term: entry.term } : { kind: 'write', index }}
+        />
       </article>
     );
   const lines = diffObjects(revision.before, revision.value);
@@ -63,7 +67,7 @@ export function EntryCard({
       </h3>
       <p>
         {revision.value === undefined ? 'deleted' : revision.created ? 'created' : 'updated'} at rv {revision.revision},
-        stored on {holders.map(({ host }) => host).join(', ')}
+        stored on {holders.map(({ host }) => host).join(', ')} <DiagramButton of={{ kind: 'write', index }} />
       </p>
       <pre tabIndex={0}>
         {lines.map((line, i) =>

@@ -7,11 +7,12 @@ import { EventList } from './event-list.tsx';
 import { FillButton } from './fill-button.tsx';
 import { Internet } from './internet.tsx';
 import { InvariantList } from './invariant-list.tsx';
-import { MessageList } from './message-list.tsx';
 
 const PageDashboard = lazy(async () => ({
   default: (await import('../dashboard/page-dashboard.tsx')).PageDashboard,
 }));
+
+const Messages = lazy(async () => ({ default: (await import('./messages.tsx')).Messages }));
 
 const TABS: readonly (readonly [RightTab, string])[] = [
   ['etcd', 'etcd log'],
@@ -80,7 +81,11 @@ function Content({ tab }: { readonly tab: RightTab }): ReactNode {
         </Suspense>
       );
     case 'messages':
-      return <MessageList />;
+      return (
+        <Suspense fallback={null}>
+          <Messages />
+        </Suspense>
+      );
     case 'events':
       return <EventList />;
     case 'invariants':

@@ -5,6 +5,7 @@ import { span } from '../../graph/selectors/time-text.ts';
 import type { Run } from '../../session/run.ts';
 import { useRun, useTrace, useView } from '../../session/use-run.ts';
 import { isPast } from '../../stores/trace-store.ts';
+import { ask } from '../why/ask.ts';
 import css from './follow.module.css';
 
 /** Updates of the present between two looks for new steps. There are about ten per second. */
@@ -66,6 +67,11 @@ export function FollowBar(): ReactNode {
       >
         Next
       </button>
+      {id !== undefined && (
+        <button type="button" onClick={() => askCommit(run, id)}>
+          Did it commit?
+        </button>
+      )}
       <button type="button" aria-keyshortcuts="Escape" onClick={() => close(run)}>
         Close
       </button>
@@ -98,6 +104,11 @@ function show({ view, playhead }: Run, command: string | undefined, step: Follow
   view.getState().set({ follow: { command, step }, ...(step === undefined ? {} : { mode: 'machines' }) });
   if (step === undefined) playhead.backToNow();
   else playhead.lookAt(step.at);
+}
+
+function askCommit(run: Run, id: string): void {
+  close(run);
+  ask(run, { kind: 'command', id });
 }
 
 function close({ view, playhead }: Run): void {

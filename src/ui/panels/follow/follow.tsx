@@ -37,6 +37,6 @@ export function FollowSteps(): ReactNode {
 
 /** The hop of the shown step, on the map of machines. */
 export function FollowOverlay(): ReactNode {
-  const step = useView((view) => view.follow?.step);
+  const step = useView((view) => view.follow?.step ?? view.lit);
   return <Suspense fallback={null}>{step !== undefined && <FollowedHop step={step} />}</Suspense>;
 }

@@ -10,18 +10,16 @@ import { useTick, useWorld } from '../../stores/use-world.ts';
 import { targetId, type InspectorTab } from '../../stores/view-store.ts';
 import { eventsOf } from '../dock/event-list.tsx';
 import { PodMark } from '../map/pod-mark.tsx';
+import { WhyTab } from '../why/why-tab.tsx';
 import { Facts } from './facts.tsx';
 import { Simulation } from './simulation.tsx';
 import { BeliefTab, EventsTab, LogsTab, RulesTab } from './tabs.tsx';
 import css from './inspector.module.css';
 import { Unveiled } from './unveiled.tsx';
-import { WhyTab } from './why-tab.tsx';
 
 const Actions = lazy(async () => ({ default: (await import('./actions.tsx')).Actions }));
 
 const YamlTab = lazy(async () => ({ default: (await import('./yaml-tab.tsx')).YamlTab }));
-
-const RequestTab = lazy(async () => ({ default: (await import('./request-tab.tsx')).RequestTab }));
 
 const TABS: readonly (readonly [InspectorTab, string])[] = [
   ['why', 'Why'],
@@ -87,14 +85,15 @@ export function Inspector(): ReactNode {
       </Suspense>
       <Simulation subject={subject} />
       <div className={css.tabs} role="tablist" aria-label="about it">
-        {(subject.target.kind === 'request' ? [] : TABS.filter(([name]) => hasTab(name, subject))).map(
-          ([name, word]) => (
-            <button key={name} type="button" role="tab" aria-selected={tab === name} onClick={() => set({ tab: name })}>
-              {word}
-              {name === 'events' && events > 0 && <small>{events}</small>}
-            </button>
-          ),
-        )}
+        {(['request', 'command', 'run'].includes(subject.target.kind)
+          ? []
+          : TABS.filter(([name]) => hasTab(name, subject))
+        ).map(([name, word]) => (
+          <button key={name} type="button" role="tab" aria-selected={tab === name} onClick={() => set({ tab: name })}>
+            {word}
+            {name === 'events' && events > 0 && <small>{events}</small>}
+          </button>
+        ))}
       </div>
       {/* The key gives each selection its own folds, buttons and scroll position. */}
       <div key={targetId(subject.target)} className={css.body} role="tabpanel" tabIndex={0} aria-label={tab}>
@@ -105,14 +104,6 @@ export function Inspector(): ReactNode {
 }
 
 function Tab({ tab, subject }: { readonly tab: InspectorTab; readonly subject: Subject }): ReactNode {
-  if (subject.target.kind === 'request')
-    return (
-      <Suspense fallback={null}>
-        <Unveiled>
-          <RequestTab id={subject.target.id} />
-        </Unveiled>
-      </Suspense>
-    );
   switch (tab) {
     case 'why':
       return (

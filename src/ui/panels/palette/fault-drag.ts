@@ -122,7 +122,7 @@ export function keyboardTarget(run: Run): Target | undefined {
   if (selected?.kind === 'pod' && activeElement?.contains(elementOf(selected)) === true) return selected;
   const marked = activeElement?.closest<HTMLElement | SVGElement>('[data-target]') ?? null;
   // Objects and requests have no place on the map.
-  const chosen = selected?.kind === 'object' || selected?.kind === 'request' ? undefined : selected;
+  const chosen = ['object', 'request', 'command', 'run'].includes(selected?.kind ?? '') ? undefined : selected;
   return (marked === null ? undefined : readTarget(marked)) ?? chosen;
 }
 

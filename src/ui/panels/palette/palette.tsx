@@ -8,6 +8,7 @@ import { useRun, useView } from '../../session/use-run.ts';
 import { enterTerminal, runInTerminal } from '../../session/terminal-lines.ts';
 import { useVeil } from '../../stores/guide.ts';
 import { useWorld } from '../../stores/use-world.ts';
+import { ask } from '../why/ask.ts';
 import { armFault, disarm, startFaultDrag } from './fault-drag.ts';
 import css from './palette.module.css';
 
@@ -16,6 +17,10 @@ export function Palette(): ReactNode {
   const run = useRun();
   return (
     <nav className={css.palette} aria-label="palette">
+      <button type="button" className={`${css.item} ${css.plain}`} onClick={() => ask(run, { kind: 'run' })}>
+        <Icon name="help" />
+        <span>Questions</span>
+      </button>
       <Faults />
       <Broken />
       <h2>Add</h2>

@@ -39,6 +39,8 @@ export function answerOf(world: World, history: History, subject: Subject, epoch
     case 'link':
       return answerOfLink(world, target.a, target.b);
     case 'request':
+    case 'command':
+    case 'run':
       return undefined;
     case 'object': {
       if (target.key === WAITING_PODS) return answerOfWaitingPods(world, history);

@@ -19,7 +19,7 @@ const BALANCER = 'balancer';
 const DISCOVERY = /^GET \/(api(\/v1)?|apis(\/[^/?]+){0,2}|openapi\/.*)(\?|$)/;
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'jobs', 'pods'];
 /** The API server writes these for itself while it handles a request. */
-const BOOKKEEPING = ['ipaddresses', 'ranges', 'resourcequotas'];
+export const BOOKKEEPING = ['ipaddresses', 'ranges', 'resourcequotas'];
 
 const textOf = (packet: Packet | undefined): string => packet?.label?.text ?? '';
 const isRead = (packet: Packet): boolean => textOf(packet).startsWith('GET ');
@@ -190,7 +190,7 @@ function quoted(line: string): string {
   return `“${plain.length > MAX_QUOTE ? `${plain.slice(0, MAX_QUOTE)}…` : plain}”`;
 }
 
-function errorOf({ printed }: CommandChain): string | undefined {
+export function errorOf({ printed }: CommandChain): string | undefined {
   return /^(error\b|The .* is invalid|The connection to|Unable to connect|bash: ).*/im.exec(printed)?.[0];
 }
 

@@ -1,0 +1,62 @@
+// The history drops packets within minutes. Users ask about a write, an election or a visit much later.
+import { SECOND, type Micros } from '../../sim/env.ts';
+import type { RaftEntryNote, TraceNote } from '../../sim/trace.ts';
+import type { Note, Packet } from './command-chains.ts';
+import { isCommand } from './commands.ts';
+import { countUntil, createRing, push, type Ring } from './ring.ts';
+import type { Cause } from './world.ts';
+
+export interface KeptRecords {
+  /** Each kind has a ring of its own, so that a busy kind cannot displace the others. */
+  readonly commandPackets: Ring<Packet>;
+  readonly writePackets: Ring<Packet>;
+  readonly visitPackets: Ring<Packet>;
+  readonly electionPackets: Ring<Packet>;
+  /** The roles of etcd's members, and their votes on disk. */
+  readonly roles: Ring<Note>;
+  /** The entries that leaders have appended for users' commands, committed or not. */
+  readonly proposals: Ring<RaftEntryNote & { readonly at: Micros; readonly member: string }>;
+}
+
+interface Sources extends KeptRecords {
+  readonly causes: ReadonlyMap<string, Cause>;
+  readonly messages: Ring<Packet>;
+}
+
+const MAX_PACKETS = 6_000;
+/** Longer than two election time-outs. */
+const BEFORE_ELECTION: Micros = 5 * SECOND;
+
+export function createKeptRecords(): KeptRecords {
+  return {
+    commandPackets: createRing(MAX_PACKETS),
+    writePackets: createRing(MAX_PACKETS),
+    visitPackets: createRing(MAX_PACKETS),
+    electionPackets: createRing(MAX_PACKETS),
+    roles: createRing(MAX_PACKETS),
+    proposals: createRing(MAX_PACKETS),
+  };
+}
+
+export function keepPacket(history: Sources, packet: Packet): void {
+  const action = history.causes.get(packet.cause ?? '')?.action;
+  if (action === undefined || packet.label?.shape === 'stream') return;
+  if (action.by === 'visitor') push(history.visitPackets, packet);
+  else if (!['api', 'etcd', 'raft'].includes(packet.protocol)) return;
+  else if (isCommand(action)) push(history.commandPackets, packet);
+  else if (action.by === 'component' && action.kind !== 'Lease') push(history.writePackets, packet);
+}
+
+export function keepNote(history: Sources, event: Note, note: TraceNote): void {
+  if (note.type === 'raft.append')
+    for (const entry of note.entries) {
+      const action = history.causes.get(entry.cause ?? '')?.action;
+      if (action && isCommand(action)) push(history.proposals, { ...entry, at: event.at, member: note.member });
+    }
+  if (note.type === 'raft.role' || note.type === 'raft.hard-state') push(history.roles, event);
+  if (note.type !== 'raft.role' || note.leader === undefined) return;
+  const { messages, electionPackets } = history;
+  const since = Math.max(event.at - BEFORE_ELECTION, electionPackets.items.at(-1)?.at ?? 0);
+  for (const packet of messages.items.slice(countUntil(messages.items, since - 1)))
+    if (packet.protocol === 'raft') push(electionPackets, packet);
+}
