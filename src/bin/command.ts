@@ -14,6 +14,8 @@ export class UsageError extends Error {}
 export interface Syntax {
   /** Names of flags with a value: `--port 80` or `--port=80`. */
   readonly flags?: readonly string[];
+  /** Names of flags without a value. Their value is `true`. */
+  readonly switches?: readonly string[];
   /** Names of the required words without a flag. */
   readonly operands: readonly string[];
   /** More words of the last kind may follow. */
@@ -23,6 +25,13 @@ export interface Syntax {
 export interface Words {
   readonly flags: ReadonlyMap<string, string>;
   readonly operands: readonly string[];
+}
+
+const MAX_PORT = 65_535;
+
+export function parsePort(text: string): number {
+  if (/^\d*$/.test(text) && Number(text) <= MAX_PORT) return Number(text);
+  throw new Error(`the port must be a whole number up to ${MAX_PORT}: got ${text}`);
 }
 
 export function parseWords(words: readonly string[], syntax: Syntax): Words {
@@ -35,6 +44,11 @@ export function parseWords(words: readonly string[], syntax: Syntax): Words {
       continue;
     }
     const [, name = '', inline] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+    if (syntax.switches?.includes(name) === true) {
+      if (inline !== undefined) throw new UsageError(`--${name} takes no value`);
+      flags.set(name, 'true');
+      continue;
+    }
     if (syntax.flags?.includes(name) !== true) throw new UsageError(`unknown argument ${word}`);
     const value = inline ?? words[++i];
     if (value === undefined || value === '') throw new UsageError(`--${name} needs a value`);

@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { Socket } from 'node:net';
@@ -46,6 +47,12 @@ export const DOOR_LIMITS: DoorLimits = {
   checkTime: 5_000,
 };
 
+/** kubectl hides the message of a 401, and prints that of a 403. */
+const SHARED: Refusal = {
+  code: 403,
+  message: "students have this run's keys, so only the client certificate of the kubeconfig that Kubarium wrote is accepted",
+};
+
 /** The way into a run: everything sent becomes an input of the run. */
 export interface DoorLink {
   send(input: DoorInput): void;
@@ -91,6 +98,8 @@ export class DoorServer {
   /** Connections that the door does not read from at present. */
   readonly #held = new Set<Socket>();
   #authority = '';
+  /** The only certificate that gets in, and the certificate that the run sees in its place. */
+  #only: { readonly admin: string; readonly actsAs: string } | undefined;
   #waitingBytes = 0;
   #asked = 0;
   #nextId = 1;
@@ -120,9 +129,13 @@ export class DoorServer {
     this.server.on('clientError', (_error, socket) => socket.destroy());
   }
 
-  /** Serves the cluster that has these certificates. Connections to a cluster with another authority end. */
-  serve({ ca, server }: DoorPki): void {
+  /**
+   * Serves the cluster that has these certificates. Connections to a cluster with another authority end. With `actsAs`, the certificates
+   * are foreign to the cluster: only their administrator gets in, and the cluster sees the certificate `actsAs`.
+   */
+  serve({ ca, server, admin }: DoorPki, actsAs?: string): void {
     this.server.setSecureContext({ ca, cert: server.certificate, key: server.key });
+    this.#only = actsAs === undefined ? undefined : { admin: new X509Certificate(admin.certificate).toString(), actsAs };
     if (this.#authority !== ca) this.#disconnect();
     this.#authority = ca;
   }
@@ -188,6 +201,7 @@ export class DoorServer {
   /** The requested path, or the reason why the door does not serve it. */
   admit(request: IncomingMessage): { readonly path: string } | Refusal {
     if (!isFromProgram(request)) return { code: 403, message: 'forbidden: wrong Host or Origin' };
+    if (this.#only !== undefined && certificateOf(request.socket) !== this.#only.admin) return SHARED;
     const closed = this.#link.closed();
     if (closed !== undefined) return { code: 503, message: closed };
     return this.#isFull(request) ? TOO_MANY : { path: request.url ?? '/' };
@@ -206,11 +220,14 @@ export class DoorServer {
     this.#open.set(id, { answering, connection });
     connection.open++;
     this.#asked++;
-    const certificate = known ? undefined : certificateOf(request.socket);
+    const certificate = known ? undefined : (this.#only?.actsAs ?? certificateOf(request.socket));
     connection.known = true;
     const { method = 'GET' } = request;
     const identity = certificate === undefined ? {} : { certificate };
-    this.#link.send({ t: 'request', id, conn, ...identity, method, path, headers: passedHeaders(request), body });
+    const headers = passedHeaders(request);
+    // The certificate decides, and students would receive the token.
+    if (this.#only !== undefined) delete headers['authorization'];
+    this.#link.send({ t: 'request', id, conn, ...identity, method, path, headers, body });
     return {
       data: (data, channel) => {
         if (!this.#open.has(id)) return;

@@ -54,7 +54,8 @@ function isLocal(host: string | undefined, address: string | undefined): boolean
   return host !== undefined && LOOPBACK_HOST.test(host) && LOOPBACK_ADDRESS.test(address ?? '');
 }
 
-function isSame(given: string, token: string): boolean {
+/** Compares in constant time. */
+export function isSame(given: string, token: string): boolean {
   const [a, b] = [Buffer.from(given), Buffer.from(token)];
   return a.length === b.length && timingSafeEqual(a, b);
 }

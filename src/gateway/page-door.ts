@@ -11,6 +11,7 @@ import {
   type ToPage,
 } from '../api/protocols/page-door.ts';
 import { doorPki } from '../cluster/provision.ts';
+import type { IsShared } from './class/shared-runs.ts';
 import { DoorServer, type DoorLimits } from './door-server.ts';
 import { isPage, mayBePage, newSecret } from './guard.ts';
 import { kubeconfigOf, writeKubeconfig } from './kubeconfig.ts';
@@ -34,12 +35,15 @@ export interface PageDoorOptions {
   /** The file for the kubeconfig. */
   readonly kubeconfig: string;
   readonly limits?: Partial<DoorLimits>;
+  /** A shared run's own certificates and tokens do not open the door. */
+  readonly isShared?: IsShared;
 }
 
 interface Page {
   readonly socket: WebSocket;
   /** The run that the page shows. */
   run: Extract<FromPage, { page: 'open' }> | undefined;
+  isShared: boolean;
 }
 
 /** The kubeconfig for the page at a port. A restarted server uses the same file. */
@@ -59,6 +63,8 @@ export class PageDoor {
   readonly #options: PageDoorOptions;
   /** Only a page of this server knows it. */
   readonly #secret = newSecret();
+  /** No run has a part in these certificates. */
+  readonly #ownPki = doorPki({ secret: newSecret() }, 0, Date.now() * 1_000);
   readonly #door: DoorServer;
   readonly #sockets = new WebSocketServer({
     noServer: true,
@@ -100,7 +106,7 @@ export class PageDoor {
   async listen(): Promise<void> {
     this.#address = `https://127.0.0.1:${await listenLocally(this.#door.server, 0)}`;
     // Until a page opens, clients with this kubeconfig get the answer that no page is open.
-    this.#serve(doorPki({ secret: newSecret() }, 0, Date.now() * 1_000));
+    this.#serve(this.#ownPki);
     this.#teller = setInterval(() => this.#tellOfClients(), TELL_TIME).unref();
   }
 
@@ -110,11 +116,16 @@ export class PageDoor {
     return html.replace('<head>', `<head>\n    <meta name="${Names.meta}" content="${this.#secret}" />`);
   }
 
+  /** Whether a page of this server makes this connection. */
+  isPage(request: IncomingMessage): boolean {
+    return isPage(request, this.#secret);
+  }
+
   /** Takes an upgrade of the page's server if it is for the door. */
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): boolean {
     if ((request.url ?? '').split('?')[0] !== Names.path) return false;
     socket.on('error', () => socket.destroy());
-    if (!isPage(request, this.#secret))
+    if (!this.isPage(request))
       reject(socket, 403, statusBody(403, 'forbidden: only a page of this server may hold its door'));
     else if (this.#pages.size >= PAGE_LIMIT) reject(socket, 429, statusBody(429, 'too many pages are open'));
     else this.#sockets.handleUpgrade(request, socket, head, (client) => this.#join(client, request));
@@ -136,7 +147,7 @@ export class PageDoor {
 
   #join(socket: WebSocket, request: IncomingMessage): void {
     this.#sockets.emit('connection', socket, request);
-    const page: Page = { socket, run: undefined };
+    const page: Page = { socket, run: undefined, isShared: false };
     this.#pages.add(page);
     socket.on('error', () => socket.terminate());
     socket.on('close', () => this.#leave(page));
@@ -154,6 +165,7 @@ export class PageDoor {
     switch (message.page) {
       case 'open':
         page.run = message;
+        page.isShared = this.#options.isShared?.(message.pki.ca) === true;
         if (page === this.#owner) this.#startRun(page);
         else this.#tellStanding(page);
         return;
@@ -174,10 +186,11 @@ export class PageDoor {
     if (page !== undefined) this.#startRun(page);
   }
 
-  #startRun({ run, socket }: Page): void {
+  #startRun({ run, isShared, socket }: Page): void {
     this.#door.lose();
     try {
-      if (run !== undefined) this.#serve(run.pki);
+      if (run !== undefined && isShared) this.#serve(this.#ownPki, run.pki.admin.certificate);
+      else if (run !== undefined) this.#serve(run.pki);
     } catch {
       // The page's certificates cannot be read, or the kubeconfig cannot be written.
       socket.terminate();
@@ -188,8 +201,8 @@ export class PageDoor {
   }
 
   /** Another run has another authority: clients that still use the old kubeconfig get a TLS error, as after a cluster was rebuilt. */
-  #serve(pki: DoorPki): void {
-    this.#door.serve(pki);
+  #serve(pki: DoorPki, actsAs?: string): void {
+    this.#door.serve(pki, actsAs);
     this.#kubeconfig = kubeconfigOf(this.#address, pki);
     writeKubeconfig(this.#options.kubeconfig, this.#kubeconfig);
   }

@@ -1,7 +1,8 @@
 import { createReadStream, readFileSync, statSync } from 'node:fs';
-import { createServer, type OutgoingHttpHeaders, type Server } from 'node:http';
+import { createServer, type OutgoingHttpHeaders, type RequestListener, type Server } from 'node:http';
 import { extname, join, sep } from 'node:path';
 import { pipeline } from 'node:stream';
+import { gzipSync } from 'node:zlib';
 import { isolation } from './isolation.ts';
 import type { PageDoor } from './page-door.ts';
 
@@ -18,29 +19,50 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.wasm': 'application/wasm',
 };
 
+/** The additions of a server to the built page. */
+export type PageExtras = Pick<PageDoor, 'html' | 'upgrade'>;
+
 /** Serves the built page in the folder `site`. The door opens later than the server, because it needs the server's address. */
-export function createPageServer(site: string, door: () => PageDoor | undefined): Server {
-  const index = join(site, 'index.html');
-  const headers = commonHeaders(readFileSync(index, 'utf8'));
-  const server = createServer((request, response) => {
-    const file = request.method === 'GET' || request.method === 'HEAD' ? fileOf(site, request.url ?? '/') : undefined;
-    if (file === undefined) return void response.writeHead(404, { 'content-type': 'text/plain' }).end('not found\n');
-    const hasHash = file.startsWith(join(site, 'assets', sep));
-    response.writeHead(200, {
-      'content-type': CONTENT_TYPES[extname(file)] ?? 'application/octet-stream',
-      'cache-control': hasHash ? 'public, max-age=31536000, immutable' : file === index ? 'no-store' : 'no-cache',
-      ...headers,
-    });
-    if (request.method === 'HEAD') return void response.end();
-    // A failed read ends the connection, which tells the browser.
-    if (file !== index) return void pipeline(createReadStream(file), response, () => undefined);
-    const html = readFileSync(index, 'utf8');
-    response.end(door()?.html(request, html) ?? html);
-  });
+export function createPageServer(site: string, door: () => PageExtras | undefined): Server {
+  const server = createServer(createSiteHandler(site, { html: (request, html) => door()?.html(request, html) ?? html }));
   server.on('upgrade', (request, socket, head) => {
     if (door()?.upgrade(request, socket, head) !== true) socket.destroy();
   });
   return server;
+}
+
+export interface SiteOptions {
+  /** Changes index.html for a request. */
+  readonly html: PageExtras['html'];
+  /** The file for the path `/`. */
+  readonly front?: string;
+  /** Browsers come over a network, with plain http. They get compressed files, and cannot isolate the page. */
+  readonly isRemote?: boolean;
+}
+
+export function createSiteHandler(site: string, { html, front = 'index.html', isRemote = false }: SiteOptions): RequestListener {
+  const index = join(site, 'index.html');
+  const headers = { ...commonHeaders(readFileSync(index, 'utf8')), ...(isRemote ? {} : isolation) };
+  const compressed = new Map<string, Buffer>();
+  return (request, response) => {
+    const url = (request.url ?? '/').replace(/^\/(?=\?|$)/, `/${front}`);
+    const file = request.method === 'GET' || request.method === 'HEAD' ? fileOf(site, url) : undefined;
+    if (file === undefined) return void response.writeHead(404, { 'content-type': 'text/plain' }).end('not found\n');
+    const hasHash = file.startsWith(join(site, 'assets', sep));
+    const compresses = isRemote && hasHash && /\bgzip\b/.test(request.headers['accept-encoding'] ?? '');
+    if (compresses && !compressed.has(file)) compressed.set(file, gzipSync(readFileSync(file)));
+    response.writeHead(200, {
+      'content-type': CONTENT_TYPES[extname(file)] ?? 'application/octet-stream',
+      'cache-control': hasHash ? 'public, max-age=31536000, immutable' : file === index ? 'no-store' : 'no-cache',
+      ...(compresses ? { 'content-encoding': 'gzip', vary: 'accept-encoding' } : {}),
+      ...headers,
+    });
+    if (request.method === 'HEAD') return void response.end();
+    if (compresses) return void response.end(compressed.get(file));
+    // A failed read ends the connection, which tells the browser.
+    if (file !== index) return void pipeline(createReadStream(file), response, () => undefined);
+    response.end(html(request, readFileSync(index, 'utf8')));
+  };
 }
 
 function commonHeaders(html: string): OutgoingHttpHeaders {
@@ -49,7 +71,6 @@ function commonHeaders(html: string): OutgoingHttpHeaders {
   return {
     'x-content-type-options': 'nosniff',
     'referrer-policy': 'no-referrer',
-    ...isolation,
     // Another site could otherwise show the page in a frame and trick users into clicks.
     ...(policy === undefined ? {} : { 'content-security-policy': `${policy}; frame-ancestors 'none'` }),
   };

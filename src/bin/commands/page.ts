@@ -1,13 +1,16 @@
 import type { Server } from 'node:http';
-import { resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import { sharedRuns } from '../../gateway/class/shared-runs.ts';
 import { kubeconfigCommand } from '../../gateway/kubeconfig.ts';
 import { listenLocally } from '../../gateway/listen.ts';
 import { openPageDoor, type PageDoor } from '../../gateway/page-door.ts';
-import { createPageServer } from '../../gateway/page-server.ts';
+import { createPageServer, type PageExtras } from '../../gateway/page-server.ts';
+import { parsePort, UsageError, type Syntax } from '../command.ts';
+import { startClass } from './class.ts';
 
-export const PAGE_FLAGS = ['port', 'kubeconfig'];
+const CLASS_FLAGS = ['class-address', 'class-port', 'class-name'];
+export const PAGE_SYNTAX: Syntax = { flags: ['port', 'kubeconfig', ...CLASS_FLAGS], switches: ['class'], operands: [] };
 const DEFAULT_PORT = 4173;
-const MAX_PORT = 65_535;
 
 /** Serves the built page with a door for real clients, and prints the addresses. */
 export async function servePage(
@@ -15,23 +18,30 @@ export async function servePage(
   flags: ReadonlyMap<string, string>,
   defaultKubeconfig: (port: number) => string,
 ): Promise<void> {
+  const stray = flags.has('class') ? undefined : CLASS_FLAGS.find((name) => flags.has(name));
+  if (stray !== undefined) throw new UsageError(`--${stray} needs --class`);
+  const started = flags.has('class') ? await startClass(site, flags) : undefined;
   let door: PageDoor | undefined;
-  const server = createPageServer(site, () => door);
+  let extras: PageExtras | undefined;
+  const server = createPageServer(site, () => extras);
   const port = await listen(server, flags.get('port') ?? process.env['PORT']);
   const page = `http://127.0.0.1:${port}/`;
+  const isShared = sharedRuns(join(dirname(defaultKubeconfig(port)), 'class-runs'), started !== undefined);
   try {
-    door = await openPageDoor({ page, kubeconfig: resolve(flags.get('kubeconfig') ?? defaultKubeconfig(port)) });
+    door = await openPageDoor({ page, kubeconfig: resolve(flags.get('kubeconfig') ?? defaultKubeconfig(port)), isShared });
+    extras = started?.server.forTeacher(door) ?? door;
   } catch (error) {
+    // The page leads a class with the door's secret.
+    if (started !== undefined) throw error;
     console.error(`no door for kubectl: ${error instanceof Error ? error.message : String(error)}`);
   }
   console.log(`Kubarium: ${page}`);
   if (door !== undefined) console.log(`kubectl, while the page is open: ${kubeconfigCommand(door.kubeconfig)}`);
+  if (started !== undefined) console.log(started.text);
 }
 
 /** Takes any free port if the user names none and the default is in use. */
 async function listen(server: Server, wanted: string | undefined): Promise<number> {
   if (wanted === undefined) return listenLocally(server, DEFAULT_PORT).catch(() => listenLocally(server, 0));
-  if (!/^\d*$/.test(wanted) || Number(wanted) > MAX_PORT)
-    throw new Error(`the port must be a whole number up to ${MAX_PORT}: got ${wanted}`);
-  return listenLocally(server, Number(wanted));
+  return listenLocally(server, parsePort(wanted));
 }
