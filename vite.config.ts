@@ -95,7 +95,7 @@ export default defineConfig({
   },
   // Vite's scanner does not follow `new Worker(new URL(…))`: unlisted entries would make it reload the page at first boot.
   optimizeDeps: {
-    entries: ['index.html', 'dashboard.html', 'workers/*.ts'],
+    entries: ['index.html', 'class.html', 'dashboard.html', 'workers/*.ts'],
     include: [
       'monaco-yaml/yaml.worker.js',
       'monaco-editor/editor',
@@ -114,7 +114,12 @@ export default defineConfig({
     target: 'es2023',
     license: { fileName: 'licenses.txt' },
     rollupOptions: {
-      input: { main: at('./index.html'), dashboard: at('./dashboard.html'), offline: at('./workers/offline.ts') },
+      input: {
+        main: at('./index.html'),
+        class: at('./class.html'),
+        dashboard: at('./dashboard.html'),
+        offline: at('./workers/offline.ts'),
+      },
       output: { entryFileNames: ({ name }) => (name === 'offline' ? OFFLINE : 'assets/[name]-[hash].js') },
     },
   },

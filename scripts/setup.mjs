@@ -56,6 +56,7 @@ const sources = [
   'workers',
   'public',
   'docs',
+  'class.html',
   'dashboard.html',
   'index.html',
   'vite.config.ts',

@@ -10,7 +10,8 @@ const COMMANDS: readonly Command[] = [
   {
     name: 'page',
     usage: '[--port 4173] [--kubeconfig FILE] [--class [--class-address IP] [--class-port 4180] [--class-name HOST]]',
-    summary: 'Serves the page on this computer, and connects your kubectl with its cluster. This is the default. With --class, students in your network follow your run and answer your questions.',
+    summary:
+      'Serves the page on this computer, and connects your kubectl with its cluster. This is the default. With --class, students in your network follow your run and answer your questions.',
     async run(words, root) {
       const { PAGE_SYNTAX, servePage } = await import('./commands/page.ts');
       const { flags } = parseWords(words, PAGE_SYNTAX);

@@ -4,7 +4,12 @@ import type { Micros } from '../sim/env.ts';
 import type { Input, Recording } from '../sim/session.ts';
 
 /** `meta` names the element that tells a page its role. The teacher connects to `leadPath` at the page's own server. */
-export const ClassNames = { meta: 'kubarium-class', protocol: 'kubarium-class', path: '/class', leadPath: '/lead' } as const;
+export const ClassNames = {
+  meta: 'kubarium-class',
+  protocol: 'kubarium-class',
+  path: '/class',
+  leadPath: '/lead',
+} as const;
 export type Role = 'teacher' | 'student';
 
 /** A class of 100, and spare seats for second devices. */
@@ -45,6 +50,12 @@ export interface Clock {
   readonly running: boolean;
 }
 
+/** The run that the relay keeps. */
+export interface HeldState {
+  readonly recording: Recording;
+  readonly clock: Clock;
+}
+
 /** The teacher's view. Only the pages interpret it. */
 export type Look = Readonly<Record<string, unknown>>;
 
@@ -82,7 +93,7 @@ export type ToTeacher =
   /** `isLed`: another page leads. */
   | { readonly t: 'class'; readonly invitation: Invitation; readonly isLed: boolean }
   /** The answer to `lead`, with the run that the class has. */
-  | { readonly t: 'leading'; readonly recording: Recording | undefined }
+  | { readonly t: 'leading'; readonly held: HeldState | undefined }
   | { readonly t: 'replaced' }
   | { readonly t: 'state'; readonly roster: Roster; readonly poll: Poll | undefined }
   /** The relay has refused a message. */
@@ -139,7 +150,8 @@ const isText = (value: unknown, most: number): value is string => typeof value =
 
 export function parseFromStudent(text: string): FromStudent | undefined {
   const { t, run, at, hash, isTrying, poll, answer, isUp, name } = parseObject(text) ?? {};
-  if (t === 'here' && isCount(run) && isCount(at) && isHash(hash)) return { t, run, at, hash, isTrying: isTrying === true };
+  if (t === 'here' && isCount(run) && isCount(at) && isHash(hash))
+    return { t, run, at, hash, isTrying: isTrying === true };
   if (t === 'answer' && isCount(poll) && isAnswer(answer)) return { t, poll, answer };
   if (t === 'hand' && typeof isUp === 'boolean' && typeof name === 'string') return { t, isUp, name: plainName(name) };
   return undefined;

@@ -50,7 +50,8 @@ export const DOOR_LIMITS: DoorLimits = {
 /** kubectl hides the message of a 401, and prints that of a 403. */
 const SHARED: Refusal = {
   code: 403,
-  message: "students have this run's keys, so only the client certificate of the kubeconfig that Kubarium wrote is accepted",
+  message:
+    "students have this run's keys, so only the client certificate of the kubeconfig that Kubarium wrote is accepted",
 };
 
 /** The way into a run: everything sent becomes an input of the run. */
@@ -135,7 +136,8 @@ export class DoorServer {
    */
   serve({ ca, server, admin }: DoorPki, actsAs?: string): void {
     this.server.setSecureContext({ ca, cert: server.certificate, key: server.key });
-    this.#only = actsAs === undefined ? undefined : { admin: new X509Certificate(admin.certificate).toString(), actsAs };
+    this.#only =
+      actsAs === undefined ? undefined : { admin: new X509Certificate(admin.certificate).toString(), actsAs };
     if (this.#authority !== ca) this.#disconnect();
     this.#authority = ca;
   }

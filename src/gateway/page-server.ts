@@ -24,7 +24,9 @@ export type PageExtras = Pick<PageDoor, 'html' | 'upgrade'>;
 
 /** Serves the built page in the folder `site`. The door opens later than the server, because it needs the server's address. */
 export function createPageServer(site: string, door: () => PageExtras | undefined): Server {
-  const server = createServer(createSiteHandler(site, { html: (request, html) => door()?.html(request, html) ?? html }));
+  const server = createServer(
+    createSiteHandler(site, { html: (request, html) => door()?.html(request, html) ?? html }),
+  );
   server.on('upgrade', (request, socket, head) => {
     if (door()?.upgrade(request, socket, head) !== true) socket.destroy();
   });
@@ -40,7 +42,10 @@ export interface SiteOptions {
   readonly isRemote?: boolean;
 }
 
-export function createSiteHandler(site: string, { html, front = 'index.html', isRemote = false }: SiteOptions): RequestListener {
+export function createSiteHandler(
+  site: string,
+  { html, front = 'index.html', isRemote = false }: SiteOptions,
+): RequestListener {
   const index = join(site, 'index.html');
   const headers = { ...commonHeaders(readFileSync(index, 'utf8')), ...(isRemote ? {} : isolation) };
   const compressed = new Map<string, Buffer>();

@@ -6,7 +6,7 @@ import { drainTrace } from './kernel/trace.ts';
 import { Kernel } from './kernel/kernel.ts';
 import { createTurn } from './placement/hop.ts';
 import { createWallClock, Pace, type WallClock } from './pacing.ts';
-import type { Input, InputAction, Recording, SessionStatus, Speed, WorkerStatus } from './session.ts';
+import type { Input, InputAction, Progress, Recording, SessionStatus, Speed, WorkerStatus } from './session.ts';
 import type { HubSession, SessionOptions } from './session-options.ts';
 import type { TraceEvent } from './trace.ts';
 
@@ -174,6 +174,12 @@ class Hub implements HubSession {
       until: this.#kernel.horizon,
       hash: this.#kernel.hash(),
     };
+  }
+
+  async progress(known: number): Promise<Progress> {
+    await this.#quiet();
+    const status = this.#status();
+    return { status, inputs: this.#kernel.inputs.slice(known).filter(({ at }) => at < status.now) };
   }
 
   async endReplay(): Promise<void> {

@@ -147,6 +147,11 @@ export interface SessionStatus {
   readonly error?: string;
 }
 
+export interface Progress {
+  readonly status: SessionStatus;
+  readonly inputs: readonly Input[];
+}
+
 export interface WorkerStatus {
   readonly worker: string;
   readonly processes: readonly ProcessId[];
@@ -169,6 +174,8 @@ export interface Session {
   /** Records the action with a time at or after the executed time. Resolves to the input. Rejects an invalid fault. */
   input(action: InputAction): Promise<Input>;
   export(): Promise<Recording>;
+  /** The present status, and the inputs that have taken effect by then, without the first `known` ones. */
+  progress(known: number): Promise<Progress>;
   /** Terminates a worker, as a crash would. Its processes end, and the loss becomes an input. */
   terminateWorker(worker: string): Promise<void>;
   /**

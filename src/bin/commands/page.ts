@@ -28,7 +28,11 @@ export async function servePage(
   const page = `http://127.0.0.1:${port}/`;
   const isShared = sharedRuns(join(dirname(defaultKubeconfig(port)), 'class-runs'), started !== undefined);
   try {
-    door = await openPageDoor({ page, kubeconfig: resolve(flags.get('kubeconfig') ?? defaultKubeconfig(port)), isShared });
+    door = await openPageDoor({
+      page,
+      kubeconfig: resolve(flags.get('kubeconfig') ?? defaultKubeconfig(port)),
+      isShared,
+    });
     extras = started?.server.forTeacher(door) ?? door;
   } catch (error) {
     // The page leads a class with the door's secret.

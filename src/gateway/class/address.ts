@@ -2,7 +2,10 @@ import { isIP } from 'node:net';
 
 /** The part of `os.networkInterfaces()` that the choice needs. */
 export type Interfaces = Readonly<
-  Record<string, readonly { readonly address: string; readonly family: string; readonly internal: boolean }[] | undefined>
+  Record<
+    string,
+    readonly { readonly address: string; readonly family: string; readonly internal: boolean }[] | undefined
+  >
 >;
 
 export interface Candidate {
@@ -12,7 +15,8 @@ export interface Candidate {
 }
 
 /** Bridges of containers and virtual machines, and tunnels. Students rarely reach them. */
-const VIRTUAL = /^(docker|br-|bridge|veth|virbr|vmnet|vbox|cni|flannel|podman|lx[cd]|u?tun|tap|wg|tailscale|zt)|vmware|virtualbox|vpn/i;
+const VIRTUAL =
+  /^(docker|br-|bridge|veth|virbr|vmnet|vbox|cni|flannel|podman|lx[cd]|u?tun|tap|wg|tailscale|zt)|vmware|virtualbox|vpn/i;
 const PRIVATE = /^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.)/;
 /** A computer gives itself such an address when it finds no network. */
 const LINK_LOCAL = /^169\.254\./;

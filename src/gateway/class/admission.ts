@@ -12,11 +12,13 @@ export const TRY_WINDOW = 60_000;
 /** With wrong tries from more addresses at once, typed codes wait everywhere. */
 const MAX_ADDRESSES = 4_096;
 
-const randomText = (length: number): string => Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
+const randomText = (length: number): string =>
+  Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
 
 export const newTicket = (): string => randomBytes(16).toString('hex');
 
-export type Verdict = { readonly reason: 'wrong-code' } | { readonly reason: 'locked'; readonly wait: number } | 'right';
+export type Verdict =
+  { readonly reason: 'wrong-code' } | { readonly reason: 'locked'; readonly wait: number } | 'right';
 
 /**
  * Checks the credentials of new students. The short code can be guessed, so five wrong tries lock their address: a locked address gets

@@ -42,7 +42,11 @@ export interface ClassServer {
 }
 
 export async function openClass({ site, address, port: wanted, name = address }: ClassOptions): Promise<ClassServer> {
-  const serveFile = createSiteHandler(site, { front: 'class.html', html: (_, html) => withRole(html, 'student'), isRemote: true });
+  const serveFile = createSiteHandler(site, {
+    front: 'class.html',
+    html: (_, html) => withRole(html, 'student'),
+    isRemote: true,
+  });
   const server = createLimitedServer();
   const port = await listenOn(server, wanted, address);
   const hosts = [hostOf(name, port), hostOf(address, port)];
@@ -60,7 +64,8 @@ export async function openClass({ site, address, port: wanted, name = address }:
     const [protocol, credential = ''] = protocolsOf(headers);
     const [path, query] = url.split('?');
     if (!isOurs(request) || headers.origin !== `http://${headers.host}`) return forbid(socket, 'wrong Host or Origin');
-    if (path !== ClassNames.path || protocol !== ClassNames.protocol) return forbid(socket, 'this port has only the class');
+    if (path !== ClassNames.path || protocol !== ClassNames.protocol)
+      return forbid(socket, 'this port has only the class');
     const arrival = { credential, address: request.socket.remoteAddress ?? '', follows: query === 'follow' };
     students.handleUpgrade(request, socket, head, (client) => {
       students.emit('connection', client, request);

@@ -19,7 +19,10 @@ export class Peer<Message extends { readonly t: string }> {
   readonly #listeners = new Set<() => void>();
 
   constructor(url: string, protocols: readonly string[], options: ClientOptions = {}) {
-    this.socket = new WebSocket(url, [...protocols], { origin: new URL(url.replace('ws:', 'http:')).origin, ...options });
+    this.socket = new WebSocket(url, [...protocols], {
+      origin: new URL(url.replace('ws:', 'http:')).origin,
+      ...options,
+    });
     this.socket.on('error', () => undefined);
     this.socket.on('message', (data) => {
       this.heard.push(JSON.parse(String(data)));

@@ -24,7 +24,11 @@ const TOKEN = '/api/v1/namespaces/default/serviceaccounts/default/token';
 const post = (kind: string, token?: string) => ({
   method: 'POST',
   headers: { 'content-type': 'application/json', ...(token === undefined ? {} : { authorization: `Bearer ${token}` }) },
-  body: JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind, ...(kind === 'TokenRequest' ? { spec: {} } : {}) }),
+  body: JSON.stringify({
+    apiVersion: 'authentication.k8s.io/v1',
+    kind,
+    ...(kind === 'TokenRequest' ? { spec: {} } : {}),
+  }),
 });
 
 interface Attempt {
@@ -36,7 +40,8 @@ interface Attempt {
 /** The user as whom the gateway lets the attempt in, or the message of its refusal. The second request resumes the TLS session. */
 async function outcome(address: string, { token, ...pair }: Attempt): Promise<string> {
   const agent = new Agent({ ...pair, rejectUnauthorized: false });
-  const ask = () => new HttpsClient(`server: ${address}`).json(WHO_AM_I, { ...post('SelfSubjectReview', token), agent });
+  const ask = () =>
+    new HttpsClient(`server: ${address}`).json(WHO_AM_I, { ...post('SelfSubjectReview', token), agent });
   const [first, second] = [await ask(), await ask()];
   expect(second.code).toBe(first.code);
   return first.status?.userInfo?.username ?? first.message;
@@ -46,8 +51,15 @@ async function outcome(address: string, { token, ...pair }: Attempt): Promise<st
 function attemptsOf(student: Peer<ToStudent>, token: string): readonly Attempt[] {
   return student.all('run').flatMap(({ start: { topology, seed, epoch } }) => {
     const { secret } = parseTopology(topology);
-    const forged = certify(clusterAuthority(secret, epoch), { name: 'forged', groups: ['system:masters'], auth: ['client'] });
-    const pairs = [doorPki({ secret }, seed, epoch).admin, forged].map(({ certificate, key }) => ({ cert: certificate, key }));
+    const forged = certify(clusterAuthority(secret, epoch), {
+      name: 'forged',
+      groups: ['system:masters'],
+      auth: ['client'],
+    });
+    const pairs = [doorPki({ secret }, seed, epoch).admin, forged].map(({ certificate, key }) => ({
+      cert: certificate,
+      key,
+    }));
     return [...pairs, { token: bootstrapToken(secret) }, { token }, {}];
   });
 }
@@ -62,9 +74,13 @@ async function bootCluster() {
   await session.setSpeed(1);
   /** Puts the cluster behind the door of the server at this port, as a page does. */
   const connect = async (port: number): Promise<void> => {
-    const socket = new WebSocket(`ws://127.0.0.1:${port}${DoorNames.path}`, [DoorNames.protocol, await secretAt(port)], {
-      origin: `http://127.0.0.1:${port}`,
-    });
+    const socket = new WebSocket(
+      `ws://127.0.0.1:${port}${DoorNames.path}`,
+      [DoorNames.protocol, await secretAt(port)],
+      {
+        origin: `http://127.0.0.1:${port}`,
+      },
+    );
     await new Promise((resolve) => socket.once('open', resolve));
     page = socket;
     socket.on('message', (data) => {
@@ -89,7 +105,8 @@ it("nothing that a student receives opens the teacher's gateway, during the clas
   (await room.teacher()).send({ t: 'run', recording: await session.export() });
   const student = await room.join();
   await student.last('clock');
-  const received = JSON.stringify(student.heard) + (await (await fetch(`http://127.0.0.1:${room.server.port}/index.html`)).text());
+  const received =
+    JSON.stringify(student.heard) + (await (await fetch(`http://127.0.0.1:${room.server.port}/index.html`)).text());
   expect(received).toContain(WHO_AM_I);
   const [key, certificate] = [kubectl.options.key, kubectl.options.cert].map((pem) => String(pem).split('\n')[2] ?? '');
   for (const secret of [room.secret, key, certificate, 'a-real-token']) expect(received).not.toContain(secret);

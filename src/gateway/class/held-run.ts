@@ -1,5 +1,6 @@
-import type { Clock, ToStudent } from '../../cluster/class-protocol.ts';
+import type { Clock, HeldState, ToStudent } from '../../cluster/class-protocol.ts';
 import { MAX_INPUTS, parseRecording } from '../../cluster/recording.ts';
+import { must } from '../../lib/assert.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Input, Recording } from '../../sim/session.ts';
 
@@ -48,9 +49,9 @@ export class HeldRun {
     if (this.#clocks.push({ ...clock, heardAt: now }) > MAX_CLOCKS) this.#clocks.shift();
   }
 
-  recording(): Recording {
-    const { until, hash } = this.#clocks.at(-1) ?? this.#start;
-    return { ...this.#start, inputs: this.#inputs, until, hash };
+  state(): HeldState {
+    const clock = must(this.#clocks.at(-1));
+    return { recording: { ...this.#start, inputs: this.#inputs, until: clock.until, hash: clock.hash }, clock };
   }
 
   /** Undefined: the teacher has not recently reported this moment. */

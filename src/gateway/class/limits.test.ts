@@ -50,7 +50,11 @@ it('a slow reader has a bounded buffer, and later gets every input and the newes
       sent.push(String(message));
     },
   };
-  const run = new HeldRun(1, { format: 'kubarium/1', seed: 1, topology: {}, epoch: 0, inputs: [], until: 0, hash: '' }, 0);
+  const run = new HeldRun(
+    1,
+    { format: 'kubarium/1', seed: 1, topology: {}, epoch: 0, inputs: [], until: 0, hash: '' },
+    0,
+  );
   const connection = new Connection(socket, true, 0);
   const text = 'a'.repeat(10_000);
   for (let at = 0; at < 300; at++) {

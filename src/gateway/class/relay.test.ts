@@ -1,7 +1,13 @@
 import { get } from 'node:http';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { PageDoor as DoorNames } from '../../api/protocols/page-door.ts';
-import { ClassNames, MAX_STUDENT_BYTES, MAX_STUDENTS, type ClassQuestion, type ToStudent } from '../../cluster/class-protocol.ts';
+import {
+  ClassNames,
+  MAX_STUDENT_BYTES,
+  MAX_STUDENTS,
+  type ClassQuestion,
+  type ToStudent,
+} from '../../cluster/class-protocol.ts';
 import type { Input } from '../../sim/session.ts';
 import { openClassroom, Peer, student, type Classroom } from './class.testing.ts';
 import { MAX_BURST } from './connection.ts';
@@ -43,7 +49,9 @@ describe("the students' server", () => {
     const { port, invitation } = room.server;
     expect(invitation.address).toBe(`http://teacher.test:${port}`);
     expect(await page('/', `teacher.test:${port}`)).toBe('200 join');
-    expect(await page('/index.html')).toBe('200 <head>\n    <meta name="kubarium-class" content="student" /></head>cluster');
+    expect(await page('/index.html')).toBe(
+      '200 <head>\n    <meta name="kubarium-class" content="student" /></head>cluster',
+    );
     expect(await (await fetch(`http://127.0.0.1:${port}/assets/a.js`)).text()).toBe('code');
     expect(await page('/../kubeconfig')).toMatch(/^404/);
     for (const host of [`rebound.example:${port}`, `localhost:${port}`, 'teacher.test'])
@@ -113,7 +121,12 @@ describe("the students' server", () => {
     for (let i = 0; i < MAX_BURST * 50; i++) fast.send({ t: 'hand', isUp: false, name: '' });
     expect(await reasonOf(fast)).toBe('too-fast');
     const inputs = [fault(6)];
-    const forbidden = [{ t: 'lead' }, { t: 'run', recording }, { t: 'step', inputs, clock: clock(7) }, { t: 'inputs', inputs }];
+    const forbidden = [
+      { t: 'lead' },
+      { t: 'run', recording },
+      { t: 'step', inputs, clock: clock(7) },
+      { t: 'inputs', inputs },
+    ];
     for (const message of [...forbidden, { t: 'reveal' }, { t: 'here', run: 1, at: -1, hash: '' }, []]) {
       const peer = await room.join();
       peer.send(message);
@@ -139,7 +152,11 @@ describe('the run', () => {
     for (const peer of [early, late]) expect(inputsOf(peer)).toEqual([fault(1), fault(6)]);
     expect(phone.all('run')).toEqual([]);
     const reloaded = await room.teacher();
-    expect((await reloaded.last('leading')).recording).toMatchObject({ inputs: [fault(1), fault(6)], until: 7, hash: 'bb' });
+    expect((await reloaded.last('leading')).held?.recording).toMatchObject({
+      inputs: [fault(1), fault(6)],
+      until: 7,
+      hash: 'bb',
+    });
     await room.teacher();
     await reloaded.last('replaced');
   });

@@ -69,7 +69,7 @@ export class Relay {
     this.#lecture.hasTeacher = socket !== undefined;
     this.#takesSteps = false;
     this.#told = '';
-    if (socket !== undefined) tell(socket, { t: 'leading', recording: this.#lecture.run?.recording() });
+    if (socket !== undefined) tell(socket, { t: 'leading', held: this.#lecture.run?.state() });
   }
 
   #obey({ t, recording, inputs, clock, look, question, fact }: Readonly<Record<string, unknown>>): void {

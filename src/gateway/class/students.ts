@@ -108,7 +108,8 @@ export class Students {
   }
 
   #enroll(): Student {
-    const absent = this.#all.size < MAX_TICKETS ? undefined : [...this.#all.values()].find((one) => !this.#present.has(one));
+    const absent =
+      this.#all.size < MAX_TICKETS ? undefined : [...this.#all.values()].find((one) => !this.#present.has(one));
     if (absent !== undefined) {
       this.#all.delete(absent.ticket);
       this.#hands.delete(absent);

@@ -41,7 +41,10 @@ function Root({ page }: { readonly page: Page }): ReactNode {
 
 /** A link that the user pastes into the address bar of this tab changes only the hash. */
 function followAddress(page: Page): void {
-  void openAddress(page);
+  const open = (): Promise<void> => openAddress(page);
+  const role = document.querySelector('meta[name="kubarium-class"]')?.getAttribute('content');
+  if (!role) void open();
+  else void import('../class/start-class.tsx').then(({ startClass }) => startClass(page, role, open), open);
   addEventListener('hashchange', () => {
     if (location.hash.includes('=')) void openAddress(page);
   });

@@ -65,6 +65,7 @@ function localSession(remote: Remote<Session>): Session {
     runUntil: (at) => remote.runUntil(at),
     input: (action) => remote.input(action),
     export: () => remote.export(),
+    progress: (known) => remote.progress(known),
     terminateWorker: (worker) => remote.terminateWorker(worker),
     observe: (on, every) => remote.observe(proxy(on), every),
     unobserve: (id) => remote.unobserve(id),

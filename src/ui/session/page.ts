@@ -3,7 +3,7 @@ import type { DoorOffer } from './door.ts';
 import type { Failure, Hub, OpenOptions } from './hub.ts';
 import { optionsOf } from './options.ts';
 import { createRun, type Run } from './run.ts';
-import { startRun, type Started } from './start-run.ts';
+import { startRun, type Launch, type Started } from './start-run.ts';
 import type { EarlierWork } from './work.ts';
 
 export interface PageState {
@@ -25,7 +25,7 @@ export interface Page {
   /** The page's server can connect real clients. */
   readonly hasDoor: boolean;
   /** Ends the shown run and opens another one. Resolves to that run when users can act on it, or to undefined if it fails. */
-  open(options: OpenOptions, earlier?: EarlierWork): Promise<Run | undefined>;
+  open(options: OpenOptions, earlier?: EarlierWork, launch?: Launch): Promise<Run | undefined>;
   /** Shows the reason why there is no run. */
   fail(failure: Failure): void;
   /** Takes the connection of real clients from another page. */
@@ -47,12 +47,12 @@ export function createPage(hub: Hub | undefined, offer: DoorOffer | undefined): 
     hub,
     offer,
     hasDoor,
-    async open(options, earlier) {
+    async open(options, earlier, launch) {
       stopping = state.getState().started?.stop() ?? stopping;
       const run = show(options, earlier);
       await stopping;
       if (hub === undefined || state.getState().run !== run) return undefined;
-      const started = startRun(run, hub, offer);
+      const started = startRun(run, hub, offer, launch);
       state.setState({ started });
       return (await started.ready) ? run : undefined;
     },

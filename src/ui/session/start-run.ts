@@ -113,7 +113,7 @@ async function afterReplay(run: Run, session: Session, verdict: Verdict | undefi
   else if (verdict.kind !== 'different' && verdict.kind !== 'changed')
     tell(run, earlier === undefined ? verdict.text : CONTINUED);
   for (const [path, text] of lacking) await session.input(inputs.file(path, text));
-  if (earlier !== undefined && verdict !== undefined) await session.resume();
+  if (earlier !== undefined && earlier.isPaused !== true && verdict !== undefined) await session.resume();
 }
 
 /** Milliseconds for which a new run waits for the end of the last one. */

@@ -15,6 +15,8 @@ export interface EarlierWork {
   readonly saved?: { readonly id: string; readonly savedAt: number };
   /** The user began the earlier run in this browser. */
   readonly isOwn?: boolean;
+  /** The run stays paused after the replay. */
+  readonly isPaused?: boolean;
   /** The page says this after the replay, and does not compare the results. */
   readonly note?: string;
 }

@@ -1,4 +1,5 @@
 import type { ApiResource } from '../../../cli/kubectl/discovery.ts';
+import { copyText } from '../../app/copy-text.ts';
 import { argumentsOf, type Cluster, type Reference } from './cluster.ts';
 import { useDashboard, type Question } from './dashboard-store.ts';
 import { runKubectl } from './kubectl.ts';
@@ -54,7 +55,7 @@ function ask(question: Question): void {
 /** Runs a command in a terminal. Where there is none, the user gets the command to run it elsewhere. */
 function inTerminal({ type }: Cluster, command: string): void {
   if (type !== undefined) return type(command);
-  void navigator.clipboard.writeText(command).catch(() => undefined);
+  void copyText(command).catch(() => undefined);
   useDashboard.getState().set({ said: { command, text: 'Copied: run it in your terminal.', bad: false } });
 }
 

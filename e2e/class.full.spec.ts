@@ -1,0 +1,208 @@
+import { spawn, type ChildProcess } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test, type Browser, type BrowserContextOptions, type Locator, type Page } from '@playwright/test';
+import config from '../playwright.config.ts';
+import type { ToStudent } from '../src/cluster/class-protocol.ts';
+import { student, type Peer } from '../src/gateway/class/class.testing.ts';
+import { booted, run, type ClusterPage } from './cluster-page.ts';
+import { waitForOutput } from './processes.ts';
+import { passTime, recordingOf, statusOf } from './session.ts';
+
+/** Under a name, a page from plain http is no secure context, as in a real class. */
+const NAME = 'teacher.test';
+const { launchOptions } = config.use ?? {};
+const args = [...(launchOptions?.args ?? []), '--no-proxy-server', `--host-resolver-rules=MAP ${NAME} 127.0.0.1`];
+test.use({ launchOptions: { ...launchOptions, args } });
+
+const CROWD = 100;
+const folder = mkdtempSync(join(tmpdir(), 'kubarium-class-'));
+let server: ChildProcess | undefined;
+test.afterAll(() => {
+  server?.kill();
+  rmSync(folder, { recursive: true });
+});
+
+async function startServer() {
+  const flags = `--port 0 --class --class-address 127.0.0.1 --class-port 0 --class-name ${NAME}`.split(' ');
+  server = spawn(process.execPath, ['scripts/start.mjs', ...flags, '--kubeconfig', join(folder, 'kubeconfig')]);
+  const printed = await waitForOutput(server, /(Kubarium: [^]*read and alter it)/);
+  const [, own = '', address = '', code = '', link = ''] =
+    /Kubarium: (\S+)[^]*open (\S+) and type the code (\w+)[^]*█[^]*link: (\S+)/.exec(printed) ?? [];
+  return { own, address, code, link, port: Number(new URL(address).port) };
+}
+
+const problems: string[] = [];
+
+async function newPage(browser: Browser, options: BrowserContextOptions = {}): Promise<Page> {
+  const page = await (await browser.newContext(options)).newPage();
+  page.on('pageerror', (error) => problems.push(error.message));
+  // The event `cut` ends the page's connections.
+  await page.addInitScript(() => {
+    window.WebSocket = class extends WebSocket {
+      constructor(url: string | URL, protocols?: string | string[]) {
+        super(url, protocols);
+        addEventListener('cut', () => this.close());
+      }
+    };
+  });
+  return page;
+}
+
+const bar = (page: Page): Locator => page.getByRole('region', { name: 'Class', exact: true });
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const clusterOf = (page: Page): ClusterPage => ({
+  page,
+  terminal: page.locator('.xterm-rows:visible'),
+  target: (id) => page.locator(`[data-target="${id}"]`),
+});
+const expectAccessible = async (page: Page, part: string): Promise<void> =>
+  expect((await new AxeBuilder({ page }).include(part).analyze()).violations).toEqual([]);
+
+/** The teacher's run is paused. */
+async function expectSameRun(teacher: Page, follower: Page): Promise<void> {
+  const { now, hash } = await statusOf(teacher);
+  await expect.poll(() => follower.evaluate(() => window.kubarium.session()?.status())).toMatchObject({ now, hash });
+}
+
+/** Returns a check that the page has not started its run again. */
+async function keepsRun(page: Page): Promise<() => Promise<void>> {
+  const session = await page.evaluateHandle(() => window.kubarium.session());
+  return async () => expect(await session.evaluate((old) => old === window.kubarium.session())).toBe(true);
+}
+
+const fault = (page: Page, command: string): Promise<unknown> =>
+  page.evaluate((words) => window.kubarium.session()?.input({ kind: 'fault', command: words }), command);
+
+async function askAndReveal(
+  teacher: Page,
+  laptop: Page,
+  phone: Page,
+  crowd: readonly Peer<ToStudent>[],
+): Promise<void> {
+  await button(teacher, 'Ask a question').click();
+  await teacher.getByRole('textbox', { name: 'Question' }).fill('Does <b>web</b> survive?');
+  await expectAccessible(teacher, 'dialog');
+  await button(teacher, 'Ask').click();
+  for (const [index, peer] of crowd.entries()) {
+    await peer.last('state', ({ poll }) => poll !== undefined);
+    peer.send({ t: 'answer', poll: 1, answer: [index < 70 ? '0' : '1'] });
+  }
+  for (const page of [laptop, phone]) {
+    await expect(page.getByText('Does <b>web</b> survive?')).toBeVisible();
+    await page.getByRole('radio', { name: 'No', exact: true }).check();
+    await button(page, 'Answer').click();
+    await expect(page.getByText('Your answer: No')).toBeVisible();
+  }
+  await phone.reload();
+  await button(phone, 'Change').click();
+  await phone.getByRole('radio', { name: 'Yes' }).check();
+  await expectAccessible(phone, 'main');
+  await button(phone, 'Answer').click();
+  await expect(phone.getByText('Your answer: Yes')).toBeVisible();
+  await expect(bar(teacher)).toContainText('102 answered');
+  expect(JSON.stringify(crowd.map(({ heard }) => heard))).not.toContain('"counts"');
+  await button(teacher, 'Reveal the counts').click();
+  for (const page of [teacher, laptop, phone])
+    await expect(page.getByRole('list', { name: 'counts' }).getByRole('listitem')).toHaveText(['Yes 71', 'No 31']);
+  await phone.getByRole('textbox', { name: 'Name (optional)' }).fill('<i>Seat 7');
+  await button(phone, 'Raise your hand').click();
+  await expect(bar(teacher)).toContainText('1 hand: <i>Seat 7');
+  await expectAccessible(teacher, '[aria-label="Class"]');
+  await button(teacher, 'Hide names').click();
+  await expect(bar(teacher)).not.toContainText('Seat 7');
+  await button(teacher, 'End the question').click();
+}
+
+async function tryAndReturn(teacher: Page, laptop: Page): Promise<void> {
+  const isKept = await keepsRun(laptop);
+  await button(laptop, 'Run').click();
+  await expect(laptop.getByText('Your teacher moves this clock.')).toBeVisible();
+  await button(laptop, 'Try it yourself').click();
+  await expect(bar(teacher)).toContainText('1 trying');
+  await passTime(teacher, 2);
+  await booted(laptop);
+  await button(laptop, 'Back to the class').click();
+  await expectSameRun(teacher, laptop);
+  await run(clusterOf(laptop), 'kubectl delete deployment web');
+  await expect(clusterOf(laptop).terminal).toContainText('"web" deleted');
+  await button(laptop, 'Back to the class').click();
+  await passTime(teacher, 1);
+  await expectSameRun(teacher, laptop);
+  await isKept();
+  expect(JSON.stringify((await recordingOf(teacher)).inputs)).not.toContain('delete');
+}
+
+test('a class follows its teacher, answers, tries things, and outlasts lost connections', async ({ browser }) => {
+  const { own, address, code, link, port } = await startServer();
+  const [teacher, laptop] = [await newPage(browser), await newPage(browser)];
+  const phone = await newPage(browser, { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
+  await teacher.goto(`${own}#controlPlanes=1&workers=1&placement=in-thread`);
+  await button(teacher, `Invite ${code}`).click();
+  await expect(teacher.getByRole('dialog')).toContainText(address);
+  await expect(teacher.getByRole('img', { name: 'QR code of the class' })).toBeVisible();
+  await button(teacher, 'Close').click();
+
+  await laptop.goto(address);
+  await laptop.getByRole('textbox').fill('000000');
+  await button(laptop, 'Join').click();
+  await expect(laptop.getByText('This code is wrong.')).toBeVisible();
+  await laptop.getByRole('textbox').fill(code.toLowerCase());
+  await button(laptop, 'Join').click();
+  await phone.goto(link);
+  await expect(phone.getByText('You are in.')).toBeVisible();
+  const crowd = Array.from({ length: CROWD }, () => student(port, `code.${code}`));
+  await expect(bar(teacher)).toContainText('102 here · 100 behind');
+
+  await test.step('students follow', async () => {
+    await booted(teacher);
+    await run(clusterOf(teacher), 'kubectl create deployment web --image=nginx');
+    await passTime(teacher, 5);
+    await expectSameRun(teacher, laptop);
+    await expect(clusterOf(laptop).terminal).toContainText('deployment.apps/web created');
+    expect(await laptop.evaluate(() => isSecureContext)).toBe(false);
+    const { now, hash } = await statusOf(teacher);
+    for (const [index, peer] of crowd.entries()) {
+      await peer.last('clock', ({ clock }) => clock.until === now && clock.hash === hash);
+      if (index >= 2) peer.send({ t: 'here', run: 1, at: now, hash: index === 2 ? '00' : hash });
+    }
+    await expect(bar(teacher)).toContainText('102 here · 2 behind · 1 differs');
+    await teacher.getByRole('checkbox', { name: 'Follow my eyes' }).check();
+    await clusterOf(teacher).target('machine:worker-1').press('Enter');
+    await expect(laptop.locator('[data-panel="inspector"]').first()).toContainText('worker-1');
+  });
+
+  await test.step('a question', () => askAndReveal(teacher, laptop, phone, crowd));
+  await test.step('try it yourself', () => tryAndReturn(teacher, laptop));
+
+  await test.step("a lost connection, and the teacher's reload", async () => {
+    const isKept = await keepsRun(laptop);
+    await laptop.context().setOffline(true);
+    await laptop.evaluate(() => dispatchEvent(new Event('cut')));
+    await expect(bar(laptop)).toContainText('No connection');
+    await fault(teacher, 'power-off worker-1');
+    await passTime(teacher, 3);
+    await laptop.context().setOffline(false);
+    await expectSameRun(teacher, laptop);
+    const { now, hash } = await statusOf(teacher);
+    await teacher.reload();
+    await expect(teacher.getByText('The class continues where you left it.').first()).toBeAttached();
+    expect(await statusOf(teacher)).toMatchObject({ now, hash, running: false });
+    await passTime(teacher, 2);
+    await expectSameRun(teacher, laptop);
+    await isKept();
+  });
+
+  await test.step('Undo, and a late student', async () => {
+    const { now } = await statusOf(teacher);
+    await teacher.evaluate(async () => (await window.kubarium.branches()).undo());
+    expect((await statusOf(teacher)).now).toBeLessThan(now);
+    await phone.getByRole('link', { name: 'Watch the cluster' }).click();
+    await passTime(teacher, 1);
+    await Promise.all([expectSameRun(teacher, laptop), expectSameRun(teacher, phone)]);
+    await expect(bar(phone)).toContainText('You follow the class.');
+  });
+  expect(problems).toEqual([]);
+});

@@ -1,0 +1,80 @@
+// class.html: students join here. It runs no cluster, so a phone answers questions here.
+import '../app/tokens.css';
+import '../app/base.css';
+import { useState, type ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { startTheme } from '../app/theme.ts';
+import css from './class.module.css';
+import { StudentLink, useStudent } from './student-link.ts';
+import { Hand, LinkStatus, StudentPoll } from './student-parts.tsx';
+
+const link = new StudentLink();
+/** A screen with room for the panels goes on to the cluster, unless its user has chosen this page. */
+const goesOn = location.hash !== '#answers' && matchMedia('(width >= 48rem) and (height >= 30rem)').matches;
+
+function AnswersPage(): ReactNode {
+  const [hasJoined, poll] = [useStudent((student) => student.hasJoined), useStudent((student) => student.poll)];
+  return (
+    <main className={css.page}>
+      <h1>Kubarium class</h1>
+      <LinkStatus link={link}>{hasJoined && poll === undefined && 'You are in. Questions appear here.'}</LinkStatus>
+      {hasJoined ? (
+        <>
+          {poll !== undefined && (
+            <section className={css.poll} aria-label="Question">
+              <StudentPoll key={poll.number} link={link} poll={poll} />
+            </section>
+          )}
+          <footer>
+            <Hand link={link} />
+            <a href={link.clusterAddress()}>Watch the cluster</a>
+          </footer>
+        </>
+      ) : (
+        <CodeForm />
+      )}
+    </main>
+  );
+}
+
+function CodeForm(): ReactNode {
+  const [code, setCode] = useState('');
+  return (
+    <form
+      className={css.join}
+      onSubmit={(event) => {
+        event.preventDefault();
+        link.join(code);
+      }}
+    >
+      <label>
+        The code that your teacher shows
+        <input
+          className={css.field}
+          required
+          autoFocus
+          autoComplete="off"
+          autoCapitalize="characters"
+          spellCheck={false}
+          maxLength={20}
+          value={code}
+          onChange={({ target }) => setCode(target.value)}
+        />
+      </label>
+      <button type="submit" className={css.main}>
+        Join
+      </button>
+      <p className={css.quiet}>Others on this network can read this connection. Send nothing private.</p>
+    </form>
+  );
+}
+
+startTheme();
+useStudent.subscribe(({ hasJoined }, before) => {
+  if (goesOn && hasJoined && !before.hasJoined) location.replace(link.clusterAddress());
+});
+link.start();
+// A phone may open the QR code's link in this tab.
+addEventListener('hashchange', () => link.start());
+const root = document.getElementById('root');
+if (root !== null) createRoot(root).render(<AnswersPage />);

@@ -1,0 +1,43 @@
+import type { ReactNode } from 'react';
+import type { Answer, Poll } from '../../cluster/class-protocol.ts';
+import { guessText } from '../lessons/question.ts';
+import { Markdown } from '../markdown/markdown.tsx';
+import css from './class.module.css';
+import { rowsOf } from './count-rows.ts';
+
+const noAction = (): undefined => undefined;
+
+export function QuestionText({ poll }: { readonly poll: Poll }): ReactNode {
+  return (
+    <div className={css.question}>
+      <Markdown text={poll.question.text} topLevel={3} actionOf={noAction} />
+    </div>
+  );
+}
+
+export const answerText = ({ question }: Poll, answer: Answer): string =>
+  guessText(question, answer).replaceAll('`', '');
+
+/** The revealed counts as bars, and the run's answer if it is known. */
+export function Counts({ poll }: { readonly poll: Poll }): ReactNode {
+  const rows = rowsOf(poll);
+  const most = Math.max(1, ...rows.map(({ count }) => count));
+  return (
+    <>
+      {rows.length === 0 && <p>There are no answers.</p>}
+      <ul className={css.counts} aria-label="counts">
+        {rows.map(({ label, count, isFact }, index) => (
+          <li key={index} data-fact={isFact || undefined}>
+            <i style={{ width: `${(count / most) * 100}%` }} />
+            <span>{label.replaceAll('`', '')}</span> <b>{count}</b>
+          </li>
+        ))}
+      </ul>
+      {poll.fact !== undefined && (
+        <p>
+          The run's answer: <b className={css.fact}>{answerText(poll, poll.fact)}</b>
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+import type { Look } from '../../cluster/class-protocol.ts';
+import type { Micros } from '../../sim/env.ts';
+import type { Run } from '../session/run.ts';
+import { useGuide, type Guide } from '../stores/guide.ts';
+import { isPast } from '../stores/trace-store.ts';
+import type { ViewState } from '../stores/view-store.ts';
+
+type Shared = Pick<ViewState, 'mode' | 'namespaces' | 'selected' | 'tab' | 'belief' | 'believer' | 'allTraffic'>;
+
+interface TeacherLook {
+  /** A lesson hides the explanations from students as it does from the teacher. */
+  readonly veil?: Guide['veil'];
+  readonly view?: Shared;
+  /** The moment of the past that the teacher shows. */
+  readonly at?: Micros;
+}
+
+/** `withView`: "Follow my eyes" is on. */
+export function lookOf({ view, trace }: Run, withView: boolean): Look {
+  const { veil } = useGuide.getState();
+  if (!withView) return { veil };
+  const { mode, namespaces, selected, tab, belief, believer, allTraffic = false } = view.getState();
+  const shown = trace.getState();
+  const at = isPast(shown) ? { at: shown.status.now } : {};
+  return { veil, view: { mode, namespaces, selected, tab, belief, believer, allTraffic }, ...at } satisfies TeacherLook;
+}
+
+/** The look comes from the same server as the page's code, so it needs no checks. */
+export function showLook(run: Run, look: Look | undefined): void {
+  const { view, at }: TeacherLook = look ?? {};
+  if (view === undefined) return;
+  run.view.getState().set({ selected: undefined, believer: undefined, ...view });
+  if (at === undefined) run.playhead.backToNow();
+  else run.playhead.lookAt(at);
+}
+
+export function showVeil(look: Look | undefined): void {
+  const { veil }: TeacherLook = look ?? {};
+  if (veil !== useGuide.getState().veil) useGuide.setState({ veil });
+}

@@ -1,0 +1,49 @@
+import { useState, type ReactNode } from 'react';
+import css from './class.module.css';
+import { useFollowing, type Follower, type Following } from './follower.ts';
+import { useStudent } from './student-link.ts';
+import { Hand, LinkStatus, StudentPoll, type LinkProps } from './student-parts.tsx';
+
+const STANDING: Readonly<Record<Following['standing'], string>> = {
+  waiting: "Waiting for the teacher's cluster.",
+  behind: 'Catching up with the class.',
+  following: 'You follow the class.',
+  differs: "Your cluster differs from the teacher's. Reload this page.",
+};
+
+export function StudentBar({ link, follower }: LinkProps & { readonly follower: Follower }): ReactNode {
+  const { standing, isTrying } = useFollowing();
+  const poll = useStudent((student) => student.poll);
+  // A new question, and its counts, open the card again.
+  const stage = `${poll?.number} ${poll?.counts === undefined}`;
+  const [hiddenStage, hide] = useState<string>();
+  return (
+    <section className={css.bar} aria-label="Class">
+      <LinkStatus link={link}>
+        <b>{isTrying ? 'This cluster is your own. The class goes on.' : STANDING[standing]}</b>
+      </LinkStatus>
+      {isTrying ? (
+        <button type="button" className={css.main} onClick={() => follower.back()}>
+          Back to the class
+        </button>
+      ) : (
+        <button type="button" className={css.button} disabled={standing === 'waiting'} onClick={() => follower.tryIt()}>
+          Try it yourself
+        </button>
+      )}
+      <span className={css.fill} />
+      <a href="./#answers">Questions only</a>
+      <Hand link={link} />
+      {poll !== undefined && (
+        <button type="button" className={css.button} onClick={() => hide(stage === hiddenStage ? undefined : stage)}>
+          {stage === hiddenStage ? 'Show the question' : 'Hide the question'}
+        </button>
+      )}
+      {poll !== undefined && stage !== hiddenStage && (
+        <section className={css.card} aria-label="Question">
+          <StudentPoll key={poll.number} link={link} poll={poll} />
+        </section>
+      )}
+    </section>
+  );
+}

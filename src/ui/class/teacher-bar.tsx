@@ -1,0 +1,138 @@
+import { useEffect, useState, type ReactNode } from 'react';
+import type { ClassQuestion, Poll, Roster } from '../../cluster/class-protocol.ts';
+import { recall, remember } from '../app/remembered.ts';
+import { usePresentQuestion } from '../lessons/present-question.ts';
+import css from './class.module.css';
+import { Counts, QuestionText } from './counts.tsx';
+import { AskDialog, InvitationDialog } from './teacher-dialogs.tsx';
+import { useTeacher, type TeacherLink } from './teacher-link.ts';
+
+interface Props {
+  readonly link: TeacherLink;
+}
+
+const STANDING = {
+  connecting: 'Connecting to the class.',
+  waiting: 'Another page leads the class. Students do not see this one.',
+  lost: 'The server does not answer. Start it again with --class, then reload this page.',
+};
+
+export function TeacherBar({ link }: Props): ReactNode {
+  const { link: standing, invitation, roster, poll, problem, sharesView } = useTeacher();
+  const prediction = usePresentQuestion(({ question, fact }) => (fact === undefined ? question : undefined));
+  const [dialog, setDialog] = useState<'invitation' | 'ask'>();
+  const close = (): void => setDialog(undefined);
+  const ask = (question: ClassQuestion): void => link.send({ t: 'ask', question });
+  if (standing !== 'leading' || invitation === undefined)
+    return (
+      <section className={css.bar} aria-label="Class">
+        <p role="status" className={css.trouble}>
+          {STANDING[standing === 'leading' ? 'connecting' : standing]}
+        </p>
+        {standing === 'waiting' && (
+          <button type="button" className={css.button} onClick={() => link.send({ t: 'lead' })}>
+            Lead from this page
+          </button>
+        )}
+      </section>
+    );
+  return (
+    <section className={css.bar} aria-label="Class">
+      <button
+        type="button"
+        className={css.button}
+        title="Show the address, the code and the QR code large"
+        onClick={() => setDialog('invitation')}
+      >
+        Invite <code>{invitation.code}</code>
+      </button>
+      {roster !== undefined && <b>{rosterText(roster)}</b>}
+      <Hands link={link} hands={roster?.hands ?? []} />
+      <p className={`${css.fill} ${problem === undefined ? css.quiet : css.trouble}`} role="status">
+        {problem ?? 'Students receive all that you type.'}
+      </p>
+      <label className={css.check} title="Students see your view, your selection and the moment that you show">
+        <input
+          type="checkbox"
+          checked={sharesView}
+          onChange={({ target }) => useTeacher.setState({ sharesView: target.checked })}
+        />
+        Follow my eyes
+      </label>
+      {prediction !== undefined && prediction.id !== poll?.question.id && (
+        <button type="button" className={css.main} onClick={() => ask(prediction)}>
+          Ask the class this prediction
+        </button>
+      )}
+      <button type="button" className={css.button} onClick={() => setDialog('ask')}>
+        Ask a question
+      </button>
+      {poll !== undefined && roster !== undefined && <TeacherPoll link={link} poll={poll} roster={roster} />}
+      {dialog === 'invitation' && <InvitationDialog invitation={invitation} close={close} />}
+      {dialog === 'ask' && <AskDialog ask={ask} close={close} />}
+    </section>
+  );
+}
+
+function rosterText({ here, behind, differs, trying }: Roster): string {
+  const parts = [
+    [behind, 'behind'],
+    [differs, differs === 1 ? 'differs' : 'differ'],
+    [trying, 'trying'],
+  ] as const;
+  return [`${here} here`, ...parts.filter(([count]) => count > 0).map((part) => part.join(' '))].join(' · ');
+}
+
+const HIDES_NAMES = 'class-hides-names';
+
+function Hands({ link, hands }: Props & { readonly hands: readonly string[] }): ReactNode {
+  const [hides, setHides] = useState(recall(HIDES_NAMES) === 'true');
+  const names = hands.filter((name) => name !== '').join(', ');
+  const toggle = (): void => {
+    remember(HIDES_NAMES, String(!hides));
+    setHides(!hides);
+  };
+  return (
+    <>
+      <p role="status" className={css.hands}>
+        {hands.length > 0 && <b>{hands.length === 1 ? '1 hand' : `${hands.length} hands`}</b>}
+        {names !== '' && !hides && <bdi>: {names}</bdi>}
+      </p>
+      {names !== '' && (
+        <button type="button" className={css.button} onClick={toggle}>
+          {hides ? 'Show names' : 'Hide names'}
+        </button>
+      )}
+      {hands.length > 0 && (
+        <button type="button" className={css.button} onClick={() => link.send({ t: 'lower-hands' })}>
+          Lower all
+        </button>
+      )}
+    </>
+  );
+}
+
+function TeacherPoll({ link, poll, roster }: Props & { readonly poll: Poll; readonly roster: Roster }): ReactNode {
+  const fact = usePresentQuestion(({ facts }) => facts[poll.question.id]);
+  const lacksFact = poll.counts !== undefined && poll.fact === undefined && fact !== undefined;
+  useEffect(() => {
+    if (lacksFact) link.send({ t: 'reveal', fact });
+  }, [link, lacksFact, fact]);
+  return (
+    <section className={css.card} aria-label="Question">
+      <QuestionText poll={poll} />
+      {poll.counts !== undefined && <Counts poll={poll} />}
+      <div className={css.row}>
+        <b className={css.fill}>{roster.answered} answered</b>
+        {poll.counts === undefined && (
+          <button type="button" className={css.main} onClick={() => link.send({ t: 'reveal', fact })}>
+            Reveal the counts
+          </button>
+        )}
+        <button type="button" className={css.button} onClick={() => link.send({ t: 'ask', question: undefined })}>
+          End the question
+        </button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,132 @@
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { encode } from 'uqr';
+import { MAX_QUESTION_LENGTH, type ClassQuestion, type Invitation } from '../../cluster/class-protocol.ts';
+import css from './class.module.css';
+import { MAX_ROWS } from './count-rows.ts';
+import { useTeacher } from './teacher-link.ts';
+
+interface DialogProps {
+  readonly title: string;
+  readonly className: string | undefined;
+  readonly close: () => void;
+  readonly children: ReactNode;
+}
+
+/** The page's other dialogs belong to a run. A class outlasts its runs. */
+function Dialog({ title, className, close, children }: DialogProps): ReactNode {
+  const element = useRef<HTMLDialogElement>(null);
+  useEffect(() => element.current?.showModal(), []);
+  return (
+    <dialog ref={element} className={className} aria-label={title} onClose={close}>
+      <h2>{title}</h2>
+      {children}
+    </dialog>
+  );
+}
+
+/** For the projector. */
+export function InvitationDialog({
+  invitation,
+  close,
+}: {
+  readonly invitation: Invitation;
+  readonly close: () => void;
+}): ReactNode {
+  const here = useTeacher(({ roster }) => roster?.here ?? 0);
+  return (
+    <Dialog title="Join the class" className={css.invitation} close={close}>
+      <dl>
+        <dt>Scan the square, or open</dt>
+        <dd>{invitation.address}</dd>
+        <dt>and type the code</dt>
+        <dd className={css.code}>{invitation.code}</dd>
+      </dl>
+      <QrCode text={invitation.link} />
+      <form method="dialog" className={css.row}>
+        <p className={css.quiet}>
+          Students receive everything that the teacher types. Others on this network can read and alter the class.
+        </p>
+        <b role="status">{here} here</b>
+        <button type="submit" className={css.button}>
+          Close
+        </button>
+      </form>
+    </Dialog>
+  );
+}
+
+/** Cameras need dark squares on a light ground, in both themes. */
+function QrCode({ text }: { readonly text: string }): ReactNode {
+  const { size, data } = useMemo(() => encode(text, { ecc: 'M', border: 4 }), [text]);
+  const squares = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')));
+  return (
+    <svg viewBox={`0 0 ${size} ${size}`} role="img" aria-label="QR code of the class" shapeRendering="crispEdges">
+      <rect width={size} height={size} fill="white" />
+      <path d={squares.join('')} fill="black" />
+    </svg>
+  );
+}
+
+const KINDS = [
+  ['choice', 'A choice'],
+  ['number', 'A number'],
+  ['when', 'A duration'],
+] as const;
+
+export function AskDialog({
+  ask,
+  close,
+}: {
+  readonly ask: (question: ClassQuestion) => void;
+  readonly close: () => void;
+}): ReactNode {
+  const [text, setText] = useState('');
+  const [kind, setKind] = useState<ClassQuestion['kind']>('choice');
+  const [lines, setLines] = useState('Yes\nNo');
+  const labels = [...new Set(lines.split('\n').map((line) => line.trim()))].filter((line) => line !== '');
+  const options = kind === 'choice' ? labels.map((label, index) => ({ id: String(index), label })) : [];
+  const isValid = kind !== 'choice' || (options.length >= 2 && options.length <= MAX_ROWS);
+  return (
+    <Dialog title="Ask the class" className={css.ask} close={close}>
+      <form method="dialog" onSubmit={() => ask({ id: 'own', kind, text, options, many: false, ordered: false })}>
+        <label>
+          Question
+          <input
+            className={css.field}
+            required
+            maxLength={MAX_QUESTION_LENGTH}
+            onChange={({ target }) => setText(target.value)}
+          />
+        </label>
+        <div className={css.row} role="radiogroup" aria-label="kind of answer">
+          {KINDS.map(([value, word]) => (
+            <label key={value} className={css.check}>
+              <input type="radio" name="kind" checked={kind === value} onChange={() => setKind(value)} />
+              {word}
+            </label>
+          ))}
+        </div>
+        {kind === 'choice' && (
+          <label>
+            Answers, one in each line (2 to {MAX_ROWS})
+            <textarea
+              className={css.field}
+              rows={4}
+              maxLength={MAX_QUESTION_LENGTH}
+              value={lines}
+              onChange={({ target }) => setLines(target.value)}
+            />
+          </label>
+        )}
+        <div className={css.buttons}>
+          <button type="button" className={css.button} onClick={close}>
+            Cancel
+          </button>
+          <button type="submit" className={css.main} disabled={!isValid}>
+            Ask
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

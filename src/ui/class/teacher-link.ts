@@ -1,0 +1,90 @@
+import { create } from 'zustand';
+import { PageDoor } from '../../api/protocols/page-door.ts';
+import {
+  ClassNames,
+  type FromTeacher,
+  type HeldState,
+  type Invitation,
+  type Poll,
+  type Roster,
+  type ToTeacher,
+} from '../../cluster/class-protocol.ts';
+
+/** This key in sessionStorage says that the tab has led the class before a reload. */
+const HAS_LED = 'kubarium.leads';
+/** Milliseconds between two tries to connect. */
+const RETRY = 2_000;
+
+export interface Teacher {
+  /** `waiting`: another page leads. */
+  readonly link: 'connecting' | 'leading' | 'waiting' | 'lost';
+  readonly invitation?: Invitation;
+  readonly roster?: Roster;
+  readonly poll?: Poll | undefined;
+  readonly problem?: string | undefined;
+  /** "Follow my eyes" */
+  readonly sharesView: boolean;
+}
+
+export const useTeacher = create<Teacher>()(() => ({ link: 'connecting', sharesView: false }));
+
+/** The connection of the teacher's page to the relay. The first page leads, and a later one waits until its user takes over. */
+export class TeacherLink {
+  /** Resolves with the first outcome: the class's run if this page leads. */
+  readonly greeted: Promise<HeldState | undefined>;
+  readonly #secret: string;
+  #greet: (held: HeldState | undefined) => void = () => undefined;
+  #socket: WebSocket | undefined;
+
+  constructor(secret: string) {
+    this.#secret = secret;
+    this.greeted = new Promise((resolve) => (this.#greet = resolve));
+    this.#connect();
+  }
+
+  send(message: FromTeacher): void {
+    if (this.#socket?.readyState === WebSocket.OPEN) this.#socket.send(JSON.stringify(message));
+  }
+
+  #connect(): void {
+    const socket = new WebSocket(`ws://${location.host}${ClassNames.leadPath}`, [PageDoor.protocol, this.#secret]);
+    this.#socket = socket;
+    socket.onmessage = ({ data }) => this.#hear(JSON.parse(data));
+    socket.onclose = () => {
+      useTeacher.setState({ link: 'lost' });
+      this.#greet(undefined);
+      setTimeout(() => this.#connect(), RETRY);
+    };
+  }
+
+  #hear(message: ToTeacher): void {
+    switch (message.t) {
+      case 'class':
+        useTeacher.setState({ invitation: message.invitation });
+        // After a reload, the relay may not yet have noticed the end of the old page.
+        if (!message.isLed || hasLed()) return this.send({ t: 'lead' });
+        useTeacher.setState({ link: 'waiting' });
+        return this.#greet(undefined);
+      case 'leading':
+        hasLed(true);
+        useTeacher.setState({ link: 'leading' });
+        return this.#greet(message.held);
+      case 'replaced':
+        hasLed(false);
+        return useTeacher.setState({ link: 'waiting', poll: undefined });
+      case 'state':
+        return useTeacher.setState({ roster: message.roster, poll: message.poll });
+      case 'problem':
+        return useTeacher.setState({ problem: message.text });
+    }
+  }
+}
+
+function hasLed(value?: boolean): boolean {
+  try {
+    if (value !== undefined) sessionStorage.setItem(HAS_LED, String(value));
+    return sessionStorage.getItem(HAS_LED) === 'true';
+  } catch {
+    return false;
+  }
+}
