@@ -5,7 +5,7 @@ import { openClass, type ClassServer } from '../../gateway/class/class-server.ts
 import { parsePort } from '../command.ts';
 
 const DEFAULT_PORT = 4180;
-const HOST_NAME = /^(?=.*[a-z])[a-z\d]([a-z\d.-]*[a-z\d])?$/i;
+const HOST_NAME = /^([a-z\d-]+\.)*[a-z][a-z\d-]*$/i;
 
 export interface StartedClass {
   readonly server: ClassServer;

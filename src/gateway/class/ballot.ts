@@ -41,10 +41,9 @@ export class Ballot {
 
 /** Equal answers get the same form. */
 function normalized({ kind, options, many, ordered }: ClassQuestion, answer: Answer): Answer | undefined {
-  if (kind === 'when' || kind === 'number')
-    return typeof answer === 'number' && (kind === 'number' || answer >= 0) ? answer : undefined;
+  if (kind === 'when' || kind === 'number') return typeof answer === 'number' && answer >= 0 ? answer : undefined;
   if (typeof answer === 'number') return undefined;
   const known = options.map(({ id }) => id).filter((id) => answer.includes(id));
-  if (known.length !== answer.length || (!many && !ordered && answer.length !== 1)) return undefined;
+  if (known.length !== answer.length || (!many && answer.length !== 1)) return undefined;
   return ordered ? answer : known;
 }

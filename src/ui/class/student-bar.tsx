@@ -1,6 +1,7 @@
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import css from './class.module.css';
 import { useFollowing, type Follower, type Following } from './follower.ts';
+import { PollCard } from './poll-card.tsx';
 import { useStudent } from './student-link.ts';
 import { Hand, LinkStatus, StudentPoll, type LinkProps } from './student-parts.tsx';
 
@@ -14,9 +15,6 @@ const STANDING: Readonly<Record<Following['standing'], string>> = {
 export function StudentBar({ link, follower }: LinkProps & { readonly follower: Follower }): ReactNode {
   const { standing, isTrying } = useFollowing();
   const poll = useStudent((student) => student.poll);
-  // A new question, and its counts, open the card again.
-  const stage = `${poll?.number} ${poll?.counts === undefined}`;
-  const [hiddenStage, hide] = useState<string>();
   return (
     <section className={css.bar} aria-label="Class">
       <LinkStatus link={link}>
@@ -35,14 +33,9 @@ export function StudentBar({ link, follower }: LinkProps & { readonly follower: 
       <a href="./#answers">Questions only</a>
       <Hand link={link} />
       {poll !== undefined && (
-        <button type="button" className={css.button} onClick={() => hide(stage === hiddenStage ? undefined : stage)}>
-          {stage === hiddenStage ? 'Show the question' : 'Hide the question'}
-        </button>
-      )}
-      {poll !== undefined && stage !== hiddenStage && (
-        <section className={css.card} aria-label="Question">
+        <PollCard poll={poll}>
           <StudentPoll key={poll.number} link={link} poll={poll} />
-        </section>
+        </PollCard>
       )}
     </section>
   );

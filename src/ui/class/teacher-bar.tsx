@@ -4,6 +4,7 @@ import { recall, remember } from '../app/remembered.ts';
 import { usePresentQuestion } from '../lessons/present-question.ts';
 import css from './class.module.css';
 import { Counts, QuestionText } from './counts.tsx';
+import { PollCard } from './poll-card.tsx';
 import { AskDialog, InvitationDialog } from './teacher-dialogs.tsx';
 import { useTeacher, type TeacherLink } from './teacher-link.ts';
 
@@ -119,7 +120,7 @@ function TeacherPoll({ link, poll, roster }: Props & { readonly poll: Poll; read
     if (lacksFact) link.send({ t: 'reveal', fact });
   }, [link, lacksFact, fact]);
   return (
-    <section className={css.card} aria-label="Question">
+    <PollCard poll={poll}>
       <QuestionText poll={poll} />
       {poll.counts !== undefined && <Counts poll={poll} />}
       <div className={css.row}>
@@ -133,6 +134,6 @@ function TeacherPoll({ link, poll, roster }: Props & { readonly poll: Poll; read
           End the question
         </button>
       </div>
-    </section>
+    </PollCard>
   );
 }

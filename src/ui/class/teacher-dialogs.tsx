@@ -36,7 +36,7 @@ export function InvitationDialog({
   return (
     <Dialog title="Join the class" className={css.invitation} close={close}>
       <dl>
-        <dt>Scan the square, or open</dt>
+        <dt>Scan the QR code, or open</dt>
         <dd>{invitation.address}</dd>
         <dt>and type the code</dt>
         <dd className={css.code}>{invitation.code}</dd>

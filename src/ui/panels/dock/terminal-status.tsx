@@ -12,7 +12,8 @@ export function TerminalStatus(): ReactNode {
   const isHeld = useGuide((guide) => guide.isHolding === true);
   const paused = useTrace((state) => !state.live.status.running) && !isHeld;
   const past = useTrace(isPast);
-  const note = past ? 'A command starts a branch here.' : paused ? PAUSED : '';
+  const isReadOnly = useRunState((run) => run.isReadOnly === true);
+  const note = past || isReadOnly ? 'A command starts a branch here.' : paused ? PAUSED : '';
   return (
     <span className={css.status}>
       <b role="status">{ready && note}</b>
