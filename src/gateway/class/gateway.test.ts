@@ -108,7 +108,7 @@ it("nothing that a student receives opens the teacher's gateway, during the clas
   const received =
     JSON.stringify(student.heard) + (await (await fetch(`http://127.0.0.1:${room.server.port}/index.html`)).text());
   expect(received).toContain(WHO_AM_I);
-  const [key, certificate] = [kubectl.options.key, kubectl.options.cert].map((pem) => String(pem).split('\n')[2] ?? '');
+  const [key, certificate] = [kubectl.options.key, kubectl.options.cert].map((pem) => String(pem).split('\n')[1] ?? '');
   for (const secret of [room.secret, key, certificate, 'a-real-token']) expect(received).not.toContain(secret);
 
   const attempts = attemptsOf(student, token);
