@@ -47,6 +47,12 @@ interface KindHistory {
 export class History {
   #revision = 0;
   readonly #kinds = new Map<string, KindHistory>();
+  /** A member that starts a new history applies its old log again. Up to this revision, a commit's time may not be the write's. */
+  readonly inherited: number;
+
+  constructor(inherited = 0) {
+    this.inherited = inherited;
+  }
 
   /** Returns the revision if this record is the first one about it. */
   next(event: TraceEvent): Commit | undefined {

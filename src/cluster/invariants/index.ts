@@ -126,7 +126,7 @@ export class InvariantChecks {
   #started(cluster: string, forced: boolean): void {
     if (forced || (this.#cluster !== '' && this.#cluster !== cluster)) {
       this.#logs = new RaftLogs();
-      this.#history = new History();
+      this.#history = new History(forced ? this.#history.revision : 0);
       this.#deliveries = new Deliveries();
       this.#hearers = hearers();
       for (const fault of this.#faults.splice(0)) this.seeOne(fault);

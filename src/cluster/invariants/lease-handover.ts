@@ -9,8 +9,9 @@ export const leaseHandover: Invariant = {
   hears: ['commit'],
   create() {
     const renewed = new Map<string, { readonly holder: string; readonly at: Micros; readonly duration: Micros }>();
-    return (event, { commit }) => {
-      for (const { key, object } of commit?.changes ?? []) {
+    return (event, { commit, history }) => {
+      if (commit === undefined || commit.revision <= history.inherited) return undefined;
+      for (const { key, object } of commit.changes) {
         if (!key.startsWith('/registry/leases/kube-system/kube-') || object === undefined) continue;
         const { spec } = object as Lease;
         const before = renewed.get(key);
