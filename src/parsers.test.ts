@@ -15,6 +15,9 @@ import { JsonPathError, parseJsonPath, renderJsonPath } from './cli/kubectl/json
 import { GoJsonError, parseGoJson } from './cli/text/go-json-parse.ts';
 import { parseRecording, RecordingError } from './cluster/recording.ts';
 import { parseYaml as parseYamlBody } from './control-plane/kube-apiserver/yaml.ts';
+import { parseClaim } from './cluster/queries/expression.ts';
+import { QueryError as ClaimError } from './cluster/queries/value.ts';
+import { parseLesson } from './course/parse.ts';
 import { DurationError, parseDuration } from './lib/duration.ts';
 import { Glob } from './lib/glob.ts';
 import { LimitError } from './lib/limits.ts';
@@ -209,6 +212,18 @@ const LANGUAGES: readonly Language[] = [
     (text) => recordingInLink(new URLSearchParams(text)),
     [LinkError, RecordingError],
     'r=·run=·&·.·a·AAAA·-_·%·=· ·0123abcd·q64FAA',
+  ],
+  [
+    'query',
+    parseClaim,
+    [ClaimError],
+    'pods· ·not ·count ·only a · and · or · = · has ·1·/· -l ·--where · .a·[·"·{{·{{a}}·stale ',
+  ],
+  [
+    'lesson',
+    (text) => parseLesson(`---\ntitle: a\n---\n${text}`),
+    [],
+    'a·\n·## ·```·\n```\n·\n```until\n·\n```setup\n·\n```predict when\n·\n```recording\n·\n```vary\n·wait ·suspect ·let · within 1s·- ·say: ·answer: ·{{a}}·> ·[·](·*·<·\\\n',
   ],
   ['label selector', parseSelector, [SelectorError], 'a·=·!=·!· in · notin ·(·)·,·>·1·/· '],
   ['field selector', parseFieldSelector, [FieldSelectorError], 'a·=·==·!=·,·\\·.'],

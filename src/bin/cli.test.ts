@@ -48,6 +48,9 @@ describe('the command kubarium', () => {
     ['serve --bogus', 'unknown argument --bogus\nusage: kubarium serve '],
     ['replay', 'FILE is missing\nusage: kubarium replay FILE'],
     ['replay missing.json', "no such file or directory, open 'missing.json'"],
+    ['check', 'FILE is missing\nusage: kubarium check FILE…'],
+    ['check a.md b.md', 'a.md: there is no such file\nb.md: there is no such file'],
+    ['check a.md --seeds 0', '--seeds takes a number from 1 to 20'],
     ['export a b', 'unknown argument b\nusage: kubarium export DIR'],
   ])('rejects %s', async (line, message) => {
     const output = await kubarium(...line.split(' '));

@@ -1,4 +1,5 @@
 import type { TraceEvent, TraceNote } from '../sim/trace.ts';
+import { followRestore, type Restore } from './restore.ts';
 
 export interface StoredObject {
   readonly key: string;
@@ -53,6 +54,7 @@ export class GodView {
   elections = 0;
   faults = 0;
   podsStarted = 0;
+  #restore: Restore | undefined;
 
   fold(events: readonly TraceEvent[]): void {
     for (const event of events) this.#foldOne(event);
@@ -109,6 +111,8 @@ export class GodView {
         this.revision = note.revision;
         for (const { key, value } of note.changes) this.#store(key, value, note.revision, cause);
         return;
+      case 'etcd.restored':
+        return this.#restored(note, cause);
       case 'raft.role':
         if (note.role === 'leader') this.elections++;
         this.members.set(note.member, {
@@ -147,6 +151,13 @@ export class GodView {
       default:
         return;
     }
+  }
+
+  #restored(note: Extract<TraceNote, { type: 'etcd.restored' }>, cause: string | undefined): void {
+    const { restore, changes } = followRestore(this.#restore, note, this.objects);
+    this.#restore = restore;
+    if (changes !== undefined) this.revision = note.revision;
+    for (const { key, value } of changes ?? []) this.#store(key, value, note.revision, cause);
   }
 
   #store(key: string, value: string | undefined, revision: number, cause: string | undefined): void {

@@ -18,7 +18,7 @@ export interface FrontMatter {
   readonly lines: ReadonlyMap<string, number>;
 }
 
-/** `src/lessons/14-silent-machine.md` gives `silent-machine`. */
+/** `src/lessons/25-silent-machine.md` gives `silent-machine`. */
 export function lessonName(path: string): string {
   return path.replace(/^.*[/\\]/, '').replace(/^\d+-|\.md$/g, '');
 }

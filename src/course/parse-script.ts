@@ -29,6 +29,7 @@ function readWait(reader: Reader, { line, text }: Row): Wait {
   const times = new Map<string, number>();
   let rest = text;
   for (let found; (found = / (for|within|every) +(\d\S*)$/.exec(rest)) !== null;) {
+    if (times.has(found[1] ?? '')) break;
     times.set(found[1] ?? '', reader.duration({ line, text: found[2] ?? '' }));
     rest = rest.slice(0, found.index).trimEnd();
   }

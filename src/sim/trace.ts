@@ -220,6 +220,14 @@ export type TraceNote =
       readonly revision: number;
       readonly changes: readonly EtcdChange[];
     }
+  /** A member starts for the first time from a restored backup, which has these keys. */
+  | {
+      readonly type: 'etcd.restored';
+      readonly member: string;
+      readonly cluster: string;
+      readonly revision: number;
+      readonly keys: readonly EtcdChange[];
+    }
   | { readonly type: 'etcd.compact'; readonly member: string; readonly revision: number }
   /** The cloud has connected a disk to a machine or removed it. */
   | {

@@ -1,5 +1,6 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { EtcdChange, TraceEvent } from '../../sim/trace.ts';
+import { followRestore, type Restore } from '../restore.ts';
 import { KEYS, type Stored } from '../stored.ts';
 import { NOTICE_RULES } from './index.ts';
 import type { Finding, Notice, NoticeRule, Watcher } from './notice.ts';
@@ -24,6 +25,7 @@ export class NoticeFinder {
   readonly #topics = new Map<string, Micros>();
   #revision = 0;
   #nextTick = 0;
+  #restore: Restore | undefined;
 
   constructor(listener: (notice: Notice) => void) {
     this.#listener = listener;
@@ -44,6 +46,12 @@ export class NoticeFinder {
       // Every member applies every entry. Only the first one counts.
       this.#revision = event.note.revision;
       for (const change of event.note.changes) this.#write(at, change);
+    }
+    if (event.kind === 'note' && event.note.type === 'etcd.restored') {
+      const { restore, changes } = followRestore(this.#restore, event.note, this.#objects);
+      this.#restore = restore;
+      if (changes !== undefined) this.#revision = event.note.revision;
+      for (const change of changes ?? []) this.#write(at, change);
     }
     const readers = this.#readers.get(event.kind === 'note' ? event.note.type : event.kind);
     if (readers !== undefined) for (const { rule, watcher } of readers) this.#report(rule, at, watcher.record?.(event));

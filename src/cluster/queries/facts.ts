@@ -3,6 +3,7 @@ import type { EtcdChange, TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { NoticeFinder } from '../notices/finder.ts';
 import { NOTICE_RULES } from '../notices/index.ts';
 import type { Notice } from '../notices/notice.ts';
+import { followRestore, type Restore } from '../restore.ts';
 import type { Objects, Stored } from '../stored.ts';
 import { Chains } from './chains.ts';
 
@@ -63,6 +64,7 @@ export class Facts implements Objects {
   readonly outputs = new Map<number, string>();
   readonly #finder = new NoticeFinder((notice) => this.#keep(this.notices, notice));
   #revision = 0;
+  #restore: Restore | undefined;
 
   see(event: TraceEvent): void {
     this.now = event.at;
@@ -135,6 +137,8 @@ export class Facts implements Objects {
         this.#revision = note.revision;
         for (const change of note.changes) this.#write(change);
         return;
+      case 'etcd.restored':
+        return this.#restored(note);
       case 'raft.role':
         return this.#member(source, { role: note.role, term: note.term, leader: note.leader });
       case 'raft.commit':
@@ -162,6 +166,13 @@ export class Facts implements Objects {
       default:
         return;
     }
+  }
+
+  #restored(note: Note<'etcd.restored'>): void {
+    const { restore, changes } = followRestore(this.#restore, note, this.objects);
+    this.#restore = restore;
+    if (changes !== undefined) this.#revision = note.revision;
+    for (const change of changes ?? []) this.#write(change);
   }
 
   #member(source: string, change: Partial<Member>): void {

@@ -1,4 +1,5 @@
 import { kindPrefix, PREFIX } from './parse.ts';
+import { followRestore } from '../../cluster/restore.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { assignColour } from './colours.ts';
 import { foldRaft } from './fold-raft.ts';
@@ -47,6 +48,7 @@ const NOTES: { readonly [type in TraceNote['type']]?: true } = {
   'raft.configuration': true,
   'etcd.start': true,
   'etcd.apply': true,
+  'etcd.restored': true,
   belief: true,
   'pod.sandbox': true,
   container: true,
@@ -140,6 +142,8 @@ function foldNote(world: World, at: number, source: string, note: TraceNote): Sl
   switch (note.type) {
     case 'etcd.apply':
       return foldApply(world, at, hostOf(source), note);
+    case 'etcd.restored':
+      return foldRestored(world, at, hostOf(source), note);
     case 'belief':
       return foldBelief(world, at, note);
     case 'pod.sandbox':
@@ -184,6 +188,20 @@ function forgetEntries(world: World): void {
     if (excess-- <= 0) return;
     world.entries.delete(index);
   }
+}
+
+/** A backup takes the objects back, and without `--bump-revision` the revision, too. */
+function foldRestored(
+  world: World,
+  at: number,
+  host: string,
+  note: Extract<TraceNote, { type: 'etcd.restored' }>,
+): Slice | undefined {
+  const { restore, changes } = followRestore(world.restore, note, world.objects);
+  world.restore = restore;
+  if (changes === undefined) return undefined;
+  world.revision = 0;
+  return foldApply(world, at, host, { ...note, type: 'etcd.apply', index: 0, changes });
 }
 
 /** Every member applies every entry. Only the first one changes the world. */

@@ -1,3 +1,4 @@
+import type { Restore } from '../../cluster/restore.ts';
 import type { Action } from '../../sim/action.ts';
 import type { Json, Micros, ProcessId } from '../../sim/env.ts';
 import type { Outage } from '../../sim/faults/outage.ts';
@@ -20,6 +21,7 @@ export interface World {
   /** The colour of each revision of an application (`stores/colours`). */
   colours: Map<string, number>;
   revision: number;
+  restore?: Restore;
   /** The revision of each kind's last change, deletions included, by the prefix of its keys. */
   changed: Map<string, number>;
   /** The last applied revision of each member. */

@@ -1,4 +1,5 @@
 // A member: it accepts requests, replicates them, applies them and answers. Models server/etcdserver/server.go
+import { FROM_KEY } from '../mvcc/store.ts';
 import type { ResponseHeader } from '../../../api/protocols/etcd.ts';
 import type { Env, Micros } from '../../../sim/env.ts';
 import { MILLISECOND, SECOND } from '../../../sim/env.ts';
@@ -344,6 +345,12 @@ export class EtcdServer implements StateMachine {
   restore(snapshot: Snapshot): void {
     this.keyspace.restore(snapshot.data);
     this.applied = { index: snapshot.index, term: snapshot.term };
+  }
+
+  noteBackup(cluster: string): void {
+    const { kvs, revision } = this.keyspace.store.range(FROM_KEY, FROM_KEY);
+    const keys = kvs.map(({ key, value, createRevision, version }) => ({ key, value, createRevision, version }));
+    this.env.trace({ type: 'etcd.restored', member: this.options.name, cluster, revision, keys });
   }
 
   /** Raft calls this. Confirmed reads can be answered at once. */

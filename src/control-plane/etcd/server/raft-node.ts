@@ -41,6 +41,8 @@ const MAX_UNCOMMITTED_SIZE = 1024 * 1024 * 1024;
 export interface StateMachine {
   /** Replaces the state with a snapshot's. */
   restore(snapshot: Snapshot): void;
+  /** Tells the trace that the state comes from a backup. */
+  noteBackup(cluster: string): void;
   apply(entries: readonly Entry[]): void;
   leadership(state: SoftState): void;
   confirmReads(states: readonly ReadState[]): void;
@@ -84,6 +86,8 @@ export class RaftNode {
     const { restored } = from;
     this.snapshotIndex = restored.snapshot?.index ?? 0;
     if (restored.snapshot !== undefined) machine.restore(restored.snapshot);
+    // The first election leads to term 2, so only `etcdutl snapshot restore` leaves a snapshot in term 1.
+    if (restored.snapshot !== undefined && restored.hardState.term === 1) machine.noteBackup(from.clusterId);
     const elections = new ElectionChoices(env.choices, options.name);
     this.raft = new Raft(
       {

@@ -1,0 +1,48 @@
+import { neededChoices } from '../cluster/choices.ts';
+import { MINUTE } from '../sim/env.ts';
+import type { Recording } from '../sim/session.ts';
+import { LESSON_FORMAT } from './lesson.ts';
+
+/** The cluster is at rest this long after the last input. Learners need not wait for more. */
+const MAX_IDLE = 10 * MINUTE;
+
+const STEP = `## The first step
+
+Say what the learner sees. Then change the question, the task and the goal.
+
+\`\`\`predict choice
+You create a ConfigMap. What does \`kubectl get configmaps\` show?
+- The list has the new name.
+  if: configmap/greeting
+- The list stays as it is.
+  if: not configmap/greeting
+  say: The API server has stored it in etcd before kubectl ends.
+\`\`\`
+
+Type \`kubectl create configmap greeting\`.
+
+\`\`\`do
+kubectl create configmap greeting
+\`\`\`
+
+\`\`\`until
+acted configmap/greeting
+\`\`\`
+
+Explain what happened.
+`;
+
+/** The text of a lesson that starts where this run stands. The run's secret opens its gateway, so the text lacks it. */
+export function draftOf(recording: Recording): string {
+  const { format, seed, epoch } = recording;
+  const inputs = recording.inputs.filter(({ at }) => at <= recording.until);
+  const until = Math.min(recording.until, (inputs.at(-1)?.at ?? 0) + MAX_IDLE);
+  const topology = { ...recording.topology, secret: '' };
+  const head = JSON.stringify({ format, seed, epoch, topology, until, hash: '', choices: neededChoices(recording) });
+  const json = `${head.slice(0, -1)},"inputs":[\n${inputs.map((input) => JSON.stringify(input)).join(',\n')}\n]}`;
+  return [
+    `---\nformat: ${LESSON_FORMAT}\ntitle: My lesson\nsummary: One sentence for the list.\nminutes: 5\n---\n`,
+    STEP,
+    `\`\`\`recording\n${json}\n\`\`\`\n`,
+  ].join('\n');
+}
