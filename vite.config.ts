@@ -81,12 +81,28 @@ function isolated(): Plugin {
   return { name: 'kubarium-isolated', apply: 'serve', configureServer: use, configurePreviewServer: use };
 }
 
+/** `NAME.md?header` gives the header of a lesson, so that the list of lessons loads none of their texts. */
+function lessonHeaders(): Plugin {
+  return {
+    name: 'kubarium-lesson-headers',
+    load: {
+      filter: { id: /\.md\?header$/ },
+      async handler(id) {
+        const path = id.replace('?header', '');
+        this.addWatchFile(path);
+        const [header = ''] = /^---[\s\S]*?\n---\r?\n/.exec(await readFile(path, 'utf8')) ?? [];
+        return `export default ${JSON.stringify(header)};`;
+      },
+    },
+  };
+}
+
 /** Its address must stay the same, and its folder is all that it serves. */
 const OFFLINE = 'offline.js';
 
 export default defineConfig({
   base: './',
-  plugins: [react(), kubernetesTexts(), buildId(), isolated(), doorPlugin(), offlineFiles()],
+  plugins: [react(), kubernetesTexts(), buildId(), lessonHeaders(), isolated(), doorPlugin(), offlineFiles()],
   worker: {
     format: 'es',
     plugins: () => [kubernetesTexts(), buildId()],
@@ -100,6 +116,7 @@ export default defineConfig({
       'monaco-yaml/yaml.worker.js',
       'monaco-editor/editor',
       'monaco-editor/features/register.all',
+      'monaco-editor/languages/definitions/markdown/register',
       'monaco-editor/languages/definitions/yaml/register',
       'monaco-editor/editor/editor.worker',
     ],

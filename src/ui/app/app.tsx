@@ -6,6 +6,7 @@ import { Palette } from '../panels/palette/palette.tsx';
 import { Stage } from '../panels/stage/stage.tsx';
 import { Timeline } from '../panels/timeline/timeline.tsx';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useGuide } from '../stores/guide.ts';
 import { isPast } from '../stores/trace-store.ts';
 import { targetName } from '../stores/view-store.ts';
 import css from './app.module.css';
@@ -20,6 +21,7 @@ import { useKeys } from './keys.ts';
 // Both need the explanations, which are large. The first picture does not wait for them.
 const Inspector = lazy(async () => ({ default: (await import('../panels/inspector/inspector.tsx')).Inspector }));
 const StoryBar = lazy(async () => ({ default: (await import('../panels/story/story-bar.tsx')).StoryBar }));
+const LessonPanel = lazy(async () => ({ default: (await import('../lessons/lesson-panel.tsx')).LessonPanel }));
 const Keeping = lazy(() =>
   import('./keeping.tsx').then(
     (loaded) => ({ default: loaded.Keeping }),
@@ -42,6 +44,12 @@ export function App(): ReactNode {
   const failure = useRunState((state) => state.failure);
   const past = useTrace(isPast);
   const frame = useFrame();
+  const hasLesson = useGuide((guide) => guide.isOpen);
+  const inspector = (
+    <Suspense>
+      <Inspector />
+    </Suspense>
+  );
   return (
     <div className={`${css.app} ${dragging ? css.dragging : ''}`} style={sizesOf(frame)}>
       <Bar />
@@ -49,11 +57,9 @@ export function App(): ReactNode {
         <Palette />
       </PanelBox>
       <Stage />
-      {selected !== undefined && (
-        <PanelBox panel="inspector" frame={frame.inspector} label={selected}>
-          <Suspense>
-            <Inspector />
-          </Suspense>
+      {(hasLesson || selected !== undefined) && (
+        <PanelBox panel="inspector" frame={frame.inspector} label={hasLesson ? 'Lesson' : selected}>
+          <Suspense>{hasLesson ? <LessonPanel>{inspector}</LessonPanel> : inspector}</Suspense>
         </PanelBox>
       )}
       <Suspense>

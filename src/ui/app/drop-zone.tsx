@@ -26,5 +26,9 @@ export function DropZone(): ReactNode {
       addEventListener(type, listen, { capture: true, signal: listening.signal });
     return () => listening.abort();
   }, [page, run]);
-  return isOver && <div className={css.drop}>Drop files or folders for the laptop, or a recording to replay it</div>;
+  return (
+    isOver && (
+      <div className={css.drop}>Drop files or folders for the laptop, or a recording or a lesson to open it</div>
+    )
+  );
 }

@@ -1,5 +1,5 @@
 // Everything that keeps the user's work. It loads after the first picture.
-import { useEffect, type ReactNode } from 'react';
+import { lazy, Suspense, useEffect, type ReactNode } from 'react';
 import { parseInput } from '../../cli/terminal/messages.ts';
 import type { Input } from '../../sim/session.ts';
 import { duration } from '../graph/selectors/time-text.ts';
@@ -20,6 +20,9 @@ import { download } from './modal.tsx';
 import { useOffline } from './offline.ts';
 import { continueRun, SavedRunsDialog, summaryOf } from './saved-runs-dialog.tsx';
 import { downloadFiles } from './user-files.ts';
+
+const CourseDialog = lazy(async () => ({ default: (await import('../lessons/course-dialog.tsx')).CourseDialog }));
+const EditorDialog = lazy(async () => ({ default: (await import('../lessons/editor-dialog.tsx')).EditorDialog }));
 
 const MAIN = `${app.button} ${app.main}`;
 
@@ -53,6 +56,10 @@ export function Keeping(): ReactNode {
       {dialog === 'files' && <FilesDialog />}
       {dialog === 'share' && <ShareDialog />}
       {dialog === 'saved' && <SavedRunsDialog />}
+      <Suspense>
+        {dialog === 'lessons' && <CourseDialog />}
+        {dialog === 'lesson-editor' && <EditorDialog />}
+      </Suspense>
     </>
   );
 }

@@ -59,6 +59,8 @@ async function openAddress(page: Page): Promise<void> {
     const words = new URLSearchParams(location.hash.slice(1));
     if (words.has('r') || words.has('run'))
       return await (await import('../share/open-shared.ts')).openLink(page, words);
+    if (words.has('lesson') || words.has('lesson-text'))
+      return await (await import('../lessons/open-lesson.ts')).openLessonAddress(page, location.hash);
     const options = optionsFromUrl(location.hash, page.hasDoor);
     const name = words.size === 0 ? OPENING.name : words.get('example');
     if (name === null) return void (await page.open(options));

@@ -22,7 +22,7 @@ const TOO_MUCH = `No file was copied. The limit is ${FILE_LIMITS}.`;
 /** A path below the home directory, and the file for it. */
 export type Picked = readonly [string, File];
 
-/** Opens a single recording outside of a folder. Copies everything else to the laptop. */
+/** Opens a single recording or lesson outside of a folder. Copies everything else to the laptop. */
 export async function takeFiles(page: Page, run: Run, picked: readonly Picked[]): Promise<void> {
   const files = picked.filter(([path]) => !SKIPPED.test(path));
   const megabytes = files.reduce((sum, [, { size }]) => sum + size, 0) / 1_000_000;
@@ -31,11 +31,16 @@ export async function takeFiles(page: Page, run: Run, picked: readonly Picked[])
   const text = only === undefined ? '' : await textOf(only[1]);
   if (text.trimStart().startsWith('{') && /"format"\s*:\s*"kubarium\//.test(text))
     return openShared(page, parseRecording(text));
+  if (isLesson(only?.[0] ?? '', text)) return (await import('../lessons/open-lesson.ts')).openLesson(page, { text });
   if (files.length > MAX_FILES || megabytes > MAX_MB) throw new Error(TOO_MUCH);
   if (files.length === 0) throw new Error('There is no file to copy.');
   const texts = await Promise.all(files.map(async ([path, file]) => [path, await textOf(file)] as const));
   await writeFiles(run, new Map(texts), picked.length > files.length ? ', without .git and node_modules' : '');
 }
+
+/** Other Markdown files can have a header too, but not these blocks. */
+const isLesson = (path: string, text: string): boolean =>
+  path.endsWith('.md') && text.startsWith('---') && /^(?:`{3,}|~{3,}) *(?:setup|predict|until)\b/m.test(text);
 
 const textOf = async (file: File): Promise<string> => decodeText(new Uint8Array(await file.arrayBuffer()));
 

@@ -12,6 +12,8 @@ interface Props {
   /** The level of `#` among the page's headings. */
   readonly topLevel: number;
   readonly actionOf: LinkAction;
+  /** Shows a piece of code in a way of its own. `language`: of a fenced block. Undefined: it shows as usual. */
+  readonly codeOf?: (code: string, language?: string) => ReactNode;
 }
 
 interface Context extends Omit<Props, 'text'> {
@@ -25,7 +27,7 @@ const MAX_NESTING = 32;
 export function Markdown({ text, ...rest }: Props): ReactNode {
   const tokens = useMemo(() => parseMarkdown(text), [text]);
   return (
-    <div className={css.markdown}>
+    <div className={css.markdown} data-markdown>
       {tokens === undefined ? <pre>{text}</pre> : renderAll(tokens, { ...rest, depth: 0 })}
     </div>
   );
@@ -51,7 +53,7 @@ function renderBlock(token: MarkedToken, context: Context): ReactNode {
     case 'blockquote':
       return <blockquote>{renderAll(token.tokens, context)}</blockquote>;
     case 'code':
-      return <pre>{token.text}</pre>;
+      return context.codeOf?.(token.text, token.lang) ?? <pre>{token.text}</pre>;
     case 'list':
       if (!token.ordered) return <ul>{renderAll(token.items, context)}</ul>;
       return <ol start={Number(token.start)}>{renderAll(token.items, context)}</ol>;
@@ -77,7 +79,7 @@ function renderInline(token: MarkedToken, context: Context): ReactNode {
     case 'image':
       return token.text;
     case 'codespan':
-      return <code>{token.text}</code>;
+      return context.codeOf?.(token.text) ?? <code>{token.text}</code>;
     case 'strong':
     case 'em':
     case 'del':

@@ -1,4 +1,4 @@
-import { INTERRUPTED, type TerminalOutput, type TerminalRequest } from '../../cli/terminal/messages.ts';
+import { INTERRUPTED, SETUP_SESSION, type TerminalOutput, type TerminalRequest } from '../../cli/terminal/messages.ts';
 import { isObject } from '../../lib/json.ts';
 import type { LineState } from '../../lib/line-editor.ts';
 import type { Micros } from '../../sim/env.ts';
@@ -134,6 +134,7 @@ export class Terminals {
     if (message.kind === 'output' && message.text === INTERRUPTED) this.#answerers.cancel?.(session);
     const listener = this.#listeners.get(session);
     if (listener !== undefined) return this.#tell(listener, message, at);
+    if (session === SETUP_SESSION) return;
     // A recording brings its terminals along.
     const { sessions, set } = this.#view.getState();
     if (!sessions.includes(session)) set({ sessions: [...sessions, session] });

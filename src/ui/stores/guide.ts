@@ -8,6 +8,8 @@ export interface Guide {
   readonly front: 'lesson' | 'inspector';
   /** The lesson has paused the run, and lets it run for each command. */
   readonly isHolding?: boolean;
+  /** The learner has asked for the diagnosis of an exercise. */
+  readonly hasAsked?: boolean;
   /**
    * `future`: questions will come, so the page predicts nothing. `prediction`: a question is open, so it explains nothing either.
    * `exercise`: it also hides the faults, which the learner must find.
@@ -18,3 +20,5 @@ export interface Guide {
 export const useGuide = create<Guide>()(() => ({ isOpen: false, front: 'lesson' }));
 
 export const useVeil = (): Guide['veil'] => useGuide((guide) => guide.veil);
+
+export const askForDiagnosis = (): void => useGuide.setState({ veil: undefined, hasAsked: true });

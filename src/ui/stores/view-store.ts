@@ -88,7 +88,18 @@ export interface ViewState {
   readonly lit?: FollowStep | undefined;
   /** Messages shows a diagram instead of the list. */
   readonly diagram?: DiagramOf | undefined;
-  readonly dialog?: 'examples' | 'help' | 'reset' | 'share' | 'door' | 'files' | 'saved' | 'branches' | undefined;
+  readonly dialog?:
+    | 'examples'
+    | 'help'
+    | 'reset'
+    | 'share'
+    | 'door'
+    | 'files'
+    | 'saved'
+    | 'branches'
+    | 'lessons'
+    | 'lesson-editor'
+    | undefined;
   readonly said: string;
   readonly toast?: { readonly text: string; readonly bad: boolean } | undefined;
   set(change: Partial<Omit<ViewState, 'set' | 'select' | 'say'>>): void;

@@ -56,6 +56,7 @@ import { MAX_FILES, MAX_PATH_DEPTH, MAX_STORED } from '../../unix/file-limits.ts
 import { OUTPUT_RATE } from '../../unix/paced-output.ts';
 import { MAX_PROCESSES } from '../../unix/shell/forks.ts';
 import { MAX_NESTING } from '../../unix/shell/interpreter.ts';
+import { lessonList } from './lesson-list.testing.ts';
 import { code, codeBlock, DOCS, names, PAGE_FILES, readPage, table } from './pages.testing.ts';
 
 const count = (number: number): string => number.toLocaleString('en-US');
@@ -112,6 +113,8 @@ function parameters(): string {
     ['`cloud`', '`false`: Services get no load balancers', '`true`'],
     ['`placement`', '`workers`, `pool` (machines share workers) or `in-thread`', '[automatic](performance.md#threads)'],
     ['`example`', 'the name of an [example](teaching.md#the-examples)', ''],
+    ['`lesson`', 'the name of a [lesson](lessons.md#the-course), which takes only `seed` and `placement`', ''],
+    ['`lesson-text`', 'the text of a [shared lesson](lessons.md#write-a-lesson)', ''],
     ['`r`, `run`', 'a recording, which replaces all other parameters', ''],
   ]);
 }
@@ -170,6 +173,7 @@ const LISTS: Readonly<Record<string, () => string>> = {
   'image-yaml': () => codeBlock('yaml', samples['image.yaml'] ?? ''),
   images: imagesByRegistry,
   kinds: () => names([...new Set(KINDS.map(({ kind }) => kind))].sort()),
+  lessons: lessonList,
   limits: () => table([['Subject', 'Limit'], ...LIMITS]),
   parameters,
   samples: () => names(Object.keys(samples).sort()),

@@ -1,6 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { create } from 'zustand';
 import { useView } from '../../session/use-run.ts';
+import { useGuide } from '../../stores/guide.ts';
 import { recall, remember } from '../remembered.ts';
 import { frameOf, parseChoice, withOpen, type Choice, type Frame, type Panel } from './frame.ts';
 
@@ -47,7 +48,8 @@ export function useFrame(): Frame {
   const width = useSyncExternalStore(watchWindow, () => innerWidth / remNow());
   const height = useSyncExternalStore(watchWindow, () => innerHeight / remNow());
   const choice = useChoice();
-  const selected = useView((view) => view.selected !== undefined);
+  const hasLesson = useGuide((guide) => guide.isOpen);
+  const selected = useView((view) => view.selected !== undefined) || hasLesson;
   const working = useView((view) => view.left.kind === 'editor' || view.right === 'dashboard');
   return useMemo(
     () => frameOf({ width, height }, choice, selected, working),

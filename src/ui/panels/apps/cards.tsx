@@ -58,7 +58,9 @@ export function Cards({ cards, calls, lanes, order }: Props): ReactNode {
 function ObjectCard({ card, invites }: { readonly card: Card; readonly invites: boolean }): ReactNode {
   const run = useRun();
   const isExercise = useVeil() === 'exercise';
-  const { id, key, kind, over, title, lines, visits } = card;
+  const { id, key, kind, title, lines, visits } = card;
+  // The rest is a Service's selector.
+  const over = isExercise && kind === 'service' ? card.over.replace(/ · .*/, '') : card.over;
   const commands = (kind === 'ingress' ? visits : visits.slice(0, 1)).map((visit) => visitCommand(visit));
   return (
     <div className={css.card} data-anchor={id} data-card={kind} data-stale={card.stale || undefined}>

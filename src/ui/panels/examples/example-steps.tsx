@@ -102,6 +102,9 @@ function Invitation({ isReady }: { readonly isReady: boolean }): ReactNode {
           See what the visitors see
         </button>
       )}
+      <button type="button" className={css.link} onClick={() => view.getState().set({ dialog: 'lessons' })}>
+        Take the course
+      </button>
       <button type="button" className={css.link} onClick={empty}>
         Empty cluster
       </button>

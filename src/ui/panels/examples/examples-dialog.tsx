@@ -29,6 +29,9 @@ export function ExamplesDialog(): ReactNode {
         ))}
       </ol>
       <div className={appCss.row}>
+        <button type="button" className={appCss.button} onClick={() => run.view.getState().set({ dialog: 'lessons' })}>
+          Guided lessons
+        </button>
         <button type="button" className={appCss.button} onClick={() => closeDialog(run)}>
           Close
         </button>

@@ -35,6 +35,9 @@ export function HelpDialog(): ReactNode {
         </article>
       </div>
       <div className={appCss.row}>
+        <button type="button" className={appCss.button} onClick={() => run.view.getState().set({ dialog: 'lessons' })}>
+          Take the course
+        </button>
         {place !== undefined && (
           <button type="button" className={appCss.button} onClick={() => setPlaces(places.slice(0, -1))}>
             Back

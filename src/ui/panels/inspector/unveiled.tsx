@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useGuide, useVeil } from '../../stores/guide.ts';
+import { askForDiagnosis, useVeil } from '../../stores/guide.ts';
 import css from './inspector.module.css';
 
 /** Hides an explanation while a learner must predict, or must find a fault. */
@@ -10,7 +10,7 @@ export function Unveiled({ children }: { readonly children: ReactNode }): ReactN
   return (
     <p className={css.empty}>
       The exercise hides the explanation.{' '}
-      <button type="button" className={css.link} onClick={() => useGuide.setState({ veil: undefined })}>
+      <button type="button" className={css.link} onClick={askForDiagnosis}>
         Show the diagnosis
       </button>
     </p>

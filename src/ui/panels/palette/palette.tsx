@@ -17,6 +17,14 @@ export function Palette(): ReactNode {
   const run = useRun();
   return (
     <nav className={css.palette} aria-label="palette">
+      <button
+        type="button"
+        className={`${css.item} ${css.plain} ${css.lessons}`}
+        onClick={() => run.view.getState().set({ dialog: 'lessons' })}
+      >
+        <Icon name="book" />
+        <span>Lessons</span>
+      </button>
       <button type="button" className={`${css.item} ${css.plain}`} onClick={() => ask(run, { kind: 'run' })}>
         <Icon name="help" />
         <span>Questions</span>

@@ -1,0 +1,118 @@
+// Actions of a learner in a lesson. They use only what the page shows.
+import { expect, type Locator, type Page } from '@playwright/test';
+
+export type Stage = 'boot' | 'setup' | 'failed' | 'predict' | 'act' | 'reveal' | 'trial' | 'end';
+
+export class LessonPage {
+  readonly page: Page;
+  /** The lesson's column. */
+  readonly panel: Locator;
+  readonly terminal: Locator;
+  /** The large sentence under the map. */
+  readonly story: Locator;
+  /** Errors of the page, and requests to other sites. */
+  readonly problems: string[] = [];
+
+  constructor(page: Page) {
+    this.page = page;
+    this.panel = page.locator('section[aria-label="lesson"]');
+    this.terminal = page.locator('.xterm-rows:visible');
+    this.story = page.getByRole('region', { name: 'story' });
+    page.on('pageerror', (error) => this.problems.push(error.message));
+    page.context().on('request', (request) => {
+      const { protocol, hostname } = new URL(request.url());
+      if (protocol.startsWith('http') && !['127.0.0.1', 'localhost'].includes(hostname))
+        this.problems.push(request.url());
+    });
+  }
+
+  /** Opens a lesson of the course in one thread, and waits for its first step. */
+  async open(name: string): Promise<void> {
+    await this.page.goto(`./#lesson=${name}&placement=in-thread`);
+    await this.ready();
+  }
+
+  async ready(): Promise<void> {
+    await this.waitFor('predict', 'act', 'reveal', 'end', 'failed');
+    expect(await this.stage(), await this.read()).not.toBe('failed');
+  }
+
+  async stage(): Promise<string | null> {
+    return this.panel.getAttribute('data-stage');
+  }
+
+  async waitFor(...stages: readonly Stage[]): Promise<void> {
+    await expect(this.panel).toHaveAttribute('data-stage', new RegExp(`^(${stages.join('|')})$`));
+  }
+
+  /** The text of the column, with its buttons. */
+  async read(): Promise<string> {
+    await this.showLesson();
+    return this.panel.innerText();
+  }
+
+  /** The lines on the terminal's screen. */
+  async readTerminal(): Promise<string> {
+    return (await this.terminal.innerText()).replaceAll('\u00a0', ' ').trim();
+  }
+
+  /** Brings the lesson back, if the inspector covers it. */
+  async showLesson(): Promise<void> {
+    const tab = this.page.getByRole('button', { name: '← Lesson' });
+    if (await tab.isVisible()) await tab.click();
+  }
+
+  /** Answers the open question: a time in seconds (the flag stops at or after it), a number, or the labels of options. */
+  async answer(guess: number | string | RegExp | readonly (string | RegExp)[]): Promise<void> {
+    await this.showLesson();
+    const form = this.panel.getByRole('form', { name: 'prediction' });
+    if (typeof guess !== 'number') for (const label of [guess].flat()) await form.getByLabel(label).first().check();
+    else if ((await form.getAttribute('data-kind')) === 'when') await moveFlag(form.getByRole('slider'), guess);
+    else await form.getByRole('spinbutton').fill(String(guess));
+    await form.getByRole('button', { name: 'Predict' }).click();
+  }
+
+  /** Presses a button of the lesson, such as "Hint", "Show me", "Next" or a command in the text. */
+  async press(name: string | RegExp): Promise<void> {
+    await this.showLesson();
+    await this.panel.getByRole('button', { name, exact: true }).first().click();
+  }
+
+  /** Presses an entry of the lesson's menu, such as "Restart the step". */
+  async choose(name: string): Promise<void> {
+    await this.showLesson();
+    const menu = this.panel.locator('header details');
+    await menu.locator('summary').click();
+    await menu.getByRole('button', { name }).click();
+  }
+
+  /** Types a line into the front terminal. `waits`: until the command has ended. */
+  async type(line: string, waits = true): Promise<void> {
+    await this.page.locator('.xterm:visible').click();
+    await this.page.keyboard.insertText(line);
+    await this.page.keyboard.press('Enter');
+    if (waits)
+      await expect(this.page.locator('[aria-busy]:has(> .xterm:visible)')).toHaveAttribute('aria-busy', 'false');
+  }
+
+  /** Skips the wait, unless the result is there already. A skip ends after ten minutes of the cluster's time. */
+  async skipToResult(): Promise<void> {
+    await this.showLesson();
+    // The button can go at any moment, so a real click could wait for ever.
+    await this.panel
+      .getByRole('button', { name: 'Skip the wait' })
+      .evaluateAll((buttons) => buttons.forEach((button) => button instanceof HTMLElement && button.click()));
+    await this.waitFor('reveal');
+  }
+}
+
+async function moveFlag(slider: Locator, seconds: number): Promise<void> {
+  await slider.press('End');
+  await slider.press('Home');
+  for (let last = ''; ; await slider.press('ArrowRight')) {
+    const text = (await slider.getAttribute('aria-valuetext')) ?? '';
+    const part = (unit: string): number => Number(new RegExp(`([\\d.]+) ${unit}\\b`).exec(text)?.[1] ?? 0);
+    if (text === last || part('min') * 60 + part('s') + part('ms') / 1_000 >= seconds) return;
+    last = text;
+  }
+}

@@ -1,0 +1,94 @@
+import type { ReactNode } from 'react';
+import app from '../app/app.module.css';
+import { Icon } from '../app/icons.tsx';
+import { closeDialog, complain, download, Modal } from '../app/modal.tsx';
+import { usePage, useRun } from '../session/use-run.ts';
+import type { Source } from './address.ts';
+import { COURSE, type Entry } from './catalogue.ts';
+import css from './dialogs.module.css';
+import { readDraft } from './draft.ts';
+import { FileButton } from './file-button.tsx';
+import { progressText, useProgress } from './progress.ts';
+
+const partOf = ({ kind, part }: Entry): string => (kind === 'exercise' ? 'Repair exercises' : part || 'Lessons');
+
+/** The list of lessons and exercises. */
+export function CourseDialog(): ReactNode {
+  const page = usePage();
+  const run = useRun();
+  const { lessons, isUnsaved } = useProgress();
+  const isDone = ({ name }: Entry): boolean => lessons.some((one) => one.lesson === name && one.isDone);
+  const next = COURSE.find((entry) => !isDone(entry));
+  const open = (source: Source): void => {
+    import('./open-lesson.ts').then(
+      ({ openLesson }) => openLesson(page, source),
+      () => complain(run, 'The lessons could not be loaded. Reload the page when you are online.'),
+    );
+  };
+  return (
+    <Modal title="Lessons">
+      <p>
+        You predict what the cluster does, and then you try it. Each lesson starts a new cluster in place of the present
+        one.{' '}
+        {isUnsaved ? 'This browser does not keep your progress: download it.' : 'Your progress stays in this browser.'}
+      </p>
+      <div className={css.course}>
+        {[...new Set(COURSE.map(partOf))].map((part) => (
+          <section key={part}>
+            <h3>{part}</h3>
+            <ol>
+              {COURSE.filter((entry) => partOf(entry) === part).map((entry) => (
+                <li key={entry.name}>
+                  <Row entry={entry} isDone={isDone(entry)} isNext={entry === next} open={open} />
+                </li>
+              ))}
+            </ol>
+          </section>
+        ))}
+      </div>
+      <div className={`${app.row} ${css.tools}`}>
+        <button
+          type="button"
+          className={app.button}
+          disabled={lessons.length === 0}
+          onClick={() => download('kubarium-progress.json', progressText(lessons), 'application/json')}
+        >
+          Download my progress
+        </button>
+        <FileButton label="Open a lesson file" take={(text) => open({ text })} />
+        <button
+          type="button"
+          className={app.button}
+          onClick={() => run.view.getState().set({ dialog: 'lesson-editor', toast: undefined })}
+        >
+          {readDraft() === undefined ? 'Write a lesson from this run' : 'Edit your lesson'}
+        </button>
+        <button type="button" className={`${app.button} ${css.last}`} onClick={() => closeDialog(run)}>
+          Close
+        </button>
+      </div>
+    </Modal>
+  );
+}
+
+interface RowProps {
+  readonly entry: Entry;
+  readonly isDone: boolean;
+  /** It is the first one that is not done. */
+  readonly isNext: boolean;
+  readonly open: (source: Source) => void;
+}
+
+function Row({ entry, isDone, isNext, open }: RowProps): ReactNode {
+  const { name, kind, title, summary, minutes } = entry;
+  const number = COURSE.filter((other) => other.kind === kind).indexOf(entry) + 1;
+  return (
+    <button type="button" data-lesson={name} aria-current={isNext ? 'step' : undefined} onClick={() => open({ name })}>
+      <span className={css.number} data-done={isDone || undefined}>
+        {isDone ? <Icon name="check" /> : number}
+        {isDone && <span className="visually-hidden">Done:</span>}
+      </span>{' '}
+      <b>{title}</b> <small>{minutes} min</small> <span className={css.summary}>{summary}</span>
+    </button>
+  );
+}

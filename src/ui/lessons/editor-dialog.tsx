@@ -1,0 +1,191 @@
+import { useDeferredValue, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import type { Mistake } from '../../course/lesson.ts';
+import { parseLesson } from '../../course/parse.ts';
+import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
+import app from '../app/app.module.css';
+import { closeDialog, complain, download, Modal } from '../app/modal.tsx';
+import { Markdown } from '../markdown/markdown.tsx';
+import { PAGES } from '../panels/help/pages.ts';
+import type { Run } from '../session/run.ts';
+import { usePage, useRun } from '../session/use-run.ts';
+import { CopiedText } from '../share/copied-text.tsx';
+import { fragmentOf } from './address.ts';
+import css from './dialogs.module.css';
+import { keepDraft, readDraft } from './draft.ts';
+import { FileButton } from './file-button.tsx';
+import { createLessonCode, type LessonCode } from './lesson-code.ts';
+import { openLesson } from './open-lesson.ts';
+import { usePlayer } from './player.ts';
+import { draftOf } from './run-draft.ts';
+import { useCheck, type Check } from './use-check.ts';
+
+const FORMAT = PAGES.find(({ file }) => file === 'lesson-format.md')?.text ?? '';
+
+function textOfRun({ work }: Run): string {
+  const recording = work.recording();
+  if (recording === undefined) throw new Error('The cluster is still starting.');
+  return draftOf(recording);
+}
+
+/** The teacher's draft, or else a lesson that starts from the run. */
+function firstText(run: Run): string {
+  return readDraft() ?? (run.work.recording() === undefined ? '' : textOfRun(run));
+}
+
+/** Teachers write, test and share a lesson here. */
+export function EditorDialog(): ReactNode {
+  const run = useRun();
+  const place = useRef<HTMLDivElement>(null);
+  const code = useRef<LessonCode>(undefined);
+  const [first] = useState(() => firstText(run));
+  const [text, setText] = useState(first);
+  const [note, setNote] = useState('');
+  const [lastCheck, startCheck] = useCheck();
+  useEffect(() => {
+    if (place.current === null) return undefined;
+    const made = createLessonCode(place.current, first, (next) => {
+      setText(next);
+      setNote(keepDraft(next) ? '' : 'This browser does not keep your draft. Save it as a file.');
+    });
+    code.current = made;
+    return () => made.dispose();
+  }, [first]);
+  const settled = useDeferredValue(text);
+  const parsed = useMemo(() => parseLesson(settled), [settled]);
+  const check = lastCheck?.text === text ? lastCheck : undefined;
+  const mistakes = check?.report?.mistakes ?? parsed.mistakes;
+  useEffect(() => code.current?.mark(mistakes), [mistakes]);
+  const replace = (next: string): void => {
+    code.current?.replace(next);
+    setNote((warning) => warning || 'Ctrl+Z in the text brings your earlier draft back.');
+  };
+  return (
+    <Modal title="Write a lesson">
+      <div className={css.editor}>
+        {/* Escape closes the editor's own popups first. The draft is safe in either case. */}
+        <div ref={place} className={css.code} />
+        <div className={css.side}>
+          <Findings mistakes={mistakes} check={check} goTo={(line) => code.current?.goTo(line)} />
+          <article aria-label="The format of lessons" tabIndex={0}>
+            <Markdown text={FORMAT} topLevel={3} actionOf={() => undefined} />
+          </article>
+        </div>
+      </div>
+      <p className={css.said} role="status">
+        {note}
+      </p>
+      <div className={`${app.row} ${css.tools}`}>
+        <Sources replace={replace} />
+        <Uses text={text} title={parsed.lesson?.title} check={check} startCheck={startCheck} tell={setNote} />
+      </div>
+    </Modal>
+  );
+}
+
+interface FindingsProps {
+  readonly mistakes: readonly Mistake[];
+  readonly check: Check | undefined;
+  readonly goTo: (line: number) => void;
+}
+
+function Findings({ mistakes, check, goTo }: FindingsProps): ReactNode {
+  const count = mistakes.length === 1 ? '1 mistake' : `${mistakes.length} mistakes`;
+  const fine =
+    check === undefined ? 'The text has no mistake. Check runs it as a test.' : 'The lesson passes its check.';
+  const isRunning = check !== undefined && check.report === undefined;
+  return (
+    <section className={css.findings} aria-label="mistakes" tabIndex={0}>
+      <b role="status">{isRunning ? 'The check runs.' : mistakes.length > 0 ? count : fine}</b>
+      {isRunning && <progress aria-label="check" />}
+      {isRunning && <small>{check.doing}</small>}
+      <ul>
+        {mistakes.map(({ line, message }, index) => (
+          <li key={index}>
+            <button type="button" onClick={() => goTo(line)}>
+              <b>Line {line}:</b> {message}
+            </button>
+          </li>
+        ))}
+        {check?.report?.measured.map((fact, index) => (
+          <li key={`${index} ${fact}`}>
+            <small>{fact}</small>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Sources({ replace }: { readonly replace: (text: string) => void }): ReactNode {
+  const run = useRun();
+  const open = usePlayer(({ player }) => (player?.opening.isDraft === false ? player.opening.text : undefined));
+  const fromRun = (): void => {
+    try {
+      replace(textOfRun(run));
+    } catch (error) {
+      complain(run, error);
+    }
+  };
+  return (
+    <>
+      <button type="button" className={app.button} onClick={fromRun}>
+        Start from this run
+      </button>
+      {open !== undefined && (
+        <button type="button" className={app.button} onClick={() => replace(open)}>
+          Copy the open lesson
+        </button>
+      )}
+      <FileButton label="Open a file" take={replace} />
+    </>
+  );
+}
+
+interface UsesProps {
+  readonly text: string;
+  /** Undefined: the text has mistakes. */
+  readonly title: string | undefined;
+  readonly check: Check | undefined;
+  readonly startCheck: (text: string | undefined) => void;
+  readonly tell: (note: string) => void;
+}
+
+function Uses({ text, title, check, startCheck, tell }: UsesProps): ReactNode {
+  const page = usePage();
+  const run = useRun();
+  const [link, setLink] = useState<{ readonly text: string; readonly url: string }>();
+  const isRunning = check !== undefined && check.report === undefined;
+  const name =
+    (title ?? '')
+      .toLowerCase()
+      .match(/[\p{L}\p{N}]+/gu)
+      ?.join('-') ?? 'lesson';
+  const share = (): void => {
+    const url = new URL(`#${fragmentOf({ text })}`, location.href).href;
+    setLink({ text, url });
+    if (url.length > MAX_LINK_LENGTH) tell('The link is long, and mail or chat programs may cut it. A file is safer.');
+  };
+  const preview = (): void => {
+    keepDraft(text);
+    void openLesson(page, { text });
+  };
+  const button = (label: string, onClick: () => void, isOn = title !== undefined, look = ''): ReactNode => (
+    <button type="button" className={`${app.button} ${look}`} disabled={!isOn} onClick={onClick}>
+      {label}
+    </button>
+  );
+  return (
+    <>
+      {button('Save as a file', () => download(`${name}.md`, text, 'text/markdown'), true, css.last)}
+      {button('Copy a link', share)}
+      {button(isRunning ? 'Stop the check' : 'Check', () => startCheck(isRunning ? undefined : text))}
+      {button('Preview', preview, undefined, app.main)}
+      {button('Close', () => closeDialog(run), true)}
+      {link?.text === text && (
+        <div className={css.link}>
+          <CopiedText name="link to this lesson" text={link.url} />
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,128 @@
+import type { TerminalOutput } from '../../cli/terminal/messages.ts';
+import { SETUP_SESSION } from '../../cli/terminal/messages.ts';
+import { mattersToJudge, type Judge } from '../../course/judge.ts';
+import type { Driver } from '../../course/script.ts';
+import type { Micros } from '../../sim/env.ts';
+import type { Session } from '../../sim/session.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
+import type { Run, TraceListener } from '../session/run.ts';
+import { TERMINAL } from '../stores/trace-store.ts';
+
+/** Records that a run keeps for the judges of its branches: several hours of a quiet cluster. */
+const MAX_KEPT = 200_000;
+
+export interface RunEvents {
+  /** The judge has seen another batch. */
+  changed(run: JudgedRun): void;
+  /** A person has typed a line, caused a fault or sent a request. */
+  acted(run: JudgedRun): void;
+}
+
+/** A run with the judge that reads its trace. */
+export class JudgedRun implements TraceListener {
+  readonly run: Run;
+  readonly judge: Judge;
+  readonly #events: RunEvents;
+  readonly #kept: TraceEvent[] = [];
+  /** The prompt of each terminal. Empty: a command runs. */
+  readonly #prompts = new Map<number, string>();
+  #waiting: (() => void)[] = [];
+  #now: Micros = 0;
+  #isStopped = false;
+
+  /** `earlier`: the records before the start of a branch. */
+  constructor(run: Run, judge: Judge, events: RunEvents, earlier: readonly TraceEvent[] = []) {
+    this.run = run;
+    this.judge = judge;
+    this.#events = events;
+    for (const event of earlier) this.#judge(event);
+    run.listeners.add(this);
+  }
+
+  see(event: TraceEvent): void {
+    this.#judge(event);
+    if (event.kind === 'output' && event.process === TERMINAL) this.#hear(event.text);
+    if (event.kind === 'cause' && ['client', 'fault'].includes(event.action.by)) this.#events.acted(this);
+  }
+
+  reached(now: Micros): void {
+    this.#now = now;
+    this.judge.reach(now);
+    this.#wake();
+    this.#events.changed(this);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.run.listeners.delete(this);
+    this.#wake();
+  }
+
+  /** Undefined: the run has not kept them all. */
+  eventsBefore(at: Micros): TraceEvent[] | undefined {
+    const isWhole = this.#kept.length < MAX_KEPT || at <= (this.#kept.at(-1)?.at ?? 0);
+    return isWhole ? this.#kept.filter((event) => event.at < at) : undefined;
+  }
+
+  /** A command runs in one of the learner's terminals. */
+  isBusy(): boolean {
+    return [...this.#prompts].some(([session, prompt]) => session !== SETUP_SESSION && prompt === '');
+  }
+
+  /** The terminal waits for a command of the laptop's own shell. */
+  isFree(session: number): boolean {
+    return this.#prompts.get(session)?.startsWith('laptop:') ?? true;
+  }
+
+  /** Pauses the run, and gives a script control over its time. `isWanted`: false ends the script. */
+  async drive(isWanted: () => boolean = () => true): Promise<Driver> {
+    const session = (): Session => {
+      const { session: present } = this.run.state.getState();
+      if (present === undefined || this.#isStopped || !isWanted()) throw new Error('The script was stopped.');
+      return present;
+    };
+    const catchUp = async (): Promise<void> => {
+      const { now, error } = await session().status();
+      if (error !== undefined) throw new Error(error);
+      while (this.#now < now && !this.#isStopped) await new Promise<void>((wake) => this.#waiting.push(wake));
+    };
+    await session().pause();
+    await catchUp();
+    return {
+      now: () => this.#now,
+      input: async (action) => {
+        await session().input(action);
+        await catchUp();
+      },
+      runTo: async (at) => {
+        // A pause of the user ends `runUntil` early.
+        while (this.#now < at) {
+          await session().runUntil(at);
+          await catchUp();
+        }
+      },
+    };
+  }
+
+  #judge(event: TraceEvent): void {
+    this.judge.see(event);
+    if (this.#kept.length < MAX_KEPT && mattersToJudge(event)) this.#kept.push(event);
+  }
+
+  #hear(output: string): void {
+    for (const line of output.split('\n').filter(Boolean)) {
+      const message = JSON.parse(line) as TerminalOutput;
+      if (message.kind === 'exit') this.#prompts.delete(message.session);
+      if (message.kind === 'prompt') this.#prompts.set(message.session, message.text);
+      if (message.kind !== 'echo') continue;
+      this.#prompts.set(message.session, '');
+      this.#events.acted(this);
+    }
+  }
+
+  #wake(): void {
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    for (const wake of waiting) wake();
+  }
+}

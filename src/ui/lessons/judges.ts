@@ -1,0 +1,65 @@
+import { Judge, type Start } from '../../course/judge.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
+import { branchesOf } from '../session/branches/branches.ts';
+import type { Page } from '../session/page.ts';
+import type { Run } from '../session/run.ts';
+import { JudgedRun, type RunEvents } from './judged-run.ts';
+import type { Opening } from './lesson-run.ts';
+
+/** Gives the run of a lesson, and each of its branches, a judge. */
+export class Judges {
+  /** The end of the set-up. Undefined: it has not ended. */
+  start: Start | undefined;
+  readonly #opening: Opening;
+  readonly #events: RunEvents;
+  readonly #byRun = new Map<Run, JudgedRun>();
+  readonly #unsubscribe: () => void;
+  #provided: Readonly<Record<string, readonly string[]>> = {};
+
+  constructor(page: Page, opening: Opening, start: Start | undefined, events: RunEvents) {
+    this.start = start;
+    this.#opening = opening;
+    this.#events = events;
+    const { opened } = page.state.getState();
+    this.#unsubscribe = branchesOf(page).state.subscribe(({ list }) => {
+      for (const [run, judged] of this.#byRun) {
+        if (list.some((branch) => branch.run === run)) continue;
+        judged.stop();
+        this.#byRun.delete(run);
+      }
+      for (const { run, from } of list) {
+        if (run === undefined || this.#byRun.has(run) || page.state.getState().opened !== opened) continue;
+        // A new branch starts with its parent's model of this time, and gets the records from then on.
+        const { now } = run.trace.getState().live.status;
+        const earlier = now === 0 ? [] : this.of(list.find(({ id }) => id === from?.branch)?.run)?.eventsBefore(now);
+        if (earlier !== undefined && run.state.getState().arriving !== undefined)
+          this.add(run, earlier).judge.reach(now);
+      }
+    });
+  }
+
+  /** Undefined: the lesson cannot follow this run. */
+  of(run: Run | undefined): JudgedRun | undefined {
+    return run && this.#byRun.get(run);
+  }
+
+  add(run: Run, earlier?: readonly TraceEvent[]): JudgedRun {
+    const { lesson, seed } = this.#opening;
+    const judged = new JudgedRun(run, new Judge(lesson, seed, this.start), this.#events, earlier);
+    this.#byRun.set(run, judged);
+    this.provide(this.#provided);
+    return judged;
+  }
+
+  /** Facts that only further runs can find, by the names of their predictions. */
+  provide(facts: Readonly<Record<string, readonly string[]>>): void {
+    this.#provided = facts;
+    for (const { judge } of this.#byRun.values())
+      for (const [name, names] of Object.entries(facts)) judge.provide(name, names);
+  }
+
+  stop(): void {
+    this.#unsubscribe();
+    for (const judged of this.#byRun.values()) judged.stop();
+  }
+}

@@ -1,0 +1,203 @@
+import { useEffect, useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { Icon } from '../app/icons.tsx';
+import { usePage, useRun, useView } from '../session/use-run.ts';
+import { useGuide } from '../stores/guide.ts';
+import { entryAfter } from './catalogue.ts';
+import css from './lesson.module.css';
+import { LessonText } from './lesson-text.tsx';
+import { openLesson } from './open-lesson.ts';
+import { Button, Sheet } from './parts.tsx';
+import { usePlayer, type Player } from './player.ts';
+import { shortName } from './predictions.ts';
+import { StepView } from './step-view.tsx';
+
+interface Props {
+  readonly player: Player;
+}
+
+/** The open lesson. It shares its column with `children`, the inspector of the selection. */
+export function LessonPanel({ children }: { readonly children?: ReactNode }): ReactNode {
+  const { view } = useRun();
+  const player = usePlayer((state) => state.player);
+  const selected = useView((state) => state.selected);
+  const inspects = useGuide(({ front }) => front === 'inspector') && selected !== undefined;
+  useEffect(
+    () =>
+      view.subscribe((now, before) => {
+        if (now.selected !== before.selected && now.selected !== undefined) useGuide.setState({ front: 'inspector' });
+      }),
+    [view],
+  );
+  if (player === undefined) return null;
+  const tab = (front: 'lesson' | 'inspector', label: string): ReactNode => (
+    <button
+      type="button"
+      aria-pressed={inspects === (front === 'inspector')}
+      onClick={() => useGuide.setState({ front })}
+    >
+      {label}
+    </button>
+  );
+  return (
+    <div className={css.column}>
+      {selected !== undefined && (
+        <nav className={css.tabs} aria-label="lesson or inspector">
+          {tab('lesson', inspects ? '← Lesson' : 'Lesson')}
+          {tab('inspector', `Inspector: ${shortName(selected)}`)}
+        </nav>
+      )}
+      <Lesson player={player} isHidden={inspects} />
+      {inspects && children}
+    </div>
+  );
+}
+
+function Lesson({ player, isHidden }: Props & { readonly isHidden: boolean }): ReactNode {
+  const { phase, trial, solution } = useStore(player.state);
+  const { position } = player;
+  const { lesson, name, isDraft } = player.opening;
+  const step = phase === 'steps' ? position : undefined;
+  const stage = trial !== undefined ? 'trial' : solution === 'running' ? 'act' : (step?.stage ?? phase);
+  return (
+    <section className={css.lesson} aria-label="lesson" hidden={isHidden} data-stage={stage} data-step={step?.index}>
+      <header className={css.head}>
+        <h2 title={lesson.title}>{lesson.title}</h2>
+        {step !== undefined && (
+          <small>
+            <span className="visually-hidden">Step </span>
+            {step.index + 1} of {lesson.steps.length}
+          </small>
+        )}
+        <Menu player={player} />
+      </header>
+      <progress
+        className={css.steps}
+        aria-hidden="true"
+        max={lesson.steps.length}
+        value={phase === 'end' ? lesson.steps.length : (step?.index ?? 0) + (step?.stage === 'reveal' ? 1 : 0)}
+      />
+      {name === undefined && <Origin isDraft={isDraft} />}
+      <Body player={player} />
+      <p className="visually-hidden" role="status">
+        {step?.stage === 'reveal' && step.step.goal !== undefined && 'The step is done. The lesson shows its result.'}
+      </p>
+    </section>
+  );
+}
+
+function Origin({ isDraft }: { readonly isDraft: boolean }): ReactNode {
+  const set = useView((view) => view.set);
+  return (
+    <p className={css.origin}>
+      {isDraft ? 'This is a preview of your draft. ' : 'This lesson comes from a file or link.'}
+      {isDraft && (
+        <button type="button" className={css.link} onClick={() => set({ dialog: 'lesson-editor' })}>
+          Back to the editor
+        </button>
+      )}
+    </p>
+  );
+}
+
+function Body({ player }: Props): ReactNode {
+  const { phase, share, problem } = useStore(player.state);
+  const { home, position } = player;
+  const { summary, minutes } = player.opening.lesson;
+  if (phase === 'failed')
+    return (
+      <Sheet
+        title="The lesson could not be set up"
+        buttons={<Button onClick={() => player.restart()}>Try again</Button>}
+      >
+        <p className={css.status} data-bad role="alert">
+          {problem}
+        </p>
+      </Sheet>
+    );
+  if (phase === 'boot' || phase === 'setup')
+    return (
+      <Sheet title="">
+        <LessonText text={summary} />
+        <p className={css.note}>It takes about {minutes} minutes.</p>
+        <p className={css.status} role="status">
+          {phase === 'boot' ? 'The cluster starts.' : 'The lesson sets up its cluster.'}
+        </p>
+        <progress aria-label="set-up" value={phase === 'boot' ? undefined : 0.5 + share / 2} />
+      </Sheet>
+    );
+  if (home === undefined || position === undefined)
+    return (
+      <Sheet title="" buttons={<Button onClick={() => player.backToLesson()}>Back to the lesson</Button>}>
+        <p className={css.status}>The lesson cannot follow this branch.</p>
+      </Sheet>
+    );
+  if (phase === 'end') return <End player={player} learned={home.judge.fill(player.opening.lesson.learned)} />;
+  return <StepView player={player} judge={home.judge} position={position} />;
+}
+
+function End({ player, learned }: Props & { readonly learned: string }): ReactNode {
+  const page = usePage();
+  const set = useView((view) => view.set);
+  const { name, lesson } = player.opening;
+  const next = entryAfter(name);
+  const buttons = (
+    <>
+      <Button onClick={() => player.goTo(lesson.steps.length - 1)}>Back</Button>
+      <Button onClick={() => set({ dialog: 'lessons' })}>All lessons</Button>
+      {next !== undefined && (
+        <Button isMain isLast onClick={() => void openLesson(page, { name: next.name })}>
+          Next {next.kind}
+        </Button>
+      )}
+    </>
+  );
+  return (
+    <Sheet title={`You have finished this ${lesson.kind}`} buttons={buttons}>
+      <LessonText text={learned} />
+      {next !== undefined && (
+        <p className={css.hint}>
+          Next: <b>{next.title}</b> ({next.minutes} min). {next.summary}
+        </p>
+      )}
+      <p className={css.row}>
+        {lesson.kind === 'exercise' && <AnotherVariant player={player} />}
+        <Button onClick={() => player.close()}>Keep playing with this cluster</Button>
+      </p>
+    </Sheet>
+  );
+}
+
+function AnotherVariant({ player }: Props): ReactNode {
+  const page = usePage();
+  const { name, text, seed } = player.opening;
+  const source = name === undefined ? { text } : { name };
+  return <Button onClick={() => void openLesson(page, source, seed + 1)}>Another variant</Button>;
+}
+
+function Menu({ player }: Props): ReactNode {
+  const set = useView((view) => view.set);
+  const menu = useRef<HTMLDetailsElement>(null);
+  const { kind } = player.opening.lesson;
+  const close = (): void => menu.current?.removeAttribute('open');
+  return (
+    <details
+      ref={menu}
+      className={css.menu}
+      onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || close()}
+      onKeyDown={({ key }) => key === 'Escape' && close()}
+    >
+      <summary aria-label="Restart or leave the lesson" title="Restart or leave the lesson">
+        <Icon name="more" />
+      </summary>
+      {/* Safari gives a clicked button no focus, so the menu would close before the click. */}
+      <div onMouseDown={(event) => event.preventDefault()} onClick={close}>
+        <Button onClick={() => player.restartStep()}>Restart the step</Button>
+        <Button onClick={() => player.restart()}>Restart the {kind}</Button>
+        {kind === 'exercise' && <AnotherVariant player={player} />}
+        <Button onClick={() => set({ dialog: 'lessons' })}>All lessons</Button>
+        <Button onClick={() => player.close()}>Leave the {kind}</Button>
+      </div>
+    </details>
+  );
+}

@@ -1,0 +1,80 @@
+// Opens the run of a lesson.
+import type { Start } from '../../course/judge.ts';
+import type { Lesson } from '../../course/lesson.ts';
+import { prepare } from '../../course/script.ts';
+import { MILLISECOND, type Micros } from '../../sim/env.ts';
+import type { Recording } from '../../sim/session.ts';
+import { planOf } from '../session/branches/plan.ts';
+import type { OpenOptions } from '../session/hub.ts';
+import { optionsOf, optionsOfRecording } from '../session/options.ts';
+import type { Page } from '../session/page.ts';
+import type { Run } from '../session/run.ts';
+import type { JudgedRun } from './judged-run.ts';
+
+/** A lesson that is about to start. */
+export interface Opening {
+  readonly lesson: Lesson;
+  readonly text: string;
+  /** Its name in the course. Undefined: it comes from a file, a link or the editor, so the page does not trust it. */
+  readonly name: string | undefined;
+  /** It is the text in the teacher's editor. */
+  readonly isDraft: boolean;
+  readonly seed: number;
+  /** The address has asked for a placement. */
+  readonly placement: OpenOptions['placement'] | undefined;
+}
+
+/** Replays a recording, or boots the lesson's machines. The page shows the new run before the promise resolves. */
+export function openRun(
+  page: Page,
+  { lesson, name, seed, placement }: Opening,
+  replay?: { readonly recording: Recording; readonly note: string },
+): Promise<Run | undefined> {
+  const isOwn = name !== undefined;
+  const door = isOwn && page.hasDoor;
+  const recording = replay?.recording ?? (lesson.recording && withoutDoor(lesson.recording));
+  const options =
+    recording === undefined ? optionsOf(seed, { ...lesson.machines, door }, door) : optionsOfRecording(recording, door);
+  const note = recording && (replay?.note ?? 'The lesson starts from this run.');
+  const earlier = { files: new Map(), drafts: new Map(), isOwn, ...(note === undefined ? {} : { note }) };
+  return page.open(
+    placement === undefined ? options : { ...options, placement, fixed: true },
+    isOwn && recording === undefined ? undefined : earlier,
+  );
+}
+
+/** The author of a lesson knows the keys of its recording, so real clients must not reach that cluster. */
+function withoutDoor(recording: Recording): Recording {
+  return { ...recording, topology: { ...recording.topology, door: false, secret: '' } };
+}
+
+/** The run before a time. `inputsEnd`: the recording leaves out the inputs from this time on. */
+export function recordingUntil({ work }: Run, until: Micros, inputsEnd = until): Recording | undefined {
+  const whole = work.recording();
+  return whole && planOf(whole, { at: inputsEnd, until }, until).recording;
+}
+
+/** Runs the lesson's set-up at full speed. `onProgress` gets the finished share. */
+export async function setUp(judged: JudgedRun, onProgress: (share: number) => void): Promise<Start> {
+  const { run, judge } = judged;
+  // Otherwise, the standby for Undo would replay each line of the set-up.
+  run.work.setUpUntil = Infinity;
+  try {
+    await run.control.setSpeed(Infinity);
+    const driver = await judged.drive();
+    const start = await prepare(judge.lesson, judge, driver, (done, total) => onProgress(done / total));
+    // The learner's first input must come after the start of the first step.
+    await driver.runTo(start.at + MILLISECOND);
+    return start;
+  } finally {
+    run.work.setUpUntil = run.trace.getState().live.status.now;
+  }
+}
+
+/** The set-up is not the learner's work: Undo, the timeline, the etcd log and "Follow my command" leave it out. */
+export function disownSetUp({ trace, work }: Run, end: Micros): void {
+  const { commands, chains } = trace.getState().live.model.history;
+  commands.items = commands.items.filter(({ at }) => at >= end);
+  chains.list.splice(0, chains.list.filter(({ at }) => at < end).length);
+  work.setUpUntil = end;
+}

@@ -1,0 +1,95 @@
+import { lazy, Suspense, useState, type ReactNode } from 'react';
+import type { Judge } from '../../course/judge.ts';
+import type { Part } from '../../course/lesson.ts';
+import { Markdown, type LinkAction } from '../markdown/markdown.tsx';
+import type { Run } from '../session/run.ts';
+import { runInTerminal, showTerminal } from '../session/terminal-lines.ts';
+import { usePage, useRun } from '../session/use-run.ts';
+import { useGuide } from '../stores/guide.ts';
+import type { InspectorTab, Target } from '../stores/view-store.ts';
+import { clickableOf } from './commands.ts';
+import css from './lesson.module.css';
+import { openLesson } from './open-lesson.ts';
+import { Button } from './parts.tsx';
+import { shortName } from './predictions.ts';
+
+const ExplanationOf = lazy(async () => ({ default: (await import('../panels/why/explanation.tsx')).ExplanationOf }));
+
+/** Markdown of a lesson. A click on a command types it into the terminal, and a link can lead to another lesson. */
+export function LessonText({ text }: { readonly text: string }): ReactNode {
+  const page = usePage();
+  const run = useRun();
+  const actionOf: LinkAction = (href) => {
+    const name = /^#lesson=([\w-]+)$/.exec(href)?.[1];
+    return name === undefined ? undefined : () => void openLesson(page, { name });
+  };
+  return <Markdown text={text} topLevel={3} actionOf={actionOf} codeOf={(...code) => commandButton(run, ...code)} />;
+}
+
+function commandButton(run: Run, code: string, language?: string): ReactNode {
+  const clickable = clickableOf(code, language);
+  if (clickable === undefined) return undefined;
+  const { lines, start } = clickable;
+  const type = (): void => {
+    run.playhead.backToNow();
+    if (start === undefined) return runInTerminal(run, lines);
+    showTerminal(run);
+    // Ctrl-E and Ctrl-U empty the line.
+    run.terminals.press(`\x05\x15${start}`);
+  };
+  const title = start === undefined ? 'Runs this in the terminal' : 'Types the start of this line into the terminal';
+  return (
+    <button type="button" className={css.command} title={title} onClick={type}>
+      {code}
+    </button>
+  );
+}
+
+interface PartsProps {
+  readonly parts: readonly Part[];
+  /** The judge of the shown run. */
+  readonly judge: Judge;
+  readonly fill?: (markdown: string) => string;
+}
+
+export function Parts({ parts, judge, fill = judge.fill }: PartsProps): ReactNode {
+  return parts.map((part) => {
+    if (part.kind === 'text') return <LessonText key={part.line} text={fill(part.markdown)} />;
+    if (part.kind === 'why') return <Why key={part.line} words={judge.command(part.target)} />;
+    const { line, select, tab } = part;
+    const target = select === undefined ? undefined : judge.target(select);
+    return target && tab && <Inspect key={line} target={target} tab={tab} />;
+  });
+}
+
+/** The lesson covers the inspector, so a button leads to the tab that the lesson has chosen. */
+function Inspect({ target, tab }: { readonly target: Target; readonly tab: InspectorTab }): ReactNode {
+  const { view } = useRun();
+  const inspect = (): void => {
+    view.getState().set({ selected: target, tab });
+    useGuide.setState({ front: 'inspector' });
+  };
+  return (
+    <p className={css.row}>
+      <Button onClick={inspect}>
+        Inspect <code>{shortName(target)}</code>
+      </Button>
+    </p>
+  );
+}
+
+/** An exercise shows it when the learner has asked for the diagnosis. */
+function Why({ words }: { readonly words: string }): ReactNode {
+  const { veil, hasAsked } = useGuide();
+  const [choice, setChoice] = useState<boolean>();
+  const isOpen = choice ?? hasAsked === true;
+  if (veil === 'exercise' || veil === 'prediction') return null;
+  return (
+    <div className={css.why}>
+      <button type="button" className={css.button} aria-expanded={isOpen} onClick={() => setChoice(!isOpen)}>
+        Why?
+      </button>
+      <Suspense>{isOpen && <ExplanationOf words={words} />}</Suspense>
+    </div>
+  );
+}

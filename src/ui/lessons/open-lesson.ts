@@ -1,0 +1,87 @@
+import { parseLesson } from '../../course/parse.ts';
+import type { Recording } from '../../sim/session.ts';
+import { optionsFromUrl } from '../app/share-link.ts';
+import { messageOf } from '../session/messages.ts';
+import { optionsOf } from '../session/options.ts';
+import type { Page } from '../session/page.ts';
+import type { Run } from '../session/run.ts';
+import { fragmentOf, sourceOf, type Source } from './address.ts';
+import { COURSE } from './catalogue.ts';
+import { readDraft } from './draft.ts';
+import type { Opening } from './lesson-run.ts';
+import { keptPlace } from './place.ts';
+import { Player } from './player.ts';
+
+const MAX_SHOWN_MISTAKES = 3;
+const CONTINUED = 'The lesson continues where you left it.';
+
+type Choices = Partial<Pick<Opening, 'seed' | 'placement'>>;
+
+/** Starts a lesson in place of the page's run. A lesson that cannot start leaves the run alone, and the list of lessons says why. */
+export async function openLesson(page: Page, source: Source, seed?: number): Promise<void> {
+  const options = page.state.getState().run?.options;
+  const placement = options?.fixed === true ? options.placement : undefined;
+  try {
+    const opening = await load(source, { placement, ...(seed === undefined ? {} : { seed }) });
+    new Player(page, opening);
+    const words = [fragmentOf(source), seed !== undefined && `seed=${seed}`, placement && `placement=${placement}`];
+    history.replaceState(null, '', `#${words.filter(Boolean).join('&')}`);
+  } catch (error) {
+    showList(page, messageOf(error));
+  }
+}
+
+/** Opens `#lesson=NAME` or `#lesson-text=…`. After a reload, the learner continues at the same place. */
+export async function openLessonAddress(page: Page, hash: string): Promise<void> {
+  if (new URLSearchParams(hash.slice(1)).get('lesson') === '') return showList(page);
+  try {
+    const opening = await loadAddress(hash);
+    const place = page.state.getState().opened === 0 ? keptPlace(opening) : undefined;
+    new Player(page, opening, place && { ...place, note: CONTINUED });
+  } catch (error) {
+    showList(page, messageOf(error));
+  }
+}
+
+/** Continues this tab's lesson on a newer recording of its run. Undefined: the tab has no place in the lesson of this address. */
+export async function resumeLesson(page: Page, hash: string, recording: Recording): Promise<Run | undefined> {
+  const opening = await loadAddress(hash).catch(() => undefined);
+  const place = opening && keptPlace(opening);
+  if (opening === undefined || place?.recording.epoch !== recording.epoch) return undefined;
+  await new Player(page, opening, { ...place, recording, note: CONTINUED }).ready;
+  return page.state.getState().run;
+}
+
+async function loadAddress(hash: string): Promise<Opening> {
+  const words = new URLSearchParams(hash.slice(1));
+  const own = [...words].filter(([name]) => name === 'seed' || name === 'placement');
+  const { seed, placement, fixed } = optionsFromUrl(new URLSearchParams(own).toString(), false);
+  return load(sourceOf(words), { ...(words.has('seed') ? { seed } : {}), ...(fixed === true ? { placement } : {}) });
+}
+
+async function load(source: Source, { seed, placement }: Choices): Promise<Opening> {
+  const name = 'name' in source ? source.name : undefined;
+  const text = 'text' in source ? source.text : await textOf(source.name);
+  const { lesson, mistakes } = parseLesson(text);
+  if (lesson === undefined) {
+    const shown = mistakes.slice(0, MAX_SHOWN_MISTAKES).map(({ line, message }) => `Line ${line}: ${message}`);
+    const count = mistakes.length === 1 ? 'a mistake' : `${mistakes.length} mistakes`;
+    throw new Error([`This lesson has ${count}.`, ...shown].join('\n'));
+  }
+  const isDraft = name === undefined && text === readDraft();
+  return { lesson, text, name, isDraft, seed: seed ?? lesson.seed, placement };
+}
+
+async function textOf(name: string): Promise<string> {
+  const entry = COURSE.find((one) => one.name === name);
+  if (entry === undefined) throw new Error(`There is no lesson "${name.slice(0, 80)}". Choose one from the list.`);
+  return entry.load().catch(() => {
+    throw new Error('The lesson could not be loaded. Reload the page when you are online.');
+  });
+}
+
+function showList(page: Page, problem?: string): void {
+  if (page.state.getState().run === undefined) void page.open(optionsOf(1, {}, page.hasDoor));
+  const toast = problem === undefined ? undefined : { text: problem, bad: true };
+  page.state.getState().run?.view.getState().set({ dialog: 'lessons', toast });
+}

@@ -1,0 +1,51 @@
+import { useEffect, useRef, type ReactNode } from 'react';
+import css from './lesson.module.css';
+
+interface ButtonProps {
+  readonly onClick: () => void;
+  readonly isMain?: boolean;
+  /** It stands at the right end of its row. */
+  readonly isLast?: boolean;
+  readonly children: ReactNode;
+}
+
+export function Button({ onClick, isMain = false, isLast = false, children }: ButtonProps): ReactNode {
+  const className = [css.button, isMain && css.main, isLast && css.last].filter(Boolean).join(' ');
+  return (
+    <button type="button" className={className} onClick={onClick}>
+      {children}
+    </button>
+  );
+}
+
+interface SheetProps {
+  readonly title: string;
+  readonly buttons?: ReactNode;
+  /** A change scrolls to the end, where new text appears. */
+  readonly news?: string;
+  readonly children: ReactNode;
+}
+
+/** One page of a lesson: a text that scrolls, and buttons that stay in view. */
+export function Sheet({ title, buttons, news, children }: SheetProps): ReactNode {
+  const text = useRef<HTMLDivElement>(null);
+  const shown = useRef(news);
+  useEffect(() => {
+    // The button that had the focus has gone with the last page. A learner who types keeps the keyboard.
+    if (document.activeElement === document.body && navigator.userActivation?.hasBeenActive)
+      text.current?.focus({ preventScroll: true });
+  }, []);
+  useEffect(() => {
+    if (shown.current !== news) text.current?.scrollTo({ top: text.current.scrollHeight });
+    shown.current = news;
+  }, [news]);
+  return (
+    <>
+      <div ref={text} className={css.text} role="group" aria-label="step" tabIndex={0}>
+        {title !== '' && <h3>{title}</h3>}
+        {children}
+      </div>
+      {buttons !== undefined && <div className={css.buttons}>{buttons}</div>}
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+// The learner's place in the open lesson. It outlasts a reload of its tab. fixtures/place-1.json is an example.
+import { parseRecording } from '../../cluster/recording.ts';
+import type { Start } from '../../course/judge.ts';
+import type { Guess } from '../../course/lesson.ts';
+import { isObject } from '../../lib/json.ts';
+import type { Recording } from '../../sim/session.ts';
+
+const FORMAT = 'kubarium-lesson-place/1';
+const KEY = 'kubarium.lesson';
+
+/** By the name of the prediction. Null: the learner has skipped the question. */
+export type Guesses = ReadonlyMap<string, Guess | null>;
+
+export interface Place {
+  readonly start: Start;
+  /** The run up to the place. */
+  readonly recording: Recording;
+  /** The index of the shown step. */
+  readonly cursor: number;
+  readonly guesses: Guesses;
+}
+
+/** A place belongs to one text and one seed. */
+export interface Owner {
+  readonly text: string;
+  readonly seed: number;
+}
+
+export function placeText({ text, seed }: Owner, place: Place): string {
+  return JSON.stringify({ format: FORMAT, text, seed, ...place, guesses: [...place.guesses] });
+}
+
+/** Undefined: the text is damaged, or belongs to another lesson. */
+export function parsePlace(owner: Owner, stored: string): Place | undefined {
+  try {
+    const value: unknown = JSON.parse(stored);
+    if (!isObject(value) || value['format'] !== FORMAT) return undefined;
+    const { text, seed, start, recording, cursor, guesses } = value;
+    if (text !== owner.text || seed !== owner.seed || !Array.isArray(guesses)) return undefined;
+    if (!isObject(start) || typeof start['at'] !== 'number' || !isObject(start['values'])) return undefined;
+    if (typeof cursor !== 'number') return undefined;
+    return {
+      start: start as unknown as Start,
+      recording: parseRecording(recording),
+      cursor: Math.max(0, Math.floor(cursor)),
+      guesses: new Map((guesses as unknown[]).filter(isGuess)),
+    };
+  } catch {
+    return undefined;
+  }
+}
+
+function isGuess(pair: unknown): pair is [string, Guess | null] {
+  if (!Array.isArray(pair) || typeof pair[0] !== 'string') return false;
+  const guess: unknown = pair[1];
+  return guess === null || typeof guess === 'number' || (Array.isArray(guess) && guess.every(isText));
+}
+
+const isText = (value: unknown): boolean => typeof value === 'string';
+
+/** Undefined: forgets the place. Without storage, a reload starts the lesson again. */
+export function keepPlace(owner: Owner, place: Place | undefined): void {
+  try {
+    sessionStorage.removeItem(KEY);
+    if (place !== undefined) sessionStorage.setItem(KEY, placeText(owner, place));
+  } catch {
+    // The lesson works without it.
+  }
+}
+
+export function keptPlace(owner: Owner): Place | undefined {
+  try {
+    return parsePlace(owner, sessionStorage.getItem(KEY) ?? '');
+  } catch {
+    return undefined;
+  }
+}

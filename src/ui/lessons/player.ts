@@ -1,0 +1,326 @@
+import { create, createStore } from 'zustand';
+import type { Prediction, Script } from '../../course/lesson.ts';
+import { ScriptError } from '../../course/script.ts';
+import { needsProof } from '../../course/verdict.ts';
+import { SECOND } from '../../sim/env.ts';
+import { openPanel } from '../app/frame/frame-store.ts';
+import { branchesOf } from '../session/branches/branches.ts';
+import { messageOf } from '../session/messages.ts';
+import type { Page } from '../session/page.ts';
+import { useGuide } from '../stores/guide.ts';
+import { inChecker } from './checker.ts';
+import type { JudgedRun } from './judged-run.ts';
+import { Judges } from './judges.ts';
+import { disownSetUp, openRun, recordingUntil, setUp, type Opening } from './lesson-run.ts';
+import { Pace, skipWait } from './pace.ts';
+import { keepPlace, type Guesses, type Place } from './place.ts';
+import { mustHold, partsUpTo, positionOf, veilOf, type Position } from './position.ts';
+import { valueOf } from './predictions.ts';
+import { usePresentQuestion } from './present-question.ts';
+import type { Guess } from './question.ts';
+import { reportProgress, reportQuestion } from './reports.ts';
+import { applyShow } from './shows.ts';
+import { showScript } from './solution.ts';
+
+/** The learner tries a step again in a branch. */
+export interface Trial {
+  /** The lesson's own run. */
+  readonly home: JudgedRun;
+  /** The branch runs the step's `otherwise` script. */
+  readonly isScripted: boolean;
+}
+
+export interface PlayerState {
+  readonly phase: 'boot' | 'setup' | 'steps' | 'end' | 'failed';
+  /** The finished share of the set-up. */
+  readonly share: number;
+  /** The reason why the set-up or a script has failed. */
+  readonly problem?: string | undefined;
+  readonly cursor: number;
+  readonly guesses: Guesses;
+  /** The number of hints that the step shows. */
+  readonly hints: number;
+  readonly solution: 'hidden' | 'running' | 'shown';
+  readonly trial?: Trial | undefined;
+  /** Changes with the shown run and with its judge. */
+  readonly version: number;
+}
+
+const FRESH_STEP = { hints: 0, solution: 'hidden', problem: undefined } as const;
+/** A reload replays the run until this time after its last input or result, and leaves out the idle rest. */
+const AFTER_LAST = 5 * SECOND;
+
+/** The open lesson. */
+export const usePlayer = create<{ readonly player?: Player | undefined }>()(() => ({}));
+
+/** Leads a learner through one lesson on one run and its branches. A restart makes a new player. */
+export class Player {
+  readonly state = createStore<PlayerState>()(() => ({
+    phase: 'boot',
+    share: 0,
+    cursor: 0,
+    guesses: new Map(),
+    version: 0,
+    ...FRESH_STEP,
+  }));
+  readonly opening: Opening;
+  /** Resolves when the learner can begin, or the set-up has failed. */
+  readonly ready: Promise<void>;
+  readonly #page: Page;
+  readonly #pace = new Pace();
+  readonly #ending = new AbortController();
+  #judges: Judges | undefined;
+  /** The script that runs, unless the learner has stopped it. */
+  #script: Script | undefined;
+  /** The state for which the page was last arranged. */
+  #arranged = { key: '', isHolding: false, parts: 0, version: -1 };
+  /** The run stands as the set-up, a script or a trial has left it, so it needs its pace in any case. */
+  #needsPace = true;
+
+  /** Replaces the page's run, and the open lesson. `resume`: the place, and the message after its replay. */
+  constructor(page: Page, opening: Opening, resume?: Place & { readonly note: string }) {
+    this.opening = opening;
+    this.#page = page;
+    const before = usePlayer.getState().player;
+    if (before !== undefined) before.#stop();
+    keepPlace(opening, resume);
+    if (resume !== undefined) this.state.setState({ cursor: resume.cursor, guesses: resume.guesses });
+    usePlayer.setState({ player: this });
+    const veil = opening.lesson.kind === 'exercise' ? 'exercise' : 'future';
+    useGuide.setState({ isOpen: true, front: 'lesson', veil, hasAsked: false });
+    for (const panel of ['inspector', 'dock'] as const) openPanel(panel, true);
+    this.ready = this.#begin(resume).catch((error: unknown) =>
+      this.state.setState({ phase: 'failed', problem: textOf(error) }),
+    );
+  }
+
+  /** The run that the page shows. Undefined: the lesson cannot follow it. */
+  get shown(): JudgedRun | undefined {
+    return this.#judges?.of(this.#page.state.getState().run);
+  }
+
+  /** The run in which the learner does the lesson. */
+  get home(): JudgedRun | undefined {
+    return this.state.getState().trial?.home ?? this.shown;
+  }
+
+  get position(): Position | undefined {
+    const { cursor, guesses } = this.state.getState();
+    return positionOf(this.opening.lesson, this.home?.judge.results ?? [], cursor, guesses);
+  }
+
+  /** Undefined: the learner skips the question. */
+  guess(prediction: Prediction, guess: Guess | undefined): void {
+    const guesses = new Map(this.state.getState().guesses);
+    guesses.set(prediction.name, guess === undefined ? null : valueOf(prediction, guess));
+    this.#change({ guesses });
+  }
+
+  /** Shows another step, or after the last one the end. */
+  goTo(cursor: number): void {
+    this.#change({ ...FRESH_STEP, cursor, phase: cursor < this.opening.lesson.steps.length ? 'steps' : 'end' });
+  }
+
+  hint(): void {
+    this.state.setState(({ hints }) => ({ hints: hints + 1 }));
+  }
+
+  async skip(): Promise<void> {
+    const { shown, position } = this;
+    if (shown === undefined || position === undefined) return;
+    await skipWait(shown.run, () => this.shown === shown && shown.judge.results[position.index]?.doneAt === undefined);
+  }
+
+  async showMe(): Promise<void> {
+    await this.#play(this.position?.step.solution ?? []);
+  }
+
+  stopScript(): void {
+    this.#script = undefined;
+  }
+
+  /** Starts a branch from before the step. */
+  async tryDifferently(isScripted: boolean): Promise<void> {
+    const { home, position } = this;
+    const at = position && home?.judge.results[position.index]?.since;
+    if (home === undefined || at === undefined) return;
+    const otherwise = isScripted ? position?.step.otherwise : undefined;
+    this.#change({ ...FRESH_STEP, trial: { home, isScripted } });
+    const name = otherwise === undefined ? 'another try' : home.judge.fill(otherwise.label);
+    const branch = await branchesOf(this.#page).start({ at, name, running: otherwise === undefined });
+    if (branch === undefined) this.#change({ trial: undefined });
+    else if (otherwise !== undefined && this.shown !== home) await this.#play(otherwise.script);
+  }
+
+  /** Shows the lesson's own run again: after a trial, or from a branch that the lesson cannot follow. */
+  backToLesson(): void {
+    const branches = branchesOf(this.#page);
+    const { trial } = this.state.getState();
+    const isHome = ({ run }: { readonly run?: JudgedRun['run'] | undefined }): boolean =>
+      trial === undefined ? this.#judges?.of(run) !== undefined : run === trial.home.run;
+    const branch = branches.state.getState().list.find(isHome);
+    if (branch === undefined) this.restartStep();
+    else void branches.show(branch.id);
+  }
+
+  /** Replays the run up to the start of the step, and asks its questions again. */
+  restartStep(): void {
+    const { home, position } = this;
+    const start = this.#judges?.start;
+    const since = position && home?.judge.results[position.index]?.since;
+    // The judge must see the record that ended the step before.
+    const recording = home && since !== undefined ? recordingUntil(home.run, since + 1, since) : undefined;
+    if (position === undefined || start === undefined || recording === undefined) return this.restart();
+    const asked = this.opening.lesson.steps.slice(0, position.index).flatMap(({ predictions }) => predictions);
+    const guesses = new Map([...this.state.getState().guesses].filter(([name]) => asked.some((p) => p.name === name)));
+    const note = 'The cluster is as it was at the start of this step.';
+    new Player(this.#page, this.opening, { start, recording, cursor: position.index, guesses, note });
+  }
+
+  restart(): void {
+    new Player(this.#page, this.opening);
+  }
+
+  /** Ends the lesson. Its cluster stays. */
+  close(): void {
+    const { shown } = this;
+    const isFree = !this.#arranged.isHolding && !this.#needsPace;
+    this.#stop();
+    if (shown !== undefined && !isFree) this.#pace.set(shown, false, 1);
+    keepPlace(this.opening, undefined);
+    usePlayer.setState({ player: undefined });
+    useGuide.setState({ isOpen: false, veil: undefined });
+    if (/^#lesson(-text)?=/.test(location.hash)) history.replaceState(null, '', `#seed=${this.opening.seed}`);
+  }
+
+  async #begin(resume: (Place & { readonly note: string }) | undefined): Promise<void> {
+    const { lesson } = this.opening;
+    const opened = openRun(this.#page, this.opening, resume);
+    const { run } = this.#page.state.getState();
+    if (run === undefined) return;
+    run.view.getState().set({ mode: lesson.view, tab: 'why', right: 'etcd' });
+    const judges = new Judges(this.#page, this.opening, resume?.start, {
+      changed: (judged) => judged === this.shown && judged.judge.version !== this.#arranged.version && this.#change(),
+      acted: (judged) => judged === this.shown && this.#pace.allowAction(judged),
+    });
+    this.#judges = judges;
+    const judged = judges.add(run);
+    this.#listen();
+    if (resume !== undefined) run.work.setUpUntil = resume.start.at;
+    if ((await opened) === undefined) throw new Error('The cluster did not start.');
+    if (this.#ending.signal.aborted) return;
+    this.state.setState({ phase: 'setup' });
+    judges.start ??= await setUp(judged, (share) => this.state.setState({ share }));
+    disownSetUp(run, judges.start.at);
+    this.#findNeeded(judges);
+    this.goTo(this.state.getState().cursor);
+  }
+
+  #findNeeded(judges: Judges): void {
+    const { lesson, text, seed } = this.opening;
+    if (!lesson.steps.some(({ predictions }) => predictions.some(needsProof))) return;
+    inChecker((checker) => checker.findNeeded(text, seed), this.#ending.signal).then(
+      (facts) => {
+        judges.provide(facts);
+        this.#change();
+      },
+      (error: unknown) => this.state.setState({ problem: textOf(error) }),
+    );
+  }
+
+  /** Another run ends the lesson. Another branch of its run continues it. */
+  #listen(): void {
+    const { signal } = this.#ending;
+    const stop = this.#page.state.subscribe(({ run, opened }, before) => {
+      if (opened !== before.opened) return this.close();
+      if (run === before.run) return;
+      const { trial } = this.state.getState();
+      this.#pace.reset();
+      this.#arranged.isHolding = false;
+      this.#needsPace = run === trial?.home.run;
+      this.#change({ ...FRESH_STEP, trial: this.#needsPace ? undefined : trial });
+    });
+    signal.addEventListener('abort', stop);
+    addEventListener('pagehide', () => this.#keepPlace(), { signal });
+  }
+
+  #keepPlace(): void {
+    const { home } = this;
+    const { cursor, guesses, phase } = this.state.getState();
+    const start = this.#judges?.start;
+    if (home === undefined || start === undefined || (phase !== 'steps' && phase !== 'end')) return;
+    const last = Math.max(
+      start.at,
+      home.run.work.recording()?.inputs.at(-1)?.at ?? 0,
+      ...home.judge.results.map((result) => result?.doneAt ?? 0),
+    );
+    const until = Math.min(last + AFTER_LAST, home.run.trace.getState().live.status.now);
+    const recording = recordingUntil(home.run, until);
+    keepPlace(this.opening, recording && { start, recording, cursor, guesses });
+  }
+
+  async #play(script: Script): Promise<void> {
+    const { shown } = this;
+    if (shown === undefined || this.state.getState().solution === 'running') return;
+    this.#script = script;
+    const isWanted = (): boolean => this.shown === shown && this.#script === script;
+    this.state.setState({ solution: 'running', problem: undefined });
+    this.#needsPace = true;
+    let problem: string | undefined;
+    try {
+      await this.#pace.handOver(shown.run);
+      await showScript(shown, script, isWanted);
+    } catch (error) {
+      if (isWanted()) problem = `The solution does not fit the cluster's present state. ${textOf(error)}`;
+    }
+    if (this.shown === shown) this.#change({ solution: 'shown', problem });
+  }
+
+  #change(change: Partial<PlayerState> = {}): void {
+    if (this.#ending.signal.aborted) return;
+    this.#arranged.version = this.shown?.judge.version ?? -1;
+    this.state.setState(({ version }) => ({ ...change, version: version + 1 }));
+    const { phase, solution } = this.state.getState();
+    if ((phase === 'steps' || phase === 'end') && solution !== 'running') this.#arrange();
+  }
+
+  /** Makes the run's pace, the page's panels and the reports agree with the learner's position. */
+  #arrange(): void {
+    const { shown, home, position, opening } = this;
+    const { guesses } = this.state.getState();
+    if (shown === undefined || home === undefined || position === undefined) return this.#pace.release();
+    const { results } = home.judge;
+    const hasAsked = useGuide.getState().hasAsked === true;
+    useGuide.setState({ veil: veilOf(opening.lesson, results, position, { guesses, hasAsked }) });
+    reportQuestion(opening, home.judge, position, guesses);
+    if (position.stage === 'reveal') reportProgress(opening, home.judge, position, guesses);
+    const before = this.#arranged;
+    const isDone = shown.judge.results[position.index]?.doneAt !== undefined;
+    const key = [position.index, position.stage, position.open?.name, isDone].join();
+    const isHolding = shown === home && mustHold(opening.lesson, results, position, guesses);
+    const needsPace = this.#needsPace || isHolding !== before.isHolding;
+    if (key === before.key && !needsPace) return;
+    const parts = partsUpTo(opening.lesson, position);
+    this.#arranged = { ...before, key, isHolding, parts: parts.length };
+    const isFast = shown.run.trace.getState().live.status.speed > 1;
+    const slows = before.key === '' || (isFast && isDone);
+    if (needsPace || slows) this.#pace.set(shown, isHolding, slows ? 1 : undefined);
+    this.#needsPace = false;
+    for (const part of parts.slice(before.parts)) {
+      if (part.kind === 'show') applyShow(shown.run, home.judge, part);
+      if (part.kind === 'show' && part.speed !== undefined) this.#pace.setSpeed(shown.run, part.speed);
+    }
+    useGuide.setState({ front: 'lesson' });
+  }
+
+  #stop(): void {
+    this.#ending.abort();
+    this.#judges?.stop();
+    this.#pace.release();
+    usePresentQuestion.setState({ facts: {} }, true);
+  }
+}
+
+function textOf(error: unknown): string {
+  return error instanceof ScriptError ? `Line ${error.line} of the lesson: ${error.message}` : messageOf(error);
+}

@@ -1,0 +1,101 @@
+import type { ReactNode } from 'react';
+import type { Judge, StepResult } from '../../course/judge.ts';
+import type { Guess, Prediction } from '../../course/lesson.ts';
+import { verdictOf } from '../../course/verdict.ts';
+import { SECOND } from '../../sim/env.ts';
+import { useSlowNow } from '../stores/use-world.ts';
+import css from './lesson.module.css';
+import { LessonText } from './lesson-text.tsx';
+import { guessOf, questionOf } from './predictions.ts';
+import { guessText, secondsText } from './question.ts';
+import { TimeScale, type Mark } from './time-scale.tsx';
+
+interface Props {
+  readonly judge: Judge;
+  readonly index: number;
+  readonly prediction: Prediction;
+  /** Undefined: the learner has skipped the question. */
+  readonly guess: Guess | undefined;
+}
+
+/** The text of a guess or a fact, as Markdown without a full stop. */
+function textOf({ judge, index, prediction }: Props, value: Guess): string {
+  return guessText(questionOf('', judge, index, prediction), guessOf(prediction, value)).replace(/\.$/, '');
+}
+
+function markOf(value: Guess | undefined, who: string, kind: Mark['kind']): Mark[] {
+  if (typeof value !== 'number') return [];
+  return [{ seconds: value / SECOND, label: `${who}${secondsText(value / SECOND)}`, kind }];
+}
+
+/** A guess that waits for its fact. */
+export function Pending(props: Props & { readonly isTimed: boolean }): ReactNode {
+  const { judge, index, prediction, guess, isTimed } = props;
+  const result = judge.results[index];
+  if (guess === undefined || result === undefined) return null;
+  return (
+    <div className={css.pending}>
+      <LessonText text={`You said: **${textOf(props, guess)}**.`} />
+      {prediction.kind === 'when' && isTimed && <Stopwatch guess={guess} result={result} />}
+    </div>
+  );
+}
+
+function Stopwatch({ guess, result }: { readonly guess: Guess; readonly result: StepResult }): ReactNode {
+  const passed = Math.max(0, useSlowNow() - result.origin);
+  return <TimeScale marks={[...markOf(guess, 'You: ', 'guess'), ...markOf(passed, '', 'passed')]} />;
+}
+
+/** The guess and the fact together, and the answer to a typical mistake. */
+export function Result(props: Props): ReactNode {
+  const { judge, index, prediction, guess } = props;
+  const fact = judge.results[index]?.facts[prediction.name];
+  const fill = (text: string): string => judge.fill(text);
+  const verdict = guess === undefined || fact === undefined ? undefined : verdictOf(prediction, guess, fact, fill);
+  const isTime = prediction.kind === 'when';
+  return (
+    <section className={css.result} aria-label="result" data-right={verdict?.isRight}>
+      <div className={css.asked}>
+        <LessonText text={fill(prediction.question)} />
+      </div>
+      <LessonText text={sentenceOf(props, fact, verdict?.isRight === true)} />
+      {isTime && <TimeScale marks={[...markOf(guess, 'You: ', 'guess'), ...markOf(fact, 'Fact: ', 'fact')]} />}
+      {verdict !== undefined && verdict.say !== '' && <LessonText text={verdict.say} />}
+    </section>
+  );
+}
+
+function sentenceOf(props: Props, fact: Guess | undefined, isRight: boolean): string {
+  const { prediction, guess } = props;
+  const [said, was] = [guess, fact].map((value) => (value === undefined ? undefined : textOf(props, value)));
+  const isList = prediction.kind === 'choice' || prediction.kind === 'which';
+  const first = said === undefined ? '' : `You said${isList ? ':' : ''} **${said}**.`;
+  if (was === undefined) return `${first} ${NO_FACT[prediction.answer?.text.startsWith('needed') ? 'yet' : 'ever']}`;
+  if (isRight && said === was) return `${first} That is right.`;
+  if (isList) return `${first}\n\nThe run shows: **${was}**.`;
+  return `${first} It ${prediction.kind === 'when' ? 'took' : 'was'} **${was}**.${isRight ? ' That is close.' : ''}`;
+}
+
+const NO_FACT = {
+  yet: 'Further runs are finding the answer. This takes a moment.',
+  ever: 'Your run took another way, so it does not answer this question.',
+};
+
+/** The fact of the lesson's own run beside the fact of a branch. */
+export function Difference({ other, ...props }: Props & { readonly other: Judge }): ReactNode {
+  const { judge, index, prediction } = props;
+  const [first, here] = [judge, other].map(({ results }) => results[index]?.facts[prediction.name]);
+  if (here === undefined) return null;
+  const before = first === undefined ? '' : `First run: **${textOf(props, first)}**. `;
+  return (
+    <section className={css.result} aria-label="result">
+      <div className={css.asked}>
+        <LessonText text={judge.fill(prediction.question)} />
+      </div>
+      <LessonText text={`${before}This branch: **${textOf(props, here)}**.`} />
+      {prediction.kind === 'when' && (
+        <TimeScale marks={[...markOf(first, 'First run: ', 'guess'), ...markOf(here, 'This branch: ', 'fact')]} />
+      )}
+    </section>
+  );
+}

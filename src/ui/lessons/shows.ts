@@ -1,0 +1,30 @@
+import type { Judge } from '../../course/judge.ts';
+import type { Show } from '../../course/lesson.ts';
+import { showBelief } from '../panels/map/show-belief.ts';
+import type { Run } from '../session/run.ts';
+
+/** Changes the page as a lesson's `show` block says. The caller sets the speed. */
+export function applyShow(run: Run, judge: Judge, show: Show): void {
+  const { set } = run.view.getState();
+  const { view, select, tab, records, belief, traffic, editor, follow } = show;
+  if (view !== undefined) set({ mode: view });
+  if (belief === 'on') showBelief(run);
+  else if (belief === 'off') set({ belief: false });
+  else if (belief !== undefined) {
+    const [host = '', program = ''] = judge.fill(belief).split('/');
+    set({ belief: true, believer: { host, program } });
+  }
+  if (select !== undefined) set({ selected: judge.target(select) });
+  if (tab !== undefined) set({ tab });
+  if (records !== undefined) set({ right: records });
+  if (traffic !== undefined) set({ allTraffic: traffic === 'all' });
+  if (editor !== undefined) set({ left: { kind: 'editor', file: editor }, edited: true });
+  if (follow === 'on') {
+    const command = run.trace.getState().live.model.history.chains.list.at(-1)?.id;
+    set({ follow: { command }, mode: 'machines', belief: false });
+  }
+  if (follow === 'off') {
+    set({ follow: undefined });
+    run.playhead.backToNow();
+  }
+}
