@@ -1,7 +1,7 @@
 // Undo, branches and their comparison, on one page that stays open from test to test.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { dropFault, openCluster, run, SMALL, type ClusterPage } from './cluster-page.ts';
+import { boxOf, dropFault, openCluster, run, SMALL, type ClusterPage } from './cluster-page.ts';
 import { autosavesOf, passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -106,7 +106,14 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await page.getByRole('button', { name: /^Heal/ }).first().click();
   await passTime(page, 15);
   const { until, inputs } = await recordingOf(page);
-  await button(/^Action at .*power-off/).click();
+  const flag = button(/^Action at .*power-off/);
+  const { x, y } = await boxOf(flag);
+  await page.mouse.move(x + 12, y + 14);
+  await page.mouse.down();
+  await page.mouse.move(x + 60, y + 14, { steps: 8 });
+  await page.mouse.up();
+  await button('Back to now').click();
+  await flag.click();
   await passesAxe('[aria-label=timeline]');
   await page.getByRole('group', { name: 'power-off worker-2' }).getByRole('button', { name: 'Without it?' }).click();
   await expect(comparison()).toBeVisible();
@@ -131,7 +138,7 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await button('Back to now').click();
 });
 
-test('a fault in the past starts a branch at that moment, and the present stays', async () => {
+test('a dropped fault in the past starts a branch at that moment, and the present stays', async () => {
   const present = await recordingOf(page);
   const moment = await goBack();
   await dropFault(cluster, 'power-off', cluster.target('machine:worker-1'));
@@ -177,6 +184,32 @@ test('a typed line and a saved file in the past start branches; Esc gives one up
   await arrived('E');
   await expect.poll(async () => JSON.stringify((await recordingOf(page)).inputs.at(-1))).toContain('web.yaml');
   await page.getByRole('tab', { name: 'Terminal 1' }).click();
+});
+
+test('a key and a button of the Apps view act in the past, and a branch can be checked whole', async () => {
+  await goBack();
+  await cluster.target('machine:worker-1').focus();
+  await page.keyboard.press('o');
+  await page.keyboard.press('Enter');
+  await arrived('F');
+  await expect.poll(faults).toContain('power-off worker-1');
+  await inList('F', 'Delete', 'Delete F');
+
+  await arrived('E');
+  await page.getByRole('tab', { name: 'Apps' }).click();
+  await goBack();
+  await button('One pod more of web').click();
+  await expect(card()).toContainText(/^F starts at .+--replicas=5/);
+  await arrived('F');
+  await resumeRun(page);
+  await expect(cluster.terminal).toContainText('deployment.apps/web scaled');
+  await page.getByRole('tab', { name: 'Checks' }).click();
+  await button('Check the whole branch').click();
+  await expect(page.getByText('The checks ended at')).toHaveCount(0);
+  await arrived('F');
+  await expect(page.getByText(/^\d+ checks pass$/)).toBeVisible();
+  await expect(cluster.terminal).toContainText('deployment.apps/web scaled');
+  await inList('F', 'Delete', 'Delete F');
 });
 
 test('the dashboard starts the sixth branch, and a seventh is refused', async () => {

@@ -177,3 +177,18 @@ test('a new run gets the door, and a run without a door says so @full', async ({
   await page.keyboard.press('u');
   await expect(page.locator('[data-door="without"]')).toBeVisible();
 });
+
+test('a real kubectl reaches the shown branch', async ({ page }) => {
+  await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  const shell = new Shell(await connectDialog(page, 'yours'));
+  await page.keyboard.press('Escape');
+  const found = async () => (await shell.kubectl('get', 'configmap', 'made', '-o', 'name')).text;
+  expect((await shell.kubectl('create', 'configmap', 'made')).code).toBe(0);
+
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await page.getByTitle('Run (Space)').click();
+  await expect.poll(found).toContain('(NotFound)');
+  await page.getByRole('button', { name: 'Branch B' }).click();
+  await page.getByRole('button', { name: 'Show', exact: true }).click();
+  await expect.poll(found).toBe('configmap/made\n');
+});

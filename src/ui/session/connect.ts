@@ -1,6 +1,6 @@
 import { proxy, wrap, type Remote } from 'comlink';
 import type { Session } from '../../sim/session.ts';
-import type { Failure, Hub, HubRun, HubWorker } from './hub.ts';
+import type { Failure, Hub, HubRun, HubWorker, Listener } from './hub.ts';
 import { loadAgain } from './load-again.ts';
 import { hasModuleWorkers } from './module-workers.ts';
 
@@ -10,7 +10,8 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub {
   let remote = wrap<HubWorker>(worker);
   return {
     async open(options, watch, report) {
-      const run = asRemote<HubRun>(await remote.open(options, proxy(watch), proxy(report)));
+      const listeners = detachable({ watch, report });
+      const run = asRemote<HubRun>(await remote.open(options, proxy(listeners.watch), proxy(listeners.report)));
       return {
         session: localSession(asRemote<Session>(run.session)),
         observe: () => run.observe(),
@@ -18,7 +19,7 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub {
         closeDoor: () => run.closeDoor(),
         endReplay: () => run.endReplay(),
         openDoor: (offer, tell) => run.openDoor(offer, proxy(tell)),
-        close: () => run.close(),
+        close: () => run.close().finally(listeners.detach),
       };
     },
     hasWorkers: () => remote.hasWorkers(),
@@ -28,6 +29,15 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub {
       worker = startWorker(lost);
       remote = wrap<HubWorker>(worker);
     },
+  };
+}
+
+/** The hub's run holds the page's listeners, and they hold the run. No collector frees such a circle across two threads. */
+function detachable(listener: Listener | undefined): Listener & { readonly detach: () => void } {
+  return {
+    watch: async (batch, status) => listener?.watch(batch, status),
+    report: (report) => listener?.report(report),
+    detach: () => (listener = undefined),
   };
 }
 

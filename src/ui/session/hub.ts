@@ -35,6 +35,11 @@ export interface Report {
   readonly files?: ReadonlyMap<string, string | undefined>;
 }
 
+export interface Listener {
+  readonly watch: Watch;
+  readonly report: (report: Report) => void;
+}
+
 /** A run in the hub. */
 export interface HubRun {
   readonly session: Session;

@@ -69,6 +69,10 @@ function Head({ sides, span }: Props): ReactNode {
   const [shorter, longer] = sides[0].now < sides[1].now ? sides : [sides[1], sides[0]];
   const count = useOutlines(other);
   const moment = useTrace(({ status }) => instant(status.now));
+  useEffect(() => {
+    if (document.activeElement?.checkVisibility() !== true || document.activeElement === document.body)
+      document.querySelector<HTMLElement>('[data-compare] [aria-checked="true"]')?.focus();
+  }, []);
   const show = (side: Side): void => {
     const { now } = run.trace.getState().status;
     branches.show(side.branch.id);

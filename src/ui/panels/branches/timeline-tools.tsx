@@ -1,4 +1,4 @@
-import { memo, useId, useMemo, type ReactNode } from 'react';
+import { memo, useId, useMemo, useRef, type PointerEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import app from '../../app/app.module.css';
 import { actionMarks, type ActionMark } from '../../graph/compare/action-marks.ts';
@@ -77,6 +77,9 @@ const Marks = memo(function Marks({ end }: { readonly end: number }): ReactNode 
   return marks.map((mark) => <Mark key={mark.at} mark={mark} end={end} />);
 });
 
+/** Pixels. */
+const MIN_DRAG = 4;
+
 function Mark({ mark: { at, room, actions }, end }: { readonly mark: ActionMark; readonly end: number }): ReactNode {
   const branches = useBranches();
   const { playhead } = useRun();
@@ -88,6 +91,12 @@ function Mark({ mark: { at, room, actions }, end }: { readonly mark: ActionMark;
     style.setProperty('--left', `${left}px`);
     style.setProperty('--top', `${top}px`);
   };
+  const pressedAt = useRef(0);
+  // A mark can cover the playhead, so a drag goes to the slider below it.
+  const drag = ({ buttons, clientX, pointerId, currentTarget }: PointerEvent<HTMLElement>): void => {
+    if (buttons === 1 && Math.abs(clientX - pressedAt.current) >= MIN_DRAG)
+      currentTarget.closest('section')?.querySelector('[role="slider"]')?.setPointerCapture(pointerId);
+  };
   return (
     <>
       <button
@@ -98,6 +107,8 @@ function Mark({ mark: { at, room, actions }, end }: { readonly mark: ActionMark;
         aria-label={`Action at ${label}`}
         popoverTarget={id}
         onClick={place}
+        onPointerDown={({ clientX }) => (pressedAt.current = clientX)}
+        onPointerMove={drag}
       />
       <div id={id} popover="auto" className={css.menu}>
         {actions.map((action) => (

@@ -5,11 +5,11 @@ import type { Session } from '../../../sim/session.ts';
 import { instant } from '../../graph/selectors/time-text.ts';
 import { TERMINAL } from '../../stores/trace-store.ts';
 import { shown } from '../boot.ts';
-import type { HubRun } from '../hub.ts';
+import type { HubRun, Listener } from '../hub.ts';
 import { tell } from '../messages.ts';
 import type { Launch } from '../start-run.ts';
 import type { BranchRun, Route } from './branch-run.ts';
-import type { Listener, Replay } from './replay.ts';
+import type { Replay } from './replay.ts';
 
 /** Milliseconds between two looks at the replay's progress. */
 const PROGRESS_EVERY = 200;

@@ -31,6 +31,7 @@ export interface BranchesState {
 /** Milliseconds for which the branch that the page has just left keeps its session. */
 const SLEEP_TIMEOUT = 60_000;
 const FULL = `A run has at most ${stored.BRANCH_IDS.length} branches. Delete one, and try again.`;
+const HANGS = 'The simulation does not answer, so no other branch can run now.';
 
 const known = new WeakMap<Page, Branches>();
 
@@ -113,7 +114,7 @@ export class Branches {
 
   show(id: BranchId): void {
     const branch = this.get(id);
-    if (branch === undefined || branch === this.#shown || this.#isReplaying()) return;
+    if (branch === undefined || branch === this.#shown || this.#isBlocked()) return;
     this.#give(branch);
     if (this.state.getState().compared?.includes(id) === false) this.closeCompare();
     this.#display(branch);
@@ -132,7 +133,7 @@ export class Branches {
   /** Both branches pause, and the page shows the second. */
   compare(a: BranchId, b: BranchId): void {
     const [first, second] = [this.get(a), this.get(b)];
-    if (first === undefined || second === undefined || a === b || this.#isReplaying()) return;
+    if (first === undefined || second === undefined || a === b || this.#isBlocked()) return;
     this.#give(first);
     this.#update({ compared: [a, b], note: undefined });
     this.show(b);
@@ -181,10 +182,10 @@ export class Branches {
     this.state.setState(({ list }) => ({ list: [...list], ...change }));
   }
 
-  #isReplaying(): boolean {
-    const { replaying } = this.#run.state.getState();
-    if (replaying) tell(this.#run, REPLAYING, true);
-    return replaying;
+  #isBlocked(): boolean {
+    const { replaying, hangs = false } = this.#run.state.getState();
+    if (replaying || hangs) tell(this.#run, hangs ? HANGS : REPLAYING, true);
+    return replaying || hangs;
   }
 
   #reset(): void {
@@ -208,7 +209,7 @@ export class Branches {
 
   #fork(parent: Branch, wish: Wish, { note, replaces = false }: Details): Branch | undefined {
     const recording = parent.recording();
-    if (recording === undefined || this.#isReplaying()) return undefined;
+    if (recording === undefined || this.#isBlocked()) return undefined;
     const id = replaces ? parent.id : this.#freeId();
     if (id === undefined) {
       this.#run.view.getState().set({ dialog: 'branches' });
@@ -250,6 +251,8 @@ export class Branches {
     const { list, compared } = this.state.getState();
     run.view.getState().set({ follow: undefined, armed: undefined, drag: undefined, toast: undefined });
     if (note !== undefined) run.view.getState().say(note);
+    // Unsaved texts belong to the editor, and not to a branch.
+    run.work.state.setState({ drafts: this.#run.work.state.getState().drafts });
     this.#before = undefined;
     this.#successors.delete(run);
     const others = list.filter((one) => one !== replaced);
@@ -283,11 +286,12 @@ export class Branches {
   #follow(run: Run): void {
     run.acting = (action) => this.#acting(run, action);
     const look = (): void => {
-      const { replaying, arriving } = run.state.getState();
+      const { replaying, arriving, isReadOnly } = run.state.getState();
       const last = replaying ? undefined : this.#lastAction();
       this.state.setState({ last });
       // A second copy of a large cluster would cost too much memory.
-      const waits = last !== undefined && arriving === undefined && run.options.placement !== 'pool';
+      const isWanted = run.options.placement !== 'pool' && isReadOnly !== true;
+      const waits = isWanted && last !== undefined && arriving === undefined;
       this.#standby.aim(waits ? aimAt(run, last.at, must(this.#page.hub)) : undefined);
     };
     const stops = [

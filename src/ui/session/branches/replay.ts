@@ -1,13 +1,8 @@
 import type { Micros } from '../../../sim/env.ts';
 import type { Input, Recording } from '../../../sim/session.ts';
 import { isSame } from '../../graph/compare/measures.ts';
-import type { HubRun, HubWorker, OpenOptions, Report, Watch } from '../hub.ts';
+import type { HubRun, HubWorker, Listener, OpenOptions } from '../hub.ts';
 import type { Mark } from '../work.ts';
-
-export interface Listener {
-  readonly watch: Watch;
-  readonly report: (report: Report) => void;
-}
 
 /** A run in the hub that repeats recorded inputs. It sends no trace until a branch takes it over. */
 export class Replay {
