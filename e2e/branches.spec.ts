@@ -38,10 +38,6 @@ const passesAxe = async (part: string) =>
   expect((await new AxeBuilder({ page }).include(part).analyze()).violations).toEqual([]);
 
 async function arrived(id: string): Promise<void> {
-  await page.waitForFunction(
-    async (wanted) => (await window.kubarium.branches()).state.getState().shown === wanted,
-    id,
-  );
   await expect(page.locator('[data-focus=branches]')).toHaveText(`Branch ${id}`);
   await expect.poll(() => page.evaluate(() => window.kubarium.session() !== undefined)).toBe(true);
 }
@@ -240,11 +236,11 @@ test('an autosave and a file keep all branches', async () => {
   expect([await ids(), await faults()]).toEqual(['ABCDEF', []]);
 
   await comparison().getByRole('slider').press('Escape');
-  await button('Share').click();
+  await button('Share or save this run').click();
   const [file] = await Promise.all([page.waitForEvent('download'), button('Save as a file').click()]);
   await button('Close').click();
   await inList('F', 'Delete', 'Delete F');
-  await button('Share').click();
+  await button('Share or save this run').click();
   await page.getByLabel('Open a file').setInputFiles(await file.path());
   await expect.poll(ids).toBe('ABCDEF');
   await arrived('B');

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { useStore } from 'zustand';
 import { exampleNamed, EXAMPLES, OPENING } from '../graph/apps/examples.ts';
+import type { Branches } from '../session/branches/branches.ts';
 import { takeOffer } from '../session/door.ts';
 import type { Hub } from '../session/hub.ts';
 import { messageOf, tell } from '../session/messages.ts';
@@ -28,6 +29,11 @@ export function startPage(hub: Hub | undefined): Page {
       text: 'The cluster runs in threads of its own. Open the page in a current Firefox, Chrome, Edge or Safari.',
     });
   return page;
+}
+
+/** The first load must not name this code. */
+export async function loadBranches(page: Page): Promise<Branches> {
+  return (await import('../session/branches/branches.ts')).branchesOf(page);
 }
 
 function Root({ page }: { readonly page: Page }): ReactNode {
