@@ -1,6 +1,6 @@
 // The past, the terminal and recordings, on one page that stays open from test to test.
 import { expect, test, type Page } from '@playwright/test';
-import { dropFault, openCluster, run, SMALL, type ClusterPage } from './cluster-page.ts';
+import { openCluster, run, SMALL, type ClusterPage } from './cluster-page.ts';
 import { passTime, recordingOf, resumeRun, statusOf } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
