@@ -68,9 +68,10 @@ export class StepWatch {
     const { goal } = this.#step;
     if (goal?.acted !== undefined && this.result.actedAt === undefined) return goal.acted;
     const stage = goal?.stages[this.#stage];
-    return stage?.kind === 'wait' && this.#heldSince === undefined
-      ? stage
-      : goal?.requires.find((one) => !this.#holds(one));
+    const wait = stage?.kind === 'wait' ? stage : undefined;
+    return (
+      (this.#heldSince === undefined ? wait : undefined) ?? goal?.requires.find((one) => !this.#holds(one)) ?? wait
+    );
   }
 
   look(now: Micros): void {

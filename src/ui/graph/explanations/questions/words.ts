@@ -28,6 +28,9 @@ const NAMED = new Map<string, (facts: Facts, name: string) => Target[]>([
   ['deployment', objects(PREFIX.deployments)],
   ['statefulset', objects(PREFIX.statefulsets)],
   ['job', objects(PREFIX.jobs)],
+  ['horizontalpodautoscaler', objects('/registry/horizontalpodautoscalers/')],
+  ['networkpolicy', objects('/registry/networkpolicies/')],
+  ['poddisruptionbudget', objects('/registry/poddisruptionbudgets/')],
 ]);
 
 const SINGLE = new Map<string, (facts: Facts) => Target[]>([
