@@ -82,8 +82,8 @@ export interface ViewState {
   /** "Follow my command" is open: the id of the command's cause, and the shown step. */
   readonly follow?: { readonly command: string | undefined; readonly step?: FollowStep | undefined } | undefined;
   readonly entry?: number | undefined;
-  /** The question that the user has chosen, and the `targetId` of its subject. */
-  readonly asked?: { readonly about: string; readonly name: string } | undefined;
+  /** The question that the user has chosen, and the `targetId` of its subject. `isDirect`: the question opened the inspector. */
+  readonly asked?: { readonly about: string; readonly name: string; readonly isDirect: boolean } | undefined;
   /** The map lights this step of an answer. */
   readonly lit?: FollowStep | undefined;
   /** Messages shows a diagram instead of the list. */

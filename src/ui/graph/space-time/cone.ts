@@ -2,7 +2,7 @@ import type { Micros } from '../../../sim/env.ts';
 import type { Arrow, Episode, Item } from './episode.ts';
 
 /**
- * 'caused': a step of the episode that led to the chosen one. 'known': another message that could have told the chosen step's lane
+ * 'caused': a step of the episode that led to the chosen one. 'known': anything else that could have told the chosen step's lane
  * something. 'concurrent': it could not, because no chain of messages leads from it to the chosen step.
  */
 export type Relation = 'caused' | 'known' | 'concurrent';
@@ -21,17 +21,18 @@ export function relationsOf({ items, others }: Episode, chosen: number | undefin
   const last = items.reduce<Item | undefined>((a, b) => (a === undefined || b.until >= a.until ? b : a), undefined);
   const end = last && { ...last, lane: last.kind === 'arrow' && !last.isLost ? last.to : last.lane, at: last.until };
   const step = chosen === undefined ? end : items[chosen];
-  const cone =
-    step === undefined
-      ? new Map<string, Micros>()
-      : coneOf([...items.filter((item) => item.kind === 'arrow'), ...others], step);
-  const isBefore = (item: Item): boolean =>
+  if (step === undefined) return new Map();
+  const own = items.filter((item) => item.kind === 'arrow');
+  const [caused, known] = [coneOf(own, step), coneOf([...own, ...others], step)];
+  const isIn = (cone: ReadonlyMap<string, Micros>, item: Item): boolean =>
     item.until <= (cone.get(item.kind === 'arrow' && !item.isLost ? item.to : item.lane) ?? -1);
+  const ofOther = (item: Item): Relation => (isIn(known, item) ? 'known' : 'concurrent');
+  const ofOwn = (item: Item, i: number): Relation => {
+    if (chosen === undefined || i === chosen) return 'caused';
+    return i > chosen ? 'concurrent' : isIn(caused, item) ? 'caused' : ofOther(item);
+  };
   return new Map([
-    ...items.map((item, i): [Item, Relation] => [
-      item,
-      chosen === undefined || i === chosen || (i < chosen && isBefore(item)) ? 'caused' : 'concurrent',
-    ]),
-    ...others.map((item): [Item, Relation] => [item, isBefore(item) ? 'known' : 'concurrent']),
+    ...items.map((item, i): [Item, Relation] => [item, ofOwn(item, i)]),
+    ...others.map((item): [Item, Relation] => [item, ofOther(item)]),
   ]);
 }

@@ -81,7 +81,7 @@ function roleMarks(records: Records, until: Micros): Mark[] {
         }),
       ];
     return note.role === 'leader'
-      ? [markOf(lane, at, 'wins', `has a majority of the votes and leads term ${note.term}`)]
+      ? [markOf(lane, at, 'wins', `has a majority of the votes and leads term ${note.term}`, { kind: 'crown' })]
       : [];
   });
 }

@@ -47,7 +47,7 @@ export interface Arrow extends Timed {
 }
 
 export interface Mark extends Timed {
-  readonly kind: 'event' | 'fsync' | 'fault';
+  readonly kind: 'event' | 'fsync' | 'fault' | 'crown';
 }
 
 /** A time in which a member of etcd runs and stays in one term and role. */

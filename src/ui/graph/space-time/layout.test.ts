@@ -68,6 +68,12 @@ test('another message is known only if a chain of messages leads from it to the 
   expect(of(1)).toEqual(['caused', 'caused', ...Array<string>(6).fill('concurrent')]);
 });
 
+test('a step that only another message connects to the chosen one is known, and no cause', () => {
+  const stored: Mark = { ...timeout, lane: 'a', at: 600, until: 900 };
+  const told = { ...episode, items: [arrow('a', 'b', 0), stored, timeout], others: [arrow('a', 'b', 1_000)] };
+  expect(told.items.map((item) => relationsOf(told, 2).get(item))).toEqual(['caused', 'known', 'caused']);
+});
+
 test('labels do not overlap, lost messages end before their lane, and gaps hide other messages', () => {
   const { shapes, lanes, others, width, height } = layoutOf(episode, { width: 1280, height: 720 });
   const labels = shapes.flatMap(({ label }) => label ?? []);

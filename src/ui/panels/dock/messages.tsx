@@ -13,14 +13,12 @@ export function Messages(): ReactNode {
   const large = useView((view) => view.large);
   if (diagram === undefined)
     return (
-      <div className={css.diagram}>
-        <div className={css.bar}>
+      <>
+        <MessageList />
+        <div className={css.corner}>
           <Switch />
         </div>
-        <div className={css.list}>
-          <MessageList />
-        </div>
-      </div>
+      </>
     );
   return (
     <SpaceTimeDiagram key={idOf(diagram)} of={diagram} takesFocus={large}>
@@ -50,7 +48,7 @@ function Switch(): ReactNode {
         type="button"
         role="radio"
         aria-checked={isDiagram}
-        onClick={() => !isDiagram && view.getState().set({ diagram: newest() })}
+        onClick={() => !isDiagram && view.getState().set({ diagram: newest(), large: true, largeLeft: false })}
       >
         diagram
       </button>

@@ -66,6 +66,8 @@ export function Inspector(): ReactNode {
     [world, subject, tick],
   );
   const machines = useRunState((state) => state.machines);
+  // A user who came with a question needs the room for its answer.
+  const isAsked = useView(({ asked }) => asked?.isDirect === true && asked.about === (selected && targetId(selected)));
   if (subject === undefined) return null;
   const tab = hasTab(wanted, subject) ? wanted : 'why';
   const purpose = purposeOf(subject.target, machines, subject.involved?.kind);
@@ -79,7 +81,7 @@ export function Inspector(): ReactNode {
         </div>
         <CloseInspector />
       </header>
-      {purpose !== undefined && <p className={css.purpose}>{purpose}</p>}
+      {purpose !== undefined && !isAsked && <p className={css.purpose}>{purpose}</p>}
       <Suspense>
         <Actions target={subject.target} />
       </Suspense>

@@ -16,6 +16,7 @@ interface Props {
 }
 
 const FONT = "'Fira Sans', Helvetica, Arial, sans-serif";
+const OPACITY: Readonly<Record<Relation, number>> = { caused: 1, known: 0.5, concurrent: 0.2 };
 const BURST = 'M-6-6 6 6M6-6-6 6M0-8V8M-8 0H8';
 
 export function Drawing({ layout, relations, chosen, zoom = 1, choose }: Props): ReactNode {
@@ -47,7 +48,7 @@ export function Drawing({ layout, relations, chosen, zoom = 1, choose }: Props):
         <Other key={i} points={shape.points} relation={relation(shape)} title={shape.item.says} />
       ))}
       {shapes.map((shape, i) => (
-        <g key={i} data-step={i} opacity={relation(shape) === 'caused' ? 1 : 0.3} onClick={() => choose?.(i)}>
+        <g key={i} data-step={i} opacity={OPACITY[relation(shape)]} onClick={() => choose?.(i)}>
           <title>{shape.item.says}</title>
           <polyline
             points={pointsOf(shape.points)}
@@ -163,8 +164,8 @@ function Other({
       points={pointsOf(points)}
       fill="none"
       stroke="var(--ink-3)"
-      strokeOpacity={isKnown ? 0.45 : 0.35}
-      strokeWidth={isKnown ? 2 : 1.2}
+      strokeOpacity={isKnown ? 0.35 : 0.45}
+      strokeWidth={isKnown ? 1.8 : 1.2}
       strokeDasharray={isKnown ? undefined : '2 4'}
     >
       {title !== undefined && <title>{title}</title>}
@@ -177,6 +178,7 @@ function Step({ shape: { item, points, stall } }: { readonly shape: Shape }): Re
   const [x, y] = points.at(-1) ?? [x1, y1];
   if (item.kind === 'fsync')
     return <rect x={x1} y={y - 4} width={Math.max(2, x - x1)} height={8} rx={2} fill="var(--ink-2)" />;
+  if (item.kind === 'crown') return <path d={CROWN} transform={`translate(${x - 12} ${y - 10}) scale(2.4)`} />;
   if (item.kind !== 'arrow')
     return (
       <path

@@ -7,6 +7,7 @@ import { createModel, foldEvent } from '../../../stores/trace-store.ts';
 import type { Target } from '../../../stores/view-store.ts';
 import { layoutOf } from '../../map/layout.ts';
 import { factsOf } from '../facts.ts';
+import { explain } from '../questions/index.ts';
 import { pathOf } from '../request-path.ts';
 import { subjectOf } from '../subject.ts';
 import { stepsOf } from '../why.ts';
@@ -55,6 +56,11 @@ function pod(prefix: string, node?: string): Extract<Target, { kind: 'pod' }> {
 function request(id = history.answers.items.at(-1)?.cause ?? ''): string {
   const { says, details = [] } = pathOf(world, history, id) ?? {};
   return [says, ...details].join('\n');
+}
+
+/** The command that the failure of a request starts from. */
+function blamed(id = history.answers.items.at(-1)?.cause ?? ''): string | undefined {
+  return explain({ world, history, epoch: DEFAULT_EPOCH }, { kind: 'request', id }, 'failure')?.origin?.command;
 }
 
 async function apply(apiVersion: string, kind: string, name: string, spec: object): Promise<void> {
@@ -179,6 +185,7 @@ it('a 503 of an ingress controller names its reason, also after the repair', asy
   );
   expect(await visit('/no')).toMatch(/answered 503, because .* Service no, which did not exist\.$/);
   expect(await visit('/port')).toMatch(/answered 503, because .* Service shop, which had no port 81\.$/);
+  expect(blamed()).toMatch(/^kubectl create ingress front/);
   const told = await visit('/typo');
   expect(told).toBe(
     'The ingress controller answered 503, because the Ingress front leads to the Service shpo, which had no ready endpoint.\nIts selector app=shpo matched no pod.',
@@ -186,6 +193,7 @@ it('a 503 of an ingress controller names its reason, also after the repair', asy
   await cluster.type('kubectl set selector service shpo app=shop');
   await wait(1);
   expect(request()).toBe(told);
+  expect(blamed()).toMatch(/^kubectl (create|expose|apply) (?!ingress)/);
 });
 
 it('a NetworkPolicy says what it allows, and a dropped call names it', async () => {
@@ -203,6 +211,9 @@ it('a NetworkPolicy says what it allows, and a dropped call names it', async () 
   await cluster.type('kubectl delete networkpolicy guard');
   expect(request(history.trips.items.findLast(({ dialled }) => dialled === `${ip}:80`)?.connection)).toBe(
     `The NetworkPolicy guard isolates db-0, and no rule allows this incoming connection.\nguard ${allows}`,
+  );
+  expect(blamed(history.trips.items.findLast(({ dialled }) => dialled === `${ip}:80`)?.connection)).toMatch(
+    /^kubectl apply/,
   );
   await apply('networking.k8s.io/v1', 'NetworkPolicy', 'idle', { podSelector: { matchLabels: { app: 'x' } } });
   expect(answer(object('networkpolicies/idle'))).toMatch(/^It has no effect: it selects the pods with app=x/);

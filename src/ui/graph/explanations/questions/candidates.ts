@@ -10,7 +10,7 @@ import type { Facts } from './question.ts';
 import { podIn } from './story.ts';
 
 /** The list looks at no more subjects of one kind. */
-const MAX_CANDIDATES = 50;
+const MAX_CANDIDATES = 20;
 
 export function podTarget(write: Revision): Target {
   return { kind: 'pod', uid: uidOf(write), key: write.key, host: podIn(write).spec?.nodeName ?? '' };

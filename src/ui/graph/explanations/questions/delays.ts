@@ -2,7 +2,7 @@ import type { Pod } from '../../../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../../../sim/env.ts';
 import { PREFIX } from '../../../stores/parse.ts';
 import type { Revision } from '../../../stores/world.ts';
-import { objectsAt, writesOf } from '../../../stores/writes.ts';
+import { writesOf } from '../../../stores/writes.ts';
 import { gracePeriodOf, MANAGER, tolerationOf } from '../../faults/node-loss.ts';
 import { leaderBlocker } from '../answers/blockers.ts';
 import type { Subject } from '../subject.ts';
@@ -56,7 +56,11 @@ export const delays: Question = {
 /** The pod with the shortest toleration among those that the node had when it fell silent. */
 function firstToGo({ world, history }: Facts, { node, noticed }: Silence): Partial<Pod> | undefined {
   const isSystem = ({ metadata }: Partial<Pod>): number => Number(metadata?.namespace === 'kube-system');
-  return objectsAt(history, 'pods', '', noticed?.at ?? world.now)
+  const at = noticed?.at ?? world.now;
+  return [...history.byKey]
+    .flatMap(([key, writes]) => (key.startsWith(PREFIX.pods) ? (writes.findLast((write) => write.at <= at) ?? []) : []))
+    .filter(({ value }) => value?.includes(`"nodeName":"${node}"`))
+    .map(podIn)
     .filter((pod) => pod.spec?.nodeName === node && !pod.metadata?.deletionTimestamp && tolerationOf(pod) < Infinity)
     .sort((a, b) => isSystem(a) - isSystem(b) || tolerationOf(a) - tolerationOf(b))[0];
 }

@@ -68,6 +68,36 @@ test('a slow disk is a named gap of the write', async () => {
   await run.cluster.runFor(SECOND);
 });
 
+test('a write that timed out can still commit', async () => {
+  for (const host of followers()) run.cluster.fault(`slow-disk ${host} 9s`);
+  expect(await run.cluster.type('kubectl create configmap late')).toContain('timed out');
+  const id = run.model.history.commands.items.at(-1)?.id ?? '';
+  expect(lastCommand()).toMatchObject({
+    says: expect.stringMatching(/^Not yet: /),
+    origin: { command: expect.stringMatching(/^slow-disk/) },
+  });
+  run.cluster.fault('heal all');
+  await run.cluster.runFor(30 * SECOND);
+  await run.type('kubectl get configmap late');
+  expect(asked(run, { kind: 'command', id })).toMatchObject({
+    says: expect.stringMatching(/^Yes: /),
+    details: ['The command printed an error all the same.'],
+  });
+}, 60_000);
+
+test('a leader that hands over is no time-out', async () => {
+  const [old, next = ''] = [leader(), followers()[0]];
+  const line = `ssh ${old} etcdctl move-leader ${run.model.world.members.get(next)?.id}`;
+  await run.type(line);
+  await run.cluster.runFor(SECOND);
+  const answer = asked(run, 'etcd');
+  expect(answer.says).toMatch(
+    `${next} leads in term ${etcdLeader(run.model.world)?.term}, because ${old} handed the lead over`,
+  );
+  expect(answer.origin?.command).toBe(line);
+  expect(labelsOf(drawn(answer.diagram))[0]).toBe('MsgTimeoutNow');
+});
+
 test('a visit has a diagram with the rule that led it', async () => {
   await run.type(
     'kubectl run web --image=nginx -l app=web',

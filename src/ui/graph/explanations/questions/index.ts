@@ -50,7 +50,8 @@ function fitting(facts: Facts, subject: Subject): Question[] {
 
 /** The questions that fit a subject now, the most likely first. `asked` stays among them while it fits. */
 export function questionsAbout(facts: Facts, subject: Subject, asked?: string): Question[] {
-  const all = fitting(facts, subject);
+  // Answers about a bad state offer "Without it?" themselves, so a long list needs no `otherwise`.
+  const all = fitting(facts, subject).filter((one, i) => one !== otherwise || i < 2 || asked === one.name);
   const place = all.findIndex(({ name }) => name === asked);
   return all.filter((_, i) => i === place || i < (place < MAX_QUESTIONS ? MAX_QUESTIONS : MAX_QUESTIONS - 1));
 }

@@ -56,6 +56,9 @@ function troubleOf(facts: Facts, subject: Subject): Step[] | undefined {
   return cause === undefined ? undefined : stepsFor(history, cause);
 }
 
+/** Of a large workload's nodes, only the most suspect ones are examined. */
+const MAX_NODES = 5;
+
 function faultOf(facts: Facts, subject: Subject): Cause | undefined {
   const { world } = facts;
   const { now } = world;
@@ -72,7 +75,10 @@ function faultOf(facts: Facts, subject: Subject): Cause | undefined {
     );
   if (target.kind === 'machine' && subject.stored === undefined)
     return blamed(facts, { hosts: [target.host], programs: [], peers: [] }, now, now);
-  for (const node of new Set(nodesOf(facts, subject))) {
+  const renewed = (node: string): number => world.objects.get(`${PREFIX.leases}kube-node-lease/${node}`)?.at ?? now;
+  const isOn = (node: string): number => Number(world.machines.get(node)?.state === 'on');
+  const nodes = [...new Set(nodesOf(facts, subject))].sort((a, b) => isOn(a) - isOn(b) || renewed(a) - renewed(b));
+  for (const node of nodes.slice(0, MAX_NODES)) {
     const cause = silenceAt(facts, node, now)?.cause;
     if (cause !== undefined) return cause;
   }

@@ -51,7 +51,7 @@ export function told(by: Step['by'], at: Micros, who: string, does: string, more
 const MAX_QUOTE = 70;
 
 /** A typed line in a sentence. The steps have all of it. */
-export const brief = (text: string): string => (text.length > MAX_QUOTE ? `${text.slice(0, MAX_QUOTE)} …` : text);
+export const brief = (text: string): string => (text.length > MAX_QUOTE ? `${text.slice(0, MAX_QUOTE)} […]` : text);
 
 export function waited(from: Micros, to: Micros, reason: string): Step {
   return told('wait', from, '', reason, { lasts: to - from });

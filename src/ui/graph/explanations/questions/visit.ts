@@ -95,11 +95,13 @@ function pathSteps({ world }: Facts, { steps, lines }: RequestPath, visit: Visit
 function causeOfFailure(facts: Facts, { trips, says }: RequestPath, visit: Visit | undefined): Step[] {
   const trip = trips.findLast(({ failed }) => failed !== undefined);
   if (trip === undefined) {
-    if (visit === undefined || !says.startsWith('The ingress controller'))
+    const isSilent = visit !== undefined && visit.status === undefined;
+    if (isSilent)
       return stepsFor(
         facts.history,
-        trips.map((one) => faultOnTrip(facts, one, visit?.at)).find((one) => one),
+        trips.map((one) => faultOnTrip(facts, one, visit.at)).find((one) => one),
       );
+    if (visit === undefined || !says.startsWith('The ingress controller')) return [];
     const { metadata, backend } = routeOf(facts.history, visit.url, visit.at);
     const { namespace = '', name = '' } = metadata ?? {};
     return says.includes('no ready endpoint')

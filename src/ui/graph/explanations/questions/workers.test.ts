@@ -2,10 +2,14 @@
 import { beforeAll, expect, test } from 'vitest';
 import { SECOND } from '../../../../sim/env.ts';
 import { nodeReady } from '../../../stores/pods.ts';
+import { pictureAt } from '../../../stores/past.ts';
+import type { Target } from '../../../stores/view-store.ts';
+import { episodeOf } from '../../space-time/index.ts';
 import { podSpec, Watched, workload } from '../../story/watched.testing.ts';
 import { subjectOf } from '../subject.ts';
 import { asked, factsOf, podsOfApp, rowTexts } from './asked.testing.ts';
-import { explainWords, offersOf, questionsAbout } from './index.ts';
+import { shownRows } from './rows.ts';
+import { answerTo, explainWords, offersOf, questionsAbout } from './index.ts';
 import { placeOf } from './place.ts';
 
 let run: Watched;
@@ -116,6 +120,15 @@ test('a refused visit goes back to the command that took the endpoints away', as
   await run.cluster.runFor(3 * SECOND);
   await run.cluster.visit(URL);
   const command = 'kubectl set selector service web app=none';
+  await run.cluster.type(`visit ${URL}`);
+  expect(asked(run, 'command').origin?.command).toBe('kubectl label deployment web harmless=yes');
+  expect(episodeOf(run.model, asked(run, 'visit').diagram ?? expect.fail())).toMatchObject({
+    items: [
+      { label: 'SYN' },
+      { label: expect.stringMatching(/^refused: default.web.* has no endpoints$/) },
+      { kind: 'fault' },
+    ],
+  });
   expect(asked(run, 'visit')).toMatchObject({
     says: expect.stringContaining('has no ready endpoint'),
     origin: { command },
@@ -211,3 +224,28 @@ test('a typed line that stops a kubelet is the origin of its silence', async () 
   await run.cluster.runFor(15 * SECOND);
   expect(asked(run, 'node worker-1').origin?.command).toBe('ssh worker-1 systemctl stop kubelet');
 });
+
+test('every answer about every subject is one sentence with at most seven rows, also in the past', () => {
+  const { world, history } = run.model;
+  const targets: Target[] = [
+    ...[...history.byKey.keys()]
+      .filter((key) => /pods|minions|services|deployments|leases/.test(key))
+      .map((key) => ({ kind: 'object', key }) as const),
+    ...[...world.machines.keys()].map((host) => ({ kind: 'machine', host }) as const),
+    ...['etcd', 'kube-scheduler', 'kubelet'].map((program) => ({ kind: 'component', host: 'cp-1', program }) as const),
+    ...history.commands.items.map(({ id }) => ({ kind: 'command', id }) as const),
+    ...history.answers.items.map(({ cause = '' }) => ({ kind: 'request', id: cause }) as const),
+    { kind: 'link', a: 'balancer', b: 'worker-2' },
+  ];
+  for (const share of [0.001, 0.6, 1]) {
+    const facts = { ...factsOf(run), ...pictureAt(run.model, world.now * share, 1) };
+    for (const subject of targets.map((target) => subjectOf(facts.world, target, facts.history))) {
+      const questions = questionsAbout(facts, subject);
+      expect(questions.length, subject.title).toBeGreaterThanOrEqual(share === 1 ? 2 : 1);
+      for (const answer of questions.map((question) => answerTo(facts, subject, question))) {
+        expect(answer.says, subject.title).not.toMatch(/^$|\w\. [A-Z]|undefined|NaN/);
+        expect(shownRows(answer).length + (answer.missing?.length ?? 0)).toBeLessThanOrEqual(7);
+      }
+    }
+  }
+}, 60_000);
