@@ -78,7 +78,7 @@ export function layoutOf(episode: Episode, size: Size): Layout {
   const axis = timeAxisOf(episode.items, left + margin, right - 84);
   const end = Math.max(...episode.items.map(({ until }) => until));
   const terms = episode.terms.map((term) => {
-    const x = term.at <= axis.from ? left : axis.x(term.at);
+    const x = term.at < axis.from ? left : axis.x(term.at);
     const isLast = term.until >= end && !episode.terms.some(({ lane, at }) => lane === term.lane && at > term.at);
     return { ...term, x, y: y(term.lane), width: (isLast ? right : axis.x(term.until)) - x };
   });

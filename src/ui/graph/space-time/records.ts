@@ -196,7 +196,7 @@ export function finish(records: Records, title: string, all: readonly Item[], ow
 function termsOf({ start, events }: Records, { id, host }: Lane, from: Micros, to: Micros): Term[] {
   const member = start.members.get(host);
   const runs = start.machines.get(host)?.state !== 'off' && processOf(start, host, 'etcd')?.state !== 'exited';
-  const changes = [{ at: from, term: runs ? member?.term : undefined, leads: member?.role === 'leader' }];
+  const changes = [{ at: from - 1, term: runs ? member?.term : undefined, leads: member?.role === 'leader' }];
   for (const event of events) {
     const isOwn =
       hostOf(event.kind === 'process' ? event.process : event.kind === 'host' ? event.host : event.source) === host;
@@ -206,7 +206,7 @@ function termsOf({ start, events }: Records, { id, host }: Lane, from: Micros, t
         ? event.state === 'off'
         : event.kind === 'process' && event.program === 'etcd' && event.state === 'exited';
     const role = event.kind === 'note' && event.note.type === 'raft.role' ? event.note : undefined;
-    const change = { at: Math.max(from, event.at), term: role?.term, leads: role?.role === 'leader' };
+    const change = { at: Math.max(from - 1, event.at), term: role?.term, leads: role?.role === 'leader' };
     const last = changes.at(-1);
     if ((ends || role !== undefined) && (last?.term !== change.term || last?.leads !== change.leads))
       changes.push(change);

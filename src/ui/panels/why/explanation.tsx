@@ -36,7 +36,7 @@ export function ExplanationView({ explanation, now, current, show }: Props): Rea
         show={show}
         action={list === 'actions' ? withoutStep : undefined}
       />
-      <div className={css.actions}>
+      <div className={`${css.actions} ${list === 'history' ? '' : css.sticky}`}>
         {doubts && origin !== undefined && <WithoutButton at={origin.at} text={origin.text} />}
         {trial !== undefined && <TrialButton command={trial} />}
         {diagram !== undefined && <DiagramButton of={diagram} className={css.button} />}

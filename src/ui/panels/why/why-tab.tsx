@@ -47,17 +47,6 @@ export function WhyTab({ subject: { target } }: { readonly subject: Subject }): 
             {one.label}
           </button>
         ))}
-        <button
-          type="button"
-          className={css.all}
-          title="All questions about this run"
-          onClick={() => {
-            release();
-            ask(run, { kind: 'run' });
-          }}
-        >
-          More
-        </button>
       </div>
       <ExplanationView explanation={explanation} now={now} current={current} show={show} />
     </>

@@ -82,7 +82,7 @@ export function campaignOf(history: History, won: ElectionSpan) {
   const fromOld = history.electionPackets.items.filter(
     ({ from, to, arrives = Infinity }) =>
       hostOf(from) === before?.host &&
-      hostOf(to) === won.host &&
+      (hostOf(to) === won.host || before.host === won.host) &&
       arrives <= (timedOut ?? won).at &&
       arrives > before.at,
   );
@@ -113,7 +113,7 @@ function elected(facts: Facts, won: ElectionSpan): Finding {
     ...(heard && timedOut && !handover
       ? [
           {
-            ...waited(heard.arrives ?? heard.at, timedOut.at, `${host} hears no heartbeat of ${before?.host ?? ''}`),
+            ...waited(heard.arrives ?? heard.at, timedOut.at, `no heartbeat comes from ${before?.host ?? ''}`),
             ...at(host),
           },
         ]

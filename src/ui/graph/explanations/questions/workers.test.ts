@@ -225,6 +225,15 @@ test('a typed line that stops a kubelet is the origin of its silence', async () 
   expect(asked(run, 'node worker-1').origin?.command).toBe('ssh worker-1 systemctl stop kubelet');
 });
 
+test('a leader that is killed and wins again has both of its terms in the diagram', async () => {
+  run.cluster.fault('kill cp-1/etcd');
+  await run.cluster.runFor(4 * SECOND);
+  const answer = asked(run, 'etcd');
+  expect(answer.origin?.command).toBe('kill cp-1/etcd');
+  const episode = episodeOf(run.model, answer.diagram ?? expect.fail());
+  expect('terms' in episode && episode.terms.filter(({ leads }) => leads)).toHaveLength(2);
+});
+
 test('every answer about every subject is one sentence with at most seven rows, also in the past', () => {
   const { world, history } = run.model;
   const targets: Target[] = [
