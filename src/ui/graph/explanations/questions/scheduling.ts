@@ -1,4 +1,5 @@
 import type { Pod } from '../../../../api/types.gen.ts';
+import type { SchedulerVerdict } from '../../../../sim/trace.ts';
 import { leaseHolder } from '../../../stores/leaders.ts';
 import { PREFIX } from '../../../stores/parse.ts';
 import type { Revision, Schedule } from '../../../stores/world.ts';
@@ -88,8 +89,11 @@ export const pending: Question = {
     const created = storyOf(facts, writes[0]);
     const tried = scheduleSteps(facts, subject);
     const fault = stepsFor(history, missing.length === 0 ? undefined : schedulerFault(facts));
-    const closed = (tried[0]?.schedule?.verdicts ?? [])
-      .filter(({ rejectedBy }) => /^(NodeUnschedulable|TaintToleration)$/.test(rejectedBy?.plugin ?? ''))
+    const verdicts = tried[0]?.schedule?.verdicts ?? [];
+    const isClosed = ({ rejectedBy }: SchedulerVerdict): boolean =>
+      ['NodeUnschedulable', 'TaintToleration'].includes(rejectedBy?.plugin ?? '');
+    const closed = verdicts
+      .filter(isClosed)
       .slice(0, MAX_NODES)
       .flatMap(({ node }) => storyOf(facts, lastDecision(facts, PREFIX.nodes + node), writes[0]))
       .filter(({ by }) => by === 'you' || by === 'fault');
@@ -103,7 +107,8 @@ export const pending: Question = {
       ...answer,
       says,
       steps: [...merged(closed, fault, created, tried), { ...unbound, detail: blocker }],
-      origin: originOf(history, [...fault, ...created]),
+      // If nothing else is wrong with any node, the action that closed the last one left the pod without a place.
+      origin: originOf(history, [...fault, ...(verdicts.every(isClosed) ? merged(closed).slice(-1) : []), ...created]),
     };
   },
 };

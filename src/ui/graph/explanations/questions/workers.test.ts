@@ -95,7 +95,11 @@ test('a Pending pod counts the nodes as the scheduler does, and shows who closed
   expect(answer.says).toMatch(/^No node fits \(1 node: unschedulable \(cordoned\), 1 node: didn't match/);
   expect(answer.steps[0]?.says.code).toBe('kubectl cordon worker-1');
   expect(rowTexts(answer).at(-1)).toBe('missing: scheduler binds this Pod to a node');
-  await run.type('kubectl uncordon worker-1');
+  expect(answer.origin?.command).toMatch(/^kubectl run picky/);
+  await run.type('kubectl cordon worker-2', 'kubectl run plain --image=nginx');
+  await run.cluster.runFor(SECOND);
+  expect(asked(run, 'pod plain').origin?.command).toBe('kubectl cordon worker-2');
+  await run.type('kubectl delete pod plain', 'kubectl uncordon worker-1 worker-2');
 });
 
 test('the scheduler believes what kubectl lists', async () => {
