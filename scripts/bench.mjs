@@ -23,6 +23,7 @@ const parts = {
   etcd: { measure: kernel('etcd'), beside: etcdPuts },
   writes: { measure: kernel('writes') },
   idle: { measure: kernel('idle') },
+  proof: { measure: kernel('proof') },
   scheduled: { measure: kernel('scheduled') },
   nodes: { measure: kernel('nodes'), once: true },
   'most-nodes': { measure: kernel('most-nodes'), once: true },

@@ -22,8 +22,9 @@ import { tapNotes, type NoteTap } from '../sim/placement/tap.ts';
 import { createChoices } from '../sim/choices.ts';
 import { areNodesReady, Cluster, DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { programs } from '../cluster/programs.ts';
+import { prove } from '../cluster/proof/prove.ts';
 import { provision } from '../cluster/provision.ts';
-import { defaultTopology, Endpoint } from '../cluster/topology.ts';
+import { defaultTopology, Endpoint, topologyJson } from '../cluster/topology.ts';
 import type { HostSpec } from '../sim/host-spec.ts';
 
 /** The control plane is certainly up at this virtual time. */
@@ -42,6 +43,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   etcd,
   writes,
   idle: bootAndIdle,
+  proof,
   scheduled: () => pods(SCHEDULED_NODES, SCHEDULED_PODS),
   nodes: () => nodes(MANY_NODES, '≤ 12'),
   'most-nodes': () => nodes(MOST_NODES, '≤ 60'),
@@ -64,6 +66,33 @@ async function measured(action: () => Promise<unknown>): Promise<Cost> {
   await action();
   const { user, system } = process.cpuUsage(began.cpu);
   return { wall: (performance.now() - began.wall) / 1_000, cpu: (user + system) / 1_000_000 };
+}
+
+/** A ten-minute run with six pods, in which a worker loses power near the end. */
+async function proof(): Promise<void> {
+  const line = JSON.stringify({
+    session: 1,
+    kind: 'line',
+    text: 'kubectl create deployment web --image=nginx --replicas=6',
+  });
+  const at = 10 * MINUTE - 15 * SECOND;
+  const inputs = [
+    { at: UP, kind: 'text', process: 'laptop/terminal', text: line },
+    { at: at - MINUTE, kind: 'fault', command: 'power-off worker-2' },
+  ] as const;
+  const bare = async (until: number): Promise<void> => {
+    const { kernel } = new Cluster({ inputs });
+    kernel.world.trace.observed = false;
+    await kernel.runUntil(until);
+  };
+  // The engine compiles the programs in the first run.
+  await bare(10 * MINUTE);
+  const run = { seed: 1, epoch: DEFAULT_EPOCH, topology: topologyJson(defaultTopology), inputs };
+  const effect = { kind: 'symptom', key: '/registry/minions/worker-2', at } as const;
+  const { cpu } = await measured(() => prove(run, effect, { only: inputs[1] }));
+  const replay = await measured(() => bare(10 * MINUTE));
+  report('proof: CPU of one run of ten minutes', cpu / 2, 's');
+  report('proof: one run : bare replay', cpu / 2 / replay.cpu, '×', '≤ 1.3');
 }
 
 async function bootAndIdle(): Promise<void> {

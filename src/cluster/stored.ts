@@ -1,8 +1,12 @@
 import type {
+  DaemonSetStatus,
   Deployment,
+  DeploymentStatus,
   EndpointSlice,
   HorizontalPodAutoscaler,
+  IngressStatus,
   Job,
+  JobStatus,
   NetworkPolicy,
   Node,
   ObjectMeta,
@@ -31,6 +35,13 @@ interface Kinds {
   readonly jobs: Job;
   readonly autoscalers: HorizontalPodAutoscaler;
   readonly networkpolicies: NetworkPolicy;
+  /** The fields in which workloads, claims and some other kinds report their state. */
+  readonly reporting: {
+    readonly metadata: ObjectMeta;
+    readonly spec: { readonly replicas?: number };
+    readonly status: Partial<DaemonSetStatus & DeploymentStatus & IngressStatus> &
+      Pick<JobStatus, 'failed'> & { readonly phase?: string; readonly disruptionsAllowed?: number };
+  };
   readonly any: { readonly metadata: ObjectMeta };
 }
 

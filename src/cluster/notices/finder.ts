@@ -27,9 +27,9 @@ export class NoticeFinder {
   #nextTick = 0;
   #restore: Restore | undefined;
 
-  constructor(listener: (notice: Notice) => void) {
+  constructor(listener: (notice: Notice) => void, rules = NOTICE_RULES) {
     this.#listener = listener;
-    const watches = NOTICE_RULES.map((rule) => ({ rule, watcher: rule.watch({ objects: this.#objects }) }));
+    const watches = rules.map((rule) => ({ rule, watcher: rule.watch({ objects: this.#objects }) }));
     this.#ticking = watches.filter(({ watcher }) => watcher.tick !== undefined);
     for (const watch of watches)
       for (const name of [watch.rule.prefix ?? [], watch.rule.reads ?? []].flat())
@@ -38,10 +38,7 @@ export class NoticeFinder {
 
   see(event: TraceEvent): void {
     const { at } = event;
-    if (at >= this.#nextTick) {
-      this.#nextTick = at - (at % SECOND) + SECOND;
-      for (const { rule, watcher } of this.#ticking) this.#report(rule, at, watcher.tick?.(at));
-    }
+    if (at >= this.#nextTick) this.tick(at);
     if (event.kind === 'note' && event.note.type === 'etcd.apply' && event.note.revision > this.#revision) {
       // Every member applies every entry. Only the first one counts.
       this.#revision = event.note.revision;
@@ -55,6 +52,12 @@ export class NoticeFinder {
     }
     const readers = this.#readers.get(event.kind === 'note' ? event.note.type : event.kind);
     if (readers !== undefined) for (const { rule, watcher } of readers) this.#report(rule, at, watcher.record?.(event));
+  }
+
+  /** `see` calls it once a second. A caller whose trace has silent seconds must call it too. */
+  tick(at: Micros): void {
+    this.#nextTick = at - (at % SECOND) + SECOND;
+    for (const { rule, watcher } of this.#ticking) this.#report(rule, at, watcher.tick?.(at));
   }
 
   #write(at: Micros, { key, value }: EtcdChange): void {

@@ -11,7 +11,7 @@ export type Effect = { readonly at: Micros } & (
   | { readonly kind: 'down'; readonly host: string; readonly program?: string }
   /** etcd has no leader. */
   | { readonly kind: 'no-leader' }
-  /** A text that `parseCondition` reads: `not-ready worker-2`. */
+  /** A text that `parseClaim` reads: `not-ready worker-2`, `count pods --ready < 3`. */
   | { readonly kind: 'condition'; readonly condition: string }
   | { readonly kind: 'notice'; readonly notice: Notice }
   /** Visits fail. The proof takes the last series of failures that begins at or before `at`. Without `url`, all visits count. */
@@ -21,5 +21,7 @@ export type Effect = { readonly at: Micros } & (
 );
 
 export function effectOfNotice(notice: Notice): Effect {
-  return { kind: 'notice', notice, at: notice.at };
+  const { kind, text, at } = notice;
+  const url = kind === 'visits-fail' ? /^Visitors of (\S+) /.exec(text)?.[1] : undefined;
+  return url === undefined ? { kind: 'notice', notice, at } : { kind: 'visits', url, at };
 }

@@ -203,7 +203,7 @@ export function from<T extends { readonly at: Micros }>(list: readonly T[], sinc
   return list.slice(list.findLastIndex(({ at }) => at < since) + 1);
 }
 
-const READ: ReadonlySet<string> = new Set([
+export const READ: ReadonlySet<string> = new Set([
   ...['host', 'machine', 'process', 'fault', 'output', 'cause', 'join', 'etcd.apply', 'etcd.restored', 'raft.role'],
   ...['raft.commit', 'raft.configuration', 'container', 'belief', 'internet', 'api.request', 'schedule', 'command.end'],
   ...NOTICE_RULES.flatMap(({ reads = [] }) => reads),

@@ -16,13 +16,13 @@ export function createTraceLog(now: () => Micros): TraceLog {
     events: [],
     told: 0,
     record(source, record, cause, at = now()) {
-      if (!log.observed) return;
+      if (!log.observed || log.only?.has(record.kind) === false) return;
       // Every record is a new object. Node 20 needs many times longer for a copy with more members.
       const event = Object.assign(record, { at, source, seq: count(source) });
       log.events.push(cause === undefined ? event : Object.assign(event, { cause }));
     },
     note(source, note, cause, at) {
-      if (!log.observed) return;
+      if (!log.observed || log.only?.has(note.type) === false) return;
       const seq = count(source);
       log.events.push(
         cause === undefined ? { kind: 'note', note, at, source, seq } : { kind: 'note', note, at, source, seq, cause },

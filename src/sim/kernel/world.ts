@@ -79,6 +79,8 @@ export interface LatencyTable {
 
 export interface TraceLog {
   observed: boolean;
+  /** The log keeps only these kinds of records and types of notes. Default: all. */
+  only?: ReadonlySet<string>;
   readonly events: TraceEvent[];
   /** Observers have received everything before this time. */
   told: Micros;

@@ -1,6 +1,7 @@
+import { shrink } from '../../lib/shrink.ts';
 import { runPlan, shortfall, type RandomPlan, type RunReport } from './random-run.ts';
 import { replayCommand } from './command-line.ts';
-import { scenarioLines, shrink, withInputs } from './shrink.ts';
+import { scenarioLines, withInputs } from './shrink.ts';
 
 /** Returns the problems of a run, one per line. With `minutes`, too few events in that time count as a problem. */
 export function judge(report: RunReport, minutes: number | undefined): string[] {

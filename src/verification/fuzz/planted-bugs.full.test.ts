@@ -4,11 +4,12 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { afterAll, describe, expect, it } from 'vitest';
+import { shrink } from '../../lib/shrink.ts';
 import { kubernetesTexts } from '../../../scripts/kubernetes-texts.mjs';
 import type * as RandomRaft from '../../control-plane/etcd/raft/random-raft.testing.ts';
 import type * as RandomRun from './random-run.ts';
 import { plantedBugs, type Change, type PlantedBug } from './planted-bugs.ts';
-import { scenarioLines, shrink, withInputs } from './shrink.ts';
+import { scenarioLines, withInputs } from './shrink.ts';
 
 const src = join(import.meta.dirname, '..', '..');
 const directory = mkdtempSync(join(tmpdir(), 'kubarium-bugs-'));

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { shrink } from '../../lib/shrink.ts';
 import { planOf } from './plan.ts';
-import { scenarioLines, shrink, withInputs } from './shrink.ts';
+import { scenarioLines, withInputs } from './shrink.ts';
 
 describe('a failing list of inputs', () => {
   it.each([[[3]], [[0, 99]], [[10, 50, 51]], [[]]])('shrinks to the necessary inputs: %j', async (needed) => {
