@@ -18,6 +18,7 @@ import { createWorkers, type WorkerFactory, type WorkerPort } from '../src/sim/p
 import type { Placement } from '../src/sim/placement/placement.ts';
 import type { Machines, Session } from '../src/sim/session.ts';
 import type { HubSession } from '../src/sim/session-options.ts';
+import type { Prover } from '../src/ui/proof/prover.ts';
 import { createFlowControl } from '../src/ui/session/flow-control.ts';
 import { followLaptop } from '../src/ui/session/laptop-files.ts';
 import { connectDoor, DoorLink } from '../src/ui/session/door-link.ts';
@@ -172,4 +173,9 @@ const hub: HubWorker = {
   },
 };
 
-expose(hub);
+/** The page starts this file once more for each proof. */
+const prover: Prover = {
+  prove: async (...args) => (await import('../src/ui/proof/prover.ts')).proveInWorker(...args),
+};
+
+expose({ ...hub, ...prover });

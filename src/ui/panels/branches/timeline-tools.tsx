@@ -1,15 +1,17 @@
-import { memo, useId, useMemo, useRef, type PointerEvent, type ReactNode } from 'react';
+import { memo, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import app from '../../app/app.module.css';
 import { actionMarks, type ActionMark } from '../../graph/compare/action-marks.ts';
 import { instant } from '../../graph/selectors/time-text.ts';
 import { scaleOf } from '../../graph/selectors/timeline-lanes.ts';
+import { NoticeMarks } from '../../proof/notice-marks.tsx';
 import { actionsIn, titleOf } from '../../session/branches/actions.ts';
 import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { useVeil } from '../../stores/guide.ts';
 import { percent } from '../timeline/line.tsx';
 import { useIsWaiting } from './branch-card.tsx';
 import css from './branches.module.css';
+import { TimelineMark } from './timeline-mark.tsx';
 import { useBranches, useBranchesState } from './use-branches.ts';
 
 /** Undo, the shown branch, and the marks of actions. */
@@ -27,6 +29,7 @@ export function TimelineTools(): ReactNode {
       <div className={css.over}>
         {from !== undefined && <i className={css.parting} style={{ left: percent(from.at, end) }} />}
         <Unlived end={end} />
+        <NoticeMarks end={end} />
         {!isVeiled && <Marks end={end} />}
       </div>
       <div className={css.tools}>
@@ -77,57 +80,28 @@ const Marks = memo(function Marks({ end }: { readonly end: number }): ReactNode 
   return marks.map((mark) => <Mark key={mark.at} mark={mark} end={end} />);
 });
 
-/** Pixels. */
-const MIN_DRAG = 4;
-
 function Mark({ mark: { at, room, actions }, end }: { readonly mark: ActionMark; readonly end: number }): ReactNode {
   const branches = useBranches();
   const { playhead } = useRun();
-  const id = useId();
   const label = `${instant(at)}: ${actions.map(titleOf).join(', ')}`;
-  const place = ({ currentTarget }: { readonly currentTarget: HTMLElement }): void => {
-    const { left, top } = currentTarget.getBoundingClientRect();
-    const { style } = document.getElementById(id) ?? currentTarget;
-    style.setProperty('--left', `${left}px`);
-    style.setProperty('--top', `${top}px`);
-  };
-  const pressedAt = useRef(0);
-  // A mark can cover the playhead, so a drag goes to the slider below it.
-  const drag = ({ buttons, clientX, pointerId, currentTarget }: PointerEvent<HTMLElement>): void => {
-    if (buttons === 1 && Math.abs(clientX - pressedAt.current) >= MIN_DRAG)
-      currentTarget.closest('section')?.querySelector('[role="slider"]')?.setPointerCapture(pointerId);
-  };
   return (
-    <>
-      <button
-        type="button"
-        className={css.mark}
-        style={{ left: percent(at, end), width: percent(room, end) }}
-        title={`${label}. Without it?`}
-        aria-label={`Action at ${label}`}
-        popoverTarget={id}
-        onClick={place}
-        onPointerDown={({ clientX }) => (pressedAt.current = clientX)}
-        onPointerMove={drag}
-      />
-      <div id={id} popover="auto" className={css.menu}>
-        {actions.map((action) => (
-          <div key={action.inputs[0]} role="group" aria-label={titleOf(action)}>
-            <button
-              type="button"
-              className={css.time}
-              title="Show this moment"
-              onClick={() => playhead.lookAt(action.at)}
-            >
-              {instant(action.at)}
-            </button>
-            <code>{titleOf(action)}</code>
-            <button type="button" className={app.button} onClick={() => void branches.without(action)}>
-              Without it?
-            </button>
-          </div>
-        ))}
-      </div>
-    </>
+    <TimelineMark at={at} room={room} end={end} label={`Action at ${label}`} title={`${label}. Without it?`}>
+      {actions.map((action) => (
+        <div key={action.inputs[0]} role="group" aria-label={titleOf(action)}>
+          <button
+            type="button"
+            className={css.time}
+            title="Show this moment"
+            onClick={() => playhead.lookAt(action.at)}
+          >
+            {instant(action.at)}
+          </button>
+          <code>{titleOf(action)}</code>
+          <button type="button" className={app.button} onClick={() => void branches.without(action)}>
+            Without it?
+          </button>
+        </div>
+      ))}
+    </TimelineMark>
   );
 }

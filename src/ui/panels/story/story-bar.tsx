@@ -4,6 +4,8 @@ import { openPanel, useFrame } from '../../app/frame/frame-store.ts';
 import { freshAt, isCalm, storyOf, storyOfTarget } from '../../graph/story/index.ts';
 import { restOf, sentences, type Story } from '../../graph/story/story.ts';
 import { veiled } from '../../graph/story/veiled.ts';
+import { ProofLayer } from '../../proof/proof-layer.tsx';
+import { ProveButton } from '../../proof/prove-button.tsx';
 import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { useGuide, useVeil } from '../../stores/guide.ts';
 import { targetId } from '../../stores/view-store.ts';
@@ -33,6 +35,7 @@ export function StoryBar({ children, calm }: Props): ReactNode {
           <Buttons story={story} />
         </div>
       </section>
+      <ProofLayer />
       <Announcer
         id={`${story.topic} ${story.subject?.kind === 'request' ? '' : story.subject && targetId(story.subject)}`}
         text={text}
@@ -63,7 +66,7 @@ function useStory(): { readonly story: Story; readonly now: Micros } {
   }, [trace, tick, epoch, explained, veil]);
 }
 
-function Buttons({ story: { subject, next, waits } }: { readonly story: Story }): ReactNode {
+function Buttons({ story: { subject, next, waits, bad } }: { readonly story: Story }): ReactNode {
   const { view, playhead } = useRun();
   const skipping = useRunState((state) => state.skipping);
   const replaying = useRunState((state) => state.replaying);
@@ -82,6 +85,7 @@ function Buttons({ story: { subject, next, waits } }: { readonly story: Story })
           Why?
         </button>
       )}
+      {bad && subject !== undefined && <ProveButton target={subject} />}
       {(canSkip || skipping || focused) && (
         <button
           type="button"

@@ -2,6 +2,7 @@ import { useMemo, type ReactNode } from 'react';
 import { explainWords, type Explanation } from '../../graph/explanations/questions/index.ts';
 import type { Step } from '../../graph/explanations/why.ts';
 import { useVeil } from '../../stores/guide.ts';
+import type { Target } from '../../stores/view-store.ts';
 import inspector from '../inspector/inspector.module.css';
 import { DiagramButton } from '../space-time/diagram-button.tsx';
 import { AnswerBox } from './answer-box.tsx';
@@ -15,12 +16,13 @@ interface Props extends Pick<Held<unknown>, 'current' | 'show'> {
   readonly explanation: Explanation;
   /** The moment of the answer. */
   readonly now: number;
+  readonly target?: Target;
 }
 
 const withoutStep = ({ at, says }: Step): ReactNode => <WithoutButton at={at} text={says.code ?? says.does} />;
 
 /** One sentence, its steps, and the ways to go on from there. */
-export function ExplanationView({ explanation, now, current, show }: Props): ReactNode {
+export function ExplanationView({ explanation, now, target, current, show }: Props): ReactNode {
   const { diagram, steps, origin, trial, list, bad, effect } = explanation;
   // A heal is no action of its own: it belongs to its fault.
   const doubts = list !== 'actions' && (bad || effect !== undefined) && origin?.command !== 'heal';
@@ -41,7 +43,7 @@ export function ExplanationView({ explanation, now, current, show }: Props): Rea
         {trial !== undefined && <TrialButton command={trial} />}
         {diagram !== undefined && <DiagramButton of={diagram} className={css.button} />}
       </div>
-      <ProofSlot explanation={explanation} />
+      <ProofSlot explanation={explanation} target={target} />
     </>
   );
 }

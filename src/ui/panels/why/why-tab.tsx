@@ -48,7 +48,7 @@ export function WhyTab({ subject: { target } }: { readonly subject: Subject }): 
           </button>
         ))}
       </div>
-      <ExplanationView explanation={explanation} now={now} current={current} show={show} />
+      <ExplanationView explanation={explanation} now={now} target={target} current={current} show={show} />
     </>
   );
 }

@@ -1,0 +1,79 @@
+// "Prove it": a worker of its own runs the cluster again without some actions.
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test } from '@playwright/test';
+import { openCluster, run } from './cluster-page.ts';
+import { passTime, statusOf } from './session.ts';
+
+const CORDON = 'kubectl cordon worker-1';
+
+test('a proof can be cancelled, names the needed action, and gives a report and a branch', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const cluster = await openCluster(page, '#controlPlanes=1&workers=1&cloud=false&placement=in-thread');
+  for (const line of ['kubectl get nodes', CORDON, 'kubectl run web --image=nginx', 'kubectl get pods'])
+    await run(cluster, line);
+  await passTime(page, 1);
+  const before = await statusOf(page);
+  const card = page.getByRole('region', { name: 'proof' });
+  const story = page.getByRole('region', { name: 'story' });
+  const provers = (): Promise<number> =>
+    Promise.all(page.workers().map((worker) => worker.evaluate(() => self.name).catch(() => ''))).then(
+      (names) => names.filter((name) => name === 'proof').length,
+    );
+
+  // The proof's code waits here, so the test can cancel it on a machine of any speed.
+  let open = (): void => undefined;
+  const gate = new Promise<void>((resolve) => (open = resolve));
+  await context.route('**/prover-*.js', (route) => gate.then(() => route.continue()).catch(() => undefined));
+  await story.getByRole('button', { name: 'Prove it' }).click();
+  await expect(card.getByRole('progressbar')).toBeVisible();
+  await expect.poll(provers).toBe(1);
+  await card.getByRole('button', { name: 'Cancel' }).click();
+  await expect(card).toContainText('You cancelled the proof.');
+  await expect.poll(provers).toBe(0);
+  open();
+
+  const shown = await card.evaluateHandle((element) => {
+    const texts: string[] = [];
+    new MutationObserver(() => texts.push(element.textContent)).observe(element, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+    });
+    return texts;
+  });
+  await card.getByRole('button', { name: 'Start again' }).click();
+  await expect(card.locator('[data-verdict]')).toHaveText('Of your 4 actions, this one was needed. ✓ proved');
+  expect((await shown.jsonValue()).join('\n')).toMatch(/Run \dwithout kubectl [^\n]*\d:\d\d of \d:\d\d/);
+  await expect(card.getByRole('list', { name: 'Needed' }).getByRole('code')).toHaveText([CORDON]);
+  await card.getByText('This one built the scene').click();
+  await expect(card.getByRole('list', { name: /scene/ })).toContainText('kubectl run web');
+  expect((await new AxeBuilder({ page }).include('[aria-label=proof]').analyze()).violations).toEqual([]);
+  expect(await statusOf(page)).toMatchObject({ now: before.now, hash: before.hash });
+
+  await card.getByRole('button', { name: 'Copy as report' }).click();
+  await expect(card.getByRole('button', { name: 'Copied' })).toBeVisible();
+  const report = await page.evaluate(() => navigator.clipboard.readText());
+  expect(report).toMatch(/^# The pod web waits for a node/);
+  expect(report).toContain(`- Without \`${CORDON}\`, the pod web would not wait for a node at`);
+  expect(report).toMatch(/\[Open this run\]\(<http.*#r=/);
+
+  await story.getByRole('button', { name: 'Why?' }).click();
+  const offer = page.getByRole('complementary', { name: 'inspector' }).getByRole('group', { name: 'prove it' });
+  await offer.getByRole('button', { name: /^without/ }).click();
+  await expect(card.getByRole('button', { name: 'Try all actions' })).toBeVisible();
+  await expect(card.getByRole('list', { name: 'Left out' })).toContainText('kubectl');
+
+  await page.evaluate(() => window.kubarium.session()?.input({ kind: 'fault', command: 'power-off worker-1' }));
+  await passTime(page, 65);
+  await page.getByRole('button', { name: /^Notice at.*worker-1 is NotReady/ }).press('Enter');
+  await page.getByRole('group', { name: 'worker-1 is NotReady.' }).getByRole('button', { name: 'Prove it' }).click();
+  await expect(card.getByRole('list', { name: 'Needed' }).getByRole('code')).toHaveText(['fault power-off worker-1']);
+
+  await card.getByRole('button', { name: 'Without it?' }).first().click();
+  await expect(page.getByRole('region', { name: 'Compare A and B' })).toBeVisible();
+  await card.getByRole('button', { name: 'Close' }).click();
+  await expect(card).toHaveCount(0);
+});

@@ -1,0 +1,38 @@
+import type { UserAction } from '../../cluster/proof/actions.ts';
+import type { Proof } from '../../cluster/proof/proof.ts';
+import type { Step } from '../graph/explanations/why.ts';
+import { actionsIn, titleOf } from '../session/branches/actions.ts';
+import { branchesOf } from '../session/branches/branches.ts';
+import type { Page } from '../session/page.ts';
+import { linkTo } from '../share/run-link.ts';
+import { useProof, type ProofRequest } from './proof-store.ts';
+import { reportOf } from './report.ts';
+
+/** Opens a branch of the proved run without the action, and compares the two. */
+export async function showWithout(page: Page, { run }: ProofRequest, action: UserAction): Promise<void> {
+  const branches = branchesOf(page);
+  const from = branches.state.getState().list.find((branch) => branch.run === run)?.id;
+  if (from === undefined) return;
+  // The proof does not know a heal that came after its effect.
+  const whole = actionsIn(run).find(({ inputs }) => inputs[0] === action.inputs[0]);
+  const without = [...new Set([...action.inputs, ...(whole?.inputs ?? [])])];
+  useProof.setState({ isFolded: true });
+  await branches.start({ from, without, compare: true, name: `without: ${titleOf(action)}` });
+}
+
+export async function copyReport(
+  { run }: ProofRequest,
+  proof: Proof,
+  steps: readonly Step[],
+): Promise<{ text: string; isCopied: boolean }> {
+  const { notices, visits } = run.trace.getState().live.model.history;
+  const recording = run.work.recording();
+  const link = recording === undefined ? location.href : linkTo({ ...recording, moment: proof.at });
+  const text = reportOf({ proof, steps, notices: notices.items, visits, link });
+  try {
+    await navigator.clipboard.writeText(text);
+    return { text, isCopied: true };
+  } catch {
+    return { text, isCopied: false };
+  }
+}

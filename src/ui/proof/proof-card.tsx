@@ -1,0 +1,185 @@
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import type { UserAction } from '../../cluster/proof/actions.ts';
+import type { Progress, Proof } from '../../cluster/proof/proof.ts';
+import type { Step } from '../graph/explanations/why.ts';
+import { duration } from '../graph/selectors/time-text.ts';
+import { counted } from '../graph/selectors/words.ts';
+import { usePage, useRun } from '../session/use-run.ts';
+import { copyReport, showWithout } from './proof-actions.ts';
+import { openProof, useProof, type ProofRequest } from './proof-store.ts';
+import { followProof } from './proof-worker.ts';
+import css from './proof.module.css';
+import { oneLine, verdictOf } from './words.ts';
+
+useProof.subscribe(followProof);
+
+const close = (): void => useProof.setState({ request: undefined });
+
+/** The proof lies over the map, so that the selection can change and the run can go on. */
+export function ProofCard({ request }: { readonly request: ProofRequest }): ReactNode {
+  const { status, isFolded } = useProof();
+  const card = useRef<HTMLElement>(null);
+  useEffect(() => {
+    followProof();
+    const opener = document.activeElement;
+    if (useProof.getState().status.kind === 'running') card.current?.focus();
+    return () => {
+      if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus();
+    };
+  }, [request]);
+  const verdict = status.kind === 'done' ? verdictOf(status.proof) : undefined;
+  return (
+    <section
+      ref={card}
+      className={css.card}
+      aria-label="proof"
+      tabIndex={-1}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return;
+        event.stopPropagation();
+        close();
+      }}
+    >
+      <header>
+        <h2 title={verdict?.effect}>{verdict?.effect ? `Proof: ${verdict.effect}` : 'Proof'}</h2>
+        <button type="button" aria-expanded={!isFolded} onClick={() => useProof.setState({ isFolded: !isFolded })}>
+          {isFolded ? 'Show' : 'Hide'}
+        </button>
+        <button type="button" onClick={close}>
+          Close
+        </button>
+      </header>
+      <p className="visually-hidden" aria-live="polite">
+        {verdict?.says}
+      </p>
+      <div className={css.body} hidden={isFolded}>
+        {status.kind === 'done' ? (
+          <Result request={request} proof={status.proof} steps={status.steps} />
+        ) : (
+          <>
+            {status.kind === 'running' && <Running progress={status.progress} />}
+            {status.kind === 'cancelled' && <p>You cancelled the proof. Your run is unchanged.</p>}
+            {status.kind === 'failed' && <p role="alert">The proof failed: {status.error}</p>}
+            <footer>
+              <button
+                type="button"
+                onClick={() =>
+                  status.kind === 'running'
+                    ? useProof.setState({ status: { kind: 'cancelled' } })
+                    : openProof({ ...request })
+                }
+              >
+                {status.kind === 'running' ? 'Cancel' : 'Start again'}
+              </button>
+            </footer>
+          </>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function Running({ progress }: { readonly progress: Progress | undefined }): ReactNode {
+  const { run = 1, without = [], now = 0, until = 1 } = progress ?? {};
+  const [only] = without.length === 1 ? without : [];
+  return (
+    <>
+      <p className={css.line}>
+        <b>Run {run}</b>
+        <span>
+          {run === 1 ? 'unchanged' : 'without '}
+          {only === undefined ? (
+            run > 1 && counted(without.length, 'action')
+          ) : (
+            <code title={only}>{oneLine(only)}</code>
+          )}
+        </span>
+        {progress !== undefined && (
+          <time>
+            {duration(Math.min(now, until))} of {duration(until)}
+          </time>
+        )}
+      </p>
+      <progress aria-label={`run ${run}`} value={now} max={until} />
+      <p className={css.note}>A copy of the cluster runs again. You can go on meanwhile.</p>
+    </>
+  );
+}
+
+const BADGES = { proved: '✓ proved', 'not-the-cause': '', 'not-sure': '' } as const;
+
+interface ResultProps {
+  readonly request: ProofRequest;
+  readonly proof: Proof;
+  readonly steps: readonly Step[];
+}
+
+function Result({ request, proof, steps }: ResultProps): ReactNode {
+  const { kind, says, notes, groups } = verdictOf(proof);
+  const [report, setReport] = useState<{ readonly text: string; readonly isCopied: boolean }>();
+  return (
+    <>
+      <p className={css.says} data-verdict={kind}>
+        {says} <em>{BADGES[kind]}</em>
+      </p>
+      {notes.map((note) => (
+        <p key={note} className={css.note}>
+          {note}
+        </p>
+      ))}
+      {groups.map(({ title, actions, isCause }, index) => (
+        <details key={index} open={isCause || proof.tried !== undefined}>
+          <summary>{title}</summary>
+          <ul aria-label={title}>
+            {actions
+              .flatMap((position) => proof.actions[position] ?? [])
+              .map((action) => (
+                <ActionRow key={action.inputs[0]} request={request} action={action} />
+              ))}
+          </ul>
+        </details>
+      ))}
+      {report?.isCopied === false && (
+        <textarea readOnly aria-label="report" value={report.text} rows={4} onFocus={({ target }) => target.select()} />
+      )}
+      <footer>
+        <span className={css.note}>{counted(proof.trials.length + 1, 'run')}</span>
+        {proof.tried !== undefined && (
+          <button type="button" onClick={() => openProof({ ...request, only: undefined })}>
+            Try all actions
+          </button>
+        )}
+        {proof.reference !== undefined && (
+          <button type="button" onClick={() => void copyReport(request, proof, steps).then(setReport)}>
+            {report?.isCopied === true ? 'Copied' : 'Copy as report'}
+          </button>
+        )}
+      </footer>
+    </>
+  );
+}
+
+function ActionRow({ request, action }: { readonly request: ProofRequest; readonly action: UserAction }): ReactNode {
+  const page = usePage();
+  const { playhead } = useRun();
+  const { at, text, healedAt } = action;
+  return (
+    <li>
+      <button type="button" title="Show the cluster at this moment" onClick={() => playhead.lookAt(at)}>
+        <time>{duration(at)}</time>
+      </button>
+      <span>
+        <code title={text}>{oneLine(text)}</code>
+        {healedAt !== undefined && <small>healed at {duration(healedAt)}</small>}
+      </span>
+      <button
+        type="button"
+        className={css.link}
+        title="Opens a branch without this action, and compares it"
+        onClick={() => void showWithout(page, request, action)}
+      >
+        Without it?
+      </button>
+    </li>
+  );
+}

@@ -1,0 +1,24 @@
+import type { ReactNode } from 'react';
+import { useRun } from '../session/use-run.ts';
+import type { Target } from '../stores/view-store.ts';
+import { effectOf } from './effect-of.ts';
+import { useCanProve } from './proof-layer.tsx';
+import { openProof } from './proof-store.ts';
+
+/** Proves the bad state of a part at the shown moment. The parent draws it again when the cluster changes. */
+export function ProveButton({ target }: { readonly target: Target }): ReactNode {
+  const run = useRun();
+  const canProve = useCanProve();
+  const { world, history } = run.trace.getState().model;
+  const effect = canProve ? effectOf(world, history, target) : undefined;
+  if (effect === undefined) return null;
+  return (
+    <button
+      type="button"
+      title="Runs the cluster again without your actions, and finds those that were needed"
+      onClick={() => openProof({ run, effect, target })}
+    >
+      Prove it
+    </button>
+  );
+}
