@@ -54,7 +54,10 @@ describe('the measure of an effect', () => {
 
   it('calls a short state and a single failed visit small', () => {
     const failed: Effect = { kind: 'visits', at: 9 * SECOND };
-    expect(referenceOf(noLeader(3), states('...x.'))?.isSmall).toBe(true);
+    expect(referenceOf(noLeader(3), [{ key: '', symptom: BAD, from: 3 * SECOND, to: 3.2 * SECOND }])?.isSmall).toBe(
+      true,
+    );
+    expect(referenceOf(noLeader(3), states('...x.'))?.isSmall).toBe(false);
     expect(referenceOf(failed, visits('.....x......'))?.isSmall).toBe(true);
     expect(referenceOf(failed, visits('.....x.x.x.x.'))?.isSmall).toBe(false);
     expect(reference.isSmall).toBe(false);

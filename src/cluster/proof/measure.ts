@@ -34,7 +34,9 @@ export const GRACE = 15 * SECOND;
 const LOOK_BACK = 5 * SECOND;
 /** A trial's subject must be well at some moment of this time before the effect. */
 const RECENT = 20 * SECOND;
-const MAX_SMALL_TIME = 2 * SECOND;
+/** A trial's effect can begin this much earlier. */
+const SHIFT = 2 * SECOND;
+const MAX_SMALL_TIME = SECOND / 2;
 const MAX_SMALL_VISITS = 2;
 /** The share of the amount from which the effect is present. Of two faults, each may make only a part of the visits fail. */
 const ENOUGH = { time: 0.5, visits: 0.15, event: 0.5 } as const;
@@ -71,7 +73,7 @@ function windowOf(effect: Effect, marks: readonly Mark[]): (Window & { readonly 
     return { first, from, to: Math.min(first.from, at) + GRACE, unit: 'event' };
   }
   const first = bad.findLast(({ key, to }) => to >= at && key === (kind === 'symptom' ? effect.key : ''));
-  return first && { first, from: Math.max(first.from, at - LOOK_BACK), to: at + GRACE, unit: 'time' };
+  return first && { first, from: Math.max(first.from - SHIFT, at - LOOK_BACK), to: at + GRACE, unit: 'time' };
 }
 
 /** Two failed visits belong together, unless visitors were served for some time between them. */

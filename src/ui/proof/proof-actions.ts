@@ -1,5 +1,6 @@
 import type { UserAction } from '../../cluster/proof/actions.ts';
 import type { Proof } from '../../cluster/proof/proof.ts';
+import { copyText } from '../app/copy-text.ts';
 import type { Step } from '../graph/explanations/why.ts';
 import { actionsIn, titleOf } from '../session/branches/actions.ts';
 import { branchesOf } from '../session/branches/branches.ts';
@@ -29,10 +30,11 @@ export async function copyReport(
   const recording = run.work.recording();
   const link = recording === undefined ? location.href : linkTo({ ...recording, moment: proof.at });
   const text = reportOf({ proof, steps, notices: notices.items, visits, link });
-  try {
-    await navigator.clipboard.writeText(text);
-    return { text, isCopied: true };
-  } catch {
-    return { text, isCopied: false };
-  }
+  return {
+    text,
+    isCopied: await copyText(text).then(
+      () => true,
+      () => false,
+    ),
+  };
 }
