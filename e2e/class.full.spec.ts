@@ -7,7 +7,9 @@ import { expect, test, type Browser, type BrowserContextOptions, type Locator, t
 import config from '../playwright.config.ts';
 import type { ToStudent } from '../src/cluster/class-protocol.ts';
 import { student, type Peer } from '../src/gateway/class/class.testing.ts';
+import { fragmentOf } from '../src/ui/lessons/address.ts';
 import { booted, run, type ClusterPage } from './cluster-page.ts';
+import { LessonPage } from './lesson-page.ts';
 import { waitForOutput } from './processes.ts';
 import { passTime, recordingOf, statusOf } from './session.ts';
 
@@ -135,6 +137,52 @@ async function tryAndReturn(teacher: Page, laptop: Page): Promise<void> {
   expect(JSON.stringify((await recordingOf(teacher)).inputs)).not.toContain('delete');
 }
 
+const LESSON = `---
+title: Two pods
+summary: A lesson of one step.
+machines: controlPlanes=1 workers=1
+---
+
+## Create them
+
+~~~predict number
+How many Pods does the Deployment get?
+answer: count pods -l app=two
+~~~
+
+~~~do
+kubectl create deployment two --image=nginx --replicas=2
+~~~
+
+~~~until
+wait count pods -l app=two = 2
+~~~
+`.replaceAll('~', '`');
+
+async function predictInLesson(teacher: Page, laptop: Page, phone: Page): Promise<void> {
+  const lesson = new LessonPage(teacher);
+  await teacher.evaluate((hash) => (location.hash = hash), `${fragmentOf({ text: LESSON })}&placement=in-thread`);
+  await lesson.waitFor('predict');
+  await button(teacher, 'Ask the class this prediction').click();
+  await phone.getByRole('spinbutton').fill('3');
+  await button(phone, 'Answer').click();
+  await expectSameRun(teacher, laptop);
+  const isKept = await keepsRun(laptop);
+  await teacher.reload();
+  await lesson.waitFor('predict');
+  await expect(bar(teacher)).toContainText('1 answered');
+  await button(teacher, 'Reveal the counts').click();
+  await expect(phone.getByRole('list', { name: 'counts' })).toHaveText('3 1');
+  await expect(phone.getByText("The run's answer")).toHaveCount(0);
+  await button(teacher, 'Hide the question').click();
+  await lesson.answer(2);
+  await lesson.type('kubectl create deployment two --image=nginx --replicas=2');
+  await expect(phone.getByText("The run's answer: 2")).toBeVisible();
+  await passTime(teacher, 1);
+  await expectSameRun(teacher, laptop);
+  await isKept();
+}
+
 test('a class follows its teacher, answers, tries things, and outlasts lost connections', async ({ browser }) => {
   const { own, address, code, link, port } = await startServer();
   const [teacher, laptop] = [await newPage(browser), await newPage(browser)];
@@ -195,13 +243,20 @@ test('a class follows its teacher, answers, tries things, and outlasts lost conn
     await isKept();
   });
 
-  await test.step('Undo, and a late student', async () => {
+  await test.step('Undo', async () => {
     const { now } = await statusOf(teacher);
     await teacher.evaluate(async () => (await window.kubarium.branches()).undo());
     expect((await statusOf(teacher)).now).toBeLessThan(now);
-    await phone.getByRole('link', { name: 'Watch the cluster' }).click();
     await passTime(teacher, 1);
-    await Promise.all([expectSameRun(teacher, laptop), expectSameRun(teacher, phone)]);
+    await expectSameRun(teacher, laptop);
+  });
+
+  await test.step("a lesson's prediction", () => predictInLesson(teacher, laptop, phone));
+
+  await test.step('a late student', async () => {
+    await phone.getByRole('link', { name: 'Watch the cluster' }).click();
+    await expect(bar(phone)).toBeVisible();
+    await expectSameRun(teacher, phone);
     await expect(bar(phone)).toContainText('You follow the class.');
   });
   expect(problems).toEqual([]);

@@ -1,10 +1,7 @@
-import type { Clock, HeldState } from '../../cluster/class-protocol.ts';
+import type { Clock } from '../../cluster/class-protocol.ts';
 import type { Session, SessionStatus } from '../../sim/session.ts';
-import { optionsOfRecording } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
-import { listSavedRuns } from '../session/saved-runs.ts';
-import { isSameStart } from './class-run.ts';
 import { lookOf } from './look.ts';
 import { useTeacher, type TeacherLink } from './teacher-link.ts';
 
@@ -78,23 +75,4 @@ function sendRun(run: Run, session: Session, link: TeacherLink): () => void {
 
 function clockOf({ now, hash, speed, running }: SessionStatus): Clock {
   return { until: now, hash, speed: speed === Infinity ? 'max' : speed, running };
-}
-
-/** Replays the class's run. This browser's autosave of it adds the other branches and the editor's unsaved texts. */
-export async function restoreRun(page: Page, { recording: held, clock }: HeldState): Promise<void> {
-  const all = await listSavedRuns().catch(() => []);
-  const saved = all.find(({ recording }) => typeof recording !== 'string' && isSameStart(recording, held));
-  const own = typeof saved?.recording === 'object' ? saved.recording : undefined;
-  const isSameBranch = own?.inputs.every(({ at }, index) => at >= held.until || at === held.inputs[index]?.at) === true;
-  const { branch, otherBranches } = isSameBranch ? own : {};
-  const recording = { ...held, ...(branch && { branch }), ...(otherBranches && { otherBranches }) };
-  const run = await page.open(optionsOfRecording(recording, page.hasDoor), {
-    files: saved?.files ?? new Map(),
-    drafts: saved?.drafts ?? new Map(),
-    isOwn: saved?.isOwn ?? false,
-    isPaused: !clock.running,
-    note: 'The class continues where you left it.',
-    ...(saved !== undefined && isSameBranch && { saved: { id: saved.id, savedAt: saved.savedAt } }),
-  });
-  if (clock.speed !== 'max') await run?.control.setSpeed(clock.speed);
 }
