@@ -8,6 +8,7 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { buildId } from './scripts/build-id.mjs';
 import { kubernetesTexts } from './scripts/kubernetes-texts.mjs';
+import { lessonHeaders } from './scripts/lesson-headers.mjs';
 import { PageDoor } from './src/api/protocols/page-door.ts';
 import { isolation } from './src/gateway/isolation.ts';
 import { doorPlugin } from './src/gateway/vite-door.ts';
@@ -79,22 +80,6 @@ function isolated(): Plugin {
     });
   };
   return { name: 'kubarium-isolated', apply: 'serve', configureServer: use, configurePreviewServer: use };
-}
-
-/** `NAME.md?header` gives the header of a lesson, so that the list of lessons loads none of their texts. */
-function lessonHeaders(): Plugin {
-  return {
-    name: 'kubarium-lesson-headers',
-    load: {
-      filter: { id: /\.md\?header$/ },
-      async handler(id) {
-        const path = id.replace('?header', '');
-        this.addWatchFile(path);
-        const [header = ''] = /^---[\s\S]*?\n---\r?\n/.exec(await readFile(path, 'utf8')) ?? [];
-        return `export default ${JSON.stringify(header)};`;
-      },
-    },
-  };
 }
 
 /** Its address must stay the same, and its folder is all that it serves. */
