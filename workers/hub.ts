@@ -147,7 +147,7 @@ const hub: HubWorker = {
       schedule: async (more) => session.schedule(more),
       endReplay: () => session.endReplay(),
       async openDoor(offer, tell) {
-        if (!topology.door) {
+        if (!topology.door || options.refusesClients === true) {
           link?.leave();
           return tell({ kind: 'without' });
         }

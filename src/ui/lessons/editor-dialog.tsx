@@ -1,4 +1,5 @@
 import { useDeferredValue, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { draftOf } from '../../course/draft.ts';
 import type { Mistake } from '../../course/lesson.ts';
 import { parseLesson } from '../../course/parse.ts';
 import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
@@ -16,7 +17,6 @@ import { FileButton } from './file-button.tsx';
 import { createLessonCode, type LessonCode } from './lesson-code.ts';
 import { openLesson } from './open-lesson.ts';
 import { usePlayer } from './player.ts';
-import { draftOf } from './run-draft.ts';
 import { useCheck, type Check } from './use-check.ts';
 
 const FORMAT = PAGES.find(({ file }) => file === 'lesson-format.md')?.text ?? '';

@@ -6,7 +6,7 @@ import { MILLISECOND, type Micros } from '../../sim/env.ts';
 import type { Recording } from '../../sim/session.ts';
 import { planOf } from '../session/branches/plan.ts';
 import type { OpenOptions } from '../session/hub.ts';
-import { optionsOf, optionsOfRecording } from '../session/options.ts';
+import { newSecret, optionsOf, optionsOfRecording } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import type { JudgedRun } from './judged-run.ts';
@@ -32,20 +32,21 @@ export function openRun(
 ): Promise<Run | undefined> {
   const isOwn = name !== undefined;
   const door = isOwn && page.hasDoor;
-  const recording = replay?.recording ?? (lesson.recording && withoutDoor(lesson.recording));
+  const recording = replay?.recording ?? (lesson.recording && withNewSecret(lesson.recording));
   const options =
     recording === undefined ? optionsOf(seed, { ...lesson.machines, door }, door) : optionsOfRecording(recording, door);
   const note = recording && (replay?.note ?? 'The lesson starts from this run.');
   const earlier = { files: new Map(), drafts: new Map(), isOwn, ...(note === undefined ? {} : { note }) };
   return page.open(
-    placement === undefined ? options : { ...options, placement, fixed: true },
+    { ...options, ...(placement && { placement, fixed: true }), refusesClients: !isOwn },
     isOwn && recording === undefined ? undefined : earlier,
   );
 }
 
-/** The author of a lesson knows the keys of its recording, so real clients must not reach that cluster. */
-function withoutDoor(recording: Recording): Recording {
-  return { ...recording, topology: { ...recording.topology, door: false, secret: '' } };
+/** Without a secret, everybody could compute the cluster's keys. A saved copy of the run can get a gateway later. */
+function withNewSecret(recording: Recording): Recording {
+  const { topology } = recording;
+  return topology['door'] === true ? { ...recording, topology: { ...topology, secret: newSecret() } } : recording;
 }
 
 /** The run before a time. `inputsEnd`: the recording leaves out the inputs from this time on. */

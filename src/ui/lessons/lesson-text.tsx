@@ -78,6 +78,8 @@ function Inspect({ target, tab }: { readonly target: Target; readonly tab: Inspe
   );
 }
 
+const scrollTo = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
+
 /** An exercise shows it when the learner has asked for the diagnosis. */
 function Why({ words }: { readonly words: string }): ReactNode {
   const { veil, hasAsked } = useGuide();
@@ -89,7 +91,13 @@ function Why({ words }: { readonly words: string }): ReactNode {
       <button type="button" className={css.button} aria-expanded={isOpen} onClick={() => setChoice(!isOpen)}>
         Why?
       </button>
-      <Suspense>{isOpen && <ExplanationOf words={words} />}</Suspense>
+      <Suspense>
+        {isOpen && (
+          <div ref={scrollTo}>
+            <ExplanationOf words={words} />
+          </div>
+        )}
+      </Suspense>
     </div>
   );
 }

@@ -64,7 +64,8 @@ async function load(source: Source, { seed, placement }: Choices): Promise<Openi
   const text = 'text' in source ? source.text : await textOf(source.name);
   const { lesson, mistakes } = parseLesson(text);
   if (lesson === undefined) {
-    const shown = mistakes.slice(0, MAX_SHOWN_MISTAKES).map(({ line, message }) => `Line ${line}: ${message}`);
+    const lines = new Set(mistakes.map(({ line, message }) => `Line ${line}: ${message}`));
+    const shown = [...lines].slice(0, MAX_SHOWN_MISTAKES);
     const count = mistakes.length === 1 ? 'a mistake' : `${mistakes.length} mistakes`;
     throw new Error([`This lesson has ${count}.`, ...shown].join('\n'));
   }

@@ -1,4 +1,4 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import css from './lesson.module.css';
 
 interface ButtonProps {
@@ -29,7 +29,15 @@ interface SheetProps {
 /** One page of a lesson: a text that scrolls, and buttons that stay in view. */
 export function Sheet({ title, buttons, news, children }: SheetProps): ReactNode {
   const text = useRef<HTMLDivElement>(null);
+  const end = useRef<HTMLElement>(null);
   const shown = useRef(news);
+  const [hasMore, setHasMore] = useState(false);
+  useEffect(() => {
+    const look = (entries: IntersectionObserverEntry[]): void => setHasMore(entries.at(-1)?.isIntersecting === false);
+    const observer = new IntersectionObserver(look, { root: text.current, rootMargin: '16px' });
+    if (end.current !== null) observer.observe(end.current);
+    return () => observer.disconnect();
+  }, []);
   useEffect(() => {
     // The button that had the focus has gone with the last page. A learner who types keeps the keyboard.
     if (document.activeElement === document.body && navigator.userActivation?.hasBeenActive)
@@ -44,7 +52,15 @@ export function Sheet({ title, buttons, news, children }: SheetProps): ReactNode
       <div ref={text} className={css.text} role="group" aria-label="step" tabIndex={0}>
         {title !== '' && <h3>{title}</h3>}
         {children}
+        <i ref={end} className={css.end} />
       </div>
+      {hasMore && (
+        <div className={css.more}>
+          <button type="button" onClick={() => text.current?.scrollBy({ top: text.current.clientHeight * 0.8 })}>
+            More below
+          </button>
+        </div>
+      )}
       {buttons !== undefined && <div className={css.buttons}>{buttons}</div>}
     </>
   );

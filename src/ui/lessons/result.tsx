@@ -54,14 +54,14 @@ export function Result(props: Props): ReactNode {
   const verdict = guess === undefined || fact === undefined ? undefined : verdictOf(prediction, guess, fact, fill);
   const isTime = prediction.kind === 'when';
   return (
-    <section className={css.result} aria-label="result" data-right={verdict?.isRight}>
+    <div className={css.result} role="group" aria-label="result" data-right={verdict?.isRight}>
       <div className={css.asked}>
         <LessonText text={fill(prediction.question)} />
       </div>
       <LessonText text={sentenceOf(props, fact, verdict?.isRight === true)} />
       {isTime && <TimeScale marks={[...markOf(guess, 'You: ', 'guess'), ...markOf(fact, 'Fact: ', 'fact')]} />}
       {verdict !== undefined && verdict.say !== '' && <LessonText text={verdict.say} />}
-    </section>
+    </div>
   );
 }
 
@@ -88,7 +88,7 @@ export function Difference({ other, ...props }: Props & { readonly other: Judge 
   if (here === undefined) return null;
   const before = first === undefined ? '' : `First run: **${textOf(props, first)}**. `;
   return (
-    <section className={css.result} aria-label="result">
+    <div className={css.result} role="group" aria-label="result">
       <div className={css.asked}>
         <LessonText text={judge.fill(prediction.question)} />
       </div>
@@ -96,6 +96,6 @@ export function Difference({ other, ...props }: Props & { readonly other: Judge 
       {prediction.kind === 'when' && (
         <TimeScale marks={[...markOf(first, 'First run: ', 'guess'), ...markOf(here, 'This branch: ', 'fact')]} />
       )}
-    </section>
+    </div>
   );
 }

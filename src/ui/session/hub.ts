@@ -11,6 +11,8 @@ export interface OpenOptions {
   readonly placement: PlacementName;
   /** The run uses this placement from its start. */
   readonly fixed?: boolean;
+  /** Real clients never reach the run, also if its recording has requests of theirs. */
+  readonly refusesClients?: boolean;
   /** Start of virtual time in microseconds since the Unix epoch. */
   readonly epoch: Micros;
   /** A recording to replay. It overrides seed, topology and epoch. A damaged one is rejected with advice. */

@@ -23,6 +23,6 @@ export function optionsOfRecording(recording: Recording, door: boolean): OpenOpt
 }
 
 /** Real clients can reach the run, so its private keys must be secret. */
-function newSecret(): string {
+export function newSecret(): string {
   return bytesToHex(crypto.getRandomValues(new Uint8Array(32)));
 }
