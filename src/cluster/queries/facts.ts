@@ -142,7 +142,8 @@ export class Facts implements Objects {
       case 'raft.role':
         return this.#member(source, { role: note.role, term: note.term, leader: note.leader });
       case 'raft.commit':
-        return this.#member(source, { commit: note.index });
+        // A new member hears its leader before it knows that leader's name.
+        return this.#member(source, { commit: note.index, leader: this.members.get(hostOf(source))?.leader ?? '' });
       case 'raft.configuration':
         return this.#member(source, { members: note.members.map(({ name, address }) => name || address) });
       case 'container':

@@ -35,7 +35,7 @@ export function startHousekeeping(kubelet: Kubelet, workers: PodWorkers, apiSync
 async function cleanUp(kubelet: Kubelet, workers: PodWorkers): Promise<void> {
   const { pods, pleg, statuses } = kubelet;
   for (const worker of workers.all()) {
-    if (worker.stage !== 'finished' || pods.byUid(worker.uid) !== undefined) continue;
+    if (worker.stage !== 'finished' || (pods.byUid(worker.uid) !== undefined && !worker.restartRequested)) continue;
     workers.forget(worker.uid);
     statuses.forget(worker.uid);
     kubelet.images.forget(worker.uid);

@@ -26,6 +26,8 @@ export interface PodWorker {
   pod: Pod | undefined;
   stage: Stage;
   grace: number | undefined;
+  /** The manifest of a static pod came back while the pod ended. The pod starts again after its end. */
+  restartRequested: boolean;
   working: boolean;
   pending: boolean;
   /** Uptime at the end of the last sync. The next sync needs a newer status from the runtime. */
@@ -80,6 +82,7 @@ export class PodWorkers {
       this.#workers.delete(uid);
       return this.update(pod);
     }
+    if (worker.stage !== 'sync' && isStatic(pod) && pod !== worker.pod) worker.restartRequested = true;
     // The kubelet's own status report comes back as a change, too: that is no reason for more work.
     if (isNewlyWanted(pod, worker.pod)) worker.cause = this.#env.cause();
     worker.pod = pod;
@@ -137,6 +140,7 @@ export class PodWorkers {
       pod: undefined,
       stage: 'sync',
       grace: undefined,
+      restartRequested: false,
       working: false,
       pending: false,
       lastSync: -1,
