@@ -95,8 +95,9 @@ class Autoscaler {
     );
     const group = nodes.filter((node) => machines.some(({ name }) => name === node.metadata.name));
     const scalesUp = await this.#scaleUp(items, machines, group);
-    const unneeded = this.#options.scaleDownEnabled ? this.#findUnneeded(group) : [];
-    if (!scalesUp) this.#scaleDown(unneeded, machines.length);
+    const mayShrink = this.#options.scaleDownEnabled && machines.length > this.#options.group.least;
+    const unneeded = this.#findUnneeded(mayShrink ? group : []);
+    if (!scalesUp) this.#scaleDown(unneeded);
     const text = statusText(
       {
         now: this.#env.now(),
@@ -157,10 +158,10 @@ class Autoscaler {
   }
 
   /** Empties one machine at a time, because the pods of two might need the same room. */
-  #scaleDown(unneeded: readonly Unneeded[], size: number): void {
+  #scaleDown(unneeded: readonly Unneeded[]): void {
     const now = this.#env.uptime();
-    const { delayAfterAdd, group, unneededTime } = this.#options;
-    if (now - this.#lastAdded < delayAfterAdd || this.#removing.size > 0 || size <= group.least) return;
+    const { delayAfterAdd, unneededTime } = this.#options;
+    if (now - this.#lastAdded < delayAfterAdd || this.#removing.size > 0) return;
     const due = unneeded.filter(({ node }) => now - (this.#unneeded.get(node.metadata.name) ?? now) >= unneededTime);
     const next = due.find(({ pods }) => pods.length === 0) ?? due[0];
     if (next === undefined) return;
