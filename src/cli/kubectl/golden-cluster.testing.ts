@@ -30,5 +30,8 @@ export function withMachines(programs: ProgramTable): ProgramTable {
     const given: Program | undefined = programs['kubelet'];
     given?.({ ...env, args: { ...env.args, argv: [...argvOf(env.args), ...MACHINE] } });
   };
-  return { ...withoutAddons(programs), kubelet };
+  // One session leaves a pod behind, and later ones show it. The real scheduler broke that tie for this node.
+  const recorded = (subject: string) => (subject.startsWith('node g5/this-name-') ? ['hollow-node-1'] : []);
+  const scheduler: Program = (env) => programs['kube-scheduler']?.({ ...env, choices: { ...env.choices, recorded } });
+  return { ...withoutAddons(programs), kubelet, 'kube-scheduler': scheduler };
 }

@@ -196,6 +196,9 @@ describe('the cluster reacts as predicted', () => {
     await follow(run, 'pause worker-2', ['node-silent', 'pods', 'no-room'], 65 * SECOND);
     await run.until(/^The pod big-\S+ is Pending\. No node fits\./);
     await heal(run);
+    // The nodes must fall silent between the same two looks of the controller, or it taints the first one.
+    for (const worker of [1, 2, 3]) run.cluster.fault(`kill worker-${worker}/kubelet`);
+    await run.cluster.runFor(13 * SECOND);
     await follow(run, 'partition worker-1 worker-2 worker-3', ['node-silent', 'no-eviction'], 70 * SECOND);
     await run.until(/Too many nodes are silent/, 1);
     await heal(run);

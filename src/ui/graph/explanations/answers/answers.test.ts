@@ -107,7 +107,9 @@ it('a bad state names its reason first', () => {
   );
 });
 
-it('events tell what the status of a pod does not', () => {
+it('events tell what the status of a pod does not', async () => {
+  // Its container runs for a moment between two restarts.
+  for (let second = 0; second < 60 && askPod('unhealthy')?.bad !== true; second++) await cluster.runFor(SECOND);
   expect(askPod('unready')).toMatchObject({
     says: 'It runs but is not Ready, so Services send it no requests.',
     details: [expect.stringContaining('Readiness probe failed')],
