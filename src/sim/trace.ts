@@ -177,6 +177,8 @@ export type TraceNote =
       readonly cluster: string;
       /** With `--force-new-cluster`, the member continues alone from its own commit index. */
       readonly forced?: boolean;
+      /** The member starts from a backup. */
+      readonly restored?: boolean;
     }
   | {
       readonly type: 'raft.role';

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../../sim/trace.ts';
+import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { acknowledgedWrites } from './acknowledged-writes.ts';
 import { actsWhileHolding } from './acts-while-holding.ts';
 import { budgetsHold } from './budgets-hold.ts';
@@ -90,6 +90,8 @@ export class InvariantChecks {
   /** The first violation of each invariant, which shows the origin of the problem. */
   readonly broken = new Map<string, Violation>();
   #cluster = '';
+  /** The members that have started from the last backup. */
+  readonly #restored = new Set<string>();
   #logs = new RaftLogs();
   #history = new History();
   #deliveries = new Deliveries();
@@ -105,8 +107,7 @@ export class InvariantChecks {
   }
 
   seeOne(event: TraceEvent): void {
-    if (event.kind === 'note' && event.note.type === 'etcd.start')
-      this.#started(event.note.cluster, event.note.forced === true);
+    if (event.kind === 'note' && event.note.type === 'etcd.start') this.#started(event.note);
     if (event.kind === 'fault') this.#faults.push(event);
     const heard = heardAs(event);
     if (heard === undefined) return;
@@ -123,8 +124,12 @@ export class InvariantChecks {
   }
 
   /** A cluster restored from a snapshot, or forced out of one member, has a new history. */
-  #started(cluster: string, forced: boolean): void {
-    if (forced || (this.#cluster !== '' && this.#cluster !== cluster)) {
+  #started({ cluster, member, forced = false, restored = false }: Extract<TraceNote, { type: 'etcd.start' }>): void {
+    // A restore keeps the cluster's id unless it names another token. Each member starts from one backup once.
+    const isRestore = restored && (this.#restored.size === 0 || this.#restored.has(member));
+    if (isRestore) this.#restored.clear();
+    if (restored) this.#restored.add(member);
+    if (forced || isRestore || (this.#cluster !== '' && this.#cluster !== cluster)) {
       this.#logs = new RaftLogs();
       this.#history = new History(forced ? this.#history.revision : 0);
       this.#deliveries = new Deliveries();

@@ -82,12 +82,13 @@ export class RaftNode {
     this.clusterId = from.clusterId;
     this.storage = from.storage;
     this.trace = new RaftTrace(env, options, this.id, (id) => machine.membership.get(id));
-    this.trace.start(from.clusterId, from.forced === true);
     const { restored } = from;
+    // The first election leads to term 2, so only `etcdutl snapshot restore` leaves a snapshot in term 1.
+    const isBackup = restored.snapshot !== undefined && restored.hardState.term === 1;
+    this.trace.start(from.clusterId, from.forced === true, isBackup);
     this.snapshotIndex = restored.snapshot?.index ?? 0;
     if (restored.snapshot !== undefined) machine.restore(restored.snapshot);
-    // The first election leads to term 2, so only `etcdutl snapshot restore` leaves a snapshot in term 1.
-    if (restored.snapshot !== undefined && restored.hardState.term === 1) machine.noteBackup(from.clusterId);
+    if (isBackup) machine.noteBackup(from.clusterId);
     const elections = new ElectionChoices(env.choices, options.name);
     this.raft = new Raft(
       {

@@ -42,8 +42,9 @@ export class RaftTrace {
     return this.#options.name;
   }
 
-  start(cluster: string, forced: boolean): void {
-    this.#env.trace({ type: 'etcd.start', member: this.#member, id: this.#id, cluster, ...(forced && { forced }) });
+  start(cluster: string, forced: boolean, restored: boolean): void {
+    const origin = { ...(forced && { forced }), ...(restored && { restored }) };
+    this.#env.trace({ type: 'etcd.start', member: this.#member, id: this.#id, cluster, ...origin });
   }
 
   observe(event: RaftEvent): void {
