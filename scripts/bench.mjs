@@ -9,7 +9,7 @@ import { entryIn, programIn, readJson } from './bench/child.mjs';
 import { crowd } from './bench/crowd.mjs';
 import { door, etcd, etcdPuts } from './bench/door.mjs';
 import { boot, cpu, idle, pods, withPage } from './bench/page.mjs';
-import { skip } from './bench/waiting.mjs';
+import { branches, skip } from './bench/waiting.mjs';
 import { ensureBuild, ensurePackages, fail, root } from './setup.mjs';
 
 const RUNS = Number(process.env['RUNS'] ?? 3);
@@ -32,6 +32,7 @@ const parts = {
   boot: { measure: page(boot) },
   cpu: { measure: page(cpu) },
   pages: { measure: page(idle) },
+  branches: { measure: page(branches) },
   skip: { measure: page(skip) },
   pods: { measure: page(pods) },
   crowd: { measure: page(crowd), once: true },
