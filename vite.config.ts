@@ -96,7 +96,7 @@ export default defineConfig({
   },
   // Vite's scanner does not follow `new Worker(new URL(…))`: unlisted entries would make it reload the page at first boot.
   optimizeDeps: {
-    entries: ['index.html', 'class.html', 'dashboard.html', 'workers/*.ts'],
+    entries: ['index.html', 'class.html', 'dashboard.html', 'embed.html', 'workers/*.ts'],
     include: [
       'monaco-yaml/yaml.worker.js',
       'monaco-editor/editor',
@@ -120,6 +120,7 @@ export default defineConfig({
         main: at('./index.html'),
         class: at('./class.html'),
         dashboard: at('./dashboard.html'),
+        embed: at('./embed.html'),
         offline: at('./workers/offline.ts'),
       },
       output: { entryFileNames: ({ name }) => (name === 'offline' ? OFFLINE : 'assets/[name]-[hash].js') },

@@ -141,6 +141,10 @@ test('a pasted link opens, its replay can pause and end, and a hub that hangs is
   const hub = page.workers().find((worker) => worker.url().includes('/hub'));
   await hub?.evaluate('setTimeout(() => { for (;;); })');
   await expect(page.getByRole('alert')).toContainText('The last input was: echo culprit');
+  await button(page, 'Share or save this run').click();
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a file').click()]);
+  expect(await readFile(await download.path(), 'utf8')).toContain('"line": "echo before > kept.txt"');
+  await page.keyboard.press('Escape');
   await button(page, 'Continue without the last input').click();
   await said(page, 'Your run continues without its last input.');
   await booted(page);

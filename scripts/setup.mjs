@@ -58,6 +58,7 @@ const sources = [
   'docs',
   'class.html',
   'dashboard.html',
+  'embed.html',
   'index.html',
   'vite.config.ts',
   'package-lock.json',

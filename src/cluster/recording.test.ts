@@ -47,6 +47,7 @@ describe('a recording', () => {
 
   it.each([
     ['{"format":', 'it is not JSON'],
+    [' \n', 'it is empty'],
     ['[]', 'it is not a JSON object'],
     [{ ...good, format: 'other' }, 'format'],
     [{ ...good, seed: 'x' }, '"seed" is not a whole number'],

@@ -28,7 +28,7 @@ export function parseRecording(value: unknown): Recording {
   if (view !== undefined && !isJsonObject(view)) throw new RecordingError('"view" is not an object');
   return {
     ...timeline,
-    ...(title === undefined ? {} : { title: shortText(title, 'title', MAX_TITLE_LENGTH) }),
+    ...(title === undefined || title === null ? {} : { title: shortText(title, 'title', MAX_TITLE_LENGTH) }),
     seed: wholeNumber(given['seed'], 'seed'),
     epoch: wholeNumber(given['epoch'], 'epoch'),
     topology,
@@ -75,6 +75,7 @@ function hexadecimal(value: unknown, name: string): string {
 }
 
 function parseText(text: string): unknown {
+  if (text.trim() === '') throw new RecordingError('it is empty');
   try {
     const parsed: unknown = JSON.parse(text.replace(/^\ufeff/, ''));
     return parsed;

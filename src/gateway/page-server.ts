@@ -47,7 +47,10 @@ export function createSiteHandler(
   { html, front = 'index.html', isRemote = false }: SiteOptions,
 ): RequestListener {
   const index = join(site, 'index.html');
-  const headers = { ...commonHeaders(readFileSync(index, 'utf8')), ...(isRemote ? {} : isolation) };
+  const page = readFileSync(index, 'utf8');
+  // Another site could show the page in a frame and trick users into clicks. embed.html has no door and no secret.
+  const headers = commonHeaders(page, "; frame-ancestors 'none'");
+  const embedHeaders = { ...commonHeaders(page, ''), 'cross-origin-resource-policy': 'cross-origin' };
   const compressed = new Map<string, Buffer>();
   return (request, response) => {
     const url = (request.url ?? '/').replace(/^\/(?=\?|$)/, `/${front}`);
@@ -60,7 +63,8 @@ export function createSiteHandler(
       'content-type': CONTENT_TYPES[extname(file)] ?? 'application/octet-stream',
       'cache-control': hasHash ? 'public, max-age=31536000, immutable' : file === index ? 'no-store' : 'no-cache',
       ...(compresses ? { 'content-encoding': 'gzip', vary: 'accept-encoding' } : {}),
-      ...headers,
+      ...(file === join(site, 'embed.html') ? embedHeaders : headers),
+      ...(isRemote ? {} : isolation),
     });
     if (request.method === 'HEAD') return void response.end();
     if (compresses) return void response.end(compressed.get(file));
@@ -70,14 +74,13 @@ export function createSiteHandler(
   };
 }
 
-function commonHeaders(html: string): OutgoingHttpHeaders {
+function commonHeaders(html: string, framing: string): OutgoingHttpHeaders {
   // Workers get their policy from a header, because they ignore the page's meta element.
   const policy = /http-equiv="Content-Security-Policy"\s+content="([^"]+)"/.exec(html)?.[1];
   return {
     'x-content-type-options': 'nosniff',
     'referrer-policy': 'no-referrer',
-    // Another site could otherwise show the page in a frame and trick users into clicks.
-    ...(policy === undefined ? {} : { 'content-security-policy': `${policy}; frame-ancestors 'none'` }),
+    ...(policy === undefined ? {} : { 'content-security-policy': `${policy}${framing}` }),
   };
 }
 

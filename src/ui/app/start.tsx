@@ -1,6 +1,6 @@
 import './tokens.css';
 import './base.css';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { useStore } from 'zustand';
 import { exampleNamed, EXAMPLES, OPENING } from '../graph/apps/examples.ts';
@@ -21,7 +21,12 @@ export function startPage(hub: Hub | undefined): Page {
   startTheme();
   const page = createPage(hub, takeOffer(document));
   const root = document.getElementById('root');
-  if (root !== null) createRoot(root).render(<Root page={page} />);
+  if (root !== null)
+    createRoot(root).render(
+      <Root page={page}>
+        <App />
+      </Root>,
+    );
   if (hub !== undefined) followAddress(page);
   else
     page.fail({
@@ -36,11 +41,17 @@ export async function loadBranches(page: Page): Promise<Branches> {
   return (await import('../session/branches/branches.ts')).branchesOf(page);
 }
 
-function Root({ page }: { readonly page: Page }): ReactNode {
+/** embed.html loads its code from here. An entry of its own would split the first load into many more files. */
+export const loadPoster = (): Promise<unknown> => import('../embed/poster.ts');
+
+/** Gives `children` the page and its shown run. They mount again for each run and each branch. */
+export function Root({ page, children }: { readonly page: Page; readonly children: ReactNode }): ReactNode {
   const { run, opened, switched } = useStore(page.state);
   return (
     <PageContext value={page}>
-      <RunContext value={run}>{run !== undefined && <App key={`${opened} ${switched}`} />}</RunContext>
+      <RunContext value={run}>
+        {run !== undefined && <Fragment key={`${opened} ${switched}`}>{children}</Fragment>}
+      </RunContext>
     </PageContext>
   );
 }

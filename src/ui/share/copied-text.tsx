@@ -1,16 +1,15 @@
 import { useEffect, useState, type ReactNode } from 'react';
+import { copyText } from '../app/copy-text.ts';
 import css from './share.module.css';
 
 /** Copies a text to the clipboard. Without permission, the user copies it from the field. */
 export function CopiedText({ name, text }: { readonly name: string; readonly text: string }): ReactNode {
   const [copied, setCopied] = useState<string>();
   useEffect(() => {
-    // Pages on plain HTTP have no clipboard.
-    if (isSecureContext)
-      navigator.clipboard.writeText(text).then(
-        () => setCopied(text),
-        () => undefined,
-      );
+    copyText(text).then(
+      () => setCopied(text),
+      () => undefined,
+    );
   }, [text]);
   return (
     <div className={css.field}>

@@ -10,10 +10,10 @@ import { viewJson } from './shared-view.ts';
 /** Compression would keep the page busy, and cannot bring so much text into a link. */
 const MAX_INPUT_TEXT = 2_000_000;
 
-/** The run with a title, and with the shown moment and view. It needs no answer of the hub. Undefined: the run has not started. */
-export function sharedRecording({ work, trace, view, state }: Run, title: string): Recording | undefined {
+/** The run with a title, and with the shown moment and view. It needs no answer of the hub. */
+export function sharedRecording({ work, trace, view, state }: Run, title: string): Recording {
   const recording = work.recording();
-  if (recording === undefined) return undefined;
+  if (recording === undefined) throw new Error('The cluster has not started, so there is no run to share.');
   const { title: _title, ...untitled } = recording;
   const titled = title.trim() === '' ? untitled : { title: title.trim(), ...untitled };
   // The page does not yet show the moment and the view of a recording that it replays.

@@ -121,6 +121,10 @@ it('Share offers a link up to 2,000 characters, and otherwise gives the reason f
 
 it('a view keeps what this version knows, and drops the rest', () => {
   const view = { mode: 'apps', tab: 'yaml', right: 'events', selected: { kind: 'machine', host: 'cp-1' } } as const;
-  expect(parseView(viewJson(view))).toEqual(view);
+  const why = {
+    asked: { about: 'run', name: 'leader', isDirect: true },
+    diagram: { kind: 'write', index: 7 },
+  } as const;
+  expect(parseView(viewJson({ ...view, ...why }))).toEqual({ ...view, ...why });
   expect(parseView({ mode: 'x', tab: 1, dialog: 'reset', selected: { kind: 'pod', uid: 1 } })).toEqual({});
 });

@@ -15,6 +15,7 @@ import { CopiedText } from './copied-text.tsx';
 import { offerLink, sharedRecording } from './offer.ts';
 import { openShared } from './open-shared.ts';
 import css from './share.module.css';
+import { Slides } from './slides.tsx';
 
 const FILE = 'run.kubarium.json';
 const MAIN = `${app.button} ${app.main}`;
@@ -26,9 +27,7 @@ export function ShareDialog(): ReactNode {
   const [offer, setOffer] = useState<ReturnType<typeof offerLink>>();
   const withRecording = (action: (recording: Recording) => void): void => {
     try {
-      const recording = sharedRecording(run, title);
-      if (recording === undefined) throw new Error('The cluster has not started, so there is no run to share.');
-      action(recording);
+      action(sharedRecording(run, title));
     } catch (error) {
       complain(run, error);
     }
@@ -78,6 +77,7 @@ export function ShareDialog(): ReactNode {
             {reason}
           </p>
         )}
+        <Slides title={title} />
         <div className={`${css.buttons} ${css.part}`}>
           <OpenFile />
           <button type="button" className={`${app.button} ${css.end}`} onClick={() => closeDialog(run)}>

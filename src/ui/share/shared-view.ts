@@ -1,17 +1,17 @@
 // The part of the view that links and files carry.
 import { isObject } from '../../lib/json.ts';
 import type { JsonObject } from '../../sim/env.ts';
-import type { InspectorTab, Mode, RightTab, Target, ViewState } from '../stores/view-store.ts';
+import type { DiagramOf, InspectorTab, Mode, RightTab, Target, ViewState } from '../stores/view-store.ts';
 
 const MODES: readonly Mode[] = ['machines', 'apps'];
 const TABS: readonly InspectorTab[] = ['why', 'yaml', 'events', 'logs', 'belief', 'rules'];
 const RECORDS: readonly RightTab[] = ['etcd', 'dashboard', 'messages', 'events', 'invariants', 'internet'];
 
-export type SharedView = Partial<Pick<ViewState, 'mode' | 'tab' | 'right' | 'selected'>>;
+export type SharedView = Partial<Pick<ViewState, 'mode' | 'tab' | 'right' | 'selected' | 'asked' | 'diagram'>>;
 
-export function viewJson({ mode, tab, right, selected }: SharedView): JsonObject {
+export function viewJson({ mode, tab, right, selected, asked, diagram }: SharedView): JsonObject {
   // The copy has no undefined members.
-  const copy: JsonObject = JSON.parse(JSON.stringify({ mode, tab, right, selected }));
+  const copy: JsonObject = JSON.parse(JSON.stringify({ mode, tab, right, selected, asked, diagram }));
   return copy;
 }
 
@@ -25,17 +25,36 @@ export function parseView(view: JsonObject = {}): SharedView {
     ...(tab && { tab }),
     ...(right && { right }),
     selected: parseTarget(view['selected']),
+    asked: parseQuestion(view['asked']),
+    diagram: parseDiagram(view['diagram']),
   };
+}
+
+const isText = (member: unknown): member is string => typeof member === 'string';
+
+function parseQuestion(value: unknown): ViewState['asked'] {
+  if (!isObject(value)) return undefined;
+  const { about, name } = value;
+  return isText(about) && isText(name) ? { about, name, isDirect: value['isDirect'] === true } : undefined;
+}
+
+function parseDiagram(value: unknown): DiagramOf | undefined {
+  if (!isObject(value)) return undefined;
+  const { kind, index, cause, term } = value;
+  if (kind === 'election' && typeof term === 'number') return { kind, term };
+  if (kind === 'visit' && isText(cause)) return { kind, cause };
+  if (kind !== 'write') return undefined;
+  return { kind, index: typeof index === 'number' ? index : undefined, cause: isText(cause) ? cause : undefined };
 }
 
 function parseTarget(value: unknown): Target | undefined {
   if (!isObject(value)) return undefined;
   const { kind, host, program, uid, key, a, b, id } = value;
-  const isText = (member: unknown): member is string => typeof member === 'string';
+  if (kind === 'run') return { kind };
   if (kind === 'machine' && isText(host)) return { kind, host };
   if (kind === 'component' && isText(host) && isText(program)) return { kind, host, program };
   if (kind === 'pod' && isText(uid) && isText(key) && isText(host)) return { kind, uid, key, host };
   if (kind === 'link' && isText(a) && isText(b)) return { kind, a, b };
   if (kind === 'object' && isText(key)) return isText(uid) ? { kind, key, uid } : { kind, key };
-  return kind === 'request' && isText(id) ? { kind, id } : undefined;
+  return (kind === 'request' || kind === 'command') && isText(id) ? { kind, id } : undefined;
 }

@@ -1,0 +1,164 @@
+import { readFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test, type Page } from '@playwright/test';
+import { seal } from '../src/lib/sealed-text.ts';
+import { openCluster, run } from './cluster-page.ts';
+import { passTime, recordingOf } from './session.ts';
+
+const TITLE = 'One "write" & <its> way';
+
+/** A deck on another origin, without any of our headers. */
+let slide = '';
+let deckUrl = '';
+const deck = createServer((_, response) => {
+  response.writeHead(200, { 'content-type': 'text/html' }).end(`<html lang="en"><title>Deck</title>${slide}`);
+});
+test.beforeAll(async () => {
+  await new Promise<void>((resolve) => deck.listen(0, '127.0.0.1', resolve));
+  const address = deck.address();
+  deckUrl = `http://localhost:${typeof address === 'object' ? address?.port : ''}/`;
+});
+test.afterAll(() => void deck.close().closeAllConnections());
+
+/** Chromium refuses all storage to a frame of another site. A deck on 127.0.0.1 is only another origin. */
+async function show(page: Page, html: string, host = 'localhost') {
+  slide = html;
+  await page.goto(deckUrl.replace('localhost', host));
+  return page.frameLocator('iframe');
+}
+
+async function start(page: Page, html: string) {
+  const frame = await show(page, html);
+  await frame.getByRole('button', { name: 'Run' }).click();
+  return frame;
+}
+
+const frameOf = (address: string): string => `<iframe title="a" src="${address}" width="1100" height="620"></iframe>`;
+const send = (page: Page, message: object) => page.evaluate((data) => frames[0]?.postMessage(data, '*'), message);
+
+async function expectAccessible(page: Page): Promise<void> {
+  const { violations } = await new AxeBuilder({ page }).withTags(['wcag2a', 'wcag2aa']).analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+}
+
+/** The number of different colours in a PNG. */
+function coloursIn(page: Page, png: Buffer): Promise<number> {
+  return page.evaluate(async (base64) => {
+    const image = Object.assign(new Image(), { src: `data:image/png;base64,${base64}` });
+    await image.decode();
+    const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
+    context?.drawImage(image, 0, 0);
+    return new Set(
+      new Uint32Array(context?.getImageData(0, 0, image.width, image.height).data.buffer ?? new ArrayBuffer(0)),
+    ).size;
+  }, png.toString('base64'));
+}
+
+test.describe.serial('slides', () => {
+  let iframe = '';
+
+  test('Share gives an iframe without the keys of the run, and pictures of both views', async ({ page }) => {
+    const cluster = await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
+    await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
+    await passTime(page, 8);
+    for (const view of ['Apps', 'Machines']) {
+      await page.keyboard.press('Escape');
+      await page.getByRole('tab', { name: view }).click();
+      await expect(page.getByRole('main')).toContainText(view === 'Apps' ? 'web' : 'kubelet');
+      await page.getByRole('button', { name: 'Share or save this run' }).click();
+      const saving = page.getByRole('button', { name: 'Save a picture of the map' }).click();
+      const [download] = await Promise.all([page.waitForEvent('download'), saving]);
+      expect(await coloursIn(page, await readFile(await download.path()))).toBeGreaterThan(200);
+    }
+    await page.getByLabel('Title').fill(TITLE);
+    await page.getByRole('button', { name: 'Copy an iframe' }).click();
+    iframe = await page.getByLabel('HTML for a slide').inputValue();
+    const { secret } = (await recordingOf(page)).topology;
+    await page.goto(`./${/#r=[^"]+/.exec(iframe)?.[0] ?? ''}`);
+    await expect(page.getByRole('region', { name: 'Shared run' })).toContainText('tells the same story');
+    expect([secret, (await recordingOf(page)).topology['secret']]).toEqual([
+      expect.stringMatching(/^\w{64}$/),
+      expect.not.stringContaining(String(secret)),
+    ]);
+  });
+
+  test('a frame waits for a click, obeys its deck, and stores nothing', async ({ browser, baseURL }) => {
+    const context = await browser.newContext({ serviceWorkers: 'allow' });
+    const page = await context.newPage();
+    const requests: string[] = [];
+    context.on('request', (request) => requests.push(request.url()));
+    page.on('websocket', (socket) => requests.push(socket.url()));
+    const frame = await show(page, iframe, '127.0.0.1');
+    await expect(frame.getByRole('heading')).toHaveText(TITLE);
+    await send(page, { kubarium: 'play' });
+    await expectAccessible(page);
+    expect(requests.filter((url) => /\/hub-/.test(url))).toEqual([]);
+    await expect(frame.getByRole('link')).toHaveAttribute('href', `${baseURL}/${/#r=[^"]+/.exec(iframe)?.[0]}`);
+
+    await frame.getByRole('button', { name: 'Run' }).click();
+    await expect(frame.getByRole('button', { name: 'From the start' })).toBeVisible();
+    await expect(frame.locator('[data-target="machine:worker-1"]')).toBeVisible();
+    await expectAccessible(page);
+    const clock = frame.locator('header output');
+    await send(page, { kubarium: 'seek', seconds: 3.5 });
+    await expect(clock).toHaveText('0:03.500');
+    await send(page, { kubarium: 'play' });
+    await expect(clock).not.toHaveText('0:03.500');
+    await send(page, { kubarium: 'pause' });
+    await expect(frame.getByRole('button', { name: /^(Replay|Run)$/ })).toBeVisible();
+
+    const facts = await frame.locator('body').evaluate(async () => ({
+      isolated: crossOriginIsolated,
+      databases: await indexedDB.databases(),
+      serviceWorkers: (await navigator.serviceWorker.getRegistrations()).length,
+    }));
+    expect(facts).toEqual({ isolated: false, databases: [], serviceWorkers: 0 });
+    expect(requests.some((url) => /\/hub-/.test(url))).toBe(true);
+    expect(requests.filter((url) => url.startsWith('ws'))).toEqual([]);
+    await context.close();
+  });
+
+  for (const [words, text] of [
+    ['why&about=pod web creator', /you typed\s*kubectl create deployment web/],
+    ['space-time&about=command', /Save as SVG/],
+    ['apps', /web.*nginx/s],
+    ['lanes', /elections/],
+  ] as const)
+    test(`a frame shows the view ${words} @full`, async ({ page }) => {
+      const frame = await start(page, iframe.replace('view=map', `view=${words}`));
+      await expect(frame.getByRole('button', { name: 'From the start' })).toBeVisible();
+      await expect(frame.locator('[data-view]')).toContainText(text);
+      await expect(frame.getByLabel('map of the cluster')).toHaveCount(0);
+    });
+});
+
+test('only embed.html may be framed, and a bad address names its cause', async ({ page, request, baseURL }) => {
+  const [embed, index] = await Promise.all([request.get('./embed.html'), request.get('./')]);
+  expect(await index.text()).toContain('kubarium-door');
+  expect(await embed.text()).not.toContain('kubarium-door');
+  expect(index.headers()['content-security-policy']).toContain("frame-ancestors 'none'");
+  for (const [address, text] of [
+    ['#r=0123abcd.abc', 'This link lost its end on the way'],
+    ['?view=pie#example=shop', 'view must be one of map, apps, why, lanes, space-time: got pie'],
+    ['#lesson=none', 'There is no lesson "none"'],
+    ['', 'The address needs'],
+  ] as const) {
+    const frame = await show(page, frameOf(`${baseURL}/embed.html${address}`));
+    await expect(frame.getByRole('status')).toContainText(text);
+    await expect(frame.getByRole('button')).toHaveCount(0);
+  }
+});
+
+test('a frame sets up an example, whose steps work without a terminal @full', async ({ page, baseURL }) => {
+  const frame = await start(page, frameOf(`${baseURL}/embed.html#example=self-healing&controlPlanes=1&workers=2`));
+  await frame.getByRole('button', { name: 'Delete a pod' }).click();
+  await expect(frame.getByRole('region', { name: 'story' })).toContainText(/deleted|replaced/);
+});
+
+test('a frame plays a lesson @full', async ({ page, baseURL }) => {
+  const lesson = seal(await readFile('src/ui/lessons/fixtures/pull-the-plug.md', 'utf8'));
+  const frame = await start(page, frameOf(`${baseURL}/embed.html#lesson-text=${lesson}`));
+  await expect(frame.getByRole('region', { name: 'lesson' })).toHaveAttribute('data-step', '0');
+  await expect(frame.locator('.xterm')).toBeVisible();
+});

@@ -1,0 +1,54 @@
+// Reads the address of embed.html.
+import type { Recording } from '../../sim/session.ts';
+import { exampleNamed, EXAMPLES, type Example } from '../graph/apps/examples.ts';
+import { duration } from '../graph/selectors/time-text.ts';
+import { recordingInLink } from '../share/run-link.ts';
+import { EMBED_VIEWS, isEmbedView, type EmbedView } from './views.ts';
+
+type Address = Pick<URL, 'href' | 'search' | 'hash'>;
+
+export type Source =
+  | { readonly kind: 'recording'; readonly recording: Recording }
+  | { readonly kind: 'example'; readonly example: Example }
+  | { readonly kind: 'lesson' };
+
+export interface Embedded {
+  readonly source: Source;
+  readonly title: string;
+  readonly summary: string;
+  /** Undefined: the picture of the cluster that the source chooses. */
+  readonly view: EmbedView | undefined;
+  /** The subject of the view `why`, such as `node worker-2`. */
+  readonly about: string | undefined;
+}
+
+/** Throws an error that names the cause. */
+export async function readAddress({ search, hash }: Address): Promise<Embedded> {
+  const words = new URLSearchParams(`${search.slice(1)}&${hash.slice(1)}`);
+  const view = words.get('view') ?? undefined;
+  if (view !== undefined && !isEmbedView(view))
+    throw new Error(`view must be one of ${Object.keys(EMBED_VIEWS).join(', ')}: got ${view}`);
+  return { ...(await readSource(new URLSearchParams(hash.slice(1)))), view, about: words.get('about') ?? undefined };
+}
+
+async function readSource(words: URLSearchParams): Promise<Pick<Embedded, 'source' | 'title' | 'summary'>> {
+  const recording = recordingInLink(words);
+  if (recording !== undefined) {
+    const summary = `This run is ${duration(recording.until)} long.`;
+    return { source: { kind: 'recording', recording }, title: recording.title || 'A shared run', summary };
+  }
+  if (words.has('lesson') || words.has('lesson-text')) {
+    const { title, summary } = (await import('./lesson-header.ts')).lessonHeader(words);
+    return { source: { kind: 'lesson' }, title, summary };
+  }
+  const name = words.get('example');
+  if (name === null) throw new Error('The address needs #r=…, #run=…, #example=NAME or #lesson=NAME.');
+  const example = exampleNamed(name);
+  if (example === undefined)
+    throw new Error(`example must be one of ${EXAMPLES.map((one) => one.name).join(', ')}: got ${name}`);
+  return { source: { kind: 'example', example }, title: example.title, summary: example.shows };
+}
+
+export function fullPageOf({ href, hash }: Address): string {
+  return new URL(`./${hash}`, href).href;
+}

@@ -1,0 +1,106 @@
+import { lazy, Suspense, useEffect, type ReactNode } from 'react';
+import app from '../app/app.module.css';
+import keeping from '../app/keeping.module.css';
+import { Toast } from '../app/notices.tsx';
+import { Transport } from '../panels/bar/transport.tsx';
+import { Stage } from '../panels/stage/stage.tsx';
+import { StoryBar } from '../panels/story/story-bar.tsx';
+import { Timeline } from '../panels/timeline/timeline.tsx';
+import { tell } from '../session/messages.ts';
+import type { Run } from '../session/run.ts';
+import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { playThrough } from '../share/moments.ts';
+import { DifferenceCard } from '../share/replay-cards.tsx';
+import { useGuide } from '../stores/guide.ts';
+import { fullPageOf, type Embedded } from './address.ts';
+import css from './embed.module.css';
+
+const Inspector = lazy(async () => ({ default: (await import('../panels/inspector/inspector.tsx')).Inspector }));
+const LessonParts = lazy(async () => ({ default: (await import('./lesson-parts.tsx')).LessonParts }));
+const AnswerSheet = lazy(async () => ({ default: (await import('./answer-sheet.tsx')).AnswerSheet }));
+
+interface Props {
+  readonly embedded: Embedded;
+  /** The recording has been replayed, or the example stands. */
+  readonly isReady: boolean;
+}
+
+/** One view of a run, under a bar that moves its time. */
+export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
+  const run = useRun();
+  const hasLesson = useGuide((guide) => guide.isOpen);
+  const hasSelection = useView((state) => state.selected !== undefined);
+  const wantsDiagram = useView((state) => state.large && state.diagram !== undefined);
+  const view = wantsDiagram ? 'space-time' : (embedded.view ?? 'map');
+  const showsMap = view === 'map' || view === 'apps';
+  const inspector = hasSelection && (showsMap || view === 'lanes') && <Inspector />;
+  useEffect(() => refuseDialogs(run), [run]);
+  useEffect(() => (hasLesson ? undefined : typeWithoutScreen(run)), [run, hasLesson]);
+  return (
+    <div className={`${css.embed} ${hasLesson ? css.lesson : inspector ? css.beside : ''}`} data-view={view}>
+      <Bar embedded={embedded} isReady={isReady} />
+      {showsMap && <Stage />}
+      {(view === 'why' || view === 'space-time') && (
+        <Suspense>
+          <AnswerSheet view={view} about={embedded.about} isReady={isReady} />
+        </Suspense>
+      )}
+      <Suspense>{hasLesson ? <LessonParts>{inspector}</LessonParts> : inspector}</Suspense>
+      {(showsMap || view === 'lanes') && <StoryBar />}
+      <Timeline lanes={view === 'lanes'} />
+      <div className={keeping.cards}>
+        <DifferenceCard />
+        <Failure />
+      </div>
+      <Toast />
+    </div>
+  );
+}
+
+function refuseDialogs(run: Run): () => void {
+  return run.view.subscribe(({ dialog, toast, set }) => {
+    if (dialog === undefined) return;
+    set({ dialog: undefined });
+    if (toast?.bad !== true) tell(run, 'This needs the full page. The link above opens it.');
+  });
+}
+
+/** Buttons type their commands into a terminal, which only a lesson shows. */
+function typeWithoutScreen({ terminals, control }: Run): () => void {
+  terminals.setTypist({ lines: (lines) => lines.forEach((line) => void control.type(1, line)), keys: () => undefined });
+  return () => terminals.setTypist(undefined);
+}
+
+function Bar({ embedded: { title, source }, isReady }: Props): ReactNode {
+  const run = useRun();
+  const seconds = useTrace(({ live }) => (isReady ? 0 : Math.floor(live.status.now / 1_000_000)));
+  const recording = source.kind === 'recording' ? source.recording : undefined;
+  return (
+    <header className={css.bar}>
+      <h1 title={title}>{title}</h1>
+      <Transport />
+      {recording !== undefined && !isReady && (
+        <progress aria-label="progress of the replay" value={seconds * 1_000_000} max={recording.until} />
+      )}
+      {recording !== undefined && isReady && (
+        <button type="button" className={app.button} onClick={() => playThrough(run, recording)}>
+          From the start
+        </button>
+      )}
+      <a href={fullPageOf(location)} target="_blank" rel="noopener">
+        Open the full page
+      </a>
+    </header>
+  );
+}
+
+function Failure(): ReactNode {
+  const failure = useRunState((state) => state.failure);
+  if (failure === undefined) return null;
+  return (
+    <section className={keeping.card} role="alert">
+      <h2>{failure.title}</h2>
+      <p>{failure.detail ?? failure.text}</p>
+    </section>
+  );
+}

@@ -1,0 +1,20 @@
+import type { ReactNode } from 'react';
+import { useKeys } from '../app/keys.ts';
+import { LessonPanel } from '../lessons/lesson-panel.tsx';
+import { LeftPane } from '../panels/dock/left-pane.tsx';
+import { Palette } from '../panels/palette/palette.tsx';
+import css from './embed.module.css';
+
+/** A learner must act, so a lesson brings the faults, their keys and the terminal. `children`: the inspector. */
+export function LessonParts({ children }: { readonly children: ReactNode }): ReactNode {
+  useKeys();
+  return (
+    <>
+      <Palette />
+      <LessonPanel>{children}</LessonPanel>
+      <div className={css.terminal}>
+        <LeftPane />
+      </div>
+    </>
+  );
+}

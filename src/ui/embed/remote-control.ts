@@ -1,0 +1,32 @@
+// Lets the embedding page move the run.
+import { isObject } from '../../lib/json.ts';
+import { SECOND } from '../../sim/env.ts';
+import { tell } from '../session/messages.ts';
+import type { Page } from '../session/page.ts';
+import type { Run } from '../session/run.ts';
+import { goTo } from '../share/moments.ts';
+import { isPast } from '../stores/trace-store.ts';
+
+/** Orders wait until the run is `ready`. They only move time, so any site may give them. */
+export function obeyParent(page: Page, ready: Promise<unknown>): void {
+  let queue = ready;
+  void ready.then(() => parent.postMessage({ kubarium: 'ready' }, '*'));
+  addEventListener('message', ({ source, data }: MessageEvent<unknown>) => {
+    if (source !== parent || !isObject(data) || data['kubarium'] === undefined || data['kubarium'] === 'ready') return;
+    queue = queue.then(() => {
+      const { run } = page.state.getState();
+      return run && obey(run, data).catch(() => undefined);
+    });
+  });
+}
+
+async function obey(run: Run, { kubarium: order, seconds }: Readonly<Record<string, unknown>>): Promise<void> {
+  const { session } = run.state.getState();
+  const trace = run.trace.getState();
+  if (order === 'seek' && typeof seconds === 'number' && seconds >= 0) return goTo(run, seconds * SECOND);
+  if (order !== 'play' && order !== 'pause')
+    return tell(run, 'A message needs "kubarium": "play", "pause", or "seek" with "seconds".', true);
+  if (isPast(trace) && trace.status.running !== (order === 'play')) run.playhead.toggle();
+  if (order === 'pause') await session?.pause();
+  else if (!isPast(trace)) await session?.resume();
+}

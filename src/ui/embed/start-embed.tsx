@@ -1,0 +1,67 @@
+import type { ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { create } from 'zustand';
+import { optionsFromUrl } from '../app/share-link.ts';
+import { Root } from '../app/start.tsx';
+import { connectHub, workersSupported } from '../session/connect.ts';
+import { messageOf } from '../session/messages.ts';
+import { openExample } from '../session/open-example.ts';
+import { optionsOfRecording } from '../session/options.ts';
+import { createPage, type Page } from '../session/page.ts';
+import { showMoment } from '../share/moments.ts';
+import { parseView } from '../share/shared-view.ts';
+import type { Embedded } from './address.ts';
+import { EmbeddedView } from './embedded-view.tsx';
+import { obeyParent } from './remote-control.ts';
+
+const useReady = create<boolean>()(() => false);
+
+/** The page gets no offer of a gateway. Autosave and the offline copy belong to the full page, so they never start. */
+export function startEmbed(root: HTMLElement, embedded: Embedded): void {
+  if (!workersSupported())
+    throw new Error('This browser cannot run threads. Use a current Firefox, Chrome, Edge or Safari.');
+  const hub = connectHub((failure) => page.fail(failure));
+  const whole = createPage(hub, undefined);
+  // One thread needs no shared memory, and leaves room for the other frames of a deck.
+  const page: Page = Object.assign(whole, { open: inOneThread(whole.open) });
+  const opening = open(page, embedded).catch((error: unknown) =>
+    page.fail({ title: 'This frame cannot open', text: messageOf(error) }),
+  );
+  void opening.then(() => useReady.setState(true, true));
+  obeyParent(page, opening);
+  createRoot(root).render(
+    <Root page={page}>
+      <Frame embedded={embedded} />
+    </Root>,
+  );
+}
+
+function inOneThread(open: Page['open']): Page['open'] {
+  return (options, ...rest) => open({ ...options, placement: 'in-thread' }, ...rest);
+}
+
+async function open(page: Page, { source, view }: Embedded): Promise<void> {
+  if (source.kind === 'lesson')
+    return (await import('../lessons/open-lesson.ts')).openLessonAddress(page, location.hash);
+  const chosen = view === 'apps' ? 'apps' : view === 'map' ? 'machines' : undefined;
+  if (source.kind === 'example')
+    return openExample(page, optionsFromUrl(location.hash, false), {
+      ...source.example,
+      mode: chosen ?? source.example.mode,
+    });
+  const { recording } = source;
+  const mode = chosen ?? parseView(recording.view).mode ?? 'machines';
+  const opening = page.open(optionsOfRecording(recording, false));
+  page.state.getState().run?.view.getState().set({ mode });
+  const run = await opening;
+  if (run === undefined) return;
+  // The audience hears only of a difference.
+  run.view.getState().set({ toast: undefined });
+  showMoment(run, recording);
+  // Beside a picture, the selection would open the inspector.
+  run.view.getState().set(view === 'why' || view === 'space-time' ? {} : { mode, selected: undefined });
+}
+
+function Frame({ embedded }: { readonly embedded: Embedded }): ReactNode {
+  return <EmbeddedView embedded={embedded} isReady={useReady()} />;
+}
