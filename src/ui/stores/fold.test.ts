@@ -263,3 +263,28 @@ describe('causes', () => {
     expect(chainOf(model.history, 'c').map((cause) => cause.id)).toEqual(['c', 'd']);
   });
 });
+
+it('shows the objects of a restored backup, and the writes after it', () => {
+  const keys = [
+    {
+      key: '/registry/pods/default/old',
+      value: '{"metadata":{},"spec":{"containers":[]}}',
+      createRevision: 3,
+      version: 1,
+    },
+  ];
+  const restored = (at: number, member: string): TraceEvent =>
+    note(at, `${member}/etcd`, { type: 'etcd.restored', member, cluster: 'c', revision: 5, keys });
+  const model = createModel();
+  const events = [
+    ...put(10, 9, '/registry/pods/default/lost', { metadata: {}, spec: { containers: [] } }),
+    restored(20, 'cp-1'),
+    ...put(30, 6, '/registry/pods/default/new', { metadata: {}, spec: { containers: [] } }),
+    restored(40, 'cp-2'),
+  ];
+  for (const one of events) foldEvent(model, one);
+  const names = (pods: ReadonlyMap<string, unknown>): string[] =>
+    [...pods.keys()].map((key) => key.split('/')[4] ?? '');
+  expect(names(model.world.pods)).toEqual(['old', 'new']);
+  expect([15, 25].map((at) => names(worldAt(model.journal, at).pods))).toEqual([['lost'], ['old']]);
+});
