@@ -7,6 +7,7 @@ import type { Plugin, PreviewServer, ViteDevServer } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { buildId } from './scripts/build-id.mjs';
+import { firstLoadGroup } from './scripts/first-load.mjs';
 import { kubernetesTexts } from './scripts/kubernetes-texts.mjs';
 import { lessonHeaders } from './scripts/lesson-headers.mjs';
 import { PageDoor } from './src/api/protocols/page-door.ts';
@@ -85,6 +86,8 @@ function isolated(): Plugin {
 /** Its address must stay the same, and its folder is all that it serves. */
 const OFFLINE = 'offline.js';
 
+const OTHER_PAGES = { class: at('./class.html'), dashboard: at('./dashboard.html'), embed: at('./embed.html') };
+
 export default defineConfig({
   base: './',
   plugins: [react(), kubernetesTexts(), buildId(), lessonHeaders(), isolated(), doorPlugin(), offlineFiles()],
@@ -116,14 +119,11 @@ export default defineConfig({
     target: 'es2023',
     license: { fileName: 'licenses.txt' },
     rollupOptions: {
-      input: {
-        main: at('./index.html'),
-        class: at('./class.html'),
-        dashboard: at('./dashboard.html'),
-        embed: at('./embed.html'),
-        offline: at('./workers/offline.ts'),
+      input: { main: at('./index.html'), ...OTHER_PAGES, offline: at('./workers/offline.ts') },
+      output: {
+        entryFileNames: ({ name }) => (name === 'offline' ? OFFLINE : 'assets/[name]-[hash].js'),
+        codeSplitting: { groups: [firstLoadGroup(OTHER_PAGES)] },
       },
-      output: { entryFileNames: ({ name }) => (name === 'offline' ? OFFLINE : 'assets/[name]-[hash].js') },
     },
   },
   test: {

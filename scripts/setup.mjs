@@ -51,7 +51,9 @@ function hasPackages() {
 
 const sources = [
   'scripts/build-id.mjs',
+  'scripts/first-load.mjs',
   'scripts/kubernetes-texts.mjs',
+  'scripts/lesson-headers.mjs',
   'src',
   'workers',
   'public',
