@@ -86,7 +86,8 @@ function isolated(): Plugin {
 /** Its address must stay the same, and its folder is all that it serves. */
 const OFFLINE = 'offline.js';
 
-const OTHER_PAGES = { class: at('./class.html'), dashboard: at('./dashboard.html'), embed: at('./embed.html') };
+/** They need only a part of the page. embed.html imports start.tsx, so it needs all of it. */
+const OTHER_PAGES = { class: at('./class.html'), dashboard: at('./dashboard.html') };
 
 export default defineConfig({
   base: './',
@@ -119,7 +120,12 @@ export default defineConfig({
     target: 'es2023',
     license: { fileName: 'licenses.txt' },
     rollupOptions: {
-      input: { main: at('./index.html'), ...OTHER_PAGES, offline: at('./workers/offline.ts') },
+      input: {
+        main: at('./index.html'),
+        embed: at('./embed.html'),
+        ...OTHER_PAGES,
+        offline: at('./workers/offline.ts'),
+      },
       output: {
         entryFileNames: ({ name }) => (name === 'offline' ? OFFLINE : 'assets/[name]-[hash].js'),
         codeSplitting: { groups: [firstLoadGroup(OTHER_PAGES)] },

@@ -1,5 +1,7 @@
 import {
+  lazy,
   memo,
+  Suspense,
   useCallback,
   useEffect,
   useMemo,
@@ -16,9 +18,10 @@ import { memberRows } from '../../graph/selectors/etcd-members.ts';
 import { writeText } from '../../graph/selectors/write-text.ts';
 import { useRun, useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
-import { EntryCard } from './entry-card.tsx';
 import css from './etcd-log.module.css';
 import { MemberActions } from './etcd-members.tsx';
+
+const EntryCard = lazy(async () => ({ default: (await import('./entry-card.tsx')).EntryCard }));
 
 const ROWS = 80;
 
@@ -106,7 +109,9 @@ export function EtcdLog(): ReactNode {
           <i style={{ height: `calc(${above} * var(--target))` }} />
         </div>
       </div>
-      {entry !== undefined && <EntryCard world={world} history={history} index={entry} hosts={column} />}
+      <Suspense>
+        {entry !== undefined && <EntryCard world={world} history={history} index={entry} hosts={column} />}
+      </Suspense>
     </div>
   );
 }

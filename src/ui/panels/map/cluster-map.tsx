@@ -14,7 +14,6 @@ import { FollowOverlay } from '../follow/follow.tsx';
 import { moveCamera, useCamera } from './camera.ts';
 import { useChosenPods } from './chosen-pods.ts';
 import { Consequence } from './consequence.tsx';
-import { CrowdCanvas } from './crowd-canvas.tsx';
 import { Legend } from './legend.tsx';
 import { MachineCard } from './machine-card.tsx';
 import css from './map.module.css';
@@ -24,6 +23,7 @@ import { usePull } from './pull.ts';
 import { WaitingPods } from './waiting-pods.tsx';
 import { Threatened, Wires } from './wires.tsx';
 
+const CrowdCanvas = lazy(async () => ({ default: (await import('./crowd-canvas.tsx')).CrowdCanvas }));
 const RequestLine = lazy(async () => ({ default: (await import('./request-line.tsx')).RequestLine }));
 
 interface Shown {
@@ -103,7 +103,9 @@ function Flow(): ReactNode {
       <Shown value={believed ?? shown}>
         <Chosen value={chosen}>
           {layout.crowd.length > 0 && (
-            <CrowdCanvas layout={layout} view={(believed ?? shown).view} believed={believed} chosen={chosen} />
+            <Suspense>
+              <CrowdCanvas layout={layout} view={(believed ?? shown).view} believed={believed} chosen={chosen} />
+            </Suspense>
           )}
           <ReactFlow
             nodes={nodes}
