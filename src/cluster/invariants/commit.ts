@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/types.gen.ts';
-import { isObject } from '../../lib/json.ts';
+import { isObject, readJson } from '../../lib/json.ts';
 import type { EtcdChange, TraceEvent } from '../../sim/trace.ts';
 
 /** One changed key of a revision. */
@@ -97,6 +97,7 @@ export function prefixOf(key: string): string {
 
 function parse(value: string | undefined): KubeObject | undefined {
   if (value === undefined || !value.startsWith('{')) return undefined;
-  const object: KubeObject = JSON.parse(value);
-  return isObject(object.metadata) ? object : undefined;
+  // An operator can write any text with etcdctl.
+  const object = readJson(value);
+  return isObject(object) && isObject(object['metadata']) ? (object as unknown as KubeObject) : undefined;
 }

@@ -19,7 +19,7 @@ export const endpointsArePods: Invariant = {
         const { key } = change;
         if (key.startsWith('/registry/pods/')) {
           const before = pods.get(key)?.object?.metadata.uid ?? '';
-          if (change.deleted) {
+          if (change.deleted || change.object === undefined) {
             pods.delete(key);
             had.delete(before);
           } else {

@@ -746,3 +746,11 @@ describe('each invariant finds its violation', () => {
     expect(checks.violations).toEqual([]);
   });
 });
+
+it.each(['{}', '{no JSON', 'text'])('reads the value %s, which etcdctl can put under the key of a pod', (value) => {
+  const changes = [{ key: '/registry/pods/default/x', value, createRevision: 2, version: 1 }];
+  const written = note('a/etcd', { type: 'etcd.apply', member: 'a', index: 1, revision: 2, changes });
+  expect(
+    new InvariantChecks().see([append('a', [1, 1]), commit('a', 1), written]).map(({ invariant }) => invariant),
+  ).not.toContain('endpoints are pods');
+});
