@@ -65,8 +65,13 @@ export function lanesOf(history: History, now: Micros, end: Micros): Lanes {
   };
 }
 
+const CONTAINER_ID = /\/[0-9a-f]{64}$/;
+
 export function shortText(verb: string, command: string, targets: readonly string[]): string {
-  const first = shownNames(targets[0] ?? '');
+  const target = targets[0] ?? '';
+  // The process of a container has the container's ID as its name. The command has a name that people can read.
+  const typed = CONTAINER_ID.test(target) ? command.split(/\s/).find((word) => word.includes('/')) : undefined;
+  const first = shownNames(typed ?? target);
   switch (verb) {
     case 'power-off':
       return `${first} off`;
