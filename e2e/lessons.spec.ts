@@ -215,7 +215,7 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   await expect(panel).toContainText('This is a branch');
   expect(await faultsOf(page)).toBe(0);
   await lesson.type('fault power-off cp-1');
-  await expect(panel).toContainText('First run: worker-2. This branch: cp-1.');
+  await expect(panel).toContainText(/First run: worker-2\.\s*This branch: cp-1\./);
   await lesson.press('Back to the lesson');
   await expect(panel).toContainText('You said 2. It was 3.');
   expect(lesson.problems).toEqual([]);

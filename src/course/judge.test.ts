@@ -102,4 +102,32 @@ describe('the judge', () => {
       { isRight: true, guessed: '7 s', fact: '8 s', say: '' },
     ]);
   });
+
+  it('answers a guess that leaves a name out', () => {
+    const text = [
+      '---',
+      'title: a',
+      '---',
+      '## A',
+      '```predict which',
+      'Which?',
+      'answer: list a b',
+      'among: list a b c',
+    ];
+    const options = [
+      '- c',
+      '  say: Too many.',
+      '- without a, b',
+      '  say: Too few.',
+      '```',
+      '```until',
+      'run 1s',
+      '```',
+    ];
+    const prediction = parseLesson([...text, ...options].join('\n')).lesson?.steps[0]?.predictions[0];
+    const says = [['a'], ['b'], [], ['a', 'c'], ['b', 'a']].map(
+      (guess) => prediction && verdictOf(prediction, guess, ['a', 'b'], (words) => words).say,
+    );
+    expect(says).toEqual(['Too few.', 'Too few.', 'Too few.', 'Too many.', '']);
+  });
 });

@@ -14,6 +14,8 @@ export interface Verdict {
 
 type Fill = (text: string) => string;
 
+const WITHOUT = /^without /;
+
 /** `fact` is undefined if the learner's run did not decide the question. */
 export function verdictOf(prediction: Prediction, guess: Guess, fact: Guess | undefined, fill: Fill): Verdict {
   const isRight = fact !== undefined && isRightGuess(prediction, guess, fact);
@@ -41,17 +43,25 @@ export function isRightGuess({ kind, tolerance, isOrdered }: Prediction, guess: 
   return fact.every((name, i) => (isOrdered ? guess[i] === name : guess.includes(name)));
 }
 
-/** Whether a typical mistake describes this guess. Names describe each guess that contains them, or starts with them. */
+/**
+ * Whether a typical mistake describes this guess. Names describe each guess that contains them, or starts with them.
+ * After `without`, they describe each guess that lacks one of them.
+ */
 export function describes({ kind, isOrdered }: Prediction, { label }: Option, guess: Guess, fill: Fill): boolean {
   if (typeof guess === 'number') {
     const [least, most] = rangeOf(kind, fill(label)) ?? [NaN, NaN];
     return guess >= least && guess <= most;
   }
   if (label === 'none') return guess.length === 0;
+  if (WITHOUT.test(label)) return namesOf(fill(label)).some((name) => !guess.includes(name));
   return namesOf(fill(label)).every((name, i) => (isOrdered ? guess[i] === name : guess.includes(name)));
 }
 
-export const namesOf = (label: string): string[] => label.split(',').map((name) => name.trim());
+export const namesOf = (label: string): string[] =>
+  label
+    .replace(WITHOUT, '')
+    .split(',')
+    .map((name) => name.trim());
 
 /** Reads `0s..5s`, `3`, `4..6` or `10..`. */
 export function rangeOf(kind: Prediction['kind'], label: string): readonly [number, number] | undefined {

@@ -119,6 +119,7 @@ describe('a question', () => {
 describe("a command in a lesson's text", () => {
   it('runs, if it is complete', () => {
     expect(clickableOf('kubectl get pods')).toEqual({ lines: ['kubectl get pods'] });
+    expect(clickableOf('kubectl version')).toEqual({ lines: ['kubectl version'] });
     expect(clickableOf('x=1\necho $x', 'sh')).toEqual({ lines: ['x=1', 'echo $x'] });
   });
 
@@ -130,6 +131,9 @@ describe("a command in a lesson's text", () => {
   it.each([
     ['kubectl'],
     ['web'],
+    ['kubectl apply'],
+    ['kubectl rollout undo'],
+    ['fault kill'],
     ['kubectl get pods', 'text'],
     ['kubectl get\rrm x'],
     ['kubectl \u202eget'],

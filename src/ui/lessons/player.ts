@@ -302,7 +302,8 @@ export class Player {
     if (key === before.key && !needsPace) return;
     const parts = partsUpTo(opening.lesson, position);
     this.#arranged = { ...before, key, isHolding, parts: parts.length };
-    const isFast = shown.run.trace.getState().live.status.speed > 1;
+    // The status reports the speed of a skip only after a moment.
+    const isFast = shown.run.state.getState().skipping || shown.run.trace.getState().live.status.speed > 1;
     const slows = before.key === '' || (isFast && isDone);
     if (needsPace || slows) this.#pace.set(shown, isHolding, slows ? 1 : undefined);
     this.#needsPace = false;

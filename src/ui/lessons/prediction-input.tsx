@@ -71,7 +71,7 @@ function adviceOf({ kind, many, ordered }: Question, hasMap: boolean): string {
   if (kind === 'when') return 'Move the flag to your guess.';
   if (kind === 'number') return 'Type a number.';
   const place = kind === 'which' && hasMap ? ', here or on the map' : '';
-  return `${ordered ? 'Choose them in order' : many ? 'Choose all that apply' : 'Choose one'}${place}.`;
+  return `${ordered ? 'Choose them in order' : many ? 'Choose one or more' : 'Choose one'}${place}.`;
 }
 
 interface WhenProps {

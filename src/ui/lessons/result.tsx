@@ -72,7 +72,8 @@ function sentenceOf(props: Props, fact: Guess | undefined, isRight: boolean): st
   const first = said === undefined ? '' : `You said${isList ? ':' : ''} **${said}**.`;
   if (was === undefined) return `${first} ${NO_FACT[prediction.answer?.text.startsWith('needed') ? 'yet' : 'ever']}`;
   if (isRight && said === was) return `${first} That is right.`;
-  if (isList) return `${first}\n\nThe run shows: **${was}**.`;
+  // The guess comes last, because the answer to a mistake follows and refers to it.
+  if (isList) return `The run shows: **${was}**.\n\n${first}`;
   return `${first} It ${prediction.kind === 'when' ? 'took' : 'was'} **${was}**.${isRight ? ' That is close.' : ''}`;
 }
 
@@ -86,7 +87,7 @@ export function Difference({ other, ...props }: Props & { readonly other: Judge 
   const { judge, index, prediction } = props;
   const [first, here] = [judge, other].map(({ results }) => results[index]?.facts[prediction.name]);
   if (here === undefined) return null;
-  const before = first === undefined ? '' : `First run: **${textOf(props, first)}**. `;
+  const before = first === undefined ? '' : `First run: **${textOf(props, first)}**.\n\n`;
   return (
     <div className={css.result} role="group" aria-label="result">
       <div className={css.asked}>
