@@ -36,6 +36,8 @@ async function cleanUp(kubelet: Kubelet, workers: PodWorkers): Promise<void> {
   const { pods, pleg, statuses } = kubelet;
   for (const worker of workers.all()) {
     if (worker.stage !== 'finished' || (pods.byUid(worker.uid) !== undefined && !worker.restartRequested)) continue;
+    // A static pod that starts again keeps its uid, so it must not find the sandbox of its earlier life.
+    if (worker.pod !== undefined && isStatic(worker.pod) && pleg.get(worker.uid).sandboxes.length > 0) continue;
     workers.forget(worker.uid);
     statuses.forget(worker.uid);
     kubelet.images.forget(worker.uid);

@@ -78,10 +78,6 @@ export class PodWorkers {
   update(pod: Pod): void {
     const uid = uidOf(pod);
     const worker = this.#workers.get(uid) ?? this.#add(uid);
-    if (worker.stage === 'finished' && isStatic(pod) && pod !== worker.pod) {
-      this.#workers.delete(uid);
-      return this.update(pod);
-    }
     if (worker.stage !== 'sync' && isStatic(pod) && pod !== worker.pod) worker.restartRequested = true;
     // The kubelet's own status report comes back as a change, too: that is no reason for more work.
     if (isNewlyWanted(pod, worker.pod)) worker.cause = this.#env.cause();

@@ -111,7 +111,7 @@ async function terminated(kubelet: Kubelet, pod: Pod, runtime: RuntimeStatus): P
 export function statusOf(kubelet: Kubelet, pod: Pod, runtime: RuntimeStatus, terminal: boolean): PodStatus {
   const { env, config, statuses, probes, recorder } = kubelet;
   const uid = uidOf(pod);
-  const apiStatus = isStatic(pod) ? kubelet.pods.mirrorOf(pod)?.status : pod.status;
+  const apiStatus = isStatic(pod) ? mirroredStatus(kubelet, pod) : pod.status;
   const old = statuses.get(uid) ?? apiStatus ?? {};
   const generated = generateStatus({
     pod,
@@ -131,6 +131,12 @@ export function statusOf(kubelet: Kubelet, pod: Pod, runtime: RuntimeStatus, ter
   // The API hears of the missed deadline when no container runs any more.
   if (isLate) return { ...status, phase: 'Failed', reason: 'DeadlineExceeded', message: DEADLINE_EXCEEDED };
   return kubelet.shutdown.conclude(pod, kubelet.eviction.conclude(pod, status));
+}
+
+/** The file decides whether a static pod runs. So a mirror that tells of its earlier end does not count. */
+function mirroredStatus(kubelet: Kubelet, pod: Pod): PodStatus | undefined {
+  const status = kubelet.pods.mirrorOf(pod)?.status;
+  return status?.phase === 'Succeeded' || status?.phase === 'Failed' ? undefined : status;
 }
 
 function withResize(status: PodStatus, pending: PodCondition | undefined): PodStatus {
