@@ -18,7 +18,7 @@ writeFileSync(join(root, 'dist', 'offline.js'), '');
 writeFileSync(join(root, 'dist', 'assets', 'a b.js'), 'code');
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** The command's output, and its exit code if it ends the process. */
+/** The command's output, and its exit code if it sets one. */
 async function kubarium(...words: readonly string[]): Promise<string> {
   const lines: string[] = [];
   for (const name of ['log', 'error'] as const) vi.spyOn(console, name).mockImplementation((text) => lines.push(text));
@@ -26,6 +26,8 @@ async function kubarium(...words: readonly string[]): Promise<string> {
     throw new Error(`exit ${code}`);
   });
   await main(words, root).catch((error: Error) => lines.push(error.message));
+  if (process.exitCode !== undefined) lines.push(`exit ${process.exitCode}`);
+  process.exitCode = undefined;
   vi.restoreAllMocks();
   return lines.join('\n');
 }
