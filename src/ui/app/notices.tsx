@@ -1,4 +1,5 @@
 import { useEffect, type ReactNode } from 'react';
+import { nodeMachines } from '../session/node-machines.ts';
 import { optionsOf } from '../session/options.ts';
 import { usePage, useRun, useRunState, useView } from '../session/use-run.ts';
 import type { Failure } from '../session/hub.ts';
@@ -39,7 +40,7 @@ export function BootNote(): ReactNode {
   const machines = useRunState((state) => state.machines);
   const session = useRunState((state) => state.session);
   const { world } = run.trace.getState().live.model;
-  const nodes = machines.filter((machine) => machine.role === 'control-plane' || machine.role === 'worker');
+  const nodes = nodeMachines(machines, run.options.topology);
   const ready = nodes.filter((machine) => nodeReady(world, machine.name) !== '').length;
   if (ready === nodes.length) return null;
   const text =

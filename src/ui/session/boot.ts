@@ -7,14 +7,18 @@ import type { RunStores } from '../stores/run-state.ts';
 import type { TraceState, TraceStore } from '../stores/trace-store.ts';
 import type { World } from '../stores/world.ts';
 import type { HubRun } from './hub.ts';
+import { nodeMachines } from './node-machines.ts';
 
 /** After this virtual time, the page stops hurrying, because a fault prevents the boot. */
 const LONGEST_BOOT = 180_000_000;
 
 /** The run goes at full speed until every node is Ready and names resolve, then at 1× unless the user chose a speed. */
-export async function bootCluster({ state, trace, view }: RunStores, session: Session): Promise<void> {
-  const { machines } = state.getState();
-  const nodes = machines.filter((machine) => machine.role === 'worker' || machine.role === 'control-plane');
+export async function bootCluster(
+  { state, trace, view }: RunStores,
+  session: Session,
+  topology: Readonly<Record<string, unknown>>,
+): Promise<void> {
+  const nodes = nodeMachines(state.getState().machines, topology);
   const { say } = view.getState();
   let ready = false;
   await new Promise<void>((resolve) => {

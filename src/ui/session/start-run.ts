@@ -71,7 +71,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined, launc
     const { recording } = run.options;
     if (recording === undefined) {
       openDoor(opened);
-      await bootCluster(run, session);
+      await bootCluster(run, session, run.options.topology);
       for (const [path, text] of run.work.handOver()) await session.input(inputs.file(path, text));
       if (run.work.earlier?.note !== undefined) tell(run, run.work.earlier.note, true);
       return !stopped;
