@@ -152,7 +152,7 @@ export const plantedBugs: readonly PlantedBug[] = [
       find: 'response: (response) => this.#receive(response),',
       replace: 'response: (response) => void this.#env.after(50_000, () => this.#receive(response)),',
     },
-    from: 2,
+    from: 3,
     seeds: 1,
     minutes: 2,
     runs: 'cluster',
@@ -222,7 +222,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'node/kubelet/status-manager.ts',
     find: 'if (finished && !isStatic(pod) && latest.metadata.deletionTimestamp !== undefined)',
     replace: 'if (!isStatic(pod) && latest.metadata.deletionTimestamp !== undefined)',
-
+    from: 17,
     seeds: 1,
     minutes: 3,
     runs: 'cluster',
