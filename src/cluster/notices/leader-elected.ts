@@ -17,7 +17,7 @@ export const leaderElected: NoticeRule = {
         const text =
           host === before.host
             ? `etcd has elected ${host} as its leader again, in term ${term}.`
-            : `etcd has elected a new leader: ${host} follows ${before.host}, in term ${term}.`;
+            : `etcd has elected a new leader: ${host} takes over from ${before.host}, in term ${term}.`;
         return { subject: { kind: 'component', host, program: 'etcd' }, text };
       },
     };

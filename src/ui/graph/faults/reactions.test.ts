@@ -119,7 +119,7 @@ describe('the cluster reacts as predicted', () => {
       0,
       async () => {
         await run.until(/^etcd has no leader\. 2 of 3 members elect one\./);
-        await run.until(/^etcd has elected a new leader: cp-\d follows cp-\d.* 2 of 3 members are a majority/);
+        await run.until(/^etcd has elected a new leader: cp-\d takes over from cp-\d.* 2 of 3 members are a majority/);
         await becomesNotReady(run, manager);
       },
     );
