@@ -5,6 +5,7 @@ import { parseInput } from '../../../cli/terminal/messages.ts';
 import { actionsOf, type UserAction } from '../../../cluster/proof/actions.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { Input, InputAction } from '../../../sim/session.ts';
+import { shownNames } from '../../stores/shown-names.ts';
 import { TERMINAL } from '../../stores/trace-store.ts';
 import type { Run } from '../run.ts';
 
@@ -22,7 +23,7 @@ export function actionsIn({ work, trace }: Run): UserAction[] {
 }
 
 export function titleOf({ text }: UserAction): string {
-  return oneLine(text.replace(/^fault /, ''));
+  return oneLine(text.startsWith('fault ') ? shownNames(text.slice('fault '.length)) : text);
 }
 
 function oneLine(whole: string): string {
@@ -59,7 +60,7 @@ export function actionText(input: InputAction): string | undefined {
 }
 
 function wholeText(input: InputAction): string | undefined {
-  if (input.kind === 'fault') return input.command;
+  if (input.kind === 'fault') return shownNames(input.command);
   if (input.kind === 'signal') return `${input.signal} to ${input.process}`;
   if (input.kind !== 'text') return undefined;
   switch (input.process) {
