@@ -221,7 +221,7 @@ test('an address without parameters opens a shop with visitors and one invitatio
   await expect(page.getByRole('region', { name: 'story' })).toContainText(/served/);
   await pauseRun(page);
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/opening.png` });
-  await page.getByRole('button', { name: 'Examples' }).click();
+  await page.getByRole('button', { name: 'Examples', exact: true }).click();
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(10);
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/dialog.png` });
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();

@@ -77,7 +77,7 @@ test('a selected workload frames its pods, and the dashboard finds it', async ()
 
   // The keys of k9s.
   await page.keyboard.press('s');
-  await page.getByLabel('replicas').fill('1');
+  await page.getByRole('spinbutton', { name: 'replicas' }).fill('1');
   await page.keyboard.press('Enter');
   await expect(page.getByText('deployment.apps/site scaled')).toBeVisible();
   await expect(page.getByRole('row', { name: /site Deployment 1\/1 ready/ })).toBeVisible();
