@@ -82,7 +82,7 @@ test('nothing that is kept for offline use holds the secret of the door', async 
     const pages = await Promise.all((await cache.keys()).map(async (request) => (await cache.match(request))?.text()));
     return pages.filter((text) => text?.startsWith('<!doctype html>'));
   });
-  // The page and the dashboard.
-  expect(kept).toHaveLength(2);
+  // The page, the dashboard, the frame for slides and the page of a class.
+  expect(kept).toHaveLength(4);
   expect(kept.join()).not.toMatch(/kubarium-door/);
 });

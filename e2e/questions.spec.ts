@@ -148,6 +148,8 @@ test('an answer opens a branch without its cause, and a prediction can be tried 
   await ask('What happens if I kill it');
   await inspector.getByRole('button', { name: 'Try it in a branch' }).click();
   await expect(page.getByRole('button', { name: 'Heal: worker-1 is powered off' })).toBeVisible();
+  // The fault shows before the branch takes over.
+  await page.waitForFunction(() => window.kubarium.session() !== undefined);
   await passTime(page, 1);
   await ask('Why 50 s');
   await inspector.getByRole('button', { name: 'Without it?' }).click();
