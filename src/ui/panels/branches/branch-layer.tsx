@@ -1,5 +1,5 @@
 // Everything of branches that the page draws. It loads after the first picture.
-import { lazy, Suspense, useEffect, useState, type ReactNode } from 'react';
+import { lazy, Suspense, useSyncExternalStore, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useView } from '../../session/use-run.ts';
 import { useBranchKeys, useKeptFocus } from './branch-keys.ts';
@@ -7,13 +7,15 @@ import { BranchesDialog } from './branches-dialog.tsx';
 import { TimelineTools } from './timeline-tools.tsx';
 import { useBranchesState } from './use-branches.ts';
 
+const neverChanges = () => () => undefined;
+
 const Compare = lazy(async () => ({ default: (await import('./compare.tsx')).Compare }));
 
 export function BranchLayer(): ReactNode {
   const compared = useBranchesState((state) => state.compared);
   const isListed = useView((view) => view.dialog === 'branches');
-  const [tools, setTools] = useState<HTMLElement | null>(null);
-  useEffect(() => setTools(document.getElementById('timeline-tools')), []);
+  // React reads it again after the first render, when the timeline is in the document.
+  const tools = useSyncExternalStore(neverChanges, () => document.getElementById('timeline-tools'));
   useBranchKeys();
   useKeptFocus();
   return (
