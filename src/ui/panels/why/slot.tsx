@@ -7,6 +7,7 @@ import proof from '../../proof/proof.module.css';
 import { useRun } from '../../session/use-run.ts';
 import type { Target } from '../../stores/view-store.ts';
 import css from './why.module.css';
+import { shownNames } from '../../stores/shown-names.ts';
 
 interface Props {
   readonly explanation: Explanation;
@@ -31,7 +32,8 @@ export function ProofSlot({ explanation, target }: Props): ReactNode {
           title={`Runs the cluster again without this, and checks the effect: ${origin.text}`}
           onClick={() => openProof({ run, effect, steps, only: origin })}
         >
-          without {origin.command.replace(/^kubectl /, '')}
+          without{' '}
+          {origin.command.startsWith('kubectl ') ? origin.command.slice('kubectl '.length) : shownNames(origin.command)}
         </button>
       )}
       <button
