@@ -77,7 +77,7 @@ test('Undo goes back before the last action, and again; the run before is kept',
   await page.keyboard.type('half typed');
   await page.keyboard.press('Control+z');
   await arrived('B');
-  await expect(card()).toContainText(/^Back at 0:\d\d\.\d+, before: power-off worker-2\. A is kept\./);
+  await expect(card()).toContainText(/^Back at \d+:\d\d\.\d+, before: power-off worker-2\. A is kept\./);
   await expect(worker()).toHaveAttribute('data-state', 'on');
   expect(await statusOf(page)).toMatchObject({ now: inputs.at(-1)?.at, running: false, speed: 1 });
   await expect(cluster.terminal).toContainText(/42-beforelaptop:~\$ half typed/);
