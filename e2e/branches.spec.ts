@@ -1,6 +1,7 @@
 // Undo, branches and their comparison, on one page that stays open from test to test.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { instant } from '../src/ui/graph/selectors/time-text.ts';
 import { boxOf, dropFault, openCluster, run, SMALL, type ClusterPage } from './cluster-page.ts';
 import { autosavesOf, passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
 
@@ -77,7 +78,8 @@ test('Undo goes back before the last action, and again; the run before is kept',
   await page.keyboard.type('half typed');
   await page.keyboard.press('Control+z');
   await arrived('B');
-  await expect(card()).toContainText(/^Back at \d+:\d\d\.\d+, before: power-off worker-2\. A is kept\./);
+  const moment = instant(inputs.at(-1)?.at ?? 0).replace('.', '\\.');
+  await expect(card()).toContainText(new RegExp(`^Back at ${moment}, before: power-off worker-2\\. A is kept\\.`));
   await expect(worker()).toHaveAttribute('data-state', 'on');
   expect(await statusOf(page)).toMatchObject({ now: inputs.at(-1)?.at, running: false, speed: 1 });
   await expect(cluster.terminal).toContainText(/42-beforelaptop:~\$ half typed/);
