@@ -372,9 +372,9 @@ export type TraceNote =
       readonly visitors: readonly { readonly url: string; readonly every: number; readonly resolve?: string }[];
     }
   /** A component has started with a setting that Kubarium does not simulate. `setting`: `--flag` or `field`. `text`: a sentence for users. */
+  | { readonly type: 'setting.ignored'; readonly component: string; readonly setting: string; readonly text: string }
   /** A command of the laptop's terminal has ended. */
   | { readonly type: 'command.end'; readonly session: number; readonly line: string; readonly status: number }
-  | { readonly type: 'setting.ignored'; readonly component: string; readonly setting: string; readonly text: string }
   /** The use of each node, as metrics-server has measured it: millicores and bytes. The next note comes after `every`. */
   | { readonly type: 'usage'; readonly every: Micros; readonly nodes: Readonly<Record<string, NodeUsage>> }
   | { readonly type: 'balancer.backend'; readonly backend: string; readonly healthy: boolean }

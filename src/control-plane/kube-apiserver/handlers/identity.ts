@@ -8,7 +8,7 @@ import { newUid, uidFrom } from '../uid.ts';
 
 /** Chooses the name and the uid of one new object. They depend on the objects that came before it with this name or prefix. */
 export class Identity {
-  /** What etcd must confirm for the last result of `choose`. */
+  /** etcd must confirm this assumption for the last result of `choose`. */
   assumption: Assumption | undefined;
   readonly #server: Server;
   readonly #resource: ServedResource;

@@ -10,7 +10,7 @@ import type { Cause, Revision, Schedule } from '../../stores/world.ts';
 /** A recorded step in the story of an object. A diamond marks a person's action, a dot a program's. */
 export interface Step {
   readonly key: string;
-  /** Nothing records the last three: time that passes, work that was due and not done, and predictions. */
+  /** The trace has no record of the last three: time that passes, work that was due and not done, and predictions. */
   readonly by: 'you' | 'fault' | 'program' | 'wait' | 'missing' | 'future';
   readonly says: Sentence;
   readonly at: number;

@@ -139,7 +139,7 @@ function faultOnTrip(facts: Facts, trip: PathTrip, end = trip.at): Cause | undef
   const server = world.processes.get(trip.to);
   if (server !== undefined)
     return blamed(facts, { hosts: [hostOf(server.id)], programs: [server.program], peers: [] }, trip.at, end);
-  // Nothing listened: the last process at this address had ended.
+  // The address had no listener, because its last process had ended.
   const ended = [...world.processes.values()].findLast(
     (one) => one.ip === ip && one.state === 'exited' && one.since <= end,
   );
