@@ -18,6 +18,12 @@ export interface UserAction {
   readonly isReadOnly: boolean;
 }
 
+/** Names one action as the trace knows it: the time of its record, and its line or its fault. */
+export interface Named {
+  readonly at: Micros;
+  readonly command: string;
+}
+
 /** A command that the laptop's shell has started. */
 export interface Started {
   readonly at: Micros;
@@ -66,11 +72,19 @@ export function inputsWithout(inputs: readonly Input[], positions: readonly numb
   });
 }
 
+/** A line that was typed ahead starts after later lines were typed, so its time alone does not tell it. */
+export function positionOf({ at, command }: Named, actions: readonly UserAction[]): number | undefined {
+  const [line = ''] = command.split('\n', 1);
+  const named = actions.findLastIndex((action) => action.at <= at && action.text.includes(line));
+  const position = named >= 0 ? named : actions.findLastIndex((action) => action.at <= at);
+  return position < 0 ? undefined : position;
+}
+
 function wordsOf(text: string): string[] {
   return text.trim().split(/\s+/);
 }
 
-function messageOf(input: Input | undefined): TerminalInput | undefined {
+export function messageOf(input: Input | undefined): TerminalInput | undefined {
   return input?.kind === 'text' && input.process === TERMINAL ? parseInput(input.text) : undefined;
 }
 

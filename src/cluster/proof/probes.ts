@@ -1,14 +1,16 @@
 import { isAnswered } from '../../api/visitors.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Input } from '../../sim/session.ts';
-import type { TraceEvent } from '../../sim/trace.ts';
+import type { EtcdChange, TraceEvent } from '../../sim/trace.ts';
 import { EtcdLeader, LEADER_RECORDS } from '../notices/etcd-leader.ts';
 import { NoticeFinder } from '../notices/finder.ts';
 import { NOTICE_RULES } from '../notices/index.ts';
 import type { Notice } from '../notices/notice.ts';
 import { parseClaim } from '../queries/expression.ts';
 import { Facts, READ } from '../queries/facts.ts';
+import { followRestore, type Restore } from '../restore.ts';
 import { KEYS, nameIn, type Objects } from '../stored.ts';
+import { messageOf } from './actions.ts';
 import type { Effect } from './effect.ts';
 import type { Marks } from './marks.ts';
 import { familyOf, symptomOf, type Symptom } from './symptoms.ts';
@@ -44,15 +46,31 @@ export function probeOf(effect: Effect, cluster: Objects, marks: Marks, inputs: 
   }
 }
 
+const WRITES = ['etcd.apply', 'etcd.restored'];
+
 /** Calls `write` for each change of etcd. Every member applies every entry, and only the first one counts. */
 function probeWrites(write: (at: Micros, key: string, value: string | undefined) => void): Probe {
+  const stored = new Map<string, { readonly value: string }>();
   let revision = 0;
+  let restore: Restore | undefined;
+  const apply = (at: Micros, to: number, changes: readonly EtcdChange[]): void => {
+    revision = to;
+    for (const { key, value } of changes) {
+      if (value === undefined) stored.delete(key);
+      else stored.set(key, { value });
+      write(at, key, value);
+    }
+  };
   return {
-    reads: ['etcd.apply'],
+    reads: WRITES,
     see(event) {
-      if (event.kind !== 'note' || event.note.type !== 'etcd.apply' || event.note.revision <= revision) return;
-      revision = event.note.revision;
-      for (const { key, value } of event.note.changes) write(event.at, key, value);
+      if (event.kind !== 'note') return;
+      const { at, note } = event;
+      if (note.type === 'etcd.apply' && note.revision > revision) apply(at, note.revision, note.changes);
+      if (note.type !== 'etcd.restored') return;
+      const followed = followRestore(restore, note, stored);
+      restore = followed.restore;
+      if (followed.changes !== undefined) apply(at, note.revision, followed.changes);
     },
   };
 }
@@ -143,7 +161,7 @@ function probeNotice(wanted: Notice, cluster: Objects, marks: Marks): Probe {
   const subject = wanted.subject.kind === 'object' ? probeObjects(wanted.subject.key, cluster, marks) : undefined;
   if (subject === undefined) marks.set(0, undefined);
   return {
-    reads: ['etcd.apply', ...rules.flatMap(({ reads = [] }) => reads)],
+    reads: [...WRITES, ...rules.flatMap(({ reads = [] }) => reads)],
     see(event) {
       subject?.see(event);
       finder.see(event);
@@ -182,8 +200,12 @@ function probeVisits(url: string | undefined, marks: Marks): Probe {
 
 /** The command counts as failed from its start until it succeeds, so a command that hangs counts too. */
 function probeCommand(line: string, inputs: readonly Input[], marks: Marks): Probe {
-  const first = JSON.stringify(line.split('\n')[0]).slice(0, -1);
-  const typedAt = inputs.findLast((input) => input.kind === 'text' && input.text.includes(`"text":${first}`))?.at ?? 0;
+  const firstOf = (text: string): string | undefined => text.trim().split('\n', 1)[0];
+  const typesIt = (input: Input): boolean => {
+    const message = messageOf(input);
+    return message?.kind === 'line' && firstOf(message.text) === firstOf(line);
+  };
+  const typedAt = inputs.findLast(typesIt)?.at ?? 0;
   const fails = { says: `the command “${line}” fails or hangs`, otherwise: 'the command would succeed' };
   return {
     reads: ['cause', 'command.end'],

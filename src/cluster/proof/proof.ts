@@ -25,12 +25,6 @@ export interface Proof extends Findings {
  */
 export type Doubt = 'not-shown' | 'small' | 'close' | 'race' | 'limit';
 
-/** Names one action as the trace knows it: the time of its record, and its line or its fault. */
-export interface Named {
-  readonly at: Micros;
-  readonly command: string;
-}
-
 export interface Progress {
   /** Counts from 1, which is the unchanged run. */
   readonly run: number;

@@ -4,12 +4,12 @@ import type { Input, Recording } from '../../sim/session.ts';
 import { Cluster } from '../cluster.ts';
 import { programs } from '../programs.ts';
 import { parseTopology } from '../topology.ts';
-import { actionsOf, inputsWithout, type UserAction } from './actions.ts';
+import { actionsOf, inputsWithout, positionOf, type Named, type UserAction } from './actions.ts';
 import type { Effect } from './effect.ts';
 import { Marks } from './marks.ts';
 import { GRACE, referenceOf, resultOf, type Reference, type Result } from './measure.ts';
 import { probeOf, type Probe } from './probes.ts';
-import type { Doubt, Named, Progress, Proof } from './proof.ts';
+import type { Doubt, Progress, Proof } from './proof.ts';
 import { search, type Findings } from './search.ts';
 import { Suspects } from './suspects.ts';
 
@@ -51,14 +51,6 @@ export async function prove(run: ProvedRun, effect: Effect, { only, onProgress }
       ? await search(suspects.hints(actions, inputs), without)
       : findingsOf(tried, await without([tried]));
   return { ...base, ...findings, tried, doubts: doubtsOf(findings, reference, actions, tried) };
-}
-
-/** A line that was typed ahead starts after later lines were typed, so its time alone does not tell it. */
-function positionOf({ at, command }: Named, actions: readonly UserAction[]): number | undefined {
-  const [line = ''] = command.split('\n', 1);
-  const named = actions.findLastIndex((action) => action.at <= at && action.text.includes(line));
-  const position = named >= 0 ? named : actions.findLastIndex((action) => action.at <= at);
-  return position < 0 ? undefined : position;
 }
 
 function findingsOf(action: number, result: Result): Findings {

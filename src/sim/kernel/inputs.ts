@@ -78,6 +78,8 @@ function applyFault(world: World, book: FaultBook, command: string): void {
   } catch (error) {
     // The target was there when the input was accepted but is gone now, so nothing happens.
     if (!(error instanceof UsageError)) throw error;
+    // The fault still uses its number, because later heals count on that.
+    if (!/^\s*heal\b/.test(command)) book.next++;
   } finally {
     world.cause = undefined;
   }

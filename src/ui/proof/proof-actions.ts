@@ -4,6 +4,7 @@ import { copyText } from '../app/copy-text.ts';
 import type { Step } from '../graph/explanations/why.ts';
 import { actionsIn, titleOf } from '../session/branches/actions.ts';
 import { branchesOf } from '../session/branches/branches.ts';
+import { tell } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
 import { linkTo } from '../share/run-link.ts';
 import { useProof, type ProofRequest } from './proof-store.ts';
@@ -13,7 +14,7 @@ import { reportOf } from './report.ts';
 export async function showWithout(page: Page, { run }: ProofRequest, action: UserAction): Promise<void> {
   const branches = branchesOf(page);
   const from = branches.state.getState().list.find((branch) => branch.run === run)?.id;
-  if (from === undefined) return;
+  if (from === undefined) return tell(run, 'The branch of this proof was deleted.', true);
   // The proof does not know a heal that came after its effect.
   const whole = actionsIn(run).find(({ inputs }) => inputs[0] === action.inputs[0]);
   const without = [...new Set([...action.inputs, ...(whole?.inputs ?? [])])];

@@ -1,6 +1,7 @@
 import { choicesFor } from '../../cluster/choices.ts';
+import type { Named } from '../../cluster/proof/actions.ts';
 import type { Effect } from '../../cluster/proof/effect.ts';
-import type { Named, Progress, Proof } from '../../cluster/proof/proof.ts';
+import type { Progress, Proof } from '../../cluster/proof/proof.ts';
 import { prove } from '../../cluster/proof/prove.ts';
 import type { Recording } from '../../sim/session.ts';
 

@@ -1,19 +1,19 @@
 import type { ReactNode } from 'react';
-import type { Micros } from '../../../sim/env.ts';
+import type { Named } from '../../../cluster/proof/actions.ts';
 import { usePage, useRun } from '../../session/use-run.ts';
 import css from './why.module.css';
 
 const load = () => import('../../session/branches/branches.ts');
 
-/** Runs a branch without the user's action at this time, and compares it with the shown one. */
-export function WithoutButton({ at, text }: { readonly at: Micros; readonly text: string }): ReactNode {
+/** Runs a branch without one of the user's actions, and compares it with the shown one. */
+export function WithoutButton({ action, text }: { readonly action: Named; readonly text: string }): ReactNode {
   const page = usePage();
   return (
     <button
       type="button"
       className={css.button}
       title={`Runs it again in a branch, without this: ${text}`}
-      onClick={() => void load().then(({ branchesOf }) => branchesOf(page).without(at))}
+      onClick={() => void load().then(({ branchesOf }) => branchesOf(page).without(action))}
     >
       Without it?
     </button>

@@ -1,6 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { explainWords, type Explanation } from '../../graph/explanations/questions/index.ts';
 import type { Step } from '../../graph/explanations/why.ts';
+import { messageOf } from '../../session/messages.ts';
 import { useVeil } from '../../stores/guide.ts';
 import type { Target } from '../../stores/view-store.ts';
 import inspector from '../inspector/inspector.module.css';
@@ -19,7 +20,10 @@ interface Props extends Pick<Held<unknown>, 'current' | 'show'> {
   readonly target?: Target;
 }
 
-const withoutStep = ({ at, says }: Step): ReactNode => <WithoutButton at={at} text={says.code ?? says.does} />;
+function withoutStep({ at, says }: Step): ReactNode {
+  const command = says.code ?? says.does;
+  return <WithoutButton action={{ at, command }} text={command} />;
+}
 
 /** One sentence, its steps, and the ways to go on from there. */
 export function ExplanationView({ explanation, now, target, current, show }: Props): ReactNode {
@@ -39,7 +43,7 @@ export function ExplanationView({ explanation, now, target, current, show }: Pro
         action={list === 'actions' ? withoutStep : undefined}
       />
       <div className={`${css.actions} ${list === 'history' ? '' : css.sticky}`}>
-        {doubts && origin !== undefined && <WithoutButton at={origin.at} text={origin.text} />}
+        {doubts && origin !== undefined && <WithoutButton action={origin} text={origin.text} />}
         {trial !== undefined && <TrialButton command={trial} />}
         {diagram !== undefined && <DiagramButton of={diagram} className={css.button} />}
       </div>
@@ -55,7 +59,7 @@ export function ExplanationOf({ words }: { readonly words: string }): ReactNode 
     try {
       return { explanation: explainWords(facts, words), now: facts.world.now };
     } catch (error) {
-      return { problem: error instanceof Error ? error.message : String(error) };
+      return { problem: messageOf(error) };
     }
   }, [facts, words]);
   const { shown, current, show } = useHeld(present);

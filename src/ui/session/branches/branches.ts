@@ -1,5 +1,5 @@
 import { createStore } from 'zustand';
-import type { UserAction } from '../../../cluster/proof/actions.ts';
+import { positionOf, type Named, type UserAction } from '../../../cluster/proof/actions.ts';
 import * as stored from '../../../cluster/stored-branches.ts';
 import { must } from '../../../lib/assert.ts';
 import type { Micros } from '../../../sim/env.ts';
@@ -74,10 +74,11 @@ export class Branches {
     return branch;
   }
 
-  /** Runs the shown branch again without an action, or without the last one up to a time. Then it compares the two. */
-  async without(which: UserAction | Micros): Promise<Branch | undefined> {
-    const action = typeof which === 'number' ? actionsIn(this.#run).findLast(({ at }) => at <= which) : which;
-    if (action === undefined) return undefined;
+  /** Runs the shown branch again without an action. Then it compares the two. */
+  async without(which: UserAction | Named): Promise<Branch | undefined> {
+    const actions = actionsIn(this.#run);
+    const action = 'inputs' in which ? which : actions[positionOf(which, actions) ?? -1];
+    if (action === undefined) return void tell(this.#run, 'This run has no such action of yours.', true);
     const text = titleOf(action);
     const wish = { without: action.inputs, name: `without: ${text}`, compare: true };
     return this.start(wish, `Running it again without: ${text}`);
@@ -127,6 +128,7 @@ export class Branches {
     if (recording === undefined || old.isPinned) return;
     const branch = new Branch(old.label, this.#page, recording);
     this.#give(branch);
+    if (branch.run !== undefined) branch.run.work.setUpUntil = this.#run.work.setUpUntil;
     this.#display(branch);
   }
 
