@@ -9,7 +9,7 @@ export interface Command extends Cause {
   readonly writes: Revision[];
 }
 
-const MAX_WRITES = 100;
+export const MAX_WRITES = 100;
 
 export function isCommand(action: Action): boolean {
   return action.by === 'terminal' || (action.by === 'client' && action.method !== 'GET');

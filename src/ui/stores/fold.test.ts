@@ -5,6 +5,7 @@ import { worldAt } from './journal.ts';
 import { leaseHolder } from './leaders.ts';
 import { podsInApi, podsOf } from './pods.ts';
 import { createModel, foldEvent, type Model } from './trace-store.ts';
+import { writesOf } from './writes.ts';
 
 let seq = 0;
 type Body<E> = E extends unknown ? Omit<E, 'at' | 'source' | 'seq'> : never;
@@ -287,4 +288,9 @@ it('shows the objects of a restored backup, and the writes after it', () => {
     [...pods.keys()].map((key) => key.split('/')[4] ?? '');
   expect(names(model.world.pods)).toEqual(['old', 'new']);
   expect([15, 25].map((at) => names(worldAt(model.journal, at).pods))).toEqual([['lost'], ['old']]);
+  const lost = writesOf(model.history, '/registry/pods/default/lost', undefined);
+  expect(lost.map(({ at, value }) => [at, value === undefined])).toEqual([
+    [10, false],
+    [20, true],
+  ]);
 });

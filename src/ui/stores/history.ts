@@ -1,6 +1,7 @@
 import { Dashboard } from '../../api/protocols/door.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import type { Notice } from '../../cluster/notices/notice.ts';
+import { followRestore } from '../../cluster/restore.ts';
 import type { Micros, ProcessId } from '../../sim/env.ts';
 import type { PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { isCommand, noteWrite, type Command } from './commands.ts';
@@ -188,6 +189,11 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
     case 'etcd.apply':
       if (note.revision > world.revision) foldApply(history, world, event, note);
       return;
+    case 'etcd.restored': {
+      const { changes } = followRestore(world.restore, note, world.objects);
+      if (changes !== undefined) foldApply(history, world, event, { ...note, type: 'etcd.apply', index: 0, changes });
+      return;
+    }
     case 'schedule': {
       const { pod, uid, verdicts } = note;
       const node = note.node === undefined ? {} : { node: note.node };

@@ -1,5 +1,5 @@
 import type { CommandChain } from '../../../stores/command-chains.ts';
-import type { Command } from '../../../stores/commands.ts';
+import { MAX_WRITES, type Command } from '../../../stores/commands.ts';
 import { termAt } from '../../../stores/fold-raft.ts';
 import type { History } from '../../../stores/history.ts';
 import { partsOfKey, PREFIX } from '../../../stores/parse.ts';
@@ -72,7 +72,10 @@ function outcomeOf(facts: Facts, command: Command): Finding {
   const { world, history } = facts;
   const { id, at, action } = command;
   const chain = chainOf(facts, id);
-  const writes = command.writes.filter(({ key }) => isOwn(key));
+  const error = chain && errorOf(chain);
+  const own = command.writes.filter(({ key }) => isOwn(key));
+  // A command can also be about the bookkeeping itself, such as a quota.
+  const writes = own.length > 0 || error !== undefined ? own : command.writes;
   const proposals = history.proposals.items.filter(
     ({ cause, text = '' }) => cause === id && isOwn(text.replace(/^\S+ /, '')),
   );
@@ -81,7 +84,6 @@ function outcomeOf(facts: Facts, command: Command): Finding {
   );
   const write = writes[0];
   const hops = chain === undefined ? [] : requestSteps(chain);
-  const error = chain && errorOf(chain);
   const isUnsure =
     hops.some(
       ({ bad, part, says }) => bad === true && part !== 'laptop' && part !== 'kubectl' && !/answers 4/.test(says),
@@ -107,7 +109,13 @@ function outcomeOf(facts: Facts, command: Command): Finding {
     ),
     entry === undefined ? [] : [appendStep(entry)],
   );
-  const [says, ...details] = verdictOf(world, { writes, stuck, chain, isUnsure });
+  const [says, ...details] = verdictOf(world, {
+    writes,
+    isCut: command.writes.length >= MAX_WRITES,
+    stuck,
+    chain,
+    isUnsure,
+  });
   return {
     bad,
     says,
@@ -138,13 +146,15 @@ function appendStep({ at, member, index, term }: Proposal): Step {
 
 interface Outcome {
   readonly writes: readonly Revision[];
+  /** The history has kept only the newest writes. */
+  readonly isCut: boolean;
   readonly stuck: Proposal | undefined;
   readonly chain: CommandChain | undefined;
   /** The request got no answer that says what became of it. */
   readonly isUnsure: boolean;
 }
 
-function verdictOf(world: World, { writes, stuck, chain, isUnsure }: Outcome): [string, ...string[]] {
+function verdictOf(world: World, { writes, isCut, stuck, chain, isUnsure }: Outcome): [string, ...string[]] {
   const earlier =
     writes.length === 0 ? [] : [`etcd has committed ${counted(writes.length, 'earlier write')} of this command.`];
   if (stuck !== undefined) {
@@ -173,8 +183,9 @@ function verdictOf(world: World, { writes, stuck, chain, isUnsure }: Outcome): [
             ? 'Not so far: the command still runs, and has changed nothing in etcd.'
             : 'No: the command changed nothing in etcd.',
         ];
+  const count = isCut ? `at least ${writes.length}` : writes.length;
   if (writes.length > 1)
-    return [`Yes: etcd committed ${writes.length} writes of it, the last as entry ${writes.at(-1)?.index ?? 0}.`];
+    return [`Yes: etcd committed ${count} writes of it, the last as entry ${writes.at(-1)?.index ?? 0}.`];
   const { durableOn, voters } = chain?.writes.find(({ index }) => index === write.index) ?? {};
   const when =
     durableOn === undefined || voters === 1

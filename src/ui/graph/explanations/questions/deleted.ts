@@ -14,7 +14,9 @@ import { podIn, silenceBehind, storyOf } from './story.ts';
 
 /** The write that deleted the subject, or marked it for deletion. */
 export function deletionOf({ history }: Facts, { key = '', uid, target }: Subject): Revision | undefined {
-  return target.kind === 'component' ? undefined : writesOf(history, key, uid).find(({ value }) => isLeaving(value));
+  const writes = target.kind === 'component' ? [] : writesOf(history, key, uid);
+  // A restored backup can bring a deleted object back.
+  return writes[writes.findLastIndex(({ value }) => !isLeaving(value)) + 1];
 }
 
 export const deleted: Question = {
@@ -37,7 +39,7 @@ export const deleted: Question = {
       details: present === undefined ? [] : [present.says, ...(present.details ?? [])],
       steps: [...storyOf(facts, deletion), ...end],
       effect: deletion && { kind: 'deleted', key, at: deletion.at },
-      diagram: deletion && { kind: 'write', index: deletion.index },
+      diagram: deletion === undefined || deletion.index === 0 ? undefined : { kind: 'write', index: deletion.index },
     };
   },
 };
@@ -51,6 +53,8 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 
 function reasonOf(facts: Facts, deletion: Revision | undefined): string {
+  // A restore is no entry of etcd's log.
+  if (deletion?.index === 0) return 'etcd was restored from a backup that does not have it.';
   const causes = causesOf(facts.history, deletion?.cause);
   const action = causes.at(-1)?.action;
   if (action === undefined) return 'The page has no record of an action that deleted it.';

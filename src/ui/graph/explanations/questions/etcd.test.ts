@@ -59,6 +59,11 @@ test('a committed write names its entry and revision, and the log lists it', asy
   expect(lastCommand().says).toBe('No: the command changed nothing in etcd.');
 });
 
+test('a write of a quota counts, although other commands change quotas in passing', async () => {
+  await run.type('kubectl create quota small --hard=secrets=50');
+  expect(lastCommand().says).toMatch(/^Yes: etcd committed it as entry/);
+});
+
 test('a slow disk is a named gap of the write', async () => {
   for (const host of followers()) run.cluster.fault(`slow-disk ${host} 200ms`);
   await run.type('kubectl create configmap slow');
