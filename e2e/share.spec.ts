@@ -47,6 +47,10 @@ test.describe.serial('a shared run', () => {
     await button(page, 'Copy a link').click();
     link = await page.getByLabel('link to this run').inputValue();
     expect(link).toMatch(/#r=[0-9a-f]{8}\.[\w-]+\.[0-9a-f]{8}$/);
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.evaluate(() => navigator.clipboard.writeText('something else'));
+    await button(page, 'Copy a link').click();
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(link);
     await expectAccessible(page, 'dialog');
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a file').click()]);
     file = await readFile(await download.path(), 'utf8');

@@ -146,12 +146,14 @@ function ReplayCard(): ReactNode {
 function HangCard(): ReactNode {
   const page = usePage();
   const { work, view } = useRun();
+  const branches = useBranches();
   const before = work.beforeLastAction();
   const undo = (): void => {
     if (before === undefined) return;
     const note = 'Your run continues without its last input.';
     const earlier = { ...work.state.getState(), isOwn: work.isOwn, note };
-    void page.open(optionsOfRecording(before.recording, page.hasDoor), earlier);
+    const recording = recordingOfAll(branches.state.getState(), before.recording) ?? before.recording;
+    void page.open(optionsOfRecording(recording, page.hasDoor), earlier);
   };
   return (
     <section className={css.card} role="alert">

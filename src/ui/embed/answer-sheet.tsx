@@ -2,6 +2,7 @@ import { useState, type ReactNode } from 'react';
 import app from '../app/app.module.css';
 import { explain, explainWords, type Facts } from '../graph/explanations/questions/index.ts';
 import { subjectOf } from '../graph/explanations/subject.ts';
+import { Unveiled } from '../panels/inspector/unveiled.tsx';
 import { SpaceTimeDiagram } from '../panels/space-time/diagram.tsx';
 import { ExplanationOf } from '../panels/why/explanation.tsx';
 import { useFacts } from '../panels/why/use-facts.ts';
@@ -23,7 +24,11 @@ export function AnswerSheet({
   isReady,
 }: Props & { readonly view: 'why' | 'space-time'; readonly isReady: boolean }): ReactNode {
   const answer = view === 'why' ? <Answer about={about} /> : <Diagram about={about} />;
-  return <main className={css.sheet}>{isReady ? answer : <p role="status">The page calculates the run.</p>}</main>;
+  return (
+    <main className={css.sheet}>
+      {isReady ? <Unveiled>{answer}</Unveiled> : <p role="status">The page calculates the run.</p>}
+    </main>
+  );
 }
 
 function Answer({ about }: Props): ReactNode {

@@ -183,7 +183,7 @@ function Uses({ text, title, check, startCheck, tell }: UsesProps): ReactNode {
       {button('Close', () => closeDialog(run), true)}
       {link?.text === text && (
         <div className={css.link}>
-          <CopiedText name="link to this lesson" text={link.url} />
+          <CopiedText name="link to this lesson" text={link.url} click={link} />
         </div>
       )}
     </>

@@ -2,19 +2,26 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { copyText } from '../app/copy-text.ts';
 import css from './share.module.css';
 
+interface Props {
+  readonly name: string;
+  readonly text: string;
+  /** A new object for each click, because each click must copy again. */
+  readonly click: object;
+}
+
 /** Copies a text to the clipboard. Without permission, the user copies it from the field. */
-export function CopiedText({ name, text }: { readonly name: string; readonly text: string }): ReactNode {
-  const [copied, setCopied] = useState<string>();
+export function CopiedText({ name, text, click }: Props): ReactNode {
+  const [copied, setCopied] = useState<object>();
   useEffect(() => {
     copyText(text).then(
-      () => setCopied(text),
+      () => setCopied(click),
       () => undefined,
     );
-  }, [text]);
+  }, [text, click]);
   return (
     <div className={css.field}>
       <input readOnly aria-label={name} value={text} onFocus={(event) => event.target.select()} />
-      <p role="status">{copied === text ? 'Copied.' : 'Copy it from this field.'}</p>
+      <p role="status">{copied === click ? 'Copied.' : 'Copy it from this field.'}</p>
     </div>
   );
 }

@@ -71,7 +71,9 @@ export function ShareDialog(): ReactNode {
             Save as a file
           </button>
         </div>
-        {offer !== undefined && 'link' in offer && <CopiedText name="link to this run" text={offer.link} />}
+        {offer !== undefined && 'link' in offer && (
+          <CopiedText name="link to this run" text={offer.link} click={offer} />
+        )}
         {reason !== undefined && (
           <p className={css.reason} role="status">
             {reason}

@@ -50,7 +50,7 @@ export function Slides({ title }: { readonly title: string }): ReactNode {
       </div>
       {made?.view === view && made.title === title && (
         <>
-          <CopiedText name="HTML for a slide" text={made.text} />
+          <CopiedText name="HTML for a slide" text={made.text} click={made} />
           {made.hasKeys && (
             <p>
               A real client has used this run, so the frame contains its keys. Start a new cluster before you publish

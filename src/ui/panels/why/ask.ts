@@ -1,5 +1,6 @@
 import { openPanel } from '../../app/frame/frame-store.ts';
 import type { Run } from '../../session/run.ts';
+import { useGuide } from '../../stores/guide.ts';
 import { sameTarget, targetId, type Target } from '../../stores/view-store.ts';
 
 /** Opens the Why tab of a target. Without a name, it answers the most likely question. */
@@ -8,5 +9,6 @@ export function ask({ view }: Run, target: Target, name = ''): void {
   const about = targetId(target);
   const isDirect = !sameTarget(selected, target) || (asked?.about === about && asked.isDirect);
   set({ selected: target, tab: 'why', asked: { about, name, isDirect }, large: false });
+  useGuide.setState({ front: 'inspector' });
   openPanel('inspector', true);
 }
