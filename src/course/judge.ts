@@ -8,7 +8,6 @@ import { StepWatch, type Bench, type StepResult } from './step-watch.ts';
 import { findTarget, type LessonTarget } from './target.ts';
 import { needsProof } from './verdict.ts';
 
-export { needsProof };
 export type { StepResult } from './step-watch.ts';
 
 /** The end of the set-up. It is JSON. With it, a new judge finds the same results in a replay or a branch. */

@@ -25,7 +25,7 @@ export function readLet(reader: Reader, row: Row): Let {
 }
 
 /** `CONDITION [for 10s] [within 60s] [every 1s]` */
-function readWait(reader: Reader, { line, text }: Row): Wait {
+function readWait(reader: Reader, { line, text }: Row, place: 'script' | 'goal'): Wait {
   const times = new Map<string, number>();
   let rest = text;
   for (let found; (found = / (for|within|every) +(\d\S*)$/.exec(rest)) !== null;) {
@@ -33,6 +33,7 @@ function readWait(reader: Reader, { line, text }: Row): Wait {
     times.set(found[1] ?? '', reader.duration({ line, text: found[2] ?? '' }));
     rest = rest.slice(0, found.index).trimEnd();
   }
+  if (place === 'goal' && times.has('every')) reader.fail(line, '"every" works only in scripts');
   const lasts = times.get('for') ?? 0;
   const within = times.get('within') ?? MINUTE;
   const every = Math.max(MILLISECOND / 2, times.get('every') ?? SECOND);
@@ -71,7 +72,7 @@ export function readScript(reader: Reader, block: Block): Script {
   const isSetUp = block.kind === 'setup';
   return limited(reader, block).map((row): Command => {
     const [word, rest] = split(row);
-    if (word === 'wait') return readWait(reader, rest);
+    if (word === 'wait') return readWait(reader, rest, 'script');
     if (word === 'run') return readRun(reader, rest);
     if (word !== 'let') return readLine(reader, row, isSetUp);
     if (!isSetUp) reader.fail(row.line, `a learner does not run this block, so "let" cannot stand in it`);
@@ -94,7 +95,7 @@ export function readGoal(reader: Reader, block: Block): Goal {
     const say = fieldOf(row, ['say']);
     const last = requires.at(-1);
     if (word === 'acted' && i === 0) acted = reader.condition(rest);
-    else if (word === 'wait') stages.push(readWait(reader, rest));
+    else if (word === 'wait') stages.push(readWait(reader, rest, 'goal'));
     else if (word === 'run') stages.push(readRun(reader, rest));
     else if (word === 'let') stages.push(readLet(reader, rest));
     else if (word === 'require') requires.push({ ...reader.condition(rest), say: '' });

@@ -98,6 +98,8 @@ describe('the parser of lessons', () => {
     [`${fence('recording', '{')}\nText`, '5: This is not a recording'],
     [`${fence('setup', ...Array<string>(7).fill('run 30m'))}\nText`, '1: the waits of a lesson add up'],
     [`${fence('setup', 'wait pods within 30m every 1ms')}\nText`, '6: "every" allows'],
+    [`Text\n${fence('until', 'wait pods every 5s')}`, '7: "every" works only in scripts'],
+    [`Text\n${fence('until', 'wait count pods > three')}`, '7: "three" is no number'],
     [`${fence('predict often', 'How?')}\n${UNTIL}`, '5: write "predict KIND'],
     [`${fence('predict number', 'How?')}\n${UNTIL}`, '5: add a line "answer: …"'],
     [`${fence('predict which', 'How?', 'answer: pods')}\n${UNTIL}`, '5: add a line "among: …"'],
@@ -130,6 +132,11 @@ describe('the draft of a run', () => {
     const text = draftOf(run);
     expect(text).not.toContain(secret);
     expect(parseLesson(text).lesson).toMatchObject({ seed: 7, recording: { inputs, until: 10 * MINUTE + 9 * SECOND } });
+  });
+
+  it.each(['seed: 2', 'machines: workers=5'])('refuses "%s", because the recording decides that', (line) => {
+    const { mistakes } = parseLesson(draftOf(run).replace('---\n', `---\n${line}\n`));
+    expect(mistakes).toEqual([{ line: 2, message: 'the recording brings its own seed and machines' }]);
   });
 
   it('must not get the secret back', () => {

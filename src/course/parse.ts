@@ -40,6 +40,8 @@ function readLesson(reader: Reader, lines: readonly string[]): Lesson {
   const blocks = blocksOf(lines, length, reader.mistakes);
   const all = (name: string): Block[] => blocks.filter(({ kind }) => kind === name);
   const recording = readRecording(reader, all('recording'));
+  for (const line of recording === undefined ? [] : [places.get('seed'), places.get('machines')])
+    if (line !== undefined) reader.fail(line, 'the recording brings its own seed and machines');
   const vary = all('vary').flatMap((block) => readVary(reader, block));
   const files = all('file').map((block, i) => readFile(reader, block, i));
   const setup = all('setup').flatMap((block) => readScript(reader, block));

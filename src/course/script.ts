@@ -7,8 +7,6 @@ import type { InputAction } from '../sim/session.ts';
 import type { Judge, Start } from './judge.ts';
 import type { Command, Lesson, Line, Script, Wait } from './lesson.ts';
 
-export { SETUP_SESSION };
-
 /** A run, as the interpreter drives it. The run's trace goes to the judge. */
 export interface Driver {
   now(): Micros;

@@ -1,5 +1,5 @@
 // The language of queries and conditions. docs/lesson-format.md lists its words.
-import { compareQuantities } from '../../api/quantity.ts';
+import { compareQuantities, isQuantity, quantityMilliValue } from '../../api/quantity.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import type { Micros } from '../../sim/env.ts';
 import { CONDITIONS, parseCondition } from '../conditions/index.ts';
@@ -45,7 +45,7 @@ const REDUCERS: ReadonlyMap<string, (items: readonly string[]) => Value> = new M
     first: (items) => items[0] ?? '',
     last: (items) => items.at(-1) ?? '',
     unique: (items) => [...new Set(items)],
-    sum: (items) => items.reduce((sum, item) => sum + (Number(item) || 0), 0),
+    sum: (items) => items.reduce((sum, item) => sum + (isQuantity(item) ? quantityMilliValue(item) : 0), 0) / 1_000,
   }),
 );
 
@@ -91,6 +91,14 @@ function compare(left: Value, right: Value): number {
     return compareQuantities(wordOf(left), wordOf(right));
   } catch {
     return NaN;
+  }
+}
+
+function isAmount(text: string): boolean {
+  try {
+    return isQuantity(text) || Number.isFinite(parseDuration(text));
+  } catch {
+    return false;
   }
 }
 
@@ -164,6 +172,8 @@ function clauseOf(words: readonly Word[]): Claim {
   const holds = COMPARISONS.get(operator?.text ?? '');
   if (holds === undefined || right === undefined || more.length > 0)
     throw new QueryError(`one value follows "${operator?.text ?? ''}". Put several words into quotes`);
+  if (/[<>]/.test(operator?.text ?? '') && right.isBare && !isAmount(right.text))
+    throw new QueryError(`"${right.text}" is no number and no duration`);
   return (facts, since) => holds(query(facts, since), right.value ?? right.text);
 }
 
