@@ -23,15 +23,19 @@ export const HEARTBEAT = 5_000;
 
 /** The fields are those of a lesson's prediction. */
 export interface ClassQuestion {
+  /** Differs for each question of each lesson. */
   readonly id: string;
   readonly kind: 'when' | 'which' | 'number' | 'choice';
+  /** Markdown that may come from anywhere. */
   readonly text: string;
   readonly options: readonly { readonly id: string; readonly label: string }[];
+  /** The answer can have several options. */
   readonly many: boolean;
+  /** The order of the options counts. */
   readonly ordered: boolean;
 }
 
-/** A number, or ids of options. */
+/** `when`: seconds. `number`: the number. `which` and `choice`: the ids of options. */
 export type Answer = number | readonly string[];
 
 /** The open question. `counts` and `fact` are absent until the teacher reveals them. */

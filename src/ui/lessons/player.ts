@@ -36,6 +36,8 @@ export interface PlayerState {
   readonly share: number;
   /** The reason why the set-up or a script has failed. */
   readonly problem?: string | undefined;
+  /** The reason why the further runs of a proof have failed. */
+  readonly proofProblem?: string;
   readonly cursor: number;
   readonly guesses: Guesses;
   /** The number of hints that the step shows. */
@@ -224,7 +226,7 @@ export class Player {
         judges.provide(facts);
         this.#change();
       },
-      (error: unknown) => this.state.setState({ problem: textOf(error) }),
+      (error: unknown) => this.state.setState({ proofProblem: textOf(error) }),
     );
   }
 
@@ -292,7 +294,7 @@ export class Player {
     const { results } = home.judge;
     const hasAsked = useGuide.getState().hasAsked === true;
     useGuide.setState({ veil: veilOf(opening.lesson, results, position, { guesses, hasAsked }) });
-    reportQuestion(opening, home.judge, position, guesses);
+    reportQuestion(opening, home.judge, position);
     if (position.stage === 'reveal') reportProgress(opening, home.judge, position, guesses);
     const before = this.#arranged;
     const isDone = shown.judge.results[position.index]?.doneAt !== undefined;

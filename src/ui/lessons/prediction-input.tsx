@@ -61,6 +61,11 @@ export function PredictionInput({ question, onGuess, submit = 'Predict', watchPi
         <button type="submit" disabled={!isReady}>
           {submit}
         </button>
+        {question.many && chosen.length === 0 && (
+          <button type="button" onClick={() => onGuess([])}>
+            None of them
+          </button>
+        )}
         <small>{adviceOf(question, watchPicks !== undefined)}</small>
       </footer>
     </form>

@@ -1,25 +1,9 @@
 // A prediction as plain data. Its input and its result need no run.
+import type { Answer, ClassQuestion } from '../../cluster/class-protocol.ts';
 
-export interface Option {
-  readonly id: string;
-  readonly label: string;
-}
-
-export interface Question {
-  /** Differs for each question of each lesson. */
-  readonly id: string;
-  readonly kind: 'when' | 'which' | 'number' | 'choice';
-  /** Markdown that may come from anywhere. */
-  readonly text: string;
-  readonly options: readonly Option[];
-  /** The answer can have several options. */
-  readonly many: boolean;
-  /** The order of the options counts. */
-  readonly ordered: boolean;
-}
-
-/** `when`: seconds. `number`: the number. `which` and `choice`: the ids of options. */
-export type Guess = number | readonly string[];
+export type Question = ClassQuestion;
+export type Option = Question['options'][number];
+export type Guess = Answer;
 
 /** `300 ms`, `1.5 s`, `47 s`, `5 min 40 s` */
 export function secondsText(seconds: number): string {

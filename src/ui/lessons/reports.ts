@@ -11,7 +11,7 @@ import { addProgress, type Answer } from './progress.ts';
 export const idOf = ({ name, lesson }: Opening): string => name ?? `file:${lesson.title}`;
 
 /** A fact stays secret until the learner has reached its result. */
-export function reportQuestion(opening: Opening, judge: Judge, position: Position, guesses: Guesses): void {
+export function reportQuestion(opening: Opening, judge: Judge, position: Position): void {
   const { index, step, stage, open } = position;
   const shown = open ?? step.predictions.at(-1);
   if (shown === undefined) return;
@@ -21,9 +21,7 @@ export function reportQuestion(opening: Opening, judge: Judge, position: Positio
     const fact = judge.results[index]?.facts[prediction.name];
     if (fact !== undefined) facts[`${idOf(opening)}/${prediction.name}`] = guessOf(prediction, fact);
   }
-  const value = guesses.get(shown.name) ?? undefined;
-  const guess = value === undefined ? undefined : guessOf(shown, value);
-  const next = { question, guess, fact: facts[question.id], facts };
+  const next = { question, fact: facts[question.id], facts };
   if (JSON.stringify(next) !== JSON.stringify(usePresentQuestion.getState())) usePresentQuestion.setState(next, true);
 }
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Judge, StepResult } from '../../course/judge.ts';
 import type { Guess, Prediction } from '../../course/lesson.ts';
-import { verdictOf } from '../../course/verdict.ts';
+import { needsProof, verdictOf } from '../../course/verdict.ts';
 import { SECOND } from '../../sim/env.ts';
 import { useSlowNow } from '../stores/use-world.ts';
 import css from './lesson.module.css';
@@ -16,6 +16,7 @@ interface Props {
   readonly prediction: Prediction;
   /** Undefined: the learner has skipped the question. */
   readonly guess: Guess | undefined;
+  readonly proofProblem?: string | undefined;
 }
 
 /** The text of a guess or a fact, as Markdown without a full stop. */
@@ -70,17 +71,18 @@ function sentenceOf(props: Props, fact: Guess | undefined, isRight: boolean): st
   const [said, was] = [guess, fact].map((value) => (value === undefined ? undefined : textOf(props, value)));
   const isList = prediction.kind === 'choice' || prediction.kind === 'which';
   const first = said === undefined ? '' : `You said${isList ? ':' : ''} **${said}**.`;
-  if (was === undefined) return `${first} ${NO_FACT[prediction.answer?.text.startsWith('needed') ? 'yet' : 'ever']}`;
+  if (was === undefined) return `${first} ${whyNoFact(props)}`;
   if (isRight && said === was) return `${first} That is right.`;
   // The guess comes last, because the answer to a mistake follows and refers to it.
   if (isList) return `The run shows: **${was}**.\n\n${first}`;
   return `${first} It ${prediction.kind === 'when' ? 'took' : 'was'} **${was}**.${isRight ? ' That is close.' : ''}`;
 }
 
-const NO_FACT = {
-  yet: 'Further runs are finding the answer. This takes a moment.',
-  ever: 'Your run took another way, so it does not answer this question.',
-};
+function whyNoFact({ prediction, proofProblem }: Props): string {
+  if (!needsProof(prediction)) return 'Your run took another way, so it does not answer this question.';
+  if (proofProblem !== undefined) return `The further runs have failed: ${proofProblem}`;
+  return 'Further runs are finding the answer. This takes a moment.';
+}
 
 /** The fact of the lesson's own run beside the fact of a branch. */
 export function Difference({ other, ...props }: Props & { readonly other: Judge }): ReactNode {

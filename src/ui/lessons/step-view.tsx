@@ -169,7 +169,7 @@ function Solution({ judge, script }: { readonly judge: Judge; readonly script: S
 }
 
 function RevealView({ player, judge, position: { index, step } }: Props): ReactNode {
-  const { guesses, solution } = useStore(player.state);
+  const { guesses, solution, proofProblem } = useStore(player.state);
   const isHolding = useGuide((guide) => guide.isHolding === true);
   const hasGoal = step.goal !== undefined;
   const hasAsked = step.predictions.length > 0;
@@ -195,7 +195,7 @@ function RevealView({ player, judge, position: { index, step } }: Props): ReactN
       {step.predictions.map((prediction) => (
         <Result
           key={prediction.name}
-          {...{ judge, index, prediction }}
+          {...{ judge, index, prediction, proofProblem }}
           guess={guesses.get(prediction.name) ?? undefined}
         />
       ))}
