@@ -30,12 +30,16 @@ async function checkFile(file: string, seeds: number, isVerbose: boolean): Promi
 
 /** Returns false if a lesson has a mistake. */
 export async function checkFiles(words: readonly string[]): Promise<boolean> {
-  const rest = words.filter((word) => word !== '--verbose');
-  const { flags, operands } = parseWords(rest, { flags: ['seeds'], operands: ['FILE'], takesMore: true });
+  const { flags, operands } = parseWords(words, {
+    flags: ['seeds'],
+    switches: ['verbose'],
+    operands: ['FILE'],
+    takesMore: true,
+  });
   const seeds = Number(flags.get('seeds') ?? 1);
   if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_SEEDS)
     throw new UsageError(`--seeds takes a number from 1 to ${MAX_SEEDS}`);
   let passes = true;
-  for (const file of operands) passes = (await checkFile(file, seeds, rest.length < words.length)) && passes;
+  for (const file of operands) passes = (await checkFile(file, seeds, flags.has('verbose'))) && passes;
   return passes;
 }
