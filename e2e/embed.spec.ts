@@ -38,7 +38,7 @@ const frameOf = (address: string): string => `<iframe title="a" src="${address}"
 const send = (page: Page, message: object) => page.evaluate((data) => frames[0]?.postMessage(data, '*'), message);
 
 async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).withTags(['wcag2a', 'wcag2aa']).analyze();
+  const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
 }
 

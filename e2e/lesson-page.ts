@@ -51,11 +51,6 @@ export class LessonPage {
     return this.panel.innerText();
   }
 
-  /** The lines on the terminal's screen. */
-  async readTerminal(): Promise<string> {
-    return (await this.terminal.innerText()).replaceAll('\u00a0', ' ').trim();
-  }
-
   /** Brings the lesson back, if the inspector covers it. */
   async showLesson(): Promise<void> {
     const tab = this.page.getByRole('button', { name: '← Lesson' });

@@ -59,7 +59,7 @@ const DATA = { a: [1, { b: 'x' }, [2, 3]], b: 'text' };
 const YAML = '-·- ·: ·a·b: ·\n·  ·[·]·{·}·,·&x ·*x·<<: ·"·\'·|·? ·!!str ·#·---\n·1·~';
 const RECORDING = '{"format":"kubarium/2","seed":1,"topology":{},"epoch":0,"inputs":[],"until":1,"hash":""}';
 const RECORDING_FIELDS =
-  '"story":·"view":·"title":·"moment":·"build":·"branch":·"otherBranches":·{"until":1,"commands":·,"notices":·{"id":"A","name":""·,"from":·[·]·{·}·{}·[]·,·1·"a"·null';
+  '"choices":·{"a":·"story":·"view":·"title":·"moment":·"build":·"branch":·"otherBranches":·{"until":1,"commands":·,"notices":·{"id":"A","name":""·,"from":·[·]·{·}·{}·[]·,·1·"a"·null';
 
 const runJsonPath = (text: string): string => renderJsonPath(parseJsonPath(text), DATA, { allowMissingKeys: true });
 const runTemplate = (text: string): string => renderTemplate(parseTemplate(text), DATA);

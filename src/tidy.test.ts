@@ -29,8 +29,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   cluster: [...BASE, ...PROGRAMS, 'oci'],
   gateway: ['lib', 'sim', 'api', 'client', 'cluster'],
   course: ['lib', 'sim', 'api', 'cluster', 'cli/terminal'],
-  // The checker of lessons asks the page's Why?.
-  verification: [...BASE, ...PROGRAMS, 'cluster', 'course', 'gateway', 'ui'],
+  verification: [...BASE, ...PROGRAMS, 'cluster', 'course', 'gateway'],
   bin: ['verification', 'course', 'lib', 'sim', 'api', 'client', 'control-plane/*', 'cli/*', 'cluster', 'gateway'],
   // The page reads the terminal's messages and sample manifests, which are data.
   ui: ['lib', 'sim', 'api', 'client', 'cluster', 'course', 'cli/kubectl', 'cli/terminal'],
@@ -74,6 +73,8 @@ function importErrors(path: string, text: string): string[] {
     const to = layer(relative(src, normalize(join(dirname(path), match[1] ?? ''))));
     const allowed = mayImport[from] ?? mayImport[rule(from)] ?? [];
     if (to === from || allowed.includes(to) || allowed.includes(rule(to))) continue;
+    // The checker of lessons asks the page's Why?.
+    if (to === 'ui' && relative(src, path) === join('verification', 'lessons', 'explainer.ts')) continue;
     errors.push(`${relative(src, path)}: ${from} must not import ${to} (${match[1] ?? ''})`);
   }
   return errors;

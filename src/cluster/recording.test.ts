@@ -62,6 +62,7 @@ describe('a recording', () => {
     [family('A', other('A')), 'two branches have the same id'],
     [family('A', other('B', 'C'), other('C', 'B')), 'the parents of branch B form a circle'],
     [family('A', ...[...'BCDEFA'].map((id) => other(id))), 'more than 6 branches'],
+    [{ ...family('A', other('B')), choices: { a: 1 } }, 'does not list texts'],
     [family('A', { ...other('B'), inputs: [1] }), 'input 1 is not an object'],
   ])('%#: if it is damaged, the message names the problem and the remedy', (value, message) => {
     expect(() => parseRecording(value)).toThrow(message);

@@ -23,7 +23,7 @@ export class LessonRun implements Driver {
   readonly #seed: number;
   #start: Start | undefined;
 
-  /** `listener` hears each record. With `mark`, call `replay` and not `prepare`. */
+  /** `listener` hears each record. Only `branch` passes `mark`. */
   constructor(lesson: Lesson, seed: number, listener?: (event: TraceEvent) => void, mark?: Mark) {
     const { recording } = lesson;
     [this.#lesson, this.#seed, this.#start] = [lesson, seed, mark?.start];

@@ -1,10 +1,11 @@
-// Users saved a to c from the page of release e4066bff, and a script made d with that release. Their hashes differ in later releases, but
-// their stories must stay.
+// Users saved a to c from the page of release e4066bff, and a script made d with that release. One more comes from the first release.
+// Their hashes differ in later releases, but their stories must stay.
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { choicesFor, neededChoices } from '../../cluster/choices.ts';
 import { Cluster, isReady, podsOf, readyNodes } from '../../cluster/cluster.ts';
+import { NoticeFinder } from '../../cluster/notices/finder.ts';
 import { parseRecording } from '../../cluster/recording.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { Recording } from '../../sim/session.ts';
@@ -15,7 +16,14 @@ const saved = (name: string): Recording => parseRecording(textOf(`${name}.json`)
 async function replayed(recording: Recording) {
   const choices = await choicesFor(recording);
   const leaders = new Set<string>();
-  const cluster = new Cluster({ ...recording, topology: parseTopology(recording.topology), choices });
+  const notices: string[] = [];
+  const finder = new NoticeFinder(({ text }) => notices.push(text));
+  const cluster = new Cluster({
+    ...recording,
+    topology: parseTopology(recording.topology),
+    choices,
+    onTrace: (events) => events.forEach((event) => finder.see(event)),
+  });
   await cluster.runUntil(({ members }) => {
     for (const [name, { role, term }] of members) if (role === 'leader') leaders.add(`${term} ${name}`);
     return false;
@@ -24,7 +32,7 @@ async function replayed(recording: Recording) {
   const printed = [...view.sessions.values()].map(({ text }) => text).join('');
   const pods = podsOf(view, 'default').filter(isReady);
   const places = pods.map(({ metadata, spec }) => `${metadata.name.slice(-5)} ${spec.nodeName}`).sort();
-  return { cluster, view, printed, pods, places, leaders: [...leaders] };
+  return { cluster, view, printed, pods, places, notices, leaders: [...leaders] };
 }
 
 it('deletes the pod that the user named, and ends with its replacement', async () => {
@@ -42,9 +50,10 @@ it('reads the same run from its link', () => {
 });
 
 it("applies the editor's manifest, and elects the killed leader again", async () => {
-  const { pods, leaders, printed } = await replayed(saved('b-editor-visitors-etcd-leader'));
+  const { pods, leaders, notices, printed } = await replayed(saved('b-editor-visitors-etcd-leader'));
   expect(pods).toHaveLength(6);
   expect(leaders).toEqual(['2 cp-3', '3 cp-3']);
+  expect(notices).toContain('etcd has elected cp-3 as its leader again, in term 3.');
   expect(printed.match(/etcd-cp-\d(?= +\S+ +Running +1 )/g)).toEqual(['etcd-cp-3']);
 });
 
