@@ -86,6 +86,7 @@ test('Undo goes back before the last action, and again; the run before is kept',
   await page.keyboard.press('Control+u');
   await expect(cluster.terminal).not.toContainText('half typed');
 
+  await expect.poll(standby).toBe('ready');
   await button('Undo').click();
   await expect(card()).toContainText('before: echo');
   await arrived('B');

@@ -300,6 +300,7 @@ export class Branches {
       run.work.state.subscribe((now, before) => now.actions !== before.actions && look()),
       run.state.subscribe((now, before) => now.replaying !== before.replaying && look()),
       run.state.subscribe((now, before) => now.session !== before.session && queueMicrotask(look)),
+      run.state.subscribe((now, before) => now.arriving === undefined && before.arriving !== undefined && look()),
     ];
     this.#unfollow?.();
     this.#unfollow = () => stops.forEach((stop) => stop());
