@@ -7,6 +7,9 @@ import { goTypes } from './go-types.mjs';
 const CORE = 'io.k8s.api.core.v1.';
 const META = 'io.k8s.apimachinery.pkg.apis.meta.v1.';
 
+const EXTENSIONS = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.';
+const ADMISSION = 'io.k8s.api.admissionregistration.v1.';
+
 const group = (name, version, ...kinds) => kinds.map((kind) => `io.k8s.api.${name}.${version}.${kind}`);
 
 /** The generator includes all types that these refer to. */
@@ -14,6 +17,9 @@ const ROOTS = [
   ...group('core', 'v1', 'Binding', 'ComponentStatus', 'ConfigMap', 'Endpoints', 'Event', 'LimitRange', 'Namespace'),
   ...group('core', 'v1', 'Node', 'PersistentVolume', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'Secret'),
   ...group('core', 'v1', 'ReplicationController', 'ResourceQuota', 'Service', 'ServiceAccount'),
+  ...group('admissionregistration', 'v1', 'MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'),
+  ...group('admissionregistration', 'v1', 'ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding'),
+  EXTENSIONS + 'CustomResourceDefinition',
   ...group('apps', 'v1', 'ControllerRevision', 'DaemonSet', 'Deployment', 'ReplicaSet', 'StatefulSet'),
   ...group('authentication', 'v1', 'SelfSubjectReview', 'TokenRequest', 'TokenReview'),
   ...group('authorization', 'v1', 'LocalSubjectAccessReview', 'SelfSubjectAccessReview', 'SelfSubjectRulesReview'),
@@ -43,6 +49,9 @@ const ROOTS = [
 
 /** New names for types that share a name with another. */
 const RENAMED = {
+  [ADMISSION + 'ServiceReference']: 'WebhookServiceReference',
+  [EXTENSIONS + 'ServiceReference']: 'ConversionServiceReference',
+  [EXTENSIONS + 'WebhookClientConfig']: 'ConversionClientConfig',
   [CORE + 'ResourceClaim']: 'ContainerResourceClaim',
   'io.k8s.api.autoscaling.v1.CrossVersionObjectReference': 'CrossVersionObjectReferenceV1',
   'io.k8s.api.autoscaling.v1.HorizontalPodAutoscaler': 'HorizontalPodAutoscalerV1',
@@ -60,6 +69,11 @@ const LATER = { [CORE + 'PodSpec']: ['schedulingGroup'], [META + 'ListMeta']: ['
 
 /** Types with a special wire form: [TypeScript, schema]. */
 const SCALARS = {
+  [EXTENSIONS + 'JSON']: ['Json', 'any'],
+  [EXTENSIONS + 'CustomResourceSubresourceStatus']: ['JsonObject', 'any'],
+  [EXTENSIONS + 'JSONSchemaPropsOrArray']: ['JSONSchemaProps | readonly JSONSchemaProps[]', 'JSONSchemaProps|list'],
+  [EXTENSIONS + 'JSONSchemaPropsOrBool']: ['JSONSchemaProps | boolean', 'JSONSchemaProps|boolean'],
+  [EXTENSIONS + 'JSONSchemaPropsOrStringArray']: ['Json', 'any'],
   'io.k8s.apimachinery.pkg.util.intstr.IntOrString': ['IntOrString', 'ios'],
   'io.k8s.apimachinery.pkg.api.resource.Quantity': ['Quantity', 'q'],
   [META + 'Time']: ['Time', 't'],
@@ -123,7 +137,7 @@ function isKind(id) {
 }
 
 function typesFile() {
-  const head = `import type { JsonObject } from '../lib/json.ts';
+  const head = `import type { Json, JsonObject } from '../lib/json.ts';
 import type { Int64 } from '../lib/json-int64.ts';
 import type { IntOrString, MicroTime, Quantity, Time } from './scalars.ts';
 
@@ -196,7 +210,7 @@ function schemaFile() {
     const encoding = goFieldsOf(goId(id));
     const fields = propertiesOf(id).map(([name, property]) => {
       const form = schemaText(property);
-      const more = attributes(property) + goAttributes(form, encoding.get(name));
+      const more = attributes(property) + goAttributes(form, encoding.get(name) ?? extensionField(id, name));
       return `${memberName(name)}: '${form}${required.has(name) ? '!' : ''}${more}'`;
     });
     return `  ${names.get(id)}: {${fields.length === 0 ? '' : ` ${fields.join(', ')} `}},\n`;
@@ -231,6 +245,17 @@ function goFieldsOf(id) {
     else found.set(field.name, field);
   }
   return found;
+}
+
+/** kubectl lacks the types of apiextensions. Their optional fields are omitted if empty, and these are pointers. */
+function extensionField(id, name) {
+  if (!id.startsWith(EXTENSIONS)) return undefined;
+  const pointers =
+    /^(?:max|min|multipleOf|optionalOldSelf|reason$|deprecationWarning|labelSelectorPath|url|path|port|x-kubernetes-(?:preserve|list-type|map-type))/;
+  const isStruct = /^(?:metadata|spec|status|names|acceptedNames|lastTransitionTime)$/.test(name);
+  const isReference = definitions[id].properties[name].$ref !== undefined;
+  const isCondition = id.endsWith('Condition');
+  return { pointer: isReference ? !isStruct : pointers.test(name) && !isCondition, omitEmpty: true };
 }
 
 /** How Go encodes zeros. Fields without an attribute omit an empty string and keep 0 and false. */

@@ -11,7 +11,7 @@ import { parseQuantity, QuantityError } from './api/quantity.ts';
 import { parseSelector, SelectorError } from './api/selector.ts';
 import { ApiError } from './api/status.ts';
 import { parseTemplate, renderTemplate, TemplateError } from './cli/kubectl/go-template.ts';
-import { JsonPathError, parseJsonPath, renderJsonPath } from './cli/kubectl/jsonpath.ts';
+import { JsonPathError, parseJsonPath, renderJsonPath } from './lib/jsonpath.ts';
 import { GoJsonError, parseGoJson } from './cli/text/go-json-parse.ts';
 import { parseRecording, RecordingError } from './cluster/recording.ts';
 import { parseYaml as parseYamlBody } from './control-plane/kube-apiserver/yaml.ts';

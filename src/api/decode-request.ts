@@ -2,7 +2,8 @@
 import { parseJson } from '../lib/json-int64.ts';
 import { isObject } from '../lib/json.ts';
 import { utf8Bytes } from '../lib/fnv.ts';
-import { decode, DecodeError } from './decode.ts';
+import { customOf } from './custom-type.ts';
+import { decode, DecodeError, type Decoded } from './decode.ts';
 import { repeatedMembers, scanJson } from './json-scan.ts';
 import type { KubeObject } from './meta.ts';
 import type { Kind } from './kind.ts';
@@ -54,21 +55,27 @@ export function decodeValue(
   validation: FieldValidation = 'Warn',
   problemsOf: (unknown: readonly string[]) => string[] = (unknown) => strictPatchProblems([], unknown),
 ): DecodedBody {
-  const said = checkTypeMeta(value, kind);
+  const custom = customOf(kind);
+  const said = custom === undefined ? checkTypeMeta(value, kind) : custom.checkType(value);
   const fail = (problem: string): never => {
     throw badRequest(`${said.kind} in version ${quote(said.version)} cannot be handled as a ${kind.kind}: ${problem}`);
   };
   try {
-    const decoded = decode(kind.type, value);
+    const decoded = decodeAs(kind, value);
     const problems = validation === 'Ignore' ? [] : problemsOf(decoded.unknown);
     if (validation === 'Strict' && problems.length > 0) fail(`strict decoding error: ${problems.join(', ')}`);
-    const object = { ...decoded.value, apiVersion: apiVersionOf(kind), kind: kind.kind };
+    const object = { ...decoded.value, apiVersion: apiVersionOf(kind), kind: custom ? said.kind : kind.kind };
     if (!Object.hasOwn(decoded.value, 'metadata')) Object.assign(object, { metadata: {} });
     return { object: object as unknown as KubeObject, warnings: validation === 'Warn' ? problems : [] };
   } catch (error) {
     if (error instanceof DecodeError) fail(error.message);
     throw error;
   }
+}
+
+/** Decodes a value by its built-in type, or by the schema of its custom kind. Throws DecodeError. */
+export function decodeAs(kind: Expected, value: Readonly<Record<string, unknown>>, stored?: object): Decoded {
+  return customOf(kind)?.decode(value) ?? decode(kind.type, value, stored);
 }
 
 /** A body without a type gets the type of the URL. Another type is an error. */

@@ -111,6 +111,8 @@ class Decoder {
     if (value === null || value === undefined) return ABSENT;
     switch (shape.form) {
       case 'struct':
+        if (shape.or === 'boolean' && typeof value === 'boolean') return value;
+        if (shape.or === 'list' && Array.isArray(value)) return this.#list({ form: 'struct', type: shape.type }, value);
         return this.struct(shape.type, value);
       case 'list':
         return this.#list(shape.of, value, named);
@@ -213,7 +215,7 @@ function pathText(path: readonly Step[]): string {
 function isOmitted(field: Field, value: unknown): boolean {
   if (field.required) return false;
   if (value === '' || value === false || value === 0) return field.omitsZero;
-  if (Array.isArray(value)) return value.length === 0;
+  if (Array.isArray(value)) return value.length === 0 && field.shape.form !== 'any';
   return field.shape.form === 'map' && isEmpty(value as object);
 }
 

@@ -8,7 +8,8 @@ export type Special = 'int-or-string' | 'quantity' | 'time' | 'micro-time' | 'an
 export type Shape =
   | { readonly form: Scalar | Special }
   | { readonly form: 'list' | 'map'; readonly of: Shape }
-  | { readonly form: 'struct'; readonly type: string };
+  /** `or`: the value may also be a list of such structs, or a boolean. */
+  | { readonly form: 'struct'; readonly type: string; readonly or?: 'list' | 'boolean' };
 
 export type ListType = 'atomic' | 'set' | 'map';
 
@@ -107,5 +108,7 @@ function parseShape(text: string): Shape {
   if (text.startsWith('[')) return { form: 'list', of: parseShape(text.slice(1, -1)) };
   if (text.startsWith('{')) return { form: 'map', of: parseShape(text.slice(1, -1)) };
   const short = SHORT_FORMS[text];
-  return short === undefined ? { form: 'struct', type: text } : { form: short };
+  if (short !== undefined) return { form: short };
+  const [type = '', or] = text.split('|');
+  return or === 'list' || or === 'boolean' ? { form: 'struct', type, or } : { form: 'struct', type };
 }

@@ -7,12 +7,13 @@ import type { KubeObject, LabelSelector, PodTemplateSpec } from './types.gen.ts'
 export interface Column {
   readonly name: string;
   readonly type?: 'string' | 'integer' | 'number' | 'boolean' | 'date';
-  readonly format?: 'name';
+  readonly format?: string;
+  readonly description?: string;
   /** Visible only with `-o wide`. */
   readonly wide?: boolean;
 }
 
-export type Cell = string | number | boolean | null;
+export type Cell = string | number | bigint | boolean | null;
 
 /** Table columns of a kind. Models pkg/printers/internalversion/printers.go. */
 export interface Table<T extends KubeObject = KubeObject> {

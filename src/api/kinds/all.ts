@@ -10,6 +10,7 @@ export * from './cron-job/kind.ts';
 export * from './csi-driver/kind.ts';
 export * from './csi-node/kind.ts';
 export * from './csi-storage-capacity/kind.ts';
+export * from './custom-resource-definition/kind.ts';
 export * from './daemon-set/kind.ts';
 export * from './deployment/kind.ts';
 export * from './device-class/kind.ts';

@@ -1,5 +1,6 @@
 // Tests without an API server import this file to have the rules of all kinds.
 import { addDefinitions } from '../strategy/index.ts';
+import * as extensions from './extension-definitions.ts';
 import * as late from './late-definitions.ts';
 
-addDefinitions(Object.values(late));
+addDefinitions(Object.values({ ...late, ...extensions }));

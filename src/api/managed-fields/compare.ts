@@ -3,7 +3,7 @@ import { deepEqual, isObject } from '../../lib/json.ts';
 import type { FieldSet } from './field-set.ts';
 import { asMember, EMPTY_SET, setOf } from './field-set.ts';
 import type { Structure } from './structure.ts';
-import { elementOf, isAlwaysThere, itemOf, memberOf } from './structure.ts';
+import { elementOf, isAlwaysThere, itemOf, memberOf, resolved } from './structure.ts';
 
 export interface Comparison {
   /** Added or changed fields. */
@@ -13,12 +13,12 @@ export interface Comparison {
 
 /** Compares two objects of a type without the members in `ignored`. */
 export function compareObjects(
-  type: string,
+  root: Structure,
   before: object,
   after: object,
   ignored: readonly (readonly string[])[] = [],
 ): Comparison {
-  const { taken, removed } = compareMembers({ form: 'struct', type }, record(before), record(after), ignored);
+  const { taken, removed } = compareMembers(root, record(before), record(after), ignored);
   return { taken: taken ?? EMPTY_SET, removed: removed ?? EMPTY_SET };
 }
 
@@ -35,12 +35,13 @@ const TAKEN: Differences = { taken: EMPTY_SET, removed: undefined };
 const REMOVED: Differences = { taken: undefined, removed: EMPTY_SET };
 
 function compareValues(
-  structure: Structure,
+  given: Structure,
   before: unknown,
   after: unknown,
   ignored: readonly (readonly string[])[],
 ): Differences {
   if (before === after) return NONE;
+  const structure = given.form === 'deduced' ? resolved(given, before, after) : given;
   if (isLeaf(structure, before, after)) {
     if (before === undefined) return TAKEN;
     if (after === undefined) return REMOVED;
@@ -63,13 +64,15 @@ function compareMembers(
   ignored: readonly (readonly string[])[],
 ): Differences {
   const found = new Collector();
-  const type = structure.form === 'struct' ? structure.type : undefined;
   const compare = (name: string): void => {
     const inner = below(ignored, name);
     if (inner === undefined) return;
-    const next = type !== undefined ? memberOf(type, name) : structure.form === 'map' ? structure.of : undefined;
+    const next = memberOf(structure, name);
     if (next === undefined) return;
-    found.add(`f:${name}`, compareValues(next, memberValue(before, name, type), memberValue(after, name, type), inner));
+    found.add(
+      `f:${name}`,
+      compareValues(next, memberValue(before, name, structure), memberValue(after, name, structure), inner),
+    );
   };
   for (const name in before) compare(name);
   for (const name in after) if (before === undefined || !Object.hasOwn(before, name)) compare(name);
@@ -125,10 +128,10 @@ function list(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? (value as readonly unknown[]) : [];
 }
 
-function memberValue(members: Members | undefined, name: string, type: string | undefined): unknown {
+function memberValue(members: Members | undefined, name: string, structure: Structure): unknown {
   if (members === undefined) return undefined;
   if (Object.hasOwn(members, name) && members[name] !== undefined) return members[name];
-  return type !== undefined && isAlwaysThere(type, name) ? null : undefined;
+  return isAlwaysThere(structure, name) ? null : undefined;
 }
 
 /** Returns undefined if the member itself is ignored. */

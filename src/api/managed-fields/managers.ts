@@ -7,6 +7,8 @@ import { apiVersionOf } from '../scheme.ts';
 import type { ApiError } from '../status.ts';
 import { badRequest, failure, plainError, quote } from '../status.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../types.gen.ts';
+import { customOf } from '../custom-type.ts';
+import type { Structure } from './structure.ts';
 import { decode } from '../decode.ts';
 import { compareObjects } from './compare.ts';
 import type { FieldSet } from './field-set.ts';
@@ -88,7 +90,7 @@ export function trackUpdate(kind: Kind, live: KubeObject | undefined, next: Kube
   // An object without entries stays so until the first apply. Models skipNonAppliedManager.
   if (live !== undefined && entries.length === 0) return entries;
   const before = live ?? emptyObject(kind);
-  const { taken, removed } = compareObjects(kind.type, before, next, resetFields(kind, writer.subresource));
+  const { taken, removed } = compareObjects(rootOf(kind), before, next, resetFields(kind, writer.subresource));
   if (isEmptySet(taken) && isEmptySet(removed)) return entries;
   const own = identify(kind, writer, 'Update');
   if (entries.length === 0) {
@@ -152,11 +154,11 @@ export function applyConfiguration(
   const entries = entriesBeforeApply(kind, live, writer);
   const last = entries.find((entry) => isSame(entry, own));
   const others = entries.filter((entry) => entry !== last);
-  const said = recursiveDifference(fieldSetOf(kind.type, config), ignored);
-  const merged = mergeApplied(kind.type, bare(base), withoutFields(kind.type, config, ignored));
+  const said = recursiveDifference(fieldSetOf(rootOf(kind), config), ignored);
+  const merged = mergeApplied(rootOf(kind), bare(base), withoutFields(rootOf(kind), config, ignored));
   const sets = [...others.map(setOf), said];
   const next = last === undefined ? merged : pruned(kind, merged, setOf(last), sets);
-  const { taken, removed } = compareObjects(kind.type, bare(base), next, resetFields(kind, writer.subresource));
+  const { taken, removed } = compareObjects(rootOf(kind), bare(base), next, resetFields(kind, writer.subresource));
   const allowed = force ? taken : allowedFields(kind, live, writer);
   const conflicts = others
     .map((entry) => ({ entry, set: difference(intersection(setOf(entry), taken), allowed) }))
@@ -205,7 +207,7 @@ function checkConfiguration(kind: Kind, config: Readonly<Record<string, unknown>
   }
   const metadata = isObject(config['metadata']) ? config['metadata'] : {};
   if ((metadata['managedFields'] ?? null) !== null) throw badRequest('metadata.managedFields must be nil');
-  const problems = problemsOf(kind.type, config);
+  const problems = problemsOf(rootOf(kind), config);
   if (problems.length === 0) return;
   const text = problems.length === 1 ? problems[0] : `errors:\n${problems.map((problem) => `  ${problem}`).join('\n')}`;
   const [namespace, name] = [metadata['namespace'] ?? '', metadata['name'] ?? ''].map(String);
@@ -222,7 +224,7 @@ function pruned(
   last: FieldSet,
   sets: readonly FieldSet[],
 ): Record<string, unknown> {
-  const { type } = kind;
+  const type = rootOf(kind);
   const named = (set: FieldSet): FieldSet => withNamedFields(type, set);
   const everything = named(fieldSetOf(type, merged));
   const owned = named(sets.reduce(union, EMPTY_SET));
@@ -242,8 +244,8 @@ function allowedFields(kind: Kind, live: KubeObject | undefined, writer: Writer)
   try {
     const recorded = parseJson(text);
     if (!isObject(recorded) || recorded['apiVersion'] !== apiVersionOf(kind)) return EMPTY_SET;
-    const { taken, removed } = compareObjects(kind.type, recorded, bare(live));
-    return difference(difference(fieldSetOf(kind.type, recorded), taken), removed);
+    const { taken, removed } = compareObjects(rootOf(kind), recorded, bare(live));
+    return difference(difference(fieldSetOf(rootOf(kind), recorded), taken), removed);
   } catch {
     return EMPTY_SET;
   }
@@ -382,12 +384,17 @@ const empties = new Map<string, KubeObject>();
 
 /** An empty object of this kind. */
 function emptyObject(kind: Kind): KubeObject {
+  if (customOf(kind) !== undefined) return { metadata: {} } as KubeObject;
   let empty = empties.get(kind.type);
   if (empty === undefined) {
     empty = { metadata: {}, ...decode(kind.type, {}).value, ...WRITTEN_EMPTY[kind.type] } as unknown as KubeObject;
     empties.set(kind.type, empty);
   }
   return empty;
+}
+
+function rootOf(kind: Kind): Structure {
+  return customOf(kind)?.structure ?? { form: 'struct', type: kind.type };
 }
 
 /** The object without the entries. */

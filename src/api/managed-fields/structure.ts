@@ -8,10 +8,37 @@ import { fieldOf, fieldsOf } from '../schema.ts';
 /** A value's form for ownership. */
 export type Structure =
   | { readonly form: 'leaf'; readonly shape: Shape }
-  | { readonly form: 'struct'; readonly type: string }
+  | Struct
+  /** Any value without a schema: objects are maps, and all else is a leaf. */
+  | { readonly form: 'deduced' }
   | { readonly form: 'map'; readonly of: Structure }
-  | { readonly form: 'set' }
-  | { readonly form: 'list-map'; readonly keys: readonly string[]; readonly of: Structure };
+  | { readonly form: 'set'; readonly of?: Structure }
+  | {
+      readonly form: 'list-map';
+      readonly keys: readonly string[];
+      readonly of: Structure;
+      readonly defaults?: Readonly<Record<string, unknown>>;
+    };
+
+/** A built-in type, or an object in the schema of a custom resource. */
+export interface Struct {
+  readonly form: 'struct';
+  readonly type: string;
+  /** The members of a schema, which replace those of the type. */
+  readonly members?: ReadonlyMap<string, Structure>;
+  /** The form of members that the schema does not name. */
+  readonly others?: Structure;
+}
+
+export const DEDUCED: Structure = { form: 'deduced' };
+export const ANY_LEAF: Structure = { form: 'leaf', shape: { form: 'any' } };
+const ANY_MAP: Structure = { form: 'map', of: DEDUCED };
+
+/** The form that these values have. */
+export function resolved(structure: Structure, ...values: readonly unknown[]): Structure {
+  if (structure.form !== 'deduced') return structure;
+  return values.every((value) => value === undefined || isObject(value)) ? ANY_MAP : ANY_LEAF;
+}
 
 /** Structs that change as a whole (`x-kubernetes-map-type: atomic` on the type). */
 const ATOMIC_TYPES: ReadonlySet<string> = new Set([
@@ -53,10 +80,17 @@ export function structureOf(field: Field): Structure {
   return structure;
 }
 
-/** Structure of a struct's member, or undefined if the schema has no such member. */
-export function memberOf(type: string, name: string): Structure | undefined {
-  const field = fieldOf(type, name);
+/** Structure of a member of a struct or map, or undefined if the schema has no such member. */
+export function memberOf(structure: Structure, name: string): Structure | undefined {
+  if (structure.form !== 'struct') return structure.form === 'map' ? structure.of : undefined;
+  if (structure.members !== undefined) return structure.members.get(name) ?? structure.others;
+  const field = fieldOf(structure.type, name);
   return field === undefined ? undefined : structureOf(field);
+}
+
+/** A member with a name in the schema, unlike the entry of a map. */
+export function isField(structure: Structure, name: string): boolean {
+  return structure.form === 'struct' && (structure.members ?? fieldsOf(structure.type)).has(name);
 }
 
 function classify(field: Field): Structure {
@@ -80,17 +114,20 @@ function ofShape(shape: Shape): Structure {
 export function elementOf(structure: Structure, item: unknown): string {
   if (structure.form !== 'list-map') return `v:${stableStringify(item)}`;
   const keys: Record<string, unknown> = {};
-  for (const key of structure.keys) keys[key] = (isObject(item) ? item[key] : undefined) ?? KEY_DEFAULTS[key] ?? null;
+  for (const key of structure.keys)
+    keys[key] = (isObject(item) ? item[key] : undefined) ?? (structure.defaults ?? KEY_DEFAULTS)[key] ?? null;
   return `k:${stringifyJson(keys)}`;
 }
 
 /** Structure of a list's items. */
 export function itemOf(structure: Structure): Structure {
-  return structure.form === 'list-map' ? structure.of : { form: 'leaf', shape: { form: 'string' } };
+  const of = structure.form === 'list-map' || structure.form === 'set' ? structure.of : undefined;
+  return of ?? { form: 'leaf', shape: { form: 'string' } };
 }
 
 /** Lists, maps and pointers that Go writes as null if they are unset. */
-export function isAlwaysThere(type: string, name: string): boolean {
-  const field = fieldsOf(type).get(name);
+export function isAlwaysThere(structure: Structure, name: string): boolean {
+  if (structure.form !== 'struct' || structure.members !== undefined) return false;
+  const field = fieldsOf(structure.type).get(name);
   return field?.required === true && (field.shape.form === 'list' || field.shape.form === 'map');
 }

@@ -2,26 +2,25 @@
 import { isObject, setOwn } from '../../lib/json.ts';
 import { goValue } from '../patch/go-value.ts';
 import type { Shape } from '../schema.ts';
-import { fieldsOf } from '../schema.ts';
 import type { FieldSet, Path } from './field-set.ts';
 import { child, elementText, FieldSetBuilder, isEmptySet, isMember, ROOT, union } from './field-set.ts';
 import type { Structure } from './structure.ts';
-import { elementOf, itemOf, memberOf } from './structure.ts';
+import { elementOf, itemOf, memberOf, isField, resolved } from './structure.ts';
 
 /** Returns the errors of an applied object: `.spec.bogus: field not declared in schema`. */
-export function problemsOf(type: string, object: unknown): string[] {
+export function problemsOf(root: Structure, object: unknown): string[] {
   const problems: string[] = [];
-  check({ form: 'struct', type }, object, '', problems);
+  check(root, object, '', problems);
   return problems;
 }
 
 function check(structure: Structure, value: unknown, path: string, problems: string[]): void {
-  if (value === null || value === undefined) return;
+  if (value === null || value === undefined || structure.form === 'deduced') return;
   if (structure.form === 'leaf') return checkShape(structure.shape, value, path, problems);
   if (structure.form === 'struct' || structure.form === 'map') {
     if (!isObject(value)) return void problems.push(`${path}: expected map, got ${shown(value)}`);
     for (const [name, inner] of Object.entries(value)) {
-      const next = structure.form === 'struct' ? memberOf(structure.type, name) : structure.of;
+      const next = memberOf(structure, name);
       if (next === undefined) problems.push(`${path}.${name}: field not declared in schema`);
       else check(next, inner, `${path}.${name}`, problems);
     }
@@ -30,7 +29,11 @@ function check(structure: Structure, value: unknown, path: string, problems: str
   if (!Array.isArray(value)) return void problems.push(`${path}: expected list, got ${shown(value)}`);
   const seen = new Set<string>();
   for (const [i, item] of value.entries()) {
-    if (structure.form === 'list-map' && isObject(item) && structure.keys.every((key) => item[key] === undefined)) {
+    if (
+      structure.form === 'list-map' &&
+      isObject(item) &&
+      structure.keys.every((key) => (item[key] ?? structure.defaults?.[key]) === undefined)
+    ) {
       problems.push(
         `${path}: element ${i}: associative list with keys has an element that omits all key fields ${goValue(structure.keys)} (and doesn't have default values)`,
       );
@@ -65,7 +68,7 @@ function checkShape(shape: Shape, value: unknown, path: string, problems: string
     case 'int32':
     case 'int64':
     case 'number':
-      if (typeof value !== 'number') {
+      if (typeof value !== 'number' && typeof value !== 'bigint') {
         problems.push(`${path}: expected numeric (int or float), got ${goTypeOf(value)}`);
       }
       return;
@@ -84,22 +87,23 @@ function goTypeOf(value: unknown): string {
 }
 
 /** Returns all fields of an object. */
-export function fieldSetOf(type: string, object: object): FieldSet {
+export function fieldSetOf(root: Structure, object: object): FieldSet {
   const builder = new FieldSetBuilder();
-  collect({ form: 'struct', type }, object, ROOT, builder);
+  collect(root, object, ROOT, builder);
   return builder.build();
 }
 
-function collect(structure: Structure, value: unknown, path: Path, builder: FieldSetBuilder): void {
+function collect(given: Structure, value: unknown, path: Path, builder: FieldSetBuilder): void {
+  const structure = resolved(given, value);
   if (structure.form === 'leaf') return builder.add(path);
   if (structure.form === 'struct' || structure.form === 'map') {
     if (!isObject(value)) return;
     for (const [name, inner] of Object.entries(value)) {
-      const next = structure.form === 'struct' ? memberOf(structure.type, name) : structure.of;
+      const next = memberOf(structure, name);
       if (next === undefined || inner === undefined) continue;
       const at = { parent: path, element: `f:${name}` };
       collect(next, inner, at, builder);
-      if (structure.form === 'map' || inner === null || (isObject(inner) && Object.keys(inner).length === 0)) {
+      if (!isField(structure, name) || inner === null || (isObject(inner) && Object.keys(inner).length === 0)) {
         builder.add(at);
       }
     }
@@ -113,17 +117,18 @@ function collect(structure: Structure, value: unknown, path: Path, builder: Fiel
 }
 
 /** Merges the applied object into the live one. */
-export function mergeApplied(type: string, live: object, applied: object): Record<string, unknown> {
-  return merged({ form: 'struct', type }, live, applied) as Record<string, unknown>;
+export function mergeApplied(root: Structure, live: object, applied: object): Record<string, unknown> {
+  return merged(root, live, applied) as Record<string, unknown>;
 }
 
-function merged(structure: Structure, live: unknown, applied: unknown): unknown {
+function merged(given: Structure, live: unknown, applied: unknown): unknown {
+  const structure = resolved(given, live, applied);
   if (live === undefined || live === null || applied === null || structure.form === 'leaf') return applied;
   if (structure.form === 'struct' || structure.form === 'map') {
     if (!isObject(applied) || !isObject(live)) return applied;
     const result: Record<string, unknown> = { ...live };
     for (const [name, value] of Object.entries(applied)) {
-      const next = structure.form === 'struct' ? memberOf(structure.type, name) : structure.of;
+      const next = memberOf(structure, name);
       if (next !== undefined) setOwn(result, name, merged(next, live[name], value));
     }
     return result;
@@ -161,18 +166,19 @@ function mergedItems(structure: Structure, live: readonly unknown[], applied: re
 }
 
 /** Removes the given fields and list items. */
-export function withoutFields(type: string, object: object, removed: FieldSet): Record<string, unknown> {
-  return cut({ form: 'struct', type }, object, removed) as Record<string, unknown>;
+export function withoutFields(root: Structure, object: object, removed: FieldSet): Record<string, unknown> {
+  return cut(root, object, removed) as Record<string, unknown>;
 }
 
-function cut(structure: Structure, value: unknown, removed: FieldSet): unknown {
+function cut(given: Structure, value: unknown, removed: FieldSet): unknown {
+  const structure = resolved(given, value);
   if (isEmptySet(removed) || structure.form === 'leaf') return value;
   if (structure.form === 'struct' || structure.form === 'map') {
     if (!isObject(value)) return value;
     const result: Record<string, unknown> = {};
     for (const [name, inner] of Object.entries(value)) {
       const named = child(removed, `f:${name}`);
-      const next = structure.form === 'struct' ? memberOf(structure.type, name) : structure.of;
+      const next = memberOf(structure, name);
       if (named === undefined || next === undefined) setOwn(result, name, inner);
       else if (!isMember(named)) setOwn(result, name, cut(next, inner, named));
     }
@@ -189,9 +195,9 @@ function cut(structure: Structure, value: unknown, removed: FieldSet): unknown {
 }
 
 /** Adds the structs above members as members. Models EnsureNamedFieldsAreMembers. */
-export function withNamedFields(type: string, set: FieldSet): FieldSet {
+export function withNamedFields(root: Structure, set: FieldSet): FieldSet {
   const builder = new FieldSetBuilder();
-  name({ form: 'struct', type }, set, ROOT, builder);
+  name(root, set, ROOT, builder);
   return union(set, builder.build());
 }
 
@@ -200,13 +206,9 @@ function name(structure: Structure, set: FieldSet, path: Path, builder: FieldSet
     const inner = child(set, element);
     if (element === '.' || inner === undefined || isEmptySet(inner)) continue;
     const at = { parent: path, element };
-    if (structure.form === 'struct') {
-      const next = fieldsOf(structure.type).has(element.slice(2))
-        ? memberOf(structure.type, element.slice(2))
-        : undefined;
-      if (next === undefined) continue;
-      builder.add(at);
-      name(next, inner, at, builder);
-    } else name(structure.form === 'map' ? structure.of : itemOf(structure), inner, at, builder);
+    const next = element.startsWith('f:') ? memberOf(structure, element.slice(2)) : itemOf(structure);
+    if (next === undefined) continue;
+    if (isField(structure, element.slice(2))) builder.add(at);
+    name(next, inner, at, builder);
   }
 }

@@ -10,11 +10,13 @@ import type { FieldErrors } from '../validation/field.ts';
 import { causesOf } from '../validation/field.ts';
 import { validateObjectMetaUpdate } from '../validation/metadata.ts';
 import * as all from '../kinds/definitions.ts';
+import { customOf } from '../custom-type.ts';
 import type { Definition } from '../definition.ts';
 import { specChanged } from './strategy.ts';
 
 export type { Strategy } from './strategy.ts';
 
+/** The rules of built-in kinds are code, so all servers of a thread share them. */
 const DEFINITIONS = new Map<Kind, Definition>(Object.values(all).map((each) => [each.kind, each]));
 
 /** Adds the rules that load late. */
@@ -22,12 +24,15 @@ export function addDefinitions(definitions: readonly Definition[]): void {
   for (const definition of definitions) DEFINITIONS.set(definition.kind, definition);
 }
 
+const EARLY: ReadonlySet<Kind> = new Set(DEFINITIONS.keys());
+
+/** The kind's rules need no further module. The answer never depends on what another server in this thread has loaded. */
 export function isDefined(kind: Kind): boolean {
-  return DEFINITIONS.has(kind);
+  return EARLY.has(kind) || customOf(kind) !== undefined;
 }
 
 export function definitionOf(kind: Kind): Definition {
-  return must(DEFINITIONS.get(kind), `no definition of ${kind.type}`);
+  return must(DEFINITIONS.get(kind) ?? customOf(kind)?.definition, `no definition of ${kind.type}`);
 }
 
 /**

@@ -1,64 +1,9 @@
 // The schema of a custom resource. Models JSONSchemaProps of apiextensions.k8s.io/v1.
-import type { Json } from '../../lib/json.ts';
 import { sortedKeys } from '../../lib/order.ts';
+import type { JSONSchemaProps, ValidationRule } from '../types.gen.ts';
 
-export interface ValidationRule {
-  readonly rule?: string;
-  readonly message?: string;
-  readonly messageExpression?: string;
-  readonly reason?: string;
-  readonly fieldPath?: string;
-  readonly optionalOldSelf?: boolean;
-}
-
-export interface Schema {
-  readonly type?: string;
-  readonly format?: string;
-  readonly title?: string;
-  readonly description?: string;
-  readonly default?: Json;
-  readonly example?: Json;
-  readonly externalDocs?: Json;
-  readonly nullable?: boolean;
-  readonly enum?: readonly Json[];
-  readonly maximum?: number;
-  readonly exclusiveMaximum?: boolean;
-  readonly minimum?: number;
-  readonly exclusiveMinimum?: boolean;
-  readonly multipleOf?: number;
-  readonly maxLength?: number;
-  readonly minLength?: number;
-  readonly pattern?: string;
-  readonly maxItems?: number;
-  readonly minItems?: number;
-  readonly uniqueItems?: boolean;
-  readonly maxProperties?: number;
-  readonly minProperties?: number;
-  readonly required?: readonly string[];
-  /** A valid schema never has a list here. */
-  readonly items?: Schema | readonly Schema[];
-  readonly properties?: Readonly<Record<string, Schema>>;
-  readonly additionalProperties?: Schema | boolean;
-  readonly allOf?: readonly Schema[];
-  readonly anyOf?: readonly Schema[];
-  readonly oneOf?: readonly Schema[];
-  readonly not?: Schema;
-  readonly 'x-kubernetes-preserve-unknown-fields'?: boolean;
-  readonly 'x-kubernetes-embedded-resource'?: boolean;
-  readonly 'x-kubernetes-int-or-string'?: boolean;
-  readonly 'x-kubernetes-list-type'?: string;
-  readonly 'x-kubernetes-list-map-keys'?: readonly string[];
-  readonly 'x-kubernetes-map-type'?: string;
-  readonly 'x-kubernetes-validations'?: readonly ValidationRule[];
-  /** Kubernetes refuses these parts of JSON Schema. */
-  readonly id?: string;
-  readonly $schema?: string;
-  readonly $ref?: string;
-  readonly additionalItems?: Schema | boolean;
-  readonly patternProperties?: Readonly<Record<string, Schema>>;
-  readonly definitions?: Readonly<Record<string, Schema>>;
-  readonly dependencies?: Readonly<Record<string, Json>>;
-}
+export type { ValidationRule };
+export type Schema = JSONSchemaProps;
 
 export const PRESERVES = 'x-kubernetes-preserve-unknown-fields';
 export const EMBEDDED = 'x-kubernetes-embedded-resource';

@@ -98,7 +98,7 @@ function checkString(text: string, schema: Schema, place: Place): FieldError[] {
   const { maxLength = Infinity, minLength = 0, pattern = '', format = '' } = schema;
   const errors: FieldError[] = [];
   const { length } = [...text];
-  if (length > maxLength) errors.push(tooLong(fieldOf(place), maxLength));
+  if (length > maxLength) errors.push(tooLong(fieldOf(place), Number(maxLength)));
   else if (length < minLength) errors.push(breaks(place, text, `should be at least ${minLength} chars long`));
   else if (pattern !== '' && regexpOf(pattern)?.test(text) !== true)
     errors.push(breaks(place, text, `should match '${pattern}'`));
@@ -132,7 +132,7 @@ function checkList(list: readonly unknown[], schema: Schema, place: Place, old: 
     items === undefined ? [] : check(item, items, { ...place, path: `${place.path}[${i}]` }, oldOf(item)),
   );
   if (list.length < minItems) errors.push(breaks(place, list.length, `should have at least ${minItems} items`));
-  if (list.length > maxItems) errors.push(tooMany(fieldOf(place), list.length, maxItems));
+  if (list.length > maxItems) errors.push(tooMany(fieldOf(place), list.length, Number(maxItems)));
   return errors;
 }
 
@@ -149,7 +149,7 @@ function checkObject(object: Record<string, unknown>, schema: Schema, place: Pla
   const at = (name: string): Place => ({ ...place, path: child(place.path, name) });
   if (names.length < minProperties)
     errors.push(breaks(place, names.length, `should have at least ${minProperties} properties`));
-  if (names.length > maxProperties) errors.push(tooMany(fieldOf(place), names.length, maxProperties));
+  if (names.length > maxProperties) errors.push(tooMany(fieldOf(place), names.length, Number(maxProperties)));
   for (const name of names) {
     const member = memberOf(schema, name);
     // The type of an object is no part of its history.

@@ -1,5 +1,7 @@
 // Models k8s.io/apimachinery/pkg/api/validation objectmeta.go and ValidateObjectMeta of pkg/apis/core/validation.
 import { utf8Length } from '../../lib/fnv.ts';
+import { CUSTOM_RESOURCE_DEFINITION } from '../kinds/custom-resource-definition/kind.ts';
+import { kindOf } from '../scheme.ts';
 import { deepEqual } from '../../lib/json.ts';
 import { sortedKeys } from '../../lib/order.ts';
 import type { Kind, NameRule } from '../kind.ts';
@@ -55,7 +57,7 @@ export function validateObjectMeta(kind: Kind, object: KubeObject): FieldErrors 
   errors.push(...validateLabels(meta.labels, 'metadata.labels'));
   errors.push(...validateAnnotations(meta.annotations, 'metadata.annotations'));
   errors.push(...validateOwnerReferences(meta.ownerReferences ?? [], 'metadata.ownerReferences'));
-  errors.push(...validateFinalizers(meta.finalizers ?? [], 'metadata.finalizers'));
+  errors.push(...validateFinalizers(object, 'metadata.finalizers'));
   return errors;
 }
 
@@ -108,15 +110,24 @@ function validateOwnerReferences(references: readonly OwnerReference[], path: st
   return errors;
 }
 
-function validateFinalizers(finalizers: readonly string[], path: string): FieldErrors {
+function validateFinalizers(object: KubeObject, path: string): FieldErrors {
+  const { finalizers = [] } = object.metadata;
   const errors = [
     ...finalizers.flatMap((finalizer) => complaints(path, finalizer, qualifiedName(finalizer))),
-    ...finalizers.flatMap((finalizer, i) => standardFinalizer(`${path}[${i}]`, finalizer)),
+    ...standardFinalizers(object, path),
   ];
   if (finalizers.includes('orphan') && finalizers.includes('foregroundDeletion')) {
     errors.push(invalid(path, finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'));
   }
   return errors;
+}
+
+/** Custom resources and their definitions may have any finalizer. */
+function standardFinalizers(object: KubeObject, path: string): FieldErrors {
+  const { finalizers = [] } = object.metadata;
+  if (finalizers.length === 0 || (kindOf(object) ?? CUSTOM_RESOURCE_DEFINITION) === CUSTOM_RESOURCE_DEFINITION)
+    return [];
+  return finalizers.flatMap((finalizer, i) => standardFinalizer(`${path}[${i}]`, finalizer));
 }
 
 /** A finalizer without a domain must be a standard one. */
@@ -160,6 +171,5 @@ export function validateObjectMetaUpdate(next: KubeObject, old: KubeObject): Fie
   errors.push(...validateLabels(next.metadata.labels, 'metadata.labels'));
   errors.push(...validateAnnotations(next.metadata.annotations, 'metadata.annotations'));
   errors.push(...validateOwnerReferences(next.metadata.ownerReferences ?? [], 'metadata.ownerReferences'));
-  const { finalizers = [] } = next.metadata;
-  return [...errors, ...finalizers.flatMap((name, i) => standardFinalizer(`metadata.finalizers[${i}]`, name))];
+  return [...errors, ...standardFinalizers(next, 'metadata.finalizers')];
 }

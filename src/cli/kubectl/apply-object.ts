@@ -3,7 +3,7 @@ import { parseJson } from '../../lib/json-int64.ts';
 import { createThreeWayMergePatch } from '../../api/patch/merge-patch.ts';
 import { createThreeWayPatch } from '../../api/patch/strategic-diff.ts';
 import { hasType } from '../../api/schema.ts';
-import { compactJson, goJson } from '../text/go-json.ts';
+import { compactJson, goJson } from '../../lib/go-json.ts';
 import type { ApiResource } from './discovery.ts';
 import { annotationsOf, at, withValue } from './object.ts';
 import type { Obj } from './server.ts';

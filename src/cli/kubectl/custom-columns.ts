@@ -1,7 +1,7 @@
-import { goValue } from '../text/go-value.ts';
+import { goValue } from '../../lib/go-value.ts';
 import { CliError } from './errors.ts';
-import { JsonPathError, findResults, parseJsonPath, relaxedPath } from './jsonpath.ts';
-import type { PathNode } from './jsonpath-parse.ts';
+import { JsonPathError, findResults, parseJsonPath, relaxedPath } from '../../lib/jsonpath.ts';
+import type { PathNode } from '../../lib/jsonpath-parse.ts';
 import type { Obj } from './server.ts';
 
 export interface CustomColumn {

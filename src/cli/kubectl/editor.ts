@@ -2,7 +2,7 @@ import { createMergePatch } from '../../api/patch/merge-patch.ts';
 import { createTwoWayPatch } from '../../api/patch/strategic-diff.ts';
 import { hasType } from '../../api/schema.ts';
 import { deepEqual } from '../../lib/json.ts';
-import { compactJson, prettyJson } from '../text/go-json.ts';
+import { compactJson, prettyJson } from '../../lib/go-json.ts';
 import { goQuote } from '../text/go-quote.ts';
 import { emitYaml } from '../text/yaml-emit.ts';
 import { parseYaml } from '../../lib/yaml-parse.ts';

@@ -3,9 +3,9 @@ import { Budget, checkLength, deeper, limited } from '../../lib/limits.ts';
 import { isInt64 } from '../../lib/json-int64.ts';
 import { isObject, readJson } from '../../lib/json.ts';
 import { compareNumbers, sortedKeys } from '../../lib/order.ts';
-import { goJson } from '../text/go-json.ts';
+import { goJson } from '../../lib/go-json.ts';
 import { goQuote } from '../text/go-quote.ts';
-import { goValue } from '../text/go-value.ts';
+import { goValue } from '../../lib/go-value.ts';
 
 /** The part of text/template that `-o go-template` needs. */
 export class TemplateError extends Error {

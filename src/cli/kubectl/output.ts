@@ -1,4 +1,4 @@
-import { prettyJson } from '../text/go-json.ts';
+import { prettyJson } from '../../lib/go-json.ts';
 import { emitKyaml } from '../text/kyaml.ts';
 import { emitYaml } from '../text/yaml-emit.ts';
 import type { Context } from './command.ts';
@@ -10,7 +10,7 @@ import { kindPrefix } from './discovery.ts';
 import { CliError } from './errors.ts';
 import type { FlagSpec } from './flags.ts';
 import { parseTemplate, renderTemplate, TemplateError } from './go-template.ts';
-import { JsonPathError, parseJsonPath, renderJsonPath, renderJsonPathAsJson } from './jsonpath.ts';
+import { JsonPathError, parseJsonPath, renderJsonPath, renderJsonPathAsJson } from '../../lib/jsonpath.ts';
 import { list, nameOf, splitApiVersion, str, withoutManagedFields } from './object.ts';
 import type { Obj } from './server.ts';
 import { goQuote } from '../text/go-quote.ts';

@@ -3,7 +3,7 @@ import { compareNumbers } from '../../lib/order.ts';
 import { isQuantity, quantityMilliValue } from '../../api/quantity.ts';
 import { at, list } from './object.ts';
 import { CliError } from './errors.ts';
-import { firstOf, JsonPathError, parseJsonPath, relaxedPath } from './jsonpath.ts';
+import { firstOf, JsonPathError, parseJsonPath, relaxedPath } from '../../lib/jsonpath.ts';
 import type { Obj } from './server.ts';
 
 /** `--sort-by`. Models kubectl/pkg/cmd/get/sorter.go. */

@@ -1,7 +1,7 @@
 import { formatLabels } from '../../api/table.ts';
 import type { Json } from '../../lib/json.ts';
 import { GET_TABS, Tabwriter } from '../text/tabwriter.ts';
-import { goValue } from '../text/go-value.ts';
+import { goValue } from '../../lib/go-value.ts';
 import { at, labelsOf, list, namespaceOf, str } from './object.ts';
 import type { Obj } from './server.ts';
 

@@ -4,8 +4,8 @@ import { columnsHeader, columnsRow, parseCustomColumns } from './custom-columns.
 import { FlagError, HelpRequested, parseArgs } from './flags.ts';
 import type { FlagSpec } from './flags.ts';
 import { parseTemplate, renderTemplate } from './go-template.ts';
-import { parseJsonPath } from './jsonpath-parse.ts';
-import { relaxedPath, renderJsonPath } from './jsonpath.ts';
+import { parseJsonPath } from '../../lib/jsonpath-parse.ts';
+import { relaxedPath, renderJsonPath } from '../../lib/jsonpath.ts';
 
 const POD: JsonObject = {
   metadata: { name: 'web', labels: { app: 'web', 'a.b/c': 'x' } },

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { goJson, prettyJson } from './go-json.ts';
+import { goJson, prettyJson } from '../../lib/go-json.ts';
 import { parseGoJson } from './go-json-parse.ts';
-import { goValue } from './go-value.ts';
+import { goValue } from '../../lib/go-value.ts';
 import { DESCRIBE_TABS, GET_TABS, tabulate, Tabwriter } from './tabwriter.ts';
 import { unifiedDiff } from '../../lib/unified-diff.ts';
 import { emitYaml } from './yaml-emit.ts';

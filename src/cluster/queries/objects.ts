@@ -2,7 +2,7 @@
 import { isConditionTrue } from '../../api/conditions.ts';
 import { KINDS, prefixOf, type Kind } from '../../api/scheme.ts';
 import { matchesLabels, parseSelector } from '../../api/selector.ts';
-import { findResults, parseJsonPath, valueText } from '../../cli/kubectl/jsonpath.ts';
+import { findResults, parseJsonPath, valueText } from '../../lib/jsonpath.ts';
 import { compareStrings } from '../../lib/order.ts';
 import { nameIn, read, type Stored } from '../stored.ts';
 import { from, type Write } from './facts.ts';

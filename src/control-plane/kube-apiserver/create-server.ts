@@ -19,6 +19,7 @@ import type { AuditLog } from './context.ts';
 import { Deadlines } from './deadlines.ts';
 import { createAdmittance } from './flow-control/admittance.ts';
 import { FlowControl } from './flow-control/flow-control.ts';
+import { Registry } from './registry.ts';
 import { rulesOf } from './resources/index.ts';
 import { IpAllocator } from './services/ip-allocator.ts';
 import { readyRanges } from './services/service-ranges.ts';
@@ -58,10 +59,7 @@ export function createServer(
     }
     return cache;
   };
-  const resources = KINDS.map((kind) => served(kind, cacheOf(kind)));
-  const byPath = new Map(
-    resources.map((resource) => [pathKey(resource.kind.group, resource.kind.version, resource.kind.plural), resource]),
-  );
+  const registry = new Registry(KINDS.map((kind) => served(kind, cacheOf(kind))));
   const rbac = new Rbac(cacheOf);
   const flowControl = new FlowControl(cacheOf);
   const deadlines = new Deadlines(env);
@@ -71,7 +69,7 @@ export function createServer(
     etcd,
     store,
     names: new GeneratedNames(env.choices, store.deletions),
-    resources,
+    registry,
     authenticator: new Authenticator(options),
     authorizer: createAuthorizer(options.authorizationModes, rbac, cacheOf),
     rbac,
@@ -87,6 +85,7 @@ export function createServer(
     nodePorts: new PortAllocator(env, etcd, options.nodePorts),
     createHttpClient,
     kubelets: new Map(),
+    webhooks: new Map(),
     remote: { clients: new Map(), resources: new Map() },
     startHooks: new StartHooks(env),
     answered: new Map(),
@@ -101,13 +100,14 @@ export function createServer(
       }
       return cache;
     },
-    resource: (group, version, plural) => byPath.get(pathKey(group, version, plural)),
-    storage: (kind) => must(byPath.get(pathKey(kind.group, kind.version, kind.plural))),
+    startCache(prefix) {
+      const cache = new WatchCache(env, etcd, hub, prefix);
+      cache.start();
+      return cache;
+    },
+    resource: (group, version, plural) => registry.find(group, version, plural),
+    storage: (kind) => must(registry.find(kind.group, kind.version, kind.plural)),
   };
-}
-
-function pathKey(group: string, version: string, plural: string): string {
-  return `${group}/${version}/${plural}`;
 }
 
 function same<T>(object: T): T {

@@ -5,13 +5,16 @@ import type { Exchange } from '../../sim/net/http.ts';
 import type { RequestContext } from './context.ts';
 import type { Handler, ServedResource, Server } from './server.ts';
 import { COMPONENT_STATUS, ENDPOINTS, POD } from '../../api/kinds/index.ts';
-import { addDefinitions, isDefined } from '../../api/strategy/index.ts';
+import { customOf } from '../../api/custom-type.ts';
+import { loadLateDefinitions } from './late-definitions.ts';
+import { isDefined } from '../../api/strategy/index.ts';
 import {
   ApiError,
   noSuchPath,
   notAcceptable,
   badRequest,
   requestEntityTooLarge,
+  serviceUnavailable,
   timeout,
   unauthorized,
   unknownMethod,
@@ -122,9 +125,32 @@ async function serveLater(server: Server, ctx: RequestContext, answers: Answers,
   else respondForbidden(ctx, forbiddenByAuthorizer(ctx.user, ctx.info, verdict.reason));
 }
 
+/** A server that starts must not deny a custom kind. The garbage collector would delete the dependents of its objects. */
+function needsCustomKinds(server: Server, { info }: RequestContext): boolean {
+  if (!server.startHooks.isPending('crd-informer-synced')) return false;
+  return info.isResourceRequest ? !servesGroupVersion(server, info.group, info.version) : info.path.startsWith('/apis');
+}
+
+async function serveWithKinds(
+  server: Server,
+  ctx: RequestContext,
+  answers: Answers,
+  acceptable: boolean,
+): Promise<void> {
+  await server.startHooks.wait('crd-informer-synced');
+  if (answers.given()) return;
+  if (needsCustomKinds(server, ctx))
+    throw serviceUnavailable(
+      'the request has been made before all known HTTP paths have been installed, please try again',
+    );
+  serve(server, ctx, answers, acceptable);
+}
+
 function serve(server: Server, ctx: RequestContext, answers: Answers, acceptable: boolean): void {
   const { info, exchange } = ctx;
   const { body } = exchange.request;
+  if (needsCustomKinds(server, ctx))
+    return run(server, ctx, answers, () => serveWithKinds(server, ctx, answers, acceptable));
   if (!info.isResourceRequest) {
     run(server, ctx, answers, () => handleNonResource(server, ctx));
     return;
@@ -184,9 +210,8 @@ async function dispatch(server: Server, ctx: RequestContext): Promise<void> {
   if (review !== undefined) return handleReview(server, ctx, review);
   const resource = server.resource(group, version, plural);
   if (resource === undefined || !isInScope(resource, ctx)) throw noSuchPath();
-  if (!isDefined(resource.kind) && needsDefinition(ctx))
-    addDefinitions(Object.values(await server.env.load(() => import('../../api/kinds/late-definitions.ts'))));
-  const deprecation = DEPRECATED.get(resource.kind);
+  if (!isDefined(resource.kind) && needsDefinition(ctx)) await loadLateDefinitions(server, resource.kind);
+  const deprecation = DEPRECATED.get(resource.kind) ?? customOf(resource.kind)?.deprecation;
   if (deprecation !== undefined) ctx.warnings.push(deprecation);
   if (subresource !== '') {
     const found = subresourceHandler(resource.kind, subresource, ctx.exchange.request.method);

@@ -11,6 +11,7 @@ import type { Rbac } from './auth/rbac.ts';
 import type { AuditLog, AuditRecord, RequestContext } from './context.ts';
 import type { StartHooks } from './start-hooks.ts';
 import type { FlowControl } from './flow-control/flow-control.ts';
+import type { Registry } from './registry.ts';
 import type { Options } from './options.ts';
 import type { EventLeases } from './storage/event-leases.ts';
 import type { EtcdApi } from './storage/etcd-client.ts';
@@ -33,6 +34,17 @@ export interface ServedResource {
   /** Converts between the stored and the served version. */
   toServed(stored: Stored): KubeObject;
   toStored(object: KubeObject): KubeObject;
+  /** Present if a webhook converts the versions. It replaces `toStored`, and must load an object before `toServed` gets it. */
+  readonly converter?: Converter;
+  /** Present if the resource can go away. Each watch adds a function that ends it. */
+  readonly endings?: Set<() => void>;
+}
+
+/** Its promises reject with ApiError. */
+export interface Converter {
+  isLoaded(stored: Stored): boolean;
+  load(objects: readonly Stored[]): Promise<void>;
+  store(object: KubeObject): Promise<KubeObject>;
 }
 
 /** Shared state of all handlers. etcd holds everything, so a restart loses nothing. */
@@ -42,7 +54,7 @@ export interface Server {
   readonly etcd: EtcdApi;
   readonly store: Store;
   readonly names: GeneratedNames;
-  readonly resources: readonly ServedResource[];
+  readonly registry: Registry<ServedResource>;
   readonly authenticator: RequestAuthenticator;
   readonly authorizer: Authorizer;
   readonly rbac: Rbac;
@@ -59,6 +71,8 @@ export interface Server {
   readonly createHttpClient: CreateHttpClient;
   /** Clients of kubelets by address. */
   readonly kubelets: Map<string, HttpClient>;
+  /** Clients of webhooks by address, name and authorities. */
+  readonly webhooks: Map<string, HttpClient>;
   /** Other API servers behind this one. */
   readonly remote: RemoteState;
   readonly startHooks: StartHooks;
@@ -66,6 +80,8 @@ export interface Server {
   readonly answered: Map<string, number>;
   /** A watch on etcd that starts at a revision, or now at 0. Undefined: etcd has compacted the revision. */
   watchDirectly(kind: Kind, revision: number): Promise<WatchCache | undefined>;
+  /** The cache of a custom kind. */
+  startCache(prefix: string): WatchCache;
   resource(group: string, version: string, plural: string): ServedResource | undefined;
   /** The resource that holds the stored form of this kind. */
   storage(kind: Kind): ServedResource;
@@ -130,6 +146,8 @@ export interface Rules {
   authorize?(server: Server, resource: ServedResource, user: User, object: KubeObject, old?: KubeObject): void;
   /** Works as `stamp` for updates. */
   stampUpdate?(next: KubeObject, current: KubeObject, now: string): KubeObject;
+  /** Marks the object at the first request to delete it, instead of the usual rules. */
+  beginDeletion?(object: KubeObject, now: string): KubeObject;
   /** Seconds of grace for the object's component. Absent: deletion is immediate. */
   gracePeriod?(object: KubeObject, asked: Int64 | undefined): Int64;
   /** An update that removes the last finalizer may delete the object. */

@@ -4,7 +4,7 @@ import { CliError } from '../errors.ts';
 import { dump } from './cluster-info/dump.ts';
 import { labelsOf, list, nameOf, namespaceOf, str } from '../object.ts';
 import { emitYaml } from '../../text/yaml-emit.ts';
-import { goJson } from '../../text/go-json.ts';
+import { goJson } from '../../../lib/go-json.ts';
 import type { Obj } from '../server.ts';
 
 export const clusterInfo: Command = {

@@ -6,7 +6,7 @@ import { CliError } from '../errors.ts';
 import { changeObjects, modifyFlags, selectionOf } from '../modify.ts';
 import { annotationsOf, labelsOf, nameOf, stringMap, withValue } from '../object.ts';
 import { goQuote } from '../../text/go-quote.ts';
-import { compactJson } from '../../text/go-json.ts';
+import { compactJson } from '../../../lib/go-json.ts';
 import { CHANGE_CAUSE } from '../record.ts';
 import type { Obj } from '../server.ts';
 import { filesGiven, select, visit } from '../selection.ts';

@@ -3,7 +3,7 @@ import type { Command, Context } from '../command.ts';
 import { ALL_FLAG, ALL_NAMESPACES_FLAG, FILENAME_FLAG, RECURSIVE_FLAG, SELECTOR_FLAGS } from '../common-flags.ts';
 import { pathTo } from '../discovery.ts';
 import { asError, CliError, hasReason } from '../errors.ts';
-import { findResults, JsonPathError, parseJsonPath, relaxedPath, valueText } from '../jsonpath.ts';
+import { findResults, JsonPathError, parseJsonPath, relaxedPath, valueText } from '../../../lib/jsonpath.ts';
 import { list, nameOf, namespaceOf, num, str } from '../object.ts';
 import { OUTPUT_FLAGS, reporter } from '../output.ts';
 import { fetchTarget, select, throwAll } from '../selection.ts';

@@ -1,6 +1,6 @@
 import { base64ToText, decodeBase64 } from '../../../lib/base64.ts';
 import { isObject } from '../../../lib/json.ts';
-import { goValue } from '../../text/go-value.ts';
+import { goValue } from '../../../lib/go-value.ts';
 import { annotationsOf, bool, list, nameOf, namespaceOf, str, stringMap } from '../object.ts';
 import { writeEvents } from './events.ts';
 import { writeLimits, writeQuotas } from './policy.ts';

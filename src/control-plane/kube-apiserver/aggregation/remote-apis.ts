@@ -59,7 +59,7 @@ export function endpointsOf(slices: readonly EndpointSlice[], portName = ''): re
 }
 
 /** The Service's address. With `--enable-aggregator-routing`, an endpoint, because kube-proxy does not run on this machine. */
-function addressOf(server: Server, reference: ServiceReference): string | undefined {
+export function addressOf(server: Server, reference: ServiceReference): string | undefined {
   const { clusterIP = '', ports = [] } = serviceOf(server, reference)?.spec ?? {};
   const { port = 443 } = reference;
   if (server.options.aggregatorRouting)

@@ -9,6 +9,7 @@ import { ensureAll } from '../bootstrap/ensure.ts';
 import { flowControlObjects } from '../bootstrap/flow-control.ts';
 import { controllerAccounts, policyObjects } from '../bootstrap/policy.ts';
 import { servesGroupVersion } from '../discovery/groups.ts';
+import { startCustomResources } from './custom-resources.ts';
 import { startCompactor } from './compactor.ts';
 import { startIdentityLease } from './identity-lease.ts';
 import { startKubernetesService } from './kubernetes-service.ts';
@@ -29,6 +30,8 @@ export function startControllers(server: Server): void {
     'priority-and-fairness-config-consumer',
     'priority-and-fairness-filter',
     'storage-object-count-tracker-hook',
+    'start-apiextensions-informers',
+    'start-apiextensions-controllers',
     'aggregator-reload-proxy-client-cert',
     'start-kube-aggregator-informers',
     'apiservice-discovery-controller',
@@ -70,6 +73,7 @@ export function startControllers(server: Server): void {
     await untilDone(server, () => repairNodePorts(server));
     startHooks.done('start-service-ip-repair-controllers');
   });
+  startCustomResources(server);
   startCompactor(server);
 }
 

@@ -2,6 +2,8 @@ import type { Kind, Subresource } from '../../../api/kind.ts';
 import type { Server } from '../server.ts';
 import { REVIEW_KINDS } from '../../../api/kinds/index.ts';
 import { apiVersionOf } from '../../../api/scheme.ts';
+import { compareVersions } from '../../../api/version-order.ts';
+import { customOf } from '../../../api/custom-type.ts';
 import { sortBy } from '../../../lib/order.ts';
 
 /** Groups in upstream's order of priority. */
@@ -30,7 +32,7 @@ const GROUP_ORDER = [
 ];
 
 function kindsOf(server: Server): readonly Kind[] {
-  return [...server.resources.map(({ kind }) => kind), ...REVIEW_KINDS];
+  return [...server.registry.all.map(({ kind }) => kind), ...REVIEW_KINDS];
 }
 
 /** The groups served under /apis, by priority. */
@@ -46,12 +48,12 @@ export function groupsOf(server: Server): readonly string[] {
 /** The preferred version comes first. */
 export function versionsOf(server: Server, group: string): readonly string[] {
   const versions = kindsOf(server).flatMap((kind) => (kind.group === group ? [kind.version] : []));
-  return [...new Set(versions)].sort().reverse();
+  return [...new Set(versions)].sort(compareVersions);
 }
 
 export function servesGroupVersion(server: Server, group: string, version: string): boolean {
   return (
-    server.resources.some(({ kind }) => kind.group === group && kind.version === version) ||
+    server.registry.serves(group, version) ||
     REVIEW_KINDS.some((kind) => kind.group === group && kind.version === version)
   );
 }
@@ -158,7 +160,9 @@ function discoveryResources(server: Server, group: string, version: string): rea
 function resourceDiscovery(kind: Kind): object {
   return {
     resource: kind.plural,
-    responseKind: { group: '', version: '', kind: kind.kind },
+    responseKind: customOf(kind)
+      ? { group: kind.group, version: kind.version, kind: kind.kind }
+      : { group: '', version: '', kind: kind.kind },
     scope: kind.namespaced ? 'Namespaced' : 'Cluster',
     singularResource: kind.singular,
     verbs: kind.verbs,

@@ -6,7 +6,8 @@ import type { RequestContext } from '../context.ts';
 import type { ServedResource, Server } from '../server.ts';
 import type { WriteOptions } from '../request-options.ts';
 import type { AppliedObject } from '../../../api/managed-fields/managers.ts';
-import { decode, DecodeError } from '../../../api/decode.ts';
+import { decodeAs } from '../../../api/decode-request.ts';
+import { DecodeError } from '../../../api/decode.ts';
 import { applyConfiguration } from '../../../api/managed-fields/managers.ts';
 import { apiVersionOf, keyOf } from '../../../api/scheme.ts';
 import { badRequest, isAlreadyExists, isNotFound, notFound, plainError } from '../../../api/status.ts';
@@ -27,7 +28,7 @@ export async function handleApply(server: Server, ctx: RequestContext, resource:
   const options = writeOptions('PatchOptions', ctx.query, APPLY_PATCH);
   const config = parseConfiguration(ctx, options.fieldValidation);
   const { object, created } = await new Application(server, ctx, resource, options, config).run();
-  respondForm(server, ctx, resource, created ? 201 : 200, resource.toServed(object));
+  await respondForm(server, ctx, resource, created ? 201 : 200, object);
 }
 
 type Configuration = Readonly<Record<string, unknown>>;
@@ -136,7 +137,7 @@ class Application {
 
 function readObject(kind: Kind, object: Readonly<Record<string, unknown>>): KubeObject {
   try {
-    const { value } = decode(kind.type, object);
+    const { value } = decodeAs(kind, object);
     return { metadata: {}, ...value, kind: kind.kind, apiVersion: apiVersionOf(kind) } as unknown as KubeObject;
   } catch (error) {
     if (error instanceof DecodeError)

@@ -25,7 +25,7 @@ export async function handleCreate(server: Server, ctx: RequestContext, resource
   const decoded = decodeRequestBody(ctx, resource.kind, options.fieldValidation);
   const object = inNamespace(resource, ctx.info.namespace, decoded);
   const created = await createObject(server, ctx, resource, object, options.dryRun);
-  respondForm(server, ctx, resource, 201, resource.toServed(created));
+  await respondForm(server, ctx, resource, 201, created);
 }
 
 /** Sets the URL's namespace. Another one in the object is an error. */
@@ -134,7 +134,7 @@ async function store(
 ): Promise<Stored | undefined> {
   const { kind } = resource;
   const key = keyOf(kind, object.metadata.namespace, object.metadata.name);
-  const toStore = resource.toStored(object);
+  const toStore = resource.converter === undefined ? resource.toStored(object) : await resource.converter.store(object);
   if (dryRun) {
     return (await server.store.get(key, resource.cache.get(key))) === undefined ? toStore : undefined;
   }

@@ -28,7 +28,7 @@ export async function handleDelete(server: Server, ctx: RequestContext, resource
   const outcome = await deleteObject(server, ctx, resource, namespace, name, options);
   const code = !outcome.deleted && options.orphanDependents === false ? 202 : 200;
   if (!outcome.deleted || resource.rules.returnsDeleted) {
-    respondForm(server, ctx, resource, code, resource.toServed(outcome.object));
+    await respondForm(server, ctx, resource, code, outcome.object);
     return;
   }
   respondStatus(ctx, code, deletedStatus(resource.kind, name, outcome.object.metadata.uid ?? ''));
@@ -130,6 +130,9 @@ class Deletion {
   mark(current: Stored): Stored | undefined {
     this.checkPreconditions(current);
     if (this.#resource.kind === NAMESPACE) return this.#markNamespace(current);
+    const { beginDeletion } = this.#resource.rules;
+    if (beginDeletion !== undefined && current.metadata.deletionTimestamp === undefined)
+      return beginDeletion(current, formatTime(this.#server.env.now()));
     const pending =
       current.metadata.deletionTimestamp !== undefined && current.metadata.deletionGracePeriodSeconds !== undefined;
     const graceful = this.#resource.rules.gracePeriod !== undefined;
@@ -255,10 +258,11 @@ export async function handleDeleteCollection(
     const { namespace = '', name } = object.metadata;
     try {
       const outcome = await deleteObject(server, ctx, resource, namespace, name, options);
-      items.push(resource.toServed(withResourceVersion(outcome.object, revisionOf(object))));
+      items.push(withResourceVersion(outcome.object, revisionOf(object)));
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }
   }
+  if (resource.converter !== undefined) await resource.converter.load(items);
   respondText(ctx, 200, listText(resource, items, { resourceVersion: String(found.revision) }));
 }

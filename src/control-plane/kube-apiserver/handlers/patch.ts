@@ -2,11 +2,12 @@
 import { parseJson, stringifyJson } from '../../../lib/json-int64.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
 import type { FieldValidation } from '../../../api/decode-request.ts';
-import { conversionProblem } from '../../../api/decode-request.ts';
+import { decodeAs, conversionProblem } from '../../../api/decode-request.ts';
 import type { RequestContext } from '../context.ts';
 import type { ExpectedKind } from '../decode.ts';
 import type { ServedResource, Server } from '../server.ts';
-import { decode, DecodeError } from '../../../api/decode.ts';
+import { customOf } from '../../../api/custom-type.ts';
+import { DecodeError } from '../../../api/decode.ts';
 import { repeatedMembers, scanJson } from '../../../api/json-scan.ts';
 import { PatchError } from '../../../api/patch/directives.ts';
 import { goValue } from '../../../api/patch/go-value.ts';
@@ -54,7 +55,7 @@ export async function handlePatch(server: Server, ctx: RequestContext, resource:
       return withDefaults(resource.kind, patched, current);
     },
   });
-  respondForm(server, ctx, resource, 200, resource.toServed(outcome.object));
+  await respondForm(server, ctx, resource, 200, outcome.object);
 }
 
 /** Returns the request's patch as a function of the current object. Throws ApiError. */
@@ -64,6 +65,9 @@ export function readPatch(
 ): { readonly patcher: Patcher; readonly dryRun: boolean } {
   const { body, headers } = ctx.exchange.request;
   const type = mediaTypeOf(headers['content-type']);
+  // A schema has no merge keys.
+  if (customOf(kind) !== undefined && type !== JSON_PATCH && type !== MERGE_PATCH)
+    throw unsupportedMediaType([JSON_PATCH, MERGE_PATCH, APPLY_PATCH]);
   if (!PATCH_TYPES.includes(type)) throw failure(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {});
   const options = writeOptions('PatchOptions', ctx.query, type);
   if (!ACCEPTED.includes(type)) throw unsupportedMediaType(ACCEPTED);
@@ -129,7 +133,7 @@ function applyPatch(
   try {
     const problem = type === STRATEGIC_PATCH ? undefined : typeProblem(patched, kind);
     if (problem !== undefined) throw new DecodeError(problem);
-    const { value, unknown } = decode(kind.type, patched, current);
+    const { value, unknown } = decodeAs(kind, patched, current);
     const problems = validation === 'Ignore' ? [] : [...said, ...strictPatchProblems([], unknown)];
     if (problems.length > 0 && validation === 'Strict')
       throw badRequest(`strict decoding error: ${problems.join(', ')}`);

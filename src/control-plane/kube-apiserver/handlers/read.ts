@@ -6,6 +6,8 @@ import type { ServedResource, Server } from '../server.ts';
 import type { ContinueToken } from '../storage/continue-token.ts';
 import type { Stored } from '../storage/objects.ts';
 import { requiredValue } from '../../../api/field-selector.ts';
+import { customOf } from '../../../api/custom-type.ts';
+import { objectText } from '../../../api/object-text.ts';
 import { apiVersionOf, keyOf, prefixOf } from '../../../api/scheme.ts';
 import { ApiError, badRequest, expired, notFound } from '../../../api/status.ts';
 import { itemText } from '../encode.ts';
@@ -21,20 +23,20 @@ import { filterOf } from './selection.ts';
 
 export async function handleGet(server: Server, ctx: RequestContext, resource: ServedResource): Promise<void> {
   const { namespace, name } = ctx.info;
-  const object = resource.toServed(
-    await getObject(server, resource, namespace, name, ctx.query.get('resourceVersion') ?? ''),
-  );
-  respondForm(server, ctx, resource, 200, object);
+  const stored = await getObject(server, resource, namespace, name, ctx.query.get('resourceVersion') ?? '');
+  await respondForm(server, ctx, resource, 200, stored);
 }
 
-/** Sends one object in the requested form. */
-export function respondForm(
+/** Sends one stored object in the requested version and form. */
+export async function respondForm(
   server: Server,
   ctx: RequestContext,
   resource: ServedResource,
   status: number,
-  object: KubeObject,
-): void {
+  stored: Stored,
+): Promise<void> {
+  if (resource.converter !== undefined) await resource.converter.load([stored]);
+  const object = resource.toServed(stored);
   if (ctx.accepted.form === 'table') {
     const { resourceVersion } = object.metadata;
     respondText(
@@ -77,6 +79,7 @@ export interface ListResult {
 export async function handleList(server: Server, ctx: RequestContext, resource: ServedResource): Promise<void> {
   const options = listOptions(ctx.query, resource.kind, false);
   const result = await listObjects(server, resource, ctx.info.namespace, options);
+  if (resource.converter !== undefined) await resource.converter.load(result.items);
   const metadata = {
     resourceVersion: String(result.revision),
     ...(result.continue === undefined ? {} : { continue: result.continue }),
@@ -93,7 +96,7 @@ export async function handleList(server: Server, ctx: RequestContext, resource: 
 
 export function listText(resource: ServedResource, items: readonly Stored[], metadata: object): string {
   const { kind } = resource;
-  const head = `{"kind":"${kind.kind}List","apiVersion":"${apiVersionOf(kind)}","metadata":${JSON.stringify(metadata)},"items":[`;
+  const head = `{"kind":"${customOf(kind)?.listKind ?? `${kind.kind}List`}","apiVersion":"${apiVersionOf(kind)}","metadata":${JSON.stringify(metadata)},"items":[`;
   return `${head}${itemsText(resource, items)}]}`;
 }
 
@@ -120,7 +123,9 @@ function completeList(resource: ServedResource, prefix: string): readonly Stored
 function itemsText(resource: ServedResource, items: readonly Stored[]): string {
   const known = completeLists.get(resource);
   if (known?.items === items && known.text !== undefined) return known.text;
-  const text = items.map((item) => itemText(resource.toServed(item))).join(',');
+  // Only the items of built-in kinds lack their type.
+  const textOf = customOf(resource.kind) === undefined ? itemText : objectText;
+  const text = items.map((item) => textOf(resource.toServed(item))).join(',');
   if (known?.items === items) known.text = text;
   return text;
 }
@@ -155,7 +160,19 @@ export async function listObjects(
     if (!(await cache.fresh(latest)))
       return listAt(server, resource, prefix, options, { revision: latest, from: prefix });
   } else await awaitFreshness(server, resource, options.resourceVersion);
+  if (resource.converter !== undefined && options.fields.length > 0) await convertCached(resource, prefix);
   return listFromCache(resource, prefix, options);
+}
+
+/** Resolves when all cached objects below the prefix are converted. The cache may change while the webhook works. */
+export async function convertCached({ cache, converter }: ServedResource, prefix: string): Promise<void> {
+  while (converter !== undefined) {
+    const lacking = Array.from(cache.range(prefix), ([, object]) => object).filter(
+      (object) => !converter.isLoaded(object),
+    );
+    if (lacking.length === 0) return;
+    await converter.load(lacking);
+  }
 }
 
 /** Waits until the cache is as new as the request requires. Without a resourceVersion, that is etcd's present state. */
@@ -266,6 +283,7 @@ async function listAt(
       seen++;
       from = `${kv.key}\0`;
       const object = decodeStored(kv);
+      if (resource.converter !== undefined && options.fields.length > 0) await resource.converter.load([object]);
       if (filter !== undefined && !filter(object)) continue;
       items.push(object);
       if (options.limit > 0 && items.length >= options.limit) break;

@@ -54,7 +54,7 @@ export async function handleUpdate(server: Server, ctx: RequestContext, resource
     uid: object.metadata.uid,
     transform: () => withDefaults(resource.kind, object),
   });
-  respondForm(server, ctx, resource, outcome.created ? 201 : 200, resource.toServed(outcome.object));
+  await respondForm(server, ctx, resource, outcome.created ? 201 : 200, outcome.object);
 }
 
 /** An object without a name gets the URL's name. Another name is an error. */
@@ -172,6 +172,7 @@ class Update {
       if (!mayCreate) throw notFound(kind, name);
       return this.#create();
     }
+    if (this.#resource.converter !== undefined) await this.#resource.converter.load([stored]);
     const current = this.#resource.toServed(stored);
     this.#checkUid(current);
     const wanted = await this.#plan.transform(current);
@@ -189,7 +190,7 @@ class Update {
     await checkAdmission(this.#server, this.#attributes('UPDATE'), complete, current);
     if (this.#nothingKeeps(complete, current))
       throw new NothingKeepsIt(withResourceVersion(complete, revisionOf(current)));
-    return this.#resource.toStored(withManagedFields(complete, managedFields));
+    return this.#toStored(withManagedFields(complete, managedFields));
   }
 
   async giveBack(): Promise<void> {
@@ -218,7 +219,11 @@ class Update {
     const complete = this.reservation?.object ?? prepared;
     this.#warn(complete);
     await checkAdmission(this.#server, attributes, complete, undefined);
-    return this.#resource.toStored(withManagedFields(complete, managedFields));
+    return this.#toStored(withManagedFields(complete, managedFields));
+  }
+
+  #toStored(object: KubeObject): KubeObject | Promise<KubeObject> {
+    return this.#resource.converter?.store(object) ?? this.#resource.toStored(object);
   }
 
   #track(current: KubeObject | undefined, wanted: KubeObject): ManagedFields {

@@ -3,12 +3,12 @@ import type { KubeObject, Status } from '../../../api/types.gen.ts';
 import type { HttpStream } from '../../../sim/net/http.ts';
 import type { RequestContext } from '../context.ts';
 import type { ListRequest } from '../list-options.ts';
-import type { ServedResource, Server } from '../server.ts';
+import type { Converter, ServedResource, Server } from '../server.ts';
 import type { CacheEvent, WatchCache } from '../storage/watch-cache.ts';
 import type { Filter } from './selection.ts';
 import { apiVersionOf, keyOf, prefixOf } from '../../../api/scheme.ts';
 import { requiredValue } from '../../../api/field-selector.ts';
-import { expired } from '../../../api/status.ts';
+import { ApiError, expired } from '../../../api/status.ts';
 import { MINUTE, SECOND } from '../../../lib/time.ts';
 import { objectText } from '../../../api/object-text.ts';
 import { contentTypeOf } from '../encode.ts';
@@ -18,7 +18,7 @@ import { WATCH_EXPIRED } from '../storage/errors.ts';
 import { withResourceVersion } from '../storage/objects.ts';
 import { fieldMark, keyMark } from '../storage/watch-cache.ts';
 import { partialText, tableText } from '../tables/forms.ts';
-import { awaitFreshness } from './read.ts';
+import { convertCached, awaitFreshness } from './read.ts';
 import { filterOf } from './selection.ts';
 
 /** Interval of bookmarks, and the time of the last one before the end. */
@@ -36,6 +36,7 @@ export async function handleWatch(server: Server, ctx: RequestContext, resource:
   }
   const from = options.sendInitialEvents === true ? 0 : revision;
   const cache = resource.cached ? await ready(resource.cache) : await server.watchDirectly(resource.kind, from);
+  if (resource.converter !== undefined) await convertCached(resource, prefixOf(resource.kind, ctx.info.namespace));
   const stream = ctx.exchange.start(200, {
     'content-type': contentTypeOf(ctx.accepted),
     'cache-control': 'no-cache, private',
@@ -73,6 +74,8 @@ class Watcher {
   #from = 0;
   readonly #cancels: (() => void)[] = [];
   #sentTable = false;
+  /** Events that wait for the conversion webhook, in order. */
+  readonly #unconverted: CacheEvent[] = [];
 
   constructor(server: Server, ctx: RequestContext, resource: ServedResource, options: ListRequest, cache: WatchCache) {
     this.#server = server;
@@ -102,9 +105,10 @@ class Watcher {
       this.#sendInitial();
     }
     const mark = this.#mark();
+    const { converter, endings } = this.#resource;
     const cancel = cache.listen(from, {
       ...(mark === undefined ? {} : { mark }),
-      event: (event) => this.#event(event),
+      event: (event) => (converter === undefined ? this.#event(event) : this.#convert(converter, event)),
       closed: () => this.#end(),
     });
     if (cancel === undefined) {
@@ -115,7 +119,9 @@ class Watcher {
       cancel();
       return;
     }
-    this.#cancels.push(cancel);
+    const end = (): void => this.#end();
+    endings?.add(end);
+    this.#cancels.push(cancel, () => endings?.delete(end));
     this.#schedule();
   }
 
@@ -162,6 +168,23 @@ class Watcher {
     this.#cancels.push(cancel);
   }
 
+  /** A failed conversion ends the watch. Its client lists again, and gets the error then. */
+  #convert(converter: Converter, event: CacheEvent): void {
+    if (!event.key.startsWith(this.#prefix) || this.#unconverted.push(event) > 1) return;
+    this.#server.env.spawn(async () => {
+      for (let next = this.#unconverted[0]; next !== undefined; next = this.#unconverted[0]) {
+        try {
+          await converter.load(next.previous === undefined ? [next.object] : [next.object, next.previous]);
+        } catch (error) {
+          if (!(error instanceof ApiError)) throw error;
+          return this.#fail(error.status);
+        }
+        this.#event(next);
+        this.#unconverted.shift();
+      }
+    });
+  }
+
   #event(event: CacheEvent): void {
     if (this.#stream === undefined || event.revision <= this.#from || !event.key.startsWith(this.#prefix)) return;
     if (this.#key !== undefined && event.key !== this.#key) return;
@@ -172,7 +195,10 @@ class Watcher {
     const is = event.type !== 'DELETED' && this.#filter(event.object);
     const was = event.previous !== undefined && this.#filter(event.previous);
     if (is) this.#send(was ? 'MODIFIED' : 'ADDED', event.object, event.cause);
-    else if (was) this.#send('DELETED', withResourceVersion(event.previous, event.revision), event.cause);
+    else if (was) {
+      const last = withResourceVersion(this.#resource.toServed(event.previous), event.revision);
+      this.#write('DELETED', this.#text(last), event.cause);
+    }
   }
 
   #send(type: EventType, stored: KubeObject, cause: string | undefined): void {
@@ -200,7 +226,7 @@ class Watcher {
   #bookmark(annotations?: Readonly<Record<string, string>>): void {
     const { kind } = this.#resource;
     const { revision } = this.#cache;
-    if (revision < this.#from) return;
+    if (revision < this.#from || this.#unconverted.length > 0) return;
     const metadata = { resourceVersion: String(revision), ...(annotations === undefined ? {} : { annotations }) };
     const head = { kind: kind.kind, apiVersion: apiVersionOf(kind), metadata };
     this.#write('BOOKMARK', JSON.stringify(head), undefined);

@@ -6,6 +6,7 @@ import {
   CSI_DRIVER,
   CSI_NODE,
   CSI_STORAGE_CAPACITY,
+  CUSTOM_RESOURCE_DEFINITION,
   DEVICE_CLASS,
   EVENT,
   EVENT_V1,
@@ -32,6 +33,7 @@ import {
 import { roleBindingRules, roleRules } from '../auth/escalation.ts';
 import type { Rules } from '../server.ts';
 import { signingRequestRules } from './certificate-signing-request.ts';
+import { definitionRules } from './custom-resource-definition.ts';
 import { deviceRequestRules } from './device-request.ts';
 import { namespaceRules } from './namespace.ts';
 import { persistentVolumeRules } from './persistent-volume.ts';
@@ -49,6 +51,7 @@ const RULES: ReadonlyMap<Kind, Rules> = new Map<Kind, Rules>([
   [CSI_DRIVER, { ...RETURNS_DELETED, unconditionalUpdate: false }],
   [CSI_NODE, { ...RETURNS_DELETED, unconditionalUpdate: false }],
   [CSI_STORAGE_CAPACITY, { ...DEFAULT_RULES, unconditionalUpdate: false }],
+  [CUSTOM_RESOURCE_DEFINITION, definitionRules],
   [DEVICE_CLASS, RETURNS_DELETED],
   [EVENT, { ...DEFAULT_RULES, garbageCollected: false }],
   [EVENT_V1, { ...DEFAULT_RULES, garbageCollected: false }],

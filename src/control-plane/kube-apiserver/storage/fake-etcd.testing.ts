@@ -175,9 +175,11 @@ export function createFakeEtcd(env: Env, startRevision = 1): FakeEtcd {
     streams.set(stream, handlers);
     return {
       send(request) {
+        // The events up to this revision are under way already, so the answer does not overtake them.
+        const reached = header();
         env.after(500, () => {
           if (!streams.has(stream)) return;
-          if ('progress' in request) handlers.response({ header: header(), watchId: -1, events: [] });
+          if ('progress' in request) handlers.response({ header: reached, watchId: -1, events: [] });
           else if ('create' in request) {
             const { watchId, key, rangeEnd, startRevision = 0 } = request.create;
             if (startRevision > 0 && startRevision <= compacted) {

@@ -74,6 +74,7 @@ export class WatchCache {
   readonly #markOf: MarksOf | undefined;
   readonly #readers = new Set<() => void>();
   #askingProgress = false;
+  #isStopped = false;
   #generation = 0;
   #unsubscribe: (() => void) | undefined;
   readonly #temporary: boolean;
@@ -97,6 +98,7 @@ export class WatchCache {
   }
 
   stop(): void {
+    this.#isStopped = true;
     this.#unsubscribe?.();
     this.#unsubscribe = undefined;
   }
@@ -230,6 +232,7 @@ export class WatchCache {
       if (!page.more || last === undefined) break;
       from = `${last.key}\0`;
     }
+    if (this.#isStopped) return;
     this.#restart(objects, revision);
     this.#note('list', revision, []);
   }

@@ -3,6 +3,7 @@ import type { KubeObject, Scale } from '../../../api/types.gen.ts';
 import type { Scalable } from '../../../api/scale.ts';
 import type { RequestContext } from '../context.ts';
 import type { Handler, ServedResource, Server } from '../server.ts';
+import { customOf } from '../../../api/custom-type.ts';
 import { scaleOf, withReplicas } from '../../../api/scale.ts';
 import { badRequest, conflict } from '../../../api/status.ts';
 import { AGE, ageOf, count, NAME, type Table } from '../../../api/table.ts';
@@ -31,7 +32,7 @@ const SCALE_TABLE: Table = {
 
 export const handleScaleGet: Handler = async (server, ctx, resource) => {
   const { namespace, name } = ctx.info;
-  const scale = scaleFor(await getObject(server, resource, namespace, name));
+  const scale = await storedScale(resource, await getObject(server, resource, namespace, name));
   if (ctx.accepted.form === 'table')
     respondText(ctx, 200, tableText(server, ctx, resource, [scale], {}, true, SCALE_TABLE));
   else respondObject(ctx, 200, scale);
@@ -69,7 +70,7 @@ async function rescale(
     mayCreate: false,
     transform(current) {
       if (current === undefined) throw badRequest('nothing to scale');
-      const scale = wanted(scaleFor(current));
+      const scale = wanted(scaleFor(resource, current, false));
       reject(asInvalid(SCALE, scale, validateScale(scale)));
       const uid = scale.metadata.uid ?? '';
       if (uid !== '' && uid !== current.metadata.uid) {
@@ -80,10 +81,14 @@ async function rescale(
         );
       }
       const { resourceVersion } = scale.metadata;
-      return withReplicas(asScalable(withMetadata(current, { resourceVersion: resourceVersion ?? '' })), scale);
+      const scaler = customOf(resource.kind)?.scale;
+      if (scaler === undefined)
+        return withReplicas(asScalable(withMetadata(current, { resourceVersion: resourceVersion ?? '' })), scale);
+      const version = resourceVersion ?? current.metadata.resourceVersion;
+      return scaler.withReplicas(withMetadata(current, { resourceVersion: version }), scale.spec.replicas ?? 0);
     },
   });
-  respondObject(ctx, 200, scaleFor(outcome.object));
+  respondObject(ctx, 200, await storedScale(resource, outcome.object));
 }
 
 /** Only these kinds have the subresource. */
@@ -95,6 +100,11 @@ function asScale(object: object): Scale & KubeObject {
   return object as Scale & KubeObject;
 }
 
-function scaleFor(object: KubeObject): Scale & KubeObject {
-  return asScale(scaleOf(asScalable(object)));
+async function storedScale(resource: ServedResource, stored: KubeObject): Promise<Scale & KubeObject> {
+  if (resource.converter !== undefined) await resource.converter.load([stored]);
+  return scaleFor(resource, resource.toServed(stored), true);
+}
+
+function scaleFor({ kind }: ServedResource, object: KubeObject, needsReplicas: boolean): Scale & KubeObject {
+  return asScale(customOf(kind)?.scale?.scaleOf(object, needsReplicas) ?? scaleOf(asScalable(object)));
 }

@@ -33,7 +33,7 @@ function definitionOf(column: Column): object {
     name: column.name,
     type: column.type ?? 'string',
     format: column.format ?? '',
-    description: '',
+    description: column.description ?? '',
     priority: column.wide === true ? 1 : 0,
   };
 }

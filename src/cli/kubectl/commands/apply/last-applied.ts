@@ -1,7 +1,7 @@
 // Models kubectl/pkg/cmd/apply/apply_{view,set,edit}_last_applied.go.
 import { deepEqual } from '../../../../lib/json.ts';
 import { emitYaml } from '../../../text/yaml-emit.ts';
-import { compactJson, prettyJson } from '../../../text/go-json.ts';
+import { compactJson, prettyJson } from '../../../../lib/go-json.ts';
 import { LAST_APPLIED, lastApplied } from '../../apply-object.ts';
 import type { Command, Context } from '../../command.ts';
 import { ALL_FLAG, FILE_FLAGS, SELECTOR_FLAG } from '../../common-flags.ts';

@@ -1,5 +1,5 @@
-import { isObject } from '../../lib/json.ts';
-import { sortedKeys } from '../../lib/order.ts';
+import { isObject } from './json.ts';
+import { sortedKeys } from './order.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = {
   '<': '\\u003c',

@@ -1,4 +1,4 @@
-import { checkDepth, checkItems, deeper } from '../../lib/limits.ts';
+import { checkDepth, checkItems, deeper } from './limits.ts';
 
 /** kubectl's JSONPath templates. Models k8s.io/client-go/util/jsonpath/parser.go. */
 export class JsonPathError extends Error {

@@ -1,5 +1,5 @@
-import { isObject } from '../../lib/json.ts';
-import { sortedKeys } from '../../lib/order.ts';
+import { isObject } from './json.ts';
+import { sortedKeys } from './order.ts';
 
 /** Go's `%v` of decoded JSON: `map[a:b]`, `[x y]`, `<nil>`. */
 export function goValue(value: unknown): string {

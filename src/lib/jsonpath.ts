@@ -1,9 +1,9 @@
-import { Budget, deeper } from '../../lib/limits.ts';
-import { isTrue } from '../../lib/order.ts';
-import { isInt64 } from '../../lib/json-int64.ts';
-import { isObject } from '../../lib/json.ts';
-import { compactJson, goJson } from '../text/go-json.ts';
-import { goValue } from '../text/go-value.ts';
+import { Budget, deeper } from './limits.ts';
+import { isTrue } from './order.ts';
+import { isInt64 } from './json-int64.ts';
+import { isObject } from './json.ts';
+import { compactJson, goJson } from './go-json.ts';
+import { goValue } from './go-value.ts';
 import { JsonPathError } from './jsonpath-parse.ts';
 import type { PathNode, Step } from './jsonpath-parse.ts';
 

@@ -1,0 +1,80 @@
+// The rules for writes of a custom resource. Models apiextensions-apiserver/pkg/registry/customresource/strategy.go.
+import { deepClone, deepEqual } from '../../lib/json.ts';
+import { sortedStrings } from '../../lib/order.ts';
+import type { Kind } from '../kind.ts';
+import { quote } from '../status.ts';
+import type { Strategy } from '../strategy/strategy.ts';
+import { applyDefaults } from '../structural/defaults.ts';
+import { validateListTypes } from '../structural/list-types.ts';
+import { validateRules } from '../structural/rules.ts';
+import { propertyOf, type Schema } from '../structural/schema.ts';
+import { validateValue } from '../structural/validate-value.ts';
+import type { CustomResourceSubresourceScale, KubeObject } from '../types.gen.ts';
+import { invalid, type FieldErrors } from '../validation/field.ts';
+import { validateObjectMeta, validateObjectMetaUpdate } from '../validation/metadata.ts';
+import { validateEmbedded } from './embedded.ts';
+import { validateScalePaths } from './scale.ts';
+
+type Resource = KubeObject & { readonly status?: unknown };
+
+export function customStrategy(kind: Kind, schema: Schema, scale?: CustomResourceSubresourceScale): Strategy<Resource> {
+  /** Duplicates that the stored object has do not block a change. */
+  const withListsAndRules = (errors: FieldErrors, value: Resource, old?: Resource): FieldErrors => {
+    const hadDuplicates = old !== undefined && validateListTypes(old, schema).length > 0;
+    const all = [...errors, ...(hadDuplicates ? [] : validateListTypes(value, schema))];
+    return [...all, ...validateRules({ value, schema, path: '', old }, all)];
+  };
+  const validate = (object: Resource, old?: Resource): FieldErrors => {
+    if (object.kind !== kind.kind) return [invalid('kind', object.kind, `must be ${kind.kind}`)];
+    const errors = [
+      ...validateObjectMeta(kind, object),
+      ...validateValue(object, schema, old),
+      ...validateScalePaths(object, scale, false),
+      ...validateEmbedded(object, schema),
+    ];
+    return withListsAndRules(errors, object, old);
+  };
+  return {
+    setDefaults: (object) => applyDefaults(object, schema),
+    prepareForCreate(object) {
+      if (kind.hasStatus) delete object.status;
+    },
+    prepareForUpdate(next, old) {
+      if (kind.hasStatus) setStatus(next, old.status);
+    },
+    prepareForStatusUpdate(next, old) {
+      const { status } = next;
+      for (const name of Object.keys(next)) Reflect.deleteProperty(next, name);
+      setStatus(Object.assign(next, deepClone(old)), status);
+      delete next.metadata.managedFields;
+    },
+    bumpsGeneration: (next, old) => !deepEqual({ ...next, metadata: undefined }, { ...old, metadata: undefined }),
+    validate: (object) => validate(object),
+    validateUpdate: validate,
+    validateStatusUpdate(next, old) {
+      const { status } = next;
+      const errors = [
+        ...validateObjectMetaUpdate(next, old),
+        ...(status === undefined
+          ? []
+          : validateValue(status, propertyOf(schema, 'status') ?? {}, old.status, 'status')),
+        ...validateScalePaths(next, scale, true),
+      ];
+      return withListsAndRules(errors, next, old);
+    },
+    warnings: ({ metadata }, isNew) =>
+      isNew ? sortedStrings(metadata.finalizers ?? []).flatMap(finalizerWarning) : [],
+  };
+}
+
+function setStatus(object: { status?: unknown }, status: unknown): void {
+  if (status === undefined) delete object.status;
+  else object.status = status;
+}
+
+function finalizerWarning(name: string): string[] {
+  if (name.includes('/') || ['kubernetes', 'orphan', 'foregroundDeletion'].includes(name)) return [];
+  const path = name.includes('.') ? ' including a path (/)' : '';
+  const advice = `prefer a domain-qualified finalizer name${path} to avoid accidental conflicts with other finalizer writers`;
+  return [`metadata.finalizers: ${quote(name)}: ${advice}`];
+}

@@ -1,0 +1,2 @@
+// Kinds that extend the API. Their rules need schemas, regular expressions and CEL, so they load apart from all others.
+export * from './custom-resource-definition/definition.ts';

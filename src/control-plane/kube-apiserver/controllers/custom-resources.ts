@@ -1,0 +1,28 @@
+// A server learns custom kinds only from etcd. Their code loads when the cluster has its first definition.
+import { CUSTOM_RESOURCE_DEFINITION } from '../../../api/kinds/index.ts';
+import { loadLateDefinitions } from '../late-definitions.ts';
+import type { Server } from '../server.ts';
+
+export function startCustomResources(server: Server): void {
+  const { env, startHooks } = server;
+  const { cache } = server.storage(CUSTOM_RESOURCE_DEFINITION);
+  let changed: (() => void) | undefined;
+  let loading: Promise<void> | undefined;
+  const load = async (): Promise<void> => {
+    await loadLateDefinitions(server, CUSTOM_RESOURCE_DEFINITION);
+    const { createController } = await env.load(() => import('../custom/controller.ts'));
+    changed = createController(server);
+    changed();
+  };
+  const sync = async (): Promise<void> => {
+    if (changed !== undefined) changed();
+    else if (cache.count(cache.prefix) > 0) await (loading ??= load());
+  };
+  const follow = async (): Promise<void> => {
+    while (!(await cache.fresh(0)));
+    cache.listen(cache.revision, { event: () => env.spawn(sync), closed: () => env.spawn(follow) });
+    await sync();
+    startHooks.done('crd-informer-synced');
+  };
+  env.spawn(follow);
+}

@@ -1,0 +1,211 @@
+import { describe, expect, it } from 'vitest';
+import { SECOND } from '../../../lib/time.ts';
+import { createHarness, type Harness } from '../harness.testing.ts';
+
+const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+const TREES = '/apis/garden.example.org/v1/namespaces/default/trees';
+const MERGE = { 'content-type': 'application/merge-patch+json' };
+const APPLY = { 'content-type': 'application/apply-patch+yaml' };
+
+const SPEC = {
+  type: 'object',
+  required: ['species'],
+  properties: {
+    species: { type: 'string', enum: ['apple', 'pear'] },
+    height: { type: 'integer', minimum: 10, default: 150 },
+    branches: { type: 'integer' },
+    notes: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+    birds: {
+      type: 'array',
+      'x-kubernetes-list-type': 'map',
+      'x-kubernetes-list-map-keys': ['name'],
+      items: {
+        type: 'object',
+        required: ['name'],
+        properties: { name: { type: 'string' }, eggs: { type: 'integer' } },
+      },
+    },
+  },
+};
+
+function version(name: string, spec: object = SPEC, more: object = {}) {
+  const status = { type: 'object', properties: { branches: { type: 'integer' } } };
+  return {
+    name,
+    served: true,
+    storage: name === 'v1',
+    schema: { openAPIV3Schema: { type: 'object', properties: { spec, status } } },
+    subresources: { status: {}, scale: { specReplicasPath: '.spec.branches', statusReplicasPath: '.status.branches' } },
+    additionalPrinterColumns: [{ name: 'Species', type: 'string', jsonPath: '.spec.species' }],
+    selectableFields: [{ jsonPath: '.spec.species' }],
+    ...more,
+  };
+}
+
+function definition(versions = [version('v1')], names = { plural: 'trees', kind: 'Tree' }) {
+  return {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: `${names.plural}.garden.example.org` },
+    spec: { group: 'garden.example.org', scope: 'Namespaced', names, versions },
+  };
+}
+
+const tree = (name: string, spec: object, metadata = {}) => ({
+  apiVersion: 'garden.example.org/v1',
+  kind: 'Tree',
+  metadata: { name, ...metadata },
+  spec,
+});
+
+async function pass(h: Harness, seconds = 1): Promise<void> {
+  for (let i = 0; i < seconds * 50; i++) await h.advance(SECOND / 50);
+  expect(h.clock.crashed).toEqual([]);
+}
+
+async function garden(versions?: Parameters<typeof definition>[0]): Promise<Harness> {
+  const h = await createHarness();
+  expect((await h.call('POST', CRDS, definition(versions))).status).toBe(201);
+  await pass(h);
+  return h;
+}
+
+async function change(h: Harness, versions: readonly object[]): Promise<void> {
+  expect((await h.call('PATCH', `${CRDS}/trees.garden.example.org`, { spec: { versions } }, MERGE)).status).toBe(200);
+  await pass(h);
+}
+
+describe('a custom kind', () => {
+  it('is served only by servers whose etcd has its definition', async () => {
+    const h = await garden();
+    const { body } = await h.call('GET', '/apis/garden.example.org/v1');
+    expect(body.resources.map(({ name }) => name)).toEqual(['trees', 'trees/scale', 'trees/status']);
+    expect((await h.call('GET', '/apis/apiregistration.k8s.io/v1/apiservices/v1.garden.example.org')).status).toBe(200);
+    const sibling = await createHarness({ clock: h.clock, etcd: h.etcd });
+    expect((await sibling.call('GET', TREES)).body.kind).toBe('TreeList');
+    expect((await (await createHarness()).call('GET', TREES)).status).toBe(404);
+  });
+
+  it('prunes, defaults and validates', async () => {
+    const h = await garden();
+    const made = await h.call('POST', TREES, {
+      ...tree('a', { species: 'pear', hue: 1, notes: { x: 1 } }),
+      status: { branches: 1 },
+    });
+    expect(made.body.spec).toEqual({ species: 'pear', height: 150, notes: { x: 1 } });
+    expect(made.body.status).toBeUndefined();
+    expect(made.headers['warning']).toContain('unknown field \\"spec.hue\\"');
+    const bad = await h.call(
+      'POST',
+      TREES,
+      tree('b', { species: 'oak', height: 3, birds: [{ name: 'x' }, { name: 'x' }] }),
+    );
+    expect(bad.body.details.causes.map(({ field, message }) => `${field}: ${message}`)).toEqual([
+      'spec.height: Invalid value: 3: spec.height in body should be greater than or equal to 10',
+      'spec.species: Unsupported value: "oak": supported values: "apple", "pear"',
+      'spec.birds[1]: Duplicate value: {"name":"x"}',
+    ]);
+  });
+
+  it('keeps spec and status apart, scales, prints and selects', async () => {
+    const h = await garden();
+    await h.call('POST', TREES, tree('a', { species: 'pear', branches: 2 }));
+    await h.call('POST', TREES, tree('b', { species: 'apple' }));
+    const status = await h.call(
+      'PATCH',
+      `${TREES}/a/status`,
+      { spec: { branches: 9 }, status: { branches: 2 } },
+      MERGE,
+    );
+    expect(status.body).toMatchObject({ metadata: { generation: 1 }, spec: { branches: 2 }, status: { branches: 2 } });
+    const scale = await h.call('PATCH', `${TREES}/a/scale`, { spec: { replicas: 5 } }, MERGE);
+    expect(scale.body).toMatchObject({ kind: 'Scale', spec: { replicas: 5 }, status: { replicas: 2 } });
+    const same = await h.call('PATCH', `${TREES}/a`, { spec: { species: 'pear' } }, MERGE);
+    expect(same.body.metadata).toMatchObject({ generation: 2, resourceVersion: scale.body.metadata.resourceVersion });
+    const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io';
+    const table = await h.call('GET', `${TREES}?fieldSelector=spec.species=apple`, undefined, { accept });
+    expect(table.body.rows.map(({ cells }) => cells)).toEqual([['b', 'apple']]);
+    const strategic = { 'content-type': 'application/strategic-merge-patch+json' };
+    expect((await h.call('PATCH', `${TREES}/a`, {}, strategic)).status).toBe(415);
+  });
+
+  it('lets managers share a list with keys and unknown fields', async () => {
+    const h = await garden();
+    const apply = (manager: string, spec: object) =>
+      h.call('PATCH', `${TREES}/a?fieldManager=${manager}`, tree('a', spec), APPLY);
+    await apply('one', { species: 'pear', birds: [{ name: 'owl' }], notes: { a: { b: 1 } } });
+    const both = await apply('two', { birds: [{ name: 'tit', eggs: 2 }], notes: { a: { c: 2 } } });
+    expect(both.body.spec).toMatchObject({ birds: [{ name: 'owl' }, { name: 'tit' }], notes: { a: { b: 1, c: 2 } } });
+    expect((await apply('two', { notes: { a: { b: 5 } } })).body.message).toContain(
+      'conflict with "one": .spec.notes.a.b',
+    );
+    expect((await apply('one', { species: 'pear' })).body.spec).toEqual({
+      species: 'pear',
+      height: 150,
+      birds: [{ name: 'tit', eggs: 2 }],
+      notes: { a: { c: 2 } },
+    });
+  });
+
+  it('follows a changed schema: defaults on reading, ratcheting, and an end of its watches', async () => {
+    const h = await garden();
+    await h.call('POST', TREES, tree('a', { species: 'pear', height: 20 }));
+    const watch = await h.watch(`${TREES}?watch=1`);
+    const properties = {
+      ...SPEC.properties,
+      height: { type: 'integer', minimum: 100 },
+      soil: { type: 'string', default: 'loam' },
+    };
+    await change(h, [version('v1', { ...SPEC, properties }), version('v2', SPEC, { deprecated: true })]);
+    expect(watch.ended).toBe(true);
+    expect((await h.call('GET', `${TREES}/a`)).body.spec.soil).toBe('loam');
+    expect((await h.call('PATCH', `${TREES}/a`, { spec: { branches: 1 } }, MERGE)).status).toBe(200);
+    expect((await h.call('PATCH', `${TREES}/a`, { spec: { height: 21 } }, MERGE)).status).toBe(422);
+    const other = await h.call('GET', `${TREES.replace('v1', 'v2')}/a`);
+    expect(other.body).toMatchObject({ apiVersion: 'garden.example.org/v2', spec: { branches: 1 } });
+    expect(other.body.spec.soil).toBeUndefined();
+    expect(other.headers['warning']).toContain('garden.example.org/v2 Tree is deprecated');
+  });
+
+  it('goes away with its definition, after the finalizers of its objects', async () => {
+    const h = await garden();
+    await h.call('POST', TREES, tree('a', { species: 'pear' }));
+    await h.call('POST', TREES, tree('b', { species: 'pear' }, { finalizers: ['example.org/roots'] }));
+    await h.call('DELETE', `${CRDS}/trees.garden.example.org`);
+    await pass(h);
+    expect((await h.call('GET', TREES)).body.items.map(({ metadata }) => metadata.name)).toEqual(['b']);
+    expect((await h.call('POST', TREES, tree('c', { species: 'pear' }))).status).toBe(403);
+    await h.call('PATCH', `${TREES}/b`, { metadata: { finalizers: null } }, MERGE);
+    await pass(h, 6);
+    expect((await h.call('GET', CRDS)).body.items).toEqual([]);
+    expect((await h.call('GET', TREES)).status).toBe(404);
+    expect((await h.call('GET', '/apis/apiregistration.k8s.io/v1/apiservices/v1.garden.example.org')).status).toBe(404);
+  });
+});
+
+describe('a definition', () => {
+  it('is not established while its names are in use', async () => {
+    const h = await garden();
+    await h.call('POST', CRDS, definition(undefined, { plural: 'woods', kind: 'Tree' }));
+    await pass(h);
+    const reasons = async () =>
+      (await h.call('GET', `${CRDS}/woods.garden.example.org`)).body.status.conditions.map(({ reason }) => reason);
+    expect(await reasons()).toEqual(['ListKindConflict', 'NotAccepted']);
+    await h.call('DELETE', `${CRDS}/trees.garden.example.org`);
+    await pass(h);
+    expect(await reasons()).toEqual(['NoConflicts', 'InitialNamesAccepted']);
+  });
+
+  it.each([
+    [{ properties: {} }, 'properties[spec].type: Required value: must not be empty for specified object fields'],
+    [{ type: 'array' }, 'properties[spec].items: Required value: must be specified'],
+    [{ type: 'object', anyOf: [{ type: 'object' }] }, 'anyOf[0].type: Forbidden: must be empty to be structural'],
+    [{ type: 'integer', default: 'x' }, 'default: Invalid value: "string":  in body must be of type integer: "string"'],
+    [{ type: 'object', $ref: '#' }, '$ref: Forbidden: $ref is not supported'],
+    [{ type: 'object', properties: 5 }, 'cannot unmarshal number into Go struct field'],
+  ])('refuses the schema %j', async (spec, message) => {
+    const h = await createHarness();
+    const versions = [version('v1', spec, { selectableFields: [] })];
+    expect((await h.call('POST', CRDS, definition(versions))).body.message).toContain(message);
+  });
+});
