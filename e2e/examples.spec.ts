@@ -193,7 +193,8 @@ test('Ingress: each site reaches its pods through one load balancer @full', asyn
         .locator(landed.map((uid) => `[data-pods="${uid}"]`).join())
         .first(),
     ).toBeVisible();
-  await step('Scale the blog to zero', 10.5);
+  // A visit can still go to a pod that has just ended. It gets no answer, and its visitor gives up after ten seconds.
+  await step('Scale the blog to zero', 15.5);
   await expect(card('visitors').filter({ hasText: 'blog.example' })).toContainText('error 503');
   await expect(card('visitors').filter({ hasText: 'shop.example' })).toContainText(' 0 failed');
   await picture();
