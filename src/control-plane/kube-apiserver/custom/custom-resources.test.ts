@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../../lib/time.ts';
-import { createHarness, type Harness } from '../harness.testing.ts';
+import { createHarness, type Harness, type Parsed } from '../harness.testing.ts';
 
 const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const TREES = '/apis/garden.example.org/v1/namespaces/default/trees';
@@ -79,7 +79,7 @@ describe('a custom kind', () => {
   it('is served only by servers whose etcd has its definition', async () => {
     const h = await garden();
     const { body } = await h.call('GET', '/apis/garden.example.org/v1');
-    expect(body.resources.map(({ name }) => name)).toEqual(['trees', 'trees/scale', 'trees/status']);
+    expect(body.resources.map(({ name }: Parsed) => name)).toEqual(['trees', 'trees/scale', 'trees/status']);
     expect((await h.call('GET', '/apis/apiregistration.k8s.io/v1/apiservices/v1.garden.example.org')).status).toBe(200);
     const sibling = await createHarness({ clock: h.clock, etcd: h.etcd });
     expect((await sibling.call('GET', TREES)).body.kind).toBe('TreeList');
@@ -100,7 +100,7 @@ describe('a custom kind', () => {
       TREES,
       tree('b', { species: 'oak', height: 3, birds: [{ name: 'x' }, { name: 'x' }] }),
     );
-    expect(bad.body.details.causes.map(({ field, message }) => `${field}: ${message}`)).toEqual([
+    expect(bad.body.details.causes.map(({ field, message }: Parsed) => `${field}: ${message}`)).toEqual([
       'spec.height: Invalid value: 3: spec.height in body should be greater than or equal to 10',
       'spec.species: Unsupported value: "oak": supported values: "apple", "pear"',
       'spec.birds[1]: Duplicate value: {"name":"x"}',
@@ -124,7 +124,7 @@ describe('a custom kind', () => {
     expect(same.body.metadata).toMatchObject({ generation: 2, resourceVersion: scale.body.metadata.resourceVersion });
     const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io';
     const table = await h.call('GET', `${TREES}?fieldSelector=spec.species=apple`, undefined, { accept });
-    expect(table.body.rows.map(({ cells }) => cells)).toEqual([['b', 'apple']]);
+    expect(table.body.rows.map(({ cells }: Parsed) => cells)).toEqual([['b', 'apple']]);
     const strategic = { 'content-type': 'application/strategic-merge-patch+json' };
     expect((await h.call('PATCH', `${TREES}/a`, {}, strategic)).status).toBe(415);
   });
@@ -173,7 +173,7 @@ describe('a custom kind', () => {
     await h.call('POST', TREES, tree('b', { species: 'pear' }, { finalizers: ['example.org/roots'] }));
     await h.call('DELETE', `${CRDS}/trees.garden.example.org`);
     await pass(h);
-    expect((await h.call('GET', TREES)).body.items.map(({ metadata }) => metadata.name)).toEqual(['b']);
+    expect((await h.call('GET', TREES)).body.items.map(({ metadata }: Parsed) => metadata.name)).toEqual(['b']);
     expect((await h.call('POST', TREES, tree('c', { species: 'pear' }))).status).toBe(403);
     await h.call('PATCH', `${TREES}/b`, { metadata: { finalizers: null } }, MERGE);
     await pass(h, 6);
@@ -189,7 +189,9 @@ describe('a definition', () => {
     await h.call('POST', CRDS, definition(undefined, { plural: 'woods', kind: 'Tree' }));
     await pass(h);
     const reasons = async () =>
-      (await h.call('GET', `${CRDS}/woods.garden.example.org`)).body.status.conditions.map(({ reason }) => reason);
+      (await h.call('GET', `${CRDS}/woods.garden.example.org`)).body.status.conditions.map(
+        ({ reason }: Parsed) => reason,
+      );
     expect(await reasons()).toEqual(['ListKindConflict', 'NotAccepted']);
     await h.call('DELETE', `${CRDS}/trees.garden.example.org`);
     await pass(h);

@@ -6,14 +6,14 @@ import type { Server } from '../server.ts';
 const VERBS: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT' };
 
 export function metricsOf(server: Server): string {
-  const { env, answered, resources } = server;
+  const { env, answered, registry } = server;
   const requests = [...answered].map(([key, value]): MetricSample => {
     const [code = '', verb = '', group = '', version = '', resource = '', subresource = '', scope = ''] =
       key.split(' ');
     const labels = { code, component: 'apiserver', dry_run: '', group, resource, scope, subresource };
     return { labels: { ...labels, verb: VERBS[verb] ?? verb.toUpperCase(), version }, value };
   });
-  const objects = resources
+  const objects = registry.all
     .filter(({ cached }) => cached)
     .map(({ kind, cache }): MetricSample => {
       const labels = { group: kind.group, resource: kind.plural };
