@@ -1,4 +1,4 @@
-// Reads Go's API types from the reflection data of a real kubectl. The tags of the structs describe JSON and protobuf:
+// Reads Go's API types from the reflection data of a real kubectl and helm. The tags of the structs describe JSON and protobuf:
 // `json:"replicas,omitempty" protobuf:"varint,1,opt,name=replicas"`.
 import { readFileSync } from 'node:fs';
 import { realClients } from './real-clients.mjs';
@@ -9,6 +9,8 @@ const PACKAGES = [
   ...['admissionregistration', 'resource'],
 ].map((name) => `k8s.io/api/${name}/v1`);
 const META = 'k8s.io/apimachinery/pkg/apis/meta/v1';
+/** kubectl lacks this package, and helm has it. */
+const EXTENSIONS = 'k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1';
 
 /** Types with a special form in both encodings. */
 const SPECIAL = {
@@ -16,15 +18,15 @@ const SPECIAL = {
   [`${META}.MicroTime`]: 'microtime',
   [`${META}.Duration`]: 'duration',
   [`${META}.FieldsV1`]: 'raw',
+  [`${EXTENSIONS}.JSON`]: 'json',
   'k8s.io/apimachinery/pkg/runtime.RawExtension': 'raw',
   'k8s.io/apimachinery/pkg/api/resource.Quantity': 'quantity',
   'k8s.io/apimachinery/pkg/util/intstr.IntOrString': 'int-or-string',
 };
 
-const clients = realClients() ?? { kubectl: process.argv[2] };
-const image = readFileSync(clients.kubectl);
-const sections = elfSections();
-const base = sections.get('.rodata').address;
+const clients = realClients() ?? { kubectl: process.argv[2], helm: process.argv[3] };
+/** The program that is being read. */
+let image, sections, base;
 
 function elfSections() {
   const [table, count, names] = [
@@ -161,25 +163,33 @@ function describe(type) {
   return fields;
 }
 
-// Every named struct that is reachable through a pointer type has a link.
-const links = sections.get('.typelink');
-for (let at = links.offset; at < links.offset + links.size; at += 4) {
-  const link = typeAt(base + image.readInt32LE(at));
-  if (link.kind !== 'pointer') continue;
-  const element = typeAt(pointer(link.at + 48));
-  const path = element.id.slice(0, element.id.lastIndexOf('.'));
-  const isRoot =
-    PACKAGES.some((each) => path === each || path === `${each.slice(0, -2)}v2`) ||
-    element.id === `${META}.DeleteOptions`;
-  if (
-    element.kind === 'struct' &&
-    isRoot &&
-    !element.id.endsWith('List') &&
-    fieldsOf(element).some(({ name, embedded }) => embedded && name === 'TypeMeta')
-  )
-    formOf(pointer(link.at + 48));
+function readTypes(program, packages) {
+  image = readFileSync(program);
+  sections = elfSections();
+  base = sections.get('.rodata').address;
+  // Every named struct that is reachable through a pointer type has a link.
+  const links = sections.get('.typelink');
+  for (let at = links.offset; at < links.offset + links.size; at += 4) {
+    const link = typeAt(base + image.readInt32LE(at));
+    if (link.kind !== 'pointer') continue;
+    const element = typeAt(pointer(link.at + 48));
+    const path = element.id.slice(0, element.id.lastIndexOf('.'));
+    const isRoot =
+      packages.some((each) => path === each || path === `${each.slice(0, -2)}v2`) ||
+      element.id === `${META}.DeleteOptions`;
+    if (
+      element.kind === 'struct' &&
+      isRoot &&
+      !element.id.endsWith('List') &&
+      fieldsOf(element).some(({ name, embedded }) => embedded && name === 'TypeMeta')
+    )
+      formOf(pointer(link.at + 48));
+  }
+  for (let type = wanted.shift(); type !== undefined; type = wanted.shift()) messages.set(type.id, describe(type));
 }
-for (let type = wanted.shift(); type !== undefined; type = wanted.shift()) messages.set(type.id, describe(type));
+
+readTypes(clients.kubectl, PACKAGES);
+readTypes(clients.helm, [EXTENSIONS]);
 
 /** Field descriptions of each struct, by `k8s.io/api/core/v1.Pod`. */
 export const goTypes = messages;

@@ -16,6 +16,9 @@ const SCALARS = [
   'io.k8s.apimachinery.pkg.apis.meta.v1.Time',
   'io.k8s.apimachinery.pkg.apis.meta.v1.MicroTime',
   'io.k8s.apimachinery.pkg.apis.meta.v1.Patch',
+  ...['JSON', 'JSONSchemaPropsOrArray', 'JSONSchemaPropsOrBool', 'JSONSchemaPropsOrStringArray'].map(
+    (name) => `io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.${name}`,
+  ),
 ];
 
 export function kubernetesTexts() {

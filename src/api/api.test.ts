@@ -175,7 +175,10 @@ describe('writing', () => {
 
 describe('documents', () => {
   it('describes the served kinds, so that clients may ask for field validation', () => {
-    const document = openApiDocument('apis/apps/v1', {}) as unknown as {
+    const document = openApiDocument(
+      KINDS.filter(({ group }) => group === 'apps'),
+      {},
+    ) as unknown as {
       paths: Record<string, { patch?: { parameters: { name: string }[] } }>;
       components: { schemas: Record<string, object> };
     };

@@ -1,6 +1,7 @@
 // Documents under /openapi/v3, made from the schema table. They load late, because few requests need them.
 import type { Json } from '../lib/json.ts';
 import { isObject } from '../lib/json.ts';
+import { customOf } from './custom-type.ts';
 import type { Kind, Subresource, Verb } from './kind.ts';
 import { REVIEW_KINDS } from './kinds/reviews.ts';
 import { apiVersionOf, KINDS } from './scheme.ts';
@@ -8,9 +9,20 @@ import type { Field, Shape } from './schema.ts';
 import { fieldsOf, hasType } from './schema.ts';
 import { DOCUMENT_NAMES } from './document-names.gen.ts';
 
-type Doc = Record<string, Json>;
+export type Doc = Record<string, Json>;
 
-const META = 'io.k8s.apimachinery.pkg.apis.meta.v1';
+export const META = 'io.k8s.apimachinery.pkg.apis.meta.v1';
+const EXTENSIONS = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1';
+/** Fields of JSONSchemaProps whose values have several forms. Their schemas have no type. */
+const UNTYPED: Readonly<Record<string, string>> = {
+  additionalItems: 'JSONSchemaPropsOrBool',
+  additionalProperties: 'JSONSchemaPropsOrBool',
+  default: 'JSON',
+  dependencies: 'JSONSchemaPropsOrStringArray',
+  enum: 'JSON',
+  example: 'JSON',
+  items: 'JSONSchemaPropsOrArray',
+};
 const SCALAR_SCHEMAS: Readonly<Record<string, Doc>> = {
   'io.k8s.apimachinery.pkg.api.resource.Quantity': { oneOf: [{ type: 'string' }, { type: 'number' }] },
   'io.k8s.apimachinery.pkg.util.intstr.IntOrString': {
@@ -33,27 +45,50 @@ export function documentPath(kind: { readonly group: string; readonly version: s
   return kind.group === '' ? `api/${kind.version}` : `apis/${kind.group}/${kind.version}`;
 }
 
-/** The document of a group and version, or undefined if it is not served. */
-export function openApiDocument(path: string, texts: Texts): Doc | undefined {
-  const kinds = SERVED.filter((kind) => documentPath(kind) === path);
-  if (kinds.length === 0) return undefined;
-  const types = new Set<string>(['DeleteOptions', 'Status', 'ListMeta']);
+/** The document of the kinds of one group and version. `custom` has the schemas of custom kinds. */
+export function openApiDocument(kinds: readonly Kind[], texts: Texts, custom: Doc = {}): Doc {
+  const builtIn = kinds.filter((kind) => customOf(kind) === undefined);
+  const types = new Set<string>(['DeleteOptions', 'Status', 'ListMeta', 'ObjectMeta']);
+  for (const kind of builtIn) reach(kind.type, types);
   for (const kind of kinds) {
-    reach(kind.type, types);
-    for (const subresource of kind.subresources) if (hasType(subresource.kind)) reach(subresource.kind, types);
+    for (const subresource of kind.subresources)
+      if (!carriesOwnKind(kind, subresource) && hasType(subresource.kind)) reach(subresource.kind, types);
   }
   for (const type of [...types]) reach(type, types);
-  const schemas: Doc = {};
+  const schemas: Doc = { ...custom };
   for (const type of [...types].sort()) schemas[nameOf(type)] = typeSchema(type, kinds, texts);
-  for (const kind of kinds)
-    if (kind.verbs.includes('list')) schemas[`${nameOf(kind.type)}List`] = listSchema(kind, texts);
+  for (const kind of builtIn) if (kind.verbs.includes('list')) schemas[listNameOf(kind)] = listSchema(kind, texts);
   for (const [name, schema] of Object.entries(SCALAR_SCHEMAS)) schemas[name] = { ...described(texts, name), ...schema };
+  for (const name of types.has('JSONSchemaProps') ? Object.values(UNTYPED) : [])
+    schemas[`${EXTENSIONS}.${name}`] = described(texts, `${EXTENSIONS}.${name}`);
   return {
     openapi: '3.0.0',
-    info: { title: 'Kubernetes', version: 'v1.35.0' },
+    info:
+      builtIn.length === 0
+        ? { title: 'Kubernetes CRD Swagger', version: 'v0.1.0' }
+        : { title: 'Kubernetes', version: 'v1.35.0' },
     paths: Object.assign({}, ...kinds.map(pathsOf)) as Doc,
     components: { schemas },
   };
+}
+
+/** `io.k8s.api.core.v1.Pod`, `org.example.garden.v1.Tree`. */
+export function schemaNameOf(kind: Kind): string {
+  return customOf(kind) === undefined ? nameOf(kind.type) : customName(kind, kind.kind);
+}
+
+export function listNameOf(kind: Kind): string {
+  const custom = customOf(kind);
+  return custom === undefined ? `${nameOf(kind.type)}List` : customName(kind, custom.listKind);
+}
+
+function customName({ group, version }: Kind, name: string): string {
+  return [...group.split('.').reverse(), version, name].join('.');
+}
+
+/** A custom kind may have the name of a built-in type, so its status is not looked up by that name. */
+function carriesOwnKind(kind: Kind, subresource: Subresource | undefined): boolean {
+  return subresource === undefined || (customOf(kind) !== undefined && subresource.group === undefined);
 }
 
 function nameOf(type: string): string {
@@ -89,7 +124,11 @@ function typeSchema(type: string, kinds: readonly Kind[], texts: Texts): Doc {
     type: 'object',
     ...(fields.length === 0
       ? {}
-      : { properties: Object.fromEntries(fields.map((field) => [field.name, fieldSchema(field, texts[name]?.[1])])) }),
+      : {
+          properties: Object.fromEntries(
+            fields.map((field) => [field.name, fieldSchema(type, field, texts[name]?.[1])]),
+          ),
+        }),
     ...(required.length === 0 ? {} : { required }),
     ...(gvks.length === 0 ? {} : { 'x-kubernetes-group-version-kind': gvks.slice(0, 1) }),
   };
@@ -99,12 +138,12 @@ function gvkOf(of: { readonly group?: string; readonly version?: string; readonl
   return { group: of.group ?? '', kind: of.kind, version: of.version ?? 'v1' };
 }
 
-function fieldSchema(field: Field, texts: Readonly<Record<string, FieldText>> | undefined): Doc {
+function fieldSchema(type: string, field: Field, texts: Readonly<Record<string, FieldText>> | undefined): Doc {
   const said = texts?.[field.name] ?? '';
   const [text, values] = typeof said === 'string' ? [said, undefined] : said;
   return {
     ...(text === '' ? {} : { description: text }),
-    ...withValues(shapeSchema(field.shape), values),
+    ...withValues(shapeSchema(field.shape, type === 'JSONSchemaProps' ? UNTYPED[field.name] : undefined), values),
     ...(field.listMapKeys.length === 0 ? {} : { 'x-kubernetes-list-map-keys': field.listMapKeys }),
     ...(field.listType === undefined ? {} : { 'x-kubernetes-list-type': field.listType }),
     ...(field.atomicMap ? { 'x-kubernetes-map-type': 'atomic' } : {}),
@@ -120,14 +159,15 @@ function withValues(schema: Doc, values: readonly string[] | undefined): Doc {
   return isObject(items) ? { ...schema, items: { ...items, enum: values } } : { ...schema, enum: values };
 }
 
-function shapeSchema(shape: Shape): Doc {
+function shapeSchema(shape: Shape, untyped: string | undefined): Doc {
+  if (untyped !== undefined && !('of' in shape)) return { allOf: [reference(`${EXTENSIONS}.${untyped}`)] };
   switch (shape.form) {
     case 'struct':
       return { allOf: [reference(nameOf(shape.type))], default: {} };
     case 'list':
-      return { type: 'array', items: shapeSchema(shape.of) };
+      return { type: 'array', items: shapeSchema(shape.of, untyped) };
     case 'map':
-      return { type: 'object', additionalProperties: shapeSchema(shape.of) };
+      return { type: 'object', additionalProperties: shapeSchema(shape.of, untyped) };
     case 'int32':
     case 'int64':
       return { type: 'integer', format: shape.form };
@@ -150,12 +190,12 @@ function shapeSchema(shape: Shape): Doc {
   }
 }
 
-function reference(name: string): Doc {
+export function reference(name: string): Doc {
   return { $ref: `#/components/schemas/${name}` };
 }
 
 function listSchema(kind: Kind, texts: Texts): Doc {
-  const name = `${nameOf(kind.type)}List`;
+  const name = listNameOf(kind);
   const text = (field: string): Doc => {
     const said = texts[name]?.[1][field];
     return typeof said === 'string' ? { description: said } : {};
@@ -214,31 +254,24 @@ const PATCH_TYPES = [
 function pathsOf(kind: Kind): Doc {
   const root = `/${documentPath(kind)}`;
   const base = kind.namespaced ? `${root}/namespaces/{namespace}/${kind.plural}` : `${root}/${kind.plural}`;
-  const paths: Doc = {
-    [base]: pathItem(
-      kind,
-      ['create', 'list', 'deletecollection'].filter((verb) => kind.verbs.includes(verb as Verb)),
-      false,
-    ),
-    ...(kind.verbs.includes('get') ? { [`${base}/{name}`]: named(kind) } : {}),
+  const paths: Doc = {};
+  const add = (path: string, verbs: readonly Verb[], subresource?: Subresource): void => {
+    const served = verbs.filter((verb) => (subresource ?? kind).verbs.includes(verb));
+    paths[path] = pathItem(kind, path, served, subresource);
   };
-  if (kind.namespaced && kind.verbs.includes('list'))
-    paths[`${root}/${kind.plural}`] = pathItem({ ...kind, namespaced: false }, ['list'], false);
-  for (const subresource of kind.subresources) {
-    paths[`${base}/{name}/${subresource.name}`] = pathItem(kind, subresource.verbs, true, subresource);
-  }
+  add(base, ['create', 'list', 'deletecollection']);
+  if (kind.verbs.includes('get')) add(`${base}/{name}`, ['get', 'update', 'patch', 'delete']);
+  if (kind.namespaced && kind.verbs.includes('list')) add(`${root}/${kind.plural}`, ['list']);
+  for (const subresource of kind.subresources)
+    add(`${base}/{name}/${subresource.name}`, subresource.verbs, subresource);
   return paths;
 }
 
-function named(kind: Kind): Doc {
-  const verbs = ['get', 'update', 'patch', 'delete'].filter((verb) => kind.verbs.includes(verb as Verb));
-  return pathItem(kind, verbs, true);
-}
-
-function pathItem(kind: Kind, verbs: readonly string[], named: boolean, subresource?: Subresource): Doc {
+function pathItem(kind: Kind, path: string, verbs: readonly string[], subresource: Subresource | undefined): Doc {
   const item: Doc = {};
-  for (const verb of verbs) item[METHODS[verb] ?? verb] = operation(kind, verb, subresource);
-  const inPath = [...(kind.namespaced ? ['namespace'] : []), ...(named ? ['name'] : [])];
+  const inPath = ['namespace', 'name'].filter((name) => path.includes(`{${name}}`));
+  for (const verb of verbs)
+    item[METHODS[verb] ?? verb] = operation(kind, inPath.includes('namespace'), verb, subresource);
   item['parameters'] = inPath.map((name) => ({
     name,
     in: 'path',
@@ -248,16 +281,16 @@ function pathItem(kind: Kind, verbs: readonly string[], named: boolean, subresou
   return item;
 }
 
-function operation(kind: Kind, verb: string, subresource: Subresource | undefined): Doc {
-  const carried = subresource?.kind ?? kind.kind;
-  const type = subresource === undefined ? kind.type : carried;
-  const body =
-    verb === 'list' ? `${nameOf(kind.type)}List` : verb.startsWith('delete') ? `${META}.Status` : nameOf(type);
-  const response: Doc = hasType(type)
-    ? { 'application/json': { schema: reference(body) } }
-    : { '*/*': { schema: { type: 'string' } } };
+function operation(kind: Kind, inNamespace: boolean, verb: string, subresource: Subresource | undefined): Doc {
+  const type = subresource?.kind ?? '';
+  const carried = carriesOwnKind(kind, subresource) ? schemaNameOf(kind) : hasType(type) ? nameOf(type) : undefined;
+  const body = verb === 'list' ? listNameOf(kind) : verb.startsWith('delete') ? `${META}.Status` : carried;
+  const response: Doc =
+    body !== undefined
+      ? { 'application/json': { schema: reference(body) } }
+      : { '*/*': { schema: { type: 'string' } } };
   return {
-    operationId: `${verb}${apiVersionOf(kind).replaceAll(/[^a-zA-Z0-9]/g, '')}${kind.namespaced ? 'Namespaced' : ''}${kind.kind}${subresource?.name ?? ''}`,
+    operationId: `${verb}${apiVersionOf(kind).replaceAll(/[^a-zA-Z0-9]/g, '')}${inNamespace ? 'Namespaced' : ''}${kind.kind}${subresource?.name ?? ''}`,
     parameters: (QUERY[verb] ?? []).map((name) => ({
       name,
       in: 'query',
@@ -266,7 +299,7 @@ function operation(kind: Kind, verb: string, subresource: Subresource | undefine
         uniqueItems: true,
       },
     })),
-    ...requestBody(verb, type),
+    ...requestBody(kind, verb, carried),
     responses: { '200': { description: 'OK', content: response }, '401': { description: 'Unauthorized' } },
     'x-kubernetes-action': verb === 'create' ? 'post' : verb === 'update' ? 'put' : verb,
     'x-kubernetes-group-version-kind':
@@ -274,15 +307,17 @@ function operation(kind: Kind, verb: string, subresource: Subresource | undefine
   };
 }
 
-function requestBody(verb: string, type: string): Doc {
+function requestBody(kind: Kind, verb: string, carried: string | undefined): Doc {
   if (verb === 'patch') {
     const schema = reference(`${META}.Patch`);
+    // kubectl reads here that a custom kind takes no strategic merge patch.
+    const types = customOf(kind) === undefined ? PATCH_TYPES : PATCH_TYPES.slice(0, -1);
     return {
-      requestBody: { content: Object.fromEntries(PATCH_TYPES.map((media) => [media, { schema }])), required: true },
+      requestBody: { content: Object.fromEntries(types.map((media) => [media, { schema }])), required: true },
     };
   }
-  if ((verb === 'create' || verb === 'update') && hasType(type)) {
-    return { requestBody: { content: { '*/*': { schema: reference(nameOf(type)) } }, required: true } };
+  if ((verb === 'create' || verb === 'update') && carried !== undefined) {
+    return { requestBody: { content: { '*/*': { schema: reference(carried) } }, required: true } };
   }
   return verb === 'delete'
     ? { requestBody: { content: { '*/*': { schema: reference(`${META}.DeleteOptions`) } } } }

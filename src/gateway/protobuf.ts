@@ -8,6 +8,12 @@ export const PROTOBUF = 'application/vnd.kubernetes.protobuf';
 /** `k8s\0`, then a runtime.Unknown. */
 const MAGIC = Buffer.from([0x6b, 0x38, 0x73, 0x00]);
 
+/** A custom group may start like a built-in one: `apps.example.org`. */
+const BUILT_IN_GROUP = /^[a-z]*(?:\.(?:authorization\.|apiserver\.)?k8s\.io)?$/;
+
+/** Schemas contain schemas, so only this limit ends the recursion. */
+const MAX_DEPTH = 400;
+
 export class ProtobufError extends Error {}
 export class UnknownKind extends Error {}
 
@@ -47,13 +53,13 @@ export function protobufToJson(body: Uint8Array): string {
   }
   const message = messageOf(apiVersion, kind);
   if (message === undefined) throw new UnknownKind(`no kind "${kind}" is registered for version "${apiVersion}"`);
-  return stringifyJson({ kind, apiVersion, ...decodeMessage(message, raw) });
+  return stringifyJson({ kind, apiVersion, ...decodeMessage(message, raw, 0) });
 }
 
 function messageOf(apiVersion: string, kind: string): string | undefined {
   const [group = '', version] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion];
   const folder = group === '' ? 'core' : (group.split('.')[0] ?? '');
-  const own = `${folder}/${version ?? ''}.${kind}`;
+  const own = BUILT_IN_GROUP.test(group) ? `${folder}/${version ?? ''}.${kind}` : '';
   // Request options belong to every group.
   return [own, `meta/v1.${kind}`].find((name) => Object.hasOwn(MESSAGES, name));
 }
@@ -75,7 +81,8 @@ function fieldsOf(message: string): ReadonlyMap<number, Field> {
   return fields;
 }
 
-function decodeMessage(message: string, bytes: Buffer): { [name: string]: Value } {
+function decodeMessage(message: string, bytes: Buffer, depth: number): { [name: string]: Value } {
+  if (depth > MAX_DEPTH) throw new ProtobufError(`exceeded max depth of ${MAX_DEPTH} messages`);
   const found = new Map<number, Raw[]>();
   for (const raw of rawFields(bytes)) {
     const list = found.get(raw.number);
@@ -86,7 +93,7 @@ function decodeMessage(message: string, bytes: Buffer): { [name: string]: Value 
   for (const [number, field] of fieldsOf(message)) {
     const raws = found.get(number);
     if (raws === undefined) continue;
-    const value = decodeField(field, raws);
+    const value = decodeField(field, raws, depth + 1);
     if (value === undefined) continue;
     if (field.inline && typeof value === 'object' && !Array.isArray(value)) Object.assign(object, value);
     else object[field.name] = value;
@@ -94,21 +101,21 @@ function decodeMessage(message: string, bytes: Buffer): { [name: string]: Value 
   return object;
 }
 
-function decodeField(field: Field, raws: readonly Raw[]): Value | undefined {
+function decodeField(field: Field, raws: readonly Raw[], depth: number): Value | undefined {
   const { form, pointer, omitEmpty } = field;
-  if (form.startsWith('[')) return raws.flatMap((raw) => decodeRepeated(form.slice(1), raw));
-  if (form.startsWith('{')) return Object.fromEntries(raws.map((raw) => decodeEntry(form.slice(1), raw)));
+  if (form.startsWith('[')) return raws.flatMap((raw) => decodeRepeated(form.slice(1), raw, depth));
+  if (form.startsWith('{')) return Object.fromEntries(raws.map((raw) => decodeEntry(form.slice(1), raw, depth)));
   const last = raws.at(-1);
   if (last === undefined) return undefined;
-  const value = decodeValue(form, last);
+  const value = decodeValue(form, last, depth);
   // Fields without a pointer are always encoded, even if they are empty.
   if (!pointer && omitEmpty && (value === '' || value === 0 || value === false || value === null)) return undefined;
   return value;
 }
 
 /** Integers may be packed. */
-function decodeRepeated(form: string, raw: Raw): Value[] {
-  if (form !== 'int' || raw.bytes === undefined) return [decodeValue(form, raw)];
+function decodeRepeated(form: string, raw: Raw, depth: number): Value[] {
+  if (form !== 'int' || raw.bytes === undefined) return [decodeValue(form, raw, depth)];
   const values: Value[] = [];
   for (let at = 0; at < raw.bytes.length;) {
     const { value, end } = varint(raw.bytes, at);
@@ -118,17 +125,17 @@ function decodeRepeated(form: string, raw: Raw): Value[] {
   return values;
 }
 
-function decodeEntry(form: string, { bytes }: Raw): [string, Value] {
+function decodeEntry(form: string, { bytes }: Raw, depth: number): [string, Value] {
   let key = '';
   let value: Value | undefined;
   for (const part of rawFields(bytes ?? Buffer.alloc(0))) {
     if (part.number === 1) key = part.bytes?.toString() ?? '';
-    if (part.number === 2) value = decodeValue(form, part);
+    if (part.number === 2) value = decodeValue(form, part, depth);
   }
-  return [key, value ?? decodeValue(form, { number: 2, bytes: Buffer.alloc(0) })];
+  return [key, value ?? decodeValue(form, { number: 2, bytes: Buffer.alloc(0) }, depth)];
 }
 
-function decodeValue(form: string, raw: Raw): Value {
+function decodeValue(form: string, raw: Raw, depth: number): Value {
   const bytes = raw.bytes ?? Buffer.alloc(0);
   switch (form) {
     case 'string':
@@ -147,6 +154,10 @@ function decodeValue(form: string, raw: Raw): Value {
       return field(bytes, 1)?.bytes?.toString() ?? '0';
     case 'raw':
       return parseRaw(field(bytes, 1)?.bytes ?? Buffer.alloc(0));
+    case 'json': {
+      const text = field(bytes, 1)?.bytes;
+      return text === undefined || text.length === 0 ? null : parseRaw(text);
+    }
     case 'int-or-string':
       return integer(field(bytes, 1)?.varint ?? 0n) === 1
         ? (field(bytes, 3)?.bytes?.toString() ?? '')
@@ -161,8 +172,14 @@ function decodeValue(form: string, raw: Raw): Value {
       return formatMicroTime(seconds, nanos);
     }
     default:
-      return decodeMessage(form, bytes);
+      return chosenOf(form, decodeMessage(form, bytes, depth));
   }
+}
+
+/** The messages `JSONSchemaPropsOr…` have a field for each alternative. JSON shows the one that is set. */
+function chosenOf(message: string, object: { [name: string]: Value }): Value {
+  if (!message.startsWith('apiextensions/v1.JSONSchemaPropsOr')) return object;
+  return object['JSONSchemas'] ?? object['Property'] ?? object['Schema'] ?? object['Allows'] ?? null;
 }
 
 function timeOf(bytes: Buffer): { readonly seconds: number; readonly nanos: number } {

@@ -1,51 +1,66 @@
 // The documents under /openapi, encoded and hashed once. They are large and seldom needed, so this module loads late.
+import type { Server } from '../server.ts';
 import type { Written } from './written.ts';
 import { TEXTS } from 'virtual:kubernetes-texts';
+import { customOf } from '../../../api/custom-type.ts';
+import { customSchemas } from '../../../api/custom/openapi.ts';
+import type { Kind } from '../../../api/kind.ts';
 import { documentPath, openApiDocument, SERVED } from '../../../api/openapi.ts';
 import { bytesToText } from '../../../lib/byte-text.ts';
+import { sortBy } from '../../../lib/order.ts';
 import { openApiV2 } from './openapi-v2.ts';
 import { swaggerBytes } from './openapi-v2-protobuf.ts';
 import { write } from './written.ts';
 
-let protobuf: string | undefined;
-const written = new Map<string, Written | undefined>();
+/** By the last kind of a document, and its format. A custom kind belongs to one server, and a changed definition gives a new kind. */
+const kept = new WeakMap<Kind, Map<string, { readonly kinds: readonly Kind[]; readonly written: Written }>>();
+
+/** The built-in kinds, then the custom kinds in an order that all servers share. */
+export function publishedKinds(server: Server): readonly Kind[] {
+  const custom = server.registry.all.map(({ kind }) => kind).filter((kind) => customOf(kind) !== undefined);
+  return [...SERVED, ...sortBy(custom, documentPath, ({ plural }) => plural)];
+}
 
 /** The document of a group and version, or undefined if it is not served. */
-export function documentOf(path: string): Written | undefined {
-  return once(path, () => openApiDocument(path, TEXTS));
+export function documentOf(all: readonly Kind[], path: string): Written | undefined {
+  const kinds = all.filter((kind) => documentPath(kind) === path);
+  return once(kinds, 'v3', () => write(openApiDocument(kinds, TEXTS, customSchemas(kinds, TEXTS, 'v3'))));
 }
 
-/** All types as an OpenAPI v2 document. */
-export function swagger(): Written | undefined {
-  return once('/', () => openApiV2(paths().map((path) => openApiDocument(path, TEXTS))));
-}
-
-/** The OpenAPI v2 document in protocol buffers, as byte text. */
-export function swaggerInProtobuf(): Written | undefined {
-  const json = swagger();
-  if (json === undefined) return undefined;
-  protobuf ??= bytesToText(swaggerBytes(JSON.parse(json.text) as Record<string, unknown>));
-  return { text: protobuf, hash: json.hash };
+/** All types as an OpenAPI v2 document. Protocol buffers come as byte text. */
+export function swagger(all: readonly Kind[], inProtobuf: boolean): Written | undefined {
+  const json = once(all, 'v2', () => {
+    const groups = pathsOf(all).map((path) => all.filter((kind) => documentPath(kind) === path));
+    const documents = groups.map((kinds) => openApiDocument(kinds, TEXTS));
+    return write(openApiV2(documents, customSchemas(all, TEXTS, 'v2')));
+  });
+  if (json === undefined || !inProtobuf) return json;
+  return once(all, 'protobuf', () => ({
+    text: bytesToText(swaggerBytes(JSON.parse(json.text) as Record<string, unknown>)),
+    hash: json.hash,
+  }));
 }
 
 /** The answer of `/openapi/v3`. */
-export function indexOfDocuments(): string {
-  const entries = paths().map((path) => [path, { serverRelativeURL: urlOf(path, documentOf(path)?.hash ?? '') }]);
-  return JSON.stringify({ paths: Object.fromEntries(entries) as object });
+export function indexOfDocuments(all: readonly Kind[]): string {
+  const linkOf = (path: string) => ({ serverRelativeURL: urlOf(path, documentOf(all, path)?.hash ?? '') });
+  return JSON.stringify({ paths: Object.fromEntries(pathsOf(all).map((path) => [path, linkOf(path)])) });
 }
 
 export function urlOf(path: string, hash: string): string {
   return `/openapi/v3/${path}?hash=${hash}`;
 }
 
-function once(name: string, make: () => object | undefined): Written | undefined {
-  if (!written.has(name)) {
-    const document = make();
-    written.set(name, document === undefined ? undefined : write(document));
-  }
-  return written.get(name);
+function once(kinds: readonly Kind[], format: string, make: () => Written): Written | undefined {
+  const last = kinds.at(-1);
+  if (last === undefined) return undefined;
+  const known = kept.get(last)?.get(format);
+  if (known?.kinds.length === kinds.length && known.kinds.every((kind, i) => kind === kinds[i])) return known.written;
+  const written = make();
+  kept.set(last, new Map(kept.get(last)).set(format, { kinds, written }));
+  return written;
 }
 
-function paths(): string[] {
-  return [...new Set(SERVED.map(documentPath))].sort();
+function pathsOf(kinds: readonly Kind[]): string[] {
+  return [...new Set(kinds.map(documentPath))].sort();
 }

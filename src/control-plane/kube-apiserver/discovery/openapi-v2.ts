@@ -2,7 +2,8 @@
 import { isObject } from '../../../lib/json.ts';
 import { VERSION } from '../../../api/version.ts';
 
-export function openApiV2(documents: readonly unknown[]): Record<string, unknown> {
+/** `custom`: the schemas of custom kinds, which have the form of Swagger 2.0 already. */
+export function openApiV2(documents: readonly unknown[], custom: object): Record<string, unknown> {
   const definitions: Record<string, unknown> = {};
   const paths: Record<string, unknown> = {};
   for (const each of documents) {
@@ -11,7 +12,12 @@ export function openApiV2(documents: readonly unknown[]): Record<string, unknown
     Object.assign(paths, document['paths']);
     if (isObject(document['components'])) Object.assign(definitions, document['components']['schemas']);
   }
-  return { swagger: '2.0', info: { title: 'Kubernetes', version: VERSION.gitVersion }, paths, definitions };
+  return {
+    swagger: '2.0',
+    info: { title: 'Kubernetes', version: VERSION.gitVersion },
+    paths,
+    definitions: { ...custom, ...definitions },
+  };
 }
 /** Converts references, parameters and answers to Swagger 2.0. */
 function asSwagger(value: unknown): unknown {
