@@ -256,6 +256,7 @@ export type TraceNote =
       readonly took: Micros;
       readonly object?: string;
     }
+  | AdmissionNote
   /** The last version of a kind that a client has seen. `filter`: its selectors, if it watches only a part. */
   | {
       readonly type: 'belief';
@@ -380,6 +381,35 @@ export type TraceNote =
   | { readonly type: 'balancer.backend'; readonly backend: string; readonly healthy: boolean }
   /** A load balancer of the cloud has checked a machine. */
   | { readonly type: 'cloud.backend'; readonly balancer: string; readonly backend: string; readonly healthy: boolean };
+
+/** A webhook or a policy has judged a request. */
+export interface AdmissionNote {
+  readonly type: 'admission';
+  readonly by: 'webhook' | 'policy';
+  readonly name: string;
+  /** The webhook's configuration, or the policy's binding. */
+  readonly configuration: string;
+  readonly phase?: 'mutating' | 'validating';
+  /** 'failed': the webhook gave no usable answer, so the request failed. 'ignored': the request continued all the same. */
+  readonly verdict: 'allowed' | 'changed' | 'warned' | 'denied' | 'failed' | 'ignored';
+  /** The message, or the changed paths. */
+  readonly text: string;
+  /** The webhook's Service: `namespace/name`. */
+  readonly service?: string;
+  /** A stand-in answered in place of the webhook's program. */
+  readonly standIn?: true;
+  readonly request: {
+    readonly operation: string;
+    readonly kind: string;
+    /** With the subresource: `pods/exec`. */
+    readonly resource: string;
+    readonly namespace: string;
+    /** Empty before the server has generated the name. */
+    readonly name: string;
+    readonly user: string;
+    readonly dryRun: boolean;
+  };
+}
 
 /** A watch starts with a list and continues with events. Bookmarks and etcd's progress notifications report that nothing changed. */
 export type WatchStep = 'list' | 'event' | 'bookmark';

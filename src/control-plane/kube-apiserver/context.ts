@@ -5,7 +5,7 @@ import type { RequestInfo } from './request-info.ts';
 import type { Yaml } from './plain-json.ts';
 
 /** The context of a write: the user, the field manager and the warnings. */
-export type WriteContext = Pick<RequestContext, 'user' | 'manager' | 'warnings' | 'audit'>;
+export type WriteContext = Pick<RequestContext, 'user' | 'manager' | 'warnings' | 'audit'> | RequestContext;
 
 /** A request while the server handles it. */
 export interface RequestContext {

@@ -1,7 +1,7 @@
 import { servedBy, type ServedKinds } from '../../api/golden-kinds.testing.ts';
 import { testAuthority } from '../../lib/x509/authority.testing.ts';
 import { deriveKey, keyText } from '../../lib/x509/key.ts';
-import type { Exchange, HttpStream } from '../../sim/net/http.ts';
+import type { CreateHttpClient, Exchange, HttpStream } from '../../sim/net/http.ts';
 import type { FakeClock } from '../../client/fake-clock.ts';
 import type { Server } from './server.ts';
 import type { FakeEtcd } from './storage/fake-etcd.testing.ts';
@@ -81,6 +81,8 @@ export async function createHarness(
     flags?: readonly string[];
     admission?: AdmissionConfiguration;
     audit?: AuditLog;
+    /** The way to webhooks. */
+    createHttpClient?: CreateHttpClient;
   } = {},
 ): Promise<Harness> {
   const clock = over.clock ?? createFakeClock('kube-apiserver');
@@ -89,7 +91,14 @@ export async function createHarness(
   const noKubelets = (): never => {
     throw new Error('no kubelets here');
   };
-  const server = createServer(clock.env, etcd, options, noKubelets, over.admission, over.audit);
+  const server = createServer(
+    clock.env,
+    etcd,
+    options,
+    over.createHttpClient ?? noKubelets,
+    over.admission,
+    over.audit,
+  );
   if (over.controllers !== false) startControllers(server);
   const harness: Harness = {
     clock,

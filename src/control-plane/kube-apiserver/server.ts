@@ -13,6 +13,7 @@ import type { StartHooks } from './start-hooks.ts';
 import type { FlowControl } from './flow-control/flow-control.ts';
 import type { Registry } from './registry.ts';
 import type { Options } from './options.ts';
+import type { DeleteRequest } from './request-options.ts';
 import type { EventLeases } from './storage/event-leases.ts';
 import type { EtcdApi } from './storage/etcd-client.ts';
 import type { GeneratedNames } from './storage/generated-names.ts';
@@ -71,7 +72,7 @@ export interface Server {
   readonly createHttpClient: CreateHttpClient;
   /** Clients of kubelets by address. */
   readonly kubelets: Map<string, HttpClient>;
-  /** Clients of webhooks by address, name and authorities. */
+  /** Idle clients of webhooks by address, name and authorities. */
   readonly webhooks: Map<string, HttpClient>;
   /** Other API servers behind this one. */
   readonly remote: RemoteState;
@@ -101,11 +102,18 @@ export interface AdmissionAttributes {
   readonly warnings: string[];
   /** Plugins add annotations. */
   readonly audit?: AuditRecord | undefined;
+  /** Webhooks and policies see the options in the URL, and those of a deletion. */
+  readonly request?: Pick<RequestContext, 'info' | 'query'> | undefined;
+  readonly deletion?: DeleteRequest;
+  /** Another request has led to this one, as an eviction leads to a deletion. Webhooks and policies do not see it. */
+  readonly isSideEffect?: boolean;
 }
 
 /** An admission plugin, one per file. The server may call it again if it retries a write. */
 export interface AdmissionPlugin {
   readonly name: string;
+  /** Objects in etcd configure the plugin. It also sees bindings, evictions and connections. */
+  readonly isDynamic?: true;
   /** Returns the object to continue with. Throws ApiError to reject the request. */
   admit?(
     server: Server,

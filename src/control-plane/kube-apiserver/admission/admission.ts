@@ -1,4 +1,6 @@
+import type { Kind } from '../../../api/kind.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
+import type { RequestContext } from '../context.ts';
 import type { AdmissionAttributes, Server } from '../server.ts';
 
 /** The mutating phase. */
@@ -7,9 +9,10 @@ export async function admit(
   attributes: AdmissionAttributes,
   object: KubeObject,
   old?: KubeObject,
+  plugins = server.admission,
 ): Promise<KubeObject> {
   let current = object;
-  for (const plugin of server.admission) {
+  for (const plugin of plugins) {
     if (plugin.admit === undefined) continue;
     const outcome = plugin.admit(server, attributes, current, old);
     current = outcome instanceof Promise ? await outcome : outcome;
@@ -23,9 +26,27 @@ export async function checkAdmission(
   attributes: AdmissionAttributes,
   object: KubeObject | undefined,
   old: KubeObject | undefined,
+  plugins = server.admission,
 ): Promise<void> {
-  for (const plugin of server.admission) {
+  for (const plugin of plugins) {
     const outcome = plugin.validate?.(server, attributes, object, old);
     if (outcome instanceof Promise) await outcome;
   }
+}
+
+/** Both phases for a request that stores no object of its own: a binding, an eviction or a connection. */
+export async function admitAction(
+  server: Server,
+  ctx: RequestContext,
+  action: { readonly kind: Kind; readonly subresource: string; readonly name: string; readonly dryRun: boolean },
+  body?: KubeObject,
+): Promise<KubeObject> {
+  const { user, warnings, audit, info } = ctx;
+  const operation = body === undefined ? 'CONNECT' : 'CREATE';
+  const attributes = { ...action, operation, namespace: info.namespace, user, warnings, audit, request: ctx } as const;
+  const plugins = server.admission.filter(({ isDynamic }) => isDynamic);
+  const given = body ?? { apiVersion: 'v1', kind: '', metadata: { name: '' } };
+  const object = await admit(server, attributes, given, undefined, plugins);
+  await checkAdmission(server, attributes, object, undefined, plugins);
+  return object;
 }

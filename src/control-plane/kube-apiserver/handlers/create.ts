@@ -51,7 +51,7 @@ export async function createObject(
   applied?: ManagedFields,
 ): Promise<Stored> {
   const { kind } = resource;
-  const identity = new Identity(server, resource, given.metadata, dryRun);
+  let identity = new Identity(server, resource, given.metadata, dryRun);
   const attributes = {
     operation: 'CREATE',
     kind,
@@ -63,6 +63,7 @@ export async function createObject(
     dryRun,
     warnings: ctx.warnings,
     audit: ctx.audit,
+    request: 'query' in ctx ? ctx : undefined,
   } as const;
   try {
     const now = formatTime(server.env.now());
@@ -70,6 +71,12 @@ export async function createObject(
     const managedFields =
       applied ?? trackUpdate(kind, undefined, ownedIn(kind, defaulted), { manager: ctx.manager, subresource: '', now });
     const admitted = await admit(server, attributes, withMetadata(defaulted, { managedFields: undefined }));
+    const { name, generateName } = admitted.metadata;
+    if (name !== given.metadata.name || generateName !== given.metadata.generateName) {
+      // A webhook has renamed the object.
+      identity.release();
+      identity = new Identity(server, resource, admitted.metadata, dryRun);
+    }
     resource.rules.authorize?.(server, resource, ctx.user, admitted);
     for (let isFirst = true; ; isFirst = false) {
       const named = withMetadata(admitted, { ...identity.choose(), creationTimestamp: now });

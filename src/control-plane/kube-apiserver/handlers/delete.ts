@@ -51,7 +51,7 @@ export interface Deleted {
 
 export async function deleteObject(
   server: Server,
-  ctx: Pick<RequestContext, 'user'>,
+  ctx: Pick<RequestContext, 'user'> & Partial<RequestContext>,
   resource: ServedResource,
   namespace: string,
   name: string,
@@ -68,7 +68,10 @@ export async function deleteObject(
     name,
     user: ctx.user,
     dryRun: options.dryRun,
-    warnings: [],
+    warnings: ctx.warnings ?? [],
+    audit: ctx.audit,
+    deletion: options,
+    isSideEffect: ctx.info?.subresource !== '',
   };
   const deletion = new Deletion(server, resource, name, options);
   const suggestion = resource.cache.get(key);

@@ -207,6 +207,7 @@ class Update {
     const wanted = await this.#plan.transform(undefined);
     const managedFields = this.#track(undefined, wanted);
     const admitted = await admit(this.#server, attributes, withMetadata(wanted, { managedFields: undefined }));
+    checkName(admitted, this.#plan.name);
     this.#authorize(admitted, undefined);
     const identified = withMetadata(admitted, {
       uid: identity.choose().uid,
@@ -240,8 +241,9 @@ class Update {
 
   #attributes(operation: 'CREATE' | 'UPDATE'): Parameters<typeof admit>[1] {
     const { namespace, name, subresource, dryRun } = this.#plan;
-    const { user, warnings } = this.#ctx;
-    return { operation, kind: this.#resource.kind, subresource, namespace, name, user, dryRun, warnings };
+    const { user, warnings, audit } = this.#ctx;
+    const [{ kind }, request] = [this.#resource, 'query' in this.#ctx ? this.#ctx : undefined];
+    return { operation, kind, subresource, namespace, name, user, dryRun, warnings, audit, request };
   }
 
   #checkUid(current: KubeObject): void {

@@ -12,6 +12,7 @@ import {
   EVENT_V1,
   JOB,
   LEASE,
+  MUTATING_WEBHOOK_CONFIGURATION,
   NAMESPACE,
   PERSISTENT_VOLUME,
   PERSISTENT_VOLUME_CLAIM,
@@ -27,6 +28,7 @@ import {
   SERVICE,
   SERVICE_ACCOUNT,
   STORAGE_CLASS,
+  VALIDATING_WEBHOOK_CONFIGURATION,
   VOLUME_ATTACHMENT,
   VOLUME_ATTRIBUTES_CLASS,
 } from '../../../api/kinds/index.ts';
@@ -65,6 +67,7 @@ const RULES: ReadonlyMap<Kind, Rules> = new Map<Kind, Rules>([
     },
   ],
   [LEASE, { ...DEFAULT_RULES, unconditionalUpdate: false }],
+  [MUTATING_WEBHOOK_CONFIGURATION, { ...DEFAULT_RULES, unconditionalUpdate: false }],
   [NAMESPACE, namespaceRules],
   [PERSISTENT_VOLUME, persistentVolumeRules],
   [PERSISTENT_VOLUME_CLAIM, RETURNS_DELETED],
@@ -80,6 +83,7 @@ const RULES: ReadonlyMap<Kind, Rules> = new Map<Kind, Rules>([
   [SERVICE, serviceRules],
   [SERVICE_ACCOUNT, RETURNS_DELETED],
   [STORAGE_CLASS, RETURNS_DELETED],
+  [VALIDATING_WEBHOOK_CONFIGURATION, { ...DEFAULT_RULES, unconditionalUpdate: false }],
   [VOLUME_ATTACHMENT, { ...RETURNS_DELETED, unconditionalUpdate: false }],
   [VOLUME_ATTRIBUTES_CLASS, RETURNS_DELETED],
 ]);

@@ -7,6 +7,7 @@ import { keyOf } from '../../../api/scheme.ts';
 import { badRequest, notFound } from '../../../api/status.ts';
 import { isObject } from '../../../lib/json.ts';
 import { formatTime } from '../../../lib/time.ts';
+import { admitAction } from '../admission/admission.ts';
 import { decodeRequestBody } from '../decode.ts';
 import { deleteObject } from '../handlers/delete.ts';
 import { deleteOptions, writeOptions } from '../request-options.ts';
@@ -21,7 +22,9 @@ const EVICTION = { group: 'policy', version: 'v1', kind: 'Eviction', type: 'Evic
 export const handleEviction: Handler = async (server, ctx, resource) => {
   const { namespace, name } = ctx.info;
   const { dryRun, fieldValidation } = writeOptions('CreateOptions', ctx.query);
-  const eviction = asEviction(decodeRequestBody(ctx, EVICTION, fieldValidation));
+  const body = decodeRequestBody(ctx, EVICTION, fieldValidation);
+  const action = { kind: resource.kind, subresource: 'eviction', name, dryRun };
+  const eviction = asEviction(await admitAction(server, ctx, action, body));
   if (eviction.metadata.name !== name) throw badRequest('name in URL does not match name in Eviction object');
   const key = keyOf(resource.kind, namespace, name);
   const current = await server.store.get(key, resource.cache.get(key));

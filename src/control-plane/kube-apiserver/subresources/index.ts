@@ -1,5 +1,6 @@
 import type { Kind } from '../../../api/kind.ts';
 import type { RequestInfo } from '../request-info.ts';
+import { admitAction } from '../admission/admission.ts';
 import { handleGet } from '../handlers/read.ts';
 import { handlePatch } from '../handlers/patch.ts';
 import { handleUpdate } from '../handlers/update.ts';
@@ -15,11 +16,19 @@ import { handleToken } from './token.ts';
 type Methods = Readonly<Record<string, Handler>>;
 
 const OBJECT: Methods = { GET: handleGet, PUT: handleUpdate, PATCH: handlePatch };
-const STREAM: Methods = { GET: handlePodStream, POST: handlePodStream };
+const STREAM: Methods = { GET: connecting(handlePodStream), POST: connecting(handlePodStream) };
+
+function connecting(handler: Handler): Handler {
+  return async (server, ctx, resource) => {
+    const { subresource, name } = ctx.info;
+    await admitAction(server, ctx, { kind: resource.kind, subresource, name, dryRun: false });
+    return handler(server, ctx, resource);
+  };
+}
 
 function everyMethod(handler: Handler): Methods {
   const methods = ['DELETE', 'GET', 'HEAD', 'OPTIONS', 'PATCH', 'POST', 'PUT'];
-  return Object.fromEntries(methods.map((method) => [method, handler]));
+  return Object.fromEntries(methods.map((method) => [method, connecting(handler)]));
 }
 
 /** Handlers by name, with the kind if the name is ambiguous. */

@@ -7,7 +7,7 @@ import { keyOf } from '../../../api/scheme.ts';
 import { badRequest, conflict, invalid, quote } from '../../../api/status.ts';
 import { NODE, POD, SECRET } from '../../../api/kinds/index.ts';
 import { formatTime, SECOND } from '../../../lib/time.ts';
-import { checkAdmission } from '../admission/admission.ts';
+import { admit, checkAdmission } from '../admission/admission.ts';
 import { decodeRequestBody } from '../decode.ts';
 import { getObject } from '../handlers/read.ts';
 import { writeOptions } from '../request-options.ts';
@@ -26,28 +26,18 @@ const YEAR_SECONDS = 365 * 24 * 3600;
 export const handleToken: Handler = async (server, ctx, resource) => {
   const { namespace, name } = ctx.info;
   const { dryRun, fieldValidation } = writeOptions('CreateOptions', ctx.query);
-  const request = asTokenRequest(decodeRequestBody(ctx, TOKEN_REQUEST, fieldValidation));
+  const body = decodeRequestBody(ctx, TOKEN_REQUEST, fieldValidation);
   const account = await getObject(server, resource, namespace, name);
-  const given = request.metadata.name ?? '';
+  const given = body.metadata.name ?? '';
   if (given !== '' && given !== name)
     throw badRequest(
       `metadata.name: Invalid value: ${JSON.stringify(given)}: must match the service account name if specified`,
     );
-  await checkAdmission(
-    server,
-    {
-      operation: 'CREATE',
-      kind: resource.kind,
-      subresource: 'token',
-      namespace,
-      name,
-      user: ctx.user,
-      dryRun,
-      warnings: ctx.warnings,
-    },
-    request,
-    undefined,
-  );
+  const { user, warnings } = ctx;
+  const action = { kind: resource.kind, subresource: 'token', namespace, name, dryRun };
+  const attributes = { ...action, operation: 'CREATE', user, warnings, request: ctx } as const;
+  const request = asTokenRequest(await admit(server, attributes, body));
+  await checkAdmission(server, attributes, request, undefined);
   const seconds = Number(request.spec.expirationSeconds ?? DEFAULT_SECONDS);
   checkExpiration(seconds);
   const asked = request.spec.audiences ?? [];

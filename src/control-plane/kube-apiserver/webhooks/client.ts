@@ -1,29 +1,35 @@
 // Calls a webhook over the network, with TLS. Models apiserver/pkg/util/webhook/client.go.
 import { quote } from '../../../api/status.ts';
 import type { WebhookClientConfig } from '../../../api/types.gen.ts';
-import { errorText } from '../../../client/request-failure.ts';
 import { base64ToText } from '../../../lib/base64.ts';
 import { parseJson, stringifyJson } from '../../../lib/json-int64.ts';
 import { isObject, isTooDeep } from '../../../lib/json.ts';
-import { parseUrl } from '../../../lib/url.ts';
-import { SECOND, type Micros } from '../../../sim/env.ts';
-import { RpcFailure, type HttpClient } from '../../../sim/net/http.ts';
-import { addressOf, serviceOf } from '../aggregation/remote-apis.ts';
+import { readPem } from '../../../lib/x509/pem.ts';
+import { SECOND, SYSTEM_AUTHORITIES, type Micros } from '../../../sim/env.ts';
+import { goReason } from '../../../sim/net/http-client.ts';
+import { RpcFailure, type HttpClientOptions, type HttpResponse, type RequestInit } from '../../../sim/net/http.ts';
 import type { Server } from '../server.ts';
+import { resolve, targetOf } from './target.ts';
 
 /** The webhook gave no usable answer. The message is Go's. */
-export class WebhookError extends Error {}
+export class WebhookError extends Error {
+  /** The part of the call that failed. */
+  readonly step: string;
+  readonly isStandIn: boolean;
 
-/** A server keeps at most so many connections to webhooks. */
-const MAX_CLIENTS = 200;
-
-interface Target {
-  readonly url: string;
-  readonly serverName: string;
-  readonly path: string;
-  /** Undefined: the Service does not exist. */
-  readonly address: string | undefined;
+  constructor(message: string, step = 'failed to call webhook', isStandIn = false) {
+    super(message);
+    this.step = step;
+    this.isStandIn = isStandIn;
+  }
 }
+
+/** A server keeps at most so many idle connections to webhooks. */
+const MAX_IDLE_CONNECTIONS = 200;
+const NO_TLS = 'tls: first record does not look like a TLS handshake';
+const PLAIN_ANSWER = 'http: server gave HTTP response to HTTPS client';
+const STAND_IN =
+  "The webhook's pod is a stand-in: Kubarium does not run its real program. Delete the webhook's configuration to continue without it";
 
 /** Posts a review, and returns the object in the answer. Throws WebhookError. */
 export async function callWebhook(
@@ -32,57 +38,97 @@ export async function callWebhook(
   review: object,
   timeout: Micros,
 ): Promise<Readonly<Record<string, unknown>>> {
-  const target = targetOf(server, config);
-  const query = `?timeout=${Math.ceil(timeout / SECOND)}s`;
-  const fail = (reason: string) => new WebhookError(`Post ${quote(`${target.url}${query}`)}: ${reason}`);
-  if (target.address === undefined) throw fail(`service ${quote(config.service?.name ?? '')} not found`);
-  const headers = { 'content-type': 'application/json', accept: 'application/json' };
-  const request = { method: 'POST', path: `${target.path}${query}`, headers, body: stringifyJson(review) };
+  const deadline = server.env.uptime() + timeout;
+  const left = (): Micros => Math.max(1, deadline - server.env.uptime());
+  const authorities = authoritiesOf(config);
+  const { origin, serverName, path: route } = targetOf(config);
+  const path = `${route}?timeout=${Math.ceil(timeout / SECOND)}s`;
+  const post = `Post ${quote(origin + path)}`;
+  const { address, problem } = await resolve(server, config);
+  if (address === undefined) throw new WebhookError(`${post}: ${problem}`);
+  const headers = { 'content-type': 'application/json', accept: 'application/json, */*' };
+  const request = { method: 'POST', path, headers, body: stringifyJson(review) };
   try {
-    const { status, body } = await clientOf(server, target, target.address, config).request(request, { timeout });
-    if (status < 200 || status > 206)
-      throw new WebhookError(
-        `an error on the server (${quote(body.trim())}) has prevented the request from succeeding`,
-      );
-    return objectIn(body);
+    return objectIn(await send(server, address, { serverName, authorities }, request, left()));
   } catch (error) {
-    throw error instanceof RpcFailure ? fail(errorText(error)) : error;
+    if (!(error instanceof RpcFailure)) throw error;
+    if (error.tls !== NO_TLS) throw new WebhookError(`${post}: ${goReason(error)}`);
+    if (!(await isStandIn(server, address, left()))) throw new WebhookError(`${post}: ${PLAIN_ANSWER}`);
+    throw new WebhookError(`${post}: ${PLAIN_ANSWER}. ${STAND_IN}`, undefined, true);
   }
 }
 
-function targetOf(server: Server, { service, url = '' }: WebhookClientConfig): Target {
-  if (service === undefined) {
-    const { host = '', port = 443, path = '/' } = parseUrl(url) ?? {};
-    return { url, serverName: host, path, address: `${host}:${port}` };
-  }
-  const { name, namespace, port = 443, path = '/' } = service;
-  const serverName = `${name}.${namespace}.svc`;
-  const address = serviceOf(server, service) && addressOf(server, service);
-  return { url: `https://${serverName}:${port}${path}`, serverName, path, address };
+function authoritiesOf({ caBundle = '' }: WebhookClientConfig): string {
+  if (caBundle === '') return SYSTEM_AUTHORITIES;
+  const text = base64ToText(caBundle);
+  if (readPem(text) !== undefined) return text;
+  const problem = 'unable to load root certificates: unable to parse bytes as PEM block';
+  throw new WebhookError(problem, 'could not get REST client');
 }
 
-function clientOf(
-  server: Server,
-  { serverName }: Target,
+/** As in HTTP/1.1, a connection carries one request at a time, and a failure closes it. So the next call can reach another pod. */
+async function send(
+  { env, webhooks: idle, createHttpClient }: Server,
   address: string,
-  { caBundle }: WebhookClientConfig,
-): HttpClient {
-  const { webhooks } = server;
-  const key = `${address} ${serverName} ${caBundle ?? ''}`;
-  let client = webhooks.get(key);
-  if (client !== undefined) return client;
-  for (const [oldest, unused] of webhooks) {
-    if (webhooks.size < MAX_CLIENTS) break;
-    unused.close();
-    webhooks.delete(oldest);
+  tls: Pick<HttpClientOptions, 'serverName' | 'authorities'>,
+  request: RequestInit,
+  timeout: Micros,
+): Promise<HttpResponse> {
+  const key = `${address} ${tls.serverName} ${tls.authorities}`;
+  const options = { ...tls, protocol: 'pod', userAgent: 'kube-apiserver-admission' } as const;
+  const client = idle.get(key) ?? createHttpClient(env, address, options);
+  idle.delete(key);
+  try {
+    const response = await client.request(request, { timeout });
+    const surplus = idle.has(key) || idle.size < MAX_IDLE_CONNECTIONS ? key : (idle.keys().next().value ?? key);
+    idle.get(surplus)?.close();
+    idle.delete(surplus);
+    idle.set(key, client);
+    return response;
+  } catch (error) {
+    client.close();
+    throw error;
   }
-  const authorities = base64ToText(caBundle ?? '');
-  client = server.createHttpClient(server.env, address, { protocol: 'api', serverName, authorities });
-  webhooks.set(key, client);
-  return client;
 }
 
-function objectIn(body: string): Readonly<Record<string, unknown>> {
+/** A stand-in speaks no TLS, and its page says what it is. This request carries nothing of the review. */
+async function isStandIn({ env, createHttpClient }: Server, address: string, timeout: Micros): Promise<boolean> {
+  const client = createHttpClient(env, address, { protocol: 'pod' });
+  try {
+    const { body } = await client.request({ method: 'GET', path: '/' }, { timeout });
+    return body.startsWith('Kubarium does not run this program.');
+  } catch (error) {
+    if (error instanceof RpcFailure) return false;
+    throw error;
+  } finally {
+    client.close();
+  }
+}
+
+/** Models NewGenericServerResponse. */
+const STATUS_TEXTS: Readonly<Record<number, string>> = {
+  400: 'the server rejected our request for an unknown reason',
+  401: 'the server has asked for the client to provide credentials',
+  404: 'the server could not find the requested resource',
+  405: 'the server does not allow this method on the requested resource',
+  503: 'the server is currently unable to handle the request',
+};
+const MAX_QUOTED_LENGTH = 2048;
+
+function objectIn({ status, headers, body }: HttpResponse): Readonly<Record<string, unknown>> {
+  const text = quote(body.slice(0, MAX_QUOTED_LENGTH).trim());
+  if (status >= 500)
+    throw new WebhookError(
+      STATUS_TEXTS[status] ?? `an error on the server (${text}) has prevented the request from succeeding`,
+    );
+  if (status < 200 || status > 206)
+    throw new WebhookError(
+      STATUS_TEXTS[status] ?? `the server responded with the status code ${status} but did not return more information`,
+    );
+  if (body === '')
+    throw new WebhookError(
+      `0-length response with status code: ${status} and content type: ${headers['content-type'] ?? 'application/json'}`,
+    );
   try {
     const value = isTooDeep(body) ? undefined : parseJson(body);
     if (isObject(value)) return value;
