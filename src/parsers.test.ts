@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compile } from './api/cel/check.ts';
 import { evaluate as evaluateCel } from './api/cel/evaluate.ts';
-import { CelError } from './api/cel/values.ts';
 import { nextTime, parseSchedule, ScheduleError } from './api/cron-schedule.ts';
 import { FieldSelectorError, parseFieldSelector } from './api/field-selector.ts';
 import { applyJsonPatch } from './api/patch/json-patch.ts';
@@ -66,7 +65,7 @@ const runTemplate = (text: string): string => renderTemplate(parseTemplate(text)
 const runPromql = (text: string): unknown => evaluatePromql(parsePromql(text), { select: () => [] }, 0);
 
 function runCel(text: string): unknown {
-  const compiled = compile(text, new Map());
+  const compiled = compile(text, new Map(), true);
   return 'problem' in compiled ? compiled.problem : evaluateCel(compiled, new Map());
 }
 
@@ -171,7 +170,7 @@ const LANGUAGES: readonly Language[] = [
   [
     'CEL',
     runCel,
-    [CelError],
+    [],
     '(·)·[·]·{·}·1·1.5·"a"·"·\\U·true·x·.·,·:·?·!·-·+·/·==·&&· in ·.all(x,·.matches(·size(·quantity(·dyn(',
   ],
   [
@@ -281,11 +280,16 @@ describe('short input with a huge result', () => {
     ['Go template', () => runTemplate(`${'{{range $.a}}'.repeat(30)}x${'{{end}}'.repeat(30)}`)],
     ['printf of a Go template', () => runTemplate('{{printf "%999999999d" 1}}')],
     ['JSONPath', () => runJsonPath(`${'{range $}{.b}'.repeat(40)}`)],
-    ['CEL', () => runCel(`${'[1,2,3,4].all(x,'.repeat(20)}true${')'.repeat(20)}`)],
-    ['texts of CEL', () => runCel(`cel.bind(x,"a",${'cel.bind(x,x+x,'.repeat(40)}x==""${')'.repeat(41)}`)],
     ['PromQL', () => runPromql('max_over_time(max_over_time(vector(1)[10h:1s])[10h:1s])')],
   ])('ends at a limit: %s', (_name, run) => {
     expect(run).toThrow("Kubarium's limit of");
+  });
+
+  it.each([
+    `${'[1,2,3,4].all(x,'.repeat(20)}true${')'.repeat(20)}`,
+    `cel.bind(x,"a",${'cel.bind(x,x+x,'.repeat(40)}x==""${')'.repeat(41)}`,
+  ])('ends at the cost limit of CEL: %#', (text) => {
+    expect(runCel(text)).toMatchObject({ error: 'operation cancelled: actual cost limit exceeded' });
   });
 
   it('is refused as a JSON patch', () => {

@@ -6,7 +6,7 @@ import { quote } from '../status.ts';
 import type { Strategy } from '../strategy/strategy.ts';
 import { applyDefaults } from '../structural/defaults.ts';
 import { validateListTypes } from '../structural/list-types.ts';
-import { validateRules } from '../structural/rules.ts';
+import { ratchetedRules, validateRules } from '../structural/rules.ts';
 import { propertyOf, type Schema } from '../structural/schema.ts';
 import { validateValue } from '../structural/validate-value.ts';
 import type { CustomResourceSubresourceScale, KubeObject } from '../types.gen.ts';
@@ -62,8 +62,8 @@ export function customStrategy(kind: Kind, schema: Schema, scale?: CustomResourc
       ];
       return withListsAndRules(errors, next, old);
     },
-    warnings: ({ metadata }, isNew) =>
-      isNew ? sortedStrings(metadata.finalizers ?? []).flatMap(finalizerWarning) : [],
+    warnings: (object, isNew) =>
+      isNew ? sortedStrings(object.metadata.finalizers ?? []).flatMap(finalizerWarning) : [...ratchetedRules(object)],
   };
 }
 

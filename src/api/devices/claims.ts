@@ -53,3 +53,9 @@ export function reservedFor(claim: ResourceClaim, pod: Pod): ResourceClaim {
   const consumer = { resource: 'pods', name: pod.metadata.name, uid: pod.metadata.uid ?? '' };
   return { ...claim, status: { ...claim.status, reservedFor: [...(claim.status?.reservedFor ?? []), consumer] } };
 }
+
+/** The name of an attribute or a capacity belongs to the driver, unless it has a domain. */
+export function splitName(name: string, driver: string): readonly [domain: string, id: string] {
+  const slash = name.indexOf('/');
+  return slash < 0 ? [driver, name] : [name.slice(0, slash), name.slice(slash + 1)];
+}

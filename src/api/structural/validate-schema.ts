@@ -38,8 +38,8 @@ export interface SchemaNode {
   readonly isNested: boolean;
 }
 
-/** Compiles the rules of one node and checks its default against them. It runs only for a schema that is otherwise valid. */
-export type CheckRules = (node: SchemaNode) => FieldError[];
+/** Compiles the rules of all nodes and checks the defaults against them. It runs only for a schema that is otherwise valid. */
+export type CheckRules = (nodes: readonly SchemaNode[], path: string) => FieldError[];
 
 /** `path` ends with `openAPIV3Schema`. */
 export function validateSchema(schema: Schema, path: string, hasStatus: boolean, checkRules: CheckRules): FieldError[] {
@@ -52,7 +52,7 @@ export function validateSchema(schema: Schema, path: string, hasStatus: boolean,
     ...nodes.flatMap(checkNode),
   ];
   if (errors.length > 0) return errors;
-  return nodes.filter((node) => isSet(node.schema[RULES])).flatMap(checkRules);
+  return checkRules(nodes, path);
 }
 
 function* nodesOf(node: SchemaNode): Generator<SchemaNode> {

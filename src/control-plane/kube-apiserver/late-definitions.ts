@@ -4,13 +4,16 @@ import { CUSTOM_RESOURCE_DEFINITION } from '../../api/kinds/index.ts';
 import { addDefinitions } from '../../api/strategy/index.ts';
 import type { Server } from './server.ts';
 
+const PARTS: Readonly<Record<'built-in' | 'devices' | 'extensions', () => Promise<object>>> = {
+  'built-in': () => import('../../api/kinds/late-definitions.ts'),
+  devices: () => import('../../api/kinds/device-definitions.ts'),
+  extensions: () => import('../../api/kinds/extension-definitions.ts'),
+};
+
 export async function loadLateDefinitions({ env, registry }: Server, kind: Kind): Promise<void> {
   const isExtension = kind.group === CUSTOM_RESOURCE_DEFINITION.group || kind.group === 'admissionregistration.k8s.io';
-  const part = isExtension ? 'extensions' : 'built-in';
+  const part = isExtension ? 'extensions' : kind.group === 'resource.k8s.io' ? 'devices' : 'built-in';
   if (registry.loaded.has(part)) return;
-  const definitions = isExtension
-    ? await env.load(() => import('../../api/kinds/extension-definitions.ts'))
-    : await env.load(() => import('../../api/kinds/late-definitions.ts'));
-  addDefinitions(Object.values(definitions));
+  addDefinitions(Object.values(await env.load(PARTS[part])));
   registry.loaded.add(part);
 }

@@ -3,7 +3,7 @@
 import { deepEqual } from '../../../lib/json.ts';
 import { dns1035Label } from '../../names.ts';
 import { followPath } from '../../structural/field-path.ts';
-import { checkRules } from '../../structural/rules.ts';
+import { checkRules } from '../../structural/check-rules.ts';
 import type { Schema } from '../../structural/schema.ts';
 import { validateSchema } from '../../structural/validate-schema.ts';
 import type {

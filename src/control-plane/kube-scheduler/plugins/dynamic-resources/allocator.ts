@@ -1,6 +1,6 @@
 // Finds devices for claims. Models k8s.io/dynamic-resource-allocation/structured.
-import { CelError } from '../../../../api/cel/values.ts';
-import { matchesDevice, splitName } from '../../../../api/devices/selector.ts';
+import { splitName } from '../../../../api/devices/claims.ts';
+import { matchesDevice } from '../../../../api/devices/selector.ts';
 import { deepEqual } from '../../../../lib/json.ts';
 import type {
   AllocationResult,
@@ -127,12 +127,9 @@ function textOf({ metadata }: ResourceClaim): string {
 
 function isSelected(selectors: readonly DeviceSelector[] = [], { driver, device }: PoolDevice, by: string): boolean {
   return selectors.every(({ cel }, i) => {
-    try {
-      return matchesDevice(cel?.expression ?? '', driver, device);
-    } catch (error) {
-      if (!(error instanceof CelError)) throw error;
-      throw new PluginError(`${by}: selector #${i}: CEL runtime error: ${error.message}`);
-    }
+    const result = matchesDevice(cel?.expression ?? '', driver, device);
+    if (typeof result === 'string') throw new PluginError(`${by}: selector #${i}: CEL runtime error: ${result}`);
+    return result;
   });
 }
 

@@ -9,6 +9,9 @@ import type {
   ResourceSlice,
 } from '../../../../api/types.gen.ts';
 import { filterAll, makeNode, makePod, pluginCalled, snapshotOf } from '../../plugins.testing.ts';
+import { loadAllocator } from './late-allocator.ts';
+
+await loadAllocator();
 
 const DRIVER = 'gpu.example.com';
 const API = 'resource.k8s.io/v1';

@@ -1,5 +1,4 @@
 // Models pkg/scheduler/framework/plugins/dynamicresources.
-import { loadRegexps } from '../../../../lib/late-regexp.ts';
 import { canBeReserved, claimNameOf, foreignClaim, isReservedFor, notCreated } from '../../../../api/devices/claims.ts';
 import { matchesTerm } from '../../../../api/node-affinity.ts';
 import type { AllocationResult, KubeObject, Pod, ResourceClaim, ResourceSlice } from '../../../../api/types.gen.ts';
@@ -8,9 +7,9 @@ import { deepEqual } from '../../../../lib/json.ts';
 import type { StateKey } from '../../cycle-state.ts';
 import type { Change, Handle, Rejection, SchedulerPlugin } from '../../framework.ts';
 import { ignoreFailure } from '../../ignore-failure.ts';
-import { allocate } from './allocator.ts';
 import { AssumedClaims } from './assumed-claims.ts';
 import { bindClaim } from './bind-claim.ts';
+import { lateAllocate, loadAllocator } from './late-allocator.ts';
 import { completeSlices, deviceKey, devicesOn } from './pools.ts';
 
 /** What the plugin finds out once per cycle, and what its filters add. */
@@ -34,7 +33,7 @@ export function dynamicResources(handle: Handle): SchedulerPlugin {
   const classes = informers.for(DeviceClasses);
   const slices = informers.for(ResourceSlices);
   // Selectors run only for claims with a class. Loading takes no virtual time, so it ends before the next cycle.
-  classes.onChange(() => env.spawn(() => loadRegexps(env)));
+  classes.onChange(() => env.spawn(() => loadAllocator(env)));
 
   /** The pod's claims, or the reason why one of them is unusable. */
   function claimsOf(pod: Pod): readonly ResourceClaim[] | string {
@@ -121,7 +120,7 @@ export function dynamicResources(handle: Handle): SchedulerPlugin {
       });
       const pending = all.filter(isUnallocated);
       if (pending.length > 0) {
-        const results = allocate(
+        const results = lateAllocate(
           pending,
           node,
           devicesOn(node, usable),
