@@ -129,6 +129,10 @@ describe('the cluster reacts as predicted', () => {
     await follow(run, 'power-off balancer', ['api-lost'], 11 * SECOND);
     await run.until(/^The API cannot be reached/, 1);
     await heal(run);
+    await run.type('ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/');
+    await run.until(/^etcd works with 2 of 3 members\. If one more fails, nothing can be changed\./, 90);
+    await run.type('ssh cp-2 mv /root/etcd.yaml /etc/kubernetes/manifests/');
+    await run.until(/^All is well/, 90);
     await follow(
       run,
       'partition cp-1 | cp-2 cp-3',

@@ -8,7 +8,7 @@ import { visitsText } from './visits.ts';
 /** etcd, the API and the two components that act for all others. */
 export const controlPlane: Teller = (moment) => {
   const reach = reachOf(moment.world);
-  const story = ofEtcd(moment, reach) ?? ofApi(moment, reach) ?? ofLeaders(moment, reach);
+  const story = ofEtcd(moment, reach) ?? ofApi(moment, reach) ?? ofLeaders(moment, reach) ?? ofMembers(reach);
   return story === undefined ? [] : [story];
 };
 
@@ -68,4 +68,17 @@ function ofLeaders({ world }: Moment, reach: Reach): Story | undefined {
     };
   }
   return undefined;
+}
+
+/** A member can be gone without a fault, for example with its manifest. Stories of trouble are more important. */
+function ofMembers({ quorum: { together, members } }: Reach): Story | undefined {
+  if (together >= members) return undefined;
+  const isAtLimit = together === Math.floor(members / 2) + 1;
+  return {
+    topic: 'members-missing',
+    rank: Rank.routine,
+    bad: true,
+    says: `etcd works with ${together} of ${members} members.`,
+    more: isAtLimit ? 'If one more fails, nothing can be changed.' : undefined,
+  };
 }
