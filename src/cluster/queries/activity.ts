@@ -56,7 +56,7 @@ export const ACTIVITY_QUERIES: readonly NamedQuery[] = [
         .filter(({ pod, node }) => isPod(pod, start) && node === (host ?? node))
         .map(({ pod }) => nameIn(pod)),
   },
-  { usage: 'elapsed', ask: ({ now }, _, since) => ({ micros: Math.max(0, now - since) }) },
+  { usage: 'elapsed', isSpan: true, ask: ({ now }, _, since) => ({ micros: Math.max(0, now - since) }) },
   {
     usage: 'failed [WORDS]',
     ask: (facts, [text], since) => commandsOf(facts, text, since).filter(({ status }) => status !== 0).length,
@@ -103,11 +103,15 @@ export const ACTIVITY_QUERIES: readonly NamedQuery[] = [
     usage: 'visit-status [URL]',
     ask: (facts, [url], since) => visitsOf(facts, url, since).at(-1)?.status ?? 0,
   },
-  { usage: 'visit-time [URL]', ask: (facts, [url], since) => median(visitsOf(facts, url, since).filter(isAnswered)) },
+  {
+    usage: 'visit-time [URL]',
+    isSpan: true,
+    ask: (facts, [url], since) => median(visitsOf(facts, url, since).filter(isAnswered)),
+  },
   {
     usage: 'write-codes [TEXT]',
     ask: (facts, [text], since) => requestsOf(facts, text, since).map(({ code }) => String(code)),
   },
-  { usage: 'write-time [TEXT]', ask: (facts, [text], since) => median(requestsOf(facts, text, since)) },
+  { usage: 'write-time [TEXT]', isSpan: true, ask: (facts, [text], since) => median(requestsOf(facts, text, since)) },
   { usage: 'writers', ask: ({ chains }) => [...(chains.last?.writers ?? [])] },
 ];

@@ -174,6 +174,8 @@ function clauseOf(words: readonly Word[]): Claim {
     throw new QueryError(`one value follows "${operator?.text ?? ''}". Put several words into quotes`);
   if (/[<>]/.test(operator?.text ?? '') && right.isBare && !isAmount(right.text))
     throw new QueryError(`"${right.text}" is no number and no duration`);
+  if (NAMED.get(name)?.isSpan && right.isBare && /^[\d.]+$/.test(right.text) && right.text !== '0')
+    throw new QueryError(`${name} is a duration, so ${right.text} needs a unit, such as ${right.text}s`);
   return (facts, since) => holds(query(facts, since), right.value ?? right.text);
 }
 

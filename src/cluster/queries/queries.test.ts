@@ -103,6 +103,8 @@ describe('queries', () => {
     ['address', 'usage: address MACHINE'],
     ['output contains timed out', 'Put several words into quotes'],
     ['output "a', 'has no end'],
+    ['elapsed > 5', 'needs a unit, such as 5s'],
+    ['not visit-time shop <= 0.5', 'needs a unit'],
     ['ready-pods six', 'usage: ready-pods COUNT'],
   ])('"%s" gets a message', (text, message) => expect(() => parseClaim(text)).toThrow(message));
 
