@@ -1,4 +1,5 @@
 import { isConditionTrue } from '../../api/conditions.ts';
+import { withoutGeneratedEnds } from '../generated-names.ts';
 import { readyOf } from '../notices/endpoints.ts';
 import { waitingFor } from '../notices/pods.ts';
 import { KEYS, nameIn, read, type Objects, type Stored } from '../stored.ts';
@@ -11,13 +12,11 @@ export interface Symptom {
   readonly otherwise: string;
 }
 
-/** The suffixes that controllers add to names. Their alphabet has no vowels. */
-const GENERATED = /(?:-[bcdfghjklmnpqrstvwxz2456789]{6,10}|-\d{8})?(?:-[bcdfghjklmnpqrstvwxz2456789]{5})?$/;
 const GENERATING = [KEYS.pods, KEYS.replicasets, KEYS.jobs];
 
 /** The key without generated suffixes. All pods of a workload have the same one, in every run. */
 export function familyOf(key: string): string {
-  return GENERATING.some((prefix) => key.startsWith(prefix)) ? key.replace(GENERATED, '') : key;
+  return GENERATING.some((prefix) => key.startsWith(prefix)) ? withoutGeneratedEnds(key) : key;
 }
 
 /** Undefined: the object is well. */

@@ -2,6 +2,7 @@
 import { BUILD } from '../../sim/build.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Story, StoryCommand, StoryNotice, Timeline } from '../../sim/session.ts';
+import { withoutGeneratedEnds } from '../generated-names.ts';
 
 /** Another build may start its timers at other moments. A node's lease (10 s) and its check (5 s) add up to this shift. */
 export const MAX_SHIFT: Micros = 15 * SECOND;
@@ -138,14 +139,11 @@ function wordsOf({ kind, about }: StoryNotice): string {
   return STORY_NOTICES.get(kind)?.replace('%', () => stableName(about)) ?? '';
 }
 
-/** The ends that controllers add to names: a template's hash, a random suffix, and the minute of a CronJob. */
-const GENERATED = /(?:-\d{8})?(?:-[bcdfghjklmnpqrstvwxz2456789]{5,10}){0,2}$/;
-
 /** `pods/shop/web-7957885594-bbm4t` gives `shop/web`. */
 export function stableName(about: string): string {
   const parts = about.split('/');
   const name = parts.at(-1) ?? '';
-  const stable = parts[0] === 'pods' || parts[0] === 'jobs' ? name.replace(GENERATED, '') : name;
+  const stable = parts[0] === 'pods' || parts[0] === 'jobs' ? withoutGeneratedEnds(name) : name;
   const namespace = parts.length > 2 ? parts.at(-2) : undefined;
   return namespace === undefined || namespace === 'default' ? stable : `${namespace}/${stable}`;
 }
