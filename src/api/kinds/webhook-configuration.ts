@@ -1,5 +1,6 @@
 // The rules of both kinds of webhook configurations. Models pkg/apis/admissionregistration and its registries.
 import { deepEqual } from '../../lib/json.ts';
+import { validateMatchConditions } from '../cel/admission.ts';
 import { define, type Definition } from '../definition.ts';
 import type { Kind } from '../kind.ts';
 import { dns1035Label, dns1123Subdomain } from '../names.ts';
@@ -79,6 +80,7 @@ function validateWebhook(webhook: MutatingWebhook, path: string): FieldErrors {
     ...validateLabelSelector(webhook.objectSelector, `${path}.objectSelector`),
     ...oneOf(`${path}.reinvocationPolicy`, reinvocationPolicy, ['IfNeeded', 'Never']),
     ...validateClientConfig(webhook.clientConfig, `${path}.clientConfig`),
+    ...validateMatchConditions(webhook.matchConditions, `${path}.matchConditions`),
   ];
 }
 

@@ -50,7 +50,12 @@ export async function callFor(
   const hasLabels = attributes.subresource !== 'scale' && attributes.operation !== 'CONNECT';
   if (!matchesObject(objectSelector, ...(hasLabels ? [object, old] : []))) return undefined;
   const request = await admissionRequest(server, attributes, kind, object, old);
-  return { ...hook, server, attributes, kind, request };
+  const call = { ...hook, server, attributes, kind, request };
+  if ((hook.webhook.matchConditions ?? []).length === 0) return call;
+  const { meetsConditions } = await server.env.load(() => import('./conditions.ts'));
+  const result = meetsConditions(server, attributes, hook.webhook, request);
+  if (typeof result !== 'boolean') throw refuse(call, 'denied', result);
+  return result ? call : undefined;
 }
 
 /**

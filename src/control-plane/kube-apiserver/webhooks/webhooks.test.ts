@@ -84,6 +84,23 @@ describe('a validating webhook', () => {
     });
   });
 
+  it('is called only if its conditions hold, and a failing condition follows the failure policy', async () => {
+    const { install, call } = await createWebhookHarness({ picky: deny, lenient: deny, strict: allow });
+    const when = (expression: string) => ({ ...rule('configmaps'), matchConditions: [{ name: 'c', expression }] });
+    expect((await install('validating', { odd: when('... [] bad') })).message).toContain('compilation failed');
+    await install('validating', {
+      picky: when("object.metadata.name == 'a' && authorizer.group('').resource('pods').check('list').allowed()"),
+      lenient: { ...when("object.data.missing == ''"), failurePolicy: 'Ignore' },
+      strict: when("request.name == 'c' && object.data.missing == ''"),
+    });
+    expect((await call('POST', MAPS, map('a'))).body.message).toContain('"picky.example.org" denied');
+    expect((await call('POST', MAPS, map('b'))).status).toBe(201);
+    expect((await call('POST', MAPS, map('c'))).body).toMatchObject({
+      code: 403,
+      message: expect.stringContaining('no such key: missing'),
+    });
+  });
+
   it('gets the own object of a subresource, and no deletion after an eviction', async () => {
     const { install, call, calls } = await createWebhookHarness({ all: allow, gate: deny });
     await call('POST', `${HOME}/serviceaccounts`, { metadata: { name: 'default' } });

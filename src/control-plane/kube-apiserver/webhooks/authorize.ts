@@ -1,0 +1,14 @@
+import type { AdmissionInput } from '../../../api/cel/admission.ts';
+import type { Server } from '../server.ts';
+
+/** Answers the checks of CEL's variable `authorizer` as the server would answer a request. */
+export function authorizeFor({ authorizer, rbac }: Server): AdmissionInput['authorize'] {
+  return ({ user: { username, groups }, verb, path, group = '', resource = '', subresource = '', ...rest }) => {
+    const user = { name: username, groups };
+    const { namespace = '', name = '' } = rest;
+    const place = { isResourceRequest: path === undefined, path: path ?? '', namespace, name };
+    const attributes = { ...place, verb, group, resource, subresource };
+    const { allowed, reason = '' } = authorizer.authorize(user, attributes);
+    return { allowed, reason: allowed ? rbac.reasonFor(user, attributes) : reason };
+  };
+}
