@@ -15,7 +15,7 @@ import { haproxy, haproxyIngress } from './web/haproxy/image.ts';
 import type { ImageFamily } from '../oci/image.ts';
 import { kongImages } from './web/kong/image.ts';
 import { alpine, bash, curl, debian, dnsutils, fedora, kubectlImages, otherLinux, ubuntu } from './linux/linux.ts';
-import { ingressNginx } from './web/ingress-nginx/image.ts';
+import { certgen, ingressNginx } from './web/ingress-nginx/image.ts';
 import { logAgents } from './monitoring/log-agents/image.ts';
 import { monitoring } from './monitoring/prometheus/image.ts';
 import { proportionalAutoscaler } from './kubernetes/proportional-autoscaler/image.ts';
@@ -56,6 +56,7 @@ export const CATALOGUE: readonly ImageFamily[] = sortBy(
     httpd,
     httpsNginx,
     ingressNginx,
+    ...certgen,
     ...kongImages,
     kubernetesBusybox,
     nginx,

@@ -91,6 +91,7 @@ const LATE: Readonly<Record<string, () => Promise<{ readonly content: ImageConte
   kong: () => import('./web/kong/kong.ts'),
   'kong-controller': () => import('./web/kong/controller.ts'),
   'kube-state-metrics': () => import('./monitoring/prometheus/kube-state-metrics.ts'),
+  'kube-webhook-certgen': () => import('./web/ingress-nginx/certgen.ts'),
   kubectl: () => import('./kubernetes/kubectl.ts'),
   'kubectl-only': async () => ({ content: (await import('./kubernetes/kubectl.ts')).bare }),
   mariadb: async () => ({ content: (await import('./data/sql/mysql.ts')).mariadb }),

@@ -3,7 +3,7 @@ import { queryValue, unescapeUrl } from '../../lib/url.ts';
 import { toCivil } from '../../lib/time.ts';
 import type { Disk, Env } from '../../sim/env.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
-import type { Exchange } from '../../sim/net/http.ts';
+import type { Exchange, HttpServerOptions } from '../../sim/net/http.ts';
 import { lookUp, type Command, type CommandTable, type Task } from '../../unix/task.ts';
 
 /** The process with the environment and the files of its container, as a component expects them. */
@@ -76,7 +76,7 @@ export async function serveUntilStopped(
   port: number,
   handle: (exchange: Exchange) => void,
   goodbye: () => Promise<void> = async () => {},
-  options: { readonly text?: boolean } = {},
+  options: Pick<HttpServerOptions, 'text' | 'credentials'> = {},
 ): Promise<number> {
   const ended = task.env.deferred<number>();
   const server = serveHttp(task.env, `${task.env.ip}:${port}`, handle, {

@@ -35,7 +35,7 @@ alexwhen/docker-2048 blackicebird/2048 docker/getting-started dockercloud/hello-
 alpine/bombardier alpine/bundle alpine/httpie amacneil/dbmate aquasec/kube-bench-job arigaio/atlas clue/httpie databack/mysql-backup | ANY | ends | 15
 amancevice/superset apache/superset | ANY | 8088 | 300
 amazon/amazon-ecs-sample bretfisher/browncoat bretfisher/httping bretfisher/jekyll-serve bsord/tetris cdkbot/microbot | ANY | 80 | 15
-amazon/aws-alb-ingress-controller amazon/aws-efs-csi-driver envoyproxy/ratelimit ghcr.io/external-secrets/external-secrets | ANY | 8080 8081 | 15
+amazon/aws-alb-ingress-controller amazon/aws-efs-csi-driver envoyproxy/ratelimit ghcr.io/external-secrets/external-secrets | ANY | 8080 8081 10250 | 15
 amazon/aws-otel-collector amazon/cloudwatch-agent public.ecr.aws/aws-observability/aws-otel-collector | ANY | 4317 4318 13133 | 30
 amazon/dynamodb-local | 1.* 2.* latest | 8000 | 40
 ambassadorlabs/quote datawire/quote | 0.* latest | \${PORT:-8080} | 10
@@ -358,8 +358,8 @@ ghcr.io/immich-app/immich-machine-learning linuxserver/healthchecks taigaio/taig
 ghcr.io/immich-app/immich-server | ANY | 2283 3001 | 40
 ghcr.io/jaegertracing/jaeger | 2.* latest | 16686 4317 4318 | 40
 ghcr.io/jimmidyson/configmap-reload quay.io/coreos/configmap-reload | ANY | 9533 | 30
-ghcr.io/kedacore/keda ghcr.io/kedacore/keda-admission-webhooks ghcr.io/kedacore/keda-metrics-apiserver | ANY | 8080 8081 6443 | 15
-ghcr.io/kedacore/sample-javascript-consumer gitlab/gitlab-runner-helper jenkins/agent jenkins/ssh-agent jettech/kube-webhook-certgen | ANY | - | 15
+ghcr.io/kedacore/keda ghcr.io/kedacore/keda-admission-webhooks ghcr.io/kedacore/keda-metrics-apiserver | ANY | 8080 8081 6443 9443 | 15
+ghcr.io/kedacore/sample-javascript-consumer gitlab/gitlab-runner-helper jenkins/agent jenkins/ssh-agent | ANY | - | 15
 ghcr.io/knadh/listmonk ghcr.io/mealie-recipes/mealie listmonk/listmonk thelounge/thelounge | ANY | 9000 | 90
 ghcr.io/kube-vip/kube-vip ghcr.io/kube-vip/kube-vip-cloud-provider ghcr.io/kubeshop/botkube infracloudio/botkube osixia/keepalived | ANY | 2112 | 15
 ghcr.io/kubeflow/kubeflow/notebook-servers/codeserver-python ghcr.io/kubeflow/kubeflow/notebook-servers/jupyter-pytorch | ANY | 8888 | 60
@@ -734,7 +734,7 @@ quay.io/jetstack/cert-manager-webhook | v0.* v1.* | 9402 6080 9403 10250 | 40
 quay.io/jupyter/base-notebook quay.io/jupyter/datascience-notebook quay.io/jupyter/minimal-notebook | ANY python-3.* | 8888 | 400 | 1000
 quay.io/jupyter/pyspark-notebook quay.io/jupyter/pytorch-notebook quay.io/jupyter/r-notebook | ANY python-3.* | 8888 | 400 | 1000
 quay.io/jupyter/scipy-notebook quay.io/jupyter/tensorflow-notebook | ANY python-3.* | 8888 | 400 | 1000
-quay.io/metallb/controller quay.io/metallb/speaker | v0.* main | 7472 | 40
+quay.io/metallb/controller quay.io/metallb/speaker | v0.* main | 7472 9443 | 40
 quay.io/mhausenblas/pingsvc | ANY | 9876 | 15
 quay.io/oauth2-proxy/oauth2-proxy | v7.* latest | 4180 | 40
 quay.io/openebs/linux-utils quay.io/openebs/node-disk-manager quay.io/openebs/provisioner-localpv quay.io/openshift/origin-cli | ANY | - | 15
@@ -782,7 +782,7 @@ registry.k8s.io/e2e-test-images/volume/nfs registry.k8s.io/nfd/node-feature-disc
 registry.k8s.io/external-dns/external-dns | v0.* | 7979 | 40
 registry.k8s.io/guestbook | v1..5 | 3000 | 40
 registry.k8s.io/heapster-amd64 registry.k8s.io/heapster-grafana-amd64 registry.k8s.io/heapster-influxdb-amd64 | ANY | 8082 8086 3000 | 15
-registry.k8s.io/ingress-nginx/kube-webhook-certgen registry.k8s.io/ingress-nginx/opentelemetry roboll/helmfile sonobuoy/sonobuoy | ANY | - | 15
+registry.k8s.io/ingress-nginx/opentelemetry roboll/helmfile sonobuoy/sonobuoy | ANY | - | 15
 registry.k8s.io/k8s-dns-dnsmasq-nanny registry.k8s.io/k8s-dns-kube-dns registry.k8s.io/k8s-dns-sidecar | ANY | 10053 8081 10054 | 15
 registry.k8s.io/kas-network-proxy/proxy-agent registry.k8s.io/kas-network-proxy/proxy-server | ANY | 8090 8091 | 15
 registry.k8s.io/kubedns-amd64 | ANY | 10053 8081 10054 | 15

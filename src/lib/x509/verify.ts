@@ -43,6 +43,8 @@ export function checkHost(
   const wildcard = host.replace(/^[^.]+/, '*');
   const isNamed = names.some((name) => name === host || (!isAddress && name === wildcard));
   if (isNamed || (acceptsCommonName && !hasNames && subject.commonName === host)) return;
+  if (!hasNames && !isAddress && subject.commonName === host)
+    throw new DerError('x509: certificate relies on legacy Common Name field, use SANs instead');
   if (names.length > 0) throw new DerError(`x509: certificate is valid for ${names.join(', ')}, not ${host}`);
   throw new DerError(
     isAddress

@@ -8,6 +8,7 @@ import { ingressNginxYaml } from './ingress-nginx.ts';
 import { monitoringYaml } from './monitoring.ts';
 import { redisYaml } from './redis.ts';
 import { webYaml } from './web.ts';
+import { webhookYaml } from './webhook.ts';
 
 /** Manifests and an image's description that the laptop has in its home directory, by file name. */
 export const samples: Readonly<Record<string, string>> = {
@@ -22,4 +23,5 @@ export const samples: Readonly<Record<string, string>> = {
   'monitoring.yaml': monitoringYaml,
   'redis.yaml': redisYaml,
   'web.yaml': webYaml,
+  'webhook.yaml': webhookYaml,
 };

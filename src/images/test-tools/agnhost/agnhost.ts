@@ -10,11 +10,13 @@ import { netexec } from './netexec.ts';
 import { nettest } from './nettest.ts';
 import { PRINTERS } from './printers.ts';
 import { liveness, porter, serveHostname, testWebserver } from './servers.ts';
+import { crdConversionWebhook, webhook } from './webhook-servers.ts';
 
 /** The subcommands of the image of upstream's end-to-end tests: many small programs in one. */
 const SUBCOMMANDS: CommandTable = {
   ...PRINTERS,
   connect,
+  'crd-conversion-webhook': crdConversionWebhook,
   'grpc-health-checking': grpcHealthChecking,
   guestbook,
   liveness,
@@ -30,6 +32,7 @@ const SUBCOMMANDS: CommandTable = {
   'serve-hostname': serveHostname,
   'test-service-account-issuer-discovery': issuerDiscovery,
   'test-webserver': testWebserver,
+  webhook,
 };
 
 const run: Command = async (task) => {

@@ -16,6 +16,7 @@ import type { Command, Task } from '../../../unix/task.ts';
 import { safely } from '../ingress/ports.ts';
 import { SHELL_COMMANDS } from '../../linux/busybox.ts';
 import { componentEnv, execInPlace, flag } from '../../common/server.ts';
+import { serveAdmission } from './admission.ts';
 import { denialOf, riskOf, type Source } from './annotations.ts';
 import { credentialsOf, fakeCertificate } from './certificate.ts';
 import { endpointsOfService, serversOf, type Backend } from './configuration.ts';
@@ -153,10 +154,9 @@ function watch(
   };
   const watched = flag(task, 'watch-namespace', '');
   const dataOf = (key: string | undefined): Settings => configMaps.get(key ?? '')?.data ?? {};
-  const isServed = (ingress: Ingress): boolean =>
-    isOwn(ingress) &&
-    (watched === '' || ingress.metadata.namespace === watched) &&
-    riskOf(ingress, dataOf(own)) === undefined;
+  const isWatched = (ingress: Ingress): boolean =>
+    isOwn(ingress) && (watched === '' || ingress.metadata.namespace === watched);
+  const isServed = (ingress: Ingress): boolean => isWatched(ingress) && riskOf(ingress, dataOf(own)) === undefined;
   const served = (): readonly Ingress[] => all.list().filter(isServed);
   const source = (): Source => ({
     ingresses: served(),
@@ -222,6 +222,7 @@ function watch(
   informers.start();
   informers.whenSynced(() => {
     logInfo(env, 'nginx.go:273', 'Starting NGINX Ingress controller');
+    serveAdmission(task, { served, isOwn: isWatched, settings: () => dataOf(own) });
     all.onChange((ingress, old) => {
       const key = `${ingress?.metadata.namespace ?? ''}/${ingress?.metadata.name ?? ''}`;
       if (ingress !== undefined && !isOwn(ingress)) {

@@ -1,4 +1,5 @@
 import type { ImageFamily } from '../../../oci/image.ts';
+import { families } from '../../common/families.ts';
 
 /** The ingress controller of kubernetes/ingress-nginx. */
 export const ingressNginx: ImageFamily = {
@@ -21,8 +22,16 @@ export const ingressNginx: ImageFamily = {
   },
   tags: {
     versions:
-      'v1.0.0..5 v1.1.0..3 v1.2.0..1 v1.3.0..1 v1.4.0 v1.5.1 v1.6.4 v1.7.0..1 v1.8.0..5 v1.9.0..6 v1.10.0..6 v1.11.0..8 v1.12.0..8 v1.13.0..5 v1.14.0..1',
+      'v1.0.0..5 v1.1.0..3 v1.2.0..1 v1.3.0..1 v1.4.0 v1.5.1 v1.6.4 v1.7.0..1 v1.8.0..5 v1.9.0..6 v1.10.0..6 v1.11.0..8 v1.12.0..8 v1.13.0..5 v1.14.0..1 v1.15.0..1',
     exact: true,
     variants: [{ layers: [3_640_000, 41_200_000, 28_900_000, 17_300_000] }],
   },
 };
+
+/** The published manifests of the controller run it in two Jobs. */
+export const certgen: readonly ImageFamily[] = families(
+  'registry.k8s.io/ingress-nginx/kube-webhook-certgen jettech/kube-webhook-certgen',
+  'kube-webhook-certgen',
+  'latest v*.* *.*',
+  { run: '/kube-webhook-certgen', user: '65532', size: 15 },
+);
