@@ -61,6 +61,8 @@ export function foldChains(chains: CommandChains, event: TraceEvent): void {
   if (event.kind === 'packet') foldPacket(command, event);
   else if (event.kind === 'note' && event.note.type === 'api.request')
     command.servers.set(event.cause ?? '', hostOf(event.source));
+  else if (event.kind === 'note' && event.note.type === 'admission' && event.cause === command.id)
+    keep(command.notes, event);
   else if (event.kind === 'note' && NOTES.includes(event.note.type)) keep(command.notes, event);
   else if (event.kind === 'output' && event.process === command.source) foldOutput(command, event.at, event.text);
 }

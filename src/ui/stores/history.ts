@@ -3,7 +3,7 @@ import { isAnswered } from '../../api/visitors.ts';
 import type { Notice } from '../../cluster/notices/notice.ts';
 import { followRestore } from '../../cluster/restore.ts';
 import type { Micros, ProcessId } from '../../sim/env.ts';
-import type { PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
+import type { AdmissionNote, PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { isCommand, noteWrite, type Command } from './commands.ts';
 import { createChains, foldChains, foldWrite, type CommandChains } from './command-chains.ts';
 import { createKeptRecords, keepNote, keepPacket, type KeptRecords } from './kept-records.ts';
@@ -38,6 +38,8 @@ export interface History extends KeptRecords {
   readonly requests: Ring<ApiRequest>;
   /** Writes that an API server has refused. */
   readonly refusals: Ring<{ readonly at: Micros }>;
+  /** The verdicts of webhooks and policies. A plain consent is kept only after a failure. */
+  readonly admissions: Ring<Admission>;
   readonly commands: Ring<Command>;
   /** Writes per bucket of virtual time. */
   readonly writes: Map<number, number>;
@@ -46,6 +48,8 @@ export interface History extends KeptRecords {
 }
 
 export type Autoscaling = Extract<TraceNote, { type: 'autoscale' }> & { readonly at: Micros };
+
+export type Admission = AdmissionNote & Pick<TraceHead, 'at' | 'source' | 'cause'>;
 
 export interface OutputLine {
   readonly at: Micros;
@@ -127,6 +131,7 @@ export function createHistory(): History {
     notices: createRing(1_000),
     requests: createRing(2_000),
     refusals: createRing(20_000),
+    admissions: createRing(2_000),
     commands: createRing(1_000),
     writes: new Map(),
     visits: new Map(),
@@ -211,6 +216,9 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
       remember(history.autoscalings, note.uid, [...before, { ...note, at: event.at }], KEPT_SCHEDULES);
       return;
     }
+    case 'admission':
+      foldAdmission(history.admissions, { ...note, at: event.at, source: event.source, ...cause });
+      return;
     case 'raft.role':
       foldElection(history, event.at, hostOf(event.source), note);
       return;
@@ -230,6 +238,11 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
     default:
       return;
   }
+}
+
+function foldAdmission(admissions: Ring<Admission>, admission: Admission): void {
+  const before = (): string => admissions.items.findLast(({ name }) => name === admission.name)?.verdict ?? '';
+  if (admission.verdict !== 'allowed' || ['failed', 'ignored'].includes(before())) push(admissions, admission);
 }
 
 function countVisit(visits: History['visits'], at: Micros, isAnswer: boolean): void {

@@ -92,6 +92,7 @@ export function historyAt(history: History, at: Micros): History {
     losses: cut(history.losses, at),
     requests: cut(history.requests, at),
     refusals: cut(history.refusals, at),
+    admissions: cut(history.admissions, at),
     commands: {
       ...history.commands,
       items: cut(history.commands, at).items.map((command) => ({

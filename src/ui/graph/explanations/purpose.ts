@@ -67,6 +67,8 @@ const KINDS: Readonly<Record<string, string>> = {
   Ingress:
     'An Ingress leads requests from outside to Services by their host and path; an ingress controller serves it.',
   HorizontalPodAutoscaler: 'An autoscaler changes the number of replicas, so that a metric stays near its target.',
+  MutatingWebhookConfiguration: 'It names servers that may change a request before the API server stores it.',
+  ValidatingWebhookConfiguration: 'It names servers that must allow a request before the API server stores it.',
   PodDisruptionBudget: 'A PodDisruptionBudget says how many pods must stay when somebody evicts pods.',
   NetworkPolicy: 'A NetworkPolicy isolates pods: only the connections that a policy allows still pass.',
   PersistentVolumeClaim: 'A claim asks for storage that outlives the pods that use it.',

@@ -17,10 +17,12 @@ import { pods } from './pods.ts';
 import { rollouts } from './rollouts.ts';
 import { services } from './services.ts';
 import { Rank, type Moment, type Story, type Teller } from './story.ts';
+import { webhooks } from './webhooks.ts';
 
 /** Among stories of one rank, the first wins. */
 const TELLERS: readonly Teller[] = [
   controlPlane,
+  webhooks,
   nodes,
   calls,
   services,

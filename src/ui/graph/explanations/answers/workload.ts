@@ -47,8 +47,8 @@ export function answerOfWorkload(world: World, history: History, stored: StoredO
     };
   const refused = conditionOf(status?.conditions, 'ReplicaFailure') ?? conditionOf(status?.conditions, 'Progressing');
   const details = reasonsOfPods(world, history, stored.key, epoch);
-  if (details.length === 0 && refused?.status !== 'True' && refused?.message !== undefined)
-    details.push(refused.message);
+  if (refused?.type === 'ReplicaFailure' || (details.length === 0 && refused?.status !== 'True'))
+    details.push(...(refused?.message === undefined ? [] : [refused.message]));
   return { bad: true, says: `${ready} of ${wanted} pods are Ready.`, details, missing: late };
 }
 

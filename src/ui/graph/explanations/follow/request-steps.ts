@@ -1,8 +1,11 @@
 // The command's own request: from the client to the API server and etcd, and the answer.
 import { deepEqual } from '../../../../lib/json.ts';
+import type { AdmissionNote } from '../../../../sim/trace.ts';
 import type { CommandChain, Packet, Write } from '../../../stores/command-chains.ts';
 import { parseObject, partsOfKey } from '../../../stores/parse.ts';
 import { hostOf } from '../../../stores/world.ts';
+import { listed } from '../../selectors/words.ts';
+import { isRefusal, judgeOf } from '../admission-text.ts';
 import { changeText } from '../change-text.ts';
 import { objectText, type FollowStep } from './step.ts';
 
@@ -31,7 +34,11 @@ export function requestSteps(command: CommandChain): FollowStep[] {
   const exchange = mainExchange(command, write);
   if (exchange === undefined) return [localStep(command)];
   const steps = [sendStep(command, exchange, writes.length)];
-  if (exchange.arrived !== undefined) steps.push(...serverSteps(exchange, hostOf(exchange.arrived.to), write));
+  const { sent, arrived, answer } = exchange;
+  const verdicts = command.notes.flatMap(({ at, note }) =>
+    note.type === 'admission' && at >= sent.at && at <= (answer?.at ?? Infinity) ? [note] : [],
+  );
+  if (arrived !== undefined) steps.push(...serverSteps(exchange, hostOf(arrived.to), write, verdicts));
   return write === undefined || errorOf(command) !== undefined ? [...steps, resultStep(command, exchange)] : steps;
 }
 
@@ -101,6 +108,7 @@ function serverSteps(
   { sent, arrived, toEtcd, answer }: Exchange,
   host: string,
   write: Write | undefined,
+  verdicts: readonly AdmissionNote[],
 ): FollowStep[] {
   const server = `The API server on ${host}`;
   const step = {
@@ -113,10 +121,19 @@ function serverSteps(
   const member = hostOf(toEtcd?.to ?? '');
   if (write !== undefined)
     return [
-      { ...step, lines, says: `${server} checks the request and asks etcd to store the change.` },
+      {
+        ...step,
+        lines,
+        says: `${server} checks the request${changesText(verdicts)} and asks etcd to store the change.`,
+      },
       commitStep(write),
     ];
   const code = answer === undefined ? undefined : Number(textOf(answer));
+  const refusal = verdicts.find(isRefusal);
+  if (code !== undefined && refusal !== undefined) {
+    const does = refusal.verdict === 'denied' ? 'denies the request' : 'has failed';
+    return [{ ...step, lines: [], bad: true, says: `${server} answers ${code}: the ${judgeOf(refusal)} ${does}.` }];
+  }
   if (code === undefined || code >= 500) {
     if (toEtcd === undefined)
       return [
@@ -151,6 +168,11 @@ function serverSteps(
   if (!isRead(sent)) return [{ ...step, lines, says: `${server} answers ${code}, and nothing changes in etcd.` }];
   const asks = toEtcd === undefined ? 'answers without a request to etcd' : `asks etcd on ${member} and answers`;
   return [{ ...step, lines, says: `${server} ${asks}: a read changes nothing.` }];
+}
+
+function changesText(verdicts: readonly AdmissionNote[]): string {
+  const judges = new Set(verdicts.filter(({ verdict }) => verdict === 'changed').map((one) => `the ${judgeOf(one)}`));
+  return judges.size === 0 ? '' : `, lets ${listed([...judges])} change it,`;
 }
 
 function commitStep(write: Write): FollowStep {

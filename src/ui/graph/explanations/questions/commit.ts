@@ -86,7 +86,7 @@ function outcomeOf(facts: Facts, command: Command): Finding {
   const hops = chain === undefined ? [] : requestSteps(chain);
   const isUnsure =
     hops.some(
-      ({ bad, part, says }) => bad === true && part !== 'laptop' && part !== 'kubectl' && !/answers 4/.test(says),
+      ({ bad, part, says }) => bad === true && part !== 'laptop' && part !== 'kubectl' && !/answers [45]/.test(says),
     ) ||
     (hops[0]?.part === 'kubectl' && hops[0].bad === true);
   const bad = stuck !== undefined || error !== undefined || isUnsure;

@@ -1,5 +1,6 @@
 import type { Target } from '../../../stores/view-store.ts';
 import { subjectOf, type Subject } from '../subject.ts';
+import { admission } from './admission.ts';
 import { belief } from './belief.ts';
 import { commit } from './commit.ts';
 import { creator } from './creator.ts';
@@ -21,6 +22,7 @@ export type { Explanation, Facts, Origin, Question } from './question.ts';
 /** In the order of the list of all questions. */
 export const QUESTIONS: readonly Question[] = [
   state,
+  admission,
   leader,
   commit,
   log,

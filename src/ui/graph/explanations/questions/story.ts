@@ -22,7 +22,12 @@ export const isBy = ({ action }: Cause, component: string): boolean =>
 
 /** The steps that led to a write, oldest first. */
 export function storyOf(facts: Facts, write: Revision | undefined, about = write): Step[] {
-  const causes = causesOf(facts.history, write?.cause);
+  return storyOfCause(facts, write?.cause, about);
+}
+
+/** The steps that led to an action, oldest first. */
+export function storyOfCause(facts: Facts, id: string | undefined, about?: Revision): Step[] {
+  const causes = causesOf(facts.history, id);
   const silence = silenceBehind(facts, causes[0]);
   const steps = causes.flatMap((cause, i) => {
     const step = stepOfCause(facts.history, cause, about);
