@@ -28,7 +28,7 @@ export function createMergePatch(
 
 /**
  * Models kubectl apply for kinds without a schema. Compares with the live object for additions and changes, and with the last applied one
- * for deletions.
+ * for deletions. So a null counts only when it is new.
  */
 export function createThreeWayMergePatch(
   original: Readonly<Record<string, unknown>>,
@@ -43,7 +43,7 @@ export function createThreeWayMergePatch(
     if (isObject(value) && isObject(live)) {
       const nested = createThreeWayMergePatch(isObject(before) ? before : {}, value, live);
       if (Object.keys(nested).length > 0) setOwn(patch, key, nested);
-    } else if (!deepEqual(live, value)) setOwn(patch, key, deepClone(value));
+    } else if (value === null ? before !== null : !deepEqual(live, value)) setOwn(patch, key, deepClone(value));
   }
   return patch;
 }

@@ -2,7 +2,7 @@ import { isObject, type Json } from '../../lib/json.ts';
 import { parseJson } from '../../lib/json-int64.ts';
 import { createThreeWayMergePatch } from '../../api/patch/merge-patch.ts';
 import { createThreeWayPatch } from '../../api/patch/strategic-diff.ts';
-import { hasType } from '../../api/schema.ts';
+import { isBuiltIn } from './built-in.ts';
 import { compactJson, goJson } from '../../lib/go-json.ts';
 import type { ApiResource } from './discovery.ts';
 import { annotationsOf, at, withValue } from './object.ts';
@@ -61,7 +61,7 @@ export function diffPatch(resource: ApiResource, given: Obj, live: Obj): ApplyPa
 
 function patchTo(resource: ApiResource, modified: Obj, live: Obj): ApplyPatch {
   const original = lastApplied(live) ?? {};
-  if (hasType(resource.kind)) {
+  if (isBuiltIn(resource)) {
     const patch = createThreeWayPatch(original, modified, live, resource.kind) as Obj;
     return { contentType: 'application/strategic-merge-patch+json', patch };
   }

@@ -18,7 +18,7 @@ export interface ApiResource {
   readonly categories: readonly string[];
   readonly namespaced: boolean;
   readonly verbs: readonly string[];
-  /** The group's preferred version serves this resource. */
+  /** This is the group's best version among those that serve the resource. */
   readonly preferred: boolean;
   readonly subresources: readonly string[];
 }
@@ -111,8 +111,8 @@ export class Discovery {
     const core = await this.server.json('GET', '/api', { accept: AGGREGATED });
     const groups = await this.server.json('GET', '/apis', { accept: AGGREGATED });
     const aggregated = str(core, 'kind') === 'APIGroupDiscoveryList' && str(groups, 'kind') === 'APIGroupDiscoveryList';
-    if (aggregated) return [...fromAggregated(core), ...fromAggregated(groups)];
-    return this.readEach(core, groups);
+    if (aggregated) return withPreferred([...fromAggregated(core), ...fromAggregated(groups)]);
+    return withPreferred(await this.readEach(core, groups));
   }
 
   private async readEach(core: unknown, groups: unknown): Promise<readonly ApiResource[]> {
@@ -141,6 +141,16 @@ export class Discovery {
     }
     return result;
   }
+}
+
+/** A custom kind may be missing in its group's preferred version. Then the first version that has it counts. */
+function withPreferred(resources: readonly ApiResource[]): ApiResource[] {
+  const seen = new Set(resources.filter(({ preferred }) => preferred).map(resourceName));
+  return resources.map((resource) => {
+    if (seen.has(resourceName(resource))) return resource;
+    seen.add(resourceName(resource));
+    return { ...resource, preferred: true };
+  });
 }
 
 /** Leaves out versions whose own server does not answer. */
@@ -233,6 +243,16 @@ export function kindPrefix(resource: { readonly kind: string; readonly group: st
 
 export function resourceName(resource: ApiResource): string {
   return resource.group === '' ? resource.plural : `${resource.plural}.${resource.group}`;
+}
+
+/** Names the request in an error whose answer has no Status. */
+export function aboutOf({ resource, name }: { readonly resource: ApiResource; readonly name: string }): string {
+  return `${resourceName(resource)} ${name}`.trim();
+}
+
+/** Go's text of a GroupVersionKind. */
+export function groupVersionKind({ group, version, kind }: ApiResource): string {
+  return `${group}/${version}, Kind=${kind}`;
 }
 
 export function sortResources(resources: readonly ApiResource[]): ApiResource[] {

@@ -1,6 +1,6 @@
 import { createMergePatch } from '../../api/patch/merge-patch.ts';
 import { createTwoWayPatch } from '../../api/patch/strategic-diff.ts';
-import { hasType } from '../../api/schema.ts';
+import { isBuiltIn } from './built-in.ts';
 import { deepEqual } from '../../lib/json.ts';
 import { compactJson, prettyJson } from '../../lib/go-json.ts';
 import { goQuote } from '../text/go-quote.ts';
@@ -210,7 +210,7 @@ export function editPatch({ target, object }: Edited, after: Obj): { patch: Obj;
   const kept = (...path: string[]): boolean => str(before, ...path) === str(after, ...path);
   if (!kept('apiVersion') || !kept('kind') || !kept('metadata', 'name'))
     throw new CliError('At least one of apiVersion, kind and name was changed');
-  return hasType(target.resource.kind)
+  return isBuiltIn(target.resource)
     ? {
         patch: createTwoWayPatch(before, after, target.resource.kind) as Obj,
         contentType: 'application/strategic-merge-patch+json',

@@ -1,7 +1,7 @@
 import { stringifyJson } from '../../lib/json-int64.ts';
 import { createMergePatch } from '../../api/patch/merge-patch.ts';
 import { createTwoWayPatch } from '../../api/patch/strategic-diff.ts';
-import { hasType } from '../../api/schema.ts';
+import { isBuiltIn } from './built-in.ts';
 import type { Context } from './command.ts';
 import { ALL_FLAG, fieldManagerFlag, FILE_FLAGS, SELECTOR_FLAGS } from './common-flags.ts';
 import { pathTo } from './discovery.ts';
@@ -52,7 +52,7 @@ export async function sendChange(
   after: Obj,
   style: PatchStyle,
 ): Promise<Obj> {
-  const strategic = style === 'strategic' && hasType(target.resource.kind);
+  const strategic = style === 'strategic' && isBuiltIn(target.resource);
   const patch = strategic ? createTwoWayPatch(before, after, target.resource.kind) : createMergePatch(before, after);
   const contentType = strategic ? 'application/strategic-merge-patch+json' : 'application/merge-patch+json';
   const query = {

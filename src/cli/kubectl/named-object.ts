@@ -1,4 +1,4 @@
-import { pathTo } from './discovery.ts';
+import { aboutOf, pathTo } from './discovery.ts';
 import type { ApiResource } from './discovery.ts';
 import { asError, hasReason } from './errors.ts';
 import type { Obj, Server } from './server.ts';
@@ -15,7 +15,7 @@ export interface Named {
 export async function namedObject(server: Server, named: Named): Promise<Obj> {
   const { resource, namespace, name } = named;
   try {
-    return await server.json('GET', pathTo(resource, namespace, name));
+    return await server.json('GET', pathTo(resource, namespace, name), { about: aboutOf(named) });
   } catch (error) {
     throw await explainMissing(server, named, error);
   }

@@ -1,3 +1,4 @@
+import { requireBuiltIn } from './built-in.ts';
 import type { Context } from './command.ts';
 import { pathTo } from './discovery.ts';
 import type { ApiResource } from './discovery.ts';
@@ -26,6 +27,7 @@ export async function choosePod(
   const resource = type === 'pods' ? pods : await discoveryOf(context).find(type);
   const namespace = resource.namespaced ? context.namespace : '';
   const object = await namedObject(context.server, { resource, namespace, name });
+  requireBuiltIn(resource);
   if (resource.kind === 'Pod') return { resource: pods, pod: object };
   if (record(object, 'spec')['selector'] === undefined)
     throw new CliError(`cannot ${purpose} *v1.${resource.kind}: selector for *v1.${resource.kind} not implemented`);
@@ -57,6 +59,7 @@ function readiness(pod: Obj): number {
 }
 
 export function selectorOf(resource: ApiResource, object: Obj): string {
+  requireBuiltIn(resource);
   if (resource.kind === 'Service' || resource.kind === 'ReplicationController') {
     const labels = stringMap(object, 'spec', 'selector');
     if (Object.keys(labels).length === 0)

@@ -1,3 +1,4 @@
+import { requireBuiltIn } from './built-in.ts';
 import { CliError } from './errors.ts';
 import { list, record } from './object.ts';
 import type { Target } from './selection.ts';
@@ -5,6 +6,7 @@ import type { Obj } from './server.ts';
 
 /** The path of the pod spec: in the pod or in a workload's template. */
 export function templatePath(object: Obj, { resource, name }: Pick<Target, 'resource' | 'name'>): readonly string[] {
+  requireBuiltIn(resource);
   const path =
     resource.kind === 'Pod'
       ? ['spec']

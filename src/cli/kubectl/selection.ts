@@ -1,8 +1,9 @@
 import { matchesLabels, parseSelector } from '../../api/selector.ts';
 import { SELECTOR_FLAG } from './common-flags.ts';
 import { CliError, PlainError, AggregateCliError, asError, StatusError, usageError } from './errors.ts';
+import { isBuiltIn, notRegistered, requireBuiltIn } from './built-in.ts';
 import type { Context } from './command.ts';
-import { Discovery, noKindMatch, pathTo } from './discovery.ts';
+import { aboutOf, Discovery, noKindMatch, pathTo } from './discovery.ts';
 import type { ApiResource } from './discovery.ts';
 import type { ParsedFlags } from './flags.ts';
 import { buildKustomization } from './kustomize/build.ts';
@@ -140,10 +141,8 @@ async function documentTargets(context: Context, typed = false): Promise<Target[
 export async function mapObject(context: Context, object: Obj, source: string, typed = false): Promise<Target> {
   const [apiVersion, kind] = [str(object, 'apiVersion'), str(object, 'kind')];
   const resource = await discoveryOf(context).findKind(apiVersion, kind);
-  if (resource === undefined && typed)
-    throw new CliError(
-      `unable to decode ${goQuote(source)}: no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} in scheme "pkg/scheme/scheme.go:28"`,
-    );
+  if (typed && (resource === undefined || !isBuiltIn(resource)))
+    throw new CliError(`unable to decode ${goQuote(source)}: ${notRegistered(apiVersion, kind)}`);
   if (resource === undefined) throw noKindMatch(nameOf(object), namespaceOf(object), source, apiVersion, kind);
   if (!resource.namespaced) return { resource, namespace: '', name: nameOf(object), object, given: object, source };
   const own = namespaceOf(object);
@@ -249,6 +248,7 @@ export async function fetchTarget(context: Context, target: Target, options: Sel
     const answer = await context.server
       .json('GET', pathTo(resource, namespace), {
         query: { labelSelector: options.selector, fieldSelector: options.fieldSelector, limit: '500' },
+        about: aboutOf(target),
       })
       .catch((error: unknown) => {
         throw selectorError(error, resource, options);
@@ -287,14 +287,16 @@ async function listItems(
   }
 }
 
-/** Adds the resource to an error about a selector. */
+/** Adds the resource to an error of a list. The resource may be gone since kubectl has read discovery. */
 export function selectorError(error: unknown, resource: ApiResource, options: SelectionOptions): Error {
-  if (!(error instanceof StatusError) || error.reason !== 'BadRequest') return asError(error);
-  const gvr = `${resource.group}/${resource.version}, Resource=${resource.plural}`;
-  return new StatusError({
-    ...error.status,
-    message: `Unable to find ${goQuote(gvr)} that match label selector ${goQuote(options.selector ?? '')}, field selector ${goQuote(options.fieldSelector ?? '')}: ${error.message}`,
-  });
+  if (!(error instanceof StatusError) || !['BadRequest', 'NotFound'].includes(error.reason)) return asError(error);
+  const gvr = goQuote(`${resource.group}/${resource.version}, Resource=${resource.plural}`);
+  const { selector = '', fieldSelector = '' } = options;
+  const failure =
+    selector === '' && fieldSelector === ''
+      ? `Unable to list ${gvr}`
+      : `Unable to find ${gvr} that match label selector ${goQuote(selector)}, field selector ${goQuote(fieldSelector)}`;
+  return new StatusError({ ...error.status, message: `${failure}: ${error.message}` });
 }
 
 /** Runs `work` for each object of each target. Throws all errors at the end. */
@@ -317,6 +319,7 @@ export async function visit(
   for (const target of targets) {
     try {
       const objects = await fetchTarget(context, target, options);
+      if (options.typed === true) requireBuiltIn(target.resource);
       found.push([objects, target]);
       if (options.whole !== true) await workOn(objects, target);
     } catch (error) {

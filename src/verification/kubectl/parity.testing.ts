@@ -79,6 +79,7 @@ function withoutIdentity(text: string): string {
     .replaceAll(/\w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d \+0000/g, 'DATE')
     .replaceAll(/\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d/g, 'TIME')
     .replaceAll(/resourceVersion(\\?"?): (\\?)"\d+/g, 'resourceVersion$1: $2"N')
+    .replaceAll(/(Resource Version: +)\d+/g, '$1N')
     .replaceAll(/(containerd:\/\/)[0-9a-f]+/g, '$1ID')
     .replaceAll(/\b(web-[0-9a-f]{6,10})-[a-z0-9]{5}\b/g, '$1-xxxxx')
     .replaceAll(/\bkube-api-access-[a-z0-9]{5}\b/g, 'kube-api-access-xxxxx')

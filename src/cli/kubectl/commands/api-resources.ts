@@ -80,7 +80,7 @@ function asList(resources: readonly ApiResource[]): Obj {
         ...(group === '' ? {} : { group }),
         version,
         kind,
-        verbs: sortedStrings(verbs),
+        verbs,
         ...(shortNames.length === 0 ? {} : { shortNames }),
         ...(categories.length === 0 ? {} : { categories }),
       }),
@@ -95,7 +95,7 @@ function table(resources: readonly ApiResource[], wide: boolean, noHeaders: bool
     apiVersionOf(each.group, each.version),
     String(each.namespaced),
     each.kind,
-    ...(wide ? [sortedStrings(each.verbs).join(','), each.categories.join(',')] : []),
+    ...(wide ? [each.verbs.join(','), each.categories.join(',')] : []),
   ]);
   const header = ['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND', ...(wide ? ['VERBS', 'CATEGORIES'] : [])];
   return [...(noHeaders ? [] : [header]), ...rows].map((row) => `${row.join('\t')}\n`).join('');

@@ -5,8 +5,9 @@ import type { ApiResource } from '../discovery.ts';
 import { apiVersionOf, at, list, splitApiVersion, str, strings } from '../object.ts';
 import { discoveryOf } from '../selection.ts';
 import type { Obj } from '../server.ts';
-import { isObject } from '../../../lib/json.ts';
-import { sortedKeys, sortedStrings } from '../../../lib/order.ts';
+import { goValue } from '../../../lib/go-value.ts';
+import { isObject, type Json } from '../../../lib/json.ts';
+import { sortedKeys } from '../../../lib/order.ts';
 
 export const explain: Command = {
   name: 'explain',
@@ -45,9 +46,13 @@ async function partsOf(
   [plural = '', ...rest]: readonly string[],
 ): Promise<{ name: string; path: string[] }> {
   const word = plural.toLowerCase();
+  // Reads discovery again if the kind is new.
+  await discoveryOf(context).tryFind(plural);
   const named = (await discoveryOf(context).all()).filter((each) =>
     [each.plural, each.singular, each.kind.toLowerCase(), ...each.shortNames].includes(word),
   );
+  // The core group has no name, so its resource takes all further words as fields.
+  if (named[0]?.group === '' && named[0].plural === word) return { name: plural, path: rest };
   for (let count = rest.length; count > 0; count--) {
     const group = rest.slice(0, count).join('.');
     if (named.some((each) => each.group === group)) return { name: `${plural}.${group}`, path: rest.slice(count) };
@@ -95,33 +100,25 @@ class Explanation {
     const last = path.at(-1);
     if (last !== undefined) {
       out(`FIELD: ${last} <${this.typeOf(schema)}>`);
-      const values = strings(schema, 'enum');
-      if (values.length > 0)
-        out(
-          `ENUM:\n${sortedStrings(values)
-            .map((value) => `    ${value}`)
-            .join('\n')}`,
-        );
-      out(values.length > 0 ? '' : '\n');
+      const values = valuesOf(schema);
+      out(values.length === 0 ? '\n' : `ENUM:\n${values.map((value) => `    ${value}\n`).join('')}`);
     }
+    const text = this.descriptions(schema)
+      .map((each) => `${each}\n`)
+      .join('');
     out('DESCRIPTION:');
-    out(
-      this.description(schema, '<empty>')
-        .map((line) => `    ${line}`)
-        .join('\n'),
-    );
-    out('    ');
-    const fields = this.fieldsOf(schema);
-    if (Object.keys(fields).length > 0) out('FIELDS:');
-    this.fields(schema, 1);
+    for (const line of wrapped(text || '<empty>')) out(`    ${line}`);
+    if (Object.keys(this.fieldsOf(schema)).length > 0) out('FIELDS:');
+    this.fields(schema, 1, []);
     out('');
   }
 
   protected find(path: readonly string[]): Obj {
     let schema: Obj = this.root();
-    for (const [i, name] of path.entries()) {
-      const next = this.fieldsOf(schema)[name];
-      if (next === undefined) throw new CliError(`field "${path.slice(i).at(-1) ?? name}" does not exist`);
+    for (const name of path) {
+      const fields = this.fieldsOf(schema);
+      const next = Object.hasOwn(fields, name) ? fields[name] : undefined;
+      if (next === undefined) throw new CliError(`field "${path.at(-1) ?? name}" does not exist`);
       schema = next;
     }
     return schema;
@@ -138,20 +135,22 @@ class Explanation {
     throw new CliError(`GVK ${apiVersionOf(group, version)}, Kind=${kind} not found in OpenAPI schema`);
   }
 
-  private fields(schema: Obj, depth: number): void {
-    const recursive = this.context.flags.bool('recursive');
-    const required = strings(this.resolved(schema), 'required');
+  /** `outer`: the types around this one. A type may contain itself. */
+  private fields(schema: Obj, depth: number, outer: readonly Obj[]): void {
+    const type = this.resolved(schema);
+    if (outer.includes(type)) return;
+    const required = strings(type, 'required');
     const indent = '  '.repeat(depth);
     const fields = this.fieldsOf(schema);
     for (const name of sortedKeys(fields)) {
       const field = fields[name] ?? {};
       const mark = required.includes(name) ? ' -required-' : '';
       this.context.out(`${indent}${name}\t<${this.typeOf(field)}>${mark}\n`);
-      const values = strings(field, 'enum');
-      if (values.length > 0) this.context.out(`${indent}enum: ${sortedStrings(values).join(', ')}\n`);
-      if (recursive) {
-        if (depth < MAX_DEPTH) this.fields(field, depth + 1);
-      } else {
+      const values = valuesOf(field);
+      const shown = values.length > MAX_VALUES ? [...values.slice(0, MAX_VALUES), '....'] : values;
+      if (values.length > 0) this.context.out(`${indent}enum: ${shown.join(', ')}\n`);
+      if (this.context.flags.bool('recursive')) this.fields(field, depth + 1, [...outer, type]);
+      else {
         const text = str(field, 'description');
         const lines = text === '' ? ['<no description>'] : wrapped(text);
         this.context.out(`${lines.map((line) => `${indent}  ${line}`).join('\n')}\n\n`);
@@ -180,16 +179,18 @@ class Explanation {
     if (isObject(schema['additionalProperties']))
       return `map[string]${this.typeOf(schema['additionalProperties'] as Obj)}`;
     const name = referenceOf(schema);
-    if (name === '') return str(schema, 'type') === '' ? 'Object' : str(schema, 'type');
+    if (name === '') return ['', 'object'].includes(str(schema, 'type')) ? 'Object' : str(schema, 'type');
     const target = this.resolved(schema);
     const type = str(target, 'type');
     return type === '' || type === 'object' ? (name.split('.').at(-1) ?? name) : type;
   }
 
-  protected description(schema: Obj, none: string, width = WIDTH): string[] {
-    const texts = [str(schema, 'description'), str(this.resolved(schema), 'description')].filter((text) => text !== '');
-    const unique = [...new Set(texts)];
-    return unique.length === 0 ? [none] : unique.flatMap((text) => wrapped(text, width));
+  /** The texts of a field, of its items and of its type. */
+  protected descriptions(schema: Obj): string[] {
+    const inner = schema['items'] ?? schema['additionalProperties'];
+    const type = this.resolved(schema);
+    const more = isObject(inner) ? this.descriptions(inner as Obj) : type === schema ? [] : [str(type, 'description')];
+    return [str(schema, 'description'), ...more].filter((text) => text !== '');
   }
 }
 
@@ -204,15 +205,18 @@ class OldExplanation extends Explanation {
     const last = path.at(-1);
     out(`KIND:     ${kind}\nVERSION:  ${apiVersionOf(group, version)}\n`);
     if (last !== undefined) out(`${isObject ? 'RESOURCE:' : 'FIELD:   '} ${last} <${this.typeOf(schema)}>\n`);
-    out(`DESCRIPTION:\n${this.indented(this.description(schema, '<empty>', OLD_WIDTH))}`);
+    const text = [...new Set(this.descriptions(schema))].join('\n');
+    out(`DESCRIPTION:\n${this.indented(wrapped(text || '<empty>', OLD_WIDTH))}`);
     if (!isObject) return;
     out('\nFIELDS:');
-    this.oldFields(schema, 1);
+    this.oldFields(schema, 1, []);
     if (this.context.flags.bool('recursive')) out('');
   }
 
-  private oldFields(schema: Obj, depth: number): void {
-    const required = strings(this.resolved(schema), 'required');
+  private oldFields(schema: Obj, depth: number, outer: readonly Obj[]): void {
+    const type = this.resolved(schema);
+    if (outer.includes(type)) return;
+    const required = strings(type, 'required');
     const fields = this.fieldsOf(schema);
     for (const name of sortedKeys(fields)) {
       const field = fields[name] ?? {};
@@ -220,7 +224,7 @@ class OldExplanation extends Explanation {
       this.context.out(`${'   '.repeat(depth)}${name}\t<${this.typeOf(field)}>${mark}\n`);
       if (!this.context.flags.bool('recursive'))
         this.context.out(`${this.indented(wrapped(str(field, 'description') || '<no description>', OLD_WIDTH))}\n\n`);
-      else if (depth < MAX_DEPTH) this.oldFields(field, depth + 1);
+      else this.oldFields(field, depth + 1, [...outer, type]);
     }
   }
 
@@ -235,8 +239,12 @@ class OldExplanation extends Explanation {
   }
 }
 
-/** Some types contain themselves: JSON schemas of custom resource definitions do. */
-const MAX_DEPTH = 12;
+/** A list of fields shows only the first values of an enum. */
+const MAX_VALUES = 4;
+
+function valuesOf(schema: Obj): string[] {
+  return list(schema, 'enum').map((value: Json) => (value === '' ? '""' : goValue(value)));
+}
 
 function referenceOf(schema: Obj): string {
   const [first] = list(schema, 'allOf');

@@ -1,6 +1,6 @@
 import { GET_FORMATS, objectPrinter, OUTPUT_FLAGS } from '../output.ts';
 import type { Command, Context } from '../command.ts';
-import { kindPrefix, pathTo } from '../discovery.ts';
+import { aboutOf, kindPrefix, pathTo } from '../discovery.ts';
 import { asError, CliError, hasReason, usageError } from '../errors.ts';
 import { goQuote } from '../../text/go-quote.ts';
 import { FILE_FLAGS, SELECTOR_FLAGS, ALL_NAMESPACES_FLAG } from '../common-flags.ts';
@@ -153,7 +153,7 @@ async function fetchPages(
   do {
     const query = queryOf(context, target, options, { ...more, ...(next === '' ? {} : { continue: next }) });
     const page = await context.server
-      .json('GET', path, { query, ...(accept === undefined ? {} : { accept }) })
+      .json('GET', path, { query, about: aboutOf(target), ...(accept === undefined ? {} : { accept }) })
       .catch(async (error: unknown) => {
         throw target.name === ''
           ? selectorError(error, target.resource, options)

@@ -3,13 +3,13 @@ import { parseJson, stringifyJson } from '../../../lib/json-int64.ts';
 import { applyJsonPatch } from '../../../api/patch/json-patch.ts';
 import { applyMergePatch } from '../../../api/patch/merge-patch.ts';
 import { applyStrategicPatch } from '../../../api/patch/strategic.ts';
-import { hasType } from '../../../api/schema.ts';
 import { deepEqual } from '../../../lib/json.ts';
+import { isBuiltIn } from '../built-in.ts';
 import type { Command, Context } from '../command.ts';
 import { FILE_FLAGS, fieldManagerFlag } from '../common-flags.ts';
-import { pathTo } from '../discovery.ts';
+import { groupVersionKind, pathTo, type ApiResource } from '../discovery.ts';
 import { DRY_RUN_FLAG, dryRunOf, dryRunQuery } from '../dry-run.ts';
-import { CliError } from '../errors.ts';
+import { CliError, hasReason } from '../errors.ts';
 import { OUTPUT_FLAGS, reporter } from '../output.ts';
 import { RECORD_FLAG, recordCause } from '../record.ts';
 import { fileTargets, select, visit } from '../selection.ts';
@@ -63,7 +63,7 @@ async function runPatch(context: Context): Promise<void> {
     report.flush();
   };
   const inPlace = async (object: Obj, { resource }: Target): Promise<void> => {
-    const patched = patchedLocally(object, body, type, resource.kind);
+    const patched = patchedLocally(object, body, type, resource);
     print(patched, deepEqual(object, patched) ? 'patched (no change)' : 'patched');
   };
   if (local) {
@@ -75,17 +75,24 @@ async function runPatch(context: Context): Promise<void> {
     if (dryRun === 'client') return inPlace(object, target);
     const query = { dryRun: dryRunQuery(dryRun), fieldManager: context.flags.string('field-manager') };
     const path = pathTo(target.resource, target.namespace, target.name, context.flags.string('subresource'));
-    const patched = await context.server.json('PATCH', path, { query, body, contentType });
+    const patched = await context.server.json('PATCH', path, { query, body, contentType }).catch((error: unknown) => {
+      if (!hasReason(error, 'UnsupportedMediaType')) throw error;
+      throw new CliError(`${contentType} is not supported by ${groupVersionKind(target.resource)}: ${error.message}`);
+    });
     await recordCause(context, target);
     print(patched, deepEqual(object, patched) ? 'patched (no change)' : 'patched');
   });
 }
 
-function patchedLocally(object: Obj, body: string, type: string, kind: string): Obj {
+function patchedLocally(object: Obj, body: string, type: string, resource: ApiResource): Obj {
   const patch = parseJson(body);
   if (type === 'json') return applyJsonPatch(object, patch) as Obj;
-  if (type === 'merge' || !hasType(kind)) return applyMergePatch(object, patch) as Obj;
-  return applyStrategicPatch(object, patch as Obj, kind) as Obj;
+  if (type === 'merge') return applyMergePatch(object, patch) as Obj;
+  if (!isBuiltIn(resource))
+    throw new CliError(
+      `strategic merge patch is not supported for ${groupVersionKind(resource)} locally, try --type merge`,
+    );
+  return applyStrategicPatch(object, patch as Obj, resource.kind) as Obj;
 }
 
 /** Sends JSON unchanged, so that the server validates it, and converts YAML to JSON. */

@@ -1,3 +1,5 @@
+import { SECOND } from '../../../lib/time.ts';
+import { isBuiltIn } from '../built-in.ts';
 import type { Command, Context } from '../command.ts';
 import { pathTo } from '../discovery.ts';
 import { DRY_RUN_FLAG, dryRunOf, dryRunQuery, operationText } from '../dry-run.ts';
@@ -56,12 +58,13 @@ async function runScale(context: Context): Promise<void> {
       });
       await recordCause(context, target);
     }
+    const timeout = dryRun === 'none' ? Math.min(context.flags.duration('timeout'), FOREVER) : 0;
+    if (timeout > 0 && !isBuiltIn(target.resource)) await pollScale(context, path, target.name, timeout);
+    else if (timeout > 0)
+      await waitFor(context, target, timeout, (live) => (sized(live, replicas) ? 'met' : 'not yet'));
     const report = reporter(context, operationText('scaled', dryRun));
     report.print(object);
     report.flush();
-    const timeout = context.flags.duration('timeout');
-    if (timeout > 0 && dryRun === 'none')
-      await waitFor(context, target, Math.min(timeout, FOREVER), (live) => (sized(live, replicas) ? 'met' : 'not yet'));
   });
   if (count === 0) throw new CliError('no objects passed to scale');
 }
@@ -75,6 +78,16 @@ async function checkCurrent(context: Context, path: string): Promise<void> {
     throw new CliError(`Expected resource version to be ${version}, was ${current}`);
   const now = num(live, 'spec', 'replicas') ?? 0;
   if (expected >= 0 && now !== expected) throw new CliError(`Expected replicas to be ${expected}, was ${now}`);
+}
+
+/** Only the subresource knows in which field a custom kind counts its replicas. */
+async function pollScale(context: Context, path: string, name: string, timeout: number): Promise<void> {
+  for (let waited = 0; waited <= timeout; waited += SECOND) {
+    const scale = await context.server.json('GET', path);
+    if ((num(scale, 'status', 'replicas') ?? 0) === (num(scale, 'spec', 'replicas') ?? 0)) return;
+    await context.io.sleep(SECOND);
+  }
+  throw new CliError(`timed out waiting for "${name}" to be synced`);
 }
 
 function sized(object: Obj | undefined, replicas: number): boolean {

@@ -44,7 +44,8 @@ async function runTaint(context: Context): Promise<void> {
   const [add, remove] = parseSpecs(context, specs);
   const found = await discoveryOf(context).tryFind(type);
   if (found === undefined) throw new PlainError(`the server doesn't have a resource type ${goQuote(type)}`);
-  if (found.kind !== 'Node') throw new CliError(`invalid resource type ${type}, only node types are supported`);
+  if (found.kind !== 'Node' || found.group !== '')
+    throw new CliError(`invalid resource type ${type}, only node types are supported`);
   const both = remove.filter((gone) =>
     add.some((made) => made.key === gone.key && (gone.effect === '' || gone.effect === made.effect)),
   );

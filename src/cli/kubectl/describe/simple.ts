@@ -172,7 +172,7 @@ function writeContent(
 const ACRONYMS = new Set(['API', 'URL', 'UID', 'OSB', 'GUID']);
 
 function labelFor(field: string): string {
-  if (/[^A-Za-z-]/.test(field)) return field;
+  if (field === '' || /[^A-Za-z-]/.test(field)) return field;
   const parts = field.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g) ?? [field];
   return parts
     .map((part) =>

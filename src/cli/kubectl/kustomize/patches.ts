@@ -2,7 +2,8 @@ import { lateRegexpOf } from '../../../lib/late-regexp.ts';
 import { applyJsonPatch } from '../../../api/patch/json-patch.ts';
 import { applyMergePatch } from '../../../api/patch/merge-patch.ts';
 import { applyStrategicPatch } from '../../../api/patch/strategic.ts';
-import { hasType } from '../../../api/schema.ts';
+import { gvkOf } from '../../../api/scheme.ts';
+import { isBuiltIn } from '../built-in.ts';
 import { matchesLabels, parseSelector } from '../../../api/selector.ts';
 import { parseYaml, splitYamlDocuments } from '../../../lib/yaml-parse.ts';
 import { CliError } from '../errors.ts';
@@ -32,7 +33,8 @@ export function patchResources(resources: Resource[], text: string, target?: Obj
 /** A patched object keeps its kind and its namespace. It also keeps its name if a target selected it. */
 function merged(object: Obj, patch: Obj, chosen: boolean, options: Obj): Obj {
   const kind = kindOf(object);
-  const result = (hasType(kind) ? applyStrategicPatch(object, patch, kind) : applyMergePatch(object, patch)) as Obj;
+  const isTyped = isBuiltIn(gvkOf({ apiVersion: str(object, 'apiVersion'), kind }));
+  const result = (isTyped ? applyStrategicPatch(object, patch, kind) : applyMergePatch(object, patch)) as Obj;
   const name = bool(options, 'allowNameChange') ? nameOf(result) || nameOf(object) : nameOf(object);
   const metadata = withValue({ ...(result['metadata'] as Obj), name }, ['namespace'], namespaceOf(object) || undefined);
   if (bool(options, 'allowKindChange')) return { ...result, metadata };

@@ -28,7 +28,8 @@ export const setSelector: Command = {
     await changeObjects(context, options, 'merge', (object) => {
       if (expressions.length > 0)
         throw new CliError(`match expression [${expressions.join(' ')}] not supported on this object`);
-      if (str(object, 'kind') !== 'Service') throw new CliError('setting a selector is only supported for Services');
+      if (str(object, 'kind') !== 'Service' || str(object, 'apiVersion') !== 'v1')
+        throw new CliError('setting a selector is only supported for Services');
       const changed = withValue(object, ['spec', 'selector'], labels);
       return {
         object: version === '' ? changed : withValue(changed, ['metadata', 'resourceVersion'], version),

@@ -1,3 +1,4 @@
+import { requireBuiltIn } from '../../built-in.ts';
 import type { Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import { changeObjects, modifyFlags } from '../../modify.ts';
@@ -27,6 +28,7 @@ export const setSubject: Command = {
       whole: true,
     };
     await changeObjects(context, options, 'merge', (object, { resource, name }) => {
+      requireBuiltIn(resource);
       if (!['RoleBinding', 'ClusterRoleBinding'].includes(resource.kind))
         throw new CliError(
           `${resource.plural}/${name} setting subjects is only supported for RoleBinding/ClusterRoleBinding`,
