@@ -107,6 +107,13 @@ export function sentenceOf(action: Action, about?: ObjectName): Sentence {
   }
 }
 
+const POD_ACTOR = 'pod ';
+
+/** The `component` of an action that a program in a pod did. */
+export const podActor = (name: string): string => POD_ACTOR + name;
+
+export const isPodActor = (component: string): boolean => component.startsWith(POD_ACTOR);
+
 export function textOf(action: Action): string {
   const { who, does, code } = sentenceOf(action);
   return code === undefined ? `${who} ${does}` : `${who} ${does} ${code}`;

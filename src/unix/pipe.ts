@@ -6,6 +6,8 @@ export interface Source {
   read(): Promise<string | undefined>;
   /** Returns one line with its newline, or the rest. */
   readLine(): Promise<string | undefined>;
+  /** The cause of the write whose text was read last. */
+  readonly cause?: string | undefined;
 }
 
 export interface Sink {
@@ -26,6 +28,9 @@ const PIPE_BYTES = 65_536;
 export class Pipe implements Source, Sink {
   readonly #env: Env;
   #buffer = '';
+  /** The writes whose text is in the buffer, oldest first. */
+  readonly #writes: { length: number; readonly cause: string | undefined }[] = [];
+  cause: string | undefined;
   #ended = false;
   #unread = false;
   #reader: Deferred<void> | undefined;
@@ -40,6 +45,9 @@ export class Pipe implements Source, Sink {
     if (this.#ended) return;
     checkLength(this.#buffer.length);
     this.#buffer += text;
+    const [last, cause] = [this.#writes.at(-1), this.#env.cause()];
+    if (last !== undefined && last.cause === cause) last.length += text.length;
+    else this.#writes.push({ length: text.length, cause });
     this.#wakeReader();
     while (this.#buffer.length > PIPE_BYTES && !this.#unread) {
       this.#writer ??= this.#env.deferred<void>();
@@ -91,6 +99,13 @@ export class Pipe implements Source, Sink {
     if (this.#buffer === '') return undefined;
     const text = this.#buffer.slice(0, length);
     this.#buffer = this.#buffer.slice(length);
+    for (let rest = text.length, [first] = this.#writes; first !== undefined && rest > 0; [first] = this.#writes) {
+      const taken = Math.min(rest, first.length);
+      this.cause = first.cause;
+      rest -= taken;
+      first.length -= taken;
+      if (first.length === 0) this.#writes.shift();
+    }
     this.#wakeWriter();
     return text;
   }

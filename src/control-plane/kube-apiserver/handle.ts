@@ -213,6 +213,8 @@ async function dispatch(server: Server, ctx: RequestContext): Promise<void> {
   if (!isDefined(resource.kind) && needsDefinition(ctx)) await loadLateDefinitions(server, resource.kind);
   const deprecation = DEPRECATED.get(resource.kind) ?? customOf(resource.kind)?.deprecation;
   if (deprecation !== undefined) ctx.warnings.push(deprecation);
+  if (isPodWrite(ctx))
+    await (await server.env.load(() => import('./pod-writes.ts'))).recordPodWrite(server.env, ctx, resource.kind);
   if (subresource !== '') {
     const found = subresourceHandler(resource.kind, subresource, ctx.exchange.request.method);
     if (found === 'unknown') throw noSuchPath();
@@ -224,6 +226,12 @@ async function dispatch(server: Server, ctx: RequestContext): Promise<void> {
   if (handler === undefined || !isServed(resource, ctx)) throw unknownMethod();
   if (resource.kind === COMPONENT_STATUS) return handleComponentStatus(server, ctx, resource);
   return handler(server, ctx, resource);
+}
+
+/** Leases and events decide nothing that a user asks about. */
+function isPodWrite({ user, info: { verb, resource } }: RequestContext): boolean {
+  const isPod = user.extra?.['authentication.kubernetes.io/pod-name'] !== undefined;
+  return isPod && MUTATING.has(verb) && resource !== 'leases' && resource !== 'events';
 }
 
 /** Other reads return the stored text. */

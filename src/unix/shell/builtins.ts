@@ -1,3 +1,4 @@
+import { continueUnder } from '../../sim/continue-under.ts';
 import { checkDepth, checkItems, checkLength } from '../../lib/limits.ts';
 import { Killed, signalOf, Task, lookUp, runTask } from '../task.ts';
 import { resolvePath } from '../file-system.ts';
@@ -63,6 +64,9 @@ const read: Builtin = async (shell, args, streams) => {
   const names = args.filter((arg, i) => !arg.startsWith('-') && !hasValue(args[i - 1]));
   const raw = args.some((arg) => /^-\w*r/.test(arg));
   const line = await shell.task.wait(streams.stdin.readLine());
+  // A script that reads a watch reacts to the event behind each line.
+  const { cause } = streams.stdin;
+  if (cause !== undefined && cause !== shell.task.env.cause()) await continueUnder(shell.task.env, cause);
   const text = (line ?? '').replace(/\n$/, '');
   const value = raw ? text : text.replace(/\\(.)/g, '$1');
   const separators = shell.get('IFS') ?? ' \t\n';
