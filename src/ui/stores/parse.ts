@@ -37,13 +37,17 @@ export interface ApiObject {
     readonly creationTimestamp?: string;
     readonly deletionTimestamp?: string;
     readonly labels?: Readonly<Record<string, string>>;
-    readonly ownerReferences?: readonly {
-      readonly kind: string;
-      readonly name: string;
-      readonly uid: string;
-      readonly controller?: boolean;
-    }[];
+    readonly finalizers?: readonly string[];
+    readonly ownerReferences?: readonly OwnerName[];
   };
+}
+
+export interface OwnerName {
+  readonly apiVersion?: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly controller?: boolean;
 }
 
 export interface Parsed {
@@ -97,9 +101,23 @@ export const PREFIX: { readonly [kind in keyof Parsed]: string } = {
   networkpolicies: '/registry/networkpolicies/',
 };
 
-/** `/registry/pods/` of `/registry/pods/default/web`. */
+/** `/registry/pods/` of `/registry/pods/default/web`. Some keys have the group before the resource. */
 export function kindPrefix(key: string): string {
-  return /^\/registry\/(?:services\/)?[^/]+\//.exec(key)?.[0] ?? key;
+  return /^\/registry\/(?:services\/|[^/.]*\.[^/]*\/)?[^/]+\//.exec(key)?.[0] ?? key;
+}
+
+/** The key of a custom resource has its group, which contains a dot. So do the keys of two built-in kinds. */
+export function isCustomKey(key: string): boolean {
+  return /^\/registry\/(?!api(?:extensions|registration)\.k8s\.io\/)[^/.]*\.[^/]*\//.test(key);
+}
+
+/** The kind for a text. A custom kind gets its group if the page knows another kind by this name. */
+export function kindText(key: string, { kind }: ApiObject): string {
+  const { resource } = partsOfKey(key);
+  const [plural = '', ...group] = resource.split('.');
+  const twin = Object.entries(PREFIX).find(([name]) => name === plural || name === `${kind?.toLowerCase() ?? ''}s`);
+  const isTwin = isCustomKey(key) && twin !== undefined && !key.startsWith(twin[1]);
+  return kind === undefined ? resource : isTwin ? `${kind} (${group.join('.')})` : kind;
 }
 
 const cache = new WeakMap<StoredObject, object>();
@@ -139,12 +157,14 @@ const RENAMED: Readonly<Record<string, string>> = {
   'services/endpoints': 'endpoints',
 };
 
-/** `/registry/pods/default/web-0` → pods, default, web-0. */
+/** `/registry/pods/default/web-0` → pods, default, web-0. A custom resource has its group, as in kubectl: `trees.example.org`. */
 export function partsOfKey(key: string): KeyParts {
   const parts = key.replace(/^\/registry\//, '').split('/');
-  const deep = `${parts[0] ?? ''}/${parts[1] ?? ''}`;
-  const skip = RENAMED[deep] === undefined ? 1 : 2;
-  const resource = RENAMED[deep] ?? RENAMED[parts[0] ?? ''] ?? parts[0] ?? '';
+  const [first = '', second = ''] = parts;
+  const hasGroup = first.includes('.') && key.startsWith('/registry/');
+  const deep = hasGroup ? (isCustomKey(key) ? `${second}.${first}` : second) : RENAMED[`${first}/${second}`];
+  const skip = deep === undefined ? 1 : 2;
+  const resource = deep ?? RENAMED[first] ?? first;
   const rest = parts.slice(skip);
   return rest.length > 1
     ? { resource, namespace: rest[0] ?? '', name: rest.slice(1).join('/') }

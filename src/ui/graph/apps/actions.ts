@@ -1,7 +1,7 @@
 // The commands behind the buttons of the page. The terminal shows them, so they are as a teacher would type them.
 import type { Visit } from '../../../api/visitors.ts';
 import type { PodSpec } from '../../../api/types.gen.ts';
-import { objectOf, partsOfKey, PREFIX, readAs } from '../../stores/parse.ts';
+import { isCustomKey, objectOf, partsOfKey, PREFIX, readAs } from '../../stores/parse.ts';
 import type { Target } from '../../stores/view-store.ts';
 import type { StoredObject, World } from '../../stores/world.ts';
 import type { MachineInfo } from '../map/layout.ts';
@@ -64,6 +64,7 @@ export function actionsOf(world: World, machines: readonly MachineInfo[], target
   const { kind, metadata } = objectOf(stored);
   if (kind === undefined || ('uid' in target && target.uid !== metadata?.uid)) return undefined;
   const object = { kind, ...partsOfKey(key) };
+  if (isCustomKey(key)) return { object, buttons: [editAction({ ...object, kind: object.resource })], containers: [] };
   const own =
     kind === 'Pod'
       ? podActions(stored, object)
@@ -73,10 +74,11 @@ export function actionsOf(world: World, machines: readonly MachineInfo[], target
           ? visitActions(world, machines, stored, object)
           : workloadActions(stored, object);
   const containers = ROLLED_OUT.has(kind) ? (templateOf(stored)?.containers ?? []) : [];
-  return { object, buttons: [...own, action('Edit', `kubectl edit ${reference(object)}`)], containers };
+  return { object, buttons: [...own, editAction(object)], containers };
 }
 
 const action = (label: string, ...commands: string[]): Action => ({ label, commands });
+const editAction = (object: Named): Action => action('Edit', `kubectl edit ${reference(object)}`);
 const templateOf = (stored: StoredObject): PodSpec | undefined => readAs('deployments', stored).spec?.template?.spec;
 
 function podActions(stored: StoredObject, pod: Named): Action[] {

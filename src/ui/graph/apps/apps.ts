@@ -7,6 +7,7 @@ import { API_MARKS, REAL_MARKS } from '../map/pod-marks.ts';
 import type { Believer } from '../selectors/beliefs.ts';
 import { appPodsOf } from './app-pods.ts';
 import { silentMachines } from './columns.ts';
+import { withCustomResources } from './custom-rows.ts';
 import { entrancesOf, type Entrances } from './entrances.ts';
 import type { AppPod, Row, ServiceCard } from './model.ts';
 import { notesOf } from './notes.ts';
@@ -50,9 +51,10 @@ export function appsOf(world: World, history: History, machines: readonly Machin
       ? { world, objects, words: REAL_MARKS, silent: silentMachines(world, machines) }
       : { world, objects, words: API_MARKS, silent: new Set() },
   );
-  const rows = rowsOf(world, objects, pods, isShown).map((row) => ({ ...row, notes: notesOf(row, objects) }));
+  const workloads = rowsOf(world, objects, pods, isShown).map((row) => ({ ...row, notes: notesOf(row, objects) }));
+  const rows = withCustomResources(world, objects, workloads, isShown);
   const services = serviceCards(objects, rows, isShown);
-  const namespaces = new Map(rows.map(({ namespace }) => [namespace, 0]));
+  const namespaces = new Map(rows.flatMap(({ namespace }) => (namespace === '' ? [] : [[namespace, 0]])));
   for (const { namespace } of all) namespaces.set(namespace, (namespaces.get(namespace) ?? 0) + 1);
   return { objects, rows, pods, services, namespaces, ...entrancesOf({ world, objects, machines, isShown }, services) };
 }

@@ -1,6 +1,7 @@
 // The picture of the Apps view as plain data: rows are owners, columns are machines, and traffic enters from the left.
 import type { Visit } from '../../../api/visitors.ts';
 import type { PodSpec } from '../../../api/types.gen.ts';
+import type { OwnerName } from '../../stores/parse.ts';
 import type { PodView } from '../../stores/pods.ts';
 import type { StoredObject } from '../../stores/world.ts';
 
@@ -42,6 +43,15 @@ export interface Note {
   readonly plain?: string;
 }
 
+/** The custom resource that owns a row's object. */
+export interface Parent {
+  readonly key: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly state: string;
+  readonly bad: boolean;
+}
+
 export interface Row {
   readonly id: string;
   /** Undefined: no object stands behind the row. */
@@ -54,6 +64,9 @@ export interface Row {
   readonly state: string;
   readonly bad: boolean;
   readonly stale: boolean;
+  /** The owner of its object. Without an object, the owner of its pods. */
+  readonly owner?: OwnerName | undefined;
+  readonly parent?: Parent;
   /** The number of pods that users can scale. */
   readonly wanted?: number;
   /** A CronJob, whose next run stands in place of the state. */

@@ -1,5 +1,5 @@
 import type { History } from '../../stores/history.ts';
-import { objectOf, PREFIX, readAs, type Parsed } from '../../stores/parse.ts';
+import { objectOf, PREFIX, readAs, type OwnerName, type Parsed } from '../../stores/parse.ts';
 import type { StoredObject, World } from '../../stores/world.ts';
 import { lateObjects } from '../map/believed-map.ts';
 import { beliefRows, prefixOfResource, type Believer } from '../selectors/beliefs.ts';
@@ -17,17 +17,11 @@ export interface Entry<K extends Kind = Kind> {
   /** Orders objects by their creation. */
   readonly createdAt: number;
   /** The controller, or else the first owner. */
-  readonly owner: Owner | undefined;
+  readonly owner: OwnerName | undefined;
   readonly stored: StoredObject;
   readonly object: Partial<Parsed[K]>;
   /** The component whose belief the page shows has not seen the last change. */
   readonly stale: boolean;
-}
-
-export interface Owner {
-  readonly kind: string;
-  readonly name: string;
-  readonly uid: string;
 }
 
 /** All objects of a kind, oldest first. */
@@ -60,10 +54,16 @@ export function believedObjects(world: World, history: History, { host, program 
 }
 
 function entryOf<K extends Kind>(kind: K, stored: StoredObject, stale: boolean): Entry<K> {
-  const { uid = '', name = '', namespace = '', ownerReferences = [] } = objectOf(stored).metadata ?? {};
-  const owner = ownerReferences.find(({ controller }) => controller === true) ?? ownerReferences[0];
+  const { uid = '', name = '', namespace = '' } = objectOf(stored).metadata ?? {};
+  const owner = ownerOf(stored);
   const { key, createdAt } = stored;
   return { kind, key, uid, name, namespace, createdAt, owner, stored, object: readAs(kind, stored), stale };
+}
+
+/** The controller, or else the first owner. */
+export function ownerOf(stored: StoredObject): OwnerName | undefined {
+  const { ownerReferences = [] } = objectOf(stored).metadata ?? {};
+  return ownerReferences.find(({ controller }) => controller === true) ?? ownerReferences[0];
 }
 
 export function byCreation(a: Pick<Entry, 'createdAt' | 'key'>, b: Pick<Entry, 'createdAt' | 'key'>): number {

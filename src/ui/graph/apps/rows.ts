@@ -46,9 +46,9 @@ export function rowsOf(
 }
 
 function rowOf(entry: Entry, kind: string, template: PodTemplateSpec | undefined) {
-  const { uid: id, key, name, namespace, createdAt, stale } = entry;
+  const { uid: id, key, name, namespace, createdAt, stale, owner } = entry;
   const pods = { labels: template?.metadata?.labels ?? {}, spec: template?.spec };
-  return { id, key, kind, name, namespace, createdAt, stale, template: pods, notes: [], bad: false };
+  return { id, key, kind, name, namespace, createdAt, stale, owner, template: pods, notes: [], bad: false };
 }
 
 /** `nginx:1.27` of `docker.io/library/nginx:1.27`, and the number of further containers. */
@@ -206,7 +206,7 @@ function otherRows(pods: readonly AppPod[], entries: ReadonlyMap<string, Entry<'
     const kind = entry.owner?.kind;
     if (kind === undefined) return { ...row, kind: 'Pods', name: 'no owner', state: 'nothing replaces them' };
     const state = WORKLOADS.has(kind) ? 'deleted' : counted(own.length, 'pod');
-    return { ...row, kind: kind === 'Node' ? 'Static pod' : kind, name: first.owner, state };
+    return { ...row, kind: kind === 'Node' ? 'Static pod' : kind, name: first.owner, state, owner: entry.owner };
   });
 }
 

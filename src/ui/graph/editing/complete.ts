@@ -2,6 +2,7 @@ import { KINDS } from '../../../api/scheme.ts';
 import { faults } from '../../../sim/faults/index.ts';
 import { partsOfKey } from '../../stores/parse.ts';
 import type { World } from '../../stores/world.ts';
+import { definitionsIn, prefixOf } from '../selectors/custom-resources.ts';
 
 export interface Completion {
   /** The unambiguous addition. */
@@ -21,6 +22,7 @@ const VERBS = [
   'drain',
   'edit',
   'exec',
+  'explain',
   'expose',
   'get',
   'label',
@@ -103,14 +105,10 @@ function kubectl(words: readonly string[], word: string, world: World): readonly
   const kind = plain[at] ?? '';
   if (plain.length === at + 1) {
     const slash = kind.indexOf('/');
-    if (slash < 0) return KINDS.flatMap((one) => [one.plural, ...one.shortNames]);
-    const resource = resourceOf(kind.slice(0, slash));
-    return resource === undefined
-      ? []
-      : names(world, resource, namespace).map((name) => `${kind.slice(0, slash)}/${name}`);
+    if (slash < 0) return typeNames(world, kind);
+    return names(world, kind.slice(0, slash), namespace).map((name) => `${kind.slice(0, slash)}/${name}`);
   }
-  const resource = resourceOf(kind);
-  return resource === undefined ? [] : names(world, resource, namespace);
+  return names(world, kind, namespace);
 }
 
 /** Words that are neither flags nor their values. */
@@ -130,18 +128,41 @@ function namespaceOf(words: readonly string[]): string | undefined {
     : (words[at + 1] ?? 'default');
 }
 
-function resourceOf(word: string): string | undefined {
-  const kind = KINDS.find((one) => one.plural === word || one.singular === word || one.shortNames.includes(word));
-  return kind?.plural;
+interface Type {
+  /** The names that completion offers. */
+  readonly offered: readonly string[];
+  readonly others: readonly string[];
+  readonly storagePrefix: string;
 }
 
-function names(world: World, resource: string, namespace?: string): string[] {
-  const namespaced = KINDS.find((kind) => kind.plural === resource)?.namespaced === true;
+/** Built-in kinds come first, as in discovery. */
+function typesIn(world: World): Type[] {
+  const builtIn = KINDS.map(({ plural, singular, shortNames, storagePrefix }) => ({
+    offered: [plural, ...shortNames],
+    others: [singular],
+    storagePrefix,
+  }));
+  const custom = definitionsIn(world).map((definition) => {
+    const { plural, singular = plural, shortNames = [] } = definition.spec.names;
+    const others = [singular, definition.metadata.name];
+    return { offered: [plural, ...shortNames], others, storagePrefix: prefixOf(definition) };
+  });
+  return [...builtIn, ...custom];
+}
+
+/** After a dot, custom kinds come with their group. */
+function typeNames(world: World, word: string): string[] {
+  if (word.includes('.')) return definitionsIn(world).map(({ metadata }) => metadata.name);
+  return [...new Set(typesIn(world).flatMap(({ offered }) => offered))];
+}
+
+function names(world: World, word: string, namespace?: string): string[] {
+  const type = typesIn(world).find(({ offered, others }) => offered.includes(word) || others.includes(word));
   const found = new Set<string>();
   for (const key of world.objects.keys()) {
-    const parts = partsOfKey(key);
-    if (parts.resource === resource && (!namespaced || namespace === undefined || parts.namespace === namespace))
-      found.add(parts.name);
+    if (type === undefined || !key.startsWith(type.storagePrefix)) continue;
+    const { name, namespace: own } = partsOfKey(key);
+    if (own === undefined || namespace === undefined || own === namespace) found.add(name);
   }
   return [...found];
 }

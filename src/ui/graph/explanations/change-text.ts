@@ -1,6 +1,8 @@
 import type { Deployment, Node, Pod } from '../../../api/types.gen.ts';
-import { parseObject, partsOfKey, type ApiObject } from '../../stores/parse.ts';
+import { isObject } from '../../../lib/json.ts';
+import { isCustomKey, parseObject, partsOfKey, type ApiObject } from '../../stores/parse.ts';
 import type { Revision } from '../../stores/world.ts';
+import { conditionsIn, fieldOf, scalarText } from '../selectors/custom-resources.ts';
 
 /** Describes a write's important changes. Bookkeeping has no text. */
 export function changeText(revision: Revision): string | undefined {
@@ -8,7 +10,9 @@ export function changeText(revision: Revision): string | undefined {
   const after = parseObject(revision.value);
   if (revision.before === undefined) return 'its object was created';
   const before = parseObject(revision.before);
-  const texts = [...general(before, after), ...ofKind(partsOfKey(revision.key).resource, before, after)];
+  const { key } = revision;
+  const own = isCustomKey(key) ? ofCustom(before, after) : ofKind(partsOfKey(key).resource, before, after);
+  const texts = [...general(before, after), ...own];
   return texts.length === 0 ? undefined : texts.join(', ');
 }
 
@@ -30,6 +34,24 @@ function ofKind(resource: string, before: object, after: object): string[] {
     default:
       return [];
   }
+}
+
+const MAX_CUSTOM_CHANGES = 3;
+
+/** The plain fields of `spec` and `status`, and the conditions. */
+function ofCustom(before: object, after: object): string[] {
+  const fields = ['spec', 'status'].flatMap((part) => {
+    const [old, now] = [fieldOf(before, part), fieldOf(after, part)];
+    return Object.entries(isObject(now) ? now : {}).flatMap(([name, value]) => {
+      const [from, to] = [scalarText(fieldOf(old, name)), scalarText(value)];
+      if (to === undefined || from === to || name === 'observedGeneration') return [];
+      return `${name} ${from === undefined ? '' : `${from} → `}${to}`;
+    });
+  });
+  const said = (object: object): string[] =>
+    conditionsIn(fieldOf(object, 'status')).map(({ type, status }) => `${type} is ${status}`);
+  const known = new Set(said(before));
+  return [...said(after).filter((text) => !known.has(text)), ...fields].slice(0, MAX_CUSTOM_CHANGES);
 }
 
 function ofPod(before: Partial<Pod>, after: Partial<Pod>): string[] {

@@ -1,10 +1,11 @@
+import { ownedBy } from '../selectors/custom-resources.ts';
 import type { History } from '../../stores/history.ts';
 import { lastIndex } from '../../stores/fold-raft.ts';
 import { COMPONENTS, processOf } from '../../stores/leaders.ts';
-import { partsOfKey, PREFIX, readAs } from '../../stores/parse.ts';
+import { kindText, objectOf, partsOfKey, PREFIX, readAs } from '../../stores/parse.ts';
 import { nodeReady, podsInApi, podsOf, type PodView } from '../../stores/pods.ts';
 import type { Target } from '../../stores/view-store.ts';
-import type { World } from '../../stores/world.ts';
+import type { StoredObject, World } from '../../stores/world.ts';
 import { memberRows } from '../selectors/etcd-members.ts';
 import { faultsOnLink } from '../faults/fault-kinds.ts';
 import type { Layout } from '../map/layout.ts';
@@ -217,12 +218,20 @@ function objectFacts(world: World, key: string, exists: boolean): Fact[] {
     if (pods.length > 0) facts.push({ name: group, text: countStates(pods) }, { name: '', peers: podPeers(pods) });
   const owner = controllerOf(world, key);
   if (owner !== undefined) facts.push({ name: 'belongs to', peers: [objectPeer(owner)] });
+  const stored = world.objects.get(key);
+  const owned = stored === undefined ? [] : ownedBy(world, stored).filter((one) => !world.pods.has(one.key));
+  if (owned.length > 0) facts.push({ name: 'owns', peers: owned.slice(0, MAX_OWNED).map(ownedPeer) });
   if (resource === 'nodes') facts.push({ name: 'machine', peers: [machinePeer(name)] });
   return facts;
 }
 
 const machinePeer = (host: string): Peer => ({ name: shownNames(host), target: { kind: 'machine', host } });
 const objectPeer = (key: string): Peer => ({ name: partsOfKey(key).name, target: { kind: 'object', key } });
+const MAX_OWNED = 20;
+const ownedPeer = (stored: StoredObject): Peer => ({
+  ...objectPeer(stored.key),
+  name: `${kindText(stored.key, objectOf(stored))} ${partsOfKey(stored.key).name}`,
+});
 const componentPeer = (host: string, program: string): Peer => ({
   name: COMPONENTS[program] ?? program,
   target: { kind: 'component', host, program },

@@ -1,3 +1,4 @@
+import { isCustomKey, partsOfKey } from '../../stores/parse.ts';
 import type { Target } from '../../stores/view-store.ts';
 import type { MachineInfo, Role } from '../map/layout.ts';
 import { WAITING_PODS } from './subject.ts';
@@ -22,6 +23,8 @@ export function purposeOf(target: Target, machines: readonly MachineInfo[], kind
     case 'object':
       if (target.key === WAITING_PODS)
         return 'These pods wait until the scheduler finds a machine with room for them that fits their rules.';
+      if (isCustomKey(target.key))
+        return `A custom resource: the definition ${partsOfKey(target.key).resource} adds its kind, and a controller gives it a meaning.`;
       return kind === undefined ? undefined : KINDS[kind];
   }
 }
@@ -84,6 +87,7 @@ const KINDS: Readonly<Record<string, string>> = {
   Event: 'An Event reports something that happened to an object; the API server deletes it after an hour.',
   Role: 'A Role lists what its holders may do in one namespace.',
   RoleBinding: 'A RoleBinding gives a Role to users, groups or service accounts.',
+  CustomResourceDefinition: 'A CustomResourceDefinition adds a kind of object to the API.',
   ClusterRole: 'A ClusterRole lists what its holders may do in the whole cluster.',
   ClusterRoleBinding: 'A ClusterRoleBinding gives a ClusterRole to users, groups or service accounts.',
 };

@@ -2,12 +2,13 @@ import { sentenceOf } from '../../../sim/action.ts';
 import type { IconName } from '../../app/icons.tsx';
 import type { History } from '../../stores/history.ts';
 import { etcdLeader, leaseHolder, processOf } from '../../stores/leaders.ts';
-import { objectOf, parseObject, partsOfKey, PREFIX } from '../../stores/parse.ts';
+import { isCustomKey, kindText, objectOf, parseObject, partsOfKey, PREFIX } from '../../stores/parse.ts';
 import { podsOf, type PodShape, type PodView, podsInApiOn } from '../../stores/pods.ts';
 import type { Target } from '../../stores/view-store.ts';
 import type { StoredObject, World } from '../../stores/world.ts';
 import { shownNames } from '../../stores/shown-names.ts';
 import { writesOf } from '../../stores/writes.ts';
+import { customOwner } from '../selectors/custom-resources.ts';
 
 /** Stands for all pods without a machine, instead of an object's key. */
 export const WAITING_PODS = PREFIX.pods;
@@ -42,17 +43,24 @@ export function workloadOf(world: World, pods: readonly PodView[], host: string)
   return host === '' ? { kind: 'object', key: WAITING_PODS } : { kind: 'machine', host };
 }
 
-/** The key of the object at the end of the owner references: a Deployment rather than its ReplicaSet. */
-export function controllerOf(world: World, key: string): string | undefined {
+/** Owner references may form a circle. */
+const MAX_OWNERS = 4;
+
+/** The key of the workload at the end of the owner references: a Deployment rather than its ReplicaSet. A custom resource counts only as the direct owner. */
+export function controllerOf(world: World, key: string, depth = 0): string | undefined {
   const stored = world.objects.get(key);
   const metadata = stored === undefined ? undefined : objectOf(stored).metadata;
   const owner = metadata?.ownerReferences?.find((reference) => reference.controller === true);
-  if (owner === undefined || owner.kind === 'Node') return undefined;
+  if (owner === undefined || depth > MAX_OWNERS) return undefined;
+  // The groups of built-in workloads have no dot.
+  if (owner.apiVersion?.includes('.') === true)
+    return depth === 0 ? customOwner(world, owner, metadata?.namespace ?? '')?.key : undefined;
+  if (owner.kind === 'Node') return undefined;
   const plural = PLURALS[owner.kind] ?? `${owner.kind.toLowerCase()}s`;
   const next = `/registry/${plural}/${metadata?.namespace ?? ''}/${owner.name}`;
   // Another object may have the name of a deleted owner.
   if (world.objects.has(next) && storedAs(world, next, owner.uid) === undefined) return undefined;
-  return controllerOf(world, next) ?? next;
+  return controllerOf(world, next, depth + 1) ?? next;
 }
 
 /** The object of a key, unless it is another one with the same name. */
@@ -208,13 +216,13 @@ function objectSubject(world: World, target: Extract<Target, { kind: 'object' }>
   return {
     target,
     title: name,
-    under: `${kind}${namespace === undefined ? '' : ` in ${namespace}`}${stored === undefined ? ', not in the API' : `, rv ${stored.revision}`}`,
+    under: `${kindText(target.key, object)}${namespace === undefined ? '' : ` in ${namespace}`}${stored === undefined ? ', not in the API' : `, rv ${stored.revision}`}`,
     icon: 'registry',
     leads: false,
     key: target.key,
     ...(stored === undefined ? {} : { stored }),
     ...(uid === undefined ? {} : { uid }),
     processes: [],
-    involved: involvedOf(kind, name, uid, stored),
+    involved: isCustomKey(target.key) && uid !== undefined ? { kind, uid } : involvedOf(kind, name, uid, stored),
   };
 }

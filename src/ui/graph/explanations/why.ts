@@ -1,6 +1,6 @@
 import { isAbout, isPerson, sentenceOf, textOf, type ObjectName, type Sentence } from '../../../sim/action.ts';
 import { deepEqual } from '../../../lib/json.ts';
-import { parseObject, type ApiObject } from '../../stores/parse.ts';
+import { isCustomKey, parseObject, type ApiObject } from '../../stores/parse.ts';
 import { chainOf, type History } from '../../stores/history.ts';
 import { writesOf } from '../../stores/writes.ts';
 import { changeText } from './change-text.ts';
@@ -103,9 +103,11 @@ function addRevision(history: History, steps: Map<string, Step>, revision: Revis
 }
 
 /** Whether the write changed what is wanted, not only what is reported. */
-export function isDecision({ created, before, value }: Revision): boolean {
+export function isDecision({ key, created, before, value }: Revision): boolean {
   if (created || before === undefined || value === undefined) return true;
   const [old, now]: (ApiObject & { readonly spec?: unknown })[] = [parseObject(before), parseObject(value)];
+  // A custom resource needs no field `spec`.
+  if (isCustomKey(key) && old?.metadata?.generation !== now?.metadata?.generation) return true;
   return old?.metadata?.deletionTimestamp !== now?.metadata?.deletionTimestamp || !deepEqual(old?.spec, now?.spec);
 }
 

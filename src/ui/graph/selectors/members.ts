@@ -3,8 +3,17 @@ import { podsOf, type PodView } from '../../stores/pods.ts';
 import type { World } from '../../stores/world.ts';
 import { REAL_MARKS } from '../map/pod-marks.ts';
 
-/** Kinds that stand between a workload and its pods. */
-const BETWEEN = [PREFIX.jobs, PREFIX.replicasets];
+/** Kinds that stand between an owner and its pods. */
+const BETWEEN = [
+  PREFIX.jobs,
+  PREFIX.replicasets,
+  PREFIX.deployments,
+  PREFIX.statefulsets,
+  PREFIX.daemonsets,
+  PREFIX.cronjobs,
+];
+/** Owner references may form a circle. */
+const MAX_OWNERS = 4;
 
 /** The pods that a workload controls, directly or through other objects, or that a Service selects. Oldest first. */
 export function membersOf(world: World, key: string): readonly PodView[] {
@@ -40,12 +49,14 @@ function podsByOwner(world: World): ReadonlyMap<string, readonly PodView[]> {
     if (owner !== undefined) parents.set(metadata?.uid ?? '', owner.uid);
   }
   const index = new Map<string, PodView[]>();
-  for (const pod of pods)
-    for (let uid: string | undefined = pod.controller; uid !== undefined && uid !== ''; uid = parents.get(uid)) {
+  for (const pod of pods) {
+    let uid: string | undefined = pod.controller;
+    for (let i = 0; i < MAX_OWNERS && uid !== undefined && uid !== ''; i++, uid = parents.get(uid)) {
       const members = index.get(uid);
       if (members === undefined) index.set(uid, [pod]);
-      else members.push(pod);
+      else if (members.at(-1) !== pod) members.push(pod);
     }
+  }
   indexes.set(pods, index);
   return index;
 }

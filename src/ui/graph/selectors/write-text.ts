@@ -1,7 +1,7 @@
 import type { Endpoints, EndpointSlice, Event, Lease, Pod } from '../../../api/types.gen.ts';
 import { isObject } from '../../../lib/json.ts';
 import type { History } from '../../stores/history.ts';
-import { parseObject, partsOfKey, type ApiObject } from '../../stores/parse.ts';
+import { isCustomKey, kindText, parseObject, partsOfKey, type ApiObject } from '../../stores/parse.ts';
 import type { Revision } from '../../stores/world.ts';
 import { changeText } from '../explanations/change-text.ts';
 import { shorten } from './log-rows.ts';
@@ -15,15 +15,17 @@ export interface WriteText {
 export function writeText(history: Pick<History, 'causes'>, revision: Revision): WriteText {
   const after = parseObject(revision.value ?? revision.before ?? '');
   const { kind, metadata } = after;
-  if (kind === 'Event' && revision.value !== undefined) return eventText(after as Partial<Event>);
+  const isBuiltIn = !isCustomKey(revision.key);
+  if (isBuiltIn && kind === 'Event' && revision.value !== undefined) return eventText(after as Partial<Event>);
   const subject =
     kind === undefined
       ? shorten(revision.key)
-      : `${kind} ${shortName(metadata?.name ?? partsOfKey(revision.key).name)}`;
+      : `${kindText(revision.key, after)} ${shortName(metadata?.name ?? partsOfKey(revision.key).name)}`;
   if (revision.value === undefined) return { subject, change: 'deleted' };
   if (revision.before === undefined) return { subject, change: `created${authorOf(history, revision)}` };
   const before = parseObject(revision.before);
-  return { subject, change: ofKind(before, after) ?? changeText(revision) ?? fieldsText(before, after) };
+  const fact = isBuiltIn ? ofKind(before, after) : undefined;
+  return { subject, change: fact ?? changeText(revision) ?? fieldsText(before, after) };
 }
 
 /** `web-7957885594-m4tzq` → `web-…m4tzq`. Generated parts of names have no vowels. */

@@ -2,7 +2,7 @@ import { Fragment, memo, type KeyboardEvent, type ReactNode } from 'react';
 import { SECOND } from '../../../sim/env.ts';
 import { scaleCommand } from '../../graph/apps/actions.ts';
 import { densityOf, NO_NODE } from '../../graph/apps/arrangement.ts';
-import type { Line, Note, Row } from '../../graph/apps/model.ts';
+import type { Line, Note, Parent, Row } from '../../graph/apps/model.ts';
 import { nextRunOf } from '../../graph/selectors/next-run.ts';
 import { groupBy } from '../../graph/apps/objects.ts';
 import { duration } from '../../graph/selectors/time-text.ts';
@@ -45,7 +45,10 @@ export const AppRow = memo(function AppRow({ row, place, columns, width, compact
       data-stale={row.stale || undefined}
       onKeyDown={moveAmongPods}
     >
-      <Head row={row} image={compact && isSingle ? lines[0]?.title : undefined} />
+      <div className={css.heads}>
+        {row.parent !== undefined && <ParentLabel parent={row.parent} />}
+        <Head row={row} image={compact && isSingle ? lines[0]?.title : undefined} />
+      </div>
       {lines.map((line, i) => (
         <Fragment key={line.id}>
           {line.title !== '' && !(compact && isSingle) && <LineLabel line={line} place={i + 2} />}
@@ -92,13 +95,28 @@ function Head({ row, image }: { readonly row: Row; readonly image: string | unde
       <button {...choose} disabled={row.key === undefined} className={css.owner} title={image}>
         <small>
           {kind}
-          {namespace === 'default' ? '' : ` in ${namespace}`} ·{' '}
+          {namespace === 'default' || namespace === '' ? '' : ` in ${namespace}`} ·{' '}
           <span data-bad={bad || undefined}>{schedule === undefined ? state : <NextRun cronJob={schedule} />}</span>
         </small>{' '}
         <b>{name}</b>
       </button>
       {wanted !== undefined && <Scaler row={row} wanted={wanted} />}
     </div>
+  );
+}
+
+function ParentLabel({ parent: { key, kind, name, state, bad } }: { readonly parent: Parent }): ReactNode {
+  return (
+    <button
+      {...useChoose(objectAt(key))}
+      className={css.parent}
+      title={`${kind} ${name} (${state}) owns the object below`}
+    >
+      <small>
+        {kind} · <span data-bad={bad || undefined}>{state}</span>
+      </small>{' '}
+      <b>{name}</b>
+    </button>
   );
 }
 

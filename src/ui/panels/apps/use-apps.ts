@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { appsOf, type Apps } from '../../graph/apps/apps.ts';
+import { DEFINITIONS, definitionsIn, prefixOf } from '../../graph/selectors/custom-resources.ts';
 import { useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { PREFIX } from '../../stores/parse.ts';
 import { podsOf } from '../../stores/pods.ts';
@@ -16,7 +17,8 @@ export function useApps(): Apps {
   const namespaces = useView((view) => view.namespaces);
   const believer = useView((view) => (view.belief ? view.believer : undefined));
   const faults = useTick('faults', ...(believer === undefined ? [] : (['beliefs'] as const)));
-  const changed = Math.max(...SHOWN.map((prefix) => world.changed.get(prefix) ?? 0));
+  const prefixes = [...SHOWN, DEFINITIONS, ...definitionsIn(world).map(prefixOf)];
+  const changed = Math.max(...prefixes.map((prefix) => world.changed.get(prefix) ?? 0));
   const power = [...world.machines.values()].reduce((last, { since }) => Math.max(last, since), 0);
   const pods = podsOf(world);
   return useMemo(

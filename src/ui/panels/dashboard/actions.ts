@@ -21,15 +21,15 @@ export function keyName(key: string): string {
   return key === 'ctrl-d' ? 'Ctrl + D' : key === 'F' ? 'Shift + F' : key.toLowerCase();
 }
 
-const PODS = /^(pods|deployments|statefulsets|daemonsets|replicasets|replicationcontrollers|jobs)$/;
 const can =
   (verb: string) =>
   ({ verbs }: ApiResource): boolean =>
     verbs.includes(verb);
+/** A custom kind may have the same plural. Its group has a dot. */
 const is =
   (...plurals: readonly string[]) =>
-  ({ plural }: ApiResource): boolean =>
-    plurals.includes(plural);
+  ({ plural, group }: ApiResource): boolean =>
+    plurals.includes(plural) && !group.includes('.');
 
 /** `deployments/web`, or `3 deployments` */
 function nameOf(...[first, ...others]: readonly Reference[]): string {
@@ -78,7 +78,7 @@ export const ACTIONS: readonly Action[] = [
     key: 'l',
     word: 'Logs',
     changes: false,
-    applies: ({ plural }) => PODS.test(plural),
+    applies: is('pods', 'deployments', 'statefulsets', 'daemonsets', 'replicasets', 'replicationcontrollers', 'jobs'),
     run(_, about) {
       const pods = about.type === 'pods' ? [] : ['--all-pods', '--prefix', '--max-log-requests=50'];
       show('Logs', about, ['logs', '-f', '--tail=500', '--all-containers', ...pods, ...argumentsOf(about)], true);
@@ -123,7 +123,7 @@ export const ACTIONS: readonly Action[] = [
     many: true,
     applies: ({ subresources }) => subresources.includes('scale'),
     run: (cluster, about, all) =>
-      void valueOf(cluster, about, '{.spec.replicas}').then((value) =>
+      void valueOf(cluster, about, '{.spec.replicas}', '--subresource=scale').then((value) =>
         ask({
           text: `Scale ${nameOf(...all)}:`,
           confirm: 'Scale',
@@ -258,9 +258,9 @@ export function actionsFor(
 const DECODED = '{{range $name, $value := .data}}{{$name}}: {{$value | base64decode}}{{"\\n"}}{{end}}';
 
 /** A field of an object, or '' if nobody answers. */
-async function valueOf(cluster: Cluster, about: Reference, path: string): Promise<string> {
+async function valueOf(cluster: Cluster, about: Reference, path: string, ...flags: readonly string[]): Promise<string> {
   let value = '';
-  const argv = ['get', ...argumentsOf(about), '-o', `jsonpath=${path}`];
+  const argv = ['get', ...argumentsOf(about), '-o', `jsonpath=${path}`, ...flags];
   const code = await runKubectl(cluster, argv, (text) => (value += text)).ended;
   return code === 0 ? value : '';
 }

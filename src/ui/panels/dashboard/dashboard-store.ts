@@ -38,7 +38,7 @@ export interface Chosen {
   readonly id: string;
   readonly reference: Reference;
   /** The object that controls it. */
-  readonly owner?: { readonly kind: string; readonly name: string } | undefined;
+  readonly owner?: { readonly group: string; readonly kind: string; readonly name: string } | undefined;
   /** The node of a pod. */
   readonly node?: string | undefined;
 }

@@ -49,7 +49,8 @@ export function Dashboard({ cluster, readOnly, roomy, waits, leave }: DashboardP
         <TextView key={place.argv.join(' ')} cluster={cluster} place={place} kinds={kinds.all} />
       ) : (
         <List
-          key={JSON.stringify([place, namespace])}
+          // A changed definition may have other columns.
+          key={JSON.stringify([place, namespace, kinds.custom.get(place.type)])}
           cluster={cluster}
           place={place}
           kinds={kinds.all}

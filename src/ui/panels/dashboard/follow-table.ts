@@ -13,6 +13,7 @@ export interface Column {
 }
 
 export interface Owner {
+  readonly apiVersion?: string;
   readonly kind: string;
   readonly name?: string;
   readonly uid: string;

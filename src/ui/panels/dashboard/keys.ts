@@ -73,8 +73,13 @@ export function press(event: KeyboardEvent, { cluster, kinds, readOnly, leave }:
       if (before !== undefined) go(before);
       return true;
     }
-    case 'J':
-      return jump([...kinds].find(([, { kind }]) => kind === chosen?.owner?.kind)?.[0], chosen?.owner?.name);
+    case 'J': {
+      const owner = chosen?.owner;
+      return jump(
+        [...kinds].find(([, { group, kind }]) => kind === owner?.kind && group === owner.group)?.[0],
+        owner?.name,
+      );
+    }
     case 'o':
       return jump('nodes', chosen?.node);
   }

@@ -10,6 +10,7 @@ import css from './dashboard.module.css';
 import type { Meta } from './follow-table.ts';
 import {
   arranged,
+  DEFINITIONS,
   listingOf,
   pathOfKind,
   typeOf,
@@ -264,8 +265,8 @@ function Items({ listing, cluster, kinds }: ItemsProps): ReactNode {
           <thead>
             <tr>
               {canMark && <td />}
-              {listing.columns.map((column) => (
-                <th key={column} aria-sort={sortOf(order, column)}>
+              {listing.columns.map((column, i) => (
+                <th key={`${i} ${column}`} aria-sort={sortOf(order, column)}>
                   <button
                     type="button"
                     tabIndex={-1}
@@ -308,7 +309,7 @@ function Items({ listing, cluster, kinds }: ItemsProps): ReactNode {
                   </td>
                 )}
                 {item.cells.map((cell, i) => (
-                  <td key={listing.columns[i]} title={cell.length > 40 ? cell : undefined}>
+                  <td key={`${i} ${listing.columns[i]}`} title={cell.length > 40 ? cell : undefined}>
                     {listing.columns[i] === 'Status' && item.shape !== undefined && (
                       <Squares pods={[{ name: '', shape: item.shape, old: false }]} />
                     )}
@@ -356,7 +357,7 @@ function open(item: Item | undefined, kinds: ReadonlyMap<string, ApiResource>): 
   if (item === undefined) return;
   const { go, set } = useDashboard.getState();
   const { type, name, namespace } = item.reference;
-  if (type === KINDS) return go({ view: 'list', type: name });
+  if (type === KINDS || (type === DEFINITIONS && kinds.has(name))) return go({ view: 'list', type: name });
   if (type === 'namespaces') {
     set({ namespace: name });
     return go({ view: 'list', type: 'pods' });

@@ -4,7 +4,7 @@ import type { ApiResource } from '../../../cli/kubectl/discovery.ts';
 import { compareStrings } from '../../../lib/order.ts';
 import type { PodShape } from '../../stores/pods.ts';
 import type { Reference } from './cluster.ts';
-import { idOf, type Row, type TableState } from './follow-table.ts';
+import { idOf, type Owner, type Row, type TableState } from './follow-table.ts';
 
 /** A pod as a small square. */
 export interface Square {
@@ -19,7 +19,7 @@ export interface Item {
   readonly id: string;
   readonly reference: Reference;
   readonly cells: readonly string[];
-  readonly owner?: { readonly kind: string; readonly name: string } | undefined;
+  readonly owner?: { readonly group: string; readonly kind: string; readonly name: string } | undefined;
   /** The node of a pod. */
   readonly node?: string | undefined;
   readonly shape?: PodShape | undefined;
@@ -34,6 +34,8 @@ export interface Listing {
   readonly loaded: boolean;
   readonly error?: string | undefined;
 }
+
+export const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io';
 
 /** `deployments.apps`, the name by which kubectl finds a kind without doubt. */
 export function typeOf({ plural, group }: Pick<ApiResource, 'plural' | 'group'>): string {
@@ -125,7 +127,7 @@ export function listingOf(table: TableState, options: ListingOptions): Listing {
     return {
       id: idOf(row),
       reference: { type: typeOf(resource), namespace, name },
-      owner: owner === undefined ? undefined : { kind: owner.kind, name: owner.name ?? '' },
+      owner: owner === undefined ? undefined : { group: groupOf(owner), kind: owner.kind, name: owner.name ?? '' },
       cells: [
         ...(withNamespace ? [namespace] : []),
         ...cells,
@@ -197,7 +199,7 @@ export const WORKLOADS: readonly (readonly [type: string, state: (cell: (name: s
   ['pods', (cell) => cell('Status')],
 ];
 
-/** Everything that runs, with its pods. An object that another one controls belongs to that one, except the Jobs of a CronJob. */
+/** Everything that runs, with its pods. An object that another one controls belongs to that one, except Jobs and the objects of custom resources. */
 export function workloadsOf(tables: ReadonlyMap<string, TableState>, kinds: ReadonlyMap<string, ApiResource>): Listing {
   const all = [...tables].flatMap(([type, table]) => (type === 'nodes' ? [] : [table]));
   const pods = squaresByOwner(tables);
@@ -206,7 +208,8 @@ export function workloadsOf(tables: ReadonlyMap<string, TableState>, kinds: Read
     if (table === undefined) return [];
     return [...table.rows.values()].flatMap((row): Item[] => {
       const { namespace = '', name = '', uid = '' } = row.object.metadata;
-      if (controllerOf(row) !== undefined && type !== 'jobs.batch') return [];
+      const owner = row.object.metadata.ownerReferences?.find(({ controller }) => controller === true);
+      if (owner !== undefined && !groupOf(owner).includes('.') && type !== 'jobs.batch') return [];
       return [
         {
           id: uid,
@@ -240,6 +243,10 @@ function lostText(pods: readonly Square[] = []): string {
 /** The system's namespaces come last. */
 function placeOf({ reference: { namespace, type, name } }: Item): string {
   return `${namespace.startsWith('kube-') ? 1 : 0} ${namespace} ${type} ${name}`;
+}
+
+function groupOf({ apiVersion = '' }: Owner): string {
+  return apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')));
 }
 
 function controllerOf({ object }: Row): string | undefined {

@@ -42,7 +42,7 @@ export function Toolbar({ cluster, kinds, readOnly }: ToolbarProps): ReactNode {
         <CommandBar kinds={kinds} />
       ) : place.view === 'list' ? (
         <>
-          <KindChoice kinds={kinds.all} place={place} />
+          <KindChoice kinds={kinds} place={place} />
           {namespaces !== undefined && place.type !== KINDS && (
             <NamespaceChoice cluster={cluster} resource={namespaces} />
           )}
@@ -63,8 +63,15 @@ export function Toolbar({ cluster, kinds, readOnly }: ToolbarProps): ReactNode {
 
 const FIRST = ['pods', 'deployments.apps', 'services', 'nodes', 'configmaps', 'secrets', 'jobs.batch', 'events'];
 
-function KindChoice({ kinds, place }: { readonly kinds: Kinds['all']; readonly place: ListPlace }): ReactNode {
+function KindChoice({
+  kinds: { all: kinds, custom },
+  place,
+}: {
+  readonly kinds: Kinds;
+  readonly place: ListPlace;
+}): ReactNode {
   const others = [...kinds.keys()].filter((type) => !FIRST.includes(type)).sort(compareStrings);
+  const added = others.filter((type) => custom.has(type));
   const option = (type: string): ReactNode => {
     const resource = kinds.get(type);
     return resource === undefined ? null : (
@@ -87,7 +94,8 @@ function KindChoice({ kinds, place }: { readonly kinds: Kinds['all']; readonly p
       {FIRST.map(option)}
       <option value={KINDS}>All kinds, with counts</option>
       <option value={EVERYTHING}>Objects of all kinds</option>
-      <optgroup label="other kinds">{others.map(option)}</optgroup>
+      {added.length > 0 && <optgroup label="custom kinds">{added.map(option)}</optgroup>}
+      <optgroup label="other kinds">{others.filter((type) => !custom.has(type)).map(option)}</optgroup>
     </select>
   );
 }

@@ -12,10 +12,44 @@ import { pathOfKind, typeOf, usageIn, type Usage } from './listing.ts';
 export interface Kinds {
   /** By type, such as `deployments.apps`. Only kinds with lists. */
   readonly all: ReadonlyMap<string, ApiResource>;
+  /** The versions of the definitions, by the type that each one adds. */
+  readonly custom: ReadonlyMap<string, string>;
   readonly error?: string | undefined;
 }
 
 const RETRY = 3_000;
+/** Definitions come in groups, and each API server needs a moment to serve a new kind. */
+const SETTLE = 1_000;
+const DEFINITIONS_PATH = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+
+/** The definitions that each cluster had when the dashboard last read its discovery. */
+const discovered = new WeakMap<Cluster, string>();
+
+/** Watches the definitions, and calls `changed` when discovery is out of date. */
+function useDefinitions(cluster: Cluster, changed: (next: (turn: number) => number) => void): Kinds['custom'] {
+  const [custom, setCustom] = useState<Kinds['custom']>(new Map());
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const end = followTable(cluster.client, DEFINITIONS_PATH, {}, true, ({ rows, loaded }) => {
+      const all = [...rows.values()].map(({ object }) => object.metadata);
+      const versions = new Map(all.map(({ name = '', resourceVersion = '' }) => [name, resourceVersion]));
+      const text = [...versions].join();
+      clearTimeout(timer);
+      if (!loaded) return;
+      setCustom(versions);
+      if (text === (discovered.get(cluster) ?? '')) return;
+      timer = setTimeout(() => {
+        discovered.set(cluster, text);
+        changed((turn) => turn + 1);
+      }, SETTLE);
+    });
+    return () => {
+      clearTimeout(timer);
+      end();
+    };
+  }, [cluster, changed]);
+  return custom;
+}
 
 function discoveryOf(cluster: Cluster): Discovery {
   const silent = (): void => undefined;
@@ -23,10 +57,11 @@ function discoveryOf(cluster: Cluster): Discovery {
   return new Discovery(new Server(io, {}, new RequestLog(io, 0, cluster.server)));
 }
 
-/** The kinds that the API server has, by discovery. Other kinds may come: `refresh` looks again. */
+/** The kinds that the API server has, by discovery. A changed definition or `refresh` makes it look again. */
 export function useKinds(cluster: Cluster): Kinds & { readonly refresh: () => void } {
-  const [kinds, setKinds] = useState<Kinds>({ all: new Map() });
+  const [kinds, setKinds] = useState<Omit<Kinds, 'custom'>>({ all: new Map() });
   const [turn, setTurn] = useState(0);
+  const custom = useDefinitions(cluster, setTurn);
   useEffect(() => {
     let ended = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -48,7 +83,7 @@ export function useKinds(cluster: Cluster): Kinds & { readonly refresh: () => vo
       clearTimeout(timer);
     };
   }, [cluster, turn]);
-  return { ...kinds, refresh: () => setTurn((before) => before + 1) };
+  return { ...kinds, custom, refresh: () => setTurn((before) => before + 1) };
 }
 
 /** One kind, followed. Give the component a key that changes with the kind. */

@@ -4,14 +4,15 @@ import { useStore } from 'zustand';
 import { samples } from '../../../cli/terminal/samples/index.ts';
 import { quoted } from '../../graph/apps/actions.ts';
 import { CHANGED, hasChanged, objectWithUid, uidIn } from '../../graph/editing/edited-version.ts';
+import { definitionsIn } from '../../graph/selectors/custom-resources.ts';
 import { useTheme } from '../../app/theme.ts';
 import { visibleFiles, type Files } from '../../session/laptop-files.ts';
-import { useRun, useView } from '../../session/use-run.ts';
+import { useRun, useTrace, useView } from '../../session/use-run.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { objectOf } from '../../stores/parse.ts';
 import { useSlowTick } from '../../stores/use-world.ts';
 import css from './dock.module.css';
-import { defineThemes } from './monaco.ts';
+import { defineThemes, setCustomKinds } from './monaco.ts';
 import { useCode } from './use-code.ts';
 
 /** A text that a command in a terminal wants to edit. */
@@ -38,6 +39,7 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   const files = useMemo(() => visibleFiles(disk, samples), [disk]);
   const path = edit?.path ?? file;
   const code = useCode(place, path, edit?.text ?? files.get(file) ?? '');
+  useCustomKinds();
 
   useEffect(() => {
     if (place.current === null) return;
@@ -100,6 +102,11 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
         )}
     </>
   );
+}
+
+function useCustomKinds(): void {
+  const definitions = useTrace(({ model }) => definitionsIn(model.world));
+  useEffect(() => setCustomKinds(definitions), [definitions]);
 }
 
 /** The user chooses the file, and so do other panels. The editor starts with a draft, if there is one. */

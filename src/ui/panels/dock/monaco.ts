@@ -2,7 +2,9 @@ import * as monaco from 'monaco-editor/editor';
 import 'monaco-editor/features/register.all';
 import 'monaco-editor/languages/definitions/yaml/register';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
-import { configureMonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
+import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
+import { TEXTS } from 'virtual:kubernetes-texts';
+import type { CustomResourceDefinition } from '../../../api/types.gen.ts';
 import { manifestSchema } from '../../graph/editing/yaml-schema.ts';
 import YamlWorker from './yaml-worker.ts?worker';
 
@@ -10,12 +12,13 @@ export { monaco };
 
 export type Code = ReturnType<typeof monaco.editor.create>;
 
-let ready = false;
+let yaml: MonacoYaml | undefined;
+/** The definitions that the schema has. */
+let known: readonly CustomResourceDefinition[] = [];
 
 /** Configures Monaco for manifests when an editor first opens. */
 function setUpMonaco(): void {
-  if (ready) return;
-  ready = true;
+  if (yaml !== undefined) return;
   globalThis.MonacoEnvironment = {
     getWorker: (_id, label) => (label === 'yaml' ? new YamlWorker() : new EditorWorker()),
   };
@@ -25,11 +28,20 @@ function setUpMonaco(): void {
     completion: true,
     validate: true,
     enableSchemaRequest: false,
-    schemas: [
-      { uri: 'inmemory://kubarium/manifest.json', fileMatch: ['**/*.yaml'], schema: manifestSchema() as object },
-    ],
+    schemas: schemas(),
   };
-  configureMonacoYaml(withWorkers() as unknown as typeof monaco, options);
+  yaml = configureMonacoYaml(withWorkers() as unknown as typeof monaco, options);
+}
+
+function schemas(): NonNullable<MonacoYamlOptions['schemas']> {
+  return [{ uri: 'inmemory://kubarium/manifest.json', fileMatch: ['**/*.yaml'], schema: manifestSchema(known, TEXTS) }];
+}
+
+/** Gives all editors the custom kinds of the displayed moment. */
+export function setCustomKinds(definitions: readonly CustomResourceDefinition[]): void {
+  if (definitions.length === known.length && definitions.every((one, i) => one === known[i])) return;
+  known = definitions;
+  void yaml?.update({ schemas: schemas() });
 }
 
 interface WorkerOptions {

@@ -1,6 +1,6 @@
 import type { Micros } from '../../../../sim/env.ts';
 import type { History } from '../../../stores/history.ts';
-import { partsOfKey } from '../../../stores/parse.ts';
+import { isCustomKey, partsOfKey } from '../../../stores/parse.ts';
 import type { StoredObject, World } from '../../../stores/world.ts';
 import { sentence } from '../../faults/consequence.ts';
 import { cutsIn, faultsOnLink } from '../../faults/fault-kinds.ts';
@@ -11,6 +11,7 @@ import { answerOfBudget } from './budget.ts';
 import { answerOfClaim } from './claim.ts';
 import { answerOfComponent } from './component.ts';
 import { answerOfConfiguration } from './configuration.ts';
+import { answerOfCustomResource, answerOfDefinition } from './custom-resource.ts';
 import { answerOfAbsent } from './deletion.ts';
 import { withDeadEndpoint } from './endpoint.ts';
 import { answerOfIngress } from './ingress.ts';
@@ -83,8 +84,10 @@ function answerOfObject(world: World, history: History, stored: StoredObject, ep
     case 'daemonsets':
     case 'controllers':
       return answerOfWorkload(world, history, stored, epoch);
+    case 'customresourcedefinitions':
+      return answerOfDefinition(world, stored);
     default:
-      return undefined;
+      return isCustomKey(stored.key) ? answerOfCustomResource(world, stored) : undefined;
   }
 }
 

@@ -1,4 +1,5 @@
 // The decisions of controllers that followed from a command.
+import { isPodActor } from '../../../../sim/action.ts';
 import { MAX_RECORDS, type CommandChain, type Write } from '../../../stores/command-chains.ts';
 import { parseObject } from '../../../stores/parse.ts';
 import { uidOf } from '../../../stores/writes.ts';
@@ -32,7 +33,8 @@ export function controllerSteps(command: CommandChain, pods: readonly string[]):
     const more = others === 0 ? '' : ` and ${command.writes.length >= MAX_RECORDS ? 'at least ' : ''}${others} more`;
     const change = verbOf(write).startsWith('changes') ? changeText(write) : undefined;
     const does = `${verbOf(write).split(':')[0] ?? ''} ${objectText(write)}${change === undefined ? more : ` (${change})`}`;
-    const actors = [{ host, program: component.endsWith('-controller') ? 'kube-controller-manager' : component }];
+    const program = component.endsWith('-controller') ? 'kube-controller-manager' : component;
+    const actors = [isPodActor(component) ? { host } : { host, program }];
     const step = { key, at: write.at, part: 'controller', actors, lines: [wayOfWrite(command, write)] } as const;
     return [
       {

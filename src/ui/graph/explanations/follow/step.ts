@@ -1,6 +1,6 @@
 import type { Micros } from '../../../../sim/env.ts';
 import type { Write } from '../../../stores/command-chains.ts';
-import { parseObject, partsOfKey } from '../../../stores/parse.ts';
+import { kindText, parseObject, partsOfKey } from '../../../stores/parse.ts';
 
 export type Part =
   'laptop' | 'kubectl' | 'API server' | 'etcd' | 'controller' | 'scheduler' | 'kubelet' | 'runtime' | 'proxy';
@@ -23,6 +23,5 @@ export interface FollowStep {
 
 /** `Deployment web` */
 export function objectText({ key, value, before }: Write): string {
-  const { resource, name } = partsOfKey(key);
-  return `${parseObject(value ?? before ?? '').kind ?? resource} ${name}`;
+  return `${kindText(key, parseObject(value ?? before ?? ''))} ${partsOfKey(key).name}`;
 }
