@@ -41,6 +41,7 @@ import type {
   ServiceCIDR,
   StatefulSet,
   StorageClass,
+  ValidatingAdmissionPolicy,
   VolumeAttachment,
   VolumeAttributesClass,
 } from '../api/types.gen.ts';
@@ -152,6 +153,13 @@ export const ResourceClaimTemplates = inGroup<ResourceClaimTemplate>(
   'resourceclaimtemplates',
 );
 export const ResourceSlices = inGroup<ResourceSlice>('resource.k8s.io', 'ResourceSlice', 'resourceslices', false);
+
+export const ValidatingAdmissionPolicies = inGroup<ValidatingAdmissionPolicy>(
+  'admissionregistration.k8s.io',
+  'ValidatingAdmissionPolicy',
+  'validatingadmissionpolicies',
+  false,
+);
 
 /** `/api/v1/namespaces/default/pods/web-0`, `/apis/apps/v1/deployments`. */
 export function pathOf(resource: Resource, namespace?: string, name?: string, subresource?: string): string {

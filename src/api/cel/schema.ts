@@ -49,8 +49,8 @@ function propertyNameOf(name: string): string | undefined {
 const STRING: Schema = { type: 'string' };
 
 /** Expressions see these fields of every resource. */
-function withResourceFields(schema: Schema): Schema {
-  const own = propertyOf(schema, 'metadata')?.properties ?? {};
+function withResourceFields(schema: Schema, resolve: (schema: Schema) => Schema): Schema {
+  const own = resolve(propertyOf(schema, 'metadata') ?? {}).properties ?? {};
   const isComplete = 'name' in own && 'generateName' in own;
   const metadata: Schema = { type: 'object', properties: isComplete ? own : { name: STRING, generateName: STRING } };
   return { ...schema, properties: { ...schema.properties, apiVersion: STRING, kind: STRING, metadata } };
@@ -110,7 +110,7 @@ export function declare(
   resolve = (schema: Schema) => schema,
 ): Declared | undefined {
   const resolved = resolve(given);
-  const schema = isRoot || resolved[EMBEDDED] === true ? withResourceFields(resolved) : resolved;
+  const schema = isRoot || resolved[EMBEDDED] === true ? withResourceFields(resolved, resolve) : resolved;
   if (schema[INT_OR_STRING] === true) return stringType(schema, 'dyn');
   if (schema.type === 'string') return stringType(schema, 'string');
   if (schema.type === 'boolean') return { type: 'bool' };

@@ -51,6 +51,8 @@ export * from './service-cidr/kind.ts';
 export * from './service/kind.ts';
 export * from './stateful-set/kind.ts';
 export * from './storage-class/kind.ts';
+export * from './validating-admission-policy-binding/kind.ts';
+export * from './validating-admission-policy/kind.ts';
 export * from './validating-webhook-configuration/kind.ts';
 export * from './volume-attachment/kind.ts';
 export * from './volume-attributes-class/kind.ts';

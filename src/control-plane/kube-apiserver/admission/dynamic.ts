@@ -1,6 +1,10 @@
 // Plugins that objects in etcd configure. Their code loads when the cluster has the first such object.
 import type { Kind } from '../../../api/kind.ts';
-import { MUTATING_WEBHOOK_CONFIGURATION, VALIDATING_WEBHOOK_CONFIGURATION } from '../../../api/kinds/index.ts';
+import {
+  MUTATING_WEBHOOK_CONFIGURATION,
+  VALIDATING_ADMISSION_POLICY_BINDING,
+  VALIDATING_WEBHOOK_CONFIGURATION,
+} from '../../../api/kinds/index.ts';
 import { forbidden } from '../../../api/status.ts';
 import type { AdmissionAttributes, AdmissionPlugin, Server } from '../server.ts';
 
@@ -13,6 +17,13 @@ export const mutatingAdmissionWebhook = dynamicPlugin(
   () => import('../webhooks/mutating.ts'),
 );
 
+export const validatingAdmissionPolicy = dynamicPlugin(
+  'ValidatingAdmissionPolicy',
+  VALIDATING_ADMISSION_POLICY_BINDING,
+  'validate',
+  () => import('../policies/plugin.ts'),
+);
+
 export const validatingAdmissionWebhook = dynamicPlugin(
   'ValidatingAdmissionWebhook',
   VALIDATING_WEBHOOK_CONFIGURATION,
@@ -20,13 +31,17 @@ export const validatingAdmissionWebhook = dynamicPlugin(
   () => import('../webhooks/validating.ts'),
 );
 
-/** The plugin skips the objects of its own group, so that users can always repair a configuration. */
+/** Users can always repair a configuration: webhooks skip all objects of their group, and policies skip policies and bindings. */
+function isExempt(kind: Kind, own: Kind): boolean {
+  return kind.group === own.group && (own !== VALIDATING_ADMISSION_POLICY_BINDING || kind.kind.includes('Policy'));
+}
+
 export function dynamicPlugin(name: string, kind: Kind, phase: keyof Late, get: () => Promise<Late>): AdmissionPlugin {
   const loaded = new WeakMap<Server, Late>();
   const applies = (server: Server, attributes: AdmissionAttributes): boolean => {
     const { cache } = server.storage(kind);
     const mayHaveObjects = cache.generation === 0 || cache.count(cache.prefix) > 0;
-    return mayHaveObjects && attributes.kind.group !== kind.group && attributes.isSideEffect !== true;
+    return mayHaveObjects && !isExempt(attributes.kind, kind) && attributes.isSideEffect !== true;
   };
   /** A server that starts must not let a request pass before it has read the configuration. */
   const load = async (server: Server, attributes: AdmissionAttributes): Promise<Late> => {

@@ -88,3 +88,32 @@ it.each([
 ])('refuses the policy %j', (policy, problem) => {
   expect(open(policy).log).toContain(problem);
 });
+
+it('notes the failures and annotations of an admission policy', async () => {
+  const { log, lines } = open(POLICY);
+  if (typeof log === 'string') throw new Error(log);
+  const { call, advance } = await createHarness({ audit: log });
+  const path = '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolic';
+  const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['*'], resources: ['configmaps'] }];
+  const auditAnnotations = [
+    { key: 'name', valueExpression: 'request.name' },
+    { key: 'none', valueExpression: 'null' },
+  ];
+  const spec = {
+    matchConstraints: { resourceRules },
+    validations: [{ expression: 'false', message: 'no' }],
+    auditAnnotations,
+  };
+  await call('POST', `${path}ies`, { metadata: { name: 'p' }, spec });
+  await call('POST', `${path}ybindings`, {
+    metadata: { name: 'b' },
+    spec: { policyName: 'p', validationActions: ['Audit'] },
+  });
+  await advance(100_000);
+  expect((await call('POST', '/api/v1/namespaces/default/configmaps', { metadata: { name: 'm' } })).status).toBe(201);
+  const { annotations }: Parsed = JSON.parse(lines.at(-1) ?? '');
+  expect([annotations['p/name'], annotations['p/none']]).toEqual(['m', undefined]);
+  expect(JSON.parse(annotations['validation.policy.admission.k8s.io/validation_failure'])).toEqual([
+    { message: 'no', policy: 'p', binding: 'b', expressionIndex: 0, validationActions: ['Audit'] },
+  ]);
+});

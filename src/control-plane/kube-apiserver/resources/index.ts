@@ -28,12 +28,15 @@ import {
   SERVICE,
   SERVICE_ACCOUNT,
   STORAGE_CLASS,
+  VALIDATING_ADMISSION_POLICY,
+  VALIDATING_ADMISSION_POLICY_BINDING,
   VALIDATING_WEBHOOK_CONFIGURATION,
   VOLUME_ATTACHMENT,
   VOLUME_ATTRIBUTES_CLASS,
 } from '../../../api/kinds/index.ts';
 import { roleBindingRules, roleRules } from '../auth/escalation.ts';
 import type { Rules } from '../server.ts';
+import { policyRules } from './admission-policy.ts';
 import { signingRequestRules } from './certificate-signing-request.ts';
 import { definitionRules } from './custom-resource-definition.ts';
 import { deviceRequestRules } from './device-request.ts';
@@ -83,6 +86,8 @@ const RULES: ReadonlyMap<Kind, Rules> = new Map<Kind, Rules>([
   [SERVICE, serviceRules],
   [SERVICE_ACCOUNT, RETURNS_DELETED],
   [STORAGE_CLASS, RETURNS_DELETED],
+  [VALIDATING_ADMISSION_POLICY, policyRules],
+  [VALIDATING_ADMISSION_POLICY_BINDING, policyRules],
   [VALIDATING_WEBHOOK_CONFIGURATION, { ...DEFAULT_RULES, unconditionalUpdate: false }],
   [VOLUME_ATTACHMENT, { ...RETURNS_DELETED, unconditionalUpdate: false }],
   [VOLUME_ATTRIBUTES_CLASS, RETURNS_DELETED],

@@ -37,6 +37,7 @@ import { taintEvictionController } from './taint-eviction-controller.ts';
 import { tokenCleanerController } from './token-cleaner-controller.ts';
 import { ttlAfterFinishedController } from './ttl-after-finished-controller.ts';
 import { ttlController } from './ttl-controller.ts';
+import { validatingAdmissionPolicyStatusController } from './validatingadmissionpolicy-status-controller.ts';
 import { volumeAttributesClassProtectionController } from './volumeattributesclass-protection-controller.ts';
 
 /** All controllers, sorted by name. The garbage collector is the last to start, because it shares the informers of the others. */
@@ -78,6 +79,7 @@ export const CONTROLLERS: readonly ControllerProgram[] = [
   tokenCleanerController,
   ttlAfterFinishedController,
   ttlController,
+  validatingAdmissionPolicyStatusController,
   volumeAttributesClassProtectionController,
   garbageCollectorController,
 ];
