@@ -25,6 +25,8 @@ export interface CustomType {
 /** Reads and writes the scale subresource. Throws ApiError. */
 export interface Scaler {
   scaleOf(object: KubeObject, needsReplicas: boolean): Scale;
+  /** The path of the replicas, if the object has none. */
+  missingIn(object: KubeObject): string | undefined;
   withReplicas(object: KubeObject, replicas: number): KubeObject;
 }
 

@@ -43,8 +43,12 @@ export function decodeBody(text: string, kind: Kind | Expected, validation: Fiel
     throw unrecognized(kind, `json: cannot unmarshal ${found} into Go value of type ${TYPE_META}`, text);
   }
   const parsed = value;
+  const repeated = () => repeatedMembers(text, parsed);
+  // A schema prunes the object after the decoder has read it.
   return decodeValue(parsed, kind, validation, (unknown) =>
-    strictProblems(text, repeatedMembers(text, parsed), unknown),
+    customOf(kind) === undefined
+      ? strictProblems(text, repeated(), unknown)
+      : [...strictProblems(text, repeated(), []), ...strictProblems(text, [], unknown)],
   );
 }
 

@@ -113,7 +113,7 @@ class Decoder {
       case 'struct':
         if (shape.or === 'boolean' && typeof value === 'boolean') return value;
         if (shape.or === 'list' && Array.isArray(value)) return this.#list({ form: 'struct', type: shape.type }, value);
-        return this.struct(shape.type, value);
+        return shape.or === undefined ? this.struct(shape.type, value) : this.#leniently(shape.type, value);
       case 'list':
         return this.#list(shape.of, value, named);
       case 'map':
@@ -128,7 +128,9 @@ class Decoder {
       case 'int64':
         return this.#integer(value, shape.form);
       case 'number':
-        return typeof value === 'number' ? value : this.#mismatch(value, 'float64');
+        return typeof value === 'number' || typeof value === 'bigint'
+          ? Number(value)
+          : this.#mismatch(value, 'float64');
       case 'bytes':
         return this.#bytes(value);
       case 'int-or-string':
@@ -140,6 +142,14 @@ class Decoder {
       case 'micro-time':
         return instant(value, formatMicroTime, '2006-01-02T15:04:05.000000Z07:00');
     }
+  }
+
+  /** A type with a decoder of its own drops unknown fields silently. */
+  #leniently(type: string, value: unknown): unknown {
+    const { length } = this.unknown;
+    const result = this.struct(type, value);
+    this.unknown.length = length;
+    return result;
   }
 
   #list(of: Shape, value: unknown, named?: string): unknown {

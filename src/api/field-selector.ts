@@ -1,4 +1,5 @@
 // Models k8s.io/apimachinery/pkg/fields and the field label conversions of each group.
+import { customOf } from './custom-type.ts';
 import type { Kind } from './kind.ts';
 import { quote } from './status.ts';
 
@@ -69,7 +70,7 @@ export function requiredValue(selector: FieldSelector, field: string): string | 
 export function unknownFieldLabel(kind: Kind, selector: FieldSelector): string | undefined {
   for (const { field } of selector) {
     if (field === 'metadata.name' || field === 'metadata.namespace' || kind.selectableFields.includes(field)) continue;
-    return kind.selectableFields.length === 0
+    return kind.selectableFields.length === 0 && customOf(kind) === undefined
       ? `${quote(field)} is not a known field selector: only "metadata.name", "metadata.namespace"`
       : `field label not supported: ${field}`;
   }

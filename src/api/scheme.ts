@@ -1,5 +1,6 @@
 import type { GroupVersionKind } from './meta.ts';
 import type { FieldSelectorView, Kind } from './kind.ts';
+import { customOf } from './custom-type.ts';
 import { KINDS } from './kinds/index.ts';
 
 export type { Kind, Subresource, Verb } from './kind.ts';
@@ -63,19 +64,17 @@ export function selectableFieldOf(kind: Kind, object: FieldSelectorView, field: 
   if (field === 'metadata.name') return object.metadata.name;
   if (field === 'metadata.namespace') return kind.namespaced ? (object.metadata.namespace ?? '') : '';
   if (!kind.selectableFields.includes(field)) return '';
+  if (customOf(kind) !== undefined) return valueAt(object, field);
   // An event of the newer API has no source.
+  const unset = field === 'spec.unschedulable' || field === 'spec.hostNetwork' ? 'false' : '';
   return field === 'source'
     ? valueAt(object, 'source.component') || valueAt(object, 'reportingComponent')
-    : valueAt(object, field);
+    : valueAt(object, field) || unset;
 }
 
 function valueAt(object: object, path: string): string {
   let value: unknown = object;
   for (const part of path.split('.')) value = (value as Readonly<Record<string, unknown>> | undefined)?.[part];
-  if (typeof value === 'boolean' || typeof value === 'number') return String(value);
-  return typeof value === 'string'
-    ? value
-    : path === 'spec.unschedulable' || path === 'spec.hostNetwork'
-      ? 'false'
-      : '';
+  if (typeof value === 'boolean' || typeof value === 'number' || typeof value === 'bigint') return String(value);
+  return typeof value === 'string' ? value : '';
 }

@@ -1,7 +1,7 @@
 // Users' regular expressions. RE2 matches them in linear time, and the same way in every browser. The library is large, so only modules
 // that load late may import this file. Others use late-regexp.ts.
-import { RE2JS, RE2JSException } from 're2js';
-import { Budget, checkItems, limited, LimitError } from './limits.ts';
+import { RE2JS, RE2JSException, RE2JSSyntaxException } from 're2js';
+import { Budget, checkItems, limited, LimitError, limitText } from './limits.ts';
 import { Backtracker, PatternSyntaxError } from './regexp-backtrack.ts';
 
 export const MAX_PATTERN_LENGTH = 65_536;
@@ -99,6 +99,25 @@ export function regexpOf(pattern: string, flags = ''): Regexp | undefined {
     return new Regexp(pattern, new Backtracker(pattern, flags, characterTest));
   } catch (error) {
     if (error instanceof PatternSyntaxError || error instanceof LimitError) return undefined;
+    throw error;
+  }
+}
+
+export interface GoRegexp {
+  readonly regexp: Regexp;
+  /** A search needs at most so many steps for each character. */
+  readonly size: number;
+}
+
+/** Compiles exactly the syntax of Go. A text is Go's error. */
+export function goRegexpOf(pattern: string): GoRegexp | string {
+  if (pattern.length > MAX_PATTERN_LENGTH) return limitText(`${MAX_PATTERN_LENGTH} characters in a pattern`);
+  try {
+    const compiled = RE2JS.compile(pattern);
+    return { regexp: new Regexp(pattern, linearEngine(compiled, pattern)), size: compiled.programSize() };
+  } catch (error) {
+    if (error instanceof RE2JSSyntaxException) return `error parsing regexp: ${error.error}: \`${error.input ?? ''}\``;
+    if (error instanceof RE2JSException) return error.message;
     throw error;
   }
 }

@@ -75,10 +75,9 @@ function typeCheckOf(kind: Kind): CustomType['checkType'] {
   return (value) => {
     const { apiVersion = '', kind: name = '' } = value;
     if (typeof name !== 'string' || name === '') {
-      const problem = `Object 'Kind' is missing in '${stringifyJson(value)}'`;
-      throw badRequest(
-        `${kind.kind} in version ${quote(kind.version)} cannot be handled as a ${kind.kind}: ${problem}`,
-      );
+      const text = stringifyJson(value);
+      const problem = `the object provided is unrecognized (must be of type ${kind.kind}): Object 'Kind' is missing`;
+      throw badRequest(`${problem} in '${text}' (${text.length > 30 ? `${text.slice(0, 30)} ...` : text})`);
     }
     if (apiVersion === apiVersionOf(kind)) return { kind: name, version: kind.version };
     const said = typeof apiVersion === 'string' ? apiVersion : '';

@@ -1,6 +1,7 @@
 // The scale subresource of a custom kind. Models apiextensions-apiserver/pkg/registry/customresource.
 import { isInt64 } from '../../lib/json-int64.ts';
 import { isObject } from '../../lib/json.ts';
+import { MAX_DEPTH } from '../../lib/limits.ts';
 import type { Scaler } from '../custom-type.ts';
 import { goValue } from '../patch/go-value.ts';
 import { internalError, quote } from '../status.ts';
@@ -29,6 +30,7 @@ export function createScaler({ specReplicasPath, statusReplicasPath, labelSelect
         },
       };
     },
+    missingIn: (object) => (valueAt(object, specReplicasPath) === undefined ? specReplicasPath : undefined),
     // The path starts below the root, so the result is still an object of the kind.
     withReplicas: (object, replicas) => withValue(object, stepsOf(specReplicasPath), replicas) as KubeObject,
   };
@@ -49,6 +51,10 @@ export function validateScalePaths(object: KubeObject, paths: Paths | undefined,
 }
 
 function validateCount(object: KubeObject, path: string): FieldErrors {
+  const steps = stepsOf(path);
+  const outer = steps.map((_, i) => valueAt(object, `.${steps.slice(0, i).join('.')}`)).slice(1);
+  const blocker = outer.find((value) => value !== undefined && value !== null && !isObject(value));
+  if (blocker !== undefined) return [invalid(path, 0, mismatch(path, blocker, 'map[string]interface{}'))];
   const count = valueAt(object, path) ?? 0;
   if (!isInt64(count) || !Number.isInteger(Number(count))) return [invalid(path, 0, mismatch(path, count, 'int64'))];
   if (count < 0) return [invalid(path, count, 'should be a non-negative integer')];
@@ -56,13 +62,18 @@ function validateCount(object: KubeObject, path: string): FieldErrors {
 }
 
 function mismatch(path: string, value: unknown, wanted: string): string {
-  const scalar = { string: 'string', boolean: 'bool', number: Number.isInteger(value) ? 'int64' : 'float64' };
+  const scalar = {
+    string: 'string',
+    boolean: 'bool',
+    bigint: 'int64',
+    number: Number.isInteger(value) ? 'int64' : 'float64',
+  };
   const other = Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}';
   const [, type = other] = Object.entries(scalar).find(([name]) => name === typeof value) ?? [];
   return `${path} accessor error: ${goValue(value)} is of the type ${type}, expected ${wanted}`;
 }
 
-const stepsOf = (path: string): string[] => path.slice(1).split('.');
+const stepsOf = (path: string): string[] => path.slice(1).split('.', MAX_DEPTH);
 const countOf = (value: unknown): number => (isInt64(value) ? Number(value) : 0);
 
 function valueAt(object: object, path: string): unknown {

@@ -1,10 +1,12 @@
 // The rules for writes of a custom resource. Models apiextensions-apiserver/pkg/registry/customresource/strategy.go.
-import { deepClone, deepEqual } from '../../lib/json.ts';
+import { deepClone, deepEqual, setOwn } from '../../lib/json.ts';
 import { sortedStrings } from '../../lib/order.ts';
 import type { Kind } from '../kind.ts';
+import { apiVersionOf } from '../scheme.ts';
 import { quote } from '../status.ts';
 import type { Strategy } from '../strategy/strategy.ts';
 import { applyDefaults } from '../structural/defaults.ts';
+import { validateEmbedded } from '../structural/embedded.ts';
 import { validateListTypes } from '../structural/list-types.ts';
 import { ratchetedRules, validateRules } from '../structural/rules.ts';
 import { propertyOf, type Schema } from '../structural/schema.ts';
@@ -12,7 +14,6 @@ import { validateValue } from '../structural/validate-value.ts';
 import type { CustomResourceSubresourceScale, KubeObject } from '../types.gen.ts';
 import { invalid, type FieldErrors } from '../validation/field.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../validation/metadata.ts';
-import { validateEmbedded } from './embedded.ts';
 import { validateScalePaths } from './scale.ts';
 
 type Resource = KubeObject & { readonly status?: unknown };
@@ -25,12 +26,13 @@ export function customStrategy(kind: Kind, schema: Schema, scale?: CustomResourc
     return [...all, ...validateRules({ value, schema, path: '', old }, all)];
   };
   const validate = (object: Resource, old?: Resource): FieldErrors => {
-    if (object.kind !== kind.kind) return [invalid('kind', object.kind, `must be ${kind.kind}`)];
+    const wrongType = validateType(kind, object);
+    if (wrongType.length > 0) return wrongType;
     const errors = [
       ...validateObjectMeta(kind, object),
       ...validateValue(object, schema, old),
       ...validateScalePaths(object, scale, false),
-      ...validateEmbedded(object, schema),
+      ...validateEmbedded({ value: object, schema, path: '', old: undefined }),
     ];
     return withListsAndRules(errors, object, old);
   };
@@ -45,7 +47,8 @@ export function customStrategy(kind: Kind, schema: Schema, scale?: CustomResourc
     prepareForStatusUpdate(next, old) {
       const { status } = next;
       for (const name of Object.keys(next)) Reflect.deleteProperty(next, name);
-      setStatus(Object.assign(next, deepClone(old)), status);
+      for (const [name, value] of Object.entries(deepClone(old))) setOwn(next, name, value);
+      setStatus(next, status);
       delete next.metadata.managedFields;
     },
     bumpsGeneration: (next, old) => !deepEqual({ ...next, metadata: undefined }, { ...old, metadata: undefined }),
@@ -62,9 +65,24 @@ export function customStrategy(kind: Kind, schema: Schema, scale?: CustomResourc
       ];
       return withListsAndRules(errors, next, old);
     },
-    warnings: (object, isNew) =>
-      isNew ? sortedStrings(object.metadata.finalizers ?? []).flatMap(finalizerWarning) : [...ratchetedRules(object)],
+    warnings: ({ metadata }, isNew) =>
+      isNew ? sortedStrings(metadata.finalizers ?? []).flatMap(finalizerWarning) : [],
+    updateWarnings(next, old) {
+      const known = new Set(old.metadata.finalizers);
+      const added = sortedStrings(next.metadata.finalizers ?? []).filter((name) => !known.has(name));
+      return [...ratchetedRules(next), ...added.flatMap(finalizerWarning)];
+    },
   };
+}
+
+function validateType(kind: Kind, object: KubeObject): FieldErrors {
+  const wanted = [
+    ['kind', kind.kind],
+    ['apiVersion', apiVersionOf(kind)],
+  ] as const;
+  return wanted.flatMap(([name, text]) =>
+    object[name] === text ? [] : [invalid(name, object[name], `must be ${text}`)],
+  );
 }
 
 function setStatus(object: { status?: unknown }, status: unknown): void {

@@ -1,6 +1,6 @@
 // How field owners divide a custom resource. Models kube-openapi/pkg/schemaconv.
 import { sortedStrings } from '../../lib/order.ts';
-import { ANY_LEAF, DEDUCED, type Structure } from '../managed-fields/structure.ts';
+import { DEDUCED, type Structure } from '../managed-fields/structure.ts';
 import type { Scalar } from '../schema.ts';
 import {
   EMBEDDED,
@@ -22,6 +22,7 @@ const SCALARS: Readonly<Record<string, Scalar>> = {
   string: 'string',
 };
 
+const LEAF = { form: 'leaf', shape: { form: 'any' } } as const;
 const TEXT: Structure = { form: 'leaf', shape: { form: 'string' } };
 const RESOURCE: readonly (readonly [string, Structure])[] = [
   ['apiVersion', TEXT],
@@ -37,10 +38,13 @@ export function structureOfResource(schema: Schema): Structure {
 function ofSchema(schema: Schema, preserves = false): Structure {
   const { type = '' } = schema;
   if (type === 'array') return ofList(schema);
-  if (type === 'object') return schema[MAP_TYPE] === 'atomic' ? ANY_LEAF : ofObject(schema, preserves);
+  if (type === 'object')
+    return schema[MAP_TYPE] === 'atomic'
+      ? { ...LEAF, whole: ofObject(schema, preserves) }
+      : ofObject(schema, preserves);
   const form = SCALARS[type];
   if (form !== undefined) return { form: 'leaf', shape: { form } };
-  return schema[PRESERVES] === true ? DEDUCED : ANY_LEAF;
+  return schema[PRESERVES] === true ? DEDUCED : LEAF;
 }
 
 function ofObject(schema: Schema, preserves: boolean): Structure {
@@ -56,9 +60,10 @@ function ofObject(schema: Schema, preserves: boolean): Structure {
 
 function ofList(schema: Schema): Structure {
   const items = itemsOf(schema) ?? {};
-  if (schema[LIST_TYPE] === 'set') return { form: 'set', of: ANY_LEAF };
-  if (schema[LIST_TYPE] !== 'map') return ANY_LEAF;
+  const of = ofSchema(items, schema[PRESERVES] === true);
+  if (schema[LIST_TYPE] === 'set') return { form: 'set', of: of.form === 'leaf' ? of : LEAF };
+  if (schema[LIST_TYPE] !== 'map') return { ...LEAF, items: of };
   const keys = sortedStrings(schema[LIST_KEYS] ?? []);
   const defaults = Object.fromEntries(keys.map((key) => [key, propertyOf(items, key)?.default]));
-  return { form: 'list-map', keys, of: ofSchema(items, schema[PRESERVES] === true), defaults };
+  return { form: 'list-map', keys, of, defaults };
 }

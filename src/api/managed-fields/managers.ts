@@ -99,7 +99,7 @@ export function trackUpdate(kind: Kind, live: KubeObject | undefined, next: Kube
   }
   const others = entries
     .map((entry) =>
-      isSame(entry, own) || entry.apiVersion !== own.apiVersion
+      isSame(entry, own) || (entry.apiVersion !== own.apiVersion && customOf(kind) === undefined)
         ? entry
         : withFields(entry, difference(difference(setOf(entry), taken), removed)),
     )
@@ -205,13 +205,15 @@ function checkConfiguration(kind: Kind, config: Readonly<Record<string, unknown>
       `Incorrect version specified in apply patch. Specified patch version: ${version}, expected: ${wanted}`,
     );
   }
+  const said = typeof config['kind'] === 'string' ? config['kind'] : '';
+  if (customOf(kind) !== undefined && said !== kind.kind)
+    throw badRequest(`invalid object type: ${version}, Kind=${said}`);
   const metadata = isObject(config['metadata']) ? config['metadata'] : {};
   if ((metadata['managedFields'] ?? null) !== null) throw badRequest('metadata.managedFields must be nil');
   const problems = problemsOf(rootOf(kind), config);
   if (problems.length === 0) return;
   const text = problems.length === 1 ? problems[0] : `errors:\n${problems.map((problem) => `  ${problem}`).join('\n')}`;
   const [namespace, name] = [metadata['namespace'] ?? '', metadata['name'] ?? ''].map(String);
-  const said = typeof config['kind'] === 'string' ? config['kind'] : '';
   throw plainError(
     `failed to create typed patch object (${namespace}/${name}; ${version.includes('/') ? '' : '/'}${version}, Kind=${said}): ${text}`,
   );

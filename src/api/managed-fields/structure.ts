@@ -7,7 +7,8 @@ import { fieldOf, fieldsOf } from '../schema.ts';
 
 /** A value's form for ownership. */
 export type Structure =
-  | { readonly form: 'leaf'; readonly shape: Shape }
+  /** A schema can describe the inside of a leaf: `whole` an atomic object, and `items` an atomic list. */
+  | { readonly form: 'leaf'; readonly shape: Shape; readonly whole?: Structure; readonly items?: Structure }
   | Struct
   /** Any value without a schema: objects are maps, and all else is a leaf. */
   | { readonly form: 'deduced' }
@@ -31,7 +32,7 @@ export interface Struct {
 }
 
 export const DEDUCED: Structure = { form: 'deduced' };
-export const ANY_LEAF: Structure = { form: 'leaf', shape: { form: 'any' } };
+const ANY_LEAF: Structure = { form: 'leaf', shape: { form: 'any' } };
 const ANY_MAP: Structure = { form: 'map', of: DEDUCED };
 
 /** The form that these values have. */

@@ -16,9 +16,9 @@ export function problemsOf(root: Structure, object: unknown): string[] {
 
 function check(structure: Structure, value: unknown, path: string, problems: string[]): void {
   if (value === null || value === undefined || structure.form === 'deduced') return;
-  if (structure.form === 'leaf') return checkShape(structure.shape, value, path, problems);
+  if (structure.form === 'leaf') return checkLeaf(structure, value, path, problems);
   if (structure.form === 'struct' || structure.form === 'map') {
-    if (!isObject(value)) return void problems.push(`${path}: expected map, got ${shown(value)}`);
+    if (!isObject(value)) return void problems.push(`${path}: expected map, got &{${goValue(value)}}`);
     for (const [name, inner] of Object.entries(value)) {
       const next = memberOf(structure, name);
       if (next === undefined) problems.push(`${path}.${name}: field not declared in schema`);
@@ -26,9 +26,13 @@ function check(structure: Structure, value: unknown, path: string, problems: str
     }
     return;
   }
-  if (!Array.isArray(value)) return void problems.push(`${path}: expected list, got ${shown(value)}`);
+  if (!Array.isArray(value)) return void problems.push(`${path}: expected list, got &{${goValue(value)}}`);
   const seen = new Set<string>();
   for (const [i, item] of value.entries()) {
+    if (structure.form === 'list-map' && item !== null && !isObject(item)) {
+      problems.push(`${path}: element ${i}: associative list with keys may not have non-map elements`);
+      continue;
+    }
     if (
       structure.form === 'list-map' &&
       isObject(item) &&
@@ -46,6 +50,14 @@ function check(structure: Structure, value: unknown, path: string, problems: str
   }
 }
 
+function checkLeaf(leaf: Extract<Structure, { form: 'leaf' }>, value: unknown, path: string, problems: string[]): void {
+  const { shape, whole, items } = leaf;
+  if (whole !== undefined) return check(whole, value, path, problems);
+  if (items === undefined) return checkShape(shape, value, path, problems);
+  if (!Array.isArray(value)) return void problems.push(`${path}: expected list, got &{${goValue(value)}}`);
+  value.forEach((item, i) => check(items, item, `${path}[${i}]`, problems));
+}
+
 function checkShape(shape: Shape, value: unknown, path: string, problems: string[]): void {
   if (value === null || value === undefined) return;
   switch (shape.form) {
@@ -54,7 +66,7 @@ function checkShape(shape: Shape, value: unknown, path: string, problems: string
     case 'map':
       return check({ form: 'map', of: { form: 'leaf', shape: shape.of } }, value, path, problems);
     case 'list':
-      if (!Array.isArray(value)) return void problems.push(`${path}: expected list, got ${shown(value)}`);
+      if (!Array.isArray(value)) return void problems.push(`${path}: expected list, got &{${goValue(value)}}`);
       return value.forEach((item, i) => checkShape(shape.of, item, `${path}[${i}]`, problems));
     case 'string':
     case 'bytes':
@@ -123,7 +135,9 @@ export function mergeApplied(root: Structure, live: object, applied: object): Re
 
 function merged(given: Structure, live: unknown, applied: unknown): unknown {
   const structure = resolved(given, live, applied);
-  if (live === undefined || live === null || applied === null || structure.form === 'leaf') return applied;
+  if (live === undefined || live === null || structure.form === 'leaf') return applied;
+  // A null counts as an empty object or list, so the fields of other managers stay.
+  if (applied === null) return Object.keys(live).length === 0 ? null : live;
   if (structure.form === 'struct' || structure.form === 'map') {
     if (!isObject(applied) || !isObject(live)) return applied;
     const result: Record<string, unknown> = { ...live };

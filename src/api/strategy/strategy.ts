@@ -22,6 +22,8 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   readonly bumpsGeneration?: (next: T, old: T) => boolean;
   /** Texts of `Warning` headers for a create or an update. Pod templates have their own. */
   readonly warnings?: (object: T, isNew: boolean) => string[];
+  /** Texts of `Warning` headers about what an update adds. */
+  readonly updateWarnings?: (next: T, old: T) => string[];
 }
 
 export function specChanged(next: object, old: object): boolean {

@@ -2,7 +2,7 @@
 import { decodeBase64Error } from '../../lib/base64.ts';
 import { daysInMonth } from '../../lib/time.ts';
 import { dns1123Label, dns1123Subdomain } from '../names.ts';
-import { isCidr, isIPv4, isIPv6 } from '../validation/ip.ts';
+import { isCidr, isIP, isIPv6 } from '../validation/ip.ts';
 
 type Check = (text: string) => boolean;
 
@@ -14,15 +14,15 @@ const matches =
 const FORMATS: Readonly<Record<string, Check>> = {
   bsonobjectid: matches(/^[0-9a-f]{24}$/i),
   byte: (text) => text !== '' && !/[\r\n]/.test(text) && decodeBase64Error(text) === undefined,
-  cidr: isCidr,
+  cidr: (text) => isCidr(withoutZeros(text)),
   creditcard: isCreditCard,
   date: isDate,
   datetime: isDateTime,
   duration: isDuration,
   email: (text) => /^[^\s@<>]+@[^\s@<>]+$/.test(text.endsWith('>') ? text.slice(text.indexOf('<') + 1, -1) : text),
   hexcolor: matches(/^#?(?:[0-9a-f]{3}){1,2}$/i),
-  hostname: (text) => text.length <= 255 && text.split('.').every(matches(/^(?!-)[\p{L}\p{S}\d-]{1,63}(?<!-)$/u)),
-  ipv4: isIPv4,
+  hostname: isHostname,
+  ipv4: (text) => text.includes('.') && isIP(withoutZeros(text)),
   ipv6: isIPv6,
   isbn: (text) => isIsbn10(text) || isIsbn13(text),
   isbn10: isIsbn10,
@@ -37,7 +37,7 @@ const FORMATS: Readonly<Record<string, Check>> = {
       ?.slice(1)
       .every((part) => Number(part) < 256) === true,
   ssn: matches(/^\d{3}[- ]\d{2}[- ]\d{4}$/),
-  uri: (text) => /^(?:\/|[a-z][a-z\d+.-]*:)/i.test(text) && !/\p{Cc}/u.test(text),
+  uri: (text) => /^(?:\/|[a-z][a-z\d+.-]*:)/i.test(text) && !/\p{Cc}|^[^/]+\/\/[^/?]* /u.test(text),
   uuid: (text) => uuidOf(text) !== undefined,
   uuid3: (text) => uuidOf(text)?.[12] === '3',
   uuid4: (text) => /^.{12}4...[89ab]/i.test(uuidOf(text) ?? ''),
@@ -48,6 +48,19 @@ const FORMATS: Readonly<Record<string, Check>> = {
 export function formatCheckOf(format: string | undefined): Check | undefined {
   const name = format?.replaceAll('-', '') ?? '';
   return Object.hasOwn(FORMATS, name) ? FORMATS[name] : undefined;
+}
+
+/** Upstream allows zeros before the numbers of an address. */
+function withoutZeros(text: string): string {
+  return text.replace(/(^|[./])0+(?=\d)/g, '$1');
+}
+
+/** A name without dots may have a hyphen only as its second character. The last label of other names has only letters. */
+function isHostname(text: string): boolean {
+  const labels = text.split('.');
+  if (text.length > 255 || !labels.every(matches(/^(?!-)[\p{L}\p{S}\d-]{1,63}$/u))) return false;
+  if (labels.length === 1) return !text.includes('-', 2);
+  return !text.includes('-.') && /^\p{L}{2,}$/u.test(labels.at(-1) ?? '');
 }
 
 function uuidOf(text: string): string | undefined {
@@ -97,5 +110,5 @@ function isCreditCard(text: string): boolean {
   const digits = text.replace(/\D/g, '');
   const weigh = (digit: number, i: number): number =>
     (digits.length - i) % 2 === 1 ? digit : digit * 2 - (digit > 4 ? 9 : 0);
-  return /^[1-6]\d{12,15}$/.test(digits) && checksum(digits, weigh) % 10 === 0;
+  return /^(?:[3-6]|2131|1800)/.test(digits) && /^\d{13,16}$/.test(digits) && checksum(digits, weigh) % 10 === 0;
 }

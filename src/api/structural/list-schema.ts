@@ -1,12 +1,15 @@
 // Checks the type and the keys of a list in a schema.
+import { LimitError } from '../../lib/limits.ts';
 import { forbiddenField, invalid, notSupported, required, type FieldError } from '../validation/field.ts';
 import { itemsOf, LIST_KEYS, LIST_TYPE, MAP_TYPE, propertyOf, type Schema } from './schema.ts';
 import { typeMustBe } from './structural.ts';
 
+const MAX_KEYS = 32;
 const LIST_TYPES = ['atomic', 'set', 'map'];
 
 export function validateListSchema(schema: Schema, path: string): FieldError[] {
   const { [LIST_TYPE]: listType, [LIST_KEYS]: keys = [] } = schema;
+  if (keys.length > MAX_KEYS) throw new LimitError(`${MAX_KEYS} keys of one list`);
   const at = `${path}.${LIST_TYPE}`;
   const needsMap = `must be map if ${LIST_KEYS} is non-empty`;
   if (listType === undefined) return keys.length > 0 ? [required(at, needsMap)] : [];

@@ -6,10 +6,10 @@ import { LIST_TYPE, type Schema } from './schema.ts';
 import { partsOf } from './walk-value.ts';
 
 export function validateListTypes(value: unknown, schema: Schema): FieldError[] {
-  const errors: FieldError[] = [];
+  const errors: FieldError[][] = [];
   for (const part of partsOf({ value, schema, path: '', old: undefined }))
-    if (Array.isArray(part.value)) errors.push(...checkList(part.value, part.schema, part.path));
-  return errors;
+    if (Array.isArray(part.value)) errors.push(checkList(part.value, part.schema, part.path));
+  return errors.flat();
 }
 
 function checkList(list: readonly unknown[], schema: Schema, path: string): FieldError[] {

@@ -1,7 +1,6 @@
 // A structural schema gives each field one type, outside of all logical junctors. Models apiextensions-apiserver/pkg/apiserver/schema.
 import { deepEqual } from '../../lib/json.ts';
 import { compareStrings } from '../../lib/order.ts';
-import { regexpOf } from '../../lib/regexp.ts';
 import { forbiddenField, invalid, required, type FieldError } from '../validation/field.ts';
 import {
   EMBEDDED,
@@ -21,8 +20,10 @@ import {
 
 type Level = 'at the root' | 'for specified array items' | 'for specified object fields';
 
-export function validateStructural(schema: Schema, path: string): FieldError[] {
+/** `badPatterns`: upstream sorts their errors among the others. */
+export function validateStructural(schema: Schema, path: string, badPatterns: readonly FieldError[]): FieldError[] {
   const errors = [
+    ...badPatterns,
     ...checkNode(schema, 'at the root', path),
     ...junctorsOf(schema).flatMap(([step, nested]) => checkComplete(nested, schema, path, `${path}.${step}`)),
   ];
@@ -101,19 +102,13 @@ const INTEGER_OR_STRING = [{ type: 'integer' }, { type: 'string' }];
 /** `mayName`: the schema may name its two types in `anyOf`, as generators do for a field that is a number or a text. */
 function checkValidations(schema: Schema, path: string, mayName: boolean): FieldError[] {
   const namesTypes = ({ anyOf }: Schema): boolean => mayName && deepEqual(anyOf, INTEGER_OR_STRING);
-  const errors = junctorsOf(schema).flatMap(([step, nested]) => {
+  return junctorsOf(schema).flatMap(([step, nested]) => {
     if (step.startsWith('anyOf') && namesTypes(schema)) return [];
     return checkNested(
       step === 'allOf[0]' && namesTypes(nested) ? { ...nested, anyOf: [] } : nested,
       `${path}.${step}`,
     );
   });
-  const { pattern = '' } = schema;
-  if (regexpOf(pattern) === undefined) {
-    const detail = `must be a valid regular expression, but isn't: error parsing regexp: \`${pattern}\``;
-    errors.push(invalid(`${path}.pattern`, pattern, detail));
-  }
-  return errors;
 }
 
 /** The fields that only the structure may have, and how upstream calls their absence. */
@@ -141,7 +136,7 @@ function checkNested(schema: Schema, path: string): FieldError[] {
     ...propertiesOf(schema).flatMap(([name, property]) => checkNested(property, `${path}.properties[${name}]`)),
   ];
   for (const [name, absent] of ONLY_IN_STRUCTURE)
-    if (absent === 'undefined' ? (schema[name] ?? null) !== null : isSet(schema[name]))
+    if (isSet(schema[name]) || (name === 'default' && (schema[name] ?? null) !== null))
       errors.push(forbiddenField(`${path}.${name}`, `must be ${absent} to be structural`));
   if (propertyOf(schema, 'metadata') !== undefined)
     errors.push(forbiddenField(`${path}.properties[metadata]`, 'must not be specified in a nested context'));

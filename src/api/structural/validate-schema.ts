@@ -1,8 +1,10 @@
 // Checks the schema in a CustomResourceDefinition. Models apiextensions-apiserver/pkg/apis/apiextensions/validation.
-import { deepClone, sortKeys } from '../../lib/json.ts';
 import { forbiddenField, invalid, notSupported, type FieldError } from '../validation/field.ts';
+import { validateDefaults } from './default-schema.ts';
+import { formatCheckOf } from './formats.ts';
+import { internalSchema } from './internal-form.ts';
 import { validateListSchema } from './list-schema.ts';
-import { prune } from './prune.ts';
+import { Patterns } from './patterns.ts';
 import { validateRuleFields } from './rule-fields.ts';
 import {
   EMBEDDED,
@@ -19,7 +21,6 @@ import {
   type Schema,
 } from './schema.ts';
 import { isSet, typeMustBe, validateStructural } from './structural.ts';
-import { validateValue } from './validate-value.ts';
 
 /** A schema inside the root, with its surroundings. */
 export interface SchemaNode {
@@ -44,15 +45,27 @@ export type CheckRules = (nodes: readonly SchemaNode[], path: string) => FieldEr
 /** `path` ends with `openAPIV3Schema`. */
 export function validateSchema(schema: Schema, path: string, hasStatus: boolean, checkRules: CheckRules): FieldError[] {
   const nodes = [...nodesOf({ schema, path, isRoot: true, parents: [], inMetadata: false, isNested: false })];
-  const structural = nodes.some(isUnreadable) ? [] : validateStructural(schema, path);
+  const patterns = new Patterns();
+  const badPatterns = nodes.flatMap((node) => checkPattern(node, patterns));
+  const isReadable = !nodes.some(isUnreadable);
+  const structural = isReadable ? validateStructural(schema, path, badPatterns) : [];
   const errors = [
     ...(hasStatus ? checkRootWithStatus(schema, path) : []),
     ...(schema.nullable === true ? [forbiddenField(`${path}.nullable`, 'nullable cannot be true at the root')] : []),
-    ...(structural.length > 0 ? structural : nodes.flatMap(checkDefault)),
+    ...(structural.length > 0 || !isReadable ? structural : validateDefaults(schema, path, patterns)),
     ...nodes.flatMap(checkNode),
   ];
   if (errors.length > 0) return errors;
+  if (!isReadable) return [invalid(path, '', "OpenAPIV3Schema 'schema' is not supported")];
   return checkRules(nodes, path);
+}
+
+/** The formats of strings that the server does not check. */
+export function unknownFormats(schema: Schema): string[] {
+  const nodes = [...nodesOf({ schema, path: '', isRoot: true, parents: [], inMetadata: false, isNested: false })];
+  return nodes.flatMap(({ schema: { type, format } }) =>
+    type === 'string' && format !== undefined && formatCheckOf(format) === undefined ? [format] : [],
+  );
 }
 
 function* nodesOf(node: SchemaNode): Generator<SchemaNode> {
@@ -89,7 +102,10 @@ const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
 /** Upstream cannot even ask whether such a schema is structural. */
 function isUnreadable({ schema }: SchemaNode): boolean {
   return (
-    UNSUPPORTED.some((name) => schema[name] !== undefined) || isSchemaList(schema.items) || schema[PRESERVES] === false
+    schema.$schema !== undefined ||
+    UNSUPPORTED.some((name) => schema[name] !== undefined) ||
+    isSchemaList(schema.items) ||
+    schema[PRESERVES] === false
   );
 }
 
@@ -104,17 +120,15 @@ function checkRootWithStatus(schema: Schema, path: string): FieldError[] {
     return [invalid(`${path}.type`, type, `only "object" is allowed as the type ${condition}`)];
   const allowed = new Set([...ALLOWED_AT_ROOT.toLowerCase().split(' '), PRESERVES, RULES]);
   const isAllowed = Object.entries(schema).every(([name, value]) => !isSet(value) || allowed.has(name.toLowerCase()));
-  return isAllowed ? [] : [invalid(path, schema, `only [${ALLOWED_AT_ROOT}] fields are allowed ${condition}`)];
+  return isAllowed
+    ? []
+    : [invalid(path, internalSchema(schema), `only [${ALLOWED_AT_ROOT}] fields are allowed ${condition}`)];
 }
 
-function checkDefault({ schema, path, inMetadata, isNested, isRoot }: SchemaNode): FieldError[] {
-  const { default: value = null } = schema;
-  if (value === null || isNested) return [];
-  const hasUnknown = !inMetadata && prune(deepClone(value), schema, isRoot).length > 0;
-  return [
-    ...(hasUnknown ? [invalid(`${path}.default`, sortKeys(value), 'must not have unknown fields')] : []),
-    ...validateValue(value, schema, undefined, `${path}.default`),
-  ];
+function checkPattern({ schema: { pattern }, path }: SchemaNode, patterns: Patterns): FieldError[] {
+  const found = pattern === undefined ? undefined : patterns.get(pattern);
+  if (typeof found !== 'string') return [];
+  return [invalid(`${path}.pattern`, pattern, `must be a valid regular expression, but isn't: ${found}`)];
 }
 
 function checkNode(node: SchemaNode): FieldError[] {

@@ -43,11 +43,16 @@ export function forbiddenField(field: string, detail: string): FieldError {
 }
 
 export function tooLong(field: string, limit: number): FieldError {
-  return error('FieldValueTooLong', field, 'Too long', `may not be more than ${limit} bytes`);
+  return error('FieldValueTooLong', field, 'Too long', `may not be more than ${limit} byte${limit === 1 ? '' : 's'}`);
 }
 
 export function tooMany(field: string, count: number, limit: number): FieldError {
-  return error('FieldValueTooMany', field, `Too many: ${count}`, `must have at most ${limit} items`);
+  return error(
+    'FieldValueTooMany',
+    field,
+    `Too many: ${count}`,
+    `must have at most ${limit} item${limit === 1 ? '' : 's'}`,
+  );
 }
 
 /** Lists the supported values in the given order. */

@@ -1,5 +1,5 @@
 // Handles a request from start to end. Models the handler chain of apiserver/pkg/server/config.go and endpoints/installer.go.
-import { limitText, MAX_DEPTH } from '../../lib/limits.ts';
+import { LimitError, limitText, MAX_DEPTH } from '../../lib/limits.ts';
 import { isTooDeep } from '../../lib/json.ts';
 import type { Exchange } from '../../sim/net/http.ts';
 import type { RequestContext } from './context.ts';
@@ -41,6 +41,7 @@ import { handleUpdate } from './handlers/update.ts';
 import { handleWatch } from './handlers/watch.ts';
 import { negotiate, REPRESENTATIONS, PLAIN } from './negotiate.ts';
 import { yamlOfJson, type Yaml } from './plain-json.ts';
+import { isCustomPath } from './registry.ts';
 import { requestInfoOf } from './request-info.ts';
 import { respondError, respondForbidden, respondPlain, respondPretty } from './respond.ts';
 import { storageError } from './storage/errors.ts';
@@ -209,6 +210,8 @@ async function dispatch(server: Server, ctx: RequestContext): Promise<void> {
   const review = reviewKindOf(group, plural);
   if (review !== undefined) return handleReview(server, ctx, review);
   const resource = server.resource(group, version, plural);
+  if (!server.registry.isBuiltIn(group, version) && !isCustomPath(resource, ctx.info))
+    return respondPlain(ctx, 404, '404 page not found\n');
   if (resource === undefined || !isInScope(resource, ctx)) throw noSuchPath();
   if (!isDefined(resource.kind) && needsDefinition(ctx)) await loadLateDefinitions(server, resource.kind);
   const deprecation = DEPRECATED.get(resource.kind) ?? customOf(resource.kind)?.deprecation;
@@ -293,6 +296,7 @@ function run(server: Server, ctx: RequestContext, answers: Answers, handler: () 
       if (answers.given()) return;
       if (error instanceof EtcdFailure) respondError(ctx, storageError(error, server.env));
       else if (error instanceof ApiError) respondError(ctx, error);
+      else if (error instanceof LimitError) respondError(ctx, badRequest(error.message));
       else recoverFrom(server, ctx, error);
     }
   });

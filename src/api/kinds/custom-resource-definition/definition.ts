@@ -2,6 +2,8 @@
 import { deepClone } from '../../../lib/json.ts';
 import type { Mutable } from '../../defaults/mutable.ts';
 import { define } from '../../definition.ts';
+import { quote } from '../../status.ts';
+import { unknownFormats } from '../../structural/validate-schema.ts';
 import type { CustomResourceDefinition } from '../../types.gen.ts';
 import { CUSTOM_RESOURCE_DEFINITION } from './kind.ts';
 import { validateDefinition, validateNames } from './validation.ts';
@@ -21,7 +23,7 @@ export const customResourceDefinitionDefinition = define<CustomResourceDefinitio
     if ((definition.status?.storedVersions ?? []).length === 0) addStoredVersion(definition);
   },
   prepareForCreate(definition) {
-    definition.status = { acceptedNames: { plural: '', kind: '' } };
+    Object.assign(definition, { status: { conditions: null, acceptedNames: { plural: '', kind: '' } } });
     addStoredVersion(definition);
   },
   prepareForUpdate(next, old) {
@@ -34,7 +36,17 @@ export const customResourceDefinitionDefinition = define<CustomResourceDefinitio
     ...validateObjectMetaUpdate(next, old),
     ...validateNames(next.status?.acceptedNames ?? { plural: '', kind: '' }, 'status.acceptedNames'),
   ],
+  warnings: (definition, isNew) => (isNew ? formatWarnings(definition) : []),
+  updateWarnings(next, old) {
+    const known = new Set(formatWarnings(old));
+    return formatWarnings(next).filter((warning) => !known.has(warning));
+  },
 });
+
+function formatWarnings({ spec }: CustomResourceDefinition): string[] {
+  const formats = spec.versions.flatMap(({ schema }) => unknownFormats(schema?.openAPIV3Schema ?? {}));
+  return [...new Set(formats)].map((format) => `unrecognized format ${quote(format)}`);
+}
 
 function addStoredVersion(definition: Mutable<CustomResourceDefinition>): void {
   const name = (definition.spec.versions ?? []).find(({ storage }) => storage)?.name;

@@ -1,4 +1,7 @@
 // Models apiextensions-apiserver/pkg/apis/apiextensions/validation.
+import { base64ToText } from '../../../lib/base64.ts';
+import { LimitError } from '../../../lib/limits.ts';
+import { readPem } from '../../../lib/x509/pem.ts';
 import { isConditionTrue } from '../../conditions.ts';
 import { dns1035Label, dns1123Subdomain } from '../../names.ts';
 import type {
@@ -18,17 +21,20 @@ import { joinedComplaints, validateSharedParts, validateVersions } from './versi
 /** `old`: the stored definition, in an update. */
 export function validateDefinition(definition: CustomResourceDefinition, old?: CustomResourceDefinition): FieldErrors {
   const { metadata, spec } = definition;
-  const errors = validateObjectMeta(CUSTOM_RESOURCE_DEFINITION, definition);
-  if (old === undefined && metadata.name !== '' && metadata.name !== `${spec.names.plural}.${spec.group}`)
-    errors.push(invalid('metadata.name', metadata.name, 'must be spec.names.plural+"."+spec.group'));
-  errors.push(...validateSpec(spec));
-  if (old !== undefined) errors.push(...validateImmutable(spec, old));
-  errors.push(...validateStoredVersions(definition), ...validateApproval(definition, old));
-  if (spec.preserveUnknownFields === true) {
-    const instead = 'set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead';
-    errors.push(invalid('spec.preserveUnknownFields', true, `cannot set to true, ${instead}`));
-  }
-  return errors;
+  const isMisnamed =
+    old === undefined && metadata.name !== '' && metadata.name !== `${spec.names.plural}.${spec.group}`;
+  const instead = 'set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead';
+  return [
+    ...validateObjectMeta(CUSTOM_RESOURCE_DEFINITION, definition),
+    ...(isMisnamed ? [invalid('metadata.name', metadata.name, 'must be spec.names.plural+"."+spec.group')] : []),
+    ...validateSpec(spec),
+    ...(old === undefined ? [] : [...validateAuthorities(spec, old), ...validateImmutable(spec, old)]),
+    ...validateStoredVersions(definition),
+    ...validateApproval(definition, old),
+    ...(spec.preserveUnknownFields === true
+      ? [invalid('spec.preserveUnknownFields', true, `cannot set to true, ${instead}`)]
+      : []),
+  ];
 }
 
 function validateSpec(spec: CustomResourceDefinitionSpec): FieldErrors {
@@ -37,16 +43,29 @@ function validateSpec(spec: CustomResourceDefinitionSpec): FieldErrors {
     group === '' ? [required('spec.group')] : joinedComplaints('spec.group', group, dns1123Subdomain(group));
   if (errors.length === 0 && !group.includes('.'))
     errors.push(invalid('spec.group', group, 'should be a domain with at least one dot'));
-  errors.push(...validateChoice('spec.scope', scope, ['Cluster', 'Namespaced']), ...validateVersions(versions));
-  for (const name of ['plural', 'singular', 'kind', 'listKind'] as const)
-    if ((names[name] ?? '') === '') errors.push(required(`spec.names.${name}`));
+  const missing = (['plural', 'singular', 'kind', 'listKind'] as const).filter((name) => (names[name] ?? '') === '');
   return [
     ...errors,
+    ...validateChoice('spec.scope', scope, ['Cluster', 'Namespaced']),
+    ...validateVersions(spec.versions),
+    ...missing.map((name) => required(`spec.names.${name}`)),
     ...validateNames(names, 'spec.names'),
     ...validateSharedParts(versions),
     ...(spec.conversion === undefined ? [] : validateConversion(spec.conversion)),
   ];
 }
+
+/** A new definition may have a placeholder for its webhook's authority. One that works may not get such a bundle. */
+function validateAuthorities(spec: CustomResourceDefinitionSpec, old: CustomResourceDefinition): FieldErrors {
+  const bundleOf = ({ conversion }: CustomResourceDefinitionSpec) => conversion?.webhook?.clientConfig?.caBundle ?? '';
+  const isBroken = (bundle: string): boolean => bundle !== '' && readPem(base64ToText(bundle)) === undefined;
+  const wasWorking = isConditionTrue(old.status?.conditions, 'Established') && !isBroken(bundleOf(old.spec));
+  if (!wasWorking || !isBroken(bundleOf(spec))) return [];
+  const problem = 'unable to load root certificates: unable to parse bytes as PEM block';
+  return [invalid('spec.conversion.webhookClientConfig.caBundle', bundleOf(spec), problem)];
+}
+
+const MAX_NAMES = 64;
 
 function validateChoice(field: string, value: string, supported: readonly string[]): FieldErrors {
   if (value === '') return [required(field)];
@@ -55,6 +74,8 @@ function validateChoice(field: string, value: string, supported: readonly string
 
 export function validateNames(names: CustomResourceDefinitionNames, path: string): FieldErrors {
   const { plural, singular = '', kind, listKind = '', shortNames = [], categories = [] } = names;
+  if (shortNames.length + categories.length > MAX_NAMES)
+    throw new LimitError(`${MAX_NAMES} short names and categories`);
   const label = (field: string, text: string): FieldErrors =>
     joinedComplaints(`${path}.${field}`, text, dns1035Label(text));
   const mixedCase = (field: string, text: string): FieldErrors => {
@@ -89,8 +110,10 @@ function validateConversion({ strategy, webhook }: CustomResourceConversion): Fi
   if (clientConfig === undefined) errors.push(required(config, 'required when strategy is set to Webhook'));
   else errors.push(...validateClientConfig(clientConfig, config));
   if (versions.length === 0) return [...errors, required(reviews)];
+  const seen = new Set<string>();
   for (const [i, version] of versions.entries()) {
-    const problems = versions.indexOf(version) < i ? ['duplicate version'] : dns1035Label(version);
+    const problems = seen.has(version) ? ['duplicate version'] : dns1035Label(version);
+    seen.add(version);
     errors.push(...complaints(`${reviews}[${i}]`, version, problems));
   }
   if (!versions.some((version) => REVIEW_VERSIONS.includes(version)))

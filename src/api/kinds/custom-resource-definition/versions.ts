@@ -1,9 +1,11 @@
 // Checks the versions of a CustomResourceDefinition. Upstream first moves each part that all versions share up into the spec, so errors in
 // such a part name `spec.validation` and not `spec.versions[0].schema`.
 import { deepEqual } from '../../../lib/json.ts';
+import { LimitError } from '../../../lib/limits.ts';
 import { dns1035Label } from '../../names.ts';
 import { followPath } from '../../structural/field-path.ts';
 import { checkRules } from '../../structural/check-rules.ts';
+import { internalForm, internalSchema } from '../../structural/internal-form.ts';
 import type { Schema } from '../../structural/schema.ts';
 import { validateSchema } from '../../structural/validate-schema.ts';
 import type {
@@ -14,6 +16,8 @@ import type {
 } from '../../types.gen.ts';
 import { complaints, duplicate, invalid, required, tooMany, type FieldErrors } from '../../validation/field.ts';
 
+const MAX_VERSIONS = 64;
+const MAX_COLUMNS = 256;
 const MAX_SELECTABLE_FIELDS = 8;
 const MAX_WARNING_LENGTH = 256;
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
@@ -60,24 +64,35 @@ function isShared({ name }: Part, versions: readonly Version[]): boolean {
   return versions.every((version) => deepEqual(version[name], versions[0]?.[name]));
 }
 
-export function validateVersions(versions: readonly Version[]): FieldErrors {
+export function validateVersions(given: readonly Version[] | undefined): FieldErrors {
+  const versions = given ?? [];
+  if (versions.length > MAX_VERSIONS) throw new LimitError(`${MAX_VERSIONS} versions of a kind`);
+  if (versions.some(({ additionalPrinterColumns = [] }) => additionalPrinterColumns.length > MAX_COLUMNS))
+    throw new LimitError(`${MAX_COLUMNS} printer columns`);
   const own = PARTS.filter((part) => !isShared(part, versions));
-  const errors = versions.flatMap(({ schema }, i) =>
+  const sharesSchema = !own.some(({ name }) => name === 'schema');
+  const missing = versions.flatMap(({ schema }, i) =>
     schema?.openAPIV3Schema === undefined ? [required(`spec.versions[${i}].schema.openAPIV3Schema`)] : [],
   );
-  for (const [i, version] of versions.entries()) {
-    const path = `spec.versions[${i}]`;
-    errors.push(
-      ...joinedComplaints(`${path}.name`, version.name, dns1035Label(version.name)),
-      ...complaints(`${path}.deprecationWarning`, version.deprecationWarning, warningProblems(version)),
-      ...own.flatMap(({ name, validate }) => validate(version, `${path}.${name}`, [version])),
-    );
-  }
-  const shown = versions.length === 0 ? null : versions.map((version) => asInternal(version, own));
+  const errors = missing.concat(
+    versions.flatMap((version, i) => {
+      const path = `spec.versions[${i}]`;
+      return [
+        ...joinedComplaints(`${path}.name`, version.name, dns1035Label(version.name)),
+        ...complaints(`${path}.deprecationWarning`, version.deprecationWarning, warningProblems(version)),
+        ...own.flatMap(({ name, validate }) =>
+          name === 'selectableFields' && sharesSchema && version[name] !== undefined
+            ? [invalid(`${path}.${name}`, '', 'may only be set when `version.schema.openAPIV3Schema` is not included')]
+            : validate(version, `${path}.${name}`, [version]),
+        ),
+      ];
+    }),
+  );
+  const shown = () => given?.map((version) => asInternal(version, own));
   if (new Set(versions.map(({ name }) => name)).size < versions.length)
-    errors.push(invalid('spec.versions', shown, 'must contain unique version names'));
+    errors.push(invalid('spec.versions', shown(), 'must contain unique version names'));
   if (versions.filter(({ storage }) => storage).length !== 1)
-    errors.push(invalid('spec.versions', shown, 'must have exactly one version marked as storage version'));
+    errors.push(invalid('spec.versions', shown(), 'must have exactly one version marked as storage version'));
   const first = versions[0]?.name ?? '';
   return [...errors, ...(first === '' ? [] : joinedComplaints('spec.version', first, dns1035Label(first)))];
 }
@@ -96,19 +111,18 @@ export function joinedComplaints(field: string, value: string, messages: readonl
 
 /** A version as an error shows it. */
 function asInternal(version: Version, own: readonly Part[]): object {
-  const part = (name: Part['name']): unknown =>
-    own.some((each) => each.name === name) ? (version[name] ?? null) : null;
-  return {
-    Name: version.name,
-    Served: version.served,
-    Storage: version.storage,
-    Deprecated: version.deprecated ?? false,
-    DeprecationWarning: version.deprecationWarning ?? null,
-    Schema: part('schema'),
-    Subresources: part('subresources'),
-    AdditionalPrinterColumns: part('additionalPrinterColumns'),
-    SelectableFields: part('selectableFields'),
-  };
+  const { schema, subresources, additionalPrinterColumns, selectableFields } = version;
+  const [root, scale] = [schema?.openAPIV3Schema, subresources?.scale];
+  const shared = PARTS.filter((part) => !own.includes(part)).map(({ name }) => [name, null] as const);
+  return internalForm('version', {
+    ...version,
+    schema: schema && { OpenAPIV3Schema: root === undefined ? null : internalSchema(root) },
+    subresources:
+      subresources && internalForm('subresources', { ...subresources, scale: scale && internalForm('scale', scale) }),
+    additionalPrinterColumns: additionalPrinterColumns?.map((column) => internalForm('column', column)),
+    selectableFields: selectableFields?.map(({ jsonPath }) => ({ JSONPath: jsonPath })),
+    ...Object.fromEntries(shared),
+  });
 }
 
 function warningProblems({ deprecated = false, deprecationWarning: text }: Version): string[] {

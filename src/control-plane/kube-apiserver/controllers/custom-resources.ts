@@ -2,6 +2,7 @@
 import { CUSTOM_RESOURCE_DEFINITION } from '../../../api/kinds/index.ts';
 import { loadLateDefinitions } from '../late-definitions.ts';
 import type { Server } from '../server.ts';
+import { follow } from './follow.ts';
 
 export function startCustomResources(server: Server): void {
   const { env, startHooks } = server;
@@ -18,11 +19,10 @@ export function startCustomResources(server: Server): void {
     if (changed !== undefined) changed();
     else if (cache.count(cache.prefix) > 0) await (loading ??= load());
   };
-  const follow = async (): Promise<void> => {
-    while (!(await cache.fresh(0)));
-    cache.listen(cache.revision, { event: () => env.spawn(sync), closed: () => env.spawn(follow) });
-    await sync();
-    startHooks.done('crd-informer-synced');
-  };
-  env.spawn(follow);
+  follow(server, CUSTOM_RESOURCE_DEFINITION, () =>
+    env.spawn(async () => {
+      await sync();
+      if (startHooks.isPending('crd-informer-synced')) startHooks.done('crd-informer-synced');
+    }),
+  );
 }

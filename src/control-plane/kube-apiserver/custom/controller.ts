@@ -4,7 +4,9 @@ import { API_SERVICE, CUSTOM_RESOURCE_DEFINITION } from '../../../api/kinds/inde
 import { ApiError, isConflict, isNotFound } from '../../../api/status.ts';
 import type { CustomResourceDefinition, KubeObject } from '../../../api/types.gen.ts';
 import { deepEqual } from '../../../lib/json.ts';
+import { LimitError } from '../../../lib/limits.ts';
 import { formatTime, SECOND } from '../../../lib/time.ts';
+import { follow } from '../controllers/follow.ts';
 import { LOOPBACK } from '../controllers/system-objects.ts';
 import { createObject } from '../handlers/create.ts';
 import { deleteObject } from '../handlers/delete.ts';
@@ -15,7 +17,7 @@ import type { Server } from '../server.ts';
 import { EtcdFailure } from '../storage/etcd-client.ts';
 import { withMetadata } from '../storage/objects.ts';
 import { nextStatus } from './naming.ts';
-import { Serving } from './serving.ts';
+import { overlapsBuiltIn, Serving } from './serving.ts';
 
 /** The pause before the next attempt, and between two looks at instances that wait for their finalizers. */
 const RETRY = 5 * SECOND;
@@ -57,12 +59,13 @@ export function createController(server: Server): () => void {
       run(group, () => reconcileGroup(server, serving, group));
     run('', () => registerGroups(server));
   };
+  follow(server, API_SERVICE, changed);
   return changed;
 }
 
 /** After a conflict, the cache brings the other write, which starts the task again. */
 function ignoreRace(error: unknown): boolean {
-  if (!(error instanceof ApiError) && !(error instanceof EtcdFailure)) throw error;
+  if (!(error instanceof ApiError) && !(error instanceof LimitError) && !(error instanceof EtcdFailure)) throw error;
   return isConflict(error);
 }
 
@@ -137,7 +140,9 @@ async function finalize(server: Server, serving: Serving, definition: CustomReso
     if ((await instances()).length > 0) return false;
   }
   const finalizers = metadata.finalizers.filter((name) => name !== CLEANUP_FINALIZER);
-  const done = terminating('False', 'InstanceDeletionCompleted', 'removed all instances');
+  const done = overlapsBuiltIn(definition)
+    ? terminating('False', 'OverlappingBuiltInResource', 'instances overlap with built-in resources in storage')
+    : terminating('False', 'InstanceDeletionCompleted', 'removed all instances');
   await write(server, {
     ...done,
     metadata: withMetadata(done, { finalizers: finalizers.length === 0 ? undefined : finalizers }).metadata,

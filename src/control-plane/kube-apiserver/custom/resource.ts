@@ -1,14 +1,15 @@
 // One served version of a custom kind. Models crdHandler of apiextensions-apiserver/pkg/apiserver.
-import { decodeCustom } from '../../../api/custom/decode.ts';
 import { customKind, schemaOf } from '../../../api/custom/kind.ts';
 import { isConditionTrue } from '../../../api/conditions.ts';
-import { DecodeError } from '../../../api/decode.ts';
 import { apiVersionOf, parseApiVersion } from '../../../api/scheme.ts';
-import { forbidden, plainError } from '../../../api/status.ts';
+import { forbidden } from '../../../api/status.ts';
 import { applyDefaults } from '../../../api/structural/defaults.ts';
+import { decodeEmbedded } from '../../../api/structural/embedded.ts';
+import { prune, pruneNulls } from '../../../api/structural/prune.ts';
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion, KubeObject } from '../../../api/types.gen.ts';
 import { must } from '../../../lib/assert.ts';
-import { sortKeys } from '../../../lib/json.ts';
+import { deepClone, isObject, sortKeys } from '../../../lib/json.ts';
+import { LimitError } from '../../../lib/limits.ts';
 import { DEFAULT_RULES } from '../resources/rules.ts';
 import type { Converter, ServedResource, Server } from '../server.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
@@ -74,15 +75,24 @@ export function customResource(
   };
 }
 
-/** A copy that fits the schema of its own version. Its keys are sorted as Go sorts them, so equal objects have equal texts. */
-function normalized({ spec }: CustomResourceDefinition, object: KubeObject, withDefaults: boolean): KubeObject {
+/**
+ * A copy that fits the schema of its own version. Its keys are sorted as Go sorts them, so equal objects have equal texts. It never fails,
+ * because one stored object must not end every list and watch.
+ */
+function normalized(definition: CustomResourceDefinition, object: KubeObject, withDefaults: boolean): KubeObject {
   const { apiVersion, kind, metadata } = object;
-  const schema = schemaOf(spec.versions.find(({ name }) => name === parseApiVersion(apiVersion).version));
+  const schema = schemaOf(definition.spec.versions.find(({ name }) => name === parseApiVersion(apiVersion).version));
+  const value = deepClone({ ...object, metadata: undefined });
+  prune(value, schema, true);
+  pruneNulls(value, schema);
+  decodeEmbedded({ value, schema, path: '', old: undefined });
   try {
-    const { value } = decodeCustom({ ...object, metadata: undefined }, schema);
     if (withDefaults) applyDefaults(value, schema);
-    return Object.assign({ kind, apiVersion, metadata }, sortKeys(value), { metadata });
   } catch (error) {
-    throw error instanceof DecodeError ? plainError(error.message) : error;
+    if (!(error instanceof LimitError)) throw error;
+    return normalized(definition, object, false);
   }
+  const sorted = sortKeys(value);
+  const head = { kind, apiVersion, metadata };
+  return { ...head, ...(isObject(sorted) ? sorted : {}), ...head };
 }

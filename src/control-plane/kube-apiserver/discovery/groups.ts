@@ -89,7 +89,7 @@ export function apiGroupList(server: Server, remote: readonly object[]): object 
 export function apiResourceList(server: Server, group: string, version: string): object {
   const resources = kindsIn(server, group, version).flatMap((kind) => [
     resourceEntry(kind),
-    ...sortBy(kind.subresources, ({ name }) => name).map((subresource) => subresourceEntry(kind, subresource)),
+    ...subresourcesOf(kind).map((subresource) => subresourceEntry(kind, subresource)),
   ]);
   const binding = { name: 'bindings', singularName: 'binding', namespaced: true, kind: 'Binding', verbs: ['create'] };
   return {
@@ -98,6 +98,10 @@ export function apiResourceList(server: Server, group: string, version: string):
     groupVersion: apiVersionOf({ group, version }),
     resources: group === '' ? [binding, ...resources] : resources,
   };
+}
+
+function subresourcesOf(kind: Kind): readonly Subresource[] {
+  return customOf(kind) === undefined ? sortBy(kind.subresources, ({ name }) => name) : kind.subresources;
 }
 
 function resourceEntry(kind: Kind): object {
@@ -170,10 +174,12 @@ function resourceDiscovery(kind: Kind): object {
     ...(kind.categories.length === 0 ? {} : { categories: kind.categories }),
     ...(kind.subresources.length === 0
       ? {}
-      : { subresources: sortBy(kind.subresources, ({ name }) => name).map(subresourceDiscovery) }),
+      : { subresources: subresourcesOf(kind).map((each) => subresourceDiscovery(each, customOf(kind) && kind)) }),
   };
 }
 
-function subresourceDiscovery({ name, group = '', version = '', kind, verbs }: Subresource): object {
+/** Only the subresources of a custom kind name its group. */
+function subresourceDiscovery(subresource: Subresource, custom: Kind | undefined): object {
+  const { name, group = custom?.group ?? '', version = custom?.version ?? '', kind, verbs } = subresource;
   return { subresource: name, responseKind: { group, version, kind }, verbs };
 }

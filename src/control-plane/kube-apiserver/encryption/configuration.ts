@@ -39,10 +39,14 @@ export function readEncryption(disk: Disk, path: string): Rules | string {
         transformersOf(provider, `resources[${index}].providers[${at}]`, path),
       ),
     }));
-    return KINDS.flatMap((kind) => {
-      const rule = rules.find(({ resources }) => resources.some((name) => matches(name, kind)));
-      return rule === undefined ? [] : [[kind.storagePrefix, rule.transformers] as const];
-    });
+    return (key) => {
+      const [, , group = '', plural = ''] = key.split('/');
+      // The keys of a custom resource start with its group.
+      const kind = KINDS.find(({ storagePrefix }) => key.startsWith(storagePrefix));
+      if (kind === undefined && !group.includes('.')) return [];
+      const wanted = kind ?? { group, plural };
+      return rules.find(({ resources }) => resources.some((name) => matches(name, wanted)))?.transformers ?? [];
+    };
   } catch (error) {
     if (error instanceof Invalid) return `error while parsing file: ${error.message}`;
     throw error;
@@ -50,7 +54,7 @@ export function readEncryption(disk: Disk, path: string): Rules | string {
 }
 
 /** `secrets`, `deployments.apps`, `*.apps`, `*.` for the core group, and `*.*`. */
-function matches(name: string, { plural, group }: Kind): boolean {
+function matches(name: string, { plural, group }: Pick<Kind, 'plural' | 'group'>): boolean {
   const dot = name.indexOf('.');
   const [resource, wanted] = dot < 0 ? [name, ''] : [name.slice(0, dot), name.slice(dot + 1)];
   return (resource === '*' || resource === plural) && (wanted === '*' || wanted === group);

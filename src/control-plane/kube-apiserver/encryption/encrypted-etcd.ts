@@ -11,16 +11,14 @@ export interface Transformer {
   readonly cipher?: Cipher;
 }
 
-/** The transformers of all keys below a path. The first one writes, and all read. */
-export type Rules = readonly (readonly [path: string, transformers: readonly Transformer[]])[];
+/** The transformers of a key. The first one writes, and all read. */
+export type Rules = (key: string) => readonly Transformer[];
 
 const ENCRYPTED = 'k8s:enc:';
 
-export function encryptedEtcd(etcd: EtcdClient, rules: Rules, random: Random): EtcdClient {
+export function encryptedEtcd(etcd: EtcdClient, transformersOf: Rules, random: Random): EtcdClient {
   /** Keys whose values are encrypted with an old key or provider. */
   const stale = new Set<string>();
-  const transformersOf = (key: string): readonly Transformer[] =>
-    rules.find(([path]) => key.startsWith(path))?.[1] ?? [];
   const bytes = (length: number): Uint8Array => Uint8Array.from({ length }, () => random.below(256));
 
   const sealed = (key: string, value: string): string => {

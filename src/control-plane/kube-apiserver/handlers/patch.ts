@@ -17,7 +17,7 @@ import { applyStrategicPatch } from '../../../api/patch/strategic.ts';
 import { strictPatchProblems, strictProblems } from '../../../api/strict.ts';
 import { badRequest, failure, plainError, quote, unsupportedMediaType } from '../../../api/status.ts';
 import { withDefaults } from '../../../api/strategy/index.ts';
-import { isObject } from '../../../lib/json.ts';
+import { isObject, stableStringify } from '../../../lib/json.ts';
 import { sortedKeys } from '../../../lib/order.ts';
 import { member, withMetadata } from '../storage/objects.ts';
 import { mediaTypeOf } from '../decode.ts';
@@ -62,11 +62,12 @@ export async function handlePatch(server: Server, ctx: RequestContext, resource:
 export function readPatch(
   ctx: RequestContext,
   kind: ExpectedKind,
+  isCustom = customOf(kind) !== undefined,
 ): { readonly patcher: Patcher; readonly dryRun: boolean } {
   const { body, headers } = ctx.exchange.request;
   const type = mediaTypeOf(headers['content-type']);
   // A schema has no merge keys.
-  if (customOf(kind) !== undefined && type !== JSON_PATCH && type !== MERGE_PATCH)
+  if (isCustom && type !== JSON_PATCH && type !== MERGE_PATCH)
     throw unsupportedMediaType([JSON_PATCH, MERGE_PATCH, APPLY_PATCH]);
   if (!PATCH_TYPES.includes(type)) throw failure(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {});
   const options = writeOptions('PatchOptions', ctx.query, type);
@@ -130,20 +131,24 @@ function applyPatch(
     aside ? withMetadata(current, { managedFields: undefined }) : current,
   );
   if (!isObject(patched)) throw badRequest('the patch makes no object');
+  const isCustom = customOf(kind) !== undefined;
   try {
-    const problem = type === STRATEGIC_PATCH ? undefined : typeProblem(patched, kind);
+    const problem = type === STRATEGIC_PATCH || isCustom ? undefined : typeProblem(patched, kind);
     if (problem !== undefined) throw new DecodeError(problem);
     const { value, unknown } = decodeAs(kind, patched, current);
     const problems = validation === 'Ignore' ? [] : [...said, ...strictPatchProblems([], unknown)];
-    if (problems.length > 0 && validation === 'Strict')
-      throw badRequest(`strict decoding error: ${problems.join(', ')}`);
-    ctx.warnings.push(...problems);
-    return { ...value, kind: current.kind, apiVersion: current.apiVersion } as unknown as KubeObject;
+    const strict = `strict decoding error: ${problems.join(', ')}`;
+    if (problems.length > 0 && validation === 'Strict') throw isCustom ? new DecodeError(strict) : badRequest(strict);
+    for (const text of problems) ctx.warnings.push(text);
+    // Validation checks the type of a custom resource.
+    const own = isCustom ? {} : { kind: current.kind, apiVersion: current.apiVersion };
+    return { ...value, ...own } as unknown as KubeObject;
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
     if (type === STRATEGIC_PATCH) throw unreadable(goValue(patch), conversionError(error.message));
     const { metadata } = patched;
     const whole = aside && isObject(metadata) ? { ...patched, metadata: { ...metadata, managedFields } } : patched;
+    if (isCustom) throw unreadable(stableStringify(whole), error.message);
     throw unreadable(
       stringifyJson(Object.fromEntries(sortedKeys(whole).map((key) => [key, member(whole, key)]))),
       error.message,

@@ -96,7 +96,9 @@ export async function handleList(server: Server, ctx: RequestContext, resource: 
 
 export function listText(resource: ServedResource, items: readonly Stored[], metadata: object): string {
   const { kind } = resource;
-  const head = `{"kind":"${customOf(kind)?.listKind ?? `${kind.kind}List`}","apiVersion":"${apiVersionOf(kind)}","metadata":${JSON.stringify(metadata)},"items":[`;
+  const custom = customOf(kind);
+  const own = custom === undefined ? metadata : { continue: '', ...metadata };
+  const head = `{"kind":"${custom?.listKind ?? `${kind.kind}List`}","apiVersion":"${apiVersionOf(kind)}","metadata":${JSON.stringify(own)},"items":[`;
   return `${head}${itemsText(resource, items)}]}`;
 }
 

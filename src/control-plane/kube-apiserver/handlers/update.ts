@@ -6,7 +6,13 @@ import type { Stored } from '../storage/objects.ts';
 import { trackUpdate } from '../../../api/managed-fields/managers.ts';
 import { keyOf } from '../../../api/scheme.ts';
 import { specChanged } from '../../../api/strategy/strategy.ts';
-import { asWritten, prepareForCreate, validateCreate, withDefaults } from '../../../api/strategy/index.ts';
+import {
+  asWritten,
+  definitionOf,
+  prepareForCreate,
+  validateCreate,
+  withDefaults,
+} from '../../../api/strategy/index.ts';
 import { groupResource } from '../../../api/group-names.ts';
 import { ApiError, badRequest, conflict, invalid, notFound } from '../../../api/status.ts';
 import { warningsFor } from '../../../api/warnings.ts';
@@ -186,7 +192,7 @@ class Update {
     const complete = await this.#reserve(prepared, current);
     reject(rulesOfUpdate(this.#plan.subresource).validate(kind, complete, current));
     if (this.#plan.subresource !== 'status') reject(validatePrivileged(this.#server, kind, complete));
-    if (specChanged(complete, current)) this.#warn(complete);
+    this.#warn(complete, current);
     await checkAdmission(this.#server, this.#attributes('UPDATE'), complete, current);
     if (this.#nothingKeeps(complete, current))
       throw new NothingKeepsIt(withResourceVersion(complete, revisionOf(current)));
@@ -284,10 +290,16 @@ class Update {
     return this.reservation?.object ?? next;
   }
 
-  #warn(object: KubeObject): void {
+  #warn(object: KubeObject, old?: KubeObject): void {
     if (this.#warned) return;
-    this.#warned = true;
-    for (const text of warningsFor(this.#resource.kind, object, false)) this.#ctx.warnings.push(text);
+    const { kind } = this.#resource;
+    const texts = old === undefined || specChanged(object, old) ? warningsFor(kind, object, false) : [];
+    const added =
+      old !== undefined && this.#plan.subresource === '' && definitionOf(kind).updateWarnings?.(object, old);
+    for (const text of texts.concat(added || [])) {
+      this.#warned = true;
+      this.#ctx.warnings.push(text);
+    }
   }
 
   /** Models registry's ShouldDeleteDuringUpdate. */

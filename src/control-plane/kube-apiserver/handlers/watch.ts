@@ -122,7 +122,10 @@ class Watcher {
     const end = (): void => this.#end();
     endings?.add(end);
     this.#cancels.push(cancel, () => endings?.delete(end));
-    this.#schedule();
+    const { group, version, plural } = this.#resource.kind;
+    // The definition may have changed while the request waited.
+    if (this.#server.resource(group, version, plural) === this.#resource) this.#schedule();
+    else end();
   }
 
   /** The mark of the objects that can match, if the selector implies one. */

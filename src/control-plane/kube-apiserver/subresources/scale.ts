@@ -5,7 +5,7 @@ import type { RequestContext } from '../context.ts';
 import type { Handler, ServedResource, Server } from '../server.ts';
 import { customOf } from '../../../api/custom-type.ts';
 import { scaleOf, withReplicas } from '../../../api/scale.ts';
-import { badRequest, conflict } from '../../../api/status.ts';
+import { badRequest, conflict, quote } from '../../../api/status.ts';
 import { AGE, ageOf, count, NAME, type Table } from '../../../api/table.ts';
 import { asInvalid } from '../../../api/strategy/index.ts';
 import { validateScale } from '../../../api/validation/workloads.ts';
@@ -50,7 +50,7 @@ export const handleScaleUpdate: Handler = async (server, ctx, resource) => {
 };
 
 export const handleScalePatch: Handler = async (server, ctx, resource) => {
-  const { patcher, dryRun } = readPatch(ctx, SCALE);
+  const { patcher, dryRun } = readPatch(ctx, SCALE, customOf(resource.kind) !== undefined);
   await rescale(server, ctx, resource, dryRun, (current) => asScale(patcher(current)));
 };
 
@@ -70,8 +70,9 @@ async function rescale(
     mayCreate: false,
     transform(current) {
       if (current === undefined) throw badRequest('nothing to scale');
+      const scaler = customOf(resource.kind)?.scale;
       const scale = wanted(scaleFor(resource, current, false));
-      reject(asInvalid(SCALE, scale, validateScale(scale)));
+      if (scaler === undefined) reject(asInvalid(SCALE, scale, validateScale(scale)));
       const uid = scale.metadata.uid ?? '';
       if (uid !== '' && uid !== current.metadata.uid) {
         throw conflict(
@@ -81,9 +82,11 @@ async function rescale(
         );
       }
       const { resourceVersion } = scale.metadata;
-      const scaler = customOf(resource.kind)?.scale;
       if (scaler === undefined)
         return withReplicas(asScalable(withMetadata(current, { resourceVersion: resourceVersion ?? '' })), scale);
+      const missing = scaler.missingIn(current);
+      if (missing !== undefined && ctx.info.verb === 'patch' && !ctx.exchange.request.body.includes('replicas'))
+        throw badRequest(`the spec replicas field ${quote(missing)} cannot be empty`);
       const version = resourceVersion ?? current.metadata.resourceVersion;
       return scaler.withReplicas(withMetadata(current, { resourceVersion: version }), scale.spec.replicas ?? 0);
     },
