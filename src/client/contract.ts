@@ -45,8 +45,9 @@ export interface Informers {
   for<T extends KubeObject>(resource: Resource<T>): Informer<T>;
   /** The shared informer of this resource, if there is one. */
   find(resource: Resource): Informer<KubeObject> | undefined;
-  /** A new, started informer with one user, which may stop it. */
-  separate(resource: Resource): Informer<KubeObject>;
+  /** A started informer that runs until all who asked for it have released it. */
+  acquire(resource: Resource): Informer<KubeObject>;
+  release(resource: Resource): void;
   start(): void;
   /** Runs `then` after all requested informers are synced. */
   whenSynced(then: () => void): void;

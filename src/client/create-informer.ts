@@ -37,7 +37,8 @@ export const createInformer: CreateInformer = <T extends KubeObject>(
   const indexes = createIndexes<T>();
   const handlers = new Set<Handler<T>>();
   const waiters: (() => void)[] = [];
-  const random = env.choices.random(`informer ${env.host} ${env.name} ${JSON.stringify([resource.plural, options])}`);
+  const name = resource.isCustom ? `${resource.group}/${resource.version}/${resource.plural}` : resource.plural;
+  const random = env.choices.random(`informer ${env.host} ${env.name} ${JSON.stringify([name, options])}`);
   let resourceVersion = '';
   let synced = false;
   let started = false;
@@ -66,14 +67,14 @@ export const createInformer: CreateInformer = <T extends KubeObject>(
   }
 
   const filter = Object.entries(options)
-    .map(([name, value]) => `${name}=${String(value)}`)
+    .map(([option, value]) => `${option}=${String(value)}`)
     .join(' ');
 
   function moveTo(version: string | undefined, by: WatchStep): void {
     if (version === undefined || version === '' || version === resourceVersion) return;
     resourceVersion = version;
     const component = `${env.host}/${env.name}`;
-    const note = { type: 'belief', component, resource: resource.plural, resourceVersion, by } as const;
+    const note = { type: 'belief', component, resource: name, resourceVersion, by } as const;
     env.trace(filter === '' ? note : { ...note, filter });
   }
 

@@ -1,4 +1,5 @@
 // Asks an API server which kinds it serves. Models client-go/discovery with aggregated documents.
+import { kindOfResource } from '../api/scheme.ts';
 import { isObject } from '../lib/json.ts';
 import type { Client } from './client.ts';
 import type { Resource } from './resources.ts';
@@ -6,7 +7,7 @@ import { errorOf } from './response-error.ts';
 
 export interface ApiResource extends Resource {
   readonly verbs: readonly string[];
-  /** Served by the preferred version of its group. */
+  /** No version of higher priority serves the resource. */
   readonly preferred: boolean;
 }
 
@@ -24,9 +25,11 @@ export async function discover(client: Client): Promise<Discovered> {
   const failed: string[] = [];
   for (const { metadata, versions } of groups) {
     const group = metadata.name ?? '';
-    for (const [place, { version, freshness, resources: served = [] }] of versions.entries()) {
+    const seen = new Set<string>();
+    for (const { version, freshness, resources: served = [] } of versions) {
       if (freshness === 'Stale') failed.push(group === '' ? version : `${group}/${version}`);
-      else resources.push(...served.map((each) => resourceOf(group, version, each, place === 0)));
+      else resources.push(...served.map((each) => resourceOf(group, version, each, !seen.has(each.resource))));
+      for (const { resource } of served) seen.add(resource);
     }
   }
   return { resources, failed };
@@ -57,5 +60,14 @@ async function read(client: Client, path: string): Promise<readonly GroupDiscove
 
 function resourceOf(group: string, version: string, served: ResourceDiscovery, preferred: boolean): ApiResource {
   const { resource: plural, responseKind, scope, verbs } = served;
-  return { group, version, kind: responseKind.kind, plural, namespaced: scope === 'Namespaced', verbs, preferred };
+  const found = {
+    group,
+    version,
+    kind: responseKind.kind,
+    plural,
+    namespaced: scope === 'Namespaced',
+    verbs,
+    preferred,
+  };
+  return kindOfResource(group, version, plural) === undefined ? { ...found, isCustom: true } : found;
 }

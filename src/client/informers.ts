@@ -8,14 +8,23 @@ import type { Resource } from './resources.ts';
 /** Models client-go's SharedInformerFactory. */
 export function createInformers(env: Env, client: Client): Informers {
   const informers = new Map<string, Informer<KubeObject>>();
+  const acquired = new Map<string, { readonly informer: Informer<KubeObject>; users: number }>();
   let started = false;
   const keyOf = ({ group, version, plural }: Resource): string => `${group}/${version}/${plural}`;
   return {
     find: (resource) => informers.get(keyOf(resource)),
-    separate(resource) {
-      const informer = createInformer(env, client, resource);
-      informer.start();
-      return informer;
+    acquire(resource) {
+      const held = acquired.get(keyOf(resource)) ?? { informer: createInformer(env, client, resource), users: 0 };
+      acquired.set(keyOf(resource), held);
+      held.users++;
+      held.informer.start();
+      return held.informer;
+    },
+    release(resource) {
+      const held = acquired.get(keyOf(resource));
+      if (held === undefined || --held.users > 0) return;
+      acquired.delete(keyOf(resource));
+      held.informer.stop();
     },
     for<T extends KubeObject>(resource: Resource<T>): Informer<T> {
       const key = keyOf(resource);

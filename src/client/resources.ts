@@ -53,6 +53,8 @@ export interface Resource<T extends KubeObject = KubeObject> {
   readonly kind: string;
   readonly plural: string;
   readonly namespaced: boolean;
+  /** Not built in, so it can go away, and its plural can be that of another group's kind. */
+  readonly isCustom?: true;
   readonly _type?: T;
 }
 

@@ -22,6 +22,8 @@ interface Place {
   readonly path: string;
   readonly patterns: Patterns;
   readonly budget: Budget;
+  /** Counts the checked values. */
+  readonly visits: { count: number };
 }
 
 /** Checks of values that share one limit on their work. */
@@ -34,7 +36,8 @@ export class Validation {
   }
 
   errorsOf(value: unknown, schema: Schema, old: unknown, root: string): FieldError[] {
-    const errors = check(value, schema, { root, path: '', patterns: this.#patterns, budget: this.#budget }, old);
+    const place = { root, path: '', patterns: this.#patterns, budget: this.#budget, visits: { count: 0 } };
+    const errors = check(value, schema, place, old);
     return [...new Map(errors.map((error) => [`${error.field} ${error.message}`, error])).values()];
   }
 }
@@ -48,6 +51,7 @@ export function validateValue(value: unknown, schema: Schema, old?: unknown, roo
 }
 
 function check(value: unknown, schema: Schema, place: Place, old?: unknown): FieldError[] {
+  place.visits.count++;
   place.budget.spend(STEPS_PER_VALUE + place.path.length);
   const errors = [
     ...paid(place, checkType(value, schema, place)),
@@ -103,6 +107,18 @@ function checkType(value: unknown, schema: Schema, place: Place): FieldError[] {
   return [wrongType(place, wanted.join(','), found)];
 }
 
+/** If no alternative is valid, upstream shows the errors of the one that has checked most. */
+interface Attempt {
+  readonly errors: readonly FieldError[];
+  readonly visits: number;
+}
+
+function attempt(value: unknown, schema: Schema, place: Place): Attempt {
+  const before = place.visits.count;
+  const errors = check(value, schema, place);
+  return { errors, visits: place.visits.count - before };
+}
+
 function checkJunctors(value: unknown, schema: Schema, place: Place): FieldError[] {
   const { anyOf = [], oneOf = [], allOf = [], not } = schema;
   if (anyOf.length + oneOf.length + allOf.length === 0 && not === undefined) return [];
@@ -110,9 +126,9 @@ function checkJunctors(value: unknown, schema: Schema, place: Place): FieldError
   const fail = (rule: string, details: readonly FieldError[] = []): void => {
     errors.push(paid(place, [invalid(shownPath(place.root), '', `${quote(place.path)} ${rule}`)]), details);
   };
-  const results = (list: readonly Schema[]): FieldError[][] => list.map((nested) => check(value, nested, place));
-  const countValid = (list: readonly FieldError[][]): number => list.filter(({ length }) => length === 0).length;
-  const closest = (list: readonly FieldError[][]) => list.reduce((a, b) => (b.length < a.length ? b : a));
+  const results = (list: readonly Schema[]): Attempt[] => list.map((nested) => attempt(value, nested, place));
+  const countValid = (list: readonly Attempt[]): number => list.filter((each) => each.errors.length === 0).length;
+  const closest = (list: readonly Attempt[]) => list.reduce((a, b) => (b.visits > a.visits ? b : a)).errors;
 
   const any = results(anyOf);
   if (any.length > 0 && countValid(any) === 0) fail('must validate at least one schema (anyOf)', closest(any));
@@ -121,7 +137,7 @@ function checkJunctors(value: unknown, schema: Schema, place: Place): FieldError
   if (one.length > 0 && countValid(one) === 0) fail(`${onlyOne} none valid`, closest(one));
   if (countValid(one) > 1) fail(`${onlyOne} ${countValid(one)} valid alternatives`);
   const all = results(allOf);
-  errors.push(all.flat());
+  errors.push(all.flatMap((each) => each.errors));
   if (countValid(all) < all.length)
     fail(`must validate all the schemas (allOf)${countValid(all) === 0 ? '. None validated' : ''}`);
   if (not !== undefined && check(value, not, place).length === 0) fail('must not validate the schema (not)');

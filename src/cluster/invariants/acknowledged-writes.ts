@@ -4,7 +4,7 @@ import type { Invariant } from './invariant.ts';
 
 /** Kinds whose key is `/registry/<resource>/…`. */
 const PLAIN =
-  /^\/apis?\/(?:v1|[a-z.0-9]+\/v1)\/(?:namespaces\/([^/?]+)\/)?(pods|configmaps|secrets|serviceaccounts|deployments|replicasets|endpointslices|leases)(?:\/([^/?]+))?(?:\?(.*))?$/;
+  /^\/apis?\/(?:v1|(?:apps|discovery\.k8s\.io|coordination\.k8s\.io)\/v1)\/(?:namespaces\/([^/?]+)\/)?(pods|configmaps|secrets|serviceaccounts|deployments|replicasets|endpointslices|leases)(?:\/([^/?]+))?(?:\?(.*))?$/;
 /** Longer than any request takes. */
 const KEPT: Micros = 90_000_000;
 

@@ -1,4 +1,4 @@
-import { keyOf, kindOf } from '../../api/scheme.ts';
+import { keyOf, kindOf, parseApiVersion } from '../../api/scheme.ts';
 import type { KubeObject, OwnerReference } from '../../api/types.gen.ts';
 import type { Action } from '../../sim/action.ts';
 import type { CommittedChange } from './commit.ts';
@@ -67,9 +67,25 @@ function stateOf(
   stored: ReadonlyMap<string, CommittedChange>,
 ): 'there' | 'waiting' | 'absent' {
   const kind = kindOf(owner);
-  if (kind === undefined) return 'absent';
-  const metadata = stored.get(keyOf(kind, namespace, owner.name))?.object?.metadata;
+  const found =
+    kind === undefined ? customOwner(owner, namespace, stored) : stored.get(keyOf(kind, namespace, owner.name));
+  const metadata = found?.object?.metadata;
   if (metadata?.uid !== owner.uid) return 'absent';
   const waits = metadata.deletionTimestamp !== undefined && metadata.finalizers?.includes(FOREGROUND) === true;
   return waits ? 'waiting' : 'there';
+}
+
+/** A reference does not name the plural in the key. An owner in another namespace counts as absent. */
+function customOwner(
+  { apiVersion, kind, name, uid }: OwnerReference,
+  namespace: string | undefined,
+  stored: ReadonlyMap<string, CommittedChange>,
+): CommittedChange | undefined {
+  const prefix = `/registry/${parseApiVersion(apiVersion).group}/`;
+  return [...stored.values()].find((change) => {
+    const object = change.key.startsWith(prefix) && change.key.endsWith(`/${name}`) ? change.object : undefined;
+    return (
+      object?.kind === kind && object.metadata.uid === uid && (object.metadata.namespace ?? namespace) === namespace
+    );
+  });
 }

@@ -31,7 +31,7 @@ export class Deliveries {
       const { resource, by, filter } = note;
       const to = Number(note.resourceVersion);
       const what = filter === undefined ? resource : `${resource} with ${filter}`;
-      const prefix = filter === undefined ? PREFIXES.get(resource) : undefined;
+      const prefix = filter === undefined ? prefixOfResource(resource) : undefined;
       return this.#step(source, what, { prefix, by, to, revisions: by === 'event' ? [to] : [], atomic: false });
     }
     if (note.type !== 'cache') return undefined;
@@ -51,6 +51,12 @@ export class Deliveries {
     for (const process of [...this.#positions.keys()])
       if (process.startsWith(`${host}/`)) this.#positions.delete(process);
   }
+}
+
+/** A belief names a custom kind as `group/version/plural`. */
+function prefixOfResource(name: string): string | undefined {
+  const [group, , plural] = name.split('/');
+  return plural === undefined ? PREFIXES.get(name) : `/registry/${group ?? ''}/${plural}/`;
 }
 
 /** Resources by their name in a belief. */

@@ -7,7 +7,8 @@ export const ORPHAN = 'orphan';
 
 export interface GraphNode {
   readonly uid: string;
-  readonly apiVersion: string;
+  /** A custom kind can change its preferred version. */
+  apiVersion: string;
   readonly kind: string;
   readonly namespace: string | undefined;
   readonly name: string;
@@ -33,6 +34,8 @@ export interface OwnerGraph {
   /** The object is certainly deleted. */
   removed(uid: string): void;
   isKnownAbsent(uid: string): boolean;
+  /** The uids of owners that no informer has reported. */
+  unobserved(): readonly string[];
 }
 
 /** Number of remembered uids of absent owners. The oldest are dropped first. */
@@ -121,9 +124,11 @@ export function createOwnerGraph(reactions: Reactions): OwnerGraph {
   return {
     get: (uid) => nodes.get(uid),
     isKnownAbsent: (uid) => absent.has(uid),
+    unobserved: () => [...nodes.values()].flatMap(({ uid, virtual }) => (virtual ? [uid] : [])),
     changed(object) {
       const known = nodes.get(object.metadata.uid ?? '');
       const node = known === undefined || known.virtual ? insert(object) : known;
+      node.apiVersion = object.apiVersion;
       relink(node, object.metadata.ownerReferences ?? []);
       transition(node, object);
     },

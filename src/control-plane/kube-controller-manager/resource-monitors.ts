@@ -32,7 +32,11 @@ interface Monitor {
 type OnChange = (object: KubeObject | undefined, old: KubeObject | undefined) => void;
 
 /** Asks every 30 s what is served, and watches all that can be deleted. */
-export function monitorResources({ env, client, informers }: ControllerContext, onChange: OnChange): ResourceMonitors {
+export function monitorResources(
+  { env, client, informers }: ControllerContext,
+  onChange: OnChange,
+  onSynced: () => void,
+): ResourceMonitors {
   const monitors = new Map<string, Monitor>();
   let known: readonly ApiResource[] = [];
 
@@ -43,33 +47,38 @@ export function monitorResources({ env, client, informers }: ControllerContext, 
     // The kinds of a silent server are unknown, so their monitors and mappings stay.
     const isSilent = (resource: Resource): boolean => failed.includes(apiVersionOf(resource));
     known = [...resources, ...known.filter(isSilent)];
-    for (const [key, { resource, informer, shared, ignore }] of monitors) {
+    for (const [key, { resource, shared, ignore }] of monitors) {
       if (served.has(key) || isSilent(resource)) continue;
       monitors.delete(key);
       ignore?.();
-      if (!shared) informer.stop();
+      if (!shared) informers.release(resource);
     }
+    proceed(({ resource }) => resource.isCustom === true);
     add([...served].flatMap(([key, resource]) => (monitors.has(key) ? [] : [resource])));
   }
 
-  /** A graph with some of the new kinds missing would take owners for absent. */
   function add(resources: readonly Resource[]): void {
     const added = resources.map((resource): Monitor => {
       const shared = informers.find(resource);
-      const monitor = { resource, informer: shared ?? informers.separate(resource), shared: shared !== undefined };
+      const monitor = { resource, informer: shared ?? informers.acquire(resource), shared: shared !== undefined };
       monitors.set(keyOf(resource), monitor);
       return monitor;
     });
-    let missing = added.length;
-    const synced = (): void => {
-      missing--;
-      if (missing > 0) return;
+    for (const { informer } of added) informer.whenSynced(() => proceed(() => false));
+  }
+
+  /**
+   * A graph with some of the new kinds missing would take owners for absent. But a custom kind whose conversion fails never syncs, so the
+   * collector waits for it only until the next discovery.
+   */
+  function proceed(mayLack: (monitor: Monitor) => boolean): void {
+    const waiting = [...monitors.values()].filter(({ ignore }) => ignore === undefined);
+    if (waiting.length === 0 || !waiting.every((monitor) => monitor.informer.synced || mayLack(monitor))) return;
+    if (waiting.every(({ informer }) => informer.synced))
       logInfo(env, 'garbagecollector.go:166', 'Garbage collector: all resource monitors have synced');
-      logInfo(env, 'garbagecollector.go:169', 'Proceeding to collect garbage');
-      for (const monitor of added)
-        if (monitors.get(keyOf(monitor.resource)) === monitor) monitor.ignore = monitor.informer.onChange(onChange);
-    };
-    for (const { informer } of added) informer.whenSynced(synced);
+    logInfo(env, 'garbagecollector.go:169', 'Proceeding to collect garbage');
+    for (const monitor of waiting) monitor.ignore = monitor.informer.onChange(onChange);
+    if (waiting.some(({ resource }) => resource.isCustom)) onSynced();
   }
 
   env.spawn(async () => {

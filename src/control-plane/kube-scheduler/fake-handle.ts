@@ -13,7 +13,8 @@ export function fakeHandle(...objects: readonly KubeObject[]): Handle {
   const informers: Informers = {
     for: (resource) => informerOf(resource, objects),
     find: (resource) => informerOf(resource, objects),
-    separate: (resource) => informerOf(resource, objects),
+    acquire: (resource) => informerOf(resource, objects),
+    release: () => undefined,
     start: () => undefined,
     whenSynced: (then) => then(),
   };

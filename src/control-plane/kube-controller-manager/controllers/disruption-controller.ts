@@ -117,6 +117,9 @@ function needsScale({ spec }: PodDisruptionBudget): boolean {
 const UNSCALED: Readonly<Record<string, string>> = { DaemonSet: 'daemonsets.apps', Job: 'jobs.batch', Node: 'nodes' };
 
 function scaleProblem(pods: readonly Pod[]): string | undefined {
+  const custom = pods.map(controllerOf).find((owner) => owner?.apiVersion.split('/')[0]?.includes('.'));
+  if (custom !== undefined)
+    return `Kubarium does not read the scale of the custom kind ${custom.kind}; use a number in minAvailable`;
   const name = pods.map((pod) => UNSCALED[controllerOf(pod)?.kind ?? '']).find((found) => found !== undefined);
   return name === undefined ? undefined : `${name} does not implement the scale subresource`;
 }

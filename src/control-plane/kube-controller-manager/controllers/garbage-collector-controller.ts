@@ -43,7 +43,12 @@ export const garbageCollectorController: ControllerProgram = {
       workers: WORKERS,
       work: (uid) => onNode(uid, (node) => attemptToOrphan(collector, node)),
     });
-    const monitors = monitorResources(context, (object, old) => graphChange(graph, object, old));
+    const monitors = monitorResources(
+      context,
+      (object, old) => graphChange(graph, object, old),
+      // An owner of a new kind may have gone before its informer started.
+      () => graph.unobserved().forEach((uid) => deletions.add(uid)),
+    );
   },
 };
 
@@ -178,8 +183,13 @@ async function dropOwners(
   object: KubeObject,
   uids: readonly string[],
 ): Promise<void> {
-  const ownerReferences = uids.map((uid) => ({ $patch: 'delete', uid }));
-  await patch(client, resource, object, { metadata: { uid: object.metadata.uid, ownerReferences } });
+  const kept = (object.metadata.ownerReferences ?? []).filter(({ uid }) => !uids.includes(uid));
+  await patchOwners(
+    client,
+    resource,
+    object,
+    resource.isCustom ? kept : uids.map((uid) => ({ $patch: 'delete', uid })),
+  );
 }
 
 async function unblockOwners(client: Client, resource: Resource, object: KubeObject): Promise<void> {
@@ -187,13 +197,21 @@ async function unblockOwners(client: Client, resource: Resource, object: KubeObj
     ...owner,
     blockOwnerDeletion: false,
   }));
-  await patch(client, resource, object, { metadata: { uid: object.metadata.uid, ownerReferences } });
+  await patchOwners(client, resource, object, ownerReferences);
 }
 
-async function patch(client: Client, resource: Resource, object: KubeObject, body: unknown): Promise<void> {
-  const { name, namespace } = object.metadata;
+/** A custom kind has no strategic merge. Its patch replaces the whole list, if the object is still the same. */
+async function patchOwners(
+  client: Client,
+  resource: Resource,
+  object: KubeObject,
+  ownerReferences: readonly object[],
+): Promise<void> {
+  const { name, namespace, uid, resourceVersion } = object.metadata;
+  const type = resource.isCustom ? 'application/merge-patch+json' : 'application/strategic-merge-patch+json';
+  const metadata = { uid, ...(resource.isCustom && { resourceVersion }), ownerReferences };
   try {
-    await client.patch(resource, name, namespace, 'application/strategic-merge-patch+json', body);
+    await client.patch(resource, name, namespace, type, { metadata });
   } catch (error) {
     if (!isMissing(error)) throw error;
   }

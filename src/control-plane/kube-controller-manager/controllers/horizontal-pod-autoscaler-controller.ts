@@ -1,7 +1,7 @@
 // Models pkg/controller/podautoscaler.
 import { withCondition } from '../../../api/conditions.ts';
 import { parseQuantity } from '../../../api/quantity.ts';
-import { matchesLabels, parseSelector } from '../../../api/selector.ts';
+import { matchesLabels, parseSelector, SelectorError } from '../../../api/selector.ts';
 import type {
   CrossVersionObjectReference,
   HorizontalPodAutoscaler,
@@ -78,6 +78,17 @@ export const horizontalPodAutoscalerController: ControllerProgram = {
 interface Draft {
   readonly autoscaler: HorizontalPodAutoscaler;
   conditions: readonly HorizontalPodAutoscalerCondition[];
+}
+
+/** A custom resource can have any text as its selector. */
+function selectorProblem(text: string): string | undefined {
+  try {
+    parseSelector(text);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof SelectorError)) throw error;
+    return `couldn't convert selector into a corresponding internal selector object: ${error.message}`;
+  }
 }
 
 class Refusal extends Error {}
@@ -183,6 +194,8 @@ class Autoscaling {
     } catch (error) {
       if (!(error instanceof Refusal) && !(error instanceof ApiError) && !(error instanceof RpcFailure)) throw error;
       const text = errorText(error);
+      // A custom kind may have another version now.
+      this.#kinds = this.#kinds.filter((each) => each.isCustom !== true || each.kind !== kind);
       this.#event(draft, 'Warning', 'FailedGetScale', text);
       this.#set(
         draft,
@@ -244,6 +257,12 @@ class Autoscaling {
     if (selector === '') {
       this.#event(draft, 'Warning', 'SelectorRequired', 'selector is required');
       this.#set(draft, 'ScalingActive', false, 'InvalidSelector', "the HPA target's scale is missing a selector");
+      return undefined;
+    }
+    const problem = selectorProblem(selector);
+    if (problem !== undefined) {
+      this.#event(draft, 'Warning', 'InvalidSelector', problem);
+      this.#set(draft, 'ScalingActive', false, 'InvalidSelector', problem);
       return undefined;
     }
     this.#selectors.set(key, selector);

@@ -94,7 +94,19 @@ async function deleteContents(
   const pods = await deleteKind(env, client, name, Pods);
   if (pods.count > 0) return [pods];
   const others = kinds.filter(({ group, plural }) => group !== Pods.group || plural !== Pods.plural);
-  return [pods, ...(await Promise.all(others.map((kind) => deleteKind(env, client, name, kind))))];
+  return [
+    pods,
+    ...(await Promise.all(others.map((kind) => deleteKind(env, client, name, kind).catch(failedFor(kind))))),
+  ];
+}
+
+/** The namespace reports a custom kind that the API server cannot list, for example because its conversion webhook is down. */
+function failedFor(resource: Resource): (error: unknown) => Remains {
+  return (error) => {
+    if (!(error instanceof ApiError) || resource.isCustom !== true) throw error;
+    const rest = { resource, count: 0, finalizers: new Map<string, number>(), seconds: 0 };
+    return error.reason === 'NotFound' ? rest : { ...rest, error: error.message };
+  };
 }
 
 async function deleteKind(env: Env, client: Client, namespace: string, resource: Resource): Promise<Remains> {

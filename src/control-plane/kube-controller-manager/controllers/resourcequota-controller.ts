@@ -2,6 +2,7 @@
 import { changesCharge } from '../../../api/quota/pods.ts';
 import type { Evaluator } from '../../../api/quota/index.ts';
 import { evaluatorOf, measure, quantitiesOf } from '../../../api/quota/index.ts';
+import { groupResource, KINDS } from '../../../api/scheme.ts';
 import type { KubeObject, Pod, ResourceQuota, Service } from '../../../api/types.gen.ts';
 import { ApiError } from '../../../client/client.ts';
 import type { Informer } from '../../../client/contract.ts';
@@ -15,7 +16,7 @@ import { createWorkQueue } from '../../../client/work-queue.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { sortedKeys } from '../../../lib/order.ts';
 import { MINUTE, SECOND } from '../../../sim/env.ts';
-import type { Micros } from '../../../sim/env.ts';
+import type { Cancel, Micros } from '../../../sim/env.ts';
 import { RpcFailure } from '../../../sim/net/http.ts';
 
 /** Upstream's default for --concurrent-resource-quota-syncs. */
@@ -28,6 +29,8 @@ const DISCOVERY: Micros = 30 * SECOND;
 interface Monitor {
   readonly evaluator: Evaluator;
   readonly informer: Informer<KubeObject>;
+  readonly resource: ApiResource;
+  readonly ignore: Cancel;
 }
 
 /** Counts again what quotas limit when objects disappear. The API server charges new objects itself. */
@@ -44,6 +47,8 @@ export const resourceQuotaController: ControllerProgram = {
       if (quota === undefined) return;
       queue.addAfter(key, RESYNC);
       const kinds = await monitorsOf(quota);
+      // The definition of a custom kind can come, change and go at any time.
+      if (sortedKeys(quota.spec.hard ?? {}).some(countsCustom)) queue.addAfter(key, DISCOVERY);
       const unsynced = kinds.find(({ informer }) => !informer.synced);
       if (unsynced !== undefined) return unsynced.informer.whenSynced(() => queue.add(key));
       const status = statusOf(quota, kinds, env.now());
@@ -77,6 +82,7 @@ function monitors(
     try {
       const { resources } = await discover(client);
       served = resources.filter(isCountable);
+      dropUnserved();
     } catch (error) {
       if (!(error instanceof ApiError) && !(error instanceof RpcFailure)) throw error;
       asked = -DISCOVERY;
@@ -85,27 +91,43 @@ function monitors(
     }
   }
 
+  function dropUnserved(): void {
+    for (const [key, { resource, ignore }] of watched) {
+      if (resource.isCustom !== true || served.some((each) => pathKey(each) === key)) continue;
+      watched.delete(key);
+      ignore();
+      informers.release(resource);
+    }
+  }
+
   function monitorOf(resource: ApiResource): Monitor {
-    const { group, version, plural } = resource;
-    const key = `${group}/${version}/${plural}`;
-    const known = watched.get(key);
+    const known = watched.get(pathKey(resource));
     if (known !== undefined) return known;
     const evaluator = evaluatorOf(resource);
-    const monitor = { evaluator, informer: informers.for(resource) };
-    watched.set(key, monitor);
-    monitor.informer.onChange((object, old) => {
+    const informer = informers.find(resource) ?? informers.acquire(resource);
+    const ignore = informer.onChange((object, old) => {
       if (old !== undefined && (object === undefined || frees(object, old, env.now())))
         replenish(evaluator, old.metadata.namespace ?? '');
     });
+    const monitor = { evaluator, informer, resource, ignore };
+    watched.set(pathKey(resource), monitor);
     return monitor;
   }
 
   return async ({ spec }) => {
     const hard = sortedKeys(spec.hard ?? {});
     const isServed = (name: string): boolean => served.some((each) => evaluatorOf(each).counts(name));
-    if (!hard.every(isServed)) await refresh();
+    if (!hard.every(isServed) || hard.some(countsCustom)) await refresh();
     return served.filter((each) => hard.some((name) => evaluatorOf(each).counts(name))).map(monitorOf);
   };
+}
+
+function countsCustom(name: string): boolean {
+  return name.startsWith('count/') && !KINDS.some((kind) => name === `count/${groupResource(kind)}`);
+}
+
+function pathKey({ group, version, plural }: ApiResource): string {
+  return `${group}/${version}/${plural}`;
 }
 
 function isCountable({ group, plural, namespaced, preferred, verbs }: ApiResource): boolean {
@@ -117,6 +139,7 @@ function isCountable({ group, plural, namespaced, preferred, verbs }: ApiResourc
 
 /** Whether an update may lower the usage. */
 function frees(object: KubeObject, old: KubeObject, now: Micros): boolean {
+  if (object.apiVersion !== 'v1') return false;
   if (object.kind === 'Pod') return changesCharge(object as Pod, old as Pod, now);
   if (object.kind === 'Service') return (object as Service).spec?.type !== (old as Service).spec?.type;
   if (object.kind === 'PersistentVolumeClaim') return !deepEqual(object, old);
