@@ -12,6 +12,7 @@ const STORIES = [
   '13-statefulsets-and-storage',
   '14-quota-limitrange',
   '15-rbac-serviceaccounts-tokens',
+  '17-crd',
   '18-ingress-networkpolicy',
   '19-admission',
   '20-priority-preemption',

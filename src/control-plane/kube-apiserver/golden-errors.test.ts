@@ -48,6 +48,8 @@ async function failureOf(row: Row): Promise<string | undefined> {
   unchanged = undefined;
   for (const request of row.before ?? []) {
     await send(harness, request);
+    // The server needs a moment to establish a definition.
+    if (request.path.includes('customresourcedefinitions')) for (let i = 0; i < 20; i++) await harness.advance(10_000);
     if (request.path === '/api/v1/namespaces') {
       const { name } = (request.body as { metadata: { name: string } }).metadata;
       await harness.call('POST', `/api/v1/namespaces/${name}/serviceaccounts`, { metadata: { name: 'default' } });

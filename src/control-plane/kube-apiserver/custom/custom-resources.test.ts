@@ -1,89 +1,50 @@
 import { describe, expect, it } from 'vitest';
-import { SECOND } from '../../../lib/time.ts';
-import { createHarness, type Harness, type Parsed } from '../harness.testing.ts';
-
-const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
-const TREES = '/apis/garden.example.org/v1/namespaces/default/trees';
-const MERGE = { 'content-type': 'application/merge-patch+json' };
-const APPLY = { 'content-type': 'application/apply-patch+yaml' };
-
-const SPEC = {
-  type: 'object',
-  required: ['species'],
-  properties: {
-    species: { type: 'string', enum: ['apple', 'pear'] },
-    height: { type: 'integer', minimum: 10, default: 150 },
-    branches: { type: 'integer' },
-    notes: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
-    birds: {
-      type: 'array',
-      'x-kubernetes-list-type': 'map',
-      'x-kubernetes-list-map-keys': ['name'],
-      items: {
-        type: 'object',
-        required: ['name'],
-        properties: { name: { type: 'string' }, eggs: { type: 'integer' } },
-      },
-    },
-  },
-};
-
-function version(name: string, spec: object = SPEC, more: object = {}) {
-  const status = { type: 'object', properties: { branches: { type: 'integer' } } };
-  return {
-    name,
-    served: true,
-    storage: name === 'v1',
-    schema: { openAPIV3Schema: { type: 'object', properties: { spec, status } } },
-    subresources: { status: {}, scale: { specReplicasPath: '.spec.branches', statusReplicasPath: '.status.branches' } },
-    additionalPrinterColumns: [{ name: 'Species', type: 'string', jsonPath: '.spec.species' }],
-    selectableFields: [{ jsonPath: '.spec.species' }],
-    ...more,
-  };
-}
-
-function definition(versions = [version('v1')], names = { plural: 'trees', kind: 'Tree' }) {
-  return {
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: `${names.plural}.garden.example.org` },
-    spec: { group: 'garden.example.org', scope: 'Namespaced', names, versions },
-  };
-}
-
-const tree = (name: string, spec: object, metadata = {}) => ({
-  apiVersion: 'garden.example.org/v1',
-  kind: 'Tree',
-  metadata: { name, ...metadata },
-  spec,
-});
-
-async function pass(h: Harness, seconds = 1): Promise<void> {
-  for (let i = 0; i < seconds * 50; i++) await h.advance(SECOND / 50);
-  expect(h.clock.crashed).toEqual([]);
-}
-
-async function garden(versions?: Parameters<typeof definition>[0]): Promise<Harness> {
-  const h = await createHarness();
-  expect((await h.call('POST', CRDS, definition(versions))).status).toBe(201);
-  await pass(h);
-  return h;
-}
-
-async function change(h: Harness, versions: readonly object[]): Promise<void> {
-  expect((await h.call('PATCH', `${CRDS}/trees.garden.example.org`, { spec: { versions } }, MERGE)).status).toBe(200);
-  await pass(h);
-}
+import { createHarness, type Parsed } from '../harness.testing.ts';
+import { APPLY, change, CRDS, definition, garden, MERGE, pass, SPEC, tree, TREES, version } from './garden.testing.ts';
 
 describe('a custom kind', () => {
   it('is served only by servers whose etcd has its definition', async () => {
     const h = await garden();
     const { body } = await h.call('GET', '/apis/garden.example.org/v1');
-    expect(body.resources.map(({ name }: Parsed) => name)).toEqual(['trees', 'trees/scale', 'trees/status']);
+    expect(body.resources.map(({ name }: Parsed) => name)).toEqual(['trees', 'trees/status', 'trees/scale']);
     expect((await h.call('GET', '/apis/apiregistration.k8s.io/v1/apiservices/v1.garden.example.org')).status).toBe(200);
     const sibling = await createHarness({ clock: h.clock, etcd: h.etcd });
     expect((await sibling.call('GET', TREES)).body.kind).toBe('TreeList');
     expect((await (await createHarness()).call('GET', TREES)).status).toBe(404);
+  });
+
+  it('has the rules of its own cluster, if another cluster in the thread has a kind of the same name', async () => {
+    const other = { type: 'object', properties: { species: { type: 'string', default: 'palm' } } };
+    const [h, south] = [await garden(), await garden([version('v1', other)])];
+    expect((await south.call('POST', TREES, tree('a', {}))).body.spec).toEqual({ species: 'palm' });
+    expect((await h.call('POST', TREES, tree('a', {}))).status).toBe(422);
+    await south.call('DELETE', `${CRDS}/trees.garden.example.org`);
+    await pass(south);
+    expect([(await south.call('GET', TREES)).status, (await h.call('GET', TREES)).status]).toEqual([404, 200]);
+  });
+
+  it('filters watches and deletions by its selectable fields', async () => {
+    const h = await garden();
+    const watch = await h.watch(`${TREES}?watch=1&fieldSelector=spec.species=pear`);
+    for (const name of ['a', 'b']) await h.call('POST', TREES, tree(name, { species: 'pear' }));
+    await h.call('PATCH', `${TREES}/a`, { spec: { species: 'apple' } }, MERGE);
+    await h.call('DELETE', `${TREES}?fieldSelector=spec.species=apple`);
+    await pass(h);
+    const events = watch.events.map(({ type, object }) => `${type} ${object.metadata.name}`);
+    expect(events).toEqual(['ADDED a', 'ADDED b', 'DELETED a']);
+    expect((await h.call('GET', TREES)).body.items).toMatchObject([{ metadata: { name: 'b' } }]);
+  });
+
+  it('checks the inside of atomic values in an apply, and keeps the fields of others below a null', async () => {
+    const rings = { type: 'array', items: { type: 'object', properties: { year: { type: 'integer' } } } };
+    const h = await garden([version('v1', { ...SPEC, properties: { ...SPEC.properties, rings } })]);
+    const apply = (manager: string, spec: object | null) =>
+      h.call('PATCH', `${TREES}/a?fieldManager=${manager}`, { ...tree('a', {}), spec }, APPLY);
+    expect((await apply('one', { rings: [{ yaer: 1 }] })).body.message).toContain(
+      '.spec.rings[0].yaer: field not declared in schema',
+    );
+    await apply('one', { species: 'pear' });
+    expect((await apply('two', null)).body.spec).toEqual({ species: 'pear', height: 150 });
   });
 
   it('prunes, defaults and validates', async () => {
@@ -204,6 +165,16 @@ describe('a definition', () => {
     [{ type: 'object', anyOf: [{ type: 'object' }] }, 'anyOf[0].type: Forbidden: must be empty to be structural'],
     [{ type: 'integer', default: 'x' }, 'default: Invalid value: "string":  in body must be of type integer: "string"'],
     [{ type: 'object', $ref: '#' }, '$ref: Forbidden: $ref is not supported'],
+    [{ type: 'string', pattern: '(?=a)' }, 'error parsing regexp: invalid or unsupported Perl syntax: `(?=`'],
+    [{ type: 'object', $schema: 'x' }, "OpenAPIV3Schema 'schema' is not supported"],
+    [
+      {
+        type: 'object',
+        'x-kubernetes-embedded-resource': true,
+        properties: { kind: { type: 'string', default: '%' } },
+      },
+      'must result in valid metadata: kind: Invalid value: "%"',
+    ],
     [{ type: 'object', properties: 5 }, 'cannot unmarshal number into Go struct field'],
   ])('refuses the schema %j', async (spec, message) => {
     const h = await createHarness();

@@ -83,8 +83,10 @@ const PLACES: Readonly<Record<string, string>> = {
   endpoints: 'services/endpoints',
 };
 
-/** `pods`, or `deployments.apps`: the group is no part of the key. */
+/** `pods`, or `deployments.apps`: the group is no part of the key. It is for a custom kind: `example.org/v1/trees`. */
 export function prefixOfResource(resource: string): string {
+  const [group = '', , custom] = resource.split('/');
+  if (custom !== undefined && group.includes('.')) return `/registry/${group}/${custom}/`;
   const plural = resource.split('.')[0]?.split('/').at(-1) ?? resource;
   return `/registry/${PLACES[plural] ?? plural}/`;
 }
