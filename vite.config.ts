@@ -10,6 +10,7 @@ import { buildId } from './scripts/build-id.mjs';
 import { firstLoadGroup } from './scripts/first-load.mjs';
 import { kubernetesTexts } from './scripts/kubernetes-texts.mjs';
 import { lessonHeaders } from './scripts/lesson-headers.mjs';
+import { nodeGuest } from './scripts/node-guest.mjs';
 import { PageDoor } from './src/api/protocols/page-door.ts';
 import { isolation } from './src/gateway/isolation.ts';
 import { doorPlugin } from './src/gateway/vite-door.ts';
@@ -91,10 +92,19 @@ const OTHER_PAGES = { class: at('./class.html'), dashboard: at('./dashboard.html
 
 export default defineConfig({
   base: './',
-  plugins: [react(), kubernetesTexts(), buildId(), lessonHeaders(), isolated(), doorPlugin(), offlineFiles()],
+  plugins: [
+    react(),
+    kubernetesTexts(),
+    nodeGuest(),
+    buildId(),
+    lessonHeaders(),
+    isolated(),
+    doorPlugin(),
+    offlineFiles(),
+  ],
   worker: {
     format: 'es',
-    plugins: () => [kubernetesTexts(), buildId()],
+    plugins: () => [kubernetesTexts(), nodeGuest(), buildId()],
     // A cluster starts more than 20 workers at once. Each loads one file, not one for each part that late modules share with it.
     rollupOptions: { output: { codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } } },
   },

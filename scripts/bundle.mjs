@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { buildId } from './build-id.mjs';
 import { kubernetesTexts } from './kubernetes-texts.mjs';
 import { lessonHeaders } from './lesson-headers.mjs';
+import { nodeGuest } from './node-guest.mjs';
 import { root, sourceStamp } from './setup.mjs';
 
 /** Bundles a TypeScript file for Node, unless its sources are unchanged. Returns the bundle's path. */
@@ -37,7 +38,7 @@ export async function buildForNode(options, plugins = [], external = []) {
   const { build } = await import('vite');
   await build({
     configFile: false,
-    plugins: [kubernetesTexts(), buildId(), lessonHeaders(), ...plugins],
+    plugins: [kubernetesTexts(), nodeGuest(), buildId(), lessonHeaders(), ...plugins],
     root,
     logLevel: 'warn',
     build: { emptyOutDir: true, copyPublicDir: false, target: 'node20', ...options },

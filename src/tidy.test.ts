@@ -49,6 +49,9 @@ const banned: readonly (readonly [RegExp, string])[] = [
 /** Code that needs the wall clock: the hub's pacing, and placements with real workers. */
 const wallClock = /^sim\/(pacing|placement\/|session|hub|poison|worker-main|quiescence)/;
 
+/** Code that runs inside QuickJS. Its clock and random numbers are virtual, and its patterns count steps. */
+const guest = /^images\/languages\/node\/guest\//;
+
 const src = dirname(fileURLToPath(import.meta.url));
 
 function sources(folder: string): string[] {
@@ -109,6 +112,7 @@ const withoutComments = (text: string) => text.replace(/\/\*[\s\S]*?\*\//g, '').
 function bannedErrors(path: string, text: string): string[] {
   const place = relative(src, path);
   if (/^(ui|gateway|bin)\//.test(place) || wallClock.test(place) || place === 'lib/stopped-clock.ts') return [];
+  if (guest.test(place)) return [];
   return withoutComments(text)
     .split('\n')
     .flatMap((line) => {
@@ -140,6 +144,7 @@ const buildsOwnPatterns: ReadonlySet<string> = new Set([
 
 function patternErrors(path: string, text: string): string[] {
   const place = relative(src, path);
+  if (guest.test(place)) return [];
   const isBuilt =
     /\bRegExp\(/.test(withoutComments(text)) && !buildsOwnPatterns.has(place) && !place.endsWith('.testing.ts');
   return isBuilt ? [`${place}: use regexpOf from lib/regexp or Glob from lib/glob instead of new RegExp`] : [];

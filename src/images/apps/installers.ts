@@ -1,15 +1,12 @@
-// pip and npm. Kubarium has neither their registries nor their packages, so it never reports an installation.
-import { isObject, readJson } from '../../lib/json.ts';
+// pip, and the parts that npm shares. Kubarium has neither their registries nor their packages, so it never reports an installation.
 import type { Command, Task } from '../../unix/task.ts';
-import { notRun, standIn } from '../stand-in/program.ts';
+import { notRun } from '../stand-in/program.ts';
 
 /** Scripts of pods continue after these well-known packages, so that a stand-in can replace their server. */
 const PYPI =
   'aiohttp boto3 bottle celery django fastapi flask flask-cors flask-sqlalchemy gunicorn httpx jinja2 kafka-python kubernetes mysql-connector-python numpy pandas pika pip prometheus-client psutil psycopg2 psycopg2-binary pydantic pymongo pymysql python-dotenv pyyaml redis requests setuptools sqlalchemy streamlit tornado uvicorn waitress werkzeug wheel';
-const NPM =
-  'axios body-parser cors dotenv ejs express fastify http-server ioredis koa mongodb mongoose morgan mysql mysql2 next nodemon pg prom-client react react-dom redis serve socket.io typescript uuid winston ws';
 
-async function skipInstallation(task: Task, names: readonly string[], known: string): Promise<number> {
+export async function skipInstallation(task: Task, names: readonly string[], known: string): Promise<number> {
   if (task.context.onNotExecuted !== undefined) return notRun(task);
   const unknown = names.filter((name) => !known.split(' ').includes(name));
   const text =
@@ -24,7 +21,7 @@ const textOf = (task: Task, path: string): string | undefined =>
   task.fs.kind(task.path(path)) === 'file' ? task.fs.read(task.path(path)) : undefined;
 
 /** The words of a command without its options. `withValue`: options that take the next word. */
-const operandsOf = ({ argv }: Task, withValue: RegExp): readonly string[] =>
+export const operandsOf = ({ argv }: Task, withValue: RegExp): readonly string[] =>
   argv.slice(1).filter((word, i) => !word.startsWith('-') && !withValue.test(argv[i] ?? ''));
 
 export const pip: Command = async (task) => {
@@ -35,19 +32,4 @@ export const pip: Command = async (task) => {
     .filter((line) => line !== '' && !line.startsWith('#'))
     .map((line) => (/^[\w.-]+/.exec(line)?.[0] ?? line).toLowerCase().replaceAll('_', '-'));
   return skipInstallation(task, names, PYPI);
-};
-
-/** npm, yarn and pnpm. */
-export const npm: Command = async (task) => {
-  const [action = task.name === 'yarn' ? 'install' : '', ...words] = operandsOf(task, /^--(?:prefix|cwd)$/);
-  if (/^(?:start|dev|serve|preview)\b/.test(action === 'run' ? (words[0] ?? '') : action)) return standIn(task);
-  if (!/^(?:i|ci|install|add)$/.test(action) || task.argv.includes('--version')) return notRun(task);
-  const at = task.argv.findIndex((word) => word === '--prefix' || word === '--cwd');
-  const file = readJson(textOf(task, `${at < 0 ? '.' : task.argv[at + 1]}/package.json`) ?? '');
-  if (!isObject(file) && words.length === 0) return notRun(task);
-  const listed = ['dependencies', 'devDependencies'].flatMap((key) => {
-    const packages = isObject(file) ? file[key] : undefined;
-    return isObject(packages) ? Object.keys(packages) : [];
-  });
-  return skipInstallation(task, [...words.map((word) => word.replace(/(.)@.*/, '$1')), ...listed], NPM);
 };

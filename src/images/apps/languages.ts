@@ -4,14 +4,17 @@ import type { ImageContent } from '../../oci/catalogue.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { accessLine, TYPES } from '../common/web-server.ts';
+import { node } from '../languages/node/node.ts';
+import { npm } from '../languages/node/npm.ts';
 import { Unsupported } from '../languages/python/lexer.ts';
 import { canParsePython, runPython } from '../languages/python/python.ts';
 import { serveUntilStopped } from '../common/server.ts';
 import { notRun, standIn } from '../stand-in/program.ts';
-import { npm, pip } from './installers.ts';
+import { pip } from './installers.ts';
 import { PHP_COMMANDS } from './php.ts';
 
-// Images of programming languages. Kubarium interprets short scripts in Python and PHP. A stand-in replaces other servers, and other tools fail.
+// Images of programming languages. Kubarium runs JavaScript, and interprets short scripts in Python and PHP.
+// A stand-in replaces other servers, and other tools fail.
 
 const named = (names: string, command: Command): CommandTable =>
   Object.fromEntries(names.split(' ').map((name) => [name, command]));
@@ -91,31 +94,6 @@ const python: Command = async (task) => {
 const interactive: Command = async (task) =>
   !task.tty && (await task.wait(task.stdin.readLine())) === undefined ? 0 : notRun(task);
 
-/** The one JavaScript program whose result is certain without an interpreter. */
-const PRINTS_TEXT = /^console\.log\((?:"([^"\\\n]*)"|'([^'\\\n]*)')\);?$/;
-
-const node: Command = async (task) => {
-  const [option, program = ''] = task.argv.slice(1);
-  if (option === '--version' || option === '-v') {
-    await task.print(`v${task.vars.get('NODE_VERSION') ?? task.context.version ?? ''}\n`);
-    return 0;
-  }
-  if (option === undefined) return interactive(task);
-  const printed = option === '-e' || option === '--eval' ? PRINTS_TEXT.exec(program.trim()) : null;
-  if (printed !== null) {
-    await task.print(`${printed[1] ?? printed[2]}\n`);
-    return 0;
-  }
-  if (/^(?:-c|--check|--test|-p|--print)$/.test(option)) return notRun(task);
-  const file = task.path(option);
-  if (option.startsWith('-') || [file, `${file}.js`].some((path) => task.fs.kind(path) !== undefined))
-    return standIn(task);
-  await task.printError(
-    `node:internal/modules/cjs/loader:1423\n  throw err;\n  ^\n\nError: Cannot find module '${file}'\n`,
-  );
-  return 1;
-};
-
 /** A tool that knows its version. A stand-in replaces it if its arguments match `starts`. */
 const tool =
   (options: string, version: string, starts: RegExp): Command =>
@@ -140,7 +118,7 @@ const tools = (commands: CommandTable, standIns = ''): ImageContent => ({
   standIns: standIns.split(' '),
 });
 
-const NODE = 'node nodejs /nodejs/bin/node nodemon ts-node tsx';
+const NODE_STAND_INS = 'http-server serve ts-node tsx';
 
 export const services: Readonly<Record<string, ImageContent>> = {
   dotnet: tools({ dotnet: tool('--version', 'VERSION', /^run\b|^\S+\.dll\b/) }, 'dotnet'),
@@ -155,12 +133,12 @@ export const services: Readonly<Record<string, ImageContent>> = {
   ),
   node: tools(
     {
-      ...named(NODE, node),
+      ...named('node nodejs /nodejs/bin/node nodemon', node),
       ...named('npm pnpm yarn', npm),
-      ...named('http-server serve', standIn),
+      ...named(NODE_STAND_INS, standIn),
       ...named('corepack nest next ng npx tsc vite webpack', notRun),
     },
-    `${NODE} npm pnpm yarn http-server serve`,
+    NODE_STAND_INS,
   ),
   other: tools(
     named(

@@ -6,6 +6,7 @@ import { build } from 'vite';
 import { afterAll, describe, expect, it } from 'vitest';
 import { shrink } from '../../lib/shrink.ts';
 import { kubernetesTexts } from '../../../scripts/kubernetes-texts.mjs';
+import { nodeGuest } from '../../../scripts/node-guest.mjs';
 import type * as RandomRaft from '../../control-plane/etcd/raft/random-raft.testing.ts';
 import type * as RandomRun from './random-run.ts';
 import { plantedBugs, type Change, type PlantedBug } from './planted-bugs.ts';
@@ -28,6 +29,7 @@ async function bundleWith(changes: readonly Change[], number: number, ssr: strin
     publicDir: false,
     plugins: [
       kubernetesTexts(),
+      nodeGuest(),
       {
         name: 'planted-bug',
         enforce: 'pre',

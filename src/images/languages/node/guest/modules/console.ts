@@ -1,0 +1,1 @@
+export { console as api } from '../console.ts';

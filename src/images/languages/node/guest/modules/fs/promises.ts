@@ -1,0 +1,3 @@
+import { api as fs } from '../fs.ts';
+
+export const api = fs.promises;

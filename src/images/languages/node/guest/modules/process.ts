@@ -1,0 +1,1 @@
+export { process as api } from '../process.ts';

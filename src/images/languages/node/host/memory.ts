@@ -1,0 +1,74 @@
+// Accounts for the heap of a process in its container and on its machine.
+import { limitText, MEBIBYTE } from '../../../../lib/limits.ts';
+import { MEMORY_SIZE } from '../../../../sim/hardware.ts';
+import { usageOf } from '../../../../unix/control-group.ts';
+import type { Task } from '../../../../unix/task.ts';
+import { MAX_HEAP, MAX_MACHINE_HEAP } from '../limits.ts';
+
+/** The memory of `node` without its heap. */
+const PROGRAM_SIZE = 6 * MEBIBYTE;
+/** A folder in the machine's memory, with the heap size of each process: `CONTAINER/PID`. */
+const HEAPS = '/run/node-heaps/';
+
+export class OutOfMemory extends Error {
+  override readonly name = 'OutOfMemory';
+}
+
+export const heapIsFull = (): OutOfMemory =>
+  new OutOfMemory(limitText(`${MAX_HEAP / MEBIBYTE} MiB for the JavaScript heap of a process`));
+
+export class MemoryAccount {
+  readonly #task: Task;
+  readonly #path: string;
+  #heap = 0;
+  /** The control group knows this many bytes. */
+  #reported = 0;
+
+  constructor(task: Task) {
+    this.#task = task;
+    this.#path = `${HEAPS}${task.env.name}/${task.pid}`;
+  }
+
+  get resident(): number {
+    return PROGRAM_SIZE + this.#heap;
+  }
+
+  /** Throws OutOfMemory. It has no message if the container's own limit is the reason, because Linux prints none. */
+  grow(bytes: number): void {
+    if (bytes <= this.#heap) return;
+    this.#heap = MEBIBYTE * Math.ceil(bytes / MEBIBYTE);
+    const { env, context } = this.#task;
+    if (context.group === undefined) return;
+    const { memory: limit = Infinity } = context.group.limits;
+    if (context.group.usage.memory - this.#reported + this.resident > limit) throw new OutOfMemory('');
+    env.disk.write(this.#path, String(this.#heap), 'memory');
+    if (this.#machineHeap() > MAX_MACHINE_HEAP)
+      throw new OutOfMemory(limitText(`${MAX_MACHINE_HEAP / MEBIBYTE} MiB for all JavaScript heaps of a machine`));
+  }
+
+  report(): void {
+    this.#reported = this.resident;
+    this.#task.memory(this.resident);
+  }
+
+  free(): void {
+    if (this.#task.context.group !== undefined) this.#task.env.disk.remove(this.#path);
+  }
+
+  /** The kernel kills the container. */
+  exhaust(): void {
+    this.#task.memory(MEMORY_SIZE);
+  }
+
+  /** A killed container leaves its files, but its control group goes. */
+  #machineHeap(): number {
+    const { disk, name } = this.#task.env;
+    let total = 0;
+    for (const path of disk.list(HEAPS)) {
+      const container = path.slice(HEAPS.length, path.lastIndexOf('/'));
+      if (container !== name && usageOf(disk, container) === undefined) disk.remove(path);
+      else total += Number(disk.read(path));
+    }
+    return total;
+  }
+}

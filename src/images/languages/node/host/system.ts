@@ -1,0 +1,95 @@
+import { LimitError } from '../../../../lib/limits.ts';
+import { MILLISECOND, SECOND } from '../../../../sim/env.ts';
+import { CORES, MEMORY_SIZE } from '../../../../sim/hardware.ts';
+import { machineUsage } from '../../../../unix/control-group.ts';
+import { signalOf } from '../../../../unix/task.ts';
+import { MAX_SPINS, MAX_TIMERS } from '../limits.ts';
+import type { SystemCalls } from '../protocol.ts';
+import { Exit, GuestError, type NodeProcess } from './process.ts';
+
+/** The simulated core is slow. Timers that a turn starts within this time keep the order that they have on a fast one. */
+const TIMER_GRAIN = 20 * MILLISECOND;
+/** A longer time between two short timers is a pause. */
+const PAUSE = 50 * MILLISECOND;
+
+function timerCalls(process: NodeProcess): Pick<SystemCalls, 'startTimer' | 'stopTimer'> {
+  const { env } = process.task;
+  const timers = new Map<number, () => void>();
+  const spins = { count: 0, at: 0 };
+  const stopTimer = (handle: number): void => {
+    timers.get(handle)?.();
+    timers.delete(handle);
+  };
+  const spin = (): void => {
+    const now = env.uptime();
+    spins.count = now - spins.at > PAUSE ? 1 : spins.count + 1;
+    spins.at = now;
+    if (spins.count > MAX_SPINS) throw new LimitError(`${MAX_SPINS} immediates or timers of 1 ms without a pause`);
+  };
+  process.onExit(() => [...timers.keys()].forEach(stopTimer));
+  return {
+    stopTimer,
+    startTimer(handle, milliseconds) {
+      stopTimer(handle);
+      const delay = Math.floor(Number(milliseconds) * MILLISECOND);
+      if (!(delay > MILLISECOND)) spin();
+      if (!(delay > 0)) return process.emit(handle, null);
+      if (timers.size >= MAX_TIMERS) throw new LimitError(`${MAX_TIMERS} timers of a process`);
+      const ahead = process.ahead();
+      const due = env.uptime() + ahead + delay;
+      const fire = (): void => {
+        timers.delete(handle);
+        process.emit(handle, null, due);
+      };
+      timers.set(handle, env.after(ahead - (ahead % TIMER_GRAIN) + delay, fire));
+    },
+  };
+}
+
+function signalCalls(process: NodeProcess): Pick<SystemCalls, 'handleSignal' | 'kill'> {
+  const { task } = process;
+  return {
+    handleSignal(name, handle) {
+      const signal = signalOf(name);
+      if (signal === undefined) return;
+      if (signal === 'KILL' || signal === 'STOP')
+        throw new GuestError('uv_signal_start EINVAL', { errno: -22, code: 'EINVAL', syscall: 'uv_signal_start' });
+      if (handle === null) task.handlers.delete(signal);
+      else task.handlers.set(signal, () => process.emit(handle, null));
+    },
+    kill(pid, name) {
+      const [target, signal] = [task.context.tasks.get(pid), signalOf(name)];
+      if (signal === undefined && name !== '0')
+        throw new GuestError(`Unknown signal: ${name}`, { code: 'ERR_UNKNOWN_SIGNAL' });
+      if (target === undefined) throw new GuestError('kill ESRCH', { errno: -3, code: 'ESRCH', syscall: 'kill' });
+      // Linux protects the first process from SIGKILL out of its own namespace.
+      if (signal !== undefined && !(signal === 'KILL' && pid === 1)) process.defer(() => target.signal(signal));
+    },
+  };
+}
+
+export function systemCalls(process: NodeProcess): SystemCalls {
+  const { task } = process;
+  const { env } = task;
+  return {
+    ...timerCalls(process),
+    ...signalCalls(process),
+    print: (stream, text) => process.print(stream === 'stderr' ? stream : 'stdout', String(text)),
+    readInput: (handle) => env.spawn(async () => process.emit(handle, (await task.stdin.read()) ?? null)),
+    exit(code) {
+      throw new Exit(Number(code) & 255);
+    },
+    cwd: () => task.cwd,
+    usage: () => process.usage(),
+    system: () => ({
+      hostname: task.context.hostname,
+      ip: env.ip,
+      uid: task.fs.user.uid,
+      gid: task.fs.user.gid,
+      cores: CORES,
+      uptime: env.uptime() / SECOND,
+      totalMemory: MEMORY_SIZE,
+      freeMemory: MEMORY_SIZE - machineUsage(env).memory,
+    }),
+  };
+}

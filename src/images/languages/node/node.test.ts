@@ -1,0 +1,168 @@
+// The same programs run in QuickJS and in the Node that runs the tests.
+import { describe, expect, it } from 'vitest';
+import { realNode, runNode, type NodeRun } from './run-node.testing.ts';
+
+type Case = readonly [title: string, source: string, run?: NodeRun];
+
+/** Prints the code and the message of an error. */
+const ATTEMPT = 'const attempt = (f) => { try { console.log(f()) } catch (e) { console.log(e.code, e.message) } };';
+
+const CASES: readonly Case[] = [
+  [
+    'console formats values',
+    String.raw`class A { x = 1; static y = 2 } class B extends A {}
+    const loop = { name: 'a' }; loop.self = loop; loop.list = [loop];
+    for (const value of [1, -0, 2n, 'a', null, undefined, Symbol('s'), [], {}, [1, , , 'x'], { 'a-b': "it's", c: 'l\n' },
+      { a: { b: { c: { d: 1 } } } }, [[[[1]]]], new B(), A, B, () => {}, function f() {}, async function g() {}, loop,
+      new Map([[1, { a: 1 }]]), new Set(['a']), new Map(), new Date(0), /a/g, Object.create(null), new Uint8Array(3),
+      { get a() { return 1 }, set b(x) {} }, Promise.resolve(4), new Promise(() => {}), new Number(3), new WeakSet(),
+      Array.from({ length: 120 }, (_, i) => i * i), 'abcdefghijklmnopqrstuvwxyz'.split(''), Array(8).fill('a long entry'),
+      { text: 'x'.repeat(70), other: [1, 2, 3, 4, 5, 6, 7], lines: 'one line of many\n'.repeat(6) }, Buffer.from('hi'),
+      Array.from({ length: 7 }, (_, id) => ({ id, name: 'pod-' + id })), Object.assign([1], { a: 2 }),
+      { [Symbol.for('nodejs.util.inspect.custom')]: () => 'mine' }]) console.log(value);
+    console.log('%s is %d%% %i %f %j %O %c!', 'a', '4', 4.5, '1.5', { a: 1 }, [1], 'css', 'more', { b: 1 });
+    console.log('%s %s', 1); console.log('100%%'); console.log(); console.log('a\0b', 'ä😀');
+    console.group('g'); console.log('a\nb'); console.groupEnd(); console.count(); console.count();
+    console.dir({ a: { b: { c: { d: { e: 1 } } } } }, { depth: null });
+    console.table([{ a: 1, b: 'x' }, { a: 22 }]); process.stdout.write('no newline');`,
+  ],
+  [
+    'ticks, promises, immediates and timers keep their order',
+    `const log = console.log;
+    setTimeout(() => log('late'), 60); setTimeout((a) => { log(a); setTimeout(() => log('timer'), 0);
+      setImmediate(() => log('immediate')); process.nextTick(() => log('inner tick')) }, 5, 'argument');
+    clearTimeout(setTimeout(() => log('never'), 1)); clearTimeout(+setTimeout(() => log('never'), 1));
+    Promise.resolve().then(() => { log('promise'); process.nextTick(() => log('tick of promise')) });
+    queueMicrotask(() => log('microtask')); process.nextTick(() => log('tick'));
+    setTimeout(() => log('never'), 1e6).unref(); log('main');
+    process.once('beforeExit', async () => { let n = 0; const start = Date.now();
+      await require('timers/promises').setTimeout(20); log(Date.now() - start >= 19);
+      const timer = setInterval(() => { log(n); if (++n === 3) clearInterval(timer) }, 2) });
+    process.on('exit', (code) => log('exit', code)); process.exitCode = 3;`,
+  ],
+  [
+    'process has arguments, variables, stdin and an exit that nothing catches',
+    `console.log(process.argv.slice(1), process.env.A, process.cwd(), __filename, require.main === module);
+    process.env.N = 1; console.log(typeof process.env.N);
+    (async () => { for await (const data of process.stdin) console.log(data);
+      try { process.exit(5) } finally { console.log('never') } })();`,
+    { argv: ['node', 'main', '-x', 'y'], vars: { A: 'b' }, stdin: 'in' },
+  ],
+  ['-p prints, and has modules as globals', '', { argv: ['node', '-p', 'path.join(process.argv[1], "b")', 'a'] }],
+  ['stdin is a program', '', { argv: ['node'], stdin: 'console.log(require("os").EOL.length)' }],
+  ['a throw ends the process', 'process.on("exit", console.log); setTimeout(() => { throw new Error("x") })'],
+  ['an async function that rejects ends the process', 'setTimeout(console.log, 50, 1); (async () => { null.x })()'],
+  [
+    'listeners get uncaught errors and rejections, and a handled rejection is none',
+    `process.on('uncaughtException', (e, origin) => console.log(origin, e.message));
+    process.on('unhandledRejection', (reason) => console.log('unhandled', reason));
+    const late = Promise.reject(1); process.nextTick(() => late.catch(() => {}));
+    (async () => { try { await (async () => { throw 2 })() } catch {} await 0; throw 3 })();
+    setTimeout(() => { throw new Error('thrown') }, 5); setTimeout(() => console.log('alive'), 30);`,
+  ],
+  [
+    'errors have a header in their stack',
+    `class Mine extends Error { constructor() { super('m', { cause: 1 }); Error.captureStackTrace(this) } }
+    for (const e of [new Mine(), TypeError('t'), new AggregateError([], 'a')])
+      console.log(e.stack.split('\\n')[0], e instanceof Error, e.constructor.name, e.cause, Object.keys(e));
+    try { null.x } catch (e) { console.log(e instanceof TypeError, e.constructor === TypeError) }`,
+  ],
+  [
+    'fs reads and writes files',
+    `const fs = require('node:fs'); ${ATTEMPT}
+    fs.mkdirSync('d/e', { recursive: true }); fs.writeFileSync('d/a', 'ä'); fs.appendFileSync('d/a', Buffer.from([255, 0]));
+    fs.copyFileSync('d/a', 'd/b'); fs.renameSync('d/b', 'd/e/c');
+    console.log(fs.readFileSync('d/e/c'), fs.readFileSync('d/a', 'utf8'), fs.readdirSync('d'), fs.statSync('d/a').size,
+      fs.readdirSync('d', { withFileTypes: true }).map((e) => e.isDirectory()), fs.existsSync('d/b'));
+    for (const f of [() => fs.readFileSync('no'), () => fs.mkdirSync('d'), () => fs.mkdirSync('x/y'), () => fs.rmdirSync('d'),
+      () => fs.unlinkSync('no'), () => fs.readdirSync('d/a'), () => fs.writeFileSync('d/a', '', { flag: 'wx' }),
+      () => fs.writeFileSync('d/a', 1), () => fs.readFileSync(), () => fs.renameSync('no', 'x'), () => fs.accessSync('no')]) attempt(f);
+    fs.readFile('no', (e) => fs.writeFile('f', 'text', async (none) => {
+      console.log(e.code, e.errno, none, await require('fs/promises').readFile('f', { encoding: 'base64' }));
+      await fs.promises.rm('d', { recursive: true }); await fs.promises.stat('d').catch((e) => console.log(e.message)) }));`,
+  ],
+  [
+    'path joins and splits',
+    `const path = require('path'); ${ATTEMPT}
+    for (const p of ['', '.', '/', 'a', '/a', 'a/', '/a//b/../c.tar.gz', '../../a', '/..', '.hidden', 'a/.', './a/b.', '..'])
+      console.log(path.normalize(p), path.dirname(p), path.basename(p), path.extname(p), path.join('x', p),
+        path.resolve('/r/s', p), path.relative('/r/t', path.resolve('/r', p)));
+    console.log(path.parse('/a/b.txt'), path.format({ dir: 'a', name: 'b', ext: '.c' }), path.basename('a.js', '.js'));
+    attempt(() => path.join('a', undefined));`,
+  ],
+  [
+    'events call their listeners',
+    `const EventEmitter = require('events'); ${ATTEMPT} class Mine extends EventEmitter {} const e = new Mine();
+    const f = function (x) { console.log('on', x, this === e) };
+    e.on('a', f).once('a', console.log).prependListener('a', () => console.log('first'));
+    console.log(e.emit('a', 1), e.listenerCount('a'), e.off('a', f).emit('a', 2), e.emit('b'), e.eventNames());
+    attempt(() => e.emit('error', new Error('boom'))); attempt(() => e.on('a', 1));
+    EventEmitter.once(e, 'c').then(console.log); e.emit('c', 1, 2);`,
+  ],
+  [
+    'URL parses and resolves',
+    String.raw`for (const [text, base] of [['HTTP://u:p@Host:80/a/./b/../c d?x=1&y=ä#f'], ['../x?q', 'https://h:8/a/b/c'], ['//o/p', 'http://h'],
+      ['?z', 'http://h/a?b#c'], ['redis://:pw@db:6379/0'], ['mailto:a@b'], ['file:///a/b'], ['http://[::1]:81'], ['/a'], ['http://'], ['http://h:99999']])
+      try { console.log(new URL(text, base)) } catch (e) { console.log(e.code) }
+    const url = new URL('http://h/?a=1&a=2&b=x+y%21%ff'); url.searchParams.append('c', 'ä &'); url.searchParams.set('a', 3); url.port = 8080;
+    url.pathname = 'n w'; console.log(url.href, [...url.searchParams], String(new URLSearchParams({ a: [1, 2] })), JSON.stringify(url));
+    console.log({ ...require('url').parse('/p?a=1&a=2', true) }, { ...require('url').parse('http://h:1/p') });`,
+  ],
+  [
+    'Buffer converts',
+    String.raw`${ATTEMPT} const b = Buffer.from('aä😀\0');
+    for (const e of ['utf8', 'hex', 'base64', 'base64url', 'latin1', 'ascii', 'utf16le'])
+      console.log(JSON.stringify(b.toString(e)), Buffer.from(b.toString(e), e));
+    b.slice(0, 1).fill('z'); const n = Buffer.alloc(8); n.writeUInt16BE(258); n.writeInt32LE(-2, 4);
+    console.log(b, n, n.readUInt32BE(0), Buffer.concat([b, n], 10), b.indexOf('😀'), b.equals(n), Buffer.compare(b, n), JSON.stringify(n),
+      Buffer.byteLength('ä'), Buffer.isBuffer(b.subarray(1)), b instanceof Uint8Array, Buffer.alloc(60, 'ab'), Buffer.from(''), Buffer.from('YQ=x', 'base64'));
+    attempt(() => b.toString('no')); const d = new TextDecoder(), bytes = new TextEncoder().encode('ä!');
+    console.log(bytes, [d.decode(bytes.slice(0, 1), { stream: true }), d.decode(bytes.slice(1))], atob(btoa('ä')),
+      structuredClone({ a: [new Date(0)], m: new Map([[1, 2]]) }));`,
+  ],
+  [
+    'CommonJS loads files, folders, JSON and circles',
+    `console.log(require('./a'), require('./lib'), require('./data'), require('dep'), require('./a') === require('/'.concat(__dirname, '/a.js')));
+    try { require('./no') } catch (e) { console.log(e.code) } import('./e.mjs').then((m) => console.log(m.default));`,
+    {
+      files: {
+        'a.js': '#!/usr/bin/env node\nexports.early = 1; exports.b = require("./lib/b")',
+        'lib/b.js': 'module.exports = { ...require("../a") }',
+        'lib/index.js': 'module.exports = __dirname',
+        'data.json': '{"a": 1}',
+        'node_modules/dep/package.json': '{"main": "x.js"}',
+        'node_modules/dep/x.js': 'module.exports = "dep"',
+        'e.mjs': 'export default 7',
+      },
+    },
+  ],
+  [
+    'ES modules import and await',
+    `import fs, { readFileSync } from 'node:fs'; import { EventEmitter } from 'events'; import { n, add } from './b.js';
+    import c, { named } from './c.cjs'; import { setTimeout } from 'timers/promises';
+    add(); console.log(n, c, named, await setTimeout(5, 'slept'), fs.readFileSync === readFileSync, typeof EventEmitter, typeof require,
+      import.meta.url, readFileSync(new URL('./package.json', import.meta.url), 'utf8'));
+    await import('./no.js').catch((e) => console.log(e.code)); throw new Error('after await');`,
+    {
+      files: {
+        'package.json': '{"type": "module"}',
+        'b.js': 'export let n = await 1; export const add = () => n++',
+        'c.cjs': 'exports.named = 1',
+      },
+    },
+  ],
+  [
+    'a top-level await that never ends',
+    '',
+    { argv: ['node', '--input-type=module', '-e', 'await new Promise(() => {})'] },
+  ],
+];
+
+describe('node gives the output and the exit code of the real one', () => {
+  for (const [title, source, run] of CASES)
+    it(title, async () => {
+      const [ours, real] = [await runNode(source, run), realNode(source, run)];
+      expect({ stdout: ours.stdout, code: ours.code }, ours.stderr).toEqual({ stdout: real.stdout, code: real.code });
+      expect(real.stdout !== '' || real.code !== 0).toBe(true);
+    });
+});
