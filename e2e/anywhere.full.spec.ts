@@ -19,8 +19,8 @@ test('any server can serve the page from any folder, and its policy still applie
     await page.goto(served.url);
     await expect(page.getByRole('radio', { name: '1×', exact: true })).toBeChecked();
     const policy = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content');
-    expect(policy).toContain("script-src 'self';");
-    expect(policy).not.toContain('unsafe-eval');
+    expect(policy).toContain("script-src 'self' 'wasm-unsafe-eval';");
+    expect(policy).not.toContain("'unsafe-eval'");
     await page.getByRole('tab', { name: 'Editor' }).click();
     await expect(page.locator('.monaco-editor .view-line').first()).toBeVisible();
     // This server has no door for kubectl. The page makes no request to one and says what to do.
@@ -70,10 +70,10 @@ test('our own server sends the policy as a header for the page and its workers',
   const html = await request.get('./');
   expect(html.headers()['content-security-policy']).toContain("frame-ancestors 'none'");
   expect(html.headers()['cache-control']).toBe('no-store');
-  expect(html.headers()['content-security-policy']).toContain("script-src 'self';");
+  expect(html.headers()['content-security-policy']).toContain("script-src 'self' 'wasm-unsafe-eval';");
   await openCluster(page, '#controlPlanes=1&workers=1&placement=workers');
   for (const url of new Set(page.workers().map((worker) => worker.url()))) {
     const script = await request.get(url);
-    expect(script.headers()['content-security-policy'], url).toContain("script-src 'self';");
+    expect(script.headers()['content-security-policy'], url).toContain("script-src 'self' 'wasm-unsafe-eval';");
   }
 });
