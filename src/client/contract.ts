@@ -38,6 +38,8 @@ export type CreateInformer = <T extends KubeObject>(
   client: Client,
   resource: Resource<T>,
   options?: Pick<ListOptions, 'namespace' | 'fieldSelector' | 'labelSelector'>,
+  /** Gets the failures in place of the log. */
+  onError?: (error: Error) => void,
 ) => Informer<T>;
 
 /** The program's informers, one per resource. See informers.ts: `createInformers(env, client)`. */

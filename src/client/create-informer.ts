@@ -32,6 +32,7 @@ export const createInformer: CreateInformer = <T extends KubeObject>(
   client: Client,
   resource: Resource<T>,
   options: Pick<ListOptions, 'namespace' | 'fieldSelector' | 'labelSelector'> = {},
+  onError?: (error: Error) => void,
 ): Informer<T> => {
   const cache = SortedMap.ofStrings<T>();
   const indexes = createIndexes<T>();
@@ -131,6 +132,7 @@ export const createInformer: CreateInformer = <T extends KubeObject>(
   function report(error: ApiError | RpcFailure, listed: boolean): void {
     const expected = error instanceof ApiError ? [410, 429].includes(error.code) : error.reason !== 'timeout';
     if (listed && expected) return;
+    if (onError !== undefined) return onError(error);
     const type = `*${resource.version}.${resource.kind}`;
     const shown = listed ? error : `failed to list ${type}: ${errorText(error)}`;
     const reflector = 'k8s.io/client-go/informers/factory.go:161';

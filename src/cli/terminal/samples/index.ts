@@ -1,5 +1,6 @@
 import { brokenYaml } from './broken.ts';
 import { clusterAutoscalerYaml } from './cluster-autoscaler.ts';
+import { controllerFiles } from './controllers.ts';
 import { crashYaml } from './crash.ts';
 import { exampleFiles } from './examples.ts';
 import { guestbookYaml } from './guestbook.ts';
@@ -14,6 +15,7 @@ import { webhookYaml } from './webhook.ts';
 export const samples: Readonly<Record<string, string>> = {
   'broken.yaml': brokenYaml,
   'cluster-autoscaler.yaml': clusterAutoscalerYaml,
+  ...controllerFiles,
   'crash.yaml': crashYaml,
   ...exampleFiles,
   'guestbook.yaml': guestbookYaml,

@@ -1,11 +1,14 @@
 // The contract between the host, which is a process of the simulation, and the guest, which runs inside QuickJS. Only JSON and bytes cross it.
 
 /** Modules in `guest/modules/` that are packages of npm. They have no `node:` prefix, and `npm install` accepts them. */
-export const PACKAGES: readonly string[] = [];
+export const PACKAGES: readonly string[] = ['express'];
 
 /** Globals that load at their first use, by the guest file that exports them. */
 export const LAZY_GLOBALS: Readonly<Record<string, readonly string[]>> = {
   clone: ['structuredClone'],
+  'net/abort': ['AbortController', 'AbortSignal', 'DOMException'],
+  'net/fetch': ['fetch', 'Request', 'Response'],
+  'net/headers': ['Headers'],
   'search-params': ['URLSearchParams'],
   text: ['TextEncoder', 'TextDecoder', 'atob', 'btoa'],
   url: ['URL'],

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { MINUTE, SECOND, type Program } from '../../../sim/env.ts';
+import type { Tls } from '../../../sim/session.ts';
 import { createSim } from '../../../sim/testing.ts';
 import { ControlGroup, setLimits, type GroupLimits } from '../../../unix/control-group.ts';
 import { FileSystem } from '../../../unix/file-system.ts';
@@ -21,6 +22,8 @@ export interface NodeRun {
   readonly limits?: GroupLimits;
   /** The container gets SIGTERM after this many seconds. */
   readonly terminateAt?: number;
+  /** The network's check of certificates. */
+  readonly tls?: Tls;
 }
 
 export interface NodeResult {
@@ -62,11 +65,11 @@ export const nodeContainer =
   };
 
 /** Runs containers side by side on one machine. */
-export async function runContainers(containers: readonly Program[]): Promise<readonly NodeResult[]> {
+export async function runContainers(containers: readonly Program[], tls?: Tls): Promise<readonly NodeResult[]> {
   const names = containers.map((_, index) => `node-${index}`);
   const init = names.map((name) => ({ program: name, name, args: {}, restartAfter: 60 * MINUTE }));
   const programs = Object.fromEntries(containers.map((program, index) => [`node-${index}`, program]));
-  const sim = createSim({ hosts: [{ name: 'box', init }], programs });
+  const sim = createSim({ hosts: [{ name: 'box', init }], programs, tls });
   const codes = new Map<string, number | undefined>();
   let seen = 0;
   const haveEnded = (): boolean => {
@@ -85,7 +88,7 @@ export async function runContainers(containers: readonly Program[]): Promise<rea
 }
 
 export async function runNode(source: string, run: NodeRun = {}): Promise<NodeResult> {
-  const [result] = await runContainers([nodeContainer(source, run)]);
+  const [result] = await runContainers([nodeContainer(source, run)], run.tls);
   if (result === undefined) throw new Error('the container has no result');
   return result;
 }

@@ -1,10 +1,19 @@
 import type { Answer } from '../protocol.ts';
 import { fileCalls } from './files.ts';
+import { httpClientCalls } from './http-requests.ts';
+import { httpServerCalls } from './http-servers.ts';
+import { kubernetesCalls } from './kubernetes.ts';
 import { GuestError, type NodeProcess } from './process.ts';
 import { systemCalls } from './system.ts';
 
 /** All functions that the guest can call. */
-const FAMILIES: readonly ((process: NodeProcess) => object)[] = [fileCalls, systemCalls];
+const FAMILIES: readonly ((process: NodeProcess) => object)[] = [
+  fileCalls,
+  httpClientCalls,
+  httpServerCalls,
+  kubernetesCalls,
+  systemCalls,
+];
 
 /** Returns the function that answers the calls of one process. Requests and answers are JSON. */
 export function callsOf(process: NodeProcess): (request: string) => string {
