@@ -42,7 +42,7 @@ export function keyOf(kind: Kind, namespace: string | undefined, name: string): 
 }
 
 /** The prefix of all keys of a kind, or of one namespace. */
-export function prefixOf(kind: Kind, namespace?: string): string {
+export function prefixOf(kind: Pick<Kind, 'namespaced' | 'storagePrefix'>, namespace?: string): string {
   return kind.namespaced && namespace !== undefined && namespace !== ''
     ? `${kind.storagePrefix}${namespace}/`
     : kind.storagePrefix;

@@ -33,10 +33,12 @@ const FLAGS: ReadonlyMap<string, (word: string) => Filter> = new Map<string, (wo
   ['-l', labelFilter],
 ]);
 
-/** Finds a kind by a word such as `pods`, `deploy` or `service/web`. */
-export function kindNamed(word: string): Kind | undefined {
+/** Finds a kind by a word such as `pods`, `deploy` or `service/web`. A custom kind has its CRD's name: `websites.example.com`. */
+export function kindNamed(word: string): Pick<Kind, 'plural' | 'namespaced' | 'storagePrefix'> | undefined {
   const name = word.split('/')[0]?.toLowerCase() ?? '';
-  return KINDS.find(({ plural, singular, shortNames }) => [plural, singular, ...shortNames].includes(name));
+  const [, plural, group] = /^([a-z][a-z\d-]*)\.([a-z\d-]+\.[a-z\d.-]+)$/.exec(name) ?? [];
+  if (plural !== undefined) return { plural, namespaced: true, storagePrefix: `/registry/${group}/${plural}/` };
+  return KINDS.find((kind) => [kind.plural, kind.singular, ...kind.shortNames].includes(name));
 }
 
 function labelFilter(text: string): Filter {
