@@ -9,6 +9,7 @@ import { dataServices } from './data/data-services/image.ts';
 import { databases } from './data/databases.ts';
 import { draExampleDriver } from './kubernetes/dra-example-driver.ts';
 import { endToEnd } from './test-tools/end-to-end.ts';
+import { gatewayController } from './web/gateway/image.ts';
 import { httpd } from './web/httpd/image.ts';
 import { envoyImages } from './web/envoy/image.ts';
 import { haproxy, haproxyIngress } from './web/haproxy/image.ts';
@@ -51,6 +52,7 @@ export const CATALOGUE: readonly ImageFamily[] = sortBy(
     ...endToEnd,
     ...envoyImages,
     fedora,
+    gatewayController,
     ...haproxy,
     ...haproxyIngress,
     httpd,

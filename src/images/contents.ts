@@ -81,6 +81,7 @@ const LATE: Readonly<Record<string, () => Promise<{ readonly content: ImageConte
   filebeat: () => import('./monitoring/log-agents/filebeat.ts'),
   'fluent-bit': () => import('./monitoring/log-agents/fluent-bit.ts'),
   fluentd: () => import('./monitoring/log-agents/fluentd.ts'),
+  'gateway-controller': () => import('./web/gateway/program.ts'),
   grafana: () => import('./monitoring/grafana/grafana.ts'),
   haproxy: () => import('./web/haproxy/proxy.ts'),
   'haproxy-ingress': () => import('./web/haproxy/controller.ts'),

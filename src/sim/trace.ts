@@ -367,6 +367,7 @@ export type TraceNote =
       /** Common name of the server's certificate. */
       readonly certificate?: string;
     }
+  | RouteNote
   /** Everybody who visits the cluster regularly, after each change. `every`: milliseconds. */
   | {
       readonly type: 'visitors';
@@ -409,6 +410,19 @@ export interface AdmissionNote {
     readonly user: string;
     readonly dryRun: boolean;
   };
+}
+
+/** The proxy of a Gateway has answered a request. Objects are named `namespace/name`. */
+export interface RouteNote {
+  readonly type: 'route';
+  readonly gateway: string;
+  readonly rule?: { readonly route: string; readonly uid: string; readonly generation: number; readonly index: number };
+  readonly backend?: { readonly service: string; readonly index: number };
+  readonly status: number;
+  /** Only 'forwarded' means that a pod has answered. */
+  readonly result: 'forwarded' | 'redirected' | 'no-route' | 'invalid-backend' | 'no-endpoints' | 'no-answer';
+  /** Why the proxy answered with an error of its own. */
+  readonly reason?: string;
 }
 
 /** A watch starts with a list and continues with events. Bookmarks and etcd's progress notifications report that nothing changed. */

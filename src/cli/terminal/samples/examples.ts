@@ -65,6 +65,16 @@ const SPREAD = `      # The scheduler puts the same number of pods on each machi
 const shop = (replicas: number, container: string): string =>
   deployment('shop', replicas, container, SPREAD) + service('shop', 'LoadBalancer');
 
+const version = (name: string, replicas: number): string => `${deployment(
+  `shop-${name}`,
+  replicas,
+  `      - name: shop
+        image: hashicorp/http-echo:1.0.0
+        args: [-listen=:80, -text=shop ${name}]
+`,
+)}${service(`shop-${name}`, 'ClusterIP')}---
+`;
+
 const caller = (name: string): string => `---
 ${deployment(
   name,
@@ -215,6 +225,33 @@ spec:
   ingressClassName: nginx
   rules:
 ${route('shop')}${route('blog')}`,
+
+  'examples/canary.yaml': `# Two versions of a shop behind a Gateway. It needs the Gateway API: kubectl apply -f gateway-api.yaml
+${version('v1', 2)}${version('v2', 1)}apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata:
+  name: public
+spec:
+  gatewayClassName: kubarium
+  listeners:
+  - name: http
+    protocol: HTTP
+    port: 80
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  name: shop
+spec:
+  parentRefs:
+  - name: public
+  hostnames: [shop.example]
+  rules:
+  # The weights divide the requests. The numbers of pods play no part.
+  - backendRefs:
+    - { name: shop-v1, port: 80, weight: 90 }
+    - { name: shop-v2, port: 80, weight: 10 }
+`,
 
   'examples/autoscaling.yaml': `# Each visit costs this application much CPU. The autoscaler adds pods until they use half of what they request.
 ${deployment(

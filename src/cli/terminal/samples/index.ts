@@ -3,6 +3,7 @@ import { clusterAutoscalerYaml } from './cluster-autoscaler.ts';
 import { controllerFiles } from './controllers.ts';
 import { crashYaml } from './crash.ts';
 import { exampleFiles } from './examples.ts';
+import { gatewayApiFiles } from './gateway-api/index.ts';
 import { guestbookYaml } from './guestbook.ts';
 import { imageYaml } from './image.ts';
 import { ingressNginxYaml } from './ingress-nginx.ts';
@@ -18,6 +19,7 @@ export const samples: Readonly<Record<string, string>> = {
   ...controllerFiles,
   'crash.yaml': crashYaml,
   ...exampleFiles,
+  ...gatewayApiFiles,
   'guestbook.yaml': guestbookYaml,
   'image.yaml': imageYaml,
   'ingress-nginx.yaml': ingressNginxYaml('baremetal'),

@@ -1,6 +1,7 @@
 // The objects of a cluster as ingress controllers use them.
-import type { Ingress, IngressClass, Secret, Service } from '../../../api/types.gen.ts';
+import type { EndpointSlice, Ingress, IngressClass, KubeObject, Secret, Service } from '../../../api/types.gen.ts';
 import { ApiError, type Client } from '../../../client/client.ts';
+import type { Informer } from '../../../client/contract.ts';
 import { createInformer } from '../../../client/create-informer.ts';
 import { Endpoints, EndpointSlices, IngressClasses, Ingresses, Secrets, Services } from '../../../client/resources.ts';
 import { RpcFailure } from '../../../sim/net/http.ts';
@@ -35,17 +36,7 @@ export async function watchCluster(
   const slices = createInformer(env, client, EndpointSlices);
   const endpoints = createInformer(env, client, Endpoints);
   const classes = createInformer(env, client, IngressClasses);
-  slices.addIndex('service', ({ metadata }) => [
-    `${metadata.namespace ?? ''}/${metadata.labels?.['kubernetes.io/service-name'] ?? ''}`,
-  ]);
-  const inSlices = (key: string, port: string, all: boolean): readonly string[] =>
-    slices.byIndex('service', key).flatMap((slice) => {
-      const number = slice.ports?.find(({ name = '' }) => name === port)?.port;
-      const ready = (slice.endpoints ?? []).filter(({ conditions: { ready: isReady, terminating } = {} }) =>
-        all ? terminating !== true : isReady !== false,
-      );
-      return number === undefined ? [] : ready.flatMap(({ addresses }) => addresses.map((ip) => `${ip}:${number}`));
-    });
+  const inSlices = serversIn(slices);
   const inEndpoints = (key: string, port: string, all: boolean): readonly string[] =>
     (endpoints.get(key)?.subsets ?? []).flatMap(({ addresses = [], notReadyAddresses = [], ports = [] }) => {
       const number = ports.find(({ name = '' }) => name === port)?.port;
@@ -53,9 +44,7 @@ export async function watchCluster(
       return number === undefined ? [] : found.map(({ ip }) => `${ip}:${number}`);
     });
   const addresses = hasSlices ? slices : endpoints;
-  let isWaiting = false;
-  const sync = (): void => {
-    isWaiting = false;
+  watchTogether(env, [ingresses, services, secrets, addresses, ...(hasClasses ? [classes] : [])], () => {
     if (!ingresses.synced || !services.synced || !addresses.synced) return;
     changed({
       ingresses: ingresses.list(),
@@ -64,13 +53,36 @@ export async function watchCluster(
       secret: (key) => secrets.get(key),
       endpoints: (key, port, all = false) => [...new Set((hasSlices ? inSlices : inEndpoints)(key, port, all))].sort(),
     });
-  };
+  });
+}
+
+/** Returns a function that finds the addresses behind a named port of a Service. */
+export function serversIn(slices: Informer<EndpointSlice>): (key: string, port: string, all: boolean) => string[] {
+  slices.addIndex('service', ({ metadata }) => [
+    `${metadata.namespace ?? ''}/${metadata.labels?.['kubernetes.io/service-name'] ?? ''}`,
+  ]);
+  return (key, port, all) =>
+    slices.byIndex('service', key).flatMap((slice) => {
+      const number = slice.ports?.find(({ name = '' }) => name === port)?.port;
+      const ready = (slice.endpoints ?? []).filter(({ conditions: { ready: isReady, terminating } = {} }) =>
+        all ? terminating !== true : isReady !== false,
+      );
+      return number === undefined ? [] : ready.flatMap(({ addresses }) => addresses.map((ip) => `${ip}:${number}`));
+    });
+}
+
+/** Starts the informers, and calls `sync` after their first lists and their changes. */
+export function watchTogether(env: Env, informers: readonly Informer<KubeObject>[], sync: () => void): void {
+  let isWaiting = false;
   const later = (): void => {
     if (isWaiting) return;
     isWaiting = true;
-    env.after(PAUSE, sync);
+    env.after(PAUSE, () => {
+      isWaiting = false;
+      sync();
+    });
   };
-  for (const each of [ingresses, services, secrets, addresses, ...(hasClasses ? [classes] : [])]) {
+  for (const each of informers) {
     each.onChange(later);
     each.whenSynced(later);
     each.start();

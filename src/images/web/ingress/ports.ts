@@ -17,23 +17,28 @@ export function openPorts<Port extends ProxyPort>(
   fallback: Credentials,
   serve: (exchange: Exchange, port: Port) => Promise<void>,
 ): (certificates: Certificates) => void {
-  const { env } = task;
   const secured: HttpServer[] = [];
   for (const each of ports) {
-    const server = serveHttp(
-      env,
-      `${env.ip}:${each.port}`,
-      safely(task, (exchange) => serve(exchange, each)),
-      {
-        protocol: 'pod',
-        ...(each.secure ? { credentials: fallback } : {}),
-      },
-    );
+    const server = openPort(task, each.port, each.secure ? fallback : undefined, (exchange) => serve(exchange, each));
     if (each.secure) secured.push(server);
   }
   return (certificates) => {
     for (const server of secured) server.present({ credentials: fallback, certificates });
   };
+}
+
+/** Opens one port of a proxy. With credentials, it speaks TLS. */
+export function openPort(
+  task: Task,
+  port: number,
+  credentials: Credentials | undefined,
+  serve: (exchange: Exchange) => Promise<void>,
+): HttpServer {
+  const { env } = task;
+  return serveHttp(env, `${env.ip}:${port}`, safely(task, serve), {
+    protocol: 'pod',
+    ...(credentials && { credentials }),
+  });
 }
 
 /** A proxy answers 500 and continues if a request passes a limit, such as the steps of a regular expression. */
