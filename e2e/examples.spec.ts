@@ -1,4 +1,4 @@
-// The ten demos, each from its example and by mouse. With PICTURES=folder, each test saves its decisive moment without the terminal.
+// The demos, each from its example and by mouse. With PICTURES=folder, each test saves its decisive moment without the terminal.
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { dropFault } from './cluster-page.ts';
 import { passTime, pauseRun } from './session.ts';
@@ -223,7 +223,7 @@ test('an address without parameters opens a shop with visitors and one invitatio
   await pauseRun(page);
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/opening.png` });
   await page.getByRole('button', { name: 'Examples', exact: true }).click();
-  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(10);
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(11);
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/dialog.png` });
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await line.getByRole('button', { name: 'Empty cluster' }).click();

@@ -7,7 +7,13 @@ import type { Effect } from './effect.ts';
 import type { Hints } from './search.ts';
 import { familyOf } from './symptoms.ts';
 
-const TRAFFIC = [KEYS.services, KEYS.endpointslices, '/registry/ingress/', '/registry/networkpolicies/'];
+const TRAFFIC = [
+  KEYS.services,
+  KEYS.endpointslices,
+  '/registry/ingress/',
+  '/registry/networkpolicies/',
+  '/registry/gateway.networking.k8s.io/',
+];
 
 /** Follows the recorded causes of the unchanged run, to guess which actions the proof should try first. */
 export class Suspects {

@@ -1,5 +1,7 @@
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { visitCommands, type Example } from '../graph/apps/examples.ts';
+import { addressesOfObject } from '../graph/selectors/addresses.ts';
+import { ROUTES } from '../graph/selectors/gateways.ts';
 import { PREFIX, readAs } from '../stores/parse.ts';
 import { podsInApi } from '../stores/pods.ts';
 import type { World } from '../stores/world.ts';
@@ -52,8 +54,9 @@ function typeSetUp({ work, control }: Run, line: string): Promise<boolean> {
   return control.type(TERMINAL, line);
 }
 
-function hasAddress({ objects }: World, key: string): boolean {
-  const stored = objects.get(key);
+function hasAddress(world: World, key: string): boolean {
+  if (key.startsWith(ROUTES)) return addressesOfObject(world, [], key).length > 0;
+  const stored = world.objects.get(key);
   const kind = key.startsWith(PREFIX.services) ? 'services' : 'ingresses';
   return stored !== undefined && (readAs(kind, stored).status?.loadBalancer?.ingress ?? []).length > 0;
 }

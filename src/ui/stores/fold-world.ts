@@ -89,6 +89,7 @@ function changed(world: World, event: TraceEvent): Slice | undefined {
     case 'drop':
       return foldDial(world, event) ? 'traffic' : undefined;
     case 'note':
+      if (event.note.type === 'route') return 'traffic';
       if (event.note.type !== 'internet') return foldNote(world, event.at, event.source, event.note);
       foldVisit(world, event, event.note);
       return 'traffic';

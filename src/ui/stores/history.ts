@@ -3,7 +3,7 @@ import { isAnswered } from '../../api/visitors.ts';
 import type { Notice } from '../../cluster/notices/notice.ts';
 import { followRestore } from '../../cluster/restore.ts';
 import type { Micros, ProcessId } from '../../sim/env.ts';
-import type { AdmissionNote, PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
+import type { AdmissionNote, PacketRecord, RouteNote, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { isCommand, noteWrite, type Command } from './commands.ts';
 import { createChains, foldChains, foldWrite, type CommandChains } from './command-chains.ts';
 import { createKeptRecords, keepNote, keepPacket, type KeptRecords } from './kept-records.ts';
@@ -29,6 +29,8 @@ export interface History extends KeptRecords {
   readonly outputs: Map<ProcessId, Ring<OutputLine>>;
   readonly messages: Ring<Message>;
   readonly answers: Ring<Answer>;
+  /** The answers of Gateways. */
+  readonly routings: Ring<Routing>;
   /** Connections between pods and people, also failed ones. */
   readonly trips: Ring<Trip>;
   readonly losses: Ring<Loss>;
@@ -50,6 +52,8 @@ export interface History extends KeptRecords {
 export type Autoscaling = Extract<TraceNote, { type: 'autoscale' }> & { readonly at: Micros };
 
 export type Admission = AdmissionNote & Pick<TraceHead, 'at' | 'source' | 'cause'>;
+
+export type Routing = RouteNote & Pick<TraceHead, 'at' | 'source' | 'cause'>;
 
 export interface OutputLine {
   readonly at: Micros;
@@ -124,6 +128,7 @@ export function createHistory(): History {
     outputs: new Map(),
     messages: createRing(30_000),
     answers: createRing(1_000),
+    routings: createRing(2_000),
     trips: createRing(3_000),
     losses: createRing(3_000),
     faults: createRing(500),
@@ -228,6 +233,9 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
       countVisit(history.visits, event.at, isAnswered(note));
       return;
     }
+    case 'route':
+      push(history.routings, { at: event.at, source: event.source, ...note, ...cause });
+      return;
     case 'api.request': {
       const { type: _, object: _object, ...rest } = note;
       push(history.requests, { at: event.at, source: event.source, ...rest, ...cause });

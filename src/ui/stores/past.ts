@@ -88,6 +88,7 @@ export function historyAt(history: History, at: Micros): History {
     roles: cut(history.roles, at),
     proposals: cut(history.proposals, at),
     answers: cut(history.answers, at),
+    routings: cut(history.routings, at),
     trips: cut(history.trips, at),
     losses: cut(history.losses, at),
     requests: cut(history.requests, at),

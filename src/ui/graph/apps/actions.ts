@@ -6,6 +6,7 @@ import type { Target } from '../../stores/view-store.ts';
 import type { StoredObject, World } from '../../stores/world.ts';
 import type { MachineInfo } from '../map/layout.ts';
 import { addressesOfObject } from '../selectors/addresses.ts';
+import { GATEWAY_API } from '../selectors/gateways.ts';
 
 export interface Action {
   readonly label: string;
@@ -64,7 +65,10 @@ export function actionsOf(world: World, machines: readonly MachineInfo[], target
   const { kind, metadata } = objectOf(stored);
   if (kind === undefined || ('uid' in target && target.uid !== metadata?.uid)) return undefined;
   const object = { kind, ...partsOfKey(key) };
-  if (isCustomKey(key)) return { object, buttons: [editAction({ ...object, kind: object.resource })], containers: [] };
+  if (isCustomKey(key)) {
+    const visits = key.startsWith(GATEWAY_API) ? visitActions(world, machines, stored, object) : [];
+    return { object, buttons: [...visits, editAction({ ...object, kind: object.resource })], containers: [] };
+  }
   const own =
     kind === 'Pod'
       ? podActions(stored, object)
@@ -115,7 +119,7 @@ function visitActions(world: World, machines: readonly MachineInfo[], stored: St
   const all = addressesOfObject(world, machines, stored.key);
   const visited = all.filter(({ url }) => world.visitors.some((visitor) => visitor.url === url));
   if (visited.length > 0) return [action('Stop the visitors', ...visited.map(stopVisitsCommand))];
-  const wanted = object.kind === 'Ingress' ? all : all.slice(0, 1);
+  const wanted = object.kind === 'Service' ? all.slice(0, 1) : all;
   if (wanted.length > 0) return [action('Send visitors', ...wanted.map((visit) => visitCommand(visit)))];
   const { type, clusterIP } = readAs('services', stored).spec ?? {};
   if (type !== 'ClusterIP' || clusterIP === 'None') return [];

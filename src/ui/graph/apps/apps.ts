@@ -30,9 +30,9 @@ export interface AppsChoice {
   readonly believer: Believer | undefined;
 }
 
-/** The namespaces of the cluster's own pods and of ingress controllers. */
+/** The namespaces of the cluster's own pods and of the controllers of Ingresses and Gateways. */
 export function isSystem(namespace: string): boolean {
-  return namespace.startsWith('kube-') || namespace === 'ingress-nginx';
+  return namespace.startsWith('kube-') || namespace === 'ingress-nginx' || namespace === 'gateway-system';
 }
 
 export function showsNamespace(chosen: AppsChoice['namespaces'], namespace: string): boolean {

@@ -16,7 +16,14 @@ export interface Arrangement {
   readonly machineWidth: number;
 }
 
-const CARDS: Readonly<Record<Card['kind'], number>> = { visitors: 9.2, balancer: 9.9, ingress: 12.4, service: 12.2 };
+const CARDS: Readonly<Record<Card['kind'], number>> = {
+  visitors: 9.2,
+  balancer: 9.9,
+  ingress: 12.4,
+  gateway: 10.2,
+  route: 13.4,
+  service: 12.2,
+};
 const LABEL = 16.4;
 export const NO_NODE = 6.4;
 /** A machine's column for two named pods side by side, for one, and for a count alone. */
@@ -59,7 +66,9 @@ function laneChoices({ cards }: Apps, calls: readonly Call[]): Lane[][] {
   // Callers stand before the Services.
   if (calls.length > 0) used.add('service');
   if (calls.length > 0 && used.size === 1) used.add('visitors');
-  const kinds = (['visitors', 'balancer', 'ingress', 'service'] as const).filter((kind) => used.has(kind));
+  const kinds = (['visitors', 'balancer', 'ingress', 'gateway', 'route', 'service'] as const).filter((kind) =>
+    used.has(kind),
+  );
   const apart = kinds.map((kind) => [kind]);
   if (kinds.length < 2) return [apart];
   return [apart, [kinds.slice(0, -1), kinds.slice(-1)], ...(calls.length > 0 ? [] : [[kinds]])];

@@ -2,7 +2,10 @@ import { Internet } from '../../../api/visitors.ts';
 import { MINUTE, type Micros } from '../../../sim/env.ts';
 import { podOfProcess } from '../../stores/fold-traffic.ts';
 import type { History } from '../../stores/history.ts';
+import { PREFIX } from '../../stores/parse.ts';
 import { hostOf, type Dial, type World } from '../../stores/world.ts';
+import { routingOf } from '../explanations/request-routing.ts';
+import { ROUTES } from '../selectors/gateways.ts';
 import type { Apps } from './apps.ts';
 import { podsOfRow, type Row } from './model.ts';
 
@@ -86,12 +89,13 @@ export function travelsOf(world: World, history: History, apps: Apps, since: Mic
 function visitOf(world: World, history: History, apps: Apps, { cause = '', at }: Dial): Travel | undefined {
   const action = history.causes.get(cause)?.action;
   if (action?.by !== 'visitor') return undefined;
-  const way = apps.wayOf(action.url);
+  const dials = world.dials.filter((dial) => dial.cause === cause);
+  const entrance = apps.wayOf(action.url);
+  const way = [...entrance, ...wayBehindGateway(history, apps, entrance.at(-1), cause, dials)];
   const service = apps.services.find(({ id }) => id === way.at(-1));
   const behind = new Set(
     apps.rows.flatMap((row) => (service?.next.includes(row.id) ? podsOfRow(row) : [])).map(({ uid }) => uid),
   );
-  const dials = world.dials.filter((dial) => dial.cause === cause);
   const pod =
     dials.find(({ callee }) => behind.has(callee ?? ''))?.callee ??
     receiversOf(world, history, cause, at).find((uid) => behind.has(uid));
@@ -102,6 +106,28 @@ function visitOf(world: World, history: History, apps: Apps, { cause = '', at }:
   // Without a pod, a request that no rule refused has not come as far as the Service.
   const stops = pod === undefined && service !== undefined && way.length > 2 && !service.lines.some(({ bad }) => bad);
   return { id: cause, at, way: stops ? way.slice(0, -1) : way, pod, failed, isVisit: true };
+}
+
+/** The route and the Service that a Gateway chose. While its proxy waits for a pod, only the connection tells them. */
+function wayBehindGateway(
+  history: History,
+  apps: Apps,
+  id: string | undefined,
+  cause: string,
+  dials: readonly Dial[],
+): string[] {
+  const gateway = apps.cards.find((card) => card.id === id && card.kind === 'gateway');
+  if (gateway === undefined) return [];
+  const { rule, backend } = routingOf(history, cause) ?? {};
+  const service = apps.services.find(({ id, endpoints }) =>
+    backend === undefined
+      ? dials.some(({ callee = '' }) => endpoints.has(callee))
+      : id === PREFIX.services + backend.service,
+  );
+  const route = apps.cards.find(({ id, next }) =>
+    rule === undefined ? gateway.next.includes(id) && next.includes(service?.id ?? '') : id === ROUTES + rule.route,
+  );
+  return route === undefined ? [] : [route.id, ...(service === undefined ? [] : [service.id])];
 }
 
 /** A proxy uses its connections again, so only the packets tell which pod got a request. */

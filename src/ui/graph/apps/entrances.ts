@@ -4,12 +4,13 @@ import { parseUrl, resolvedBy } from '../../../lib/url.ts';
 import type { World } from '../../stores/world.ts';
 import type { MachineInfo } from '../map/layout.ts';
 import { addressesOfObject } from '../selectors/addresses.ts';
+import { gatewayCards } from './gateways.ts';
 import type { Card, ServiceCard } from './model.ts';
 import type { Entry, Objects } from './objects.ts';
 
 export interface Entrances {
   readonly cards: readonly Card[];
-  /** The ids of the cards that a visit passes, from its visitors to its Service. */
+  /** The ids of the cards that a visit passes, from its visitors to its Service, or to the Gateway that chooses one. */
   wayOf(url: string): readonly string[];
 }
 
@@ -32,7 +33,7 @@ interface Sources {
   readonly isShown: (namespace: string) => boolean;
 }
 
-/** The cards through which visitors reach the Services: load balancers, Ingresses, and the visitors themselves. */
+/** The cards through which visitors reach the Services: load balancers, Ingresses, Gateways with their routes, and the visitors themselves. */
 export function entrancesOf(sources: Sources, plain: readonly ServiceCard[]): Entrances {
   const { world, objects, machines, isShown } = sources;
   const visitsOf = (key: string): Visit[] => addressesOfObject(world, machines, key);
@@ -41,12 +42,17 @@ export function entrancesOf(sources: Sources, plain: readonly ServiceCard[]): En
     .filter(({ namespace }) => isShown(namespace))
     .map((ingress) => ({ ...ingressCard(ingress, services), visits: visitsOf(ingress.key) }));
   const balancers = objects('services').flatMap((service) => balancerCard(service, services, ingresses) ?? []);
-  const resolves = new Map(ingresses.flatMap(({ visits }) => visits).map(({ url, resolve }) => [url, resolve]));
+  const { gateways, routes } = gatewayCards(world, services, isShown);
+  const resolves = new Map(
+    [...ingresses, ...gateways].flatMap(({ visits }) => visits).map(({ url, resolve }) => [url, resolve]),
+  );
   for (const { url, resolve } of world.visitors) resolves.set(url, resolve);
   const wayBehind = (url: string): readonly Card[] => {
     const target = parseUrl(url);
     if (target === undefined) return [];
     const ip = resolvedBy(resolves.get(url), target) ?? target.host;
+    const gateway = gateways.find(({ address }) => address === ip);
+    if (gateway !== undefined) return [gateway];
     const balancer = balancers.filter(({ title }) => title === ip).slice(0, 1);
     const atPort = services.filter(({ nodePorts }) => nodePorts.includes(target.port));
     const own = balancer.length === 0 ? atPort : services.filter(({ balancers }) => balancers.includes(ip));
@@ -60,12 +66,12 @@ export function entrancesOf(sources: Sources, plain: readonly ServiceCard[]): En
     const way = wayBehind(url);
     const [first, last] = [way[0], way.at(-1)];
     if (first === undefined || last === undefined) continue;
-    const id = `visitors ${first.id} ${last.id}`;
+    const id = `visitors ${first.id} ${last.kind === 'gateway' ? parseUrl(url)?.host : last.id}`;
     const card = visitors.get(id) ?? visitorsCard(id, last.row, first.id);
     visitors.set(id, { ...card, visits: [...card.visits, { url }] });
     ways.set(url, [id, ...way.map((one) => one.id)]);
   }
-  const cards = [...visitors.values(), ...balancers, ...ingresses, ...services];
+  const cards = [...visitors.values(), ...balancers, ...ingresses, ...gateways, ...routes, ...services];
   return { cards, wayOf: (url) => ways.get(url) ?? [] };
 }
 

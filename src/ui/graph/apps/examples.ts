@@ -5,6 +5,7 @@ import type { Mode } from '../../stores/view-store.ts';
 import type { World } from '../../stores/world.ts';
 import type { MachineInfo } from '../map/layout.ts';
 import { addressesOfObject } from '../selectors/addresses.ts';
+import { ROUTES } from '../selectors/gateways.ts';
 import { deletePodCommand, visitCommand } from './actions.ts';
 
 /** The cluster at the moment of a click. */
@@ -30,7 +31,7 @@ export interface Example {
   readonly files: readonly string[];
   /** The set-up ends when so many pods of the namespace default are Ready. */
   readonly pods: number;
-  /** The key of the Service or Ingress that gets visitors, and the milliseconds between them. */
+  /** The key of the Service, Ingress or HTTPRoute that gets visitors, and the milliseconds between them. */
   readonly visits?: { readonly key: string; readonly every: number };
   readonly steps: readonly Step[];
 }
@@ -51,6 +52,10 @@ const hostIn = (role: string, state: string) => (scene: Scene) =>
   scene.machines.findLast(({ name, role: own }) => own === role && scene.world.machines.get(name)?.state === state)
     ?.name;
 const powerOff = (host: string): string => `fault power-off ${host}`;
+const weights = (...values: number[]): string => {
+  const backendRefs = values.map((weight, i) => ({ name: `shop-v${i + 1}`, port: 80, weight }));
+  return `kubectl patch httproute shop --type=merge -p '${JSON.stringify({ spec: { rules: [{ backendRefs }] } })}'`;
+};
 const HEAL = step('Heal all', 'fault heal all');
 
 /** The commands that send visitors to an example. There are none before its address exists. */
@@ -202,6 +207,21 @@ export const EXAMPLES: readonly Example[] = [
     steps: [
       { label: 'Send a rush of visitors', commands: (scene) => visitCommands(scene, { ...SHOP, every: 125 }) },
       step('Stop the visitors', 'visit stop all'),
+    ],
+  },
+  {
+    name: 'canary',
+    title: 'Canary with the Gateway API',
+    shows: 'An HTTPRoute gives a new version one request in ten. If that version breaks, few visitors notice.',
+    mode: 'apps',
+    files: ['gateway-api.yaml', 'examples/canary.yaml'],
+    pods: 3,
+    visits: { key: `${ROUTES}default/shop`, every: 250 },
+    steps: [
+      step('Break shop-v2', 'kubectl scale deployment/shop-v2 --replicas=0'),
+      step('Roll back', weights(100, 0)),
+      step('Repair it', 'kubectl scale deployment/shop-v2 --replicas=1'),
+      step('Split 50/50', weights(50, 50)),
     ],
   },
 ];

@@ -77,15 +77,27 @@ export interface Row {
   readonly notes: readonly Note[];
 }
 
+/** The part of an HTTPRoute's rule that one backend should get. */
+export interface Share {
+  readonly rule: { readonly uid: string; readonly generation: number; readonly index: number };
+  /** Its place in the rule. */
+  readonly backend: number;
+  readonly percent: number;
+}
+
 /** A card left of the rows. */
 export interface Card {
   readonly id: string;
   readonly key: string | undefined;
-  readonly kind: 'visitors' | 'balancer' | 'ingress' | 'service';
+  readonly kind: 'visitors' | 'balancer' | 'ingress' | 'gateway' | 'route' | 'service';
   /** The small first line. */
   readonly over: string;
   readonly title: string;
-  readonly lines: readonly (Pick<Note, 'text' | 'plain'> & { readonly bad?: boolean; readonly dot?: boolean })[];
+  readonly lines: readonly (Pick<Note, 'text' | 'plain'> & {
+    readonly bad?: boolean;
+    readonly dot?: boolean;
+    readonly share?: Share;
+  })[];
   readonly stale: boolean;
   /** The id of the row beside which it stands. */
   readonly row: string;

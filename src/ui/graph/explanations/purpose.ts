@@ -2,6 +2,7 @@ import { isCustomKey, partsOfKey } from '../../stores/parse.ts';
 import type { Target } from '../../stores/view-store.ts';
 import type { MachineInfo, Role } from '../map/layout.ts';
 import { WAITING_PODS } from './subject.ts';
+import { GATEWAY_API } from '../selectors/gateways.ts';
 
 /** One sentence for a student: the work that a part of the cluster does. */
 export function purposeOf(target: Target, machines: readonly MachineInfo[], kind?: string): string | undefined {
@@ -23,7 +24,7 @@ export function purposeOf(target: Target, machines: readonly MachineInfo[], kind
     case 'object':
       if (target.key === WAITING_PODS)
         return 'These pods wait until the scheduler finds a machine with room for them that fits their rules.';
-      if (isCustomKey(target.key))
+      if (isCustomKey(target.key) && !(target.key.startsWith(GATEWAY_API) && Object.hasOwn(KINDS, kind ?? '')))
         return `A custom resource: the definition ${partsOfKey(target.key).resource} adds its kind, and a controller gives it a meaning.`;
       return kind === undefined ? undefined : KINDS[kind];
   }
@@ -69,6 +70,10 @@ const KINDS: Readonly<Record<string, string>> = {
   Service: 'A Service gives a changing group of pods one lasting address.',
   Ingress:
     'An Ingress leads requests from outside to Services by their host and path; an ingress controller serves it.',
+  GatewayClass: 'A GatewayClass names the controller that serves its Gateways.',
+  Gateway: 'A Gateway asks its controller for an address at which requests enter the cluster.',
+  HTTPRoute:
+    'An HTTPRoute leads the requests of a Gateway to Services, by their host, path and headers, and by weights.',
   HorizontalPodAutoscaler: 'An autoscaler changes the number of replicas, so that a metric stays near its target.',
   MutatingWebhookConfiguration: 'It names servers that may change a request before the API server stores it.',
   ValidatingWebhookConfiguration: 'It names servers that must allow a request before the API server stores it.',

@@ -1,12 +1,13 @@
 import { isAnswered } from '../../../api/visitors.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { RuleHit } from '../../../sim/trace.ts';
-import type { Answer, History, Loss, Message } from '../../stores/history.ts';
+import type { Answer, History, Loss, Message, Routing } from '../../stores/history.ts';
 import { nameOfProcess } from '../../stores/leaders.ts';
 import type { Trip } from '../../stores/trips.ts';
 import type { World } from '../../stores/world.ts';
 import { span } from '../selectors/time-text.ts';
 import { whyDropped, whyLedThere, whyNoEndpoint, whyNotForwarded } from './request-reasons.ts';
+import { choiceText, gatewayText, routingOf, whyGatewayAnswered } from './request-routing.ts';
 
 /** A step on a request's way. */
 export interface PathStep {
@@ -48,7 +49,15 @@ export function pathOf(world: World, history: History, id: string): RequestPath 
   const cause = visit?.cause ?? first?.cause;
   const sender = first?.from ?? 'internet/internet';
   addQueries(world, history, steps, cause, sender, first?.at ?? Infinity);
-  const telling: Telling = { world, history, steps, lines, opened: [], trips: [] };
+  const telling: Telling = {
+    world,
+    history,
+    steps,
+    lines,
+    opened: [],
+    trips: [],
+    routing: visit && routingOf(history, cause),
+  };
   const failure = first === undefined ? undefined : follow(telling, first, 0);
   if (visit !== undefined) steps.push(resultOf(visit));
   const { bad, texts } =
@@ -73,7 +82,11 @@ interface Verdict {
 
 const INGRESS_CONTROLLERS = /ingress|traefik|envoy/;
 
-function verdictOfVisit({ world, history, opened }: Telling, visit: Answer, failure?: readonly string[]): Verdict {
+function verdictOfVisit(
+  { world, history, opened, routing }: Telling,
+  visit: Answer,
+  failure?: readonly string[],
+): Verdict {
   const { status, error = '', url, at } = visit;
   const last = opened.at(-1);
   const server = last === undefined ? 'The server' : nameOf(world, last.to);
@@ -84,6 +97,13 @@ function verdictOfVisit({ world, history, opened }: Telling, visit: Answer, fail
     return { bad: true, texts: [says, error] };
   }
   const bad = !isAnswered(visit);
+  const own = routing && whyGatewayAnswered(routing);
+  if (routing !== undefined && (own !== undefined || failure === undefined)) {
+    const texts = [own ?? answeredText(server, status), `The Gateway ${choiceText(routing)}.`, ...(failure ?? [])];
+    const [namespace = '', name = ''] = routing.backend?.service.split('/') ?? [];
+    const more = routing.result === 'no-endpoints' ? whyNoEndpoint(history, namespace, name, at) : [];
+    return { bad: bad || routing.result === 'no-route', texts: [...texts, ...more] };
+  }
   if (bad && failure !== undefined)
     return { bad, texts: [`${server} answered ${status}, because its own request failed.`, ...failure] };
   const isController = INGRESS_CONTROLLERS.test(`${world.processes.get(last?.to ?? '')?.program ?? ''} ${server}`);
@@ -184,6 +204,8 @@ interface Telling {
   /** The connections that reached a process, in the order of the steps. */
   readonly opened: Trip[];
   readonly trips: RequestPath['trips'][number][];
+  /** The record of the Gateway that it passed. */
+  readonly routing: Routing | undefined;
 }
 
 /** Tells one connection and those that its server opened for the same reason. Returns why the request failed. */
@@ -210,6 +232,8 @@ function follow(telling: Telling, trip: Trip, depth: number): readonly string[] 
   telling.opened.push(trip);
   telling.trips.push(trip);
   steps.push({ at, who: nameOf(world, trip.to), does: 'took the connection' });
+  const { routing } = telling;
+  if (routing?.source === trip.to) steps.push({ at, who: gatewayText(routing), does: choiceText(routing) });
   if (depth >= DEEPEST || trip.cause === undefined) return undefined;
   let failure: readonly string[] | undefined;
   for (const next of furtherTrips(history, trip)) failure = follow(telling, next, depth + 1) ?? failure;

@@ -3,13 +3,14 @@ import { parseUrl, resolvedBy } from '../../../lib/url.ts';
 import { partsOfKey, PREFIX, readAs } from '../../stores/parse.ts';
 import type { StoredObject, World } from '../../stores/world.ts';
 import type { MachineInfo } from '../map/layout.ts';
+import { GATEWAYS, routeAt, visitsOfGateway, visitsOfRoute } from './gateways.ts';
 
 /** An address of the cluster that people on the internet can open. */
 export interface Address extends Visit {
   readonly label: string;
 }
 
-/** The hosts of Ingresses and the ports of load balancers, which people use, and then those of nodes. */
+/** The hosts of Ingresses and Gateways and the ports of load balancers, which people use, and then those of nodes. */
 export function addressesOf(world: World, machines: readonly MachineInfo[]): readonly Address[] {
   const workers = machines.filter((machine) => machine.role === 'worker');
   const hosts: Address[] = [];
@@ -20,19 +21,27 @@ export function addressesOf(world: World, machines: readonly MachineInfo[]): rea
       balanced.push(...addressesOfBalancers(stored));
       ports.push(...addressesOfNodes(stored, workers));
     } else if (stored.key.startsWith(PREFIX.ingresses)) hosts.push(...addressesOfIngress(world, stored));
+    else if (stored.key.startsWith(GATEWAYS)) hosts.push(...addressesOfGatewayApi(world, stored.key));
   }
   return [...hosts, ...balanced, ...ports];
 }
 
-/** The addresses of one Service or Ingress. The first is the one that people would use. */
+/** The addresses of one Service, Ingress, Gateway or HTTPRoute. The first is the one that people would use. */
 export function addressesOfObject(world: World, machines: readonly MachineInfo[], key: string): Address[] {
   const stored = world.objects.get(key);
   if (stored === undefined) return [];
   if (key.startsWith(PREFIX.ingresses)) return addressesOfIngress(world, stored);
-  if (!key.startsWith(PREFIX.services)) return [];
+  if (!key.startsWith(PREFIX.services)) return addressesOfGatewayApi(world, key);
   const nodes = machines.filter(({ role }) => role === 'worker' || role === 'control-plane');
   const first = nodes.toSorted((a, b) => Number(b.role === 'worker') - Number(a.role === 'worker')).slice(0, 1);
   return [...addressesOfBalancers(stored), ...addressesOfNodes(stored, first)];
+}
+
+function addressesOfGatewayApi(world: World, key: string): Address[] {
+  const route = routeAt(world, key);
+  const visits = route === undefined ? visitsOfGateway(world, key) : visitsOfRoute(world, route);
+  const owner = `${route === undefined ? 'gateway' : 'route'} ${partsOfKey(key).name}`;
+  return visits.map((visit) => ({ ...visit, label: `${visit.url.replace('http://', '')} of ${owner}` }));
 }
 
 function addressesOfBalancers(stored: StoredObject): Address[] {

@@ -9,6 +9,7 @@ import { autoscalers } from './autoscalers.ts';
 import { calls } from './calls.ts';
 import { controlPlane } from './control-plane.ts';
 import { drains } from './drains.ts';
+import { gateways } from './gateways.ts';
 import { jobs } from './jobs.ts';
 import { news } from './news.ts';
 import { nodes } from './nodes.ts';
@@ -25,6 +26,7 @@ const TELLERS: readonly Teller[] = [
   webhooks,
   nodes,
   calls,
+  gateways,
   services,
   rollouts,
   drains,

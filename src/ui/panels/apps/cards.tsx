@@ -11,6 +11,7 @@ import { useVeil } from '../../stores/guide.ts';
 import { useWorld } from '../../stores/use-world.ts';
 import css from './cards.module.css';
 import { objectAt, tint, useChoose } from './choose.ts';
+import { ShareLine } from './share.tsx';
 
 interface Props {
   readonly cards: readonly Card[];
@@ -20,30 +21,41 @@ interface Props {
   readonly order: readonly string[];
 }
 
-/** The way of the traffic, left of the rows: visitors and callers, load balancers, Ingresses and Services. */
+/** The way of the traffic, left of the rows: visitors and callers, load balancers, Ingresses, Gateways, routes and Services. */
 export function Cards({ cards, calls, lanes, order }: Props): ReactNode {
   const { visitors } = useWorld('machines');
   const reached = new Set(cards.flatMap(({ kind, next }) => (kind === 'visitors' || kind === 'ingress' ? next : [])));
   for (const { id, next } of cards) if (reached.has(id)) for (const one of next) reached.add(one);
   const isVisited = ({ id, visits }: Card): boolean =>
     reached.has(id) && visits.some(({ url }) => visitors.some((visitor) => visitor.url === url));
+  const contents = (row: string, j: number) => ({
+    own: cards.filter((card) => card.row === row && lanes[j]?.includes(card.kind)),
+    callers: lanes[j + 1]?.[0] === 'service' ? calls.filter((call) => call.row === row) : [],
+  });
+  const isFree = (row: string, j: number): boolean => Object.values(contents(row, j)).flat().length === 0;
   return order.flatMap((row, i) =>
     lanes.map((lane, j) => {
-      const own = cards.filter((card) => card.row === row && lane.includes(card.kind));
-      const callers = lanes[j + 1]?.[0] === 'service' ? calls.filter((call) => call.row === row) : [];
+      const { own, callers } = contents(row, j);
       if (own.length + callers.length === 0) return null;
+      // A route and the cards before it stand beside all its backends, so that they make no row tall.
+      const backends = lane.includes('service') ? [] : backendRows(cards, row);
+      const end = order.findIndex((other, k) => k > i && !(backends.includes(other) && isFree(other, j)));
       return (
         <div
           key={`${row} ${j}`}
           data-shared={lane.length > 1 || undefined}
           className={css.stack}
-          style={{ gridArea: `${i + 2} / ${j + 1}` }}
+          style={{ gridArea: `${i + 2} / ${j + 1} / ${(end < 0 ? order.length : end) + 2}` }}
         >
           {own.map((card) =>
             card.kind === 'visitors' ? (
               <Visitors key={card.id} card={card} />
             ) : (
-              <ObjectCard key={card.id} card={card} invites={card.visits.length > 0 && !isVisited(card)} />
+              <ObjectCard
+                key={card.id}
+                card={card}
+                invites={card.kind !== 'gateway' && card.visits.length > 0 && !isVisited(card)}
+              />
             ),
           )}
           {callers.map((call) => (
@@ -55,23 +67,40 @@ export function Cards({ cards, calls, lanes, order }: Props): ReactNode {
   );
 }
 
+/** The rows of the Services to which the routes beside a row lead. */
+function backendRows(cards: readonly Card[], row: string): string[] {
+  const ids = cards.flatMap((card) => (card.kind === 'route' && card.row === row ? card.next : []));
+  return cards.flatMap((card) => (ids.includes(card.id) ? card.row : []));
+}
+
 function ObjectCard({ card, invites }: { readonly card: Card; readonly invites: boolean }): ReactNode {
   const run = useRun();
   const isExercise = useVeil() === 'exercise';
   const { id, key, kind, title, lines, visits } = card;
   // The rest is a Service's selector.
   const over = isExercise && kind === 'service' ? card.over.replace(/ · .*/, '') : card.over;
-  const commands = (kind === 'ingress' ? visits : visits.slice(0, 1)).map((visit) => visitCommand(visit));
+  const isBroken = (kind === 'gateway' || kind === 'route') && lines.some(({ bad }) => bad);
+  const commands = (kind === 'service' ? visits.slice(0, 1) : visits).map((visit) => visitCommand(visit));
   return (
-    <div className={css.card} data-anchor={id} data-card={kind} data-stale={card.stale || undefined}>
+    <div
+      className={css.card}
+      data-anchor={id}
+      data-card={kind}
+      data-broken={isBroken || undefined}
+      data-stale={card.stale || undefined}
+    >
       <button {...useChoose(objectAt(key))} title={`${title}\n${over}`}>
         <small>{over}</small> <b>{title}</b>
-        {lines.map(({ text, plain = text, bad, dot }) => (
-          <span key={text} data-bad={bad || undefined} data-dot={dot}>
-            {' '}
-            {isExercise ? plain : text}
-          </span>
-        ))}
+        {lines.map(({ text, plain = text, bad, dot, share }, i) =>
+          share === undefined ? (
+            <span key={i} data-bad={bad || undefined} data-dot={dot}>
+              {' '}
+              {isExercise ? plain : text}
+            </span>
+          ) : (
+            <ShareLine key={i} name={text} share={share} />
+          ),
+        )}
       </button>
       {invites && (
         <button

@@ -14,6 +14,7 @@ import { answerOfConfiguration } from './configuration.ts';
 import { answerOfCustomResource, answerOfDefinition } from './custom-resource.ts';
 import { answerOfAbsent } from './deletion.ts';
 import { withDeadEndpoint } from './endpoint.ts';
+import { answerOfGatewayApi } from './gateway.ts';
 import { answerOfIngress } from './ingress.ts';
 import { answerOfCronJob, answerOfJob } from './job.ts';
 import { answerOfNode } from './node.ts';
@@ -87,7 +88,8 @@ function answerOfObject(world: World, history: History, stored: StoredObject, ep
     case 'customresourcedefinitions':
       return answerOfDefinition(world, stored);
     default:
-      return isCustomKey(stored.key) ? answerOfCustomResource(world, stored) : undefined;
+      if (!isCustomKey(stored.key)) return undefined;
+      return answerOfGatewayApi(world, stored.key) ?? answerOfCustomResource(world, stored);
   }
 }
 

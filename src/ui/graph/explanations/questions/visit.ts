@@ -1,12 +1,14 @@
 import type { NetworkPolicy } from '../../../../api/types.gen.ts';
 import { SECOND } from '../../../../sim/env.ts';
-import type { Answer as Visit } from '../../../stores/history.ts';
+import type { Answer as Visit, Routing } from '../../../stores/history.ts';
 import { PREFIX } from '../../../stores/parse.ts';
 import { hostOf, type Cause } from '../../../stores/world.ts';
 import { objectsAt } from '../../../stores/writes.ts';
+import { ROUTES } from '../../selectors/gateways.ts';
 import { isolates } from '../answers/policy.ts';
 import { addressOf, pathOf, type RequestPath } from '../request-path.ts';
 import { routeOf } from '../request-reasons.ts';
+import { routingOf } from '../request-routing.ts';
 import type { Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
 import { blamed, enderOf } from './blame.ts';
@@ -101,6 +103,8 @@ function causeOfFailure(facts: Facts, { trips, says }: RequestPath, visit: Visit
         facts.history,
         trips.map((one) => faultOnTrip(facts, one, visit.at)).find((one) => one),
       );
+    const routing = routingOf(facts.history, visit?.cause);
+    if (routing !== undefined) return storyOfRouting(facts, routing);
     if (visit === undefined || !says.startsWith('The ingress controller')) return [];
     const { metadata, backend } = routeOf(facts.history, visit.url, visit.at);
     const { namespace = '', name = '' } = metadata ?? {};
@@ -115,6 +119,16 @@ function causeOfFailure(facts: Facts, { trips, says }: RequestPath, visit: Visit
   if (name !== undefined)
     return storyOf(facts, lastDecision(facts, `${PREFIX.networkpolicies}${within}/${name}`, undefined, trip.at));
   return stepsFor(facts.history, faultOnTrip(facts, trip, trip.failedAt));
+}
+
+/** The steps that made a Gateway answer by itself: the last change of the Service, or else of the route. */
+function storyOfRouting(facts: Facts, { result, rule, backend, at }: Routing): Step[] {
+  const [namespace = '', name = ''] = backend?.service.split('/') ?? [];
+  if (result === 'no-endpoints') return storyOfNoEndpoints(facts, namespace, name, at);
+  if (result !== 'invalid-backend') return [];
+  const route = lastDecision(facts, ROUTES + (rule?.route ?? ''), rule?.uid, at);
+  const service = lastDecision(facts, `${PREFIX.services}${namespace}/${name}`, undefined, at);
+  return storyOf(facts, service !== undefined && service.at > (route?.at ?? 0) ? service : route);
 }
 
 function policyBehind({ history }: Facts, comment: string, { at }: PathTrip): Partial<NetworkPolicy> | undefined {

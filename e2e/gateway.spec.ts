@@ -1,0 +1,73 @@
+// The Gateway API in the Apps view. With PICTURES=folder, the tests save screenshots.
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test, type Page } from '@playwright/test';
+import { LessonPage } from './lesson-page.ts';
+import { passTime } from './session.ts';
+
+const PICTURES = process.env['PICTURES'];
+
+async function picture(page: Page, name: string): Promise<void> {
+  if (PICTURES === undefined) return;
+  await page.waitForTimeout(500);
+  await page.screenshot({ path: `${PICTURES}/${name}.png` });
+}
+
+test('a route shows its weights, the requests that arrive, and why some fail', async ({ page }) => {
+  const { problems, story } = new LessonPage(page);
+  await page.goto('./#example=canary&controlPlanes=1&placement=in-thread');
+  const steps = page.getByRole('region', { name: 'example' });
+  await expect(steps).toHaveAttribute('aria-busy', 'false');
+  const card = (kind: string) => page.locator(`[data-card="${kind}"]`);
+  const share = (name: string) => page.locator(`[data-share="${name}"]`);
+  await passTime(page, 30);
+  await expect(card('gateway')).toContainText('203.0.113.');
+  await expect(share('shop-v1')).toHaveText('shop-v1 90 % got 90 of 100');
+  await expect(share('shop-v2')).toHaveText('shop-v2 10 % got 10 of 100');
+  await expect(card('visitors')).toContainText(' 0 failed');
+  const { violations } = await new AxeBuilder({ page }).include('main').analyze();
+  expect(violations.map(({ id }) => id)).toEqual([]);
+  await picture(page, 'split');
+
+  await steps.getByRole('button', { name: 'Break shop-v2' }).click();
+  const later = async () => (await passTime(page, 10), share('shop-v2').textContent());
+  await expect.poll(later).toContain('got 0 of 100 · 10 failed');
+  await expect(story).toContainText('The Service shop-v2 has no ready endpoint');
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await picture(page, 'empty');
+  await card('visitors').getByRole('button').click();
+  await expect(
+    page.getByText('The Gateway public answered 503: the Service shop-v2 has no ready endpoint.').first(),
+  ).toBeVisible();
+  // The inspector leaves less room, and the second backend stays in view.
+  await expect(page.getByRole('region', { name: 'Deployment shop-v2' })).toBeInViewport({ ratio: 0.9 });
+  await picture(page, 'why');
+
+  await page.keyboard.press('Escape');
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.emulateMedia({ colorScheme: 'light' });
+  await new LessonPage(page).type('kubectl delete service shop-v2', false);
+  await expect.poll(async () => (await passTime(page, 2), card('route').getAttribute('data-broken'))).toBe('true');
+  await expect(card('route')).toContainText('The Service shop-v2 does not exist');
+  await picture(page, 'missing');
+  await card('route').getByRole('button').click();
+  await expect(page.getByRole('button', { name: 'Stop the visitors' })).toBeVisible();
+  await picture(page, 'route');
+  expect(problems).toEqual([]);
+});
+
+test('a learner plays the lesson on a canary release @full', async ({ page }) => {
+  const lesson = new LessonPage(page);
+  await lesson.open('canary');
+  for (const [step, guess] of ([/more specific/, 30, /small part/, undefined, undefined] as const).entries()) {
+    await lesson.waitFor('predict', 'act');
+    await picture(page, `lesson-${step}-before`);
+    if (guess !== undefined) await lesson.answer(guess);
+    await lesson.press('Show me');
+    await lesson.waitFor('reveal');
+    await picture(page, `lesson-${step}-after`);
+    if (step < 4) await lesson.press('Next');
+  }
+  await expect(page.locator('[data-share="shop-v1"]')).toContainText('0 % got 0 of');
+  expect(lesson.problems).toEqual([]);
+});
