@@ -61,6 +61,8 @@ it.each([
   ["(1) > '1'", "1:5: found no matching overload for '_>_' applied to '(int, string)'"],
   ["'a'.startsWith([1])", "1:15: found no matching overload for 'startsWith' applied to 'string.(list(int))'"],
   ['1 == 1.0', "1:3: found no matching overload for '_==_' applied to '(int, double)'"],
+  ["['a'].sum()", "1:10: found no matching overload for 'sum' applied to 'list(string).()'"],
+  ['[[1]].min()', "1:10: found no matching overload for 'min' applied to 'list(list(int)).()'"],
   ['true && 1', "1:9: expected type 'bool' but found 'int'"],
   ["[1, 'a']", "1:5: expected type 'int' but found 'string'"],
   ["'a'.b", "1:4: type 'string' does not support field selection"],

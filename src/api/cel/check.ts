@@ -186,6 +186,7 @@ class Checker {
     }
     if (!hasReceiver && /^[_@!-]/.test(name)) return operatorType(name, types) ?? this.#noOverload(name, at, types);
     if (!isFunction(name)) return this.#undeclared(name, at);
+    if (!takesItems(name, contentOf(types[0] ?? DYN))) return this.#noOverload(name, at, types, hasReceiver);
     this.#checkLiteral(call);
     return findFunction(name, hasReceiver, types)?.returnType ?? this.#noOverload(name, at, types, hasReceiver);
   }
@@ -232,6 +233,12 @@ class Checker {
     this.#expectBool(body, type);
     return name === 'filter' ? listOf(first) : BOOL;
   }
+}
+
+/** Some functions take only lists of numbers, or of values that have an order. */
+function takesItems(name: string, item: Type): boolean {
+  if (name === 'sum') return ['dyn', 'int', 'uint', 'double', 'duration'].includes(item.name);
+  return !['min', 'max', 'isSorted', 'sort'].includes(name) || operatorType('_<_', [item, item]) !== undefined;
 }
 
 /** Undefined: the operator does not take these types. */

@@ -178,7 +178,7 @@ function invalidText(status: Status): string {
 function causeMessages(causes: readonly StatusCause[]): string[] {
   const messages: string[] = [];
   for (const cause of causes) {
-    const message = (cause.field ?? '') === '' ? (cause.message ?? '') : `${cause.field ?? ''}: ${cause.message ?? ''}`;
+    const message = `${cause.field ?? ''}: ${cause.message ?? ''}`;
     if (!messages.includes(message)) messages.push(message);
   }
   return messages;
