@@ -15,7 +15,6 @@ export * from './event/definition.ts';
 export * from './flow-schema/definition.ts';
 export * from './horizontal-pod-autoscaler/definition.ts';
 export * from './ip-address/definition.ts';
-export * from './job/definition.ts';
 export * from './lease/definition.ts';
 export * from './namespace/definition.ts';
 export * from './node/definition.ts';

@@ -4,6 +4,7 @@ export * from './csi-driver/definition.ts';
 export * from './csi-storage-capacity/definition.ts';
 export * from './ingress-class/definition.ts';
 export * from './ingress/definition.ts';
+export * from './job/definition.ts';
 export * from './limit-range/definition.ts';
 export * from './network-policy/definition.ts';
 export * from './persistent-volume/definition.ts';
