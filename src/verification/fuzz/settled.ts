@@ -5,6 +5,7 @@ import type {
   Deployment,
   EndpointSlice,
   Job,
+  KubeObject,
   Node,
   Pod,
   Secret,
@@ -176,7 +177,14 @@ function orphans(view: GodView): string {
 /** Objects that the garbage collector should have deleted: all owners are gone, or an owner still waits. */
 function uncollected(view: GodView): string {
   const uids = new Set(view.list<ConfigMap>('/registry/configmaps/default/').map(({ metadata }) => metadata.uid));
+  const widgets = view.list<KubeObject>('/registry/example.org/widgets/');
+  const hasLostWidget = ({ metadata: { ownerReferences: owners = [] } }: KubeObject): boolean =>
+    owners.some(({ kind, uid }) => kind === 'Widget' && !widgets.some(({ metadata }) => metadata.uid === uid));
   const left = [
+    ...widgets.filter(isGoing),
+    ...['configmaps', 'deployments'].flatMap((kind) =>
+      view.list<KubeObject>(`/registry/${kind}/default/`).filter(hasLostWidget),
+    ),
     ...view.list<ConfigMap>('/registry/configmaps/default/').filter(isGoing),
     ...view
       .list<Secret>('/registry/secrets/default/')
@@ -185,7 +193,7 @@ function uncollected(view: GodView): string {
   return left.length === 0 ? '' : `not collected: ${left.map(({ metadata }) => metadata.name).join(' ')}`;
 }
 
-const isGoing = ({ metadata }: ConfigMap): boolean => metadata.deletionTimestamp !== undefined;
+const isGoing = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp !== undefined;
 
 function leases(watch: RunWatch, now: Micros): string {
   const free = ['kube-scheduler', 'kube-controller-manager'].filter((lease) => !watch.leaseHeld(lease, now));

@@ -9,6 +9,7 @@ import type { Part } from './part.ts';
 import { quota } from './quota.ts';
 import { replacedMember } from './replaced-member.ts';
 import { statefulSet } from './stateful-set.ts';
+import { webhook } from './webhook.ts';
 
 export const parts: readonly Part[] = [
   autoscaling,
@@ -21,4 +22,5 @@ export const parts: readonly Part[] = [
   quota,
   replacedMember,
   statefulSet,
+  webhook,
 ];
