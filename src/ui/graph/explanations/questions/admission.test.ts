@@ -42,6 +42,7 @@ test('tells of a dead webhook until it answers again, and only for the workload 
   const answer = asked(run, 'deployment web-api');
   expect(answer).toMatchObject({ bad: true, says: expect.stringContaining('label.guard.example.org failed') });
   expect(answer.details?.[0]).toBe('Its Service guard/guard has no ready pod.');
+  expect(answer.origin?.command).toBe('kubectl -n guard scale deployment guard --replicas=0');
   expect(asked(run, 'deployment web-api state').details?.[0]).toContain('failed calling webhook');
   expect(() => asked(run, 'deployment web admission')).toThrow('does not fit');
   await run.type('kubectl -n guard scale deployment guard --replicas=1', 'kubectl rollout status deployment web-api');
@@ -55,3 +56,22 @@ test('says that a stand-in will never answer, also on a port that it does not op
   await run.cluster.type('kubectl run next --image=nginx');
   expect(asked(run, 'command').details?.[0]).toMatch(/^Its pod is a stand-in: Kubarium does not run its real program/);
 }, 120_000);
+
+test('names a policy and its binding', async () => {
+  const head = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'no-maps' } };
+  const rule = { operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] };
+  const spec = {
+    matchConstraints: { resourceRules: [rule] },
+    validations: [{ expression: 'false', message: 'never' }],
+  };
+  await run.apply(
+    { ...head, kind: 'ValidatingAdmissionPolicy', spec },
+    { ...head, kind: 'ValidatingAdmissionPolicyBinding', spec: { policyName: 'no-maps', validationActions: ['Deny'] } },
+  );
+  await run.type('sleep 2');
+  await run.cluster.type('kubectl create configmap prices');
+  expect(asked(run, 'command')).toMatchObject({
+    says: 'The policy no-maps denied the request to create the ConfigMap prices.',
+    details: ['Its message: never', 'The binding no-maps applies this policy.'],
+  });
+});

@@ -17,7 +17,7 @@ import { controllerOf, type Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
 import { Likely, type Facts, type Question } from './question.ts';
 import { merged, told } from './steps.ts';
-import { storyOfCause } from './story.ts';
+import { storyOfCause, storyOfNoEndpoints } from './story.ts';
 
 const MAX_VERDICTS = 4;
 const WORKLOADS = ['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'controllers', 'jobs', 'cronjobs'];
@@ -44,8 +44,8 @@ export const admission: Question = {
     return {
       bad: isRefusal(last) && isBlocked(facts, subject, last),
       says,
-      details: [...others, ...reasonsOf(facts.world, subject, last), ...since, homeOf(last)],
-      steps: merged(storyOfCause(facts, first.cause), [first, ...together].map(stepOf)),
+      details: [...others, ...reasonsOf(facts.world, subject, last), ...since, ...homeOf(subject, last)],
+      steps: merged(outageOf(facts, last), storyOfCause(facts, first.cause), [first, ...together].map(stepOf)),
     };
   },
 };
@@ -146,9 +146,18 @@ function reasonsOf(world: World, { stored }: Subject, { verdict, text, service, 
   return [`Its Service ${service} has no ready pod.`, ...(isOwn ? [circle] : []), error];
 }
 
-function homeOf({ by, phase, configuration }: Admission): string {
-  if (by === 'policy') return `The binding ${configuration} applies this policy.`;
-  return `It belongs to the ${phase === 'mutating' ? 'Mutating' : 'Validating'}WebhookConfiguration ${configuration}.`;
+/** The steps that left the webhook's Service without a pod. */
+function outageOf(facts: Facts, { verdict, service = '', at }: Admission): Step[] {
+  const [key, [namespace = '', name = '']] = [PREFIX.services + service, service.split('/')];
+  const isEmpty = facts.world.objects.has(key) && readyEndpoints(facts.world, key) === 0;
+  return verdict === 'failed' && isEmpty ? storyOfNoEndpoints(facts, namespace, name, at) : [];
+}
+
+function homeOf({ key }: Subject, one: Admission): string[] {
+  const { by, phase, configuration } = one;
+  if (by === 'policy') return [`The binding ${configuration} applies this policy.`];
+  const kind = `${phase === 'mutating' ? 'Mutating' : 'Validating'}WebhookConfiguration`;
+  return key === configurationKeyOf(one) ? [] : [`It belongs to the ${kind} ${configuration}.`];
 }
 
 const DOES: Readonly<Record<Admission['verdict'], string>> = {
