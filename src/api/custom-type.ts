@@ -18,6 +18,8 @@ export interface CustomType {
   readonly scale: Scaler | undefined;
   /** Returns the kind and the version that a body names. Throws ApiError. */
   checkType(value: Readonly<Record<string, unknown>>): { readonly kind: string; readonly version: string };
+  /** Throws LimitError if messages about the value could become too long. */
+  checkPaths(value: unknown): void;
   /** Prunes a copy of the value. Throws DecodeError. */
   decode(value: Readonly<Record<string, unknown>>): Decoded;
 }

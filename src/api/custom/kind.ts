@@ -8,6 +8,7 @@ import { define } from '../definition.ts';
 import { defineKind, SCALE, statusOf, type Kind } from '../kind.ts';
 import { apiVersionOf } from '../scheme.ts';
 import { badRequest, quote } from '../status.ts';
+import { checkPaths } from '../structural/limits.ts';
 import type { Schema } from '../structural/schema.ts';
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion as Version } from '../types.gen.ts';
 import { compareVersions } from '../version-order.ts';
@@ -57,6 +58,7 @@ export function customKind(definition: CustomResourceDefinition, version: Versio
     deprecation: deprecationOf(kind, version, versions),
     scale: scale && createScaler(scale),
     checkType: typeCheckOf(kind),
+    checkPaths,
     decode: (value) => decodeCustom(value, schema),
   });
   return kind;

@@ -7,6 +7,7 @@ import { quote } from '../status.ts';
 import type { Strategy } from '../strategy/strategy.ts';
 import { applyDefaults } from '../structural/defaults.ts';
 import { validateEmbedded } from '../structural/embedded.ts';
+import { MAX_REPORTED } from '../structural/limits.ts';
 import { validateListTypes } from '../structural/list-types.ts';
 import { ratchetedRules, validateRules } from '../structural/rules.ts';
 import { propertyOf, type Schema } from '../structural/schema.ts';
@@ -23,7 +24,7 @@ export function customStrategy(kind: Kind, schema: Schema, scale?: CustomResourc
   const withListsAndRules = (errors: FieldErrors, value: Resource, old?: Resource): FieldErrors => {
     const hadDuplicates = old !== undefined && validateListTypes(old, schema).length > 0;
     const all = [...errors, ...(hadDuplicates ? [] : validateListTypes(value, schema))];
-    return [...all, ...validateRules({ value, schema, path: '', old }, all)];
+    return [...all, ...validateRules({ value, schema, path: '', old }, all)].slice(0, MAX_REPORTED);
   };
   const validate = (object: Resource, old?: Resource): FieldErrors => {
     const wrongType = validateType(kind, object);

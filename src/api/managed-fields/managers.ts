@@ -210,6 +210,7 @@ function checkConfiguration(kind: Kind, config: Readonly<Record<string, unknown>
     throw badRequest(`invalid object type: ${version}, Kind=${said}`);
   const metadata = isObject(config['metadata']) ? config['metadata'] : {};
   if ((metadata['managedFields'] ?? null) !== null) throw badRequest('metadata.managedFields must be nil');
+  customOf(kind)?.checkPaths(config);
   const problems = problemsOf(rootOf(kind), config);
   if (problems.length === 0) return;
   const text = problems.length === 1 ? problems[0] : `errors:\n${problems.map((problem) => `  ${problem}`).join('\n')}`;

@@ -3,6 +3,7 @@ import { forbiddenField, invalid, notSupported, type FieldError } from '../valid
 import { validateDefaults } from './default-schema.ts';
 import { formatCheckOf } from './formats.ts';
 import { internalSchema } from './internal-form.ts';
+import { checkPaths } from './limits.ts';
 import { validateListSchema } from './list-schema.ts';
 import { Patterns } from './patterns.ts';
 import { validateRuleFields } from './rule-fields.ts';
@@ -44,6 +45,7 @@ export type CheckRules = (nodes: readonly SchemaNode[], path: string) => FieldEr
 
 /** `path` ends with `openAPIV3Schema`. */
 export function validateSchema(schema: Schema, path: string, hasStatus: boolean, checkRules: CheckRules): FieldError[] {
+  checkPaths(schema);
   const nodes = [...nodesOf({ schema, path, isRoot: true, parents: [], inMetadata: false, isNested: false })];
   const patterns = new Patterns();
   const badPatterns = nodes.flatMap((node) => checkPattern(node, patterns));

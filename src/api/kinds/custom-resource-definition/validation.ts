@@ -4,6 +4,7 @@ import { LimitError } from '../../../lib/limits.ts';
 import { readPem } from '../../../lib/x509/pem.ts';
 import { isConditionTrue } from '../../conditions.ts';
 import { dns1035Label, dns1123Subdomain } from '../../names.ts';
+import { MAX_REPORTED } from '../../structural/limits.ts';
 import type {
   CustomResourceConversion,
   CustomResourceDefinition,
@@ -34,7 +35,7 @@ export function validateDefinition(definition: CustomResourceDefinition, old?: C
     ...(spec.preserveUnknownFields === true
       ? [invalid('spec.preserveUnknownFields', true, `cannot set to true, ${instead}`)]
       : []),
-  ];
+  ].slice(0, MAX_REPORTED);
 }
 
 function validateSpec(spec: CustomResourceDefinitionSpec): FieldErrors {

@@ -2,6 +2,7 @@ import { brokenYaml } from './broken.ts';
 import { clusterAutoscalerYaml } from './cluster-autoscaler.ts';
 import { controllerFiles } from './controllers.ts';
 import { crashYaml } from './crash.ts';
+import { crdYaml } from './crd.ts';
 import { exampleFiles } from './examples.ts';
 import { gatewayApiFiles } from './gateway-api/index.ts';
 import { guestbookYaml } from './guestbook.ts';
@@ -18,6 +19,7 @@ export const samples: Readonly<Record<string, string>> = {
   'cluster-autoscaler.yaml': clusterAutoscalerYaml,
   ...controllerFiles,
   'crash.yaml': crashYaml,
+  'crd.yaml': crdYaml,
   ...exampleFiles,
   ...gatewayApiFiles,
   'guestbook.yaml': guestbookYaml,

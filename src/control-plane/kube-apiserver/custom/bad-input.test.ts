@@ -9,6 +9,7 @@ const times = <T>(length: number, make: (i: number) => T): T[] => Array.from({ l
 
 describe('a request that needs too much work', () => {
   it.each([
+    ['characters in the paths', OPEN, [{ ['n'.repeat(100_000)]: times(400, () => 0) }]],
     ['bytes of defaults', { type: 'string', default: 'x'.repeat(100_000) }, times(100, () => null)],
     ['steps to validate', { type: 'string', pattern: '(a{1,30}){1,30}$' }, ['a'.repeat(200_000)]],
     ['steps to validate', { type: 'integer', anyOf: times(300, (i) => ({ minimum: i + 1 })) }, times(300, () => 0)],
@@ -29,6 +30,12 @@ describe('a request that needs too much work', () => {
   ])('gets the limit of %s for a definition', async (limit, versions) => {
     const h = await createHarness();
     expect((await h.call('POST', CRDS, definition(versions))).body.message).toContain(limit);
+  });
+
+  it('gets the first 1,000 of its errors and unknown fields', async () => {
+    const h = await garden(withList({ type: 'string' }));
+    const { body, headers } = await h.call('POST', TREES, tree('a', { list: times(1_001, () => ({ b: 1 })) }));
+    expect([body.details.causes.length, headers['warning']?.split(', ').length]).toEqual([1_000, 1_000]);
   });
 
   it('cannot nest a value deeper with each patch', async () => {

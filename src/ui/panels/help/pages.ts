@@ -1,7 +1,7 @@
 const TEXTS = import.meta.glob<string>('../../../../docs/*.md', { query: '?raw', import: 'default', eager: true });
 
 const ORDER =
-  'page branches why lessons lesson-format teaching class faults terminal gateway-api images image-list javascript admission saved-runs real-clients limits settings performance';
+  'page branches why lessons lesson-format teaching class faults terminal gateway-api images image-list javascript extending admission saved-runs real-clients limits settings performance';
 
 export interface HelpPage {
   /** The file in docs/. */
