@@ -4,7 +4,8 @@
 const TOKENS: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g, '<uid>'],
   [/(?:fakeRuntime|containerd):\/\/[^\s"]+/g, '<container>'],
-  [/(resourceVersion"?: )"\d+"/g, '$1"<version>"'],
+  [/(resourceVersion"?: ?)"\d+"/g, '$1"<version>"'],
+  [/^( *Resource Version: +)\d+$/gm, '$1<version>'],
   [/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g, '<time>'],
   [/(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun), \d\d \w{3} \d{4} \d\d:\d\d:\d\d \+0000/g, '<date>'],
   [/^([EWI])\d{4} \d\d:\d\d:\d\d\.\d+ +\d+ /gm, '$1<stamp> '],

@@ -92,8 +92,8 @@ const sent = (from: string, text: string): TraceEvent => ({
 });
 const lease = (source: string, state: 'acquired' | 'lost') =>
   note(source, { type: 'lease', lease: 'kube-system/kube-scheduler', holder: source, state });
-const belief = (resourceVersion: string, by: WatchStep = 'event') =>
-  note('worker-1/kubelet', { type: 'belief', component: 'worker-1/kubelet', resource: 'pods', resourceVersion, by });
+const belief = (resourceVersion: string, by: WatchStep = 'event', resource = 'pods') =>
+  note('worker-1/kubelet', { type: 'belief', component: 'worker-1/kubelet', resource, resourceVersion, by });
 const cached = (by: WatchStep, at: number, ...revisions: number[]) =>
   note('cp-1/kube-apiserver', { type: 'cache', prefix: '/registry/pods/', revision: at, by, revisions });
 /** One revision that creates these pods. */
@@ -274,6 +274,12 @@ const ownedBy = (...uids: string[]) =>
       ownerReferences: uids.map((uid) => ({ apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid })),
     },
   });
+const ownedByTree = [
+  write(1, '/registry/a.example/trees/oak', { kind: 'Tree', metadata: { name: 'oak', uid: 't' } }),
+  write(2, '/registry/secrets/default/owned', {
+    metadata: { name: 'owned', ownerReferences: [{ apiVersion: 'a.example/v1', kind: 'Tree', name: 'oak', uid: 't' }] },
+  }),
+];
 /** A client deletes a dependent and names itself. */
 const deletedBy = (who: string): TraceEvent[] => [
   {
@@ -364,6 +370,7 @@ describe('each invariant finds its violation', () => {
     ],
     ['collected have no owner', [ownerCalled('o'), ownedBy('o'), ...deletedBy(collector)]],
     ['collected have no owner', [ownerCalled('new'), ownedBy('old', 'new'), ...deletedBy(collector)]],
+    ['collected have no owner', [...ownedByTree, ...deletedBy(collector)]],
     ['collected have no owner', [ownedBy(), ...deletedBy(collector)]],
     ['no pod runs twice', [container('n1', 'x', 'running'), container('n2', 'y', 'running')]],
     ['lease handover', [held(1, 'a'), held(3, 'b')]],
@@ -394,6 +401,14 @@ describe('each invariant finds its violation', () => {
     ['watch ordered', [cached('list', 1), cached('event', 3, 2, 3), cached('event', 4, 3, 4)]],
     ['watch atomic', [cached('list', 1), podsAt(2, 'a', 'b'), cached('event', 2, 2)]],
     ['watch resumable', [cached('list', 1), podsAt(2, 'a'), podsAt(3, 'b'), cached('event', 3, 3)]],
+    [
+      'watch resumable',
+      [
+        belief('1', 'list', 'a.b/v1/pods'),
+        apply('cp-1', 2, 2, '/registry/a.b/pods/x'),
+        belief('3', 'event', 'a.b/v1/pods'),
+      ],
+    ],
     ['watch resumable', [belief('1', 'list'), podsAt(2, 'a'), podsAt(3, 'b'), belief('3')]],
     ['watch bookmarkable', [belief('1', 'list'), podsAt(2, 'a'), belief('3', 'bookmark')]],
     ['revisions in order', [podsAt(1, 'a'), podsAt(2, 'a')]],

@@ -24,7 +24,7 @@ const LENGTH_OF_SECRETBOX = [32];
 class Invalid extends Error {}
 
 /** Returns a text if the file is wrong. */
-export function readEncryption(disk: Disk, path: string): Rules | string {
+export function readEncryption(disk: Pick<Disk, 'read'>, path: string): Rules | string {
   const text = disk.read(path);
   if (text === undefined)
     return `error while parsing file: error while loading file: error reading encryption provider configuration file "${path}": open ${path}: no such file or directory`;

@@ -1,6 +1,7 @@
 import { createCipheriv, type CipherGCM } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { CIPHERS, secretbox } from './ciphers.ts';
+import { readEncryption } from './configuration.ts';
 
 const PLAIN = new TextEncoder().encode('{"kind":"Secret","data":{"password":"c2VjcmV0"}}');
 
@@ -41,4 +42,16 @@ it('makes the same boxes as libsodium', () => {
   );
   expect(secretbox(key).decrypt(data)).toEqual(twice);
   expect(secretbox(key.map((byte) => byte + 1)).decrypt(data)).toBeUndefined();
+});
+
+it.each([
+  ['trees.a.example', [1, 0, 0, 0]],
+  ['*.a.example', [1, 1, 0, 0]],
+  ['pods', [0, 0, 1, 0]],
+  ['*.*', [1, 1, 1, 0]],
+])('applies a rule for %s to the keys of its kinds', (name, counts) => {
+  const file = JSON.stringify({ resources: [{ resources: [name], providers: [{ identity: {} }] }] });
+  const rules = readEncryption({ read: () => file }, '/file');
+  const keys = ['a.example/trees/oak', 'a.example/pods/pea', 'pods/default/web', 'masterleases/10.0.0.11'];
+  expect(typeof rules === 'string' ? rules : keys.map((key) => rules(`/registry/${key}`).length)).toEqual(counts);
 });

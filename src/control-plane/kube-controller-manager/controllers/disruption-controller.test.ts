@@ -5,7 +5,11 @@ import { parseFlags } from '../../../lib/flags.ts';
 import { reconcileBudget } from './disruption-controller.ts';
 
 /** The status for two ready pods of an owner that wants four. */
-function statusFor(kind: string, spec: PodDisruptionBudget['spec']): PodDisruptionBudget['status'] {
+function statusFor(
+  kind: string,
+  spec: PodDisruptionBudget['spec'],
+  apiVersion = 'apps/v1',
+): PodDisruptionBudget['status'] {
   const metadata = (name: string) => ({ name, namespace: 'default', uid: name });
   const owner = { apiVersion: 'apps/v1', kind, metadata: metadata('db'), spec: { replicas: 4 } } as KubeObject;
   const pods = ['db-0', 'db-1'].map((name): Pod => ({
@@ -14,7 +18,7 @@ function statusFor(kind: string, spec: PodDisruptionBudget['spec']): PodDisrupti
     metadata: {
       ...metadata(name),
       labels: { app: 'db' },
-      ownerReferences: [{ apiVersion: 'apps/v1', kind, name: 'db', uid: 'db', controller: true }],
+      ownerReferences: [{ apiVersion, kind, name: 'db', uid: 'db', controller: true }],
     },
     spec: { containers: [] },
     status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
@@ -34,4 +38,12 @@ test.each(['ReplicaSet', 'ReplicationController', 'StatefulSet'])('counts the re
   expect(statusFor(kind, { maxUnavailable: 1 })).toMatchObject({ expectedPods: 4, desiredHealthy: 3 });
   expect(statusFor(kind, { minAvailable: '50%' })).toMatchObject({ desiredHealthy: 2, disruptionsAllowed: 0 });
   expect(statusFor(kind, { minAvailable: 1 })).toMatchObject({ expectedPods: 2, disruptionsAllowed: 1 });
+});
+
+test('says that it cannot count the replicas of a custom kind', () => {
+  expect(statusFor('StatefulSet', { maxUnavailable: 1 }, 'apps.example.org/v1')).toMatchObject({
+    disruptionsAllowed: 0,
+    conditions: [{ message: expect.stringContaining('does not read the scale of the custom kind StatefulSet') }],
+  });
+  expect(statusFor('Tree', { minAvailable: 1 }, 'garden.example.org/v1')).toMatchObject({ disruptionsAllowed: 1 });
 });
