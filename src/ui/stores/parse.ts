@@ -140,9 +140,10 @@ export function parseObject(value: string): ApiObject {
   }
 }
 
-/** The object with the type that its key implies. */
-export function readAs<K extends keyof Parsed>(_kind: K, stored: StoredObject): Partial<Parsed[K]> {
-  return objectOf(stored) as Partial<Parsed[K]>;
+/** The object with the type that its key implies. A custom resource of another kind reads as empty, whatever its fields are called. */
+export function readAs<K extends keyof Parsed>(kind: K, stored: StoredObject): Partial<Parsed[K]> {
+  const isForeign = !stored.key.startsWith(PREFIX[kind]) && isCustomKey(stored.key);
+  return (isForeign ? {} : objectOf(stored)) as Partial<Parsed[K]>;
 }
 
 export interface KeyParts {
