@@ -7,7 +7,7 @@ import { attachCustom, type CustomType } from '../custom-type.ts';
 import { define } from '../definition.ts';
 import { defineKind, SCALE, statusOf, type Kind } from '../kind.ts';
 import { apiVersionOf } from '../scheme.ts';
-import { badRequest, quote } from '../status.ts';
+import { badRequest } from '../status.ts';
 import { checkPaths } from '../structural/limits.ts';
 import type { Schema } from '../structural/schema.ts';
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion as Version } from '../types.gen.ts';

@@ -1,25 +1,23 @@
 // Tracks which manager owns which fields. Models structured-merge-diff/merge/update.go and apimachinery/pkg/util/managedfields.
 import { parseJson } from '../../lib/json-int64.ts';
 import { deepEqual, isObject, stableStringify } from '../../lib/json.ts';
-import { compareStrings, sortBy } from '../../lib/order.ts';
+import { compareStrings } from '../../lib/order.ts';
 import type { Kind } from '../kind.ts';
 import { apiVersionOf } from '../scheme.ts';
-import type { ApiError } from '../status.ts';
-import { badRequest, failure, plainError, quote } from '../status.ts';
+import { badRequest, plainError } from '../status.ts';
 import type { KubeObject, ManagedFieldsEntry } from '../types.gen.ts';
 import { customOf } from '../custom-type.ts';
 import type { Structure } from './structure.ts';
 import { decode } from '../decode.ts';
 import { compareObjects } from './compare.ts';
+import { conflictError } from './conflicts.ts';
 import type { FieldSet } from './field-set.ts';
 import {
   difference,
   EMPTY_SET,
   intersection,
   isEmptySet,
-  membersOf,
   parseFieldSet,
-  pathText,
   recursiveDifference,
   union,
 } from './field-set.ts';
@@ -252,43 +250,6 @@ function allowedFields(kind: Kind, live: KubeObject | undefined, writer: Writer)
   } catch {
     return EMPTY_SET;
   }
-}
-
-interface Conflict {
-  readonly entry: ManagedFieldsEntry;
-  readonly set: FieldSet;
-}
-
-function conflictError(conflicts: readonly Conflict[]): ApiError {
-  const all = sortBy(conflicts, ({ entry }) => managerText(entry)).flatMap(({ entry, set }) =>
-    membersOf(set).map((path) => ({ manager: managerText(entry), field: pathText(path) })),
-  );
-  const causes = all.map(({ manager, field }) => ({
-    reason: 'FieldManagerConflict',
-    message: `conflict with ${manager}`,
-    field,
-  }));
-  return failure(409, 'Conflict', conflictText(all), { causes });
-}
-
-function conflictText(all: readonly { readonly manager: string; readonly field: string }[]): string {
-  const [first] = all;
-  if (all.length === 1 && first !== undefined) {
-    return `Apply failed with 1 conflict: conflict with ${first.manager}: ${first.field}`;
-  }
-  const lines: string[] = [];
-  for (const [i, { manager, field }] of all.entries()) {
-    if (manager !== all[i - 1]?.manager) lines.push(`conflicts with ${manager}:`);
-    lines.push(`- ${field}`);
-  }
-  return `Apply failed with ${all.length} conflicts: ${lines.join('\n')}`;
-}
-
-/** `"kubectl" with subresource "scale" using apps/v1`. Appliers have no version. */
-function managerText(entry: ManagedFieldsEntry): string {
-  const subresource = (entry.subresource ?? '') === '' ? '' : ` with subresource ${quote(entry.subresource ?? '')}`;
-  const version = entry.operation === 'Update' ? ` using ${entry.apiVersion ?? ''}` : '';
-  return `${quote(entry.manager ?? '')}${subresource}${version}`;
 }
 
 /** The live object's entries, unless the request has valid ones or resets them. */

@@ -1,5 +1,4 @@
 // Handles get and list. Models apiserver/pkg/endpoints/handlers/get.go and storage/cacher.
-import type { KubeObject } from '../../../api/types.gen.ts';
 import type { RequestContext } from '../context.ts';
 import type { ListRequest } from '../list-options.ts';
 import type { ServedResource, Server } from '../server.ts';
