@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { CONFIG_MAP } from '../../../api/kinds/index.ts';
 import { SECOND } from '../../../lib/time.ts';
-import { createHarness, type Parsed } from '../harness.testing.ts';
+import { checkAdmission } from '../admission/admission.ts';
+import { ANONYMOUS } from '../auth.ts';
+import { createServer } from '../create-server.ts';
+import type { Parsed } from '../harness.testing.ts';
 import { CONFIGURATIONS, createWebhookHarness, patchOf, rule, type Answer } from './webhooks.testing.ts';
 
 const HOME = '/api/v1/namespaces/default';
@@ -37,13 +41,17 @@ describe('webhook configurations', () => {
   });
 
   it('can be deleted while a dead webhook blocks everything else, also on a server that has just started', async () => {
-    const { install, call, etcd, clock } = await createWebhookHarness({});
+    const { install, call, etcd, clock, server } = await createWebhookHarness({});
     await install('validating', { dead: rule('*/*') });
     const failure =
       'Internal error occurred: failed calling webhook "dead.example.org": failed to call webhook: Post "https://10.0.0.9/dead?timeout=10s": dial tcp 10.0.0.9:443: connect: connection refused';
     expect((await call('POST', MAPS, map('a'))).body).toMatchObject({ code: 500, message: failure });
-    const other = await createHarness({ etcd, clock, controllers: false });
-    expect((await other.call('POST', MAPS, map('a'))).status).toBe(500);
+    const starting = createServer(clock.env, etcd, server.options, server.createHttpClient);
+    const target = { kind: CONFIG_MAP, subresource: '', namespace: 'default', name: 'a', dryRun: false };
+    const attributes = { ...target, operation: 'DELETE', user: ANONYMOUS } as const;
+    const early = checkAdmission(starting, { ...attributes, warnings: [] }, undefined, undefined).catch(String);
+    await clock.advance(SECOND);
+    expect(await early).toContain(failure);
     expect((await call('DELETE', `${CONFIGURATIONS}/validatingwebhookconfigurations/dead`)).status).toBe(200);
     await clock.advance(SECOND);
     expect((await call('POST', MAPS, map('a'))).status).toBe(201);
