@@ -11,6 +11,7 @@ import { firstLoadGroup } from './scripts/first-load.mjs';
 import { kubernetesTexts } from './scripts/kubernetes-texts.mjs';
 import { lessonHeaders } from './scripts/lesson-headers.mjs';
 import { nodeGuest } from './scripts/node-guest.mjs';
+import { addLicenses, collectLicenses } from './scripts/worker-licenses.mjs';
 import { PageDoor } from './src/api/protocols/page-door.ts';
 import { isolation } from './src/gateway/isolation.ts';
 import { doorPlugin } from './src/gateway/vite-door.ts';
@@ -87,6 +88,8 @@ function isolated(): Plugin {
 /** Its address must stay the same, and its folder is all that it serves. */
 const OFFLINE = 'offline.js';
 
+const LICENSES = 'licenses.txt';
+
 /** They need only a part of the page. embed.html imports start.tsx, so it needs all of it. */
 const OTHER_PAGES = { class: at('./class.html'), dashboard: at('./dashboard.html') };
 
@@ -100,11 +103,12 @@ export default defineConfig({
     lessonHeaders(),
     isolated(),
     doorPlugin(),
+    addLicenses(LICENSES),
     offlineFiles(),
   ],
   worker: {
     format: 'es',
-    plugins: () => [kubernetesTexts(), nodeGuest(), buildId()],
+    plugins: () => [kubernetesTexts(), nodeGuest(), buildId(), collectLicenses()],
     // A cluster starts more than 20 workers at once. Each loads one file, not one for each part that late modules share with it.
     rollupOptions: { output: { codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } } },
   },
@@ -128,7 +132,7 @@ export default defineConfig({
   },
   build: {
     target: 'es2023',
-    license: { fileName: 'licenses.txt' },
+    license: { fileName: LICENSES },
     rollupOptions: {
       input: {
         main: at('./index.html'),

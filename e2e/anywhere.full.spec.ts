@@ -66,6 +66,13 @@ test('without shared memory, an error in a worker is a crash with a reason, and 
   }
 });
 
+test('the list of licences has the libraries of the page and of the workers', async ({ request }) => {
+  const list = await (await request.get('./licenses.txt')).text();
+  for (const name of ['react', 'quickjs-emscripten-core', '@marcbachmann/cel-js'])
+    expect(list).toContain(`## ${name} - `);
+  expect(list).toContain('Fabrice Bellard');
+});
+
 test('our own server sends the policy as a header for the page and its workers', async ({ page, request }) => {
   const html = await request.get('./');
   expect(html.headers()['content-security-policy']).toContain("frame-ancestors 'none'");
