@@ -17,7 +17,7 @@ const BYTES_SHIFT = 4;
 const START_STEPS = 1e9;
 
 /** An estimate of a function's frame on the engine's stack, in bytes. */
-const frameSize = (locals) => 16 * Math.ceil((96 + 4 * locals) / 16);
+const frameSize = (locals) => 16 * Math.ceil((160 + 2 * locals) / 16);
 
 class Reader {
   constructor(bytes) {

@@ -17,7 +17,7 @@ interface Module {
 
 /** ES modules that wrap other modules find `load` under this global. */
 const LOAD = Symbol.for('kubarium.load');
-const MODULE_SYNTAX = /^\s*(?:import\s*[\w{*'"]|export\s)|\bimport\.meta\b|\bawait\s/m;
+const MODULE_SYNTAX = /^\s*(?:import\s*[\w{*'"]|export\s)|\bimport\.meta\b|\bawait\b/m;
 
 const cache: Record<string, Module | undefined> = Object.create(null);
 let main: Module | undefined;

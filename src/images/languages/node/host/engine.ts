@@ -141,6 +141,15 @@ export class Engine {
     return this.#context.newString(text);
   }
 
+  /** A program can replace the methods that make the buffer. */
+  #bytesOf(buffer: QuickJSHandle): Uint8Array {
+    try {
+      return this.#context.getArrayBuffer(buffer).consume(({ value }) => value.slice());
+    } catch {
+      throw new EngineFailure('crash');
+    }
+  }
+
   #natives(): Record<string, (...args: QuickJSHandle[]) => QuickJSHandle | Result | undefined> {
     const context = this.#context;
     return {
@@ -172,7 +181,7 @@ export class Engine {
         return context.newArrayBuffer(encode(text, this.#read(encoding)).slice().buffer);
       },
       decode: (buffer = context.undefined, encoding) => {
-        const bytes = context.getArrayBuffer(buffer).consume(({ value }) => value.slice());
+        const bytes = this.#bytesOf(buffer);
         checkLength(bytes.length);
         this.#pay(bytes.length);
         return this.#write(JSON.stringify(decode(bytes, this.#read(encoding))));

@@ -8,7 +8,7 @@ import { callsOf } from './calls.ts';
 import { MODULES, type EngineUser } from './engine.ts';
 import { EngineFailure, type Instance } from './instance.ts';
 import { heapIsFull, MemoryAccount, OutOfMemory } from './memory.ts';
-import { engineFor, freeHeap, prepareEngine, type Heap } from './pool.ts';
+import { engineFor, freeHeap, newHeap, prepareEngine } from './pool.ts';
 import { Exit, type NodeProcess } from './process.ts';
 
 /** The host's work for a turn, and for a character of output. */
@@ -18,6 +18,10 @@ const OUTPUT_STEPS = 50;
 const MIN_WORK = MILLISECOND;
 /** Output within this time is one write. */
 const OUTPUT_GRAIN = 10 * MILLISECOND;
+
+/** A longer turn writes its uptime into this file in the machine's memory. */
+const LONG_TURN = SECOND;
+const LONG_TURN_FILE = '/run/node-long-turn';
 
 interface Waiting {
   readonly turn: Turn;
@@ -31,7 +35,7 @@ type Effect = { readonly at: Micros } & ({ readonly action: () => void } | { rea
 class EventLoop implements NodeProcess, EngineUser {
   readonly task: Task;
   readonly call: (request: string) => string;
-  readonly #heap: Heap = {};
+  readonly #heap = newHeap(this);
   readonly #memory: MemoryAccount;
   readonly #startedAt: Micros;
   readonly #cleanups: (() => void)[] = [];
@@ -131,6 +135,8 @@ class EventLoop implements NodeProcess, EngineUser {
     const { task } = this;
     const early = due - task.env.uptime() - this.#owed;
     if (early > 0) await task.sleep(Math.max(early, LOOKAHEAD));
+    // Many endless loops in one window of the simulation would make their machine's worker miss its deadline.
+    while (task.env.uptime() - Number(task.env.disk.read(LONG_TURN_FILE)) < LOOKAHEAD) await task.sleep(LOOKAHEAD);
     task.checkAlive();
     this.#unfinished--;
     const { took, end } = task.env.because(cause, () => this.#turn(turn));
@@ -161,6 +167,7 @@ class EventLoop implements NodeProcess, EngineUser {
     const took = this.#elapsed;
     this.#instance = undefined;
     this.#cpu += took;
+    if (took >= LONG_TURN) this.task.env.disk.write(LONG_TURN_FILE, String(this.task.env.uptime()), 'memory');
     return { took, end };
   }
 

@@ -1,11 +1,12 @@
 // The container's files, with Node's errors.
+import { MAX_TEXT_LENGTH } from '../../../../lib/limits.ts';
 import { MILLISECOND } from '../../../../sim/env.ts';
 import { FileError, NO_SUCH_FILE, type FileSystem } from '../../../../unix/file-system.ts';
 import type { FileCalls, FileFacts } from '../protocol.ts';
 import { GuestError, type NodeProcess } from './process.ts';
 
 /** The host's work for a path, and for the disk's record of a change. */
-const FILE_STEPS = 5_000;
+const FILE_STEPS = 10_000;
 
 const EXISTS = 'File exists';
 const IS_DIRECTORY = 'Is a directory';
@@ -44,27 +45,38 @@ function factsOf(fs: FileSystem, path: string, follows: boolean): FileFacts {
   return { kind, size, mode, uid, gid, modified: modified / MILLISECOND };
 }
 
-function remove(fs: FileSystem, path: string, syscall: string): void {
-  const { kind } = factsOf(fs, path, false);
+/** The host reads a whole file to learn its size. */
+function measured(process: NodeProcess, path: string, follows: boolean): FileFacts {
+  const facts = factsOf(process.task.fs, path, follows);
+  process.charge(FILE_STEPS + Math.min(facts.size, MAX_TEXT_LENGTH));
+  return facts;
+}
+
+function remove(process: NodeProcess, path: string, syscall: string): void {
+  const { fs } = process.task;
+  const { kind } = measured(process, path, false);
   if (syscall === 'unlink') demand(kind !== 'directory', IS_DIRECTORY);
   if (syscall === 'rmdir') demand(fs.list(path).length === 0, NOT_EMPTY);
   fs.remove(path);
 }
 
-function copyTree(fs: FileSystem, from: string, to: string): void {
+function copyTree(process: NodeProcess, from: string, to: string): void {
+  const { fs } = process.task;
   const link = fs.linkTarget(from);
   if (link !== undefined) return fs.link(to, link);
-  if (fs.kind(from) !== 'directory') return fs.copy(from, to);
+  const { kind } = measured(process, from, true);
+  if (kind !== 'directory') return fs.copy(from, to);
   fs.makeDirectory(to);
-  for (const name of fs.list(from)) copyTree(fs, `${from}/${name}`, `${to}/${name}`);
+  for (const name of fs.list(from)) copyTree(process, `${from}/${name}`, `${to}/${name}`);
 }
 
-function rename(fs: FileSystem, from: string, to: string): void {
-  const { kind } = factsOf(fs, from, false);
+function rename(process: NodeProcess, from: string, to: string): void {
+  const { fs } = process.task;
+  const { kind } = measured(process, from, false);
   if (from === to) return;
   demand(!`${fs.realPath(to)}/`.startsWith(`${fs.realPath(from)}/`) && from !== '/', 'Operation not permitted');
   if (kind === 'directory' && fs.kind(to) !== undefined) demand(fs.list(to).length === 0, NOT_EMPTY);
-  copyTree(fs, from, to);
+  copyTree(process, from, to);
   fs.remove(from);
 }
 
@@ -105,11 +117,11 @@ export function fileCalls(process: NodeProcess): FileCalls {
     fileKind: (path) => at('stat', path, (file) => fs.kind(file)),
     readFile: (path) => at('open', path, (file) => (file === '/dev/null' ? '' : fs.read(file))),
     writeFile: (path, text, flag) => at('open', path, (file) => write(process, file, String(text), flag)),
-    stat: (path, syscall) => at(syscall, path, (file) => factsOf(fs, file, syscall !== 'lstat')),
+    stat: (path, syscall) => at(syscall, path, (file) => measured(process, file, syscall !== 'lstat')),
     readdir: (path) => at('scandir', path, (folder) => fs.list(folder)),
     mkdir: (path) => at('mkdir', path, (folder) => mkdir(fs, folder)),
-    remove: (path, syscall) => at(syscall, path, (file) => remove(fs, file, syscall)),
-    rename: (from, to) => at('rename', from, (file) => rename(fs, file, task.path(to)), to),
+    remove: (path, syscall) => at(syscall, path, (file) => remove(process, file, syscall)),
+    rename: (from, to) => at('rename', from, (file) => rename(process, file, task.path(to)), to),
     chmod: (path, mode) => at('chmod', path, (file) => fs.change(file, { mode: Number(mode) & 0o7777 })),
     realpath: (path) => at('realpath', path, (file) => (fs.status(file), fs.realPath(file))),
   };

@@ -5,7 +5,6 @@ import {
   type JSContextPointerPointer,
   type QuickJSContext,
 } from 'quickjs-emscripten-core';
-import { BINARY, loadEmscripten } from 'virtual:quickjs';
 import { decodeBase64 } from '../../../../lib/base64.ts';
 import { MAX_HEAP, MAX_STACK } from '../limits.ts';
 
@@ -73,6 +72,8 @@ export class Instance {
   }
 
   async start(): Promise<QuickJSContext> {
+    // In a chunk without imports, all kinds of workers share one copy of the binary.
+    const { BINARY, loadEmscripten } = await import('virtual:quickjs');
     const module = await (compiled ??= WebAssembly.compile(Uint8Array.from(decodeBase64(BINARY))));
     const emscripten = await loadEmscripten({
       wasmMemory: this.#memory,

@@ -5,8 +5,6 @@ import { usageOf } from '../../../../unix/control-group.ts';
 import type { Task } from '../../../../unix/task.ts';
 import { MAX_HEAP, MAX_MACHINE_HEAP } from '../limits.ts';
 
-/** The memory of `node` without its heap. */
-const PROGRAM_SIZE = 6 * MEBIBYTE;
 /** A folder in the machine's memory, with the heap size of each process: `CONTAINER/PID`. */
 const HEAPS = '/run/node-heaps/';
 
@@ -29,8 +27,9 @@ export class MemoryAccount {
     this.#path = `${HEAPS}${task.env.name}/${task.pid}`;
   }
 
+  /** The memory of the whole container. The image's idle memory stands for `node` itself. */
   get resident(): number {
-    return PROGRAM_SIZE + this.#heap;
+    return (this.#task.context.group?.usage.memory ?? 0) - this.#reported + this.#heap;
   }
 
   /** Throws OutOfMemory. It has no message if the container's own limit is the reason, because Linux prints none. */
@@ -38,21 +37,19 @@ export class MemoryAccount {
     if (bytes <= this.#heap) return;
     this.#heap = MEBIBYTE * Math.ceil(bytes / MEBIBYTE);
     const { env, context } = this.#task;
-    if (context.group === undefined) return;
-    const { memory: limit = Infinity } = context.group.limits;
-    if (context.group.usage.memory - this.#reported + this.resident > limit) throw new OutOfMemory('');
+    if (this.resident > (context.group?.limits.memory ?? Infinity)) throw new OutOfMemory('');
     env.disk.write(this.#path, String(this.#heap), 'memory');
     if (this.#machineHeap() > MAX_MACHINE_HEAP)
       throw new OutOfMemory(limitText(`${MAX_MACHINE_HEAP / MEBIBYTE} MiB for all JavaScript heaps of a machine`));
   }
 
   report(): void {
-    this.#reported = this.resident;
-    this.#task.memory(this.resident);
+    this.#reported = this.#heap;
+    this.#task.memory(this.#heap);
   }
 
   free(): void {
-    if (this.#task.context.group !== undefined) this.#task.env.disk.remove(this.#path);
+    this.#task.env.disk.remove(this.#path);
   }
 
   /** The kernel kills the container. */

@@ -52,6 +52,16 @@ export function freeHeap(heap: Heap): void {
   retireIfLarge(engine);
 }
 
+/** The process of a killed container or a closed run gets no last turn. */
+const abandoned = new FinalizationRegistry(freeHeap);
+
+/** The heap lasts until `freeHeap`, and at most as long as its owner. */
+export function newHeap(owner: object): Heap {
+  const heap = {};
+  abandoned.register(owner, heap);
+  return heap;
+}
+
 function moveOut(engine: Engine): void {
   const heap = engines.get(engine);
   if (heap !== undefined) heap.snapshot = engine.instance.save();
@@ -60,9 +70,11 @@ function moveOut(engine: Engine): void {
 function retireIfLarge(engine: Engine): void {
   if (engine.instance.size <= LARGE || retiring.has(engine)) return;
   retiring.add(engine);
-  prepared = prepared.then(async () => {
+  const replace = async (): Promise<void> => {
     engines.set(await Engine.create(), undefined);
     moveOut(engine);
     engines.delete(engine);
-  });
+  };
+  // If the browser has no room for a new engine, the large one stays.
+  prepared = prepared.then(replace).catch(() => {});
 }
