@@ -15,9 +15,9 @@ const log = (...values) => console.log(...values.map((one) => (typeof one === 's
 const sleep = (seconds) => new Promise((resolve) => setTimeout(resolve, seconds * 1000));
 const map = (name, data) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, labels: { test: name[0] } }, data });`;
 
-/** Runs the body of an async function in the pod `box`. */
-async function run(body: string): Promise<string[]> {
-  const output = await type(`${piped(`${PRELUDE}(async () => {${body}})()`)} | kubectl exec -i box -- node`);
+/** Runs the body of an async function in a pod. */
+async function run(body: string, pod = 'box'): Promise<string[]> {
+  const output = await type(`${piped(`${PRELUDE}(async () => {${body}})()`)} | kubectl exec -i ${pod} -- node`);
   return output.trimEnd().split('\n');
 }
 
@@ -83,6 +83,34 @@ it('calls a failed handler again, and gives a busy one the newest state', async 
     'MODIFIED 3',
     'DELETED 3',
   ]);
+});
+
+it('needs a service account, and reads its token for each request', async () => {
+  const overrides = '{"spec":{"automountServiceAccountToken":false}}';
+  await type(`kubectl run bare --image=node:22-alpine --overrides='${overrides}' -- sleep 1000`);
+  await type('kubectl wait --for=condition=Ready pod/bare');
+  const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
+  const [token, authority] = [
+    await type('kubectl create token default'),
+    await type(`kubectl exec box -- cat ${folder}/ca.crt`),
+  ];
+  const body = `
+    const fs = require('fs');
+    const attempt = () => kube.list('Secret').then(log, (error) => log(error.code));
+    await attempt();
+    fs.mkdirSync('${folder}', { recursive: true });
+    fs.writeFileSync('${folder}/ca.crt', ${JSON.stringify(authority)});
+    for (const token of ['old', '${token.trim()}']) fs.writeFileSync('${folder}/token', token), await attempt();`;
+  expect(await run(body, 'bare')).toEqual(['ENOENT', '401', '[]']);
+});
+
+it('gives its Leases back at SIGTERM, unless the program has a listener', async () => {
+  const terminate = `await kube.lead('one'); await kube.lead('two'); process.kill(process.pid, 'SIGTERM');`;
+  const holders = (): Promise<string> => type('kubectl get leases one two -o jsonpath={..holderIdentity}');
+  await run(`process.once('SIGTERM', () => sleep(1).then(() => process.exit())); ${terminate}`);
+  expect(await holders()).toBe('box box');
+  expect(await run(terminate)).toHaveLength(2);
+  expect((await holders()).trim()).toBe('');
 });
 
 it('serves an Express program from docker build behind a Service', async () => {

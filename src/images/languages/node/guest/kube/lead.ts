@@ -14,6 +14,9 @@ interface LeadOptions {
   readonly leaseSeconds?: number;
 }
 
+const locks: Lock[] = [];
+let isStopping = false;
+
 const sleep = (time: number): Promise<void> => new Promise((resolve) => setTimeout(() => resolve(), time));
 
 /** Resolves when this pod holds the Lease. The process ends if it cannot renew it, because another pod may lead then. */
@@ -22,14 +25,7 @@ export async function lead(name: string, options: LeadOptions = {}): Promise<voi
   if (!Number.isInteger(leaseSeconds) || leaseSeconds < MIN_LEASE_SECONDS || leaseSeconds > MAX_LEASE_SECONDS)
     throw new RangeError(`leaseSeconds must be a whole number from ${MIN_LEASE_SECONDS} to ${MAX_LEASE_SECONDS}`);
   const lock = new Lock(name, namespace, leaseSeconds);
-  let isStopping = false;
-  const stop = (): void => {
-    isStopping = true;
-    // A program with a listener of its own may go on working, so it keeps the Lease.
-    void lock.release().finally(() => process.exit(0));
-  };
-  const onSignal = (): void => (process.listenerCount('SIGTERM') === 1 ? stop() : undefined);
-  process.on('SIGTERM', onSignal);
+  if (locks.push(lock) === 1) process.prependListener('SIGTERM', stepDown);
   while (isStopping || !(await lock.tryToHold())) await sleep(RETRY_PERIOD);
   console.error(`This pod leads now: it holds the Lease ${name}.`);
 
@@ -44,6 +40,13 @@ export async function lead(name: string, options: LeadOptions = {}): Promise<voi
       if (await lock.tryToHold()) deadline.refresh();
       else if (lock.isHeldByOther()) giveUp();
   })();
+}
+
+/** A program with a listener of its own may go on working, so it keeps its Leases. */
+function stepDown(): void {
+  if (process.listenerCount('SIGTERM') > 1) return;
+  isStopping = true;
+  void Promise.all(locks.map((lock) => lock.release())).finally(() => process.exit(0));
 }
 
 class Lock {

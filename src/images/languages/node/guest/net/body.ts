@@ -97,7 +97,6 @@ export function streamOf(value: unknown, headers: Headers): ReadableStream | nul
   if (!(bytes instanceof Uint8Array) && !headers.has('content-type'))
     headers.set('content-type', `${type};charset=UTF-8`);
   const stream = new ReadableStream();
-  // eslint-disable-next-line @typescript-eslint/no-base-to-string -- the standard sends "[object Object]"
   stream.push(bytes instanceof Uint8Array ? textOf(bytes) : String(value));
   stream.finish();
   return stream;

@@ -160,7 +160,6 @@ function exchange(url: URL, method: string, given: Headers, body: string, signal
     }
     function fail(error: unknown, inBody = error): void {
       close();
-      // eslint-disable-next-line @typescript-eslint/prefer-promise-reject-errors -- the reason of an abort is any value
       reject(error);
       stream.finish({ error: inBody });
     }
