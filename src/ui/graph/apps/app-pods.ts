@@ -3,6 +3,7 @@ import { colourOf } from '../../stores/colours.ts';
 import type { PodShape, PodView } from '../../stores/pods.ts';
 import type { World } from '../../stores/world.ts';
 import type { PodMarkText } from '../map/pod-marks.ts';
+import { otherScheduler } from '../selectors/other-scheduler.ts';
 import type { AppPod } from './model.ts';
 import type { Entry, Objects } from './objects.ts';
 
@@ -91,9 +92,10 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
   [/scheduling gates/, 'gated'],
 ];
 
-function waitsFor({ status }: Partial<Pod>): string {
+function waitsFor({ spec, status }: Partial<Pod>): string {
   const message = status?.conditions?.find(({ type }) => type === 'PodScheduled')?.message;
-  if (message === undefined) return 'not scheduled';
+  const other = otherScheduler(spec);
+  if (message === undefined) return other === undefined ? 'not scheduled' : `for ${other}`;
   const [verdict = ''] = message.split(' preemption:');
   return REASONS.find(([pattern]) => pattern.test(verdict))?.[1] ?? 'no node fits';
 }

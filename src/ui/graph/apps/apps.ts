@@ -9,7 +9,8 @@ import { appPodsOf } from './app-pods.ts';
 import { silentMachines } from './columns.ts';
 import { withCustomResources } from './custom-rows.ts';
 import { entrancesOf, type Entrances } from './entrances.ts';
-import type { AppPod, Row, ServiceCard } from './model.ts';
+import { heldLeases, leaseNotes, withLeaders } from './leases.ts';
+import { podsOfRow, type AppPod, type Row, type ServiceCard } from './model.ts';
 import { notesOf } from './notes.ts';
 import { believedObjects, storedObjects, type Objects } from './objects.ts';
 import { rowsOf } from './rows.ts';
@@ -45,13 +46,18 @@ export function appsOf(world: World, history: History, machines: readonly Machin
   const isShown = (namespace: string): boolean => showsNamespace(choice.namespaces, namespace);
   const objects = believer === undefined ? storedObjects(world) : believedObjects(world, history, believer);
   const all = believer === undefined ? podsOf(world) : podsIn(world, objects);
-  const pods = appPodsOf(
+  const leases = heldLeases(world);
+  const shown = appPodsOf(
     all.filter(({ namespace }) => isShown(namespace)),
     believer === undefined
       ? { world, objects, words: REAL_MARKS, silent: silentMachines(world, machines) }
       : { world, objects, words: API_MARKS, silent: new Set() },
   );
-  const workloads = rowsOf(world, objects, pods, isShown).map((row) => ({ ...row, notes: notesOf(row, objects) }));
+  const pods = withLeaders(shown, leases);
+  const workloads = rowsOf(world, objects, pods, isShown).map((row) => ({
+    ...row,
+    notes: [...leaseNotes(podsOfRow(row), leases), ...notesOf(row, objects)],
+  }));
   const rows = withCustomResources(world, objects, workloads, isShown);
   const services = serviceCards(objects, rows, isShown);
   const namespaces = new Map(rows.flatMap(({ namespace }) => (namespace === '' ? [] : [[namespace, 0]])));

@@ -11,6 +11,7 @@ import type { StoredObject, World } from '../../stores/world.ts';
 import { answerOfPod } from '../explanations/answers/pod.ts';
 import { readyEndpoints } from '../explanations/answers/service.ts';
 import { answerOfWaitingPod } from '../explanations/answers/waiting.ts';
+import { otherScheduler } from '../selectors/other-scheduler.ts';
 import { storedUnder } from '../selectors/stored-under.ts';
 import { counted } from '../selectors/words.ts';
 import { Rank, sentences, timeOf, type Moment, type Story, type Teller } from './story.ts';
@@ -87,7 +88,7 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
   const pod = readAs('pods', stored);
   if (view.node === '') {
     const { bad, says } = answerOfWaitingPod(world, history, pod);
-    const waits = bad || (pod.spec?.schedulingGates ?? []).length > 0;
+    const waits = bad || (pod.spec?.schedulingGates ?? []).length > 0 || otherScheduler(pod.spec) !== undefined;
     return waits ? { topic: 'pending', bad, says: `${verb('is', 'are')} Pending.`, more: shortened(says) } : undefined;
   }
   const image = waitingFor(pod, 'ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull')?.image;

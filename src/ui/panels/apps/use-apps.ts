@@ -1,12 +1,13 @@
 import { useMemo } from 'react';
 import { appsOf, type Apps } from '../../graph/apps/apps.ts';
+import { heldLeases } from '../../graph/apps/leases.ts';
 import { DEFINITIONS, definitionsIn, prefixOf } from '../../graph/selectors/custom-resources.ts';
 import { useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { PREFIX } from '../../stores/parse.ts';
 import { podsOf } from '../../stores/pods.ts';
 import { useTick, useWorld } from '../../stores/use-world.ts';
 
-/** Leases and events change all the time, and the view shows neither. */
+/** Leases and events change all the time, and the view shows only the holder of a Lease. */
 const SHOWN = Object.values(PREFIX).filter((prefix) => prefix !== PREFIX.leases && prefix !== PREFIX.events);
 
 /** The applications at the displayed moment. The object stays the same while the cluster rests. */
@@ -21,9 +22,10 @@ export function useApps(): Apps {
   const changed = Math.max(...prefixes.map((prefix) => world.changed.get(prefix) ?? 0));
   const power = [...world.machines.values()].reduce((last, { since }) => Math.max(last, since), 0);
   const pods = podsOf(world);
+  const holders = JSON.stringify(heldLeases(world));
   return useMemo(
     () => appsOf(world, history, machines, { namespaces, believer }),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the other values tell that it changed
-    [world, machines, namespaces, believer, faults, changed, power, pods, world.visitors, world.visits.size],
+    [world, machines, namespaces, believer, faults, changed, power, pods, holders, world.visitors, world.visits.size],
   );
 }

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { samples } from '../../../cli/terminal/samples/index.ts';
-import { quoted } from '../../graph/apps/actions.ts';
+import { applyCommand } from '../../graph/editing/apply-command.ts';
 import { CHANGED, hasChanged, objectWithUid, uidIn } from '../../graph/editing/edited-version.ts';
 import { definitionsIn } from '../../graph/selectors/custom-resources.ts';
 import { useTheme } from '../../app/theme.ts';
@@ -59,8 +59,9 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   }, [front, code]);
 
   const save = (): Promise<boolean> => run.control.file(file, drafts.get(file) ?? files.get(file) ?? '');
+  const command = applyCommand(file, files);
   const apply = async (): Promise<void> => {
-    if (await save()) runInTerminal(run, [`kubectl apply -f ${quoted(file)}`]);
+    if (command !== undefined && (await save())) runInTerminal(run, [command]);
   };
   const finish = (text: string | undefined): void => {
     if (edit === undefined) return;
@@ -84,6 +85,7 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
               drafts={drafts}
               open={setFile}
               save={() => void save()}
+              command={command}
               apply={() => void apply()}
             />
           ) : (
@@ -143,10 +145,11 @@ interface ToolProps {
   readonly drafts: Files;
   readonly open: (name: string) => void;
   readonly save: () => void;
+  readonly command: string | undefined;
   readonly apply: () => void;
 }
 
-function FileTools({ file, names, drafts, open, save, apply }: ToolProps): ReactNode {
+function FileTools({ file, names, drafts, open, save, command, apply }: ToolProps): ReactNode {
   const [naming, setNaming] = useState(false);
   const files = [...new Set([...names, file])].sort();
   if (naming)
@@ -182,9 +185,11 @@ function FileTools({ file, names, drafts, open, save, apply }: ToolProps): React
       <button type="button" className={css.apply} onClick={save}>
         Save
       </button>
-      <button type="button" className={css.apply} onClick={apply}>
-        Apply
-      </button>
+      {command !== undefined && (
+        <button type="button" className={css.apply} title={`Saves the file and types:\n${command}`} onClick={apply}>
+          Apply
+        </button>
+      )}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import * as monaco from 'monaco-editor/editor';
 import 'monaco-editor/features/register.all';
+import 'monaco-editor/languages/definitions/javascript/register';
 import 'monaco-editor/languages/definitions/yaml/register';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
@@ -105,6 +106,7 @@ export function defineThemes(element: Element): void {
       rule('type', 'api-edge'),
       rule('string', 'ink'),
       rule('string.yaml', 'ink'),
+      rule('string.js', 'api-edge'),
       rule('number', 'raft-edge'),
       rule('keyword', 'raft-edge'),
       rule('comment', 'ink-3'),

@@ -1,4 +1,5 @@
 import { useEffect, useRef, type RefObject } from 'react';
+import { isJavaScript } from '../../graph/editing/apply-command.ts';
 import { useRun } from '../../session/use-run.ts';
 import { createCode, monaco, type Code } from './monaco.ts';
 
@@ -28,10 +29,11 @@ export function useCode(place: RefObject<HTMLElement | null>, path: string, text
 
 /** The schema applies to names that end with `.yaml`. The temporary files of commands have absolute paths, and hold manifests. */
 function modelOf(path: string, text: string): monaco.editor.ITextModel {
-  const isYaml = /\.ya?ml$|^\//.test(path);
+  const isYaml = /\.ya?ml$|^\//.test(path) && !isJavaScript(path);
+  const language = isYaml ? 'yaml' : isJavaScript(path) ? 'javascript' : 'plaintext';
   const name = `${path.replace(/^\/+/, '')}${isYaml && !path.endsWith('.yaml') ? '.yaml' : ''}`;
   const uri = monaco.Uri.file(`/home/user/${name}`);
-  const model = monaco.editor.getModel(uri) ?? monaco.editor.createModel(text, isYaml ? 'yaml' : 'plaintext', uri);
+  const model = monaco.editor.getModel(uri) ?? monaco.editor.createModel(text, language, uri);
   if (model.getValue() !== text) model.setValue(text);
   return model;
 }

@@ -5,6 +5,7 @@ import type { History } from '../../../stores/history.ts';
 import { PREFIX, readAs } from '../../../stores/parse.ts';
 import { podsInApiOn } from '../../../stores/pods.ts';
 import type { World } from '../../../stores/world.ts';
+import { otherScheduler } from '../../selectors/other-scheduler.ts';
 import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
 import { claimsOf } from './users.ts';
@@ -16,6 +17,9 @@ export function answerOfWaitingPod(world: World, history: History, pod: Partial<
     return { bad: false, says: `It is gated: the scheduler ignores it until somebody removes ${gates.join(', ')}.` };
   const late = missing(world, '', 'schedule');
   const last = history.schedules.get(pod.metadata?.uid ?? '')?.at(-1);
+  const other = otherScheduler(pod.spec);
+  if (last === undefined && other !== undefined)
+    return { bad: false, says: `It waits for the scheduler ${other}. The default scheduler ignores it.` };
   if (last === undefined || last.node !== undefined) {
     const claims = unboundClaims(world, pod);
     const says =

@@ -4,6 +4,7 @@ import { leaseHolder } from '../../../stores/leaders.ts';
 import { PREFIX } from '../../../stores/parse.ts';
 import type { Revision, Schedule } from '../../../stores/world.ts';
 import { writesOf } from '../../../stores/writes.ts';
+import { otherScheduler } from '../../selectors/other-scheduler.ts';
 import { counted, listed } from '../../selectors/words.ts';
 import { placementOf } from '../answers/placement.ts';
 import { answerOfWaitingPod } from '../answers/waiting.ts';
@@ -52,9 +53,11 @@ function scheduleSteps({ world, history }: Facts, { key = '', uid }: Subject): S
 function unscheduledText(created: Partial<Pod>, node: string): string {
   if (created.metadata?.ownerReferences?.[0]?.kind === 'Node')
     return `The kubelet of ${node} runs it from a file on its disk, without a scheduler.`;
-  return created.spec?.nodeName === node
-    ? `Its spec named ${node} from the start, so no scheduler chose.`
-    : `It was bound to ${node}, but the page has no record of a scheduler's reasons.`;
+  if (created.spec?.nodeName === node) return `Its spec named ${node} from the start, so no scheduler chose.`;
+  const other = otherScheduler(created.spec);
+  return other === undefined
+    ? `It was bound to ${node}, but the page has no record of a scheduler's reasons.`
+    : `It asked for the scheduler ${other}, and was bound to ${node}. The page does not know that program's reasons.`;
 }
 
 function choiceOf({ history }: Facts, pod: Partial<Pod>, { verdicts, node = '' }: Schedule) {
@@ -98,7 +101,8 @@ export const pending: Question = {
       .flatMap(({ node }) => storyOf(facts, lastDecision(facts, PREFIX.nodes + node), writes[0]))
       .filter(({ by }) => by === 'you' || by === 'fault');
     const blocker = missing[0]?.blocker?.text;
-    const unbound = told('missing', world.now, 'scheduler', 'binds this Pod to a node', { isUntimed: true });
+    const scheduler = otherScheduler(podIn(writes.at(-1)).spec) ?? 'scheduler';
+    const unbound = told('missing', world.now, scheduler, 'binds this Pod to a node', { isUntimed: true });
     const says =
       blocker !== undefined && tried.length === 0
         ? `No scheduler can place it: ${blocker}.`

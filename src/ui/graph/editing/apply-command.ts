@@ -1,0 +1,20 @@
+import { quoted } from '../apps/actions.ts';
+
+export const isJavaScript = (path: string): boolean => /\.[cm]?js$/.test(path);
+
+/**
+ * The command of the editor's button Apply. A file that the kustomization beside it names is applied with its whole folder.
+ * Undefined: the file is code that no kustomization uses.
+ */
+export function applyCommand(path: string, files: ReadonlyMap<string, string>): string | undefined {
+  const start = path.lastIndexOf('/') + 1;
+  const [folder, name] = [path.slice(0, start), path.slice(start)];
+  const words =
+    files
+      .get(`${folder}kustomization.yaml`)
+      ?.replaceAll(/#.*/g, '')
+      .split(/[\s,=[\]'"]+(?:\.\/)?/) ?? [];
+  if (name === 'kustomization.yaml' || words.includes(name))
+    return `kubectl apply -k ${quoted(folder.slice(0, -1) || '.')}`;
+  return isJavaScript(path) ? undefined : `kubectl apply -f ${quoted(path)}`;
+}
