@@ -56,11 +56,12 @@ subjects:
 const OPERATOR = `// An operator: it keeps a Deployment for each Website.
 const kube = require('kubarium:client');
 
-// Makes the cluster match one Website. It is safe to call this again and again.
+// Makes the cluster match one Website. A second call does no harm.
 async function reconcile(site) {
   const { name } = site.metadata;
   const labels = { site: name };
-  const container = { name: 'web', image: 'hashicorp/http-echo:1.0.0', args: [\`-text=\${site.spec.text}\`] };
+  const args = [\`-text=\${site.spec.text}\`];
+  const containers = [{ name: 'web', image: 'hashicorp/http-echo', args }];
   const deployment = await kube.apply({
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -68,7 +69,7 @@ async function reconcile(site) {
     spec: {
       replicas: 1,
       selector: { matchLabels: labels },
-      template: { metadata: { labels }, spec: { containers: [container] } },
+      template: { metadata: { labels }, spec: { containers } },
     },
   }, { owner: site });
   const ready = deployment.status.readyReplicas ?? 0;
@@ -77,17 +78,18 @@ async function reconcile(site) {
 }
 
 async function main() {
-  // Only one replica gets past this line. The other one waits for the Lease.
+  // Only one replica gets past this line. The other one waits.
   await kube.lead('operator');
 
   kube.watch('Website', async (type, site) => {
     if (type !== 'DELETED') await reconcile(site);
   });
 
-  // Somebody may change or delete a Deployment that belongs to a Website.
-  kube.watch('Deployment', async (type, deployment) => {
-    const owner = deployment.metadata.ownerReferences?.find(({ kind }) => kind === 'Website');
-    const site = owner && (await kube.get('Website', owner.name));
+  // Somebody may change or delete the Deployment of a Website.
+  kube.watch('Deployment', async (type, { metadata }) => {
+    const owner = metadata.ownerReferences?.[0];
+    if (owner?.kind !== 'Website') return;
+    const site = await kube.get('Website', owner.name);
     if (site) await reconcile(site);
   });
 }
@@ -166,16 +168,20 @@ spec:
 const SCHEDULER = `// A scheduler: it gives a node to each pod that asks for "my-scheduler".
 const kube = require('kubarium:client');
 
-// The rule. It returns one of the nodes. \`pods\` are all pods of the cluster.
+// The rule returns one of the nodes. It also gets all pods of the cluster.
 function choose(nodes, pods) {
   return nodes[0];
 }
 
-const waiting = { allNamespaces: true, fieldSelector: 'spec.schedulerName=my-scheduler,spec.nodeName=' };
+const workers = { labelSelector: '!node-role.kubernetes.io/control-plane' };
+const waiting = {
+  allNamespaces: true,
+  fieldSelector: 'spec.schedulerName=my-scheduler,spec.nodeName=',
+};
 
 kube.watch('Pod', waiting, async (type, pod) => {
   if (type === 'DELETED') return;
-  const nodes = await kube.list('Node', { labelSelector: '!node-role.kubernetes.io/control-plane' });
+  const nodes = await kube.list('Node', workers);
   const pods = await kube.list('Pod', { allNamespaces: true });
   const node = choose(nodes, pods);
   await kube.bind(pod, node.metadata.name);
