@@ -171,11 +171,12 @@ it('ends a leader that cannot renew, and its watch survives a new API server', a
   await type(`kubectl exec box -- sh -c '(node /tmp/leader.js; echo ended $?) >/tmp/l 2>&1 &'`);
   await run(`await kube.create(map('w1')); await sleep(2);`);
   expect(await type('kubectl get lease lock')).toContain('box');
-  // The new API server has forgotten the versions up to this write, so it answers the old watch with 410.
   await type('fault partition worker-1 | cp-1');
+  await cluster.runFor(50 * SECOND);
+  // The watch has lost its connection. The next API server does not know the versions before these writes, so it answers with 410.
   await type('kubectl delete configmap w1 && kubectl create configmap w2 && kubectl label configmap w2 test=w');
   await type('fault kill cp-1/kube-apiserver');
-  await cluster.runFor(20 * SECOND);
+  await cluster.runFor(15 * SECOND);
   await type('fault heal all');
   await cluster.runFor(60 * SECOND);
   expect(await type('kubectl exec box -- cat /tmp/w')).toBe('ADDED w1\nDELETED w1\nADDED w2\n');
