@@ -343,8 +343,8 @@ ghcr.io/berriai/litellm | ANY | 4000 | 60
 ghcr.io/buoyantio/faces-gui ghcr.io/buoyantio/faces-workload | ANY | 8000 8080 | 15
 ghcr.io/dapr/samples/hello-k8s-node ghcr.io/dapr/samples/hello-k8s-python harness/gitness janakiramm/web | ANY | 3000 | 15
 ghcr.io/docker-mailserver/docker-mailserver mailserver/docker-mailserver mwader/postfix-relay namshi/smtp | ANY | 25 587 | 30
-ghcr.io/fluxcd/helm-controller ghcr.io/fluxcd/image-automation-controller ghcr.io/fluxcd/image-reflector-controller | ANY | 8080 9090 9440 | 15
-ghcr.io/fluxcd/kustomize-controller ghcr.io/fluxcd/notification-controller ghcr.io/fluxcd/source-controller | ANY | 8080 9090 9440 | 15
+ghcr.io/fluxcd/helm-controller ghcr.io/fluxcd/image-automation-controller ghcr.io/fluxcd/image-reflector-controller | ANY | 8080 9090 9440 | 15 | 65534
+ghcr.io/fluxcd/kustomize-controller ghcr.io/fluxcd/notification-controller ghcr.io/fluxcd/source-controller | ANY | 8080 9090 9440 | 15 | 65534
 ghcr.io/formbricks/formbricks ghcr.io/linkwarden/linkwarden ghcr.io/subicura/counter ghcr.io/subicura/echo gitpod/openvscode-server | ANY | 3000 | 90
 ghcr.io/ggml-org/llama.cpp heartexlabs/label-studio kodekloud/webapp-delayed-start netboxcommunity/netbox plone plone/plone-backend | ANY | 8080 | 60
 ghcr.io/glanceapp/glance glanceapp/glance hurlenko/filebrowser pawelmalak/flame | ANY | 8080 5005 | 15
@@ -358,7 +358,7 @@ ghcr.io/immich-app/immich-machine-learning linuxserver/healthchecks taigaio/taig
 ghcr.io/immich-app/immich-server | ANY | 2283 3001 | 40
 ghcr.io/jaegertracing/jaeger | 2.* latest | 16686 4317 4318 | 40
 ghcr.io/jimmidyson/configmap-reload quay.io/coreos/configmap-reload | ANY | 9533 | 30
-ghcr.io/kedacore/keda ghcr.io/kedacore/keda-admission-webhooks ghcr.io/kedacore/keda-metrics-apiserver | ANY | 8080 8081 6443 9443 | 15
+ghcr.io/kedacore/keda ghcr.io/kedacore/keda-admission-webhooks ghcr.io/kedacore/keda-metrics-apiserver | ANY | 8080 8081 6443 9443 | 15 | 65532
 ghcr.io/kedacore/sample-javascript-consumer gitlab/gitlab-runner-helper jenkins/agent jenkins/ssh-agent | ANY | - | 15
 ghcr.io/knadh/listmonk ghcr.io/mealie-recipes/mealie listmonk/listmonk thelounge/thelounge | ANY | 9000 | 90
 ghcr.io/kube-vip/kube-vip ghcr.io/kube-vip/kube-vip-cloud-provider ghcr.io/kubeshop/botkube infracloudio/botkube osixia/keepalived | ANY | 2112 | 15
@@ -366,8 +366,8 @@ ghcr.io/kubeflow/kubeflow/notebook-servers/codeserver-python ghcr.io/kubeflow/ku
 ghcr.io/kubeflow/kubeflow/notebook-servers/jupyter-scipy ghcr.io/kubeflow/kubeflow/notebook-servers/jupyter-tensorflow | ANY | 8888 | 60
 ghcr.io/kubeflow/kubeflow/notebook-servers/rstudio-tidyverse kubeflownotebookswg/codeserver-python | ANY | 8888 | 60
 ghcr.io/kubereboot/kured | 1.* | - | 40
-ghcr.io/kyverno/background-controller ghcr.io/kyverno/cleanup-controller ghcr.io/kyverno/kyverno ghcr.io/kyverno/kyvernopre | ANY | 9443 8000 | 15
-ghcr.io/kyverno/reports-controller | ANY | 9443 8000 | 15
+ghcr.io/kyverno/background-controller ghcr.io/kyverno/cleanup-controller ghcr.io/kyverno/kyverno ghcr.io/kyverno/kyvernopre | ANY | 9443 8000 | 15 | 65532
+ghcr.io/kyverno/reports-controller | ANY | 9443 8000 | 15 | 65532
 ghcr.io/linkerd/metrics-api ghcr.io/linkerd/policy-controller ghcr.io/linkerd/proxy ghcr.io/linkerd/proxy-init | ANY | 9990 8084 4191 | 30
 ghcr.io/linkerd/tap ghcr.io/linkerd/web | ANY | 9990 8084 4191 | 30
 ghcr.io/louislam/uptime-kuma | ANY | 3001 | 15
@@ -720,7 +720,7 @@ pytorch/torchserve | ANY | 8080 8081 8082 | 60
 qdrant/qdrant | ANY | 6333 6334 | 25
 quarkus/code-with-quarkus quay.io/brancz/prometheus-example-app quay.io/fabxc/prometheus_demo_service | ANY | 8080 | 15
 quay.io/ansible/awx quay.io/ansible/awx-ee | ANY | 8052 | 15
-quay.io/argoproj/argo-rollouts quay.io/argoproj/argocd-applicationset quay.io/argoproj/argocd-image-updater | ANY | 9090 8080 | 15
+quay.io/argoproj/argo-rollouts quay.io/argoproj/argocd-applicationset quay.io/argoproj/argocd-image-updater | ANY | 9090 8080 | 15 | 999
 quay.io/argoproj/argoexec quay.io/argoproj/workflow-controller quay.io/mittwald/kubernetes-replicator quay.io/stakater/reloader | ANY | 9090 8080 | 15
 quay.io/buildah/stable quay.io/podman/stable quay.io/skopeo/stable | debug rootless master-rootless buildx-stable-1 latest master *.* v*.* | - | 30
 quay.io/centos7/httpd-24-centos7 quay.io/redhattraining/httpd-parent quay.io/sclorg/httpd-24-c9s | ANY | 8080 80 | 15
@@ -728,9 +728,9 @@ quay.io/cilium/hubble-relay quay.io/cilium/hubble-ui | ANY | 8081 4245 | 15
 quay.io/coreos/etcd-operator quay.io/derailed/k9s quay.io/external_storage/local-volume-provisioner | ANY | - | 15
 quay.io/external_storage/nfs-provisioner quay.io/helmpack/chart-testing quay.io/jupyterhub/k8s-network-tools | ANY | - | 15
 quay.io/google-cloud-tools/kube-eagle quay.io/kuberay/operator quay.io/openshiftroadshow/mlbparks | ANY | 8080 | 15
-quay.io/jetstack/cert-manager-acmesolver quay.io/jetstack/cert-manager-ctl quay.io/jetstack/cert-manager-startupapicheck | ANY | 9402 6080 10250 | 15
-quay.io/jetstack/cert-manager-cainjector quay.io/jetstack/cert-manager-controller | v0.* v1.* | 9402 6080 9403 10250 | 40
-quay.io/jetstack/cert-manager-webhook | v0.* v1.* | 9402 6080 9403 10250 | 40
+quay.io/jetstack/cert-manager-acmesolver quay.io/jetstack/cert-manager-ctl quay.io/jetstack/cert-manager-startupapicheck | ANY | 9402 6080 10250 | 15 | 1000
+quay.io/jetstack/cert-manager-cainjector quay.io/jetstack/cert-manager-controller | v0.* v1.* | 9402 6080 9403 10250 | 40 | 1000
+quay.io/jetstack/cert-manager-webhook | v0.* v1.* | 9402 6080 9403 10250 | 40 | 1000
 quay.io/jupyter/base-notebook quay.io/jupyter/datascience-notebook quay.io/jupyter/minimal-notebook | ANY python-3.* | 8888 | 400 | 1000
 quay.io/jupyter/pyspark-notebook quay.io/jupyter/pytorch-notebook quay.io/jupyter/r-notebook | ANY python-3.* | 8888 | 400 | 1000
 quay.io/jupyter/scipy-notebook quay.io/jupyter/tensorflow-notebook | ANY python-3.* | 8888 | 400 | 1000
