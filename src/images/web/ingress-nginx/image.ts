@@ -32,6 +32,6 @@ export const ingressNginx: ImageFamily = {
 export const certgen: readonly ImageFamily[] = families(
   'registry.k8s.io/ingress-nginx/kube-webhook-certgen jettech/kube-webhook-certgen',
   'kube-webhook-certgen',
-  'latest v*.* *.*',
+  'v20221220-controller-v1.5.1-58-g787ea74b6 v20230312-helm-chart-4.5.2-28-g66a760794 latest v*.* *.*',
   { run: '/kube-webhook-certgen', user: '65532', size: 15 },
 );
