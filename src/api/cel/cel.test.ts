@@ -19,6 +19,7 @@ function run(text: string): unknown {
 const TRUE = String.raw`
 x.n == 3.0 && x.half < 1 && 2u > 1 && x.nothing == null && -x.n == -3 && -9223372036854775808 < 0
 type(x.n) == int && type(x.s) == string && type(x.list) == list && type(duration('1s')) == google.protobuf.Duration
+x.half == .5 && [.25,-.5e1][1] == -5.0 && '.5'.size() + ' \' .5'.size() + r'\d .5'.size() + '''it's .5'''.size() == 19 && 1.5>.5
 {1: 'a'}[1] == 'a' && 1 in {1: 2} && !('1' in dyn({1: 2})) && {'constructor': 1}.size() == 1
 x.constructor == 1 && x['__proto__'].a == 1 && !has(x.toString) && !has(x.a) && has([x][0].n)
 (x.no == 1 || true) && !(x.no == 1 && false) && [0, 1].exists(i, 1 / i == 1)

@@ -3,7 +3,16 @@ import { must } from '../../lib/assert.ts';
 import { AUTHORIZER, RESOURCE_CHECK } from './functions/authorizer.ts';
 import { callFunction, findFunction, isFunction, objectType, registry, type Type } from './library.ts';
 import { metered } from './cost.ts';
-import { parse, report, type Call, type Expression, type Field, type Issue, type Loop } from './syntax.ts';
+import {
+  parse,
+  report,
+  withLeadingZeros,
+  type Call,
+  type Expression,
+  type Field,
+  type Issue,
+  type Loop,
+} from './syntax.ts';
 import { succeeds, typeOf } from './values.ts';
 
 /** The type of a variable or a field. */
@@ -40,7 +49,8 @@ export function objectOf(type: string, fields: Readonly<Record<string, Declared 
 }
 
 /** `allowsBind`: Kubernetes has `cel.bind` only in the selectors of devices. */
-export function compile(text: string, variables: Declarations, allowsBind = false): Program | Problem {
+export function compile(given: string, variables: Declarations, allowsBind = false): Program | Problem {
+  const text = withLeadingZeros(given);
   const expression = parse(text);
   if (Array.isArray(expression)) return { problem: report(text, expression) };
   const checker = new Checker(variables, allowsBind);

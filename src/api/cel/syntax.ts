@@ -50,6 +50,15 @@ class IssueError extends Error {
 
 const MAX_LENGTH = 100_000;
 
+/** A comment, a raw string, a string, or the point at the start of a number. */
+const LEADING_POINT =
+  /\/\/[^\n]*|(?<=r)("""|'''|["']).*?(?:\1|$)|("""|'''|["'])(?:\\.?|[^\\])*?(?:\2|$)|(?<![\w)\]])\.(?=\d)/gis;
+
+/** The library cannot read `.5`, so it gets `0.5`. */
+export function withLeadingZeros(text: string): string {
+  return text.length > MAX_LENGTH ? text : text.replace(LEADING_POINT, (token) => (token === '.' ? '0.' : token));
+}
+
 export function parse(text: string): Expression | Issue[] {
   if (text.length > MAX_LENGTH)
     return [{ at: -1, message: `expression code point size exceeds limit: size: ${text.length}, limit ${MAX_LENGTH}` }];
