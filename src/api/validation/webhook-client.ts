@@ -1,4 +1,5 @@
 // Checks how the API server reaches a webhook. Models apiserver/pkg/util/webhook/validation.go.
+import { urlProblem } from '../cel/functions/url.ts';
 import { dns1123Subdomain, portNumber } from '../names.ts';
 import type { WebhookClientConfig, WebhookServiceReference } from '../types.gen.ts';
 import { invalid, required, type FieldErrors } from './field.ts';
@@ -14,6 +15,8 @@ export function validateClientConfig({ url, service }: WebhookClientConfig, path
 function validateUrl(url: string, field: string): FieldErrors {
   const [, scheme = '', user, host = '', query = '', fragment = ''] =
     /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?$/is.exec(url) ?? [];
+  const problem = host === '' || scheme === '' ? undefined : urlProblem(url);
+  if (problem !== undefined) return [required(field, `url must be a valid URL: ${problem}${FORM}`)];
   const errors: FieldErrors = [];
   if (scheme.toLowerCase() !== 'https')
     errors.push(invalid(field, scheme, `'https' is the only allowed URL scheme${FORM}`));

@@ -40,6 +40,16 @@ describe('webhook configurations', () => {
     ]);
   });
 
+  it.each([
+    ['https://hook:https/', 'invalid port ":https" after host'],
+    ['https://my hook/', 'invalid character " " in host name'],
+    ['https://hook/100%', 'invalid URL escape "%"'],
+  ])('cannot have the URL %s', async (url, problem) => {
+    const { install } = await createWebhookHarness({});
+    const { message } = await install('validating', { a: { clientConfig: { url } } });
+    expect(message).toContain(`url: Required value: url must be a valid URL: parse "${url}": ${problem}; desired`);
+  });
+
   it('can be deleted while a dead webhook blocks everything else, also on a server that has just started', async () => {
     const { install, call, etcd, clock, server } = await createWebhookHarness({});
     await install('validating', { dead: rule('*/*') });
