@@ -1,6 +1,7 @@
 // The limits, the isolation and the virtual time of JavaScript in a container.
 import { describe, expect, it } from 'vitest';
 import { MEBIBYTE } from '../../../lib/limits.ts';
+import { MAX_SPINS } from './limits.ts';
 import { nodeContainer, runContainers, runNode } from './run-node.testing.ts';
 
 const TOO_MANY_STEPS = /^node: Kubarium's limit of \d+ steps of JavaScript without a return to the event loop/;
@@ -40,11 +41,17 @@ describe('a limit ends a program', () => {
   });
 
   it.each([
-    ['setInterval(() => {}, 0)', 'immediates or timers of 1 ms without a pause'],
+    ['setInterval(() => {}, 0)', 'immediates or timers of 1 ms in a row'],
     ['for (;;) setTimeout(() => {}, 1000)', 'timers of a process'],
   ])('%s', async (source, limit) => {
     expect(await runNode(source)).toMatchObject({ code: 1, stderr: expect.stringContaining(limit) });
   });
+});
+
+it('many short chains of immediates pass no limit', async () => {
+  const source = `let n = 0;
+    setInterval(() => { for (let i = 0; i < 10; i++) setImmediate(() => ++n > ${MAX_SPINS} && process.exit()) }, 20)`;
+  expect(await runNode(source)).toEqual({ code: 0, stdout: '', stderr: '' });
 });
 
 describe('the stack', () => {

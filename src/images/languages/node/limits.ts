@@ -4,7 +4,7 @@ import { MEBIBYTE } from '../../../lib/limits.ts';
 export const STEPS_PER_MICROSECOND = 20;
 /** Steps of one task of the event loop, with its promise jobs. They take about a real second, and a worker has ten to answer. */
 export const MAX_TURN_STEPS = 200_000_000;
-/** Immediates and timers of at most 1 ms that follow each other without a pause. */
+/** Immediates and timers of at most 1 ms of which each starts the next. */
 export const MAX_SPINS = 30_000;
 export const MAX_TIMERS = 10_000;
 export const MAX_WAITING_EVENTS = 100_000;

@@ -9,7 +9,7 @@ import { MODULES, type EngineUser } from './engine.ts';
 import { EngineFailure, type Instance } from './instance.ts';
 import { heapIsFull, MemoryAccount, OutOfMemory } from './memory.ts';
 import { engineFor, freeHeap, newHeap, prepareEngine } from './pool.ts';
-import { Exit, type NodeProcess } from './process.ts';
+import { Exit, type NodeProcess, type Timing } from './process.ts';
 
 /** The host's work for a turn, and for a character of output. */
 const TURN_STEPS = 2_000;
@@ -23,10 +23,11 @@ const OUTPUT_GRAIN = 10 * MILLISECOND;
 const LONG_TURN = SECOND;
 const LONG_TURN_FILE = '/run/node-long-turn';
 
-interface Waiting {
+const AT_ONCE: Timing = { due: 0, spins: 0 };
+
+interface Waiting extends Timing {
   readonly turn: Turn;
   readonly cause: string | undefined;
-  readonly due: Micros;
 }
 
 /** `at`: the time since the start of the turn. */
@@ -35,6 +36,7 @@ type Effect = { readonly at: Micros } & ({ readonly action: () => void } | { rea
 class EventLoop implements NodeProcess, EngineUser {
   readonly task: Task;
   readonly call: (request: string) => string;
+  spins = 0;
   readonly #heap = newHeap(this);
   readonly #memory: MemoryAccount;
   readonly #startedAt: Micros;
@@ -57,9 +59,9 @@ class EventLoop implements NodeProcess, EngineUser {
     this.call = callsOf(this);
   }
 
-  emit(handle: number, event: unknown, due = 0): void {
+  emit(handle: number, event: unknown, timing = AT_ONCE): void {
     if (this.#hasEnded) return;
-    this.#waiting.push({ turn: { handle, event }, cause: this.task.env.cause(), due });
+    this.#waiting.push({ turn: { handle, event }, cause: this.task.env.cause(), ...timing });
     this.#unfinished++;
     this.#arrived?.resolve();
     this.#arrived = undefined;
@@ -117,7 +119,7 @@ class EventLoop implements NodeProcess, EngineUser {
 
   async run(start: Start): Promise<number> {
     const { task } = this;
-    this.#waiting.push({ turn: { start }, cause: task.env.cause(), due: 0 });
+    this.#waiting.push({ turn: { start }, cause: task.env.cause(), ...AT_ONCE });
     try {
       for (;;) {
         if (this.#waiting.length === 0) await task.wait((this.#arrived = task.env.deferred<void>()).promise);
@@ -131,7 +133,7 @@ class EventLoop implements NodeProcess, EngineUser {
     }
   }
 
-  async #handle({ turn, cause, due }: Waiting): Promise<void> {
+  async #handle({ turn, cause, due, spins }: Waiting): Promise<void> {
     const { task } = this;
     const early = due - task.env.uptime() - this.#owed;
     if (early > 0) await task.sleep(Math.max(early, LOOKAHEAD));
@@ -139,6 +141,7 @@ class EventLoop implements NodeProcess, EngineUser {
     while (task.env.uptime() - Number(task.env.disk.read(LONG_TURN_FILE)) < LOOKAHEAD) await task.sleep(LOOKAHEAD);
     task.checkAlive();
     this.#unfinished--;
+    this.spins = spins;
     const { took, end } = task.env.because(cause, () => this.#turn(turn));
     // The container may be killed while the time passes.
     if (end === undefined) this.#memory.report();

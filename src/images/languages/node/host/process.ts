@@ -2,11 +2,20 @@ import type { Micros } from '../../../../sim/env.ts';
 import type { Task } from '../../../../unix/task.ts';
 import type { ProcessUsage } from '../protocol.ts';
 
+export interface Timing {
+  /** The task runs at this uptime or later. */
+  readonly due: Micros;
+  /** The length of the chain of immediates and short timers that leads to the task. */
+  readonly spins: number;
+}
+
 /** A running `node`, as the functions that its guest calls see it. */
 export interface NodeProcess {
   readonly task: Task;
-  /** Queues a task of the event loop under the present cause. The event must be JSON. It runs at the uptime `due` or later. */
-  emit(handle: number, event: unknown, due?: Micros): void;
+  /** The `spins` of the present turn. */
+  readonly spins: number;
+  /** Queues a task of the event loop under the present cause. The event must be JSON. */
+  emit(handle: number, event: unknown, timing?: Timing): void;
   /**
    * A turn cannot pause, so its time passes after its code has run. The action runs at the time at which the code has reached this call.
    * Outside a turn, it runs at once.

@@ -9,22 +9,13 @@ import { Exit, GuestError, type NodeProcess } from './process.ts';
 
 /** The simulated core is slow. Timers that a turn starts within this time keep the order that they have on a fast one. */
 const TIMER_GRAIN = 20 * MILLISECOND;
-/** A longer time between two short timers is a pause. */
-const PAUSE = 50 * MILLISECOND;
 
 function timerCalls(process: NodeProcess): Pick<SystemCalls, 'startTimer' | 'stopTimer'> {
   const { env } = process.task;
   const timers = new Map<number, () => void>();
-  const spins = { count: 0, at: 0 };
   const stopTimer = (handle: number): void => {
     timers.get(handle)?.();
     timers.delete(handle);
-  };
-  const spin = (): void => {
-    const now = env.uptime();
-    spins.count = now - spins.at > PAUSE ? 1 : spins.count + 1;
-    spins.at = now;
-    if (spins.count > MAX_SPINS) throw new LimitError(`${MAX_SPINS} immediates or timers of 1 ms without a pause`);
   };
   process.onExit(() => [...timers.keys()].forEach(stopTimer));
   return {
@@ -32,14 +23,15 @@ function timerCalls(process: NodeProcess): Pick<SystemCalls, 'startTimer' | 'sto
     startTimer(handle, milliseconds) {
       stopTimer(handle);
       const delay = Math.floor(Number(milliseconds) * MILLISECOND);
-      if (!(delay > MILLISECOND)) spin();
-      if (!(delay > 0)) return process.emit(handle, null);
+      const spins = delay > MILLISECOND ? 0 : process.spins + 1;
+      if (spins > MAX_SPINS) throw new LimitError(`${MAX_SPINS} immediates or timers of 1 ms in a row`);
+      if (!(delay > 0)) return process.emit(handle, null, { due: 0, spins });
       if (timers.size >= MAX_TIMERS) throw new LimitError(`${MAX_TIMERS} timers of a process`);
       const ahead = process.ahead();
       const due = env.uptime() + ahead + delay;
       const fire = (): void => {
         timers.delete(handle);
-        process.emit(handle, null, due);
+        process.emit(handle, null, { due, spins });
       };
       timers.set(handle, env.after(ahead - (ahead % TIMER_GRAIN) + delay, fire));
     },
