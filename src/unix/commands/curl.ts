@@ -291,8 +291,9 @@ class Transfer {
   }
 
   async #request(url: Url, method: string, body: string | undefined): Promise<HttpResponse> {
-    const { values } = this.#options;
-    const ip = resolvedBy(values.get('&'), url) ?? (await findHost(this.#task, url.host));
+    const { values, repeated } = this.#options;
+    const given = (repeated.get('&') ?? []).flatMap((option) => resolvedBy(option, url) ?? []);
+    const ip = given.at(-1) ?? (await findHost(this.#task, url.host));
     if (ip === undefined) throw new CurlError(6, `Could not resolve host: ${url.host}`);
     [this.#url, this.#ip, this.#port, this.#sent] = [formatUrl(url), ip, url.port, body?.length ?? 0];
     const headers = this.#headers(body);
