@@ -37,8 +37,10 @@ const FLAGS: ReadonlyMap<string, (word: string) => Filter> = new Map<string, (wo
 export function kindNamed(word: string): Pick<Kind, 'plural' | 'namespaced' | 'storagePrefix'> | undefined {
   const name = word.split('/')[0]?.toLowerCase() ?? '';
   const [, plural, group] = /^([a-z][a-z\d-]*)\.([a-z\d-]+\.[a-z\d.-]+)$/.exec(name) ?? [];
-  if (plural !== undefined) return { plural, namespaced: true, storagePrefix: `/registry/${group}/${plural}/` };
-  return KINDS.find((kind) => [kind.plural, kind.singular, ...kind.shortNames].includes(name));
+  if (plural === undefined)
+    return KINDS.find((kind) => [kind.plural, kind.singular, ...kind.shortNames].includes(name));
+  const builtIn = KINDS.find((kind) => kind.plural === plural && kind.group === group);
+  return builtIn ?? { plural, namespaced: true, storagePrefix: `/registry/${group}/${plural}/` };
 }
 
 function labelFilter(text: string): Filter {
@@ -118,11 +120,16 @@ export function writtenObjects(kind: Write['change'], words: readonly string[]):
 export function staleObjects([believer = '', ...words]: readonly string[]): Query {
   if (!believer.includes('/')) throw new QueryError('usage: stale MACHINE/PROGRAM KIND');
   const { matches, valuesOf } = parseSelection(words);
-  const resource = kindNamed(words[0] ?? '')?.plural ?? '';
+  const { plural = '', storagePrefix = '' } = kindNamed(words[0] ?? '') ?? {};
+  // A belief names a custom kind as `group/version/plural`.
+  const isKind = (resource: string): boolean =>
+    resource.includes('/') ? `/registry/${resource.replace(/\/.*\//, '/')}/` === storagePrefix : resource === plural;
   const [host = '', program] = believer.split('/');
   return ({ processes, beliefs, writes }) => {
     const [process] = [...processes].find(([id, runs]) => runs === program && id.startsWith(`${host}/`)) ?? [];
-    const seen = beliefs.get(`${process ?? ''} ${resource}`) ?? Infinity;
+    const start = `${process ?? ''} `;
+    const [, seen = Infinity] =
+      [...beliefs].find(([key]) => key.startsWith(start) && isKind(key.slice(start.length))) ?? [];
     const missed = writes.filter(({ revision, stored }) => revision > seen && matches(stored));
     return [...new Map(missed.map(({ stored }) => [stored.key, stored])).values()].flatMap(valuesOf);
   };

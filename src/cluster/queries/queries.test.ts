@@ -92,6 +92,18 @@ describe('queries', () => {
     expect([parseClaim(yes)(facts, SINCE), parseClaim(no)(facts, SINCE)]).toEqual([true, false]);
   });
 
+  it('tells a built-in kind with its group from a custom one, and knows beliefs about both', () => {
+    const resource = 'a.example/v1/pods';
+    const own = factsOf(
+      started(0, SCHEDULER, '10.0.0.11'),
+      note(1, { type: 'belief', component: SCHEDULER, resource, resourceVersion: '1', by: 'list' }),
+      write(2, 'ingress/default/shop', {}),
+      write(3, 'a.example/pods/default/pea', {}),
+    );
+    const answers = ['ingresses.networking.k8s.io', `stale ${SCHEDULER} pods.a.example`];
+    expect(answers.map((text) => parseQuery(text)(own, 0))).toEqual([['shop'], ['pea']]);
+  });
+
   it('takes a value as one word, whatever it contains', () => {
     expect(parseClaim('output contains {{text}}', () => 'x or pods')(facts, SINCE)).toBe(false);
   });
