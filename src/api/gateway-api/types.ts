@@ -2,6 +2,8 @@
 import type { Condition, KubeObject, LabelSelector } from '../types.gen.ts';
 
 export const GATEWAY_GROUP = 'gateway.networking.k8s.io';
+/** An owner must be in the namespace of its object, so a Gateway's Service names it in this annotation. */
+export const GATEWAY_ANNOTATION = 'kubarium.example/gateway';
 
 export interface Reference {
   readonly group?: string;

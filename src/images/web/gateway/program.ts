@@ -1,6 +1,6 @@
 // Kubarium's controller of the Gateway API. Every replica proxies and writes. They reach the same decisions, so they need no leader.
 import { isGateway, isGatewayClass, isGrant, isRoute } from '../../../api/gateway-api/shapes.ts';
-import { GATEWAY_GROUP } from '../../../api/gateway-api/types.ts';
+import { GATEWAY_ANNOTATION, GATEWAY_GROUP } from '../../../api/gateway-api/types.ts';
 import type { KubeObject, Service } from '../../../api/types.gen.ts';
 import { ApiError, type Client } from '../../../client/client.ts';
 import { inClusterClient } from '../../../client/component-client.ts';
@@ -20,7 +20,7 @@ import { checkGateways, isOwnClass } from './gateways.ts';
 import { CONTROLLER_NAME, keyOf, type Objects } from './objects.ts';
 import { GatewayProxy } from './proxy.ts';
 import { checkRoutes, type CheckedRoute } from './routes.ts';
-import { GATEWAY_ANNOTATION, planServices, type Entrance } from './services.ts';
+import { planServices, type Entrance } from './services.ts';
 import { withClassStatus, withGatewayStatus, withRouteStatus } from './status.ts';
 
 const NAME = 'gateway-controller';

@@ -15,6 +15,9 @@ import type { Backend, CheckedRoute } from './routes.ts';
 import { findRule, hostOf, nextBackend, tableOf, type Candidate, type Table } from './routing.ts';
 import type { Entrance } from './services.ts';
 
+/** A route can lead back to its Gateway. Without a limit, one request would circle for ever. */
+const MAX_HOPS = 16;
+
 /** A port of a Gateway. */
 interface Site {
   readonly gateway: string;
@@ -107,6 +110,12 @@ export class GatewayProxy {
     }
     if (backend === undefined) return failure(500, 'invalid-backend', 'The rule has no backend with a weight above 0');
     if (backend.unresolved !== undefined) return failure(500, 'invalid-backend', backend.unresolved.message);
+    if ((exchange.request.headers['x-forwarded-for'] ?? '').split(',').length >= MAX_HOPS)
+      return failure(
+        508,
+        'invalid-backend',
+        `The request has passed ${MAX_HOPS} proxies, so the routes may form a loop`,
+      );
     const { name, port = 0 } = backend.reference;
     const server = this.#turns.next(`${backend.service}:${port}`, backend.servers);
     if (server === undefined) return failure(503, 'no-endpoints', `The Service ${name} has no ready endpoint`);

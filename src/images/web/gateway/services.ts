@@ -1,13 +1,11 @@
 // Each Gateway has a Service of type LoadBalancer. It leads each port of the Gateway to a port of its own in the controller's pods.
-import { GATEWAY_GROUP } from '../../../api/gateway-api/types.ts';
+import { GATEWAY_ANNOTATION, GATEWAY_GROUP } from '../../../api/gateway-api/types.ts';
 import type { Service, ServicePort } from '../../../api/types.gen.ts';
 import { isAccepted, type CheckedGateway } from './gateways.ts';
 import { keyOf } from './objects.ts';
 
 /** The label of the controller's pods and of its Services. */
 export const OWN_LABELS = { app: 'gateway-controller' } as const;
-/** An owner must be in the namespace of its object, so an annotation names the Gateway. */
-export const GATEWAY_ANNOTATION = 'kubarium.example/gateway';
 
 const FIRST_PORT = 10_000;
 const MAX_LABEL_LENGTH = 63;

@@ -51,12 +51,14 @@ export function entrancesOf(sources: Sources, plain: readonly ServiceCard[]): En
     const target = parseUrl(url);
     if (target === undefined) return [];
     const ip = resolvedBy(resolves.get(url), target) ?? target.host;
-    const gateway = gateways.find(({ address }) => address === ip);
+    const isNode = machines.some((machine) => machine.ip === ip);
+    const gateway = gateways.find(
+      ({ address, nodePorts }) => address === ip || (isNode && nodePorts.includes(target.port)),
+    );
     if (gateway !== undefined) return [gateway];
     const balancer = balancers.filter(({ title }) => title === ip).slice(0, 1);
     const atPort = services.filter(({ nodePorts }) => nodePorts.includes(target.port));
     const own = balancer.length === 0 ? atPort : services.filter(({ balancers }) => balancers.includes(ip));
-    const isNode = machines.some((machine) => machine.ip === ip);
     const candidates = ingresses.filter(({ address }) => address === ip || (isNode && own.length === 0));
     return [...balancer, ...(routeOf(candidates, services, target.host, target.path) ?? own.slice(0, 1))];
   };

@@ -2,6 +2,7 @@
 import type { HTTPRoute, RouteRule } from '../../../api/gateway-api/types.ts';
 import { sortBy } from '../../../lib/order.ts';
 import type { History } from '../../stores/history.ts';
+import { readAs } from '../../stores/parse.ts';
 import type { World } from '../../stores/world.ts';
 import {
   conditionText,
@@ -11,12 +12,20 @@ import {
   targetText,
   troubleOfGateway,
 } from '../selectors/gateway-state.ts';
-import { gatewayAt, GATEWAYS, routesIn, visitsOfGateway, visitsOfRoute } from '../selectors/gateways.ts';
+import {
+  gatewayAt,
+  GATEWAYS,
+  routesIn,
+  serviceOfGateway,
+  visitsOfGateway,
+  visitsOfRoute,
+} from '../selectors/gateways.ts';
 import { storedUnder } from '../selectors/stored-under.ts';
 import type { Card, ServiceCard, Share } from './model.ts';
 
 export interface GatewayCard extends Card {
   readonly address: string | undefined;
+  readonly nodePorts: readonly number[];
 }
 
 const MAX_RULES = 4;
@@ -42,7 +51,10 @@ export function gatewayCards(world: World, services: readonly ServiceCard[], isS
     // A Gateway that refuses its only route stands beside it, without a link.
     const place = { row: (own[0] ?? routes[0])?.row ?? key, next: own.map(({ id }) => id) };
     const visits = visitsOfGateway(world, key);
-    return { id: key, key, kind: 'gateway', ...texts, stale: false, ...place, visits, address };
+    const service = serviceOfGateway(world, gateway);
+    const nodePorts =
+      (service && readAs('services', service).spec?.ports)?.flatMap(({ nodePort }) => nodePort ?? []) ?? [];
+    return { id: key, key, kind: 'gateway', ...texts, stale: false, ...place, visits, address, nodePorts };
   });
   return { gateways, routes };
 }

@@ -6,7 +6,8 @@ import type { Condition } from '../../../api/types.gen.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { PREFIX } from '../../stores/parse.ts';
 import type { World } from '../../stores/world.ts';
-import { GATEWAY_CLASSES, gatewayAt, parentKey, parentsOf } from './gateways.ts';
+import { readyEndpoints } from '../explanations/answers/service.ts';
+import { GATEWAY_CLASSES, gatewayAt, parentKey, parentsOf, serviceOfGateway } from './gateways.ts';
 
 export interface Trouble {
   /** A sentence without its full stop. */
@@ -20,13 +21,18 @@ const UNSEEN: Trouble = { text: 'No controller has accepted it yet', waits: true
 const failed = (conditions: readonly Condition[] | undefined, ...types: string[]): Condition | undefined =>
   conditions?.find(({ type, status }) => types.includes(type) && status === 'False');
 
-export function troubleOfGateway(world: World, { spec, status }: Gateway): Trouble | undefined {
+export function troubleOfGateway(world: World, gateway: Gateway): Trouble | undefined {
+  const { spec, status } = gateway;
   if (!world.objects.has(GATEWAY_CLASSES + spec.gatewayClassName))
     return { text: `The GatewayClass ${spec.gatewayClassName} does not exist` };
   if ((conditionOf(status?.conditions, 'Accepted')?.status ?? 'Unknown') === 'Unknown') return UNSEEN;
   const own = failed(status?.conditions, 'Accepted', 'Programmed');
   if (own !== undefined)
     return { text: own.message, ...(/^(AddressNotAssigned|Pending)$/.test(own.reason) ? { waits: true } : {}) };
+  // A controller that is gone leaves its last status behind.
+  const service = serviceOfGateway(world, gateway);
+  if (service !== undefined && readyEndpoints(world, service.key) === 0)
+    return { text: 'No pod of its controller is Ready' };
   const listeners = (status?.listeners ?? []).flatMap(({ name, conditions }) => {
     const message = failed(conditions, 'Accepted', 'ResolvedRefs')?.message;
     return message === undefined ? [] : { text: `Listener ${name}: ${message}` };

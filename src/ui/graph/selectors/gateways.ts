@@ -1,11 +1,17 @@
 // Gateways and HTTPRoutes in etcd. They are custom resources, so only well-formed ones count.
 import { keyOfReference, namesGateway, namesListener, sharedHosts } from '../../../api/gateway-api/attachment.ts';
 import { isGateway, isRoute } from '../../../api/gateway-api/shapes.ts';
-import { GATEWAY_GROUP, type Gateway, type HTTPRoute, type ParentRef } from '../../../api/gateway-api/types.ts';
+import {
+  GATEWAY_ANNOTATION,
+  GATEWAY_GROUP,
+  type Gateway,
+  type HTTPRoute,
+  type ParentRef,
+} from '../../../api/gateway-api/types.ts';
 import type { Visit } from '../../../api/visitors.ts';
 import { formatUrl } from '../../../lib/url.ts';
-import { objectOf } from '../../stores/parse.ts';
-import type { World } from '../../stores/world.ts';
+import { objectOf, PREFIX, readAs } from '../../stores/parse.ts';
+import type { StoredObject, World } from '../../stores/world.ts';
 import { storedUnder } from './stored-under.ts';
 
 export const GATEWAY_API = `/registry/${GATEWAY_GROUP}/`;
@@ -23,6 +29,16 @@ export const gatewayAt = (world: World, key: string): Gateway | undefined =>
   key.startsWith(GATEWAYS) ? read(world, key, isGateway) : undefined;
 export const routeAt = (world: World, key: string): HTTPRoute | undefined =>
   key.startsWith(ROUTES) ? read(world, key, isRoute) : undefined;
+
+/** The Service that leads from a Gateway's ports to the pods of its controller. */
+export function serviceOfGateway(
+  world: World,
+  { metadata: { namespace = '', name } }: Gateway,
+): StoredObject | undefined {
+  return storedUnder(world, PREFIX.services).findLast(
+    (stored) => readAs('services', stored).metadata?.annotations?.[GATEWAY_ANNOTATION] === `${namespace}/${name}`,
+  );
+}
 
 export function routesIn(world: World): (readonly [key: string, route: HTTPRoute])[] {
   return storedUnder(world, ROUTES).flatMap(({ key }) => {

@@ -40,14 +40,15 @@ function ofRoute(moment: Moment, key: string, route: HTTPRoute): Story {
   const error = history.routings.items.findLast(
     ({ cause, rule, result, status }) =>
       status >= 500 &&
-      result === 'forwarded' &&
+      (result === 'forwarded' || result === 'no-answer') &&
       ROUTES + (rule?.route ?? '') === key &&
       rule?.generation === route.metadata.generation &&
       recent.has(cause),
   );
   const subject = object(key);
   if (error?.backend !== undefined) {
-    const says = `${name} sends visitors to the Service ${error.backend.service.replace(/.*\//, '')}, which answers ${error.status}.`;
+    const does = error.result === 'forwarded' ? `answers ${error.status}` : 'gives no answer';
+    const says = `${name} sends visitors to the Service ${error.backend.service.replace(/.*\//, '')}, which ${does}.`;
     return { topic: 'backend-fails', rank: Rank.traffic, bad: true, says, more: failedVisits(moment), subject };
   }
   const { rules = [] } = route.spec;

@@ -1,4 +1,5 @@
 import type { Gateway, HTTPRoute } from '../../../../api/gateway-api/types.ts';
+import { PREFIX, readAs } from '../../../stores/parse.ts';
 import type { World } from '../../../stores/world.ts';
 import {
   conditionText,
@@ -8,11 +9,13 @@ import {
   targetText,
   troubleOfGateway,
 } from '../../selectors/gateway-state.ts';
-import { GATEWAY_CLASSES, gatewayAt, routeAt } from '../../selectors/gateways.ts';
+import { GATEWAY_CLASSES, gatewayAt, routeAt, serviceOfGateway } from '../../selectors/gateways.ts';
 import { storedUnder } from '../../selectors/stored-under.ts';
 import { counted } from '../../selectors/words.ts';
 import type { Answer } from './answer.ts';
-import { readyEndpoints } from './service.ts';
+import { deadEndpointsOf, readyEndpoints, whyPending } from './service.ts';
+
+const CONTROLLER = `${PREFIX.deployments}gateway-system/gateway-controller`;
 
 /** Undefined: the key has neither a Gateway nor an HTTPRoute. */
 export function answerOfGatewayApi(world: World, key: string): Answer | undefined {
@@ -23,17 +26,30 @@ export function answerOfGatewayApi(world: World, key: string): Answer | undefine
 function answerOfGateway(world: World, gateway: Gateway): Answer {
   const { addresses = [], listeners = [] } = gateway.status ?? {};
   const classes = storedUnder(world, GATEWAY_CLASSES).map(({ key }) => key.slice(GATEWAY_CLASSES.length));
-  const hint =
-    classes.length === 0
-      ? 'Install a controller: kubectl apply -f gateway-controller.yaml'
-      : `This cluster has the classes: ${classes.join(', ')}.`;
+  const service = serviceOfGateway(world, gateway);
+  const nodePort = service && readAs('services', service).spec?.ports?.[0]?.nodePort;
   const details = [
-    ...(classes.includes(gateway.spec.gatewayClassName) ? [] : [hint]),
+    ...(classes.includes(gateway.spec.gatewayClassName) ? [] : [hintOnClasses(world, classes)]),
+    ...(service !== undefined && addresses.length === 0 ? [whyPending(world, nodePort)] : []),
     ...listeners.map(({ name, attachedRoutes }) => `The listener ${name} has ${counted(attachedRoutes, 'route')}.`),
   ];
   const trouble = troubleOfGateway(world, gateway);
   if (trouble !== undefined) return { bad: trouble.waits !== true, says: `${trouble.text}.`, details };
+  const dead = service && deadEndpointsOf(world, service.key);
+  if (dead !== undefined)
+    return {
+      bad: true,
+      says: `Requests go to the pods of its controller, but ${dead.says}`,
+      details: [dead.why, ...details],
+    };
   return { bad: false, says: `It takes requests at ${addresses.map(({ value }) => value).join(', ')}.`, details };
+}
+
+function hintOnClasses(world: World, classes: readonly string[]): string {
+  if (classes.length > 0) return `This cluster has the classes: ${classes.join(', ')}.`;
+  return world.objects.has(CONTROLLER)
+    ? 'The controller creates its class when it starts: kubectl -n gateway-system rollout restart deployment'
+    : 'Install a controller: kubectl apply -f gateway-controller.yaml';
 }
 
 export function answerOfRoute(world: World, route: HTTPRoute): Answer {

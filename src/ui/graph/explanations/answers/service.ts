@@ -85,12 +85,15 @@ function deadAmong(world: World, ready: readonly ReadyEndpoint[]): { says: strin
 }
 
 /** Without a cloud, nobody gives load balancers an address, as on bare metal. */
-function whyPending(world: World, port = 0): string {
+export function whyPending(world: World, port = 0): string {
   const hasCloud = [...world.processes.values()].some(({ program }) => program === 'cloud-controller-manager');
   if (hasCloud) return 'It has no external address yet: the cloud must give it one.';
   const way = port === 0 ? '' : ` People reach it through port ${port} of each node.`;
   return `Its external address stays pending, because this cluster has no cloud.${way}`;
 }
+
+/** The ready endpoints of a Service that cannot answer. */
+export const deadEndpointsOf = (world: World, key: string) => deadAmong(world, endpointsOfService(world, key));
 
 /** Number of ready addresses in the slices of a Service. */
 export function readyEndpoints(world: World, key: string): number {
