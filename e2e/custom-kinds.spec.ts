@@ -1,12 +1,11 @@
 // Custom kinds in the Apps view, the inspector, the dashboard and the editor.
 import AxeBuilder from '@axe-core/playwright';
-import { expect as slow, test, type Page } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import { custom, DEFINE, ODD_POD, OPERATE } from '../src/ui/graph/custom-kinds.testing.ts';
 import { openCluster, SMALL, type ClusterPage } from './cluster-page.ts';
 import { passTime, resumeRun } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
-const expect = slow.configure({ timeout: 40_000 });
 
 test.describe.configure({ mode: 'serial' });
 
@@ -79,7 +78,7 @@ test('the Apps view shows the owner, and Why? names the operator', async () => {
   await tab('Apps').click();
   await passTime(page, 10);
   const row = page.getByRole('region', { name: 'Deployment blog' });
-  await expect(page.getByRole('region', { name: 'Pod pea' })).toContainText('peas 3');
+  await expect(page.getByRole('region', { name: 'Pod (example.org) pea' })).toContainText('peas 3');
   await row.getByRole('button', { name: /^Deployment ·/ }).press('Enter');
   await expect(inspector()).toContainText('pod operator creates this Deployment');
   await picture('apps-light');
@@ -111,13 +110,36 @@ test('the editor completes, explains and checks a custom kind, but not before it
   await expect(marks).toHaveCount(1);
 
   await page.getByRole('slider', { name: 'playhead' }).press('Home');
-  await expect(page.getByRole('region', { name: 'Pod pea' })).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'Pod (example.org) pea' })).toHaveCount(0);
   await expect(marks).toHaveCount(0);
-  await page.getByRole('slider', { name: 'playhead' }).press('End');
+  await page.getByRole('button', { name: 'Back to now' }).click();
   await write(
     'apiVersion: admissionregistration.k8s.io/v1\nkind: ValidatingWebhookConfiguration\nmetadata: { name: a }\nwebhooks: 5\n',
   );
   await page.locator('.view-line').getByText('webhooks', { exact: true }).hover();
   await expect(page.locator('.monaco-hover:visible')).toContainText('list of webhooks');
   await expect(marks).toHaveCount(1);
+});
+
+test('the dashboard edits and deletes a custom resource, and forgets a deleted kind', async () => {
+  const kinds = dashboard().getByRole('combobox', { name: 'kind' });
+  await resumeRun(page);
+  await tab('Dashboard').click();
+  await kinds.selectOption('customresourcedefinitions.apiextensions.k8s.io');
+  await dashboard()
+    .getByRole('row', { name: /^mark sites.example.org/ })
+    .click();
+  await page.keyboard.press('Enter');
+  await dashboard()
+    .getByRole('row', { name: /blog red/ })
+    .click();
+  await dashboard().getByRole('button', { name: 'Edit' }).click();
+  await page.getByRole('button', { name: 'Save and close' }).click();
+  await expect(cluster.terminal).toContainText('Edit cancelled, no changes made.');
+  await dashboard().getByRole('button', { name: 'Delete' }).click();
+  await page.getByRole('alertdialog').getByRole('button', { name: 'Delete' }).click();
+  await expect(dashboard().getByRole('row', { name: /blog/ })).toHaveCount(0);
+  await expect(kinds).toContainText('Sites');
+  await enter('kubectl delete crd sites.example.org');
+  await expect(kinds).not.toContainText('Sites');
 });

@@ -1,6 +1,6 @@
 // Custom resources in the Apps view. One that owns a workload stands above that row. Any other has a row of its own.
 import { NO_COLOUR } from '../../stores/colours.ts';
-import { objectOf, partsOfKey } from '../../stores/parse.ts';
+import { kindText, objectOf, partsOfKey } from '../../stores/parse.ts';
 import type { StoredObject, World } from '../../stores/world.ts';
 import { customOwner, definitionsIn, prefixOf, statusOf } from '../selectors/custom-resources.ts';
 import { storedUnder } from '../selectors/stored-under.ts';
@@ -15,6 +15,7 @@ const OWNED = ['services', 'ingresses', 'configmaps', 'secrets', 'persistentvolu
 /** More objects of one kind in one namespace share a row. */
 const MAX_OWN_ROWS = 2;
 const MAX_NOTES = 8;
+const MAX_STATE = 30;
 
 export function withCustomResources(
   world: World,
@@ -53,9 +54,10 @@ const namespaceOf = (key: string): string => partsOfKey(key).namespace ?? '';
 const ownerUid = (stored: StoredObject): string => ownerOf(stored)?.uid ?? '';
 
 function parentOf(stored: StoredObject): Parent {
-  const { resource, name } = partsOfKey(stored.key);
+  const { key } = stored;
   const { text, bad } = statusOf(stored);
-  return { key: stored.key, kind: objectOf(stored).kind ?? resource, name, state: text || 'no status', bad };
+  const state = text.length > MAX_STATE ? `${text.slice(0, MAX_STATE)}…` : text || 'no status';
+  return { key, kind: kindText(key, objectOf(stored)), name: partsOfKey(key).name, state, bad };
 }
 
 function ownRow(world: World, stored: StoredObject, owned: ReadonlyMap<string, readonly StoredObject[]>): Row {
