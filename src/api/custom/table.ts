@@ -1,6 +1,6 @@
 // The columns of a custom kind. Models apiextensions-apiserver/pkg/registry/customresource/tableconvertor.
 import { isInt64 } from '../../lib/json-int64.ts';
-import { findResults, JsonPathError, parseJsonPath, valueText } from '../../lib/jsonpath.ts';
+import { firstOf, JsonPathError, parseJsonPath, valueText } from '../../lib/jsonpath.ts';
 import { LimitError } from '../../lib/limits.ts';
 import { parseTime } from '../../lib/time.ts';
 import { NAME, sinceText, type Cell, type Column, type Table } from '../table.ts';
@@ -29,7 +29,7 @@ export function customTable(given: readonly CustomResourceColumnDefinition[] = [
 /** A path that fails gives an empty cell. */
 function firstValue(path: string, object: object): unknown {
   try {
-    return findResults(parseJsonPath(`{${path}}`), object, { allowMissingKeys: true })[0]?.[0];
+    return firstOf(parseJsonPath(`{${path}}`), object);
   } catch (error) {
     if (error instanceof JsonPathError || error instanceof LimitError) return undefined;
     throw error;

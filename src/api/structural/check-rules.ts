@@ -1,10 +1,12 @@
 // Checks the rules in a CustomResourceDefinition: their types, their estimated cost, and the defaults that they apply to.
+import { goJson } from '../../lib/go-json.ts';
 import { sortBy } from '../../lib/order.ts';
 import { MAX_REQUEST_BYTES, minSizeOf } from '../cel/schema.ts';
 import { forbiddenField, invalid, invalidPart, type FieldError } from '../validation/field.ts';
 import { compileRules, type Compiled, type CompiledRule } from './compile-rules.ts';
+import { internalForm } from './internal-form.ts';
 import { validateDefault } from './rules.ts';
-import { RULES, type ValidationRule } from './schema.ts';
+import { RULES } from './schema.ts';
 import type { CheckRules, SchemaNode } from './validate-schema.ts';
 
 const MAX_RULE_COST = 10_000_000;
@@ -36,7 +38,8 @@ function checkNode(node: SchemaNode, costs: Costs): FieldError[] {
 function checkRule({ rule, test, message }: CompiledRule, node: SchemaNode, path: string, costs: Costs): FieldError[] {
   const check = (name: string, compiled: Compiled, times: number): FieldError[] => {
     const field = `${path}.${name}`;
-    if ('problem' in compiled) return [invalidPart(field, `${asStruct(rule)}: ${compiled.problem}`)];
+    if ('problem' in compiled)
+      return [invalidPart(field, `${goJson(internalForm('rule', rule))}: ${compiled.problem}`)];
     const cost = compiled.cost * times;
     costs.set(field, cost);
     return cost > MAX_RULE_COST
@@ -61,26 +64,6 @@ function checkRule({ rule, test, message }: CompiledRule, node: SchemaNode, path
       invalid(`${path}.optionalOldSelf`, rule.optionalOldSelf, 'may not be set if oldSelf is not used in rule'),
     );
   return errors;
-}
-
-/** Go's JSON of the server's internal form of a rule. */
-function asStruct({
-  rule,
-  message = '',
-  messageExpression = '',
-  reason,
-  fieldPath = '',
-  optionalOldSelf,
-}: ValidationRule): string {
-  const struct = {
-    Rule: rule,
-    Message: message,
-    MessageExpression: messageExpression,
-    Reason: reason ?? null,
-    FieldPath: fieldPath,
-    OptionalOldSelf: optionalOldSelf ?? null,
-  };
-  return JSON.stringify(struct).replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`);
 }
 
 /** How many values of this node one object can have. */

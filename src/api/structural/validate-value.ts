@@ -88,7 +88,7 @@ function wrongType(place: Place, wanted: string, found: string): FieldError {
 }
 
 /** The name of a value's type in a schema. */
-export function typeOf(value: unknown): string {
+function typeOf(value: unknown): string {
   if (value === null) return 'null';
   if (isInt64(value)) return isWhole(value) ? 'integer' : 'number';
   return Array.isArray(value) ? 'array' : typeof value;
