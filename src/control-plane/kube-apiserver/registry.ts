@@ -24,11 +24,9 @@ export function isCustomPath(resource: Served | undefined, info: RequestInfo): b
 
 /** The resources of one server: the built-in ones, and the custom ones whose definitions it has read from etcd. */
 export class Registry<Resource extends Served> {
-  /** Grows with each change, so that documents about the resources can be kept. */
-  generation = 0;
   /** The sets of rules that the server has loaded late. */
   readonly loaded = new Set<string>();
-  readonly #builtIn: readonly Resource[];
+  readonly builtIn: readonly Resource[];
   /** By the name of their definition. */
   readonly #custom = new Map<string, readonly Resource[]>();
   #all: readonly Resource[] = [];
@@ -36,7 +34,7 @@ export class Registry<Resource extends Served> {
   #groupVersions = new Set<string>();
 
   constructor(builtIn: readonly Resource[]) {
-    this.#builtIn = builtIn;
+    this.builtIn = builtIn;
     this.#index();
   }
 
@@ -65,8 +63,7 @@ export class Registry<Resource extends Served> {
   }
 
   #index(): void {
-    this.generation++;
-    this.#all = [...this.#builtIn, ...[...this.#custom.values()].flat()];
+    this.#all = [...this.builtIn, ...[...this.#custom.values()].flat()];
     this.#byPath = new Map(
       this.#all.map((each) => [`${each.kind.group}/${each.kind.version}/${each.kind.plural}`, each]),
     );

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createHarness, type Parsed } from '../harness.testing.ts';
+import { EtcdFailure } from '../storage/etcd-client.ts';
 import { APPLY, change, CRDS, definition, garden, MERGE, pass, SPEC, tree, TREES, version } from './garden.testing.ts';
 
 describe('a custom kind', () => {
@@ -21,6 +22,11 @@ describe('a custom kind', () => {
     await south.call('DELETE', `${CRDS}/trees.garden.example.org`);
     await pass(south);
     expect([(await south.call('GET', TREES)).status, (await h.call('GET', TREES)).status]).toEqual([404, 200]);
+  });
+
+  it('has one count of objects in the metrics, whatever its versions are', async () => {
+    const h = await garden([version('v1'), version('v2')]);
+    expect((await h.call('GET', '/metrics')).text.match(/^apiserver_resource_objects.*"trees"/gm)).toHaveLength(1);
   });
 
   it('filters watches and deletions by its selectable fields', async () => {
@@ -141,6 +147,59 @@ describe('a custom kind', () => {
     expect((await h.call('GET', CRDS)).body.items).toEqual([]);
     expect((await h.call('GET', TREES)).status).toBe(404);
     expect((await h.call('GET', '/apis/apiregistration.k8s.io/v1/apiservices/v1.garden.example.org')).status).toBe(404);
+  });
+});
+
+describe('a server that has not yet listed the objects of a new kind', () => {
+  it('stays ready, and refuses a watch that would miss them', async () => {
+    const h = await garden();
+    await h.call('POST', TREES, tree('a', { species: 'pear' }));
+    let isSlow = true;
+    const range: typeof h.etcd.range = (request) =>
+      isSlow && request.key.startsWith('/registry/garden')
+        ? Promise.reject(new EtcdFailure('Unavailable', 'no leader'))
+        : h.etcd.range(request);
+    const late = await createHarness({ clock: h.clock, etcd: { ...h.etcd, range } });
+    await pass(late);
+    expect.soft((await late.call('GET', '/readyz/informer-sync')).status).toBe(200);
+    const early = await late.watch(`${TREES}?watch=1`);
+    await pass(late, 4);
+    isSlow = false;
+    await pass(late, 2);
+    expect(early.ended).toBe(true);
+    expect((await late.watch(`${TREES}?watch=1`)).events).toHaveLength(1);
+  });
+});
+
+describe('server-side apply on the scale subresource', () => {
+  const labels = { app: 'a' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'a', image: 'nginx' }] } };
+  const deployment = { metadata: { name: 'a' }, spec: { replicas: 2, selector: { matchLabels: labels }, template } };
+
+  it.each([
+    [TREES, tree('a', { species: 'pear', branches: 2 }), 'branches'],
+    ['/apis/apps/v1/namespaces/default/deployments', deployment, 'replicas'],
+  ])('owns the replicas in %s', async (path, object, field) => {
+    const h = await garden();
+    const apply = (query: string, spec: object, name = 'a') => {
+      const scale = { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata: { name }, spec };
+      return h.call('PATCH', `${path}/a/scale?fieldManager=${query}`, scale, APPLY);
+    };
+    expect((await apply('one', { replicas: 3 })).status).toBe(404);
+    await h.call('POST', `${path}?fieldManager=maker`, object);
+    expect((await apply('one', { replicas: 3 })).body.message).toMatch(new RegExp(`with "maker".*spec.${field}$`));
+    expect((await apply('one&force=true', { replicas: 0 })).body).toMatchObject({ kind: 'Scale' });
+    const { body } = await h.call('GET', `${path}/a`);
+    expect(body.spec[field]).toBe(0);
+    expect(
+      body.metadata.managedFields.filter(({ fieldsV1 }: Parsed) => fieldsV1['f:spec'][`f:${field}`]),
+    ).toMatchObject([{ manager: 'one', operation: 'Apply', subresource: 'scale' }]);
+    expect((await apply('one', { replicas: 4 })).body.spec).toEqual({ replicas: 4 });
+    expect((await apply('two', {})).body.spec).toEqual({ replicas: 4 });
+    expect((await apply('one', {})).body.spec).toEqual({});
+    expect((await apply('one', { replica: 1 })).status).toBe(400);
+    expect((await apply('one', { replicas: 'x' })).status).toBe(400);
+    expect((await apply('one', {}, 'b')).status).toBe(400);
   });
 });
 

@@ -59,7 +59,9 @@ function checksOf(endpoint: Endpoint): ReadonlyMap<string, Check> {
   ]);
   if (endpoint === 'readyz') {
     checks.set('etcd-readiness', probe);
-    checks.set('informer-sync', ({ registry }) => registry.all.every(({ cached, cache }) => !cached || cache.ready));
+    checks.set('informer-sync', ({ registry }) =>
+      registry.builtIn.every(({ cached, cache }) => !cached || cache.ready),
+    );
   }
   for (const name of START_HOOKS) {
     const isDone: Check = ({ startHooks }) => !startHooks.isPending(name);

@@ -13,7 +13,9 @@ export function metricsOf(server: Server): string {
     const labels = { code, component: 'apiserver', dry_run: '', group, resource, scope, subresource };
     return { labels: { ...labels, verb: VERBS[verb] ?? verb.toUpperCase(), version }, value };
   });
-  const objects = registry.all
+  // The versions of a kind share their objects.
+  const kinds = new Map(registry.all.map((each) => [`${each.kind.group}/${each.kind.plural}`, each]));
+  const objects = [...kinds.values()]
     .filter(({ cached }) => cached)
     .map(({ kind, cache }): MetricSample => {
       const labels = { group: kind.group, resource: kind.plural };

@@ -22,7 +22,7 @@ import { createObject, inNamespace } from './create.ts';
 import { respondForm } from './read.ts';
 import { checkName, updateObject } from './update.ts';
 
-const APPLY_PATCH = 'application/apply-patch+yaml';
+export const APPLY_PATCH = 'application/apply-patch+yaml';
 
 export async function handleApply(server: Server, ctx: RequestContext, resource: ServedResource): Promise<void> {
   const options = writeOptions('PatchOptions', ctx.query, APPLY_PATCH);
@@ -33,7 +33,7 @@ export async function handleApply(server: Server, ctx: RequestContext, resource:
 
 type Configuration = Readonly<Record<string, unknown>>;
 
-function parseConfiguration(ctx: RequestContext, validation: FieldValidation): Configuration {
+export function parseConfiguration(ctx: RequestContext, validation: FieldValidation): Configuration {
   const { body } = ctx.exchange.request;
   const yaml = must(ctx.yaml, 'YAML is not loaded');
   const { value, problem } = yaml.parseYaml(body);

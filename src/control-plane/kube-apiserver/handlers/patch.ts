@@ -22,7 +22,7 @@ import { sortedKeys } from '../../../lib/order.ts';
 import { member, withMetadata } from '../storage/objects.ts';
 import { mediaTypeOf } from '../decode.ts';
 import { writeOptions } from '../request-options.ts';
-import { handleApply } from './apply.ts';
+import { APPLY_PATCH, handleApply } from './apply.ts';
 import { checkName, updateObject } from './update.ts';
 import { inNamespace } from './create.ts';
 import { respondForm } from './read.ts';
@@ -30,10 +30,7 @@ import { respondForm } from './read.ts';
 const JSON_PATCH = 'application/json-patch+json';
 const MERGE_PATCH = 'application/merge-patch+json';
 const STRATEGIC_PATCH = 'application/strategic-merge-patch+json';
-const APPLY_PATCH = 'application/apply-patch+yaml';
-const PATCH_TYPES = [JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH, APPLY_PATCH];
-/** Patch types of subresources with their own type. */
-const ACCEPTED = [JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH];
+const PATCH_TYPES = [JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH];
 
 export type Patcher = (current: KubeObject) => KubeObject;
 
@@ -71,7 +68,6 @@ export function readPatch(
     throw unsupportedMediaType([JSON_PATCH, MERGE_PATCH, APPLY_PATCH]);
   if (!PATCH_TYPES.includes(type)) throw failure(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {});
   const options = writeOptions('PatchOptions', ctx.query, type);
-  if (!ACCEPTED.includes(type)) throw unsupportedMediaType(ACCEPTED);
   const patch = parsePatch(type, body);
   const said = options.fieldValidation === 'Ignore' ? [] : problemsOfPatch(type, body, patch);
   return {

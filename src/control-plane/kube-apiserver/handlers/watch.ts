@@ -8,7 +8,7 @@ import type { CacheEvent, WatchCache } from '../storage/watch-cache.ts';
 import type { Filter } from './selection.ts';
 import { apiVersionOf, keyOf, prefixOf } from '../../../api/scheme.ts';
 import { requiredValue } from '../../../api/field-selector.ts';
-import { ApiError, expired } from '../../../api/status.ts';
+import { ApiError, expired, tooManyRequests } from '../../../api/status.ts';
 import { MINUTE, SECOND } from '../../../lib/time.ts';
 import { objectText } from '../../../api/object-text.ts';
 import { contentTypeOf } from '../encode.ts';
@@ -53,8 +53,9 @@ export async function handleWatch(server: Server, ctx: RequestContext, resource:
 
 const errorEvent = (status: Status): string => `{"type":"ERROR","object":${JSON.stringify(status)}}\n`;
 
+/** A list fills the cache without events, so a watch that starts before it would miss objects. */
 async function ready(cache: WatchCache): Promise<WatchCache> {
-  await cache.fresh(0);
+  if (!(await cache.fresh(0))) throw tooManyRequests('storage is (re)initializing', 1);
   return cache;
 }
 
