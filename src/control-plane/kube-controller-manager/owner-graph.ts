@@ -33,6 +33,8 @@ export interface OwnerGraph {
   changed(object: KubeObject): void;
   /** The object is certainly deleted. */
   removed(uid: string): void;
+  /** No informer follows the object any longer, so it may go unnoticed. */
+  lost(uid: string): void;
   isKnownAbsent(uid: string): boolean;
   /** The uids of owners that no informer has reported. */
   unobserved(): readonly string[];
@@ -125,6 +127,10 @@ export function createOwnerGraph(reactions: Reactions): OwnerGraph {
     get: (uid) => nodes.get(uid),
     isKnownAbsent: (uid) => absent.has(uid),
     unobserved: () => [...nodes.values()].flatMap(({ uid, virtual }) => (virtual ? [uid] : [])),
+    lost(uid) {
+      const node = nodes.get(uid);
+      if (node !== undefined) Object.assign(node, { virtual: true, beingDeleted: false });
+    },
     changed(object) {
       const known = nodes.get(object.metadata.uid ?? '');
       const node = known === undefined || known.virtual ? insert(object) : known;

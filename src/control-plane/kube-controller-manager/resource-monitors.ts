@@ -36,6 +36,7 @@ export function monitorResources(
   { env, client, informers }: ControllerContext,
   onChange: OnChange,
   onSynced: () => void,
+  onLost: (object: KubeObject) => void,
 ): ResourceMonitors {
   const monitors = new Map<string, Monitor>();
   let known: readonly ApiResource[] = [];
@@ -47,10 +48,11 @@ export function monitorResources(
     // The kinds of a silent server are unknown, so their monitors and mappings stay.
     const isSilent = (resource: Resource): boolean => failed.includes(apiVersionOf(resource));
     known = [...resources, ...known.filter(isSilent)];
-    for (const [key, { resource, shared, ignore }] of monitors) {
+    for (const [key, { resource, informer, shared, ignore }] of monitors) {
       if (served.has(key) || isSilent(resource)) continue;
       monitors.delete(key);
       ignore?.();
+      for (const object of informer.list()) onLost(object);
       if (!shared) informers.release(resource);
     }
     proceed(({ resource }) => resource.isCustom === true);

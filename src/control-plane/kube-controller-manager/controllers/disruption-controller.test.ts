@@ -30,7 +30,10 @@ function statusFor(
     spec: { selector: { matchLabels: { app: 'db' } }, ...spec },
   };
   const request = { key: 'default/db', object, memory: undefined, now: 0, uptime: 0, flags: parseFlags([]) };
-  const { writes } = reconcileBudget({ ...request, cache: fakeCache(owner, ...pods), fileOf: () => undefined });
+  const { writes } = reconcileBudget(
+    { ...request, cache: fakeCache(owner, ...pods), fileOf: () => undefined },
+    { raw: () => Promise.reject(new Error('no server')) },
+  );
   return writes.flatMap((write) => (write.do === 'update' ? [(write.object as PodDisruptionBudget).status] : []))[0];
 }
 
@@ -40,10 +43,6 @@ test.each(['ReplicaSet', 'ReplicationController', 'StatefulSet'])('counts the re
   expect(statusFor(kind, { minAvailable: 1 })).toMatchObject({ expectedPods: 2, disruptionsAllowed: 1 });
 });
 
-test('says that it cannot count the replicas of a custom kind', () => {
-  expect(statusFor('StatefulSet', { maxUnavailable: 1 }, 'apps.example.org/v1')).toMatchObject({
-    disruptionsAllowed: 0,
-    conditions: [{ message: expect.stringContaining('does not read the scale of the custom kind StatefulSet') }],
-  });
+test('needs no scale of a custom kind for a number in minAvailable', () => {
   expect(statusFor('Tree', { minAvailable: 1 }, 'garden.example.org/v1')).toMatchObject({ disruptionsAllowed: 1 });
 });

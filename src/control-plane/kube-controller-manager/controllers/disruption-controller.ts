@@ -4,9 +4,11 @@ import { withAllowance } from '../../../api/disruption.ts';
 import { scaledValue } from '../../../api/int-or-string.ts';
 import { controllerOf } from '../../../api/owner-references.ts';
 import { isPodReady } from '../../../api/pods.ts';
+import { parseApiVersion } from '../../../api/scheme.ts';
 import { labelSelector, matchesLabels } from '../../../api/selector.ts';
 import type {
   Condition,
+  OwnerReference,
   Pod,
   PodDisruptionBudget,
   PodDisruptionBudgetStatus,
@@ -14,8 +16,15 @@ import type {
   ReplicationController,
   StatefulSet,
 } from '../../../api/types.gen.ts';
+import type { Client } from '../../../client/client.ts';
 import type { Cache } from '../../../client/controller/cache.ts';
-import { NOTHING, updateStatus, type Plan, type Request } from '../../../client/controller/controller.ts';
+import {
+  NOTHING,
+  updateStatus,
+  type ControllerProgram,
+  type Plan,
+  type Request,
+} from '../../../client/controller/controller.ts';
 import { event } from '../../../client/controller/pod-control.ts';
 import { controller } from '../../../client/controller/run-controller.ts';
 import {
@@ -29,40 +38,67 @@ import {
 import { deepEqual } from '../../../lib/json.ts';
 import { sortedKeys } from '../../../lib/order.ts';
 import { formatTime, parseTime } from '../../../lib/time.ts';
-import { MINUTE, type Micros } from '../../../sim/env.ts';
+import { MINUTE, SECOND, type Micros } from '../../../sim/env.ts';
+import { readCustomScale } from '../custom-scale.ts';
 
 /** An evicted pod must begin to end within this time. After it, the budget counts the pod as healthy again. */
 const DELETION_TIMEOUT: Micros = 2 * MINUTE;
+/** No watch reports the scale of a custom object. */
+const CUSTOM_RESYNC: Micros = 30 * SECOND;
+const NAME = 'disruption-controller';
 
-export const disruptionController = controller({
-  name: 'disruption-controller',
-  component: 'controllermanager',
-  failureSource: 'disruption.go:622',
-  reconciles: PodDisruptionBudgets,
-  reads: [Deployments, ReplicaSets, ReplicationControllers, StatefulSets],
-  watches: [
-    {
-      resource: Pods,
-      keys: (pod, old, cache) =>
-        cache
-          .list(PodDisruptionBudgets, (pod ?? old)?.metadata.namespace)
-          .filter((budget) => [pod, old].some((each) => each !== undefined && covers(budget, each as Pod)))
-          .map(({ metadata }) => `${metadata.namespace ?? ''}/${metadata.name}`),
-    },
-  ],
-  reconcile: reconcileBudget,
-});
+export const disruptionController: ControllerProgram = {
+  name: NAME,
+  start: (context) => budgetLoop(context.client).start(context),
+};
+
+const budgetLoop = (client: Client): ControllerProgram =>
+  controller({
+    name: NAME,
+    component: 'controllermanager',
+    failureSource: 'disruption.go:622',
+    reconciles: PodDisruptionBudgets,
+    reads: [Deployments, ReplicaSets, ReplicationControllers, StatefulSets],
+    watches: [
+      {
+        resource: Pods,
+        keys: (pod, old, cache) =>
+          cache
+            .list(PodDisruptionBudgets, (pod ?? old)?.metadata.namespace)
+            .filter((budget) => [pod, old].some((each) => each !== undefined && covers(budget, each as Pod)))
+            .map(({ metadata }) => `${metadata.namespace ?? ''}/${metadata.name}`),
+      },
+    ],
+    reconcile: (request: Request<PodDisruptionBudget, undefined>) => reconcileBudget(request, client),
+  });
 
 function covers({ spec }: PodDisruptionBudget, pod: Pod): boolean {
   return spec.selector !== undefined && matchesLabels(labelSelector(spec.selector), pod.metadata.labels);
 }
 
-export function reconcileBudget({ object: budget, cache, now }: Request<PodDisruptionBudget, undefined>): Plan {
+export function reconcileBudget(
+  { object: budget, cache, now }: Request<PodDisruptionBudget, undefined>,
+  client: Pick<Client, 'raw'>,
+): Plan {
   if (budget === undefined) return NOTHING;
   const pods = cache.list(Pods, budget.metadata.namespace).filter((pod) => covers(budget, pod));
   const problem = needsScale(budget) ? scaleProblem(pods) : undefined;
   if (problem !== undefined) return failSafe(budget, problem, now);
-  const { expected, desired } = targetOf(budget, pods, cache);
+  const builtIn = needsScale(budget) ? scaleOf(pods, cache) : 0;
+  const owners = needsScale(budget) ? customOwners(pods) : [];
+  if (owners.length === 0) return planFor(budget, pods, builtIn, now);
+  const call = async () => {
+    const custom = await readCustomScale(client, budget.metadata.namespace ?? '', owners);
+    const plan =
+      typeof custom === 'string' ? failSafe(budget, custom, now) : planFor(budget, pods, builtIn + custom, now);
+    return plan.writes;
+  };
+  return { writes: [{ do: 'call', call }], again: CUSTOM_RESYNC };
+}
+
+/** `scale`: the replicas that the controllers of the pods want. */
+function planFor(budget: PodDisruptionBudget, pods: readonly Pod[], scale: number, now: Micros): Plan {
+  const { expected, desired } = targetOf(budget, pods, scale);
   const { disruptedPods, again } = pendingEvictions(budget, pods, now);
   const healthy = pods.filter(
     (pod) =>
@@ -95,14 +131,12 @@ export function reconcileBudget({ object: budget, cache, now }: Request<PodDisru
 function targetOf(
   { spec: { minAvailable, maxUnavailable } }: PodDisruptionBudget,
   pods: readonly Pod[],
-  cache: Cache,
+  expected: number,
 ): { readonly expected: number; readonly desired: number } {
   if (maxUnavailable !== undefined) {
-    const expected = scaleOf(pods, cache);
     return { expected, desired: Math.max(0, expected - (scaledValue(maxUnavailable, expected, true) ?? 0)) };
   }
   if (typeof minAvailable === 'string') {
-    const expected = scaleOf(pods, cache);
     return { expected, desired: scaledValue(minAvailable, expected, true) ?? 0 };
   }
   return { expected: pods.length, desired: minAvailable ?? 0 };
@@ -116,11 +150,17 @@ function needsScale({ spec }: PodDisruptionBudget): boolean {
 /** Controllers whose number of pods nobody sets. */
 const UNSCALED: Readonly<Record<string, string>> = { DaemonSet: 'daemonsets.apps', Job: 'jobs.batch', Node: 'nodes' };
 
+/** The groups of built-in controllers have no dot. */
+const isCustom = ({ apiVersion }: OwnerReference): boolean => parseApiVersion(apiVersion).group.includes('.');
+
+function customOwners(pods: readonly Pod[]): OwnerReference[] {
+  const owners = pods.flatMap((pod) => controllerOf(pod) ?? []).filter(isCustom);
+  return [...new Map(owners.map((owner) => [owner.uid, owner])).values()];
+}
+
 function scaleProblem(pods: readonly Pod[]): string | undefined {
-  const custom = pods.map(controllerOf).find((owner) => owner?.apiVersion.split('/')[0]?.includes('.'));
-  if (custom !== undefined)
-    return `Kubarium does not read the scale of the custom kind ${custom.kind}; use a number in minAvailable`;
-  const name = pods.map((pod) => UNSCALED[controllerOf(pod)?.kind ?? '']).find((found) => found !== undefined);
+  const owners = pods.flatMap((pod) => controllerOf(pod) ?? []).filter((owner) => !isCustom(owner));
+  const name = owners.map(({ kind }) => UNSCALED[kind]).find((found) => found !== undefined);
   return name === undefined ? undefined : `${name} does not implement the scale subresource`;
 }
 

@@ -48,6 +48,7 @@ export const garbageCollectorController: ControllerProgram = {
       (object, old) => graphChange(graph, object, old),
       // An owner of a new kind may have gone before its informer started.
       () => graph.unobserved().forEach((uid) => deletions.add(uid)),
+      ({ metadata }) => graph.lost(metadata.uid ?? ''),
     );
   },
 };
