@@ -105,6 +105,13 @@ export class Engine {
     }
   }
 
+  /** Frees the cycles that nothing refers to, between two turns. Returns its steps. */
+  collectCycles(): number {
+    this.instance.requestCollection();
+    this.instance.run(() => this.#context.newObject().dispose());
+    return this.instance.steps;
+  }
+
   #callGuest(name: string, ...texts: readonly string[]): Result {
     const args = texts.map((text) => this.#context.newString(text));
     const result = this.#context.callMethod(this.#main, name, args);

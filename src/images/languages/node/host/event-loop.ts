@@ -1,11 +1,11 @@
 // Runs a program's turns, and lets virtual time pass for their steps.
-import { LimitError, limitText } from '../../../../lib/limits.ts';
+import { LimitError, limitText, MEBIBYTE } from '../../../../lib/limits.ts';
 import { LOOKAHEAD, MILLISECOND, SECOND, type Deferred, type Micros } from '../../../../sim/env.ts';
 import type { Task } from '../../../../unix/task.ts';
 import { MAX_STACK, MAX_TURN_STEPS, MAX_WAITING_EVENTS, STEPS_PER_MICROSECOND } from '../limits.ts';
 import type { ProcessUsage, Start, Turn } from '../protocol.ts';
 import { callsOf } from './calls.ts';
-import { MODULES, type EngineUser } from './engine.ts';
+import { MODULES, type Engine, type EngineUser } from './engine.ts';
 import { EngineFailure, type Instance } from './instance.ts';
 import { heapIsFull, MemoryAccount, OutOfMemory } from './memory.ts';
 import { engineFor, freeHeap, newHeap, prepareEngine } from './pool.ts';
@@ -23,6 +23,10 @@ const OUTPUT_GRAIN = 10 * MILLISECOND;
 const LONG_TURN = SECOND;
 const LONG_TURN_FILE = '/run/node-long-turn';
 
+/** A larger heap gets extra collections. They take no virtual time. Between them, the program works this many times as long as one needs. */
+const SMALL_HEAP = 4 * MEBIBYTE;
+const WORK_PER_COLLECTION = 8;
+
 const AT_ONCE: Timing = { due: 0, spins: 0 };
 
 interface Waiting extends Timing {
@@ -32,6 +36,9 @@ interface Waiting extends Timing {
 
 /** `at`: the time since the start of the turn. */
 type Effect = { readonly at: Micros } & ({ readonly action: () => void } | { readonly stream: string; text: string });
+
+/** Undefined: the process continues. */
+type End = { readonly error: unknown } | undefined;
 
 class EventLoop implements NodeProcess, EngineUser {
   readonly task: Task;
@@ -50,6 +57,8 @@ class EventLoop implements NodeProcess, EngineUser {
   /** Work of earlier turns for which no time has passed yet. */
   #owed: Micros = 0;
   #cpu: Micros = 0;
+  /** A value of `#cpu`. */
+  #nextCollection: Micros = 0;
   #hasEnded = false;
 
   constructor(task: Task) {
@@ -158,9 +167,9 @@ class EventLoop implements NodeProcess, EngineUser {
     if (end !== undefined) throw end.error;
   }
 
-  #turn(turn: Turn): { readonly took: Micros; readonly end: { readonly error: unknown } | undefined } {
+  #turn(turn: Turn): { readonly took: Micros; readonly end: End } {
     const engine = engineFor(this.#heap);
-    let end: { readonly error: unknown } | undefined;
+    let end: End;
     this.#instance = engine.instance;
     try {
       engine.turn(this, JSON.stringify(turn));
@@ -170,8 +179,22 @@ class EventLoop implements NodeProcess, EngineUser {
     const took = this.#elapsed;
     this.#instance = undefined;
     this.#cpu += took;
+    if (end === undefined) end = this.#collectCycles(engine);
     if (took >= LONG_TURN) this.task.env.disk.write(LONG_TURN_FILE, String(this.task.env.uptime()), 'memory');
     return { took, end };
+  }
+
+  /** This build of QuickJS counts allocations and not their bytes. So it would keep a few cycles with large data until the heap is full. */
+  #collectCycles(engine: Engine): End {
+    if (engine.instance.heapSize <= SMALL_HEAP || this.#cpu < this.#nextCollection) return undefined;
+    try {
+      engine.collectCycles();
+      // Only a second collection shows the cost of the data in use. More garbage must not lead to a longer pause.
+      this.#nextCollection = this.#cpu + (WORK_PER_COLLECTION * engine.collectCycles()) / STEPS_PER_MICROSECOND;
+      return undefined;
+    } catch (error) {
+      return { error };
+    }
   }
 
   /** Long work goes in pieces, so that metrics show it while it lasts. */

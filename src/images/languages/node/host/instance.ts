@@ -15,6 +15,8 @@ const HEAP_START = 5_333_088;
 const HEAP_END_ADDRESS = 86_864;
 /** The place of `host_promise_rejection_tracker` in a JSRuntime. The library has no function that sets it. */
 const TRACKER_OFFSET = 160;
+/** The place of `malloc_gc_threshold` in a JSRuntime. */
+const GC_THRESHOLD_OFFSET = 108;
 const PAGE = 65_536;
 const MIN_PAGES = 256;
 const MAX_PAGES = Math.ceil((HEAP_START + MAX_HEAP) / PAGE);
@@ -63,6 +65,8 @@ export class Instance {
   #failure: { readonly error: unknown } | undefined;
   /** Runs all promise jobs. The library's `executePendingJobs` reads a stale view if the memory grows meanwhile. */
   runJobs = (): void => {};
+  /** QuickJS collects cycles before it creates the next object. */
+  requestCollection = (): void => {};
 
   constructor(listener: InstanceListener) {
     this.#listener = listener;
@@ -99,6 +103,7 @@ export class Instance {
       while (ffi.QTS_IsJobPending(rt) !== 0)
         ffi.QTS_FreeValuePointerRuntime(rt, ffi.QTS_ExecutePendingJob(rt, -1, ptr));
     };
+    this.requestCollection = () => this.#view.setUint32(rt + GC_THRESHOLD_OFFSET, 0, true);
     return runtime.newContext();
   }
 
