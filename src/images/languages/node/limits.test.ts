@@ -80,6 +80,19 @@ describe('memory', () => {
     expect(await runNode(source)).toEqual({ code: 137, stdout: '', stderr });
   });
 
+  it.each(['Buffer.alloc(2 ** 20)', '"x".repeat(2 ** 20)', 'Array(2 ** 16).fill(0)'])(
+    'of cycles that nothing uses becomes free: %s',
+    async (data) => {
+      const source = `let n = 0;
+        setInterval(() => { const cycle = { data: ${data} }; cycle.self = cycle; if (++n === 50) process.exit() }, 100)`;
+      expect(await runNode(source, { limits: { memory: 24 * MEBIBYTE } })).toEqual({ code: 0, stdout: '', stderr: '' });
+    },
+  );
+
+  it('fills with a pattern in few steps', async () => {
+    expect((await runNode('console.log(Buffer.alloc(1e7, "abc").toString("utf8", 1e7 - 4))')).stdout).toBe('abca\n');
+  });
+
   it('has a limit on a machine', async () => {
     const large = nodeContainer(`${hoard(200)} setTimeout(() => console.log(all.length), 5000)`);
     const [first, second] = await runContainers([large, large]);
@@ -145,6 +158,13 @@ describe('the program sees only the simulation', () => {
       expect(code).toBe(1);
       expect(stderr).toMatch(/Cannot find module '[\w:]+'. Kubarium's node has these modules: buffer, .*fs\/promises/);
     }
+  });
+
+  it.each(['function f() {\n', 'f(1,', 'const a = [\n1'])('names a file that ends too early: %j', async (source) => {
+    const line = source.split('\n').length;
+    expect((await runNode(source)).stderr).toContain(
+      `SyntaxError: Unexpected end of input\n    at /app/main.js:${line}\n`,
+    );
   });
 
   it('shows the line and the callers of an uncaught error', async () => {

@@ -82,6 +82,19 @@ const CASES: readonly Case[] = [
       await fs.promises.rm('d', { recursive: true }); await fs.promises.stat('d').catch((e) => console.log(e.message)) }));`,
   ],
   [
+    'fs follows the options mode and recursive',
+    `const fs = require('fs'), mode = (path) => fs.statSync(path).mode.toString(8);
+    fs.mkdirSync('d/e', { recursive: true, mode: 0o700 }); fs.mkdirSync('d/f', 0o750);
+    fs.writeFileSync('d/e/a', '', { mode: 0o600 }); fs.writeFileSync('d/e/a', '', { mode: 0o644 }); fs.appendFileSync('d/b', '', { mode: '400' });
+    console.log(['d', 'd/e', 'd/f', 'd/e/a', 'd/b'].map(mode), fs.readdirSync('d', { recursive: true }).sort(),
+      fs.readdirSync('d', { recursive: true, withFileTypes: true }).map((e) => e.parentPath + ' ' + e.name).sort());`,
+  ],
+  [
+    'Buffer has its old constructor, and fills a part',
+    `console.log(new Buffer('ab'), new Buffer('YWI=', 'base64'), new Buffer([1]), new Buffer(2),
+      Buffer.alloc(9).fill('abc', 1, 8), Buffer.alloc(2).fill('abc'), Buffer.alloc(2).fill('abc', 2))`,
+  ],
+  [
     'path joins and splits',
     `const path = require('path'); ${ATTEMPT}
     for (const p of ['', '.', '/', 'a', '/a', 'a/', '/a//b/../c.tar.gz', '../../a', '/..', '.hidden', 'a/.', './a/b.', '..'])

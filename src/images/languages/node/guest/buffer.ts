@@ -23,6 +23,13 @@ function encodingOf(name: unknown): Encoding {
 }
 
 class Bytes extends Uint8Array {
+  constructor(value: number | string | ArrayLike<number> | ArrayBuffer, second?: number | string, length?: number) {
+    if (typeof value === 'string') super(from(value, second));
+    else if (typeof value === 'number') super(value);
+    else if ('length' in value) super(value);
+    else super(value, Number(second ?? 0), length);
+  }
+
   override toString(encoding?: string, start = 0, end = this.length): string {
     const [from, to] = [Math.max(0, start), Math.min(end, this.length)];
     if (to <= from) return '';
@@ -46,7 +53,10 @@ class Bytes extends Uint8Array {
   override fill(value: number | string | Uint8Array, start = 0, end = this.length): this {
     const pattern = typeof value === 'number' ? [value] : from(value);
     if (pattern.length <= 1) return super.fill(pattern[0] ?? 0, start, end);
-    for (let at = start; at < end; at++) this[at] = pattern[(at - start) % pattern.length] ?? 0;
+    const part = this.subarray(start, end);
+    part.set(pattern.slice(0, part.length));
+    for (let done = pattern.length; done < part.length; done *= 2)
+      part.set(part.subarray(0, Math.min(done, part.length - done)), done);
     return this;
   }
 
@@ -111,7 +121,7 @@ function from(value: unknown, encodingOrOffset?: string | number, length?: numbe
     const encoding = encodingOf(typeof encodingOrOffset === 'number' ? undefined : encodingOrOffset);
     return value === '' ? new Bytes(0) : new Bytes(engine.encode(stringify(value), encoding));
   }
-  if (value instanceof ArrayBuffer) return new Bytes(value, Number(encodingOrOffset ?? 0), length);
+  if (value instanceof ArrayBuffer) return new Bytes(value, encodingOrOffset, length);
   if (value instanceof Uint8Array || Array.isArray(value)) return new Bytes(value);
   if (isObject(value) && value['type'] === 'Buffer') return from(value['data']);
   if (isObject(value) && typeof value['length'] === 'number') return new Bytes(Array.prototype.slice.call(value));

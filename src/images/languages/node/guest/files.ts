@@ -5,9 +5,11 @@ import { host } from './host.ts';
 import { api as paths } from './modules/path.ts';
 import { invalidType, isObject } from './values.ts';
 
-type Options = string | { readonly encoding?: string | null; readonly flag?: string } | null;
+type Mode = number | string;
+type Options = string | { readonly encoding?: string | null; readonly flag?: string; readonly mode?: Mode } | null;
 
 const TYPE_BITS = { file: 0o100000, directory: 0o40000, link: 0o120000 };
+const UMASK = 0o022;
 const STREAMS = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
 
 class Entry {
@@ -46,9 +48,13 @@ function failure(code: string, errno: number, text: string, syscall: string, pat
   return Object.assign(new Error(`${code}: ${text}, ${syscall} '${path}'`), { errno, code, syscall, path });
 }
 
+const bitsOf = (mode: Mode): number => (typeof mode === 'string' ? parseInt(mode, 8) : mode);
+
 function write(path: unknown, data: unknown, options: Options | undefined, usualFlag: string): void {
-  const { encoding, flag = usualFlag }: Exclude<Options, string | null> = settings(options);
+  const { encoding, flag = usualFlag, mode }: Exclude<Options, string | null> = settings(options);
+  const getsMode = mode !== undefined && !exists(path);
   host.writeFile(pathOf(path), storedText(data, encoding ?? undefined), String(flag));
+  if (getsMode && exists(path)) host.chmod(pathOf(path), bitsOf(mode) & ~UMASK);
 }
 
 function readFile(path: unknown, options?: Options) {
@@ -56,12 +62,22 @@ function readFile(path: unknown, options?: Options) {
   return dataOf(host.readFile(pathOf(path)), settings(options).encoding);
 }
 
-/** Returns the first folder that it has made. */
-function makeParents(path: string): string | undefined {
-  if (host.fileKind(path) === 'directory') return undefined;
-  const first = makeParents(paths.dirname(path));
+function makeFolder(path: string, mode: Mode | undefined): void {
   host.mkdir(path);
+  if (mode !== undefined) host.chmod(path, bitsOf(mode) & ~UMASK);
+}
+
+/** Returns the first folder that it has made. */
+function makeParents(path: string, mode: Mode | undefined): string | undefined {
+  if (host.fileKind(path) === 'directory') return undefined;
+  const first = makeParents(paths.dirname(path), mode);
+  makeFolder(path, mode);
   return first ?? path;
+}
+
+function mkdir(path: unknown, options?: Mode | { readonly recursive?: boolean; readonly mode?: Mode } | null) {
+  const { recursive = false, mode } = typeof options === 'object' ? (options ?? {}) : { mode: options };
+  return recursive ? makeParents(paths.resolve(pathOf(path)), mode) : makeFolder(pathOf(path), mode);
 }
 
 function access(given: unknown, wanted = 0): void {
@@ -78,12 +94,22 @@ function rm(given: unknown, { recursive = false, force = false } = {}): void {
   host.remove(path, recursive ? 'rm' : 'unlink');
 }
 
-function readdir(given: unknown, options?: Options & { readonly withFileTypes?: boolean }) {
-  const parentPath = pathOf(given);
-  const names = host.readdir(parentPath);
-  if (options?.withFileTypes !== true) return names;
-  const kindOf = (name: string) => host.stat(`${parentPath}/${name}`, 'lstat').kind;
-  return names.map((name) => Object.assign(new Entry(kindOf(name)), { name, parentPath }));
+function entriesOf(parentPath: string, isRecursive: boolean): (Entry & { name: string; parentPath: string })[] {
+  return host.readdir(parentPath).flatMap((name) => {
+    const path = paths.join(parentPath, name);
+    const entry = Object.assign(new Entry(host.stat(path, 'lstat').kind), { name, parentPath });
+    return isRecursive && entry.isDirectory() ? [entry, ...entriesOf(path, true)] : [entry];
+  });
+}
+
+function readdir(
+  given: unknown,
+  options?: Options & { readonly withFileTypes?: boolean; readonly recursive?: boolean },
+) {
+  const folder = pathOf(given);
+  if (options?.withFileTypes === true) return entriesOf(folder, options.recursive === true);
+  if (options?.recursive !== true) return host.readdir(folder);
+  return entriesOf(folder, true).map(({ name, parentPath }) => paths.relative(folder, paths.join(parentPath, name)));
 }
 
 export function exists(path: unknown): boolean {
@@ -97,12 +123,10 @@ export function exists(path: unknown): boolean {
 export const OPERATIONS = {
   access,
   appendFile: (path: unknown, data: unknown, options?: Options) => write(path, data, options, 'a'),
-  chmod: (path: unknown, mode: number | string) =>
-    host.chmod(pathOf(path), typeof mode === 'string' ? parseInt(mode, 8) : mode),
+  chmod: (path: unknown, mode: Mode) => host.chmod(pathOf(path), bitsOf(mode)),
   copyFile: (from: unknown, to: unknown) => host.writeFile(pathOf(to), host.readFile(pathOf(from)), 'w'),
   lstat: (path: unknown) => statsOf(host.stat(pathOf(path), 'lstat')),
-  mkdir: (path: unknown, options?: { readonly recursive?: boolean }) =>
-    options?.recursive === true ? makeParents(paths.resolve(pathOf(path))) : host.mkdir(pathOf(path)),
+  mkdir,
   readdir,
   readFile,
   realpath: (path: unknown) => host.realpath(pathOf(path)),

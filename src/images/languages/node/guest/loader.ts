@@ -39,6 +39,13 @@ function sourceOf(file: string): string {
 export const WRAPPER = '(function (exports, require, module, __filename, __dirname) {';
 export const wrapped = new Set<string>();
 
+/** If a bracket stays open, QuickJS blames the line that ends the wrapper. */
+function withoutWrapper(error: SyntaxError, file: string): SyntaxError {
+  const lines = sourceOf(file).split('\n').length;
+  if (error.stack?.includes(`${file}:${lines + 1}:`) !== true) return error;
+  return Object.assign(new SyntaxError('Unexpected end of input'), { stack: `    at ${file}:${lines}\n` });
+}
+
 /** The function of a CommonJS file. Undefined: the file is an ES module. */
 function compile(file: string): unknown {
   const format = formatOf(file);
@@ -47,7 +54,8 @@ function compile(file: string): unknown {
     wrapped.add(file);
     return engine.evaluate(`${WRAPPER}${sourceOf(file)}\n})`, file, 'script');
   } catch (error) {
-    if (format !== undefined || !(error instanceof SyntaxError) || !MODULE_SYNTAX.test(sourceOf(file))) throw error;
+    if (!(error instanceof SyntaxError)) throw error;
+    if (format !== undefined || !MODULE_SYNTAX.test(sourceOf(file))) throw withoutWrapper(error, file);
     wrapped.delete(file);
     return undefined;
   }

@@ -9,7 +9,7 @@ export function defineHidden(owner: object, name: PropertyKey, value: unknown): 
   Object.defineProperty(owner, name, { value, writable: true, configurable: true, enumerable: false });
 }
 
-function received(value: unknown): string {
+export function received(value: unknown): string {
   if (value === null || value === undefined) return String(value);
   if (typeof value === 'function') return `function ${value.name}`;
   if (typeof value === 'object') return `an instance of ${value.constructor?.name ?? 'Object'}`;

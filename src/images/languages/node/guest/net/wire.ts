@@ -2,7 +2,7 @@
 import type { SystemError, TlsSettings, WireHeaders } from '../../protocol-net.ts';
 import { Buffer } from '../buffer.ts';
 import { nodeError } from '../host.ts';
-import { inspect } from '../inspect.ts';
+import { invalidType, received } from '../values.ts';
 
 export const TOKEN = /^[\w!#$%&'*+.^`|~-]+$/;
 
@@ -17,17 +17,7 @@ export function lengthHeader(method: string, body: string): WireHeaders {
 export function textOf(chunk: unknown, encoding?: unknown): string {
   if (typeof chunk === 'string') return typeof encoding === 'string' ? textOf(Buffer.from(chunk, encoding)) : chunk;
   if (chunk instanceof Uint8Array) return Buffer.from(chunk).toString('bytes');
-  throw nodeError(
-    TypeError,
-    'ERR_INVALID_ARG_TYPE',
-    `The "chunk" argument must be of type string or an instance of Buffer or Uint8Array. Received ${received(chunk)}`,
-  );
-}
-
-function received(value: unknown): string {
-  if (value === undefined || value === null) return String(value);
-  if (typeof value !== 'object') return `type ${typeof value} (${inspect(value)})`;
-  return `an instance of ${value.constructor?.name ?? 'Object'}`;
+  throw invalidType('chunk', 'of type string or an instance of Buffer or Uint8Array', chunk);
 }
 
 export function errorOf({ message, ...fields }: SystemError): Error {
