@@ -36,6 +36,8 @@ x.s.upperAscii() == 'HéLLO' && ' a '.trim() == 'a' && 'a,b,c'.split(',', 2) == 
 'a12b3'.find('[0-9]+') == '12' && 'a12b3'.findAll('[0-9]', 2) == ['1', '2'] && 'AB'.matches('(?i)^ab$') && matches('a', r'\w')
 string(1.5) == '1.5' && string(1e6) == '1e+06' && int('-4') == -4 && int(2.9) == 2 && int(3u) == 3 && string(b'a' + bytes('é')) == 'aé'
 x.list.sum() == 6 && x.list.min() == 1 && x.list.max() == 3 && !x.list.isSorted() && x.list.indexOf(1) == 1
+type([1.5].filter(i, false).sum()) == double && [duration('1s')].filter(i, false).sum() == duration('0s') && type([1u].filter(i, false).sum()) == uint && type([].sum()) == int
+'!'.matches('[(?!]') && 'a='.find('[(?<=]') == '=' && '(?!'.matches(r'^\Q(?!\E$') && uint('18446744073709551615') == 18446744073709551615u
 x.list.sort() == [1, 2, 3] && [1, 2, 1].distinct() == [1, 2] && [[1], [2]].flatten() == [1, 2] && lists.range(3).reverse().slice(0, 2) == [2, 1]
 sets.contains(x.list, [1]) && sets.equivalent([1, 1], [1]) && !sets.intersects(x.list, []) && [] + x.list == x.list
 timestamp('2026-03-01T00:30:00.25Z') - duration('1h') == timestamp('2026-03-01T01:30:00.25+02:00')
@@ -80,6 +82,10 @@ it.each([
   ['9223372036854775807 + x.n', 'integer overflow'],
   ['int(1e30)', 'integer overflow'],
   ['double(x.s)', "type conversion error from 'string' to 'double'"],
+  ...['', ' 1', '0x1', '+1', '18446744073709551616'].map((text) => [
+    `uint('${text}')`,
+    "type conversion error from 'string' to 'uint'",
+  ]),
   ['x.?no.value()', 'optional.none() dereference'],
 ])('%s fails', (text, error) => {
   expect(run(text)).toBe(error);

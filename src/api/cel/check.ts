@@ -197,6 +197,7 @@ class Checker {
     if (!hasReceiver && /^[_@!-]/.test(name)) return operatorType(name, types) ?? this.#noOverload(name, at, types);
     if (!isFunction(name)) return this.#undeclared(name, at);
     if (!takesItems(name, contentOf(types[0] ?? DYN))) return this.#noOverload(name, at, types, hasReceiver);
+    if (name === 'sum') call.itemType = contentOf(types[0] ?? DYN).name;
     this.#checkLiteral(call);
     return findFunction(name, hasReceiver, types)?.returnType ?? this.#noOverload(name, at, types, hasReceiver);
   }

@@ -4,7 +4,7 @@ import { deeper, LimitError } from '../../lib/limits.ts';
 import { TYPE_NAMES, type Program } from './check.ts';
 import { CostError, metered, PER_CHARACTER, spend } from './cost.ts';
 import { requestResourceOf } from './functions/authorizer.ts';
-import { sortedBy } from './functions/lists.ts';
+import { emptySum, sortedBy } from './functions/lists.ts';
 import { callFunction, callOperator } from './library.ts';
 import type { Call, Expression, Field, Loop } from './syntax.ts';
 import {
@@ -123,7 +123,7 @@ function logical<T>(operands: Iterable<T>, of: (operand: T) => Value, decisive: 
 const lengthOf = (value: Value): number =>
   typeof value === 'string' || value instanceof Uint8Array ? value.length : 0;
 
-function call({ name, hasReceiver, args }: Call, variables: Variables): Value {
+function call({ name, hasReceiver, args, itemType }: Call, variables: Variables): Value {
   const of = (arg: Expression | undefined): Value => valueOf(must(arg), variables);
   if (name === '_&&_' || name === '_||_') return logical(args, of, name === '_||_');
   if (name === '_?_:_') return of(args[isTrue(of(args[0])) ? 1 : 2]);
@@ -137,6 +137,7 @@ function call({ name, hasReceiver, args }: Call, variables: Variables): Value {
   if (name === '_[_]' || name === '_[?_]') return member(a, b, name === '_[?_]');
   spend(1);
   if (name === '_==_' || name === '_!=_') return equal(a, b) === (name === '_==_');
+  if (name === 'sum' && isList(a) && a.length === 0) return emptySum(itemType);
   if (name === '@in') return contains(b, a);
   if (name === '_+_' && isList(a) && isList(b)) return concat(a, b);
   spend(values.reduce((sum: number, value) => sum + lengthOf(value), 0) * (name === 'size' ? 0.01 : PER_CHARACTER));

@@ -23,6 +23,8 @@ export type Call = Node<'call'> & {
   readonly name: string;
   readonly hasReceiver: boolean;
   readonly args: readonly Expression[];
+  /** The checker notes the type of the items for `sum`, because an empty list does not show it. */
+  itemType?: string;
 };
 /** A macro that gives names to values: `over.name(...names, filter, body)`. */
 export type Loop = Node<'loop'> & {

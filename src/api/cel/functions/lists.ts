@@ -42,6 +42,12 @@ function extreme(name: string, sign: number): (items: List) => Value {
   };
 }
 
+/** The evaluator asks for this in place of the `sum` of an empty list. */
+export function emptySum(itemType: string | undefined): Value {
+  if (itemType === 'duration') return durationOf(0n);
+  return itemType === 'double' ? 0 : itemType === 'uint' ? new UnsignedInt(0n) : 0n;
+}
+
 function add(a: Value, b: Value): Value {
   if (typeof a === 'bigint' && typeof b === 'bigint') return a + b;
   if (typeof a === 'number' && typeof b === 'number') return a + b;
@@ -80,7 +86,7 @@ function memberOf(items: List): (item: Value) => boolean {
 export const LIST_FUNCTIONS: Functions = {
   'list<A>.isSorted(): bool': (items: List) =>
     walked(items).every((item, i) => i === 0 || compare(items[i - 1] ?? null, item) <= 0),
-  'list<A>.sum(): A': (items: List) => (items.length === 0 ? 0n : walked(items).reduce(add)),
+  'list<A>.sum(): A': (items: List) => walked(items).reduce(add),
   'list<A>.min(): A': extreme('min', -1),
   'list<A>.max(): A': extreme('max', 1),
   'list<A>.indexOf(A): int': (items: List, item: Value) => BigInt(items.findIndex((other) => equal(other, item))),

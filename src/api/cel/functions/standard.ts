@@ -1,6 +1,6 @@
 // Standard functions and optional values that the library lacks, or has in another way than cel-go.
 import { Optional } from '@marcbachmann/cel-js';
-import type { UnsignedInt } from '@marcbachmann/cel-js/evaluator';
+import { UnsignedInt } from '@marcbachmann/cel-js/evaluator';
 import { spend } from '../cost.ts';
 import {
   CelError,
@@ -59,6 +59,11 @@ export const STANDARD_FUNCTIONS: Functions = {
   'int(string): int': (text: string) => {
     if (!/^[+-]?\d{1,19}$/.test(text)) throw new CelError("type conversion error from 'string' to 'int'");
     return BigInt(text);
+  },
+  'uint(string): uint': (text: string) => {
+    if (!/^\d{1,20}$/.test(text) || BigInt(text) >> 64n > 0n)
+      throw new CelError("type conversion error from 'string' to 'uint'");
+    return new UnsignedInt(BigInt(text));
   },
   'string(double): string': formatDouble,
   'string(bytes): string': decodeBytes,

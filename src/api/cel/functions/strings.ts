@@ -3,7 +3,7 @@ import { UnsignedInt } from '@marcbachmann/cel-js/evaluator';
 import { deeper } from '../../../lib/limits.ts';
 import { memoize } from '../../../lib/memoize.ts';
 import { sortedStrings } from '../../../lib/order.ts';
-import { regexpOf, type Regexp } from '../../../lib/regexp.ts';
+import { goRegexpOf, type Regexp } from '../../../lib/regexp.ts';
 import { matchCost, PER_CHARACTER, spend } from '../cost.ts';
 import {
   CelError,
@@ -19,18 +19,13 @@ import {
 } from '../values.ts';
 import { decodeBytes, formatDouble } from './standard.ts';
 
-/** Go knows no look-around and no back-references. */
-const compiled = memoize((pattern): Regexp | string => {
-  const unsupported = /\(\?<?[=!]|\\[1-9k]/.exec(pattern.replace(/\\[^1-9k]/gs, '.'))?.[0];
-  if (unsupported === undefined) return regexpOf(pattern) ?? `\`${pattern}\``;
-  return `${unsupported.startsWith('(') ? 'invalid or unsupported Perl syntax' : 'invalid escape sequence'}: \`${unsupported}\``;
-});
+const compiled = memoize(goRegexpOf);
 
 function regexp(pattern: string, text: string, prefix = ''): Regexp {
   spend(matchCost(text.length, pattern.length));
   const found = compiled(pattern);
-  if (typeof found === 'string') throw new CelError(`${prefix}error parsing regexp: ${found}`);
-  return found;
+  if (typeof found === 'string') throw new CelError(prefix + found);
+  return found.regexp;
 }
 
 const matches = (text: string, pattern: string): boolean => regexp(pattern, text).test(text);
