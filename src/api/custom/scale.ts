@@ -3,7 +3,7 @@ import { isInt64 } from '../../lib/json-int64.ts';
 import { isObject } from '../../lib/json.ts';
 import { MAX_DEPTH } from '../../lib/limits.ts';
 import type { Scaler } from '../custom-type.ts';
-import { goValue } from '../patch/go-value.ts';
+import { goValue } from '../../lib/go-value.ts';
 import { internalError, quote } from '../status.ts';
 import type { CustomResourceSubresourceScale as Paths, KubeObject } from '../types.gen.ts';
 import { invalid, type FieldErrors } from '../validation/field.ts';

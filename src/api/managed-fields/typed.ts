@@ -1,6 +1,6 @@
 // Validates, merges and prunes applied objects. Models validate, tofieldset, merge and remove of structured-merge-diff/typed.
 import { isObject, setOwn } from '../../lib/json.ts';
-import { goValue } from '../patch/go-value.ts';
+import { goValue } from '../../lib/go-value.ts';
 import type { Shape } from '../schema.ts';
 import type { FieldSet, Path } from './field-set.ts';
 import { child, elementText, FieldSetBuilder, isEmptySet, isMember, ROOT, union } from './field-set.ts';

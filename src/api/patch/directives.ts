@@ -2,7 +2,7 @@
 import { isObject } from '../../lib/json.ts';
 import type { Field, Shape } from '../schema.ts';
 import { fieldOf } from '../schema.ts';
-import { goValue } from './go-value.ts';
+import { goValue } from '../../lib/go-value.ts';
 
 export const DIRECTIVE = '$patch';
 export const RETAIN_KEYS = '$retainKeys';

@@ -106,6 +106,7 @@ describe('strategic merge patch', () => {
     expect(withContainer({ $patch: 'frob', name: 'c' })).toThrow(
       'unknown patch type: frob in map: map[$patch:frob name:c]',
     );
+    expect(withContainer({ image: 1e-7 })).toThrow('map: map[image:1e-07] does not');
     expect(withContainer({ image: 'x' })).toThrow('map: map[image:x] does not contain declared merge key: name');
   });
   it('creates two-way patches that lead to the target', () => {

@@ -12,7 +12,7 @@ import {
   RETAIN_KEYS,
   SET_ORDER,
 } from './directives.ts';
-import { goValue } from './go-value.ts';
+import { goValue } from '../../lib/go-value.ts';
 
 export { PatchError } from './directives.ts';
 

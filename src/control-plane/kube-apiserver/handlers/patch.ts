@@ -10,7 +10,7 @@ import { customOf } from '../../../api/custom-type.ts';
 import { DecodeError } from '../../../api/decode.ts';
 import { repeatedMembers, scanJson } from '../../../api/json-scan.ts';
 import { PatchError } from '../../../api/patch/directives.ts';
-import { goValue } from '../../../api/patch/go-value.ts';
+import { goValue } from '../../../lib/go-value.ts';
 import { applyJsonPatch } from '../../../api/patch/json-patch.ts';
 import { applyMergePatch } from '../../../api/patch/merge-patch.ts';
 import { applyStrategicPatch } from '../../../api/patch/strategic.ts';
