@@ -5,6 +5,7 @@ import type { Service } from '../../../api/types.gen.ts';
 import { filterRequest, redirectOf } from './filters.ts';
 import { checkGateways } from './gateways.ts';
 import { CONTROLLER_NAME, type Objects } from './objects.ts';
+import * as resources from './resources.ts';
 import { checkRoutes } from './routes.ts';
 import { findRule, nextBackend, tableOf } from './routing.ts';
 import { planServices } from './services.ts';
@@ -206,4 +207,8 @@ it('never gives two Gateways one port of the pods, and keeps the ports of existi
   const [onlyA, onlyB] = [servicesOf(['a'], []), servicesOf(['b'], [])];
   expect(ports(servicesOf(['a', 'b'], onlyB))).toEqual([10_001, 10_000]);
   expect(ports(servicesOf(['a', 'b'], [...onlyA, ...onlyB]))).toEqual([10_000, 10_001]);
+});
+
+it('marks its resources as custom, so that the records of its informers name the group', () => {
+  expect(Object.values(resources).map(({ isCustom }) => isCustom)).toEqual([true, true, true, true]);
 });

@@ -19,6 +19,7 @@ import { serversIn, watchTogether } from '../ingress/cluster.ts';
 import { checkGateways, isOwnClass } from './gateways.ts';
 import { CONTROLLER_NAME, keyOf, type Objects } from './objects.ts';
 import { GatewayProxy } from './proxy.ts';
+import { GatewayClasses, Gateways, HTTPRoutes, ReferenceGrants } from './resources.ts';
 import { checkRoutes, type CheckedRoute } from './routes.ts';
 import { planServices, type Entrance } from './services.ts';
 import { withClassStatus, withGatewayStatus, withRouteStatus } from './status.ts';
@@ -27,18 +28,6 @@ const NAME = 'gateway-controller';
 const CLASS = 'kubarium';
 const HEALTH_PORT = 8081;
 const RETRY = { first: SECOND / 2, longest: 30 * SECOND };
-
-const resource = (kind: string, plural: string, version = 'v1'): Resource => ({
-  group: GATEWAY_GROUP,
-  version,
-  kind,
-  plural,
-  namespaced: kind !== 'GatewayClass',
-});
-const GatewayClasses = resource('GatewayClass', 'gatewayclasses');
-const Gateways = resource('Gateway', 'gateways');
-const HTTPRoutes = resource('HTTPRoute', 'httproutes');
-const ReferenceGrants = resource('ReferenceGrant', 'referencegrants', 'v1beta1');
 
 interface Plan {
   readonly objects: Objects;
