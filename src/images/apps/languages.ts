@@ -4,7 +4,7 @@ import type { ImageContent } from '../../oci/catalogue.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { accessLine, TYPES } from '../common/web-server.ts';
-import { node } from '../languages/node/node.ts';
+import { node, nodemon } from '../languages/node/node.ts';
 import { npm } from '../languages/node/npm.ts';
 import { Unsupported } from '../languages/python/lexer.ts';
 import { canParsePython, runPython } from '../languages/python/python.ts';
@@ -133,7 +133,8 @@ export const services: Readonly<Record<string, ImageContent>> = {
   ),
   node: tools(
     {
-      ...named('node nodejs /nodejs/bin/node nodemon', node),
+      ...named('node nodejs /nodejs/bin/node', node),
+      nodemon,
       ...named('npm pnpm yarn', npm),
       ...named(NODE_STAND_INS, standIn),
       ...named('corepack nest next ng npx tsc vite webpack', notRun),

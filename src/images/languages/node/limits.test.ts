@@ -64,6 +64,12 @@ describe('the stack', () => {
       console.log(depth > 700)`);
     expect(stdout).toBe(`${'stack overflow\n'.repeat(9)}true\n`);
   });
+
+  it('leaves no timer behind if it overflows inside setTimeout or setInterval', async () => {
+    const source = `function f() { try { f() } catch { clearTimeout(START(() => {}, 1)) } } f(); setTimeout(console.log, 50, 'ok')`;
+    for (const start of ['setTimeout', 'setInterval', 'setImmediate'])
+      expect(await runNode(source.replace('START', start))).toEqual({ stdout: 'ok\n', stderr: '', code: 0 });
+  });
 });
 
 describe('memory', () => {

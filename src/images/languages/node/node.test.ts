@@ -165,6 +165,12 @@ const CASES: readonly Case[] = [
     },
   ],
   [
+    'fs.writeSync writes to stdout',
+    `const { writeSync } = require('fs'), bytes = Buffer.from('abcd'); writeSync(2, 'other');
+    writeSync(1, [writeSync(1, 'ä'), writeSync(1, '6869', null, 'hex'), writeSync(1, bytes), writeSync(1, bytes, 1, 2),
+      writeSync(1, bytes, { offset: 3 })].join())`,
+  ],
+  [
     'a top-level await that never ends',
     '',
     { argv: ['node', '--input-type=module', '-e', 'await new Promise(() => {})'] },
@@ -178,4 +184,27 @@ describe('node gives the output and the exit code of the real one', () => {
       expect({ stdout: ours.stdout, code: ours.code }, ours.stderr).toEqual({ stdout: real.stdout, code: real.code });
       expect(real.stdout !== '' || real.code !== 0).toBe(true);
     });
+});
+
+it('nodemon takes its own options', async () => {
+  const argv = 'nodemon -L -e js,json --watch . --delay=1 --inspect main.js --legacy-watch a -- -L'.split(' ');
+  expect(await runNode('console.log(...process.argv.slice(2))', { argv })).toEqual({
+    stdout: 'a -L\n',
+    stderr: '',
+    code: 0,
+  });
+});
+
+it('a missing function of Node names itself', async () => {
+  const { stdout } = await runNode(`const fs = require('fs'), server = require('http').createServer();
+    for (const f of [() => server.setTimeout(1), require('os').loadavg, fs.readSync, fs.promises.open, () => fs.writeSync(3, '')])
+      try { f() } catch (e) { console.log(e.message.split('. ')[0]) }`);
+  expect(stdout.split('\n')).toEqual([
+    "Kubarium's http.Server has no setTimeout.",
+    "Kubarium's os has no loadavg.",
+    "Kubarium's fs has no readSync",
+    "Kubarium's fs/promises has no open.",
+    "Kubarium's fs.writeSync has only the descriptors 1 and 2.",
+    '',
+  ]);
 });

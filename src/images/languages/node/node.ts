@@ -17,9 +17,8 @@ interface Options {
 }
 
 /** Returns an exit code if the options end the command. */
-async function parse(task: Task): Promise<Options | number> {
+async function parse(task: Task, words: string[]): Promise<Options | number> {
   const options: Options = { prints: false, isModule: false, operands: [] };
-  const words = task.argv.slice(1);
   const refuse = async (problem: string): Promise<number> => (await task.printError(`${task.name}: ${problem}\n`), 9);
   while (/^-./.test(words[0] ?? '')) {
     const word = words.shift() ?? '';
@@ -46,8 +45,8 @@ function versionOf({ vars, context }: Task): string {
   return vars.get('NODE_VERSION') ?? (major === undefined ? '20.19.2' : `${major}.0`);
 }
 
-export const node: Command = async (task) => {
-  const options = await parse(task);
+async function run(task: Task, words: readonly string[]): Promise<number> {
+  const options = await parse(task, [...words]);
   if (typeof options === 'number') return options;
   const { prints, isModule, operands } = options;
   const [first = '-', ...others] = operands;
@@ -65,6 +64,24 @@ export const node: Command = async (task) => {
   }
   const { runProgram } = await task.wait(task.env.load(() => import('./host/event-loop.ts')));
   const execPath = task.argv[0]?.startsWith('/') === true ? task.argv[0] : '/usr/local/bin/node';
-  const execArgv = task.argv.slice(1, task.argv.length - operands.length);
+  const execArgv = words.slice(0, words.length - operands.length);
   return runProgram(task, { program, argv: [execPath, ...args], execArgv, version: versionOf(task) });
+}
+
+export const node: Command = (task) => run(task, task.argv.slice(1));
+
+const NODEMON_FLAG =
+  /^(?:-[LqVI]|--(?:legacy-watch|quiet|verbose|no-stdin|no-colou?rs|no-update-notifier|exitcrash|spawn))$/;
+const NODEMON_OPTION = /^(?:-[weidsP]|--(?:watch|ext|ignore|delay|signal|polling-interval)(=.*)?)$/;
+
+/** It watches no files, so its options change nothing. They may also follow the script, up to `--`. */
+export const nodemon: Command = async (task) => {
+  const [given, words]: [string[], string[]] = [task.argv.slice(1), []];
+  for (let word = given.shift(); word !== undefined && word !== '--'; word = given.shift()) {
+    if (/^(?:-x|--exec(?:=.*)?)$/.test(word)) return notRun(task);
+    const option = NODEMON_OPTION.exec(word);
+    if (option === null && !NODEMON_FLAG.test(word)) words.push(word);
+    else if (option !== null && option[1] === undefined) given.shift();
+  }
+  return run(task, [...words, ...given]);
 };

@@ -25,9 +25,16 @@ export class Timeout {
   refresh(): this {
     if (this.#isCleared) return this;
     this.#stop();
-    this.#handle = new Handle(() => this.#fire());
-    if (!this.#hasRef) this.#handle.unref();
-    host.startTimer(this.#handle.id, this.#delay);
+    const handle = new Handle(() => this.#fire());
+    try {
+      host.startTimer(handle.id, this.#delay);
+    } catch (error) {
+      // The stack can overflow after the host has started the timer.
+      handle.close();
+      throw error;
+    }
+    this.#handle = handle;
+    if (!this.#hasRef) handle.unref();
     return this;
   }
 

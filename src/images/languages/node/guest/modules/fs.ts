@@ -1,4 +1,7 @@
+import { Buffer, storedText } from '../buffer.ts';
 import { exists, OPERATIONS } from '../files.ts';
+import { host } from '../host.ts';
+import { missing } from '../missing.ts';
 import { setImmediate } from '../timers.ts';
 import { invalidType } from '../values.ts';
 
@@ -39,16 +42,39 @@ function each<Result>(suffix: string, wrap: (operation: Operation) => unknown): 
 
 const constants = { F_OK: 0, X_OK: 1, W_OK: 2, R_OK: 4 };
 
-const missing = (name: string) => (): never => {
-  throw new Error(`Kubarium's fs has no ${name}. It has existsSync, ${Object.keys(OPERATIONS).join(', ')}.`);
-};
-const MISSING = 'createReadStream createWriteStream open openSync symlinkSync watch watchFile'.split(' ');
+/** The position has no meaning for stdout and stderr. */
+function writeSync(
+  fd: unknown,
+  data: unknown,
+  from?: number | { offset?: number; length?: number } | null,
+  more?: number | string,
+): number {
+  if (fd !== 1 && fd !== 2) throw new Error("Kubarium's fs.writeSync has only the descriptors 1 and 2.");
+  let bytes: Uint8Array = Buffer.from(storedText(data, typeof more === 'string' ? more : undefined), 'bytes');
+  if (typeof data !== 'string') {
+    const { offset = 0, length } =
+      typeof from === 'object' && from !== null ? from : { offset: from ?? 0, length: more };
+    bytes = bytes.subarray(offset, typeof length === 'number' ? offset + length : undefined);
+  }
+  host.print(fd === 1 ? 'stdout' : 'stderr', storedText(bytes));
+  return bytes.length;
+}
+
+const MISSING_PATHS = 'chown cp glob lchown link lutimes mkdtemp open opendir readlink statfs symlink truncate utimes';
+const MISSING = `${MISSING_PATHS} close fchmod fchown fdatasync fstat fsync ftruncate futimes read readv write writev`;
+const HINT = ` It has existsSync, ${Object.keys(OPERATIONS).join(', ')}.`;
 
 export const api = {
-  ...Object.fromEntries(MISSING.map((name) => [name, missing(name)])),
+  ...missing('fs', `${MISSING} ${MISSING.replaceAll(' ', 'Sync ')}Sync`, HINT),
+  ...missing('fs', 'createReadStream createWriteStream exists unwatchFile watch watchFile', HINT),
   ...each<Synchronous>('Sync', (operation) => operation),
   ...each<Record<keyof Operations, ReturnType<typeof withCallback>>>('', withCallback),
   existsSync: exists,
+  writeSync,
   constants,
-  promises: { ...each<Record<keyof Operations, ReturnType<typeof withPromise>>>('', withPromise), constants },
+  promises: {
+    ...missing('fs/promises', `${MISSING_PATHS} watch`),
+    ...each<Record<keyof Operations, ReturnType<typeof withPromise>>>('', withPromise),
+    constants,
+  },
 };

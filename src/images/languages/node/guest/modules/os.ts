@@ -1,5 +1,6 @@
 import { KERNEL_RELEASE } from '../../../../../sim/hardware.ts';
 import { host } from '../host.ts';
+import { missing } from '../missing.ts';
 import { process } from '../process.ts';
 
 const address = (ip: string, netmask: string, bits: number, internal: boolean) => [
@@ -16,6 +17,7 @@ function userInfo() {
 }
 
 export const api = {
+  ...missing('os', 'getPriority loadavg setPriority version'),
   EOL: '\n',
   arch: () => process.arch,
   platform: () => process.platform,

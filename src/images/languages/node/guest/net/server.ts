@@ -2,6 +2,7 @@
 import type { HttpServerCalls, ServerEvent, ServerRequest, TlsSettings } from '../../protocol-net.ts';
 import { EventEmitter } from '../events.ts';
 import { Handle, hostCalls, nodeError } from '../host.ts';
+import { missing } from '../missing.ts';
 import { nextTick } from '../ticks.ts';
 import { IncomingMessage, Socket } from './incoming-message.ts';
 import { ServerResponse } from './server-response.ts';
@@ -134,3 +135,5 @@ export class Server extends EventEmitter {
     response?.markClosed();
   }
 }
+
+Object.assign(Server.prototype, missing('http.Server', 'addContext getConnections setSecureContext setTimeout'));
