@@ -17,6 +17,13 @@ export function usesStreams(choices: Choices): boolean {
   return Object.hasOwn(choices, STREAMS);
 }
 
+/** Subjects that the releases of `kubarium/1` did not have. A draw for one of them would shift all later values of the process's stream. */
+const LATER_SUBJECTS = [
+  /^uid .*\/v1\.(?:admissionregistration|apiextensions)\.k8s\.io\b/,
+  /^informer .*"(?:\w+webhookconfigurations|validatingadmissionpolic\w+|customresourcedefinitions)"/,
+  /^token validatingadmissionpolicy-status-controller$/,
+];
+
 /** The random numbers and choices of one start of a process. */
 export function createChoices(
   { seed, incarnation }: { readonly seed: number; readonly incarnation: string },
@@ -31,10 +38,11 @@ export function createChoices(
     streams.set(subject, known);
     return known;
   };
+  const isFromStream = (subject: string): boolean => isOld && !LATER_SUBJECTS.some((later) => later.test(subject));
   const choices: Chooser = {
     usesStreams: isOld,
-    random: (subject) => (isOld ? random : createRandom(seed, subject)),
-    stream: (subject) => (isOld ? random : stream(subject)),
+    random: (subject) => (isFromStream(subject) ? random : createRandom(seed, subject)),
+    stream: (subject) => (isFromStream(subject) ? random : stream(subject)),
     recorded: (subject) => valuesOf(recorded, subject),
     report,
   };

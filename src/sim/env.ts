@@ -137,7 +137,7 @@ export interface Random {
 
 /** Choices that depend only on the run's seed and their subject. See `sim/choices`. */
 export interface Chooser {
-  /** The run comes from a `kubarium/1` recording. Then `random` and `stream` return the process's stream. */
+  /** The run comes from a `kubarium/1` recording. Then `random` and `stream` return the process's stream for the subjects of that time. */
   readonly usesStreams: boolean;
   /** Random numbers for this subject. Every call in every process gets the same ones. */
   random(subject: string): Random;

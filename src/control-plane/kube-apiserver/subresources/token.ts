@@ -13,7 +13,7 @@ import { getObject } from '../handlers/read.ts';
 import { writeOptions } from '../request-options.ts';
 import { respondObject } from '../respond.ts';
 import { asPod } from '../resources/pod.ts';
-import { newUid } from '../uid.ts';
+import { uidFrom } from '../uid.ts';
 
 const TOKEN_REQUEST = { group: 'authentication.k8s.io', version: 'v1', kind: 'TokenRequest', type: 'TokenRequest' };
 const DEFAULT_SECONDS = 3600;
@@ -46,12 +46,13 @@ export const handleToken: Handler = async (server, ctx, resource) => {
   const bound = boundObjectRef === undefined ? {} : await boundTo(server, namespace, name, boundObjectRef);
   const now = Math.floor(server.env.now() / SECOND);
   const life = seconds === EXTENDED_SECONDS && bound.pod !== undefined ? YEAR_SECONDS : seconds;
+  const { choices, random } = server.env;
   const token = signToken(server.options.serviceAccountKey, {
     aud: audiences,
     exp: now + life,
     iat: now,
     iss: server.options.serviceAccountIssuer,
-    jti: newUid(server.env),
+    jti: uidFrom(choices.usesStreams ? choices.stream(`token ${name}`) : random),
     'kubernetes.io': {
       namespace,
       ...bound,
