@@ -37,7 +37,7 @@ test('words that name nothing get an error that says why', () => {
   expect(ask('constructor')).toThrow(/unknown subject "constructor"; there are: node NAME/);
   expect(ask('pod')).toThrow(/unknown subject/);
   expect(ask('pod nothing')).toThrow('the run has no subject for "pod nothing"');
-  expect(ask('etcd why')).toThrow(/unknown question "why"; there are: state, leader/);
+  expect(ask('etcd why')).toThrow(/unknown question "why"; there are: state, admission, leader/);
   expect(ask('node worker-1 pending')).toThrow(/does not fit/);
 });
 
