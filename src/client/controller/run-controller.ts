@@ -111,7 +111,7 @@ function start<T extends KubeObject, M>(spec: Controller<T, M>, context: Control
 }
 
 /** The old and new controllers of a changed object. */
-function ownerKeys(
+export function ownerKeys(
   spec: { readonly reconciles?: Resource },
   object: KubeObject | undefined,
   old: KubeObject | undefined,

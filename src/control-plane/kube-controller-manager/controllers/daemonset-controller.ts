@@ -1,5 +1,6 @@
 // Models pkg/controller/daemon.
 import { podTemplateHash } from '../../../api/hash.ts';
+import { controllerOf } from '../../../api/owner-references.ts';
 import { isPodAvailable, isPodReady } from '../../../api/pods.ts';
 import { labelSelector } from '../../../api/selector.ts';
 import type { ControllerRevision, DaemonSet, DaemonSetStatus, KubeObject, Node, Pod } from '../../../api/types.gen.ts';
@@ -19,7 +20,7 @@ import {
   renumber,
   sortRevisions,
 } from '../../../client/controller/revisions.ts';
-import { controller } from '../../../client/controller/run-controller.ts';
+import { controller, ownerKeys } from '../../../client/controller/run-controller.ts';
 import { ControllerRevisions, DaemonSets, Nodes, Pods } from '../../../client/resources.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { parseTime } from '../../../lib/time.ts';
@@ -33,8 +34,9 @@ const BURST = 250;
 export const daemonSetController = controller({
   name: 'daemonset-controller',
   reconciles: DaemonSets,
-  owns: [Pods, ControllerRevisions],
+  owns: [Pods],
   watches: [
+    { resource: ControllerRevisions, keys: affectedByRevision },
     {
       resource: Pods,
       keys: (pod, _old, cache) => adopters(cache, DaemonSets, (ds) => labelSelector(ds.spec.selector), pod),
@@ -44,6 +46,20 @@ export const daemonSetController = controller({
   workers: 2,
   reconcile: reconcileDaemonSet,
 });
+
+/** The revision's DaemonSet. As upstream, a new copy of a revision wakes nothing, so both stay until the next pass. */
+export function affectedByRevision(
+  object: KubeObject | undefined,
+  before: KubeObject | undefined,
+  cache: Cache,
+): readonly string[] {
+  const added = before === undefined ? (object as ControllerRevision | undefined) : undefined;
+  const siblings = added && cache.controlledBy(ControllerRevisions, controllerOf(added)?.uid ?? '');
+  const isCopy = siblings?.some(
+    ({ metadata, data }) => metadata.name !== added?.metadata.name && deepEqual(data, added?.data),
+  );
+  return isCopy === true ? [] : ownerKeys({ reconciles: DaemonSets }, object, before);
+}
 
 /** The DaemonSets that a new node or its changed labels or taints concern. */
 function affectedByNode(

@@ -15,7 +15,7 @@ import type { Plan, Write } from '../../../client/controller/controller.ts';
 import { newRevision, revisionHash } from '../../../client/controller/revisions.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
-import { reconcileDaemonSet } from './daemonset-controller.ts';
+import { affectedByRevision, reconcileDaemonSet } from './daemonset-controller.ts';
 import { NOW, request, told } from './reconcile.testing.ts';
 import { reconcileReplicationController } from './replicationcontroller-controller.ts';
 import { reconcileStatefulSet } from './statefulset-controller.ts';
@@ -93,6 +93,15 @@ describe('daemonset-controller', () => {
     newRevision({ ...ds, spec: { template: template(image) } }, hash, HASH, number);
   const history = [revision('old', 'old', 1), revision('new', 'new', 2)];
   const nodes = [node('n1'), node('n2'), node('n3')];
+
+  test('wakes for every change of a revision but a new copy', () => {
+    const [first, copy, other] = [revision('a', 'new', 1), revision('b', 'new', 2), revision('c', 'old', 3)];
+    const { cache } = request(ds, [first, copy, other]);
+    expect(affectedByRevision(copy, undefined, cache)).toEqual([]);
+    expect(affectedByRevision(other, undefined, cache)).toEqual(['default/ds']);
+    expect(affectedByRevision(copy, copy, cache)).toEqual(['default/ds']);
+    expect(affectedByRevision(undefined, copy, cache)).toEqual(['default/ds']);
+  });
 
   test('records its template before it creates pods', () => {
     expect(told(reconcileDaemonSet(request(ds, nodes)))).toEqual([
