@@ -222,7 +222,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     file: 'node/kubelet/status-manager.ts',
     find: 'if (finished && !isStatic(pod) && latest.metadata.deletionTimestamp !== undefined)',
     replace: 'if (!isStatic(pod) && latest.metadata.deletionTimestamp !== undefined)',
-    from: 17,
+    from: 67,
     seeds: 1,
     minutes: 3,
     runs: 'cluster',
