@@ -1,4 +1,5 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -38,6 +39,14 @@ class Shell {
         resolve({ code: error === null ? 0 : Number(error.code ?? 255), text: stdout + stderr }),
       );
     });
+  }
+
+  /** Resolves at the first output, so the watch has reached the present cluster. */
+  async watch(...args: readonly string[]): Promise<{ readonly ended: Promise<unknown> }> {
+    const child = spawn(kubectlPath, args, { env: { HOME: this.#home, KUBECONFIG: this.#kubeconfig } });
+    const ended = once(child, 'close');
+    await once(child.stdout, 'data');
+    return { ended };
   }
 }
 
@@ -128,22 +137,22 @@ test('one page has the door at a time: another page can take it, and gives it ba
   await connectDialog(second, 'held');
   expect((await shell.kubectl('get', 'nodes', '-o', 'name')).text).toContain('worker-3');
 
-  const watch = shell.kubectl('get', 'pods', '-w');
+  const watch = await shell.watch('get', 'nodes', '-w');
   await expect(page.locator('[aria-keyshortcuts="U"]')).toHaveAttribute('data-clients', '1');
   await second.getByRole('button', { name: 'Take it over' }).click();
   await expect(second.locator('[data-door="yours"]')).toBeVisible();
   await expect(page.locator('[data-door="held"]')).toBeVisible();
-  await watch;
+  await watch.ended;
   expect((await shell.kubectl('get', 'nodes', '-o', 'name')).text).not.toContain('worker-3');
 
   await second.close();
   await expect(page.locator('[data-door="yours"]')).toBeVisible();
   expect((await shell.kubectl('get', 'nodes', '-o', 'name')).text).toContain('worker-3');
 
-  const cut = shell.kubectl('get', '--raw', '/api/v1/pods?watch=1');
+  const cut = await shell.watch('get', '--raw', '/api/v1/pods?watch=1');
   await expect(page.locator('[aria-keyshortcuts="U"]')).toHaveAttribute('data-clients', '1');
   await page.close();
-  await cut;
+  await cut.ended;
   const { code, text } = await shell.kubectl('get', '--raw', '/api/v1/nodes');
   expect({ code, text }).toEqual({
     code: 1,
