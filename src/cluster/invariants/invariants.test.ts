@@ -628,6 +628,33 @@ describe('each invariant finds its violation', () => {
     expect(checks.violations).toEqual([]);
   });
 
+  it('accepts a full node only if the scheduler took a binding for failed', () => {
+    const brokenBy = (...verbs: readonly ('bind' | 'report')[]): readonly string[] => {
+      const pod = {
+        by: 'component',
+        component: 'scheduler',
+        host: 'cp-1',
+        kind: 'Pod',
+        namespace: 'default',
+        name: 'a',
+      } as const;
+      const steps = verbs.map((verb): TraceEvent => ({
+        at: SECONDS,
+        source: manager,
+        seq: 1,
+        kind: 'cause',
+        id: verb,
+        action: { ...pod, verb },
+      }));
+      const checks = new InvariantChecks();
+      checks.see([nodeOf('2'), ...steps, demanding('a', '1500m'), demanding('b', '600m')]);
+      return checks.violations.map(({ invariant }) => invariant);
+    };
+    expect(brokenBy('bind', 'report')).toEqual([]);
+    expect(brokenBy('bind')).toEqual(['nodes not overcommitted']);
+    expect(brokenBy('report', 'bind')).toEqual(['nodes not overcommitted']);
+  });
+
   it('accepts two pods of one name only after a forced deletion', () => {
     const brokenBy = (...users: readonly string[]): readonly string[] => {
       const checks = new InvariantChecks();
