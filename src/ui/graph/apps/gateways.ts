@@ -98,7 +98,7 @@ function ruleLines({ metadata, spec }: HTTPRoute, rule: RouteRule, index: number
   ];
 }
 
-/** What became of a rule's newest requests since its last change. `arrived`: a pod of this backend has answered. */
+/** The outcomes of a rule's newest requests since its last change. `arrived`: a pod of this backend has answered. */
 export function countsOf({ routings }: History, { rule: wanted, backend }: Share) {
   const all = routings.items
     .filter(
