@@ -1,5 +1,7 @@
 import { quoted } from '../apps/actions.ts';
 
+const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+
 export const isJavaScript = (path: string): boolean => /\.[cm]?js$/.test(path);
 
 /**
@@ -9,12 +11,9 @@ export const isJavaScript = (path: string): boolean => /\.[cm]?js$/.test(path);
 export function applyCommand(path: string, files: ReadonlyMap<string, string>): string | undefined {
   const start = path.lastIndexOf('/') + 1;
   const [folder, name] = [path.slice(0, start), path.slice(start)];
-  const words =
-    files
-      .get(`${folder}kustomization.yaml`)
-      ?.replaceAll(/#.*/g, '')
-      .split(/[\s,=[\]'"]+(?:\.\/)?/) ?? [];
-  if (name === 'kustomization.yaml' || words.includes(name))
+  const kustomization = KUSTOMIZATIONS.map((each) => files.get(folder + each) ?? '').join('\n');
+  const words = kustomization.replaceAll(/#.*/g, '').split(/[\s,=[\]{}'"]+(?:\.\/)?/);
+  if (KUSTOMIZATIONS.includes(name) || words.includes(name))
     return `kubectl apply -k ${quoted(folder.slice(0, -1) || '.')}`;
   return isJavaScript(path) ? undefined : `kubectl apply -f ${quoted(path)}`;
 }
