@@ -255,6 +255,11 @@ export function groupVersionKind({ group, version, kind }: ApiResource): string 
   return `${group}/${version}, Kind=${kind}`;
 }
 
+/** Go's text of a GroupVersionResource. */
+export function groupVersionResource({ group, version, plural }: ApiResource): string {
+  return `${group}/${version}, Resource=${plural}`;
+}
+
 export function sortResources(resources: readonly ApiResource[]): ApiResource[] {
   return [...resources].sort((a, b) => compareStrings(a.group, b.group) || compareStrings(a.plural, b.plural));
 }

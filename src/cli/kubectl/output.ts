@@ -1,4 +1,5 @@
 import { prettyJson } from '../../lib/go-json.ts';
+import { isObject } from '../../lib/json.ts';
 import { emitKyaml } from '../text/kyaml.ts';
 import { emitYaml } from '../text/yaml-emit.ts';
 import type { Context } from './command.ts';
@@ -106,8 +107,14 @@ function plain(print: (object: Obj) => void): Printer {
   return { print, flush: () => undefined };
 }
 
+/** A custom resource may have a field `items` too, but a list has no name. */
+function isList(object: Obj): boolean {
+  const items = object['items'];
+  return Array.isArray(items) && items.every(isObject) && nameOf(object) === '';
+}
+
 function strippedOf(object: Obj): Obj {
-  if (str(object, 'kind') !== 'List' && !Array.isArray(object['items'])) return withoutManagedFields(object);
+  if (str(object, 'kind') !== 'List' && !isList(object)) return withoutManagedFields(object);
   return { ...object, items: list(object, 'items').map(withoutManagedFields) };
 }
 
@@ -118,7 +125,7 @@ function yamlPrinter(context: Context, strip: (object: Obj) => Obj): Printer {
 }
 
 function printNames(context: Context, object: Obj): void {
-  if (Array.isArray(object['items'])) {
+  if (isList(object)) {
     for (const item of list(object, 'items')) printNames(context, item);
     return;
   }
@@ -136,7 +143,7 @@ function columnPrinter(context: Context, format: Format): Printer {
   let started = false;
   const headers = !(context.flags.has('no-headers') && context.flags.bool('no-headers'));
   const row = (object: Obj): void => {
-    if (Array.isArray(object['items'])) return list(object, 'items').forEach(row);
+    if (isList(object)) return list(object, 'items').forEach(row);
     if (!started && headers) writer.write(`${columnsHeader(columns)}\n`);
     started = true;
     writer.write(`${columnsRow(columns, object)}\n`);

@@ -3,7 +3,7 @@ import { applyJsonPatch } from '../../api/patch/json-patch.ts';
 import { applyMergePatch } from '../../api/patch/merge-patch.ts';
 import { applyStrategicPatch } from '../../api/patch/strategic.ts';
 import { isObject } from '../../lib/json.ts';
-import { goQuote } from '../text/go-quote.ts';
+import { notRegistered } from './built-in.ts';
 import type { Context } from './command.ts';
 import { CliError } from './errors.ts';
 import type { FlagSpec } from './flags.ts';
@@ -28,10 +28,7 @@ export function overridden({ flags }: Context, object: Obj): Obj {
       : type === 'merge'
         ? applyMergePatch(object, patch)
         : applyStrategicPatch(object, patch as Obj, kind);
-  if (str(result, 'kind') !== kind)
-    throw new CliError(
-      `no kind ${goQuote(str(result, 'kind'))} is registered for version ${goQuote(str(result, 'apiVersion'))} in scheme "pkg/scheme/scheme.go:28"`,
-    );
+  if (str(result, 'kind') !== kind) throw new CliError(notRegistered(str(result, 'apiVersion'), str(result, 'kind')));
   return result as Obj;
 }
 

@@ -3,7 +3,7 @@ import { SELECTOR_FLAG } from './common-flags.ts';
 import { CliError, PlainError, AggregateCliError, asError, StatusError, usageError } from './errors.ts';
 import { isBuiltIn, notRegistered, requireBuiltIn } from './built-in.ts';
 import type { Context } from './command.ts';
-import { aboutOf, Discovery, noKindMatch, pathTo } from './discovery.ts';
+import { aboutOf, Discovery, groupVersionResource, noKindMatch, pathTo } from './discovery.ts';
 import type { ApiResource } from './discovery.ts';
 import type { ParsedFlags } from './flags.ts';
 import { buildKustomization } from './kustomize/build.ts';
@@ -290,7 +290,7 @@ async function listItems(
 /** Adds the resource to an error of a list. The resource may be gone since kubectl has read discovery. */
 export function selectorError(error: unknown, resource: ApiResource, options: SelectionOptions): Error {
   if (!(error instanceof StatusError) || !['BadRequest', 'NotFound'].includes(error.reason)) return asError(error);
-  const gvr = goQuote(`${resource.group}/${resource.version}, Resource=${resource.plural}`);
+  const gvr = goQuote(groupVersionResource(resource));
   const { selector = '', fieldSelector = '' } = options;
   const failure =
     selector === '' && fieldSelector === ''

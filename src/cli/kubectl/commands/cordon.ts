@@ -1,7 +1,9 @@
+import { goQuote } from '../../text/go-quote.ts';
 import type { Command, Context } from '../command.ts';
 import { SELECTOR_FLAG } from '../common-flags.ts';
+import { groupVersionResource } from '../discovery.ts';
 import { DRY_RUN_FLAG, dryRunOf, operationText } from '../dry-run.ts';
-import { usageError } from '../errors.ts';
+import { CliError, usageError } from '../errors.ts';
 import { sendChange } from '../modify.ts';
 import { bool, nameOf, withValue } from '../object.ts';
 import { select, visit } from '../selection.ts';
@@ -41,9 +43,11 @@ export async function selectNodes(context: Context): Promise<NodeTarget[]> {
   if (context.args.length > 0 && selector !== '')
     throw usageError(context.path, 'cannot specify both a node name and a --selector option');
   const args = context.args.map((arg) => (arg.includes('/') ? arg : `node/${arg}`));
-  const options: SelectionOptions = args.length > 0 ? { args } : { args: ['nodes'], selector };
+  const options: SelectionOptions = args.length > 0 ? { args, typed: true } : { args: ['nodes'], selector };
   const found: NodeTarget[] = [];
   await visit(context, await select(context, options), options, async (object, target) => {
+    if (target.resource.kind !== 'Node')
+      throw new CliError(`expected resource of type node, got ${goQuote(groupVersionResource(target.resource))}`);
     found.push({ object, target });
     return Promise.resolve();
   });

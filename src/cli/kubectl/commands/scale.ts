@@ -1,5 +1,4 @@
 import { SECOND } from '../../../lib/time.ts';
-import { isBuiltIn } from '../built-in.ts';
 import type { Command, Context } from '../command.ts';
 import { pathTo } from '../discovery.ts';
 import { DRY_RUN_FLAG, dryRunOf, dryRunQuery, operationText } from '../dry-run.ts';
@@ -9,8 +8,6 @@ import { num, str } from '../object.ts';
 import { OUTPUT_FLAGS, reporter } from '../output.ts';
 import { RECORD_FLAG, recordCause } from '../record.ts';
 import { select, visit, type SelectionOptions } from '../selection.ts';
-import type { Obj } from '../server.ts';
-import { FOREVER, waitFor } from '../wait-for.ts';
 
 export const scale: Command = {
   name: 'scale',
@@ -58,10 +55,8 @@ async function runScale(context: Context): Promise<void> {
       });
       await recordCause(context, target);
     }
-    const timeout = dryRun === 'none' ? Math.min(context.flags.duration('timeout'), FOREVER) : 0;
-    if (timeout > 0 && !isBuiltIn(target.resource)) await pollScale(context, path, target.name, timeout);
-    else if (timeout > 0)
-      await waitFor(context, target, timeout, (live) => (sized(live, replicas) ? 'met' : 'not yet'));
+    if (dryRun === 'none' && context.flags.duration('timeout') > 0)
+      await waitForSize(context, path, target.name, replicas);
     const report = reporter(context, operationText('scaled', dryRun));
     report.print(object);
     report.flush();
@@ -80,20 +75,14 @@ async function checkCurrent(context: Context, path: string): Promise<void> {
   if (expected >= 0 && now !== expected) throw new CliError(`Expected replicas to be ${expected}, was ${now}`);
 }
 
-/** Only the subresource knows in which field a custom kind counts its replicas. */
-async function pollScale(context: Context, path: string, name: string, timeout: number): Promise<void> {
-  for (let waited = 0; waited <= timeout; waited += SECOND) {
+/** Also ends if another client sets a different size. Models scale.WaitForScaleHasDesiredReplicas. */
+async function waitForSize(context: Context, path: string, name: string, size: number): Promise<void> {
+  const deadline = context.io.now() + context.flags.duration('timeout');
+  for (;;) {
     const scale = await context.server.json('GET', path);
-    if ((num(scale, 'status', 'replicas') ?? 0) === (num(scale, 'spec', 'replicas') ?? 0)) return;
-    await context.io.sleep(SECOND);
+    if ((num(scale, 'spec', 'replicas') ?? 0) !== size || (num(scale, 'status', 'replicas') ?? 0) === size) return;
+    const left = deadline - context.io.now();
+    if (left <= 0) throw new CliError(`timed out waiting for "${name}" to be synced`);
+    await context.io.sleep(Math.min(SECOND, left));
   }
-  throw new CliError(`timed out waiting for "${name}" to be synced`);
-}
-
-function sized(object: Obj | undefined, replicas: number): boolean {
-  if (object === undefined) return true;
-  return (
-    (num(object, 'status', 'observedGeneration') ?? 0) >= (num(object, 'metadata', 'generation') ?? 0) &&
-    (num(object, 'status', 'replicas') ?? 0) === replicas
-  );
 }

@@ -1,3 +1,4 @@
+import { requireBuiltIn } from '../../built-in.ts';
 import { noResourceType, CliError } from '../../errors.ts';
 import type { Command, Context } from '../../command.ts';
 import { createGenerated, generatorFlags, oneName, oneNameBeforeDash } from '../../generate.ts';
@@ -71,6 +72,7 @@ async function startedBy(context: Context, name: string, from: string): Promise<
   const [target] = targets;
   if (target === undefined || targets.length > 1) throw noResourceType(from);
   const [source] = await fetchTarget(context, target);
+  requireBuiltIn(target.resource);
   if (source === undefined || str(source, 'kind') !== 'CronJob')
     throw new CliError(`unknown object type *v1.${str(source, 'kind')}`);
   const template = record(source, 'spec', 'jobTemplate');
