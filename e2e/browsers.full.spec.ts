@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import type { Recording } from '../src/sim/session.ts';
 import { booted } from './cluster-page.ts';
-import { launchFirefox } from './firefox.ts';
+import { openInFirefox } from './firefox.ts';
 import { replayInNode } from './replay.ts';
 import { serveDist } from './serve-dist.ts';
 import { statusOf } from './session.ts';
@@ -58,25 +58,28 @@ for (const placement of ['workers', 'in-thread'])
     }
   });
 
-test('a cluster with JavaScript runs in Firefox, and Node replays its run to the same hash', async ({ baseURL }) => {
-  test.skip(firefoxPath === '', 'Firefox is not here: set FIREFOX to its path');
-  const firefox = await launchFirefox(firefoxPath);
-  try {
-    await firefox.open(new URL(SMALLEST, baseURL).href);
-    const status = () => firefox.evaluate(() => window.kubarium.session()?.status());
-    await expect.poll(status, { timeout: 300_000 }).toMatchObject({ running: true, speed: 1 });
-    await expect.poll(() => firefox.evaluate(() => document.body.textContent)).toContain('worker-1');
-    const terminal = () => firefox.evaluate(() => document.querySelector('.xterm-rows')?.textContent ?? '');
-    await expect.poll(terminal).toContain('$');
-    const recording = await firefox.evaluate(runJavaScript);
-    await expect.poll(terminal).toMatch(RAN);
-    // A boot that fails takes 180 virtual seconds.
-    expect(recording.until).toBeLessThan(180_000_000);
-    expect(replayInNode(recording, 'in-thread')).toMatchObject({ hash: recording.hash, same: true });
-  } finally {
-    await firefox.close();
-  }
-});
+for (const [start, options] of Object.entries({ 'by default': '', 'all workers at once': '&placement=workers' }))
+  test(`a cluster with JavaScript runs in Firefox, and Node replays its run to the same hash: ${start}`, async ({
+    baseURL,
+  }) => {
+    test.skip(firefoxPath === '', 'Firefox is not here: set FIREFOX to its path');
+    const firefox = await openInFirefox(firefoxPath, new URL(SMALLEST + options, baseURL));
+    try {
+      const status = () => firefox.evaluate(() => window.kubarium?.session()?.status());
+      await expect.poll(status, { timeout: 300_000 }).toMatchObject({ running: true, speed: 1 });
+      expect(await firefox.evaluate(() => crossOriginIsolated)).toBe(true);
+      await expect.poll(() => firefox.evaluate(() => document.body.textContent)).toContain('worker-1');
+      const terminal = () => firefox.evaluate(() => document.querySelector('.xterm-rows')?.textContent ?? '');
+      await expect.poll(terminal).toContain('$');
+      const recording = await firefox.evaluate(runJavaScript);
+      await expect.poll(terminal).toMatch(RAN);
+      // A boot that fails takes 180 virtual seconds.
+      expect(recording.until).toBeLessThan(180_000_000);
+      expect(replayInNode(recording, 'in-thread')).toMatchObject({ hash: recording.hash, same: true });
+    } finally {
+      await firefox.close();
+    }
+  });
 
 test('without nested workers, the page says so and runs the cluster in one thread', async ({ page }) => {
   await page.route(/\/assets\/hub-[^/]+\.js$/, async (route) => {
