@@ -5,8 +5,7 @@ import { availableParallelism } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { setFlagsFromString } from 'node:v8';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { parseFlags } from '../lib/flags.ts';
-import { faultStyleOf, joinValues, replayCommand } from '../verification/fuzz/command-line.ts';
+import { faultStyleOf, readFlags, replayCommand } from '../verification/fuzz/command-line.ts';
 import { etcdPlanOf, runEtcdPlan } from '../verification/fuzz/etcd-run.ts';
 import { judge, shrunk } from '../verification/fuzz/judge.ts';
 import type { FaultStyle } from '../verification/fuzz/faults.ts';
@@ -69,7 +68,7 @@ function serve(settings: Settings): void {
 }
 
 async function main(): Promise<boolean> {
-  const flags = parseFlags(joinValues(process.argv.slice(2)));
+  const flags = readFlags(process.argv.slice(2), ['seed', 'seeds', 'minutes', 'shrink', 'etcd', 'jobs'], ['faults']);
   const first = flags.int('seed', 1);
   const count = flags.int('seeds', 50);
   const settings: Settings = {

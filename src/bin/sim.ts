@@ -2,11 +2,10 @@
 // for each. `--shrink RUNS`: repeats a failing seed with fewer inputs and prints the rest. `--keep 3,17`: uses only those inputs. `npm run
 // sim -- --etcd --seed N [--seconds S]`: runs etcd alone under constant faults. `npm run sim -- --recording FILE [--placement
 // in-thread|pool]`: replays a saved run and exits with code 1 if the result differs.
-import { parseFlags } from '../lib/flags.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import type { Placement } from '../sim/placement/placement.ts';
 import { programs } from '../cluster/programs.ts';
-import { faultStyleOf, joinValues, replayCommand } from '../verification/fuzz/command-line.ts';
+import { faultStyleOf, readFlags, replayCommand } from '../verification/fuzz/command-line.ts';
 import { etcdPlanOf, runEtcdPlan } from '../verification/fuzz/etcd-run.ts';
 import { judge, shrunk } from '../verification/fuzz/judge.ts';
 import { withInputs } from '../verification/fuzz/shrink.ts';
@@ -16,7 +15,11 @@ import { replayFile } from './commands/replay.ts';
 import { exitWith } from './exit.ts';
 
 const THREADS = 2;
-const flags = parseFlags(joinValues(process.argv.slice(2)));
+const flags = readFlags(
+  process.argv.slice(2),
+  ['seed', 'seeds', 'minutes', 'shrink', 'seconds'],
+  ['recording', 'placement', 'etcd', 'keep', 'faults'],
+);
 if (!serveThread()) {
   const file = flags.get('recording') ?? '';
   process.exitCode = (await (file !== '' ? replay(file) : flags.bool('etcd', false) ? runEtcd() : runSeeds())) ? 0 : 1;
