@@ -10,7 +10,7 @@ import type { InspectorTab, Target } from '../stores/view-store.ts';
 import { clickableOf } from './commands.ts';
 import css from './lesson.module.css';
 import { openLesson } from './open-lesson.ts';
-import { Button } from './parts.tsx';
+import { Button, CommandText } from './parts.tsx';
 import { shortName } from './predictions.ts';
 
 const ExplanationOf = lazy(async () => ({ default: (await import('../panels/why/explanation.tsx')).ExplanationOf }));
@@ -40,7 +40,7 @@ function commandButton(run: Run, code: string, language?: string): ReactNode {
   const title = start === undefined ? 'Runs this in the terminal' : 'Types the start of this line into the terminal';
   return (
     <button type="button" className={css.command} title={title} onClick={type}>
-      {code}
+      <CommandText text={code} />
     </button>
   );
 }

@@ -18,6 +18,19 @@ export function Button({ onClick, isMain = false, isLast = false, children }: Bu
   );
 }
 
+/** The text of commands. A browser would break a line between the dashes of a flag and its name. */
+export function CommandText({ text }: { readonly text: string }): ReactNode {
+  return text.split(/(?<=\s)(-\S+)/).map((part, i) =>
+    i % 2 === 0 ? (
+      part
+    ) : (
+      <span key={i} className={css.flag}>
+        {part}
+      </span>
+    ),
+  );
+}
+
 interface SheetProps {
   readonly title: string;
   readonly buttons?: ReactNode;

@@ -6,7 +6,7 @@ import { useRun, useRunState } from '../session/use-run.ts';
 import { askForDiagnosis, useGuide } from '../stores/guide.ts';
 import css from './lesson.module.css';
 import { LessonText, Parts } from './lesson-text.tsx';
-import { Button, Sheet } from './parts.tsx';
+import { Button, CommandText, Sheet } from './parts.tsx';
 import type { Player } from './player.ts';
 import type { Position } from './position.ts';
 import { PredictionInput } from './prediction-input.tsx';
@@ -163,7 +163,7 @@ function Solution({ judge, script }: { readonly judge: Judge; readonly script: S
   const lines = script.flatMap((command) => (command.kind === 'line' ? judge.command(command.text) : []));
   return (
     <pre className={css.solution} role="note" aria-label="solution">
-      {lines.join('\n')}
+      <CommandText text={lines.join('\n')} />
     </pre>
   );
 }
