@@ -17,7 +17,9 @@ export function ControlStrip(): ReactNode {
     <button
       type="button"
       className={css.strip}
-      title="Show the control plane in the Machines view"
+      title={['Show the control plane in the Machines view', ...parts.map(({ name, text }) => `${name} ${text}`)].join(
+        '\n',
+      )}
       data-bad={troubled !== undefined || undefined}
       onClick={() => set({ mode: 'machines', ...(troubled === undefined ? {} : { selected: troubled.target }) })}
     >
