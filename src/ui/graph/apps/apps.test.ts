@@ -7,7 +7,7 @@ import { pictureAt } from '../../stores/past.ts';
 import { createModel, foldEvent } from '../../stores/trace-store.ts';
 import { actionsOf, imageCommand } from './actions.ts';
 import { appsOf, type AppsChoice } from './apps.ts';
-import { arrange, densityOf } from './arrangement.ts';
+import { arrange, densityOf, fitName } from './arrangement.ts';
 import { callsOf, travelsOf } from './calls.ts';
 import { columnsOf } from './columns.ts';
 import { podsOfRow } from './model.ts';
@@ -171,4 +171,11 @@ it('marks endpoints on a dead machine, which the scheduler still believes to run
 it('shows names while there is room, then marks, then counts', () => {
   expect([6, 7, 32, 33].map((pods) => densityOf(pods, 13, false))).toEqual(['names', 'marks', 'marks', 'counts']);
   expect(densityOf(25, 2.6, false)).toBe('counts');
+});
+
+it('cuts the start of a name that is too long for its column', () => {
+  expect(fitName('shop-archive', 13)).toBe('shop-archive');
+  expect(fitName('shop-archive', 7.4)).toBe('…archive');
+  expect(fitName('…archive-10', 7.4, 1)).toBe('…ive-10');
+  expect(fitName('zj9nw', 6.1, 1)).toBe('zj9nw');
 });

@@ -80,6 +80,16 @@ export type Density = 'names' | 'marks' | 'counts';
 const NAMED = 5.65;
 const MARK = 1.5;
 
+/** The em of a pod's letter, and of everything else between the edges of its column. */
+const LETTER = 0.59;
+const AROUND_NAME = 2.5;
+
+/** Cuts the start of a name that is too long for its column, because the end tells pods apart. `signs`: other letters of the mark. */
+export function fitName(name: string, width: number, signs = 0): string {
+  const most = Math.floor((width - AROUND_NAME) / LETTER) - signs;
+  return name.length <= most ? name : `…${name.slice(1 - most)}`;
+}
+
 /** `most`: the pods in the fullest cell of a row. */
 export function densityOf(most: number, width: number, compact: boolean): Density {
   const room = width - 0.4;

@@ -61,7 +61,7 @@ export const AppRow = memo(function AppRow({ row, place, columns, width, compact
                   place={isSingle ? `1 / ${column + 2} / -1` : `${i + 2} / ${column + 2}`}
                   density={column === 0 ? densityOf(pods.length, NO_NODE, compact) : density}
                   isOff={columns[column]?.isOff === true}
-                  hasWords={column === 0 || width > 5}
+                  width={column === 0 ? NO_NODE : width}
                   first={first}
                 />
               ),

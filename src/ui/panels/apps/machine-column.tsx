@@ -15,6 +15,8 @@ interface Props {
 }
 
 const NARROW = 6.5;
+/** A narrower column has no room for numbers beside its bars. The tooltip tells them. */
+const MIN_NUMBERS_WIDTH = 10;
 
 /** A machine's head, and the ground on which its pods stand. Users drop faults anywhere on it. */
 export const MachineColumn = memo(function MachineColumn({ column, place, width }: Props): ReactNode {
@@ -43,7 +45,7 @@ export const MachineColumn = memo(function MachineColumn({ column, place, width 
         </span>
         {!isNarrow && remarks.map((remark) => <em key={remark}> {remark}</em>)}
         {load !== undefined && look !== 'off' && (
-          <span className={css.load}>
+          <span className={css.load} data-bars={width < MIN_NUMBERS_WIDTH || undefined}>
             <Load name="CPU" {...load.cpu} />
             <Load name="Mem" {...load.memory} />
           </span>

@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react';
-import type { Density } from '../../graph/apps/arrangement.ts';
+import { fitName, type Density } from '../../graph/apps/arrangement.ts';
 import type { AppPod } from '../../graph/apps/model.ts';
 import { groupBy } from '../../graph/apps/objects.ts';
 import { counted } from '../../graph/selectors/words.ts';
@@ -13,16 +13,18 @@ interface Props {
   readonly place: string;
   readonly density: Density;
   readonly isOff: boolean;
-  /** The column is wide enough for words. */
-  readonly hasWords: boolean;
+  /** Of its column, in em. */
+  readonly width: number;
   /** Uid of the row's pod at which the Tab key stops. */
   readonly first: string | undefined;
 }
 
+const MIN_WORDS_WIDTH = 5;
+
 const stateOf = ({ shape, word, endpoint, stale, standIn }: AppPod): string =>
   [shape, word, endpoint, stale, standIn].join();
 const isSame = (a: Props, b: Props): boolean =>
-  (['place', 'density', 'isOff', 'hasWords', 'first'] as const).every((name) => a[name] === b[name]) &&
+  (['place', 'density', 'isOff', 'width', 'first'] as const).every((name) => a[name] === b[name]) &&
   a.pods.length === b.pods.length &&
   a.pods.every((pod, i) => {
     const other = b.pods[i];
@@ -30,7 +32,7 @@ const isSame = (a: Props, b: Props): boolean =>
   });
 
 /** The pods of one revision on one machine. */
-export const PodCell = memo(function PodCell({ pods, place, density, isOff, hasWords, first }: Props): ReactNode {
+export const PodCell = memo(function PodCell({ pods, place, density, isOff, width, first }: Props): ReactNode {
   const groups = density === 'counts' ? [...groupBy(pods, stateOf).values()] : pods.map((pod) => [pod]);
   const words = groupBy(pods, wordsOf);
   words.delete('');
@@ -44,11 +46,11 @@ export const PodCell = memo(function PodCell({ pods, place, density, isOff, hasW
     >
       {groups.map(([pod, ...others]) =>
         pod === undefined ? null : (
-          <Pod key={pod.uid} pod={pod} others={others} density={density} isFirst={pod.uid === first} />
+          <Pod key={pod.uid} pod={pod} others={others} density={density} width={width} isFirst={pod.uid === first} />
         ),
       )}
       {density !== 'names' &&
-        hasWords &&
+        width > MIN_WORDS_WIDTH &&
         [...words].map(([word, all]) => (
           <small key={word} className={css.summary} data-shape={all[0]?.shape}>
             {all.length} {word}
@@ -67,12 +69,13 @@ interface PodProps {
   /** Further pods that the same mark counts. */
   readonly others: readonly AppPod[];
   readonly density: Density;
+  readonly width: number;
   readonly isFirst: boolean;
 }
 
 const SIGNS: Partial<Record<AppPod['shape'], string>> = { done: '✓', pull: '↓', crash: '✕' };
 
-function Pod({ pod, others, density, isFirst }: PodProps): ReactNode {
+function Pod({ pod, others, density, width, isFirst }: PodProps): ReactNode {
   const { uid, key, node: host, name, short, shape, endpoint, disks } = pod;
   const target = { kind: 'pod', uid, key, host } as const;
   const words = wordsOf(pod);
@@ -98,7 +101,11 @@ function Pod({ pod, others, density, isFirst }: PodProps): ReactNode {
       >
         <span>
           {density !== 'counts' && SIGNS[shape]}
-          {density === 'names' ? short : density === 'counts' ? others.length + 1 : ''}
+          {density === 'names'
+            ? fitName(short, width, SIGNS[shape]?.length)
+            : density === 'counts'
+              ? others.length + 1
+              : ''}
         </span>
       </button>
       {density === 'names' && (
