@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
 import type { Apps } from '../../graph/apps/apps.ts';
 import type { Call } from '../../graph/apps/calls.ts';
 import { podsOfRow } from '../../graph/apps/model.ts';
@@ -32,8 +33,10 @@ export function Links({ apps, calls, shape }: Props): ReactNode {
     const grid = svg.current?.parentElement;
     if (grid === null || grid === undefined) return undefined;
     // An observer reports once at its start, after the browser's own layout and before the paint.
-    const observer = new ResizeObserver(() => setRuler(createRuler(grid)));
-    observer.observe(grid);
+    // A later render would leave the lines in their old places for a frame.
+    const observer = new ResizeObserver(() => flushSync(() => setRuler(createRuler(grid))));
+    // A card or a machine's head that gets another line moves the rows, but the grid keeps its size.
+    for (const part of [grid, ...grid.querySelectorAll('[data-anchor], [data-look] > *')]) observer.observe(part);
     return () => observer.disconnect();
   }, [apps, shape, callShape]);
   return (
