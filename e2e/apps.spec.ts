@@ -1,7 +1,7 @@
 // The Apps view by keyboard, by touch, in both themes and in a large cluster.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { openCluster, run } from './cluster-page.ts';
+import { boxOf, openCluster, run } from './cluster-page.ts';
 import { passTime, resumeRun } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
@@ -108,3 +108,60 @@ test('500 pods on 20 workers become counts that fit the window @full', async ({ 
   await expect(page.locator('[data-target="machine:worker-20"]')).toBeInViewport({ ratio: 1 });
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-large.png` });
 });
+
+test('beside a panel, everything keeps to its box, lines follow the rows, and an outage counts on', async ({
+  page,
+}) => {
+  const cluster = await openCluster(page, EXAMPLE.slice(2));
+  await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
+  await run(cluster, 'kubectl run shop-archive --image=nginx:1.27');
+  await expect(page.locator('[data-key$="/shop-archive"][data-shape="running"]')).toBeVisible();
+  await passTime(page, 1);
+  await page.locator('[data-card="service"] button').first().click();
+  await expect(page.getByRole('complementary', { name: 'inspector' })).toBeVisible();
+
+  const strip = page.getByRole('button', { name: /^Control plane/ });
+  await expect.poll(async () => (await boxOf(strip)).height).toBeLessThan(32);
+  await expect(strip.getByText('DNS 2 of 2')).toBeInViewport({ ratio: 0.9 });
+
+  await page.setViewportSize({ width: 1100, height: 720 });
+  await expect.poll(() => view(page).evaluate(overflowing)).toEqual([]);
+  await page.setViewportSize({ width: 1280, height: 720 });
+
+  await expect.poll(() => view(page).evaluate(lineOffsetAfterGrowth)).toBeLessThan(2);
+
+  // Without machines, no record tells the time.
+  await resumeRun(page);
+  for (const host of ['worker-1', 'worker-2', 'cp-1']) await run(cluster, `fault power-off ${host}`);
+  await passTime(page, 1);
+  for (const name of ['Machines', 'Apps']) {
+    await page.getByRole('tab', { name }).click();
+    const worker = cluster.target('machine:worker-2');
+    const minutes = async () => Number(/off for (\d+):/.exec(await worker.innerText())?.[1]);
+    await expect(worker).toContainText('off for');
+    const before = await minutes();
+    await passTime(page, 120);
+    await expect.poll(minutes).toBeGreaterThanOrEqual(before + 2);
+  }
+});
+
+/** The texts of the pods and loads that reach over the right edge of their machine. */
+function overflowing(main: Element): string[] {
+  return [...main.querySelectorAll('[data-target^="machine:"]')].flatMap((column) => {
+    const pods = main.querySelectorAll(`[data-host="${column.getAttribute('data-name')}"]`);
+    return [...pods, ...column.querySelectorAll('small')]
+      .filter((one) => one.getBoundingClientRect().right > column.getBoundingClientRect().right - 2)
+      .map((one) => one.textContent);
+  });
+}
+
+/** Makes a card taller. Gives the pixels between the row's edge and the line along it, just before the next paint. */
+function lineOffsetAfterGrowth(main: Element): Promise<number> {
+  const card = main.querySelector<HTMLElement>('[data-card="visitors"]');
+  const bottomOf = (selector: string): number => main.querySelector(selector)?.getBoundingClientRect().bottom ?? NaN;
+  if (card === null) throw new Error('the view shows no visitors');
+  card.style.minHeight = `${bottomOf('section') - card.getBoundingClientRect().top + card.offsetHeight + 40}px`;
+  return new Promise((resolve) => {
+    new ResizeObserver(() => resolve(Math.abs(bottomOf('section') - bottomOf('path[class*="chosen"]')))).observe(card);
+  });
+}

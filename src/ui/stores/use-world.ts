@@ -1,6 +1,8 @@
-import type { Micros } from '../../sim/env.ts';
+import { useMemo } from 'react';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
 import type { Slice } from './fold-world.ts';
+import type { TraceState } from './trace-store.ts';
 import type { World } from './world.ts';
 
 /** The world at the displayed moment. Renders again after a change of one of the slices. */
@@ -17,6 +19,24 @@ export function useTick(...slices: readonly (Slice | 'any')[]): number {
 /** Changes at every so many ticks only (ten at most): for panels that need not be quick. There are about ten ticks per second. */
 export function useSlowTick(every: number): number {
   return useTrace((state) => Math.floor(state.ticks.any / every));
+}
+
+/**
+ * The displayed time, for the clocks of machines that are off or paused. Renders again only when one of them moves on. The slices and
+ * `world.now` cannot tell this, because a cluster without a control plane changes nothing.
+ */
+export function useOutageNow(): Micros {
+  const nowOf = ({ model, status }: TraceState): Micros => Math.max(model.world.now, status.now);
+  const { trace } = useRun();
+  const seconds = useTrace((state) => {
+    let sum = 0;
+    for (const machine of state.model.world.machines.values())
+      if (machine.state !== 'on') sum += Math.floor((nowOf(state) - machine.since) / SECOND);
+    return sum;
+  });
+  const changes = useTick('machines');
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- the numbers tell that a clock has changed
+  return useMemo(() => nowOf(trace.getState()), [trace, seconds, changes]);
 }
 
 const BEATS = 3;

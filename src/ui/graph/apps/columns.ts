@@ -3,6 +3,7 @@ import { podRequests } from '../../../api/pods.ts';
 import { quantityMilliValue, quantityValue } from '../../../api/quantity.ts';
 import { formatTaint } from '../../../api/taints.ts';
 import type { PodSpec } from '../../../api/types.gen.ts';
+import type { Micros } from '../../../sim/env.ts';
 import type { World } from '../../stores/world.ts';
 import { cutsOf } from '../faults/fault-kinds.ts';
 import type { MachineInfo } from '../map/layout.ts';
@@ -19,6 +20,8 @@ export interface ColumnSources {
   readonly machines: readonly MachineInfo[];
   /** A component knows only what the Node objects say. */
   readonly belief: boolean;
+  /** The displayed time. It can be later than the last record. */
+  readonly now?: Micros;
 }
 
 /** A column for the pods without a node, one for each worker, and one for each other machine that runs a shown pod. */
@@ -80,7 +83,7 @@ function readiness(node: Entry<'nodes'> | undefined): string {
 const TOLD = /^node\.kubernetes\.io\/(unschedulable|unreachable|not-ready)$/;
 
 function stateOf(
-  { world, belief }: ColumnSources,
+  { world, belief, now = world.now }: ColumnSources,
   host: string,
   node: Entry<'nodes'> | undefined,
   isCut: boolean,
@@ -95,7 +98,7 @@ function stateOf(
   const machine = world.machines.get(host);
   if (belief || machine === undefined || (machine.state === 'on' && !isCut))
     return { look: ready === 'Ready' ? 'plain' : 'trouble', state: ready, remarks };
-  const state = machine.state === 'on' ? 'cut off' : `${machine.state} for ${duration(world.now - machine.since)}`;
+  const state = machine.state === 'on' ? 'cut off' : `${machine.state} for ${duration(now - machine.since)}`;
   const told = ready === 'Ready' ? 'The API still says Ready' : ready;
   return { look: machine.state === 'off' ? 'off' : 'trouble', state, remarks: [told, ...remarks] };
 }

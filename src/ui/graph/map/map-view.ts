@@ -83,10 +83,10 @@ interface Source {
 }
 
 /** Projects the world again and again, keeping what is the same. Only machines that have changed cost time. */
-export function createMapViewer(): (world: World, machines: readonly MachineInfo[]) => ShownMap {
+export function createMapViewer(): (world: World, machines: readonly MachineInfo[], now?: Micros) => ShownMap {
   let before: ShownMap = { view: new Map(), waiting: [] };
   let sources = new Map<string, Source>();
-  return (world, machines) => {
+  return (world, machines, now = world.now) => {
     const leader = etcdLeader(world);
     const etcdRole = machines.some(({ role }) => role === 'etcd') ? 'etcd' : 'control-plane';
     const faults = marksOf(world);
@@ -103,7 +103,7 @@ export function createMapViewer(): (world: World, machines: readonly MachineInfo
         continue;
       }
       const pods = source.pods.filter((pod) => !pod.hasChip);
-      const fresh = machineView(world, machine, pods, marks, leader?.host, etcdRole);
+      const fresh = machineView(world, machine, pods, marks, leader?.host, etcdRole, now);
       const same = old?.signature === fresh.signature && samePods(old.pods, fresh.pods);
       view.set(name, same ? old : fresh);
     }
@@ -147,10 +147,11 @@ function machineView(
   faults: readonly FaultMark[],
   leader: string | undefined,
   etcdRole: Role,
+  now: Micros,
 ): MachineView {
   const state = world.machines.get(machine.name)?.state ?? 'waiting';
   const chips = chipsOf(world, machine);
-  const headline = headlineOf(world, machine, state, leader);
+  const headline = headlineOf(world, machine, state, leader, now);
   const ring = machine.role === etcdRole ? ringOf(world, machine, leader) : undefined;
   const disks = disksOn(world, machine.name);
   const signature = [
@@ -207,12 +208,13 @@ function headlineOf(
   machine: MachineInfo,
   state: MachineView['state'],
   leader: string | undefined,
+  now: Micros,
 ): string {
   const since: Micros = world.machines.get(machine.name)?.since ?? 0;
   const changing = world.changing.get(machine.name);
   if (changing !== undefined) return changing;
-  if (state === 'off') return `off for ${duration(world.now - since)}`;
-  if (state === 'paused') return `paused for ${duration(world.now - since)}`;
+  if (state === 'off') return `off for ${duration(now - since)}`;
+  if (state === 'paused') return `paused for ${duration(now - since)}`;
   if (machine.role === 'cloud') return String(loadBalancersOf(world).length);
   if (leader === machine.name) return `term ${world.members.get(machine.name)?.term ?? 0}`;
   return machine.ip;

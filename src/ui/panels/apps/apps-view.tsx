@@ -4,7 +4,7 @@ import { arrange } from '../../graph/apps/arrangement.ts';
 import { callsOf } from '../../graph/apps/calls.ts';
 import { columnsOf } from '../../graph/apps/columns.ts';
 import { useRun, useRunState, useView } from '../../session/use-run.ts';
-import { useSlowTick, useWorld } from '../../stores/use-world.ts';
+import { useOutageNow, useSlowTick, useWorld } from '../../stores/use-world.ts';
 import { Consequence } from '../map/consequence.tsx';
 import { AppRow } from './app-row.tsx';
 import css from './apps.module.css';
@@ -37,11 +37,12 @@ function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean 
   const width = useWidth(scroller);
   const world = useWorld('traffic');
   const machines = useRunState((state) => state.machines);
-  // The heads count the seconds of an outage.
   const tick = useSlowTick(3);
+  const now = useOutageNow();
+  const sources = { world, objects: apps.objects, machines, belief, now };
   const columns = useSame(
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    useMemo(() => columnsOf({ world, objects: apps.objects, machines, belief }, apps.pods), [apps, belief, tick]),
+    useMemo(() => columnsOf(sources, apps.pods), [apps, belief, tick, now]),
   );
   const hosts = useSame(columns.map(({ id, hosts, look }) => ({ id, hosts, isOff: look === 'off' })));
   // A component knows objects. It does not see the traffic.

@@ -8,7 +8,7 @@ import { isSmall, opened, type Layout, type Place } from '../../graph/map/layout
 import { createMapViewer, type MapView } from '../../graph/map/map-view.ts';
 import { useRunState, useTrace, useView } from '../../session/use-run.ts';
 import { targetId } from '../../stores/view-store.ts';
-import { useTick, useWorld } from '../../stores/use-world.ts';
+import { useOutageNow, useTick, useWorld } from '../../stores/use-world.ts';
 import type { World } from '../../stores/world.ts';
 import { FollowOverlay } from '../follow/follow.tsx';
 import { moveCamera, useCamera } from './camera.ts';
@@ -56,11 +56,12 @@ function Flow(): ReactNode {
   const aimed = useView((view) => (view.drag?.over === undefined ? '' : targetId(view.drag.over)));
   const world = useWorld('machines', 'raft', 'objects', 'pods', 'faults');
   const tick = useTick('machines', 'raft', 'objects', 'pods');
+  const now = useOutageNow();
   const [viewOf] = useState(createMapViewer);
   const shown = useMemo(
-    () => viewOf(world, machines),
+    () => viewOf(world, machines, now),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [viewOf, world, machines, tick],
+    [viewOf, world, machines, tick, now],
   );
   const believed = useBelieved(world, shown.view);
   const chosen = useChosenPods();
