@@ -47,8 +47,10 @@ export const podReplaced: NoticeRule = {
 };
 
 function ownerOf({ objects }: Objects, pod: Partial<Pod>): { key: string; kind: string; version: string } | undefined {
-  const { kind = '', name = '' } = controllerOf(pod) ?? {};
+  const { kind = '', name = '', uid } = controllerOf(pod) ?? {};
   const key = `${OWNERS[kind] ?? ''}${pod.metadata?.namespace ?? ''}/${name}`;
   const { metadata } = read('any', objects.get(key));
-  return metadata === undefined ? undefined : { key, kind, version: `${metadata.uid} ${metadata.generation}` };
+  // A new owner can have the name of a deleted one.
+  if (metadata === undefined || metadata.uid !== uid) return undefined;
+  return { key, kind, version: `${metadata.uid} ${metadata.generation}` };
 }
