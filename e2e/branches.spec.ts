@@ -118,7 +118,12 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await expect(comparison()).toBeVisible();
   expect(await recordingOf(page)).toMatchObject({ until, inputs: inputs.filter(({ kind }) => kind !== 'fault') });
   await expect(comparison().getByRole('row', { name: 'Failed visits' })).toHaveText(/visits[1-9]\d* of \d+0 of \d+$/);
-  await expect(comparison()).toContainText(/Same until 0:.+First difference that a visitor could notice: 0:/);
+  const [off = 0, healed = 0] = inputs.filter(({ kind }) => kind === 'fault').map(({ at }) => at);
+  await expect(comparison()).toContainText(`Same until ${instant(off)}. First difference that a visitor could notice:`);
+  const [, minutes, seconds] = /could notice: (\d+):(\d+\.\d+)/.exec(await comparison().innerText()) ?? [];
+  const noticed = Math.round(Number(minutes) * 60_000 + Number(seconds) * 1_000);
+  expect(noticed).toBeGreaterThanOrEqual(Math.floor(off / 1_000));
+  expect(noticed).toBeLessThan(healed / 1_000);
   await expect(comparison().getByRole('group', { name: 'lanes of A' })).toContainText('worker-2 off');
   await expect(comparison().getByRole('group', { name: 'lanes of B' })).not.toContainText('worker-2 off');
 

@@ -114,10 +114,10 @@ test.describe.serial('a shared run', () => {
   test('a recording of another build names its first difference, and leads there', async () => {
     await openFile(ofAnotherBuild(file).replace('"status": 1', '"status": 0'));
     const difference = page.getByRole('alert', { name: 'The replay differs' });
-    await expect(difference).toContainText(/At 0:\d\d, kubectl delete pod x ended with 1; the recording has 0\./);
-    await expectAccessible(page, '[aria-label="The replay differs"]');
-    const go = difference.getByRole('button', { name: /^Go to/ });
+    const go = difference.getByRole('button', { name: /^Go to \d:\d\d$/ });
     const time = (await go.textContent())?.slice(-4) ?? '';
+    await expect(difference).toContainText(`At ${time}, kubectl delete pod x ended with 1; the recording has 0.`);
+    await expectAccessible(page, '[aria-label="The replay differs"]');
     expect(moment).not.toContain(time);
     await go.click();
     await expect(clockOf(page)).toContainText(time);
