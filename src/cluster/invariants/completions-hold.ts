@@ -21,7 +21,7 @@ export const completionsHold: Invariant = {
     const watches = new LaggingWatches(['jobs', 'pods']);
     const late = new LateRequests();
     return (event, { commit }) => {
-      late.fold(event);
+      late.fold(event, commit);
       watches.fold(event, commit);
       for (const { key, object, created } of commit?.changes ?? []) {
         if (key.startsWith('/registry/jobs/') && object !== undefined) {

@@ -488,6 +488,29 @@ describe('each invariant finds its violation', () => {
     expect(checks.violations.map(({ invariant }) => invariant)).toEqual(['replicas within limits']);
   });
 
+  it.each([
+    ['Job', 'j', 'completions hold'],
+    ['ReplicaSet', 'r', 'replicas within limits'],
+  ])('allows a surplus pod of a %s only if a later write has overtaken it', (kind, uid, name) => {
+    const checks = new InvariantChecks();
+    const pod = (at: number, second: number) => {
+      const creationTimestamp = `2026-01-01T00:00:${second}Z`;
+      const metadata = { uid: `p${at}`, creationTimestamp, ownerReferences: owned(kind, uid) };
+      return write(at, `/registry/pods/default/p${at}`, { metadata, spec: {} }, true);
+    };
+    checks.see([...leading(), seenAll(), seenSets(), replicaSet('r', 1), jobFor(1)]);
+    checks.see(
+      ['jobs', 'pods'].map((resource) => ({
+        ...note(manager, { type: 'belief', component: manager, resource, resourceVersion: '100000', by: 'list' }),
+        at: 50_500_000,
+      })),
+    );
+    checks.see([pod(57, 57), pod(58, 40)]);
+    expect(checks.violations).toEqual([]);
+    checks.see([pod(60, 55)]);
+    expect(checks.violations.map(({ invariant }) => invariant)).toEqual([name]);
+  });
+
   it('allows a starved lease holder to notice its deadline late, but only during the fault', () => {
     const checks = new InvariantChecks();
     const acts = (at: number): TraceEvent => ({

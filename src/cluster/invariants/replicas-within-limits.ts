@@ -57,7 +57,7 @@ export const replicasWithinLimits: Invariant = {
       return found;
     };
     return (event, { commit }) => {
-      late.fold(event);
+      late.fold(event, commit);
       watches.fold(event, commit);
       calm.fold(event);
       const isCalm = calm.since(event.at) !== undefined;
