@@ -1,3 +1,4 @@
+import { controllerOf } from '../../api/owner-references.ts';
 import { parseTime } from '../../lib/time.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { RTO_MAX } from '../../sim/kernel/transport.ts';
@@ -22,9 +23,9 @@ export class LateRequests {
 
   fold(event: TraceEvent, commit: Commit | undefined): void {
     for (const { key, object, created } of commit?.changes ?? []) {
-      if (!created || !key.startsWith('/registry/pods/')) continue;
-      const owner = object?.metadata.ownerReferences?.find(({ controller }) => controller === true)?.uid;
-      const accepted = parseTime(object?.metadata.creationTimestamp ?? '');
+      if (!created || object === undefined || !key.startsWith('/registry/pods/')) continue;
+      const owner = controllerOf(object)?.uid;
+      const accepted = parseTime(object.metadata.creationTimestamp ?? '');
       if (owner === undefined || accepted === undefined) continue;
       const newest = Math.max(accepted, this.#newest.get(owner) ?? accepted);
       this.#newest.set(owner, newest);
