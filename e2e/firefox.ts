@@ -22,14 +22,14 @@ const PREFERENCES = {
 /**
  * Opens a page in the system's Firefox. Playwright drives only its own builds of Firefox.
  *
- * WebDriver is no choice either. Its session listens for new workers, and Firefox 153 then sometimes hangs when a worker starts a worker.
+ * We avoid WebDriver. Its session listens for new workers, and Firefox 153 then sometimes hangs when a worker starts a worker.
  */
 export async function openInFirefox(path: string, url: URL): Promise<Firefox> {
   const profile = mkdtempSync(join(tmpdir(), 'kubarium-firefox-'));
   const lines = Object.entries(PREFERENCES).map(([name, value]) => `user_pref("${name}", ${value});\n`);
   writeFileSync(join(profile, 'user.js'), lines.join(''));
   const driver = await startPageDriver(url);
-  // Nothing connects to the port. The flag turns off updates, telemetry and welcome pages.
+  // The test never uses the debugging port. Its flag turns off updates, telemetry and welcome pages.
   const flags = ['--headless', '--no-remote', '--profile', profile, '--remote-debugging-port=0'];
   const child = spawn(path, [...flags, driver.url], { stdio: 'ignore' });
   const ended = once(child, 'exit');
