@@ -129,3 +129,17 @@ test('a message is lost, stalled or delivered as its drops say', () => {
   expect(fate(sent(10, 60), drop(60, ['a', 'b']))).toMatchObject({ isLost: true });
   expect(fate(sent(10, 60), drop(60, ['b', 'a']))).toEqual({ isLost: false, resent: undefined, until: 60 });
 });
+
+test('many time-outs in a row get few labels, and their waits share one', () => {
+  const timeouts = Array.from({ length: 12 }, (_, i): Mark => ({
+    ...timeout,
+    at: i * 1_000_000,
+    until: i * 1_000_000,
+  }));
+  const { shapes, gaps } = layoutOf(
+    { ...episode, items: [...timeouts, arrow('b', 'c', 11_000_000)] },
+    { width: 1280, height: 600 },
+  );
+  expect(shapes.filter(({ label }) => label?.text === 'times out')).toHaveLength(2);
+  expect(gaps.map(({ name }) => name)).toEqual(['no heartbeat']);
+});

@@ -58,6 +58,8 @@ const MAX_LANE = 150;
 const LOW = 340;
 /** The width of a letter, in parts of the font's size. It leaves room for a wider font. */
 const LETTER = 0.56;
+/** The width of a gap's label, in parts of the font's size. */
+const GAP_LABEL = 6;
 /** A lost message takes no time, so its stub has a fixed length. */
 const STUB = 26;
 
@@ -90,12 +92,7 @@ export function layoutOf(episode: Episode, size: Size): Layout {
     start: instant(axis.from),
     lanes,
     terms,
-    gaps: axis.gaps.map(({ from, to, name }) => ({
-      x: axis.x(from),
-      width: axis.x(to) - axis.x(from),
-      lasts: span(to - from),
-      name,
-    })),
+    gaps: gapsOf(axis, font),
     ticks: ticksOf(episode.items, axis, font),
     shapes: labelled(
       episode.items.map((item) => shapeOf(item, axis, y)),
@@ -124,6 +121,19 @@ function shapeOf(item: Item, { x }: TimeAxis, y: (lane: string) => number): Shap
   return { item, points, stall: item.resent === undefined ? undefined : [x(item.at), from] };
 }
 
+/** Gaps that follow each other share one label, if they are too narrow for their own. */
+function gapsOf({ gaps, x }: TimeAxis, font: number): Layout['gaps'] {
+  const joined: TimeAxis['gaps'][number][] = [];
+  for (const gap of gaps) {
+    const before = joined.at(-1);
+    const isCrowded = x(gap.to) - x(gap.from) < GAP_LABEL * font && gap.from === before?.to;
+    if (isCrowded)
+      joined[joined.length - 1] = { ...before, to: gap.to, name: before.name === gap.name ? gap.name : '' };
+    else joined.push(gap);
+  }
+  return joined.map(({ from, to, name }) => ({ x: x(from), width: x(to) - x(from), lasts: span(to - from), name }));
+}
+
 /** The times of the steps, as far as their texts fit side by side. */
 function ticksOf(items: readonly Item[], axis: TimeAxis, font: number): Layout['ticks'] {
   const times: Micros[] = [...new Set(items.flatMap(({ at, until }) => [at, until]))].sort((a, b) => a - b);
@@ -145,6 +155,11 @@ interface Box {
 
 type Frame = Pick<Layout, 'font' | 'left' | 'right' | 'top' | 'bottom'>;
 
+/** A lane repeats a label only after this distance, in parts of the font's size. */
+const REPEAT_AFTER = 24;
+
+const startOf = ({ points }: Shape): number => points[0]?.[0] ?? 0;
+
 /** Gives each label the free place that the fewest lines cross. A label without a free place is left out. */
 function labelled(shapes: readonly Shape[], frame: Frame, terms: readonly Box[]): Shape[] {
   const { font, left, right, top, bottom } = frame;
@@ -157,8 +172,10 @@ function labelled(shapes: readonly Shape[], frame: Frame, terms: readonly Box[])
   const labels = new Map<Shape, Label>();
   // Marks have the fewest places, so they choose first.
   for (const shape of shapes.toSorted((a, b) => Number(a.item.kind === 'arrow') - Number(b.item.kind === 'arrow'))) {
-    const { label: text, lane, at } = shape.item;
-    if ([...labels.keys()].some(({ item }) => item.label === text && item.lane === lane && item.at === at)) continue;
+    const { label: text, lane } = shape.item;
+    const isNear = (other: Shape): boolean => Math.abs(startOf(other) - startOf(shape)) < REPEAT_AFTER * font;
+    if ([...labels.keys()].some((other) => other.item.label === text && other.item.lane === lane && isNear(other)))
+      continue;
     const width = text.length * LETTER * font;
     const [best] = placesOf(shape, width, font)
       .map(([x, y], i) => ({ x, y, width, cost: i / 4 }))
