@@ -132,11 +132,12 @@ export const ACTIONS: readonly Action[] = [
     many: true,
     applies: ({ subresources }) => subresources.includes('scale'),
     run: (cluster, about, all) =>
-      void valueOf(cluster, about, '{.spec.replicas}', '--subresource=scale').then((value) =>
+      // A Scale leaves out a count of zero, so the kind tells that the server has answered.
+      void valueOf(cluster, about, '{.kind} {.spec.replicas}', '--subresource=scale').then((value) =>
         ask({
           text: `Scale ${nameOf(...all)}:`,
           confirm: 'Scale',
-          field: { label: 'replicas', value: value || '1', type: 'number' },
+          field: { label: 'replicas', value: value && (value.split(' ')[1] || '0'), type: 'number' },
           run: (replicas) =>
             void perform(cluster, ...inNamespaces(all, (names) => ['scale', ...names, `--replicas=${replicas}`])),
         }),

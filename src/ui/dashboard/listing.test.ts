@@ -40,6 +40,12 @@ describe('a list of the dashboard', () => {
     expect(listingOf(pods, { ...options, wide: true }).columns).toContain('IP');
   });
 
+  it('leaves a custom column named Age as the server gives it', () => {
+    const trees = table(columns('Name', 'Age'), row('oak', [120], { creationTimestamp: '1970-01-01T00:00:00Z' }));
+    const { items } = listingOf(trees, { ...options, resource: resource('trees', 'Tree', 'example.org') });
+    expect(items[0]?.cells).toEqual(['default', 'oak', '120']);
+  });
+
   it('filters and sorts', () => {
     const listing = listingOf(pods, options);
     const names = (filter: string, column?: string): string[] =>

@@ -112,7 +112,11 @@ export function listingOf(table: TableState, options: ListingOptions): Listing {
   const { resource, allNamespaces, wide, usage, now, owner } = options;
   const withNamespace = resource.namespaced && allNamespaces;
   const isPod = resource.plural === 'pods' && resource.group === '';
-  const age = table.columns.findIndex(({ name }) => name === 'Age');
+  // A custom kind can call any field Age.
+  const isBuiltIn = !resource.group.includes('.') || resource.group.endsWith('.k8s.io');
+  const age = table.columns.findIndex(
+    ({ name, description }) => name === 'Age' && (isBuiltIn || /creationTimestamp/i.test(description)),
+  );
   const rows = [...table.rows.values()].filter((row) => owner === undefined || controllerOf(row) === owner);
   const tells = (index: number): boolean => rows.some(({ cells }) => !EMPTY.has(cellText(cells[index])));
   const shown = table.columns.flatMap(({ priority }, index) =>

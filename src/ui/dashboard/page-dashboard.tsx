@@ -4,6 +4,7 @@ import { typingOf } from '../commands/page-typing.ts';
 import { objectWithUid } from '../editor/edited-version.ts';
 import { createClusterClient } from '../session/cluster-client.ts';
 import { branchesOf } from '../session/branches/branches.ts';
+import { reportUnexpected } from '../session/problems.ts';
 import type { Run } from '../session/run.ts';
 import { usePage, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
@@ -11,6 +12,7 @@ import { isPast } from '../stores/trace-store.ts';
 import type { Cluster } from './cluster.ts';
 import { Dashboard } from './dashboard.tsx';
 import css from './dashboard.module.css';
+import { answeredInPause } from './paused-client.ts';
 
 /** The client of a run outlives the panel, because it numbers its requests. */
 const clusters = new WeakMap<Run, Cluster>();
@@ -19,7 +21,7 @@ function clusterOf(run: Run): Cluster {
   const known = clusters.get(run);
   if (known !== undefined) return known;
   const made: Cluster = {
-    client: createClusterClient(run),
+    client: answeredInPause(createClusterClient(run), () => run.state.getState().session, reportUnexpected),
     server: `https://${Endpoint}`,
     now: () => run.options.epoch + run.trace.getState().live.status.now,
     edit: () => Promise.resolve(undefined),
@@ -53,7 +55,7 @@ export function PageDashboard(): ReactNode {
     );
   const waits = paused && (
     <p className={css.paused}>
-      The run is paused, so the API server cannot answer the dashboard.{' '}
+      The run is paused. It goes on for a second at most, so that the API server can answer.{' '}
       <button type="button" className={css.button} onClick={run.playhead.toggle}>
         Resume
       </button>
