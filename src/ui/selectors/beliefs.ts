@@ -27,7 +27,7 @@ export interface BeliefRow {
   readonly behind: number;
 }
 
-/** The revision of each kind that a component has seen, beside the kind's newest. */
+/** The revision of each kind that a component has seen, beside the kind's newest. Stale kinds come first, then the well-known ones. */
 export function beliefRows(world: World, host: string, program: string): BeliefRow[] {
   const rows: BeliefRow[] = [];
   for (const [component, seen] of world.beliefs) {
@@ -40,8 +40,11 @@ export function beliefRows(world: World, host: string, program: string): BeliefR
       rows.push({ resource, seen: resourceVersion, now, at, behind: now - resourceVersion });
     }
   }
-  return rows.sort((a, b) => (a.resource < b.resource ? -1 : 1));
+  const rank = ({ behind, resource }: BeliefRow): number => (behind > 0 ? 0 : MAIN_KINDS.test(resource) ? 1 : 2);
+  return rows.sort((a, b) => rank(a) - rank(b) || (a.resource < b.resource ? -1 : 1));
 }
+
+const MAIN_KINDS = /(^|\/)(pods|nodes|services|endpointslices|deployments|replicasets)(\.|$)/;
 
 /** The last change of a kind that a component can hear of. */
 function newestFor(world: World, believer: Believer, prefix: string): number {

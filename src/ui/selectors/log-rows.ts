@@ -96,9 +96,9 @@ function isOwn(history: History, { cause, key }: Revision): boolean {
   return (by === 'terminal' || by === 'client') && !key.startsWith(PREFIX.events);
 }
 
-/** An update of a Lease, or of the keys by which API servers tell that they live. */
+/** An update of a Lease or of the keys by which API servers tell that they live, or an API server's try to create an APIService again. */
 function isRenewal(text: string, written: Revision | undefined): boolean {
-  if (written === undefined) return /^(lease (grant|revoke)|(master)?leases\/)/.test(text);
+  if (written === undefined) return /^(lease (grant|revoke)|(master)?leases\/|apiregistration\.k8s\.io\/)/.test(text);
   return /^masterleases\//.test(text) || (/^leases\//.test(text) && !written.created && written.value !== undefined);
 }
 

@@ -162,6 +162,12 @@ describe('what components have seen', () => {
     expect(behind('cp-2', 'scheduler')).toEqual([[3, 1]]);
   });
 
+  it('lists the stale kinds first, and the well-known ones before the rest', () => {
+    const seen = ['csidrivers.storage.k8s.io', 'nodes', 'pods'].map((kind) => ['cp-1/scheduler', kind, 0] as const);
+    const rows = beliefRows(recorded([pod('a', 'worker-1')], seen).world, 'cp-1', 'scheduler');
+    expect(rows.map(({ resource }) => resource)).toEqual(['pods', 'nodes', 'csidrivers.storage.k8s.io']);
+  });
+
   it('a kubelet hears only of its own pods', () => {
     expect(behind('worker-1', 'kubelet')).toEqual([[1, 0]]);
     const other = world.objects.get('/registry/pods/default/b');
