@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { booted, openCluster } from './cluster-page.ts';
+import { booted, choose, expectSpeed, openCluster } from './cluster-page.ts';
 import { serveDist } from './serve-dist.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -17,7 +17,7 @@ test('any server can serve the page from any folder, and its policy still applie
   });
   try {
     await page.goto(served.url);
-    await expect(page.getByRole('radio', { name: '1×', exact: true })).toBeChecked();
+    await expectSpeed(page, '1×');
     const policy = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content');
     expect(policy).toContain("script-src 'self' 'wasm-unsafe-eval';");
     expect(policy).not.toContain("'unsafe-eval'");
@@ -25,7 +25,7 @@ test('any server can serve the page from any folder, and its policy still applie
     await expect(page.locator('.monaco-editor .view-line').first()).toBeVisible();
     // This server has no door for kubectl. The page makes no request to one and says what to do.
     await expect(page.locator('[data-target="machine:door"]')).toHaveCount(0);
-    await page.getByRole('button', { name: 'Connect kubectl' }).click();
+    await choose(page, 'Connect kubectl');
     await expect(page.locator('[data-door="none"]')).toContainText('npm start');
     expect(served.strays).toEqual([]);
     expect(outside).toEqual([]);

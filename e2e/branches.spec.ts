@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { instant } from '../src/ui/selectors/time-text.ts';
-import { boxOf, dropFault, openCluster, run, SMALL, type ClusterPage } from './cluster-page.ts';
+import { boxOf, choose, dropFault, openCluster, run, showPanel, SMALL, type ClusterPage } from './cluster-page.ts';
 import { autosavesOf, passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -39,12 +39,15 @@ const passesAxe = async (part: string) =>
   expect((await new AxeBuilder({ page }).include(part).analyze()).violations).toEqual([]);
 
 async function arrived(id: string): Promise<void> {
-  await expect(page.locator('[data-focus=branches]')).toHaveText(`Branch ${id}`);
+  // The bar names a branch only if there are several.
+  const shown = () => page.evaluate(async () => (await window.kubarium.branches()).state.getState().shown);
+  await expect.poll(shown).toBe(id);
+  if ((await ids()).length > 1) await expect(page.locator('[data-focus=branches]')).toHaveText(`Branch ${id}`);
   await expect.poll(() => page.evaluate(() => window.kubarium.session() !== undefined)).toBe(true);
 }
 
 async function inList(id: string, ...names: readonly string[]): Promise<void> {
-  await button(/^Branch [A-F]$/).click();
+  await choose(page, 'Branches');
   for (const name of names) await row(id).getByRole('button', { name, exact: true }).click();
   if (await page.getByRole('dialog').isVisible()) await button('Close').click();
 }
@@ -207,7 +210,7 @@ test('a key and a button of the Apps view act in the past, and a branch can be c
   await arrived('F');
   await resumeRun(page);
   await expect(cluster.terminal).toContainText('deployment.apps/web scaled');
-  await page.getByRole('tab', { name: 'Checks' }).click();
+  await showPanel(page, 'Checks');
   await button('Check the whole branch').click();
   await expect(page.getByText('The checks ended at')).toHaveCount(0);
   await arrived('F');
@@ -244,11 +247,11 @@ test('an autosave and a file keep all branches @full', async () => {
   expect([await ids(), await faults()]).toEqual(['ABCDEF', []]);
 
   await comparison().getByRole('slider').press('Escape');
-  await button('Share or save this run').click();
+  await button('Share').click();
   const [file] = await Promise.all([page.waitForEvent('download'), button('Save as a file').click()]);
   await button('Close').click();
   await inList('F', 'Delete', 'Delete F');
-  await button('Share or save this run').click();
+  await button('Share').click();
   await page.getByLabel('Open a file').setInputFiles(await file.path());
   await expect.poll(ids).toBe('ABCDEF');
   await arrived('B');

@@ -51,7 +51,7 @@ test("links open their run on a class's server, and students get their work when
   await booted(student);
   await run({ page: student, terminal: terminalOf(student), target: (id) => student.locator(id) }, 'echo my-work');
   await pauseRun(student);
-  await button(student, 'Share or save this run').click();
+  await button(student, 'Share').click();
   await button(student, 'Copy a link').click();
   const link = await student.getByLabel('link to this run').inputValue();
   await student.keyboard.press('Escape');

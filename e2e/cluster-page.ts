@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { offeredFaults } from '../src/sim/faults/index.ts';
 
 /** Actions of a person on the page. */
 /** Squares of the user's running pods. Add-ons have pods, too. */
@@ -24,7 +25,7 @@ export async function openCluster(page: Page, hash = '#seed=1'): Promise<Cluster
   });
   await page.goto(`./${hash}`);
   await booted(page);
-  await expect(page.getByRole('radio', { name: '1×', exact: true })).toBeChecked();
+  await expectSpeed(page, '1×');
   await expect(page.getByText(/nodes have joined|Starting the machines|Machines are on/)).toHaveCount(0);
   expect(problems).toEqual([]);
   return {
@@ -52,24 +53,48 @@ export async function run({ page }: ClusterPage, command: string): Promise<void>
   await expect(page.locator('[aria-busy]:has(> .xterm:visible)')).toHaveAttribute('aria-busy', 'false');
 }
 
-/** Drags a fault from the palette onto something on the map. */
+/** Drags a fault from the toolbar or its menu onto something on the map. */
 export async function dropFault(
   { page }: ClusterPage,
   fault: string,
   onto: Locator | Box,
   at = { x: 0.7, y: 0.6 },
 ): Promise<void> {
-  const item = page.locator(`[data-fault="${fault}"]`);
-  if ((await item.count()) === 0) await page.getByRole('button', { name: 'All faults' }).click();
-  await item.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+  const button = page.locator(`[data-fault="${fault}"]`);
+  const isInMenu = !(await button.isVisible());
+  if (isInMenu) await page.getByRole('button', { name: 'More faults' }).click();
+  const item = isInMenu
+    ? page.getByRole('menuitem', { name: offeredFaults.find(({ name }) => name === fault)?.label ?? fault })
+    : button;
+  await item.hover();
   const from = await boxOf(item);
-  await page.mouse.move(from.x + 40, from.y + from.height / 2);
   await page.mouse.down();
-  await page.mouse.move(from.x + 120, from.y + 40, { steps: 3 });
+  await page.mouse.move(from.x - 20, from.y + 40, { steps: 3 });
   // The map can move when the pointer leaves it.
   const to = 'width' in onto ? onto : await boxOf(onto);
   await page.mouse.move(to.x + to.width * at.x, to.y + to.height * at.y, { steps: 6 });
   await page.mouse.up();
+}
+
+/** Presses an entry of a menu. The bar's menu is the default. */
+export async function choose(page: Page, entry: string, menu: string | RegExp = 'Menu'): Promise<void> {
+  await page.getByRole('button', { name: menu, exact: true }).click();
+  await page.getByRole('menuitem', { name: entry, exact: true }).click();
+  await expect(page.getByRole('menu')).toHaveCount(0);
+}
+
+/** Shows Messages, Internet or Checks, which have no tab at first. */
+export async function showPanel(page: Page, name: string): Promise<void> {
+  await choose(page, name, 'More panels');
+  await expect(page.getByRole('tab', { name, exact: true })).toHaveAttribute('aria-selected', 'true');
+}
+
+export const expectSpeed = (page: Page, speed: string): Promise<void> =>
+  expect(page.getByRole('button', { name: /^Speed/ })).toHaveText(speed);
+
+export async function setSpeed(page: Page, speed: string): Promise<void> {
+  await choose(page, speed, /^Speed/);
+  await expectSpeed(page, speed);
 }
 
 export interface Box {

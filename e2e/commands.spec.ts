@@ -42,10 +42,11 @@ test('the search runs commands, Escape ends one thing at a time, and tabs have a
 
   for (const [list, name] of [
     ['about it', 'YAML'],
-    ['records', 'Dashboard'],
+    ['records', 'Events'],
     ['view', /^Belief/],
     ['picture', 'Apps'],
     ['terminals', 'Editor'],
+    ['layout', 'Work'],
   ] as const) {
     const tabs = page.getByRole('tablist', { name: list, exact: true });
     await tabs.getByRole('tab', { selected: true }).focus();

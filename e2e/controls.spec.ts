@@ -1,6 +1,15 @@
 // Keys, suggestions and words of the page, on one small cluster and a touch screen.
 import { expect, test, type Page } from '@playwright/test';
-import { openCluster, run, RUNNING_PODS, SMALL, smallTargets, type ClusterPage } from './cluster-page.ts';
+import {
+  choose,
+  openCluster,
+  run,
+  RUNNING_PODS,
+  setSpeed,
+  SMALL,
+  smallTargets,
+  type ClusterPage,
+} from './cluster-page.ts';
 import { pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -24,9 +33,9 @@ test('a command that is typed outside the terminal lands in it, and is no series
   const before = await faults();
   await cluster.target('machine:worker-1').click({ position: { x: 100, y: 8 } });
   await page.keyboard.type('help\n');
-  await expect(cluster.terminal).toContainText('kubectl create deployment my-app');
+  await expect(cluster.terminal).toContainText('fault heal all');
 
-  const places = [cluster.target('machine:worker-1'), page.getByLabel('Change a member'), tab('Editor')];
+  const places = [cluster.target('machine:worker-1'), tab('Events'), tab('Editor')];
   for (const [i, place] of places.entries()) {
     if (i === 2) await place.click();
     await place.focus();
@@ -41,16 +50,16 @@ test('a command that is typed outside the terminal lands in it, and is no series
 
   await page.keyboard.press('Escape');
   await page.keyboard.press('h');
-  await expect(page.getByText('Broken now')).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
   for (const name of ['Apps', 'Machines']) {
     await page.keyboard.press('g');
     await expect(tab(name)).toHaveAttribute('aria-selected', 'true');
   }
 });
 
-test('the suggestions of the palette and of help do not collide @full', async () => {
+test('the suggestions of the toolbar and of help do not collide @full', async () => {
   for (const name of ['web', 'web-2']) {
-    await page.getByRole('button', { name: 'nginx × 6' }).tap();
+    await choose(page, 'nginx × 6', 'Add');
     await expect(cluster.terminal).toContainText(`service/${name} exposed`);
   }
   await run(cluster, 'kubectl delete deployment web-2 && eval "$(help | head -1 | sed "s/   .*//")"');
@@ -58,19 +67,27 @@ test('the suggestions of the palette and of help do not collide @full', async ()
   await expect(cluster.terminal).not.toContainText('already exists');
 });
 
-test('the dashboard says why it waits, and acts only on a row that the user chose @full', async () => {
+test('the dashboard answers in a paused run, proposes the present replicas, and acts only on a row that the user chose @full', async () => {
   const dashboard = page.getByRole('region', { name: 'dashboard' });
+  await run(cluster, 'kubectl scale deployment my-app --replicas=0');
   await pauseRun(page);
+  const { now } = await statusOf(page);
   await tab('Dashboard').tap();
   await expect(dashboard.getByText('The run is paused')).toBeInViewport();
-  await dashboard.getByRole('button', { name: 'Resume' }).tap();
   const row = dashboard.getByRole('row', { name: /my-app Deployment/ });
   await expect(row).toBeVisible();
+  expect((await statusOf(page)).now - now).toBeLessThan(1_100_000);
+  await dashboard.getByRole('button', { name: 'Resume' }).tap();
   const remove = dashboard.getByRole('button', { name: 'Delete' });
   await expect(remove).toHaveCount(0);
   await row.click();
   await expect(remove).toBeVisible();
   expect(await smallTargets(page, 32)).toEqual([]);
+
+  await page.keyboard.press('s');
+  await expect(page.getByRole('spinbutton', { name: 'replicas' })).toHaveValue('0');
+  await page.keyboard.press('Escape');
+  await row.click();
 
   // E would edit the row.
   await page.keyboard.type('echo list$((1 + 1)); kubectl delete deployment my-app\n');
@@ -82,9 +99,9 @@ test('the dashboard says why it waits, and acts only on a row that the user chos
 });
 
 test('the clock says which speed the run reaches @full', async () => {
-  await page.getByRole('radio', { name: 'max' }).tap();
+  await setSpeed(page, 'max');
   await expect(page.getByRole('banner')).toContainText(/runs at [\d.]+×/);
-  await page.getByRole('radio', { name: '1×', exact: true }).tap();
+  await setSpeed(page, '1×');
   await pauseRun(page);
   await expect(page.getByRole('banner')).not.toContainText('runs at');
   await resumeRun(page);
@@ -117,7 +134,7 @@ test('the page calls the host of outside clients "your kubectl" everywhere @full
     await expect(page.getByRole('button', { name: /^Heal:.*your kubectl/ })).toBeVisible();
     await check();
     await page.keyboard.press('h');
-    await expect(page.getByText('Broken now')).toHaveCount(0);
+    await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
     await check();
   }
   await page.keyboard.press('u');

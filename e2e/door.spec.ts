@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type BrowserContext, type Page } from '@playwright/test';
 import { kubeconfigCommand } from '../src/gateway/kubeconfig.ts';
-import { dropFault, openCluster, RUNNING_PODS, SMALL } from './cluster-page.ts';
+import { choose, dropFault, openCluster, RUNNING_PODS, SMALL } from './cluster-page.ts';
 import { openProxy } from './kubectl-proxy.ts';
 import { replayInNode } from './replay.ts';
 import { recordingOf, statusOf } from './session.ts';
@@ -117,7 +117,7 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
   expect((await shell.kubectl('scale', 'deploy/web', '--replicas=1')).text).toBe('deployment.apps/web scaled\n');
   await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
 
-  await page.getByTitle('Pause (Space)').click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   expect((await statusOf(page)).placement).toBe('workers');
   const recording = await recordingOf(page);
   expect(recording.topology).toMatchObject({ door: true });
@@ -138,7 +138,7 @@ test('one page has the door at a time: another page can take it, and gives it ba
   expect((await shell.kubectl('get', 'nodes', '-o', 'name')).text).toContain('worker-3');
 
   const watch = await shell.watch('get', 'nodes', '-w');
-  await expect(page.locator('[aria-keyshortcuts="U"]')).toHaveAttribute('data-clients', '1');
+  await expect(page.getByRole('button', { name: 'Connect kubectl, 1 connected' })).toBeVisible();
   await second.getByRole('button', { name: 'Take it over' }).click();
   await expect(second.locator('[data-door="yours"]')).toBeVisible();
   await expect(page.locator('[data-door="held"]')).toBeVisible();
@@ -150,7 +150,7 @@ test('one page has the door at a time: another page can take it, and gives it ba
   expect((await shell.kubectl('get', 'nodes', '-o', 'name')).text).toContain('worker-3');
 
   const cut = await shell.watch('get', '--raw', '/api/v1/pods?watch=1');
-  await expect(page.locator('[aria-keyshortcuts="U"]')).toHaveAttribute('data-clients', '1');
+  await expect(page.getByRole('button', { name: 'Connect kubectl, 1 connected' })).toBeVisible();
   await page.close();
   await cut.ended;
   const { code, text } = await shell.kubectl('get', '--raw', '/api/v1/nodes');
@@ -167,8 +167,8 @@ test('a new run gets the door, and a run without a door says so @full', async ({
   const shell = new Shell(await connectDialog(page, 'yours'));
   await page.keyboard.press('Escape');
   const watch = shell.kubectl('get', 'pods', '-w');
-  await expect(page.locator('[aria-keyshortcuts="U"]')).toHaveAttribute('data-clients', '1');
-  await page.getByRole('button', { name: 'New cluster' }).click();
+  await expect(page.getByRole('button', { name: 'Connect kubectl, 1 connected' })).toBeVisible();
+  await choose(page, 'New cluster');
   await page.getByLabel('Workers').fill('1');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await watch;
@@ -176,7 +176,7 @@ test('a new run gets the door, and a run without a door says so @full', async ({
   expect((await shell.kubectl('get', 'nodes', '-o', 'name')).text).not.toContain('worker-2');
 
   const without = { ...(await recordingOf(page)), topology: { controlPlanes: 1, workers: 1 }, inputs: [], hash: '' };
-  await page.getByRole('button', { name: 'Share or save this run' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.locator('input[type="file"]').setInputFiles({
     name: 'run.kubarium.json',
     mimeType: 'application/json',
@@ -195,7 +195,7 @@ test('a real kubectl reaches the shown branch @full', async ({ page }) => {
   expect((await shell.kubectl('create', 'configmap', 'made')).code).toBe(0);
 
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
-  await page.getByTitle('Run (Space)').click();
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect.poll(found).toContain('(NotFound)');
   await page.getByRole('button', { name: 'Branch B' }).click();
   await page.getByRole('button', { name: 'Show', exact: true }).click();

@@ -66,7 +66,7 @@ test.describe.serial('slides', () => {
       await page.keyboard.press('Escape');
       await page.getByRole('tab', { name: view }).click();
       await expect(page.getByRole('main')).toContainText(view === 'Apps' ? 'web' : 'kubelet');
-      await page.getByRole('button', { name: 'Share or save this run' }).click();
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
       const saving = page.getByRole('button', { name: 'Save a picture of the map' }).click();
       const [download] = await Promise.all([page.waitForEvent('download'), saving]);
       expect(await coloursIn(page, await readFile(await download.path()))).toBeGreaterThan(200);

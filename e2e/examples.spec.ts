@@ -1,6 +1,6 @@
-// The demos, each from its example and by mouse. With PICTURES=folder, each test saves its decisive moment without the terminal.
+// The demos, each from its example and by mouse. With PICTURES=folder, each test saves its decisive moment at 960×540, without the sentence.
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { dropFault } from './cluster-page.ts';
+import { choose, dropFault } from './cluster-page.ts';
 import { passTime, pauseRun } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
@@ -49,11 +49,17 @@ async function open(page: Page, name: string, controlPlanes = 1) {
     async picture(): Promise<void> {
       expect(errors).toEqual([]);
       if (PICTURES === undefined) return;
-      await page.getByRole('button', { name: 'Show the map alone' }).click();
-      const style = '[aria-label=example] > *, [class*=toast] { visibility: hidden }';
+      await page.getByRole('tab', { name: 'Present' }).click();
+      await page.setViewportSize({ width: 960, height: 540 });
+      const style = await page.addStyleTag({
+        content: '[class*=steps], [class*=toast], [data-story] { display: none !important }',
+      });
+      await page.mouse.move(0, 0);
       await page.waitForTimeout(1_500);
-      await page.screenshot({ path: `${PICTURES}/${name}.png`, style });
-      await page.getByRole('button', { name: 'Show the map alone' }).click();
+      await page.screenshot({ path: `${PICTURES}/${name}.png` });
+      await style.evaluate((element: HTMLElement) => element.remove());
+      await page.setViewportSize({ width: 1280, height: 720 });
+      await page.getByRole('tab', { name: 'Explore' }).click();
     },
   };
 }
@@ -116,11 +122,12 @@ test('power off: visitors fail until the cluster notices, and the pods move five
   await expect(page.locator('[data-endpoint="dead"]')).toHaveCount(2);
   await expect(card('visitors')).toContainText(/[1-9]\d* failed/);
   await expect(story).toContainText('worker-2');
-  await picture();
   await skipTo(/worker-2 is off and NotReady/);
   await expect(card('service')).toContainText('4 endpoints');
   await passTime(page, 310);
   await expect(pods('running')).toHaveCount(6);
+  await expect(page.locator('[data-new]')).toHaveText(['new', 'new']);
+  await picture();
 });
 
 test('etcd: two members elect a leader, and one alone has no quorum @full', async ({ page }) => {
@@ -130,10 +137,11 @@ test('etcd: two members elect a leader, and one alone has no quorum @full', asyn
   await step('Power off a second member', 15);
   await expect(story).toContainText('no quorum');
   await expect(story).toContainText('still served');
+  await expect(page.locator('[data-quorum="lost"]')).toHaveText('etcd: 1 of 3, needs 2');
   await picture();
   await page.getByRole('tab', { name: 'Apps' }).click();
   const strip = page.getByRole('button', { name: /^Control plane/ });
-  await expect(strip).toContainText('etcd 1 of 3, no leader');
+  await expect(strip).toContainText('etcd 1 of 3, needs 2, no leader');
   await expect(strip).toHaveAttribute('data-bad');
   await step('Heal all', 60);
   await expect(strip).toContainText(/etcd 3 of 3, cp-\d leads/);
@@ -161,6 +169,9 @@ test('StatefulSet: a pod on a lost node waits for a person, and its disk follows
   await step('Power off the node of db-1', 420);
   await expect(pod).toHaveAccessibleName(`db-1, Terminating on ${before}`);
   await expect(story).toContainText('db-1');
+  await expect(row('StatefulSet db')).toContainText(
+    `waits for ${before} to confirm its end, and blocks its replacement`,
+  );
   await picture();
   await step('Declare the node dead', 90);
   await expect(pod).toHaveAttribute('data-shape', 'running');
@@ -169,13 +180,14 @@ test('StatefulSet: a pod on a lost node waits for a person, and its disk follows
 });
 
 test('DNS and NetworkPolicy: a policy is a barrier for one caller @full', async ({ page }) => {
-  const { step, story, terminal, picture } = await open(page, 'network-policy');
+  const { row, step, story, terminal, picture } = await open(page, 'network-policy');
   await expect(page.locator('[data-call="open"]')).toHaveCount(2);
   await step('Look up the name', 1);
   await expect(terminal).toContainText(/Address: 10\./);
   await step('Let only frontend in', 5);
-  await expect(page.locator('[data-call="barred"]')).toHaveText('intruder calls blocked by a policy');
-  await expect(page.locator('[data-call="open"]')).toHaveText('frontend calls');
+  await expect(row('Deployment intruder').locator('[data-call]')).toHaveText('calls api: blocked by a policy');
+  await expect(row('Deployment frontend').locator('[data-call]')).toHaveText('calls api');
+  await expect(row('Deployment api').locator('[data-anchor^="wall"]')).toBeVisible();
   await expect(page.locator('[data-barrier]')).toHaveCount(1);
   await picture();
   await step('Stop the DNS', 15);
@@ -222,13 +234,19 @@ test('an address without parameters opens a shop with visitors and one invitatio
   await expect(line).toContainText('Drag Power off onto worker-2.');
   await expect(page.getByRole('tab', { name: 'Machines' })).toHaveAttribute('aria-selected', 'true');
   await expect(page.getByRole('region', { name: 'story' })).toContainText(/served/);
+  await expect(page.getByRole('group', { name: 'visits' })).toHaveText(/^[1-9]\d* served0 failed$/);
+  await expect(page.getByRole('region', { name: 'etcd log' })).not.toContainText('apiservices');
+  const controls = page.locator(
+    ':is(button, a, input, select, [role=slider]):visible:not(main *, .xterm *, #timeline-tools *)',
+  );
+  expect(await controls.count()).toBeLessThanOrEqual(30);
   await pauseRun(page);
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/opening.png` });
   await page.getByRole('button', { name: 'Examples', exact: true }).click();
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(11);
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/dialog.png` });
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-  await line.getByRole('button', { name: 'Empty cluster' }).click();
+  await choose(page, 'Empty cluster');
   await expect(line).toHaveCount(0);
   await expect(page.locator('[data-key^="/registry/pods/default/"]')).toHaveCount(0);
   expect(page.url()).toMatch(/#seed=1$/);

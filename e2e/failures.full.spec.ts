@@ -1,7 +1,7 @@
 // Nothing fails in silence, and each part fails alone. With PICTURES=folder, the tests save screenshots.
 import { readFileSync } from 'node:fs';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { booted, openCluster, run } from './cluster-page.ts';
+import { booted, choose, openCluster, run, showPanel } from './cluster-page.ts';
 import { passTime, resumeRun, statusOf } from './session.ts';
 
 const TINY = '#controlPlanes=1&workers=1&placement=in-thread';
@@ -99,7 +99,7 @@ test('values of a wrong shape harm no view, and an error of a reader is named on
   await resumeRun(page);
   await inspector(page).getByRole('tab', { name: 'Why' }).click();
   await page.getByRole('tablist', { name: 'records' }).getByRole('tab', { name: 'Events' }).click();
-  await tab(page, 'Checks').click();
+  await showPanel(page, 'Checks');
   await expect(page.getByText(/\d+ checks pass/)).toBeVisible();
   await tab(page, 'Dashboard').click();
   await expect(page.getByRole('region', { name: 'dashboard' }).getByRole('combobox', { name: 'kind' })).toBeVisible();
@@ -132,8 +132,8 @@ test('values of a wrong shape harm no view, and an error of a reader is named on
 
 test('each panel fails alone and comes back, and the last boundary offers the run', async ({ page }) => {
   const panels = {
-    'The bar': 'Help',
-    'The list of faults': 'palette',
+    'The bar': 'Menu',
+    'The toolbar': 'faults',
     'This view': 'map of the cluster',
     'The story': 'story',
     'The timeline': 'timeline',
@@ -154,13 +154,13 @@ test('each panel fails alone and comes back, and the last boundary offers the ru
   await expect(page.locator('#timeline-tools > *').first()).toBeAttached();
 
   await page.locator('[data-target="machine:worker-1"]').press('Enter');
-  await tab(page, 'Checks').click();
+  await showPanel(page, 'Checks');
   await expect(failures(page)).toHaveText([/The inspector stopped/, /This tab stopped/]);
   await picture(page, 'inspector');
   await button(page, 'Close the inspector').click();
   await tab(page, 'etcd log').click();
   await expect(failures(page)).toHaveCount(0);
-  await button(page, 'Files').click();
+  await choose(page, 'Files');
   await expect(page.getByRole('dialog')).toContainText('This dialog stopped working');
   await picture(page, 'dialog');
   await setBroken(page, '');
@@ -182,7 +182,7 @@ test('each panel fails alone and comes back, and the last boundary offers the ru
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download the run').click()]);
   await select('/registry/minions/worker-1');
   await button(page, 'Try again').click();
-  await button(page, 'Share or save this run').click();
+  await button(page, 'Share').click();
   const buffer = readFileSync(await file.path());
   await page
     .getByLabel('Open a file')

@@ -1,6 +1,6 @@
-// Faults from the palette, from the keyboard and from the terminal, on one page that stays open from test to test.
+// Faults from the toolbar, from the keyboard and from the terminal, on one page that stays open from test to test.
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, dropFault, openCluster, SMALL, type ClusterPage } from './cluster-page.ts';
+import { boxOf, choose, dropFault, openCluster, SMALL, type ClusterPage } from './cluster-page.ts';
 
 let cluster: ClusterPage;
 let page: Page;
@@ -21,8 +21,8 @@ const toast = (text: string | RegExp) => page.getByText(text).first();
 test('three common faults come first; the page remembers that all were opened', async () => {
   await page.goto(`./${SMALL}`);
   const items = page.locator('[data-fault]');
-  await expect(items).toHaveText([/^Kill process/, /^Cut network/, /^Power off/]);
-  await page.getByRole('button', { name: 'All faults' }).click();
+  await expect(items).toHaveText(['Power off', 'Cut network', 'Kill process']);
+  await choose(page, 'Keep all faults in the toolbar', 'More faults');
   await expect(items).toHaveCount(18);
   await page.goto('about:blank');
   cluster = await openCluster(page, SMALL);
@@ -31,6 +31,8 @@ test('three common faults come first; the page remembers that all were opened', 
   expect(new Set(labels).size).toBe(labels.length);
   for (const label of await items.locator('span').all())
     expect(await label.evaluate((span) => span.scrollWidth <= span.clientWidth && span.clientHeight < 24)).toBe(true);
+  await choose(page, 'Keep three faults in the toolbar', 'More faults');
+  await expect(items).toHaveCount(3);
 });
 
 test('a clicked fault waits for a target, says so, and is put on the machine that is clicked', async () => {
@@ -42,9 +44,9 @@ test('a clicked fault waits for a target, says so, and is put on the machine tha
   await expect(page.getByText('Esc to cancel')).toHaveCount(0);
 
   await fault('Power off').click();
-  await machine('worker-2').hover({ position: { x: 180, y: 10 } });
+  await machine('worker-2').hover({ position: { x: 100, y: 10 } });
   await expect(card()).toHaveText('Power off: worker-2');
-  await machine('worker-2').click({ position: { x: 180, y: 10 } });
+  await machine('worker-2').click({ position: { x: 100, y: 10 } });
   await expect(machine('worker-2')).toHaveAttribute('data-state', 'off');
   await expect(page.getByText('Esc to cancel')).toHaveCount(0);
 });
@@ -55,9 +57,10 @@ test('a heal says what is true now, and what is still broken @full', async () =>
   await page.getByRole('button', { name: 'Heal: worker-2 is powered off' }).click();
   await expect(toast('worker-2 is powered on again. Still broken: worker-1 is powered off.')).toBeVisible();
   await expect(machine('worker-2')).toHaveAttribute('data-state', 'on');
+  await dropFault(cluster, 'power-off', machine('worker-2'));
   await page.getByRole('button', { name: 'Heal all' }).click();
-  await expect(toast('worker-1 is powered on again. Everything is healed.')).toBeVisible();
-  await expect(page.getByText('Broken now')).toHaveCount(0);
+  await expect(toast(/is powered on again. Everything is healed./)).toBeVisible();
+  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
 });
 
 test('a heal also repairs a fault that the page does not show yet @full', async () => {
@@ -74,7 +77,7 @@ test('a heal also repairs a fault that the page does not show yet @full', async 
 test('a fault that makes no sense on a target is refused with the reason @full', async () => {
   await dropFault(cluster, 'torn-write', machine('worker-1'));
   await expect(toast('No etcd runs on worker-1, and nothing else there waits for the disk.')).toBeVisible();
-  await expect(page.getByText('Broken now')).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
 });
 
 test('the keyboard arms a fault, previews it on each stop and puts it there @full', async () => {
@@ -90,7 +93,7 @@ test('the keyboard arms a fault, previews it on each stop and puts it there @ful
   await expect(page.getByRole('button', { name: /^Heal: no packets pass between worker-2/ })).toBeVisible();
   await machine('worker-2').focus();
   await page.keyboard.press('h');
-  await expect(page.getByText('Broken now')).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
 });
 
 test('the terminal lists the faults with the same words, and the page says what became true @full', async () => {
@@ -98,10 +101,10 @@ test('the terminal lists the faults with the same words, and the page says what 
     await page.locator('.xterm:visible').click();
     await page.keyboard.type(`${line}\n`);
   };
-  await page.getByRole('button', { name: 'Enlarge the terminal' }).click();
+  await choose(page, 'Enlarge', 'More terminals');
   await type('fault');
   for (const label of ['Power off', 'Cut network', 'Slow disk']) await expect(cluster.terminal).toContainText(label);
-  await page.getByRole('button', { name: 'Shrink the terminal' }).click();
+  await page.getByRole('button', { name: 'Shrink' }).click();
   await type('clear');
   await type('fault burn cp-1');
   await expect(cluster.terminal).toContainText('unknown fault "burn"');

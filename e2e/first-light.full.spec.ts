@@ -2,7 +2,17 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { expect, test, type Page } from '@playwright/test';
 import { parseRecording } from '../src/cluster/recording.ts';
-import { boxOf, dropFault, openCluster, run, RUNNING_PODS, type ClusterPage } from './cluster-page.ts';
+import {
+  boxOf,
+  choose,
+  dropFault,
+  openCluster,
+  run,
+  RUNNING_PODS,
+  setSpeed,
+  showPanel,
+  type ClusterPage,
+} from './cluster-page.ts';
 import { statusOf, terminateWorker, workersOf } from './session.ts';
 
 let cluster: ClusterPage;
@@ -39,7 +49,6 @@ test.afterEach(async () => {
 const dedicated = (): number => page.workers().length;
 const machine = (name: string) => cluster.target(`machine:${name}`);
 const component = (id: string) => cluster.target(`component:${id}`);
-const speed = (name: string) => page.getByRole('radio', { name, exact: true });
 
 /** The output of the last command on the screen. */
 async function printed(command: string): Promise<string> {
@@ -48,7 +57,8 @@ async function printed(command: string): Promise<string> {
   await expect(cluster.terminal).toHaveText('laptop:~$');
   await run(cluster, command);
   await expect(cluster.terminal).toHaveText(/\S[^]*laptop:~\$\s*$/);
-  return cluster.terminal.innerText();
+  // A long line wraps.
+  return (await cluster.terminal.innerText()).replaceAll(/(?<=[^\n]{80})\n/g, '');
 }
 
 test("the cluster uses more than twenty workers, and a power-off ends only its machine's", async () => {
@@ -88,7 +98,7 @@ test("the editor's Deployment runs on several machines, answers visitors and log
     await expect(machine(worker).locator(RUNNING_PODS)).toHaveCount(2);
 
   await expect.poll(async () => (await printed('kubectl get deployment web')).includes('6/6')).toBe(true);
-  await page.getByRole('tab', { name: 'Internet' }).click();
+  await showPanel(page, 'Internet');
   await page.getByLabel('address').fill('http://10.0.0.22:30080/');
   const pages = page.getByText('Welcome to nginx!');
   const open = page.getByRole('button', { name: 'Open', exact: true });
@@ -187,16 +197,15 @@ test('speeds, pause and step', async () => {
     ['max', Infinity],
     ['1×', 1],
   ] as const) {
-    await speed(name).click();
+    await setSpeed(page, name);
     await expect.poll(async () => (await statusOf(page)).speed).toBe(value);
-    await expect(speed(name)).toBeChecked();
   }
-  await page.getByTitle('Pause (Space)').click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeVisible();
   const paused = await statusOf(page);
   await page.waitForTimeout(300);
   expect((await statusOf(page)).now).toBe(paused.now);
-  await page.getByRole('button', { name: 'Step one event' }).click();
+  await page.getByRole('button', { name: 'Step forward' }).click();
   await expect.poll(async () => (await statusOf(page)).events).toBeGreaterThan(paused.events);
   const stepped = await statusOf(page);
   expect(stepped.now).toBeGreaterThan(paused.now);
@@ -251,7 +260,7 @@ function save(path: string, text: string): Promise<unknown> {
 }
 
 test('reset with another seed and size', async () => {
-  await page.getByTitle('New cluster').click();
+  await choose(page, 'New cluster');
   await page.getByLabel('Seed').fill('7');
   await page.getByLabel(/^Control-plane machines/).selectOption('1');
   await page.getByLabel('Workers').fill('2');
@@ -267,8 +276,8 @@ test('a saved run replays identically, and a damaged file gets a helpful message
   await dropFault(cluster, 'kill', component('worker-1/kubelet'), { x: 0.5, y: 0.5 });
   await expect(component('worker-1/kubelet')).toHaveAttribute('data-state', 'exited');
   await expect(component('worker-1/kubelet')).toHaveAttribute('data-state', 'running');
-  await page.getByTitle('Pause (Space)').click();
-  await page.getByRole('button', { name: 'Share or save this run' }).click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Save as a file' }).click(),

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
 import { expect, test, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { booted, openCluster, run, type ClusterPage } from './cluster-page.ts';
+import { booted, choose, expectSpeed, openCluster, run, type ClusterPage } from './cluster-page.ts';
 import { autosavesOf, recordingOf, statusOf } from './session.ts';
 
 const TINY = '#controlPlanes=1&workers=1&placement=in-thread';
@@ -55,7 +55,7 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
     .poll(async () => (await autosavesOf(page)).map((text) => /(first|second)-tab\\n/.exec(text)?.[1]).sort())
     .toEqual(['first', 'second']);
   await page.close();
-  await button(second.page, 'Files').click();
+  await choose(second.page, 'Files');
   await button(second.page, 'Saved runs').click();
   await button(second.page, 'Copy files here').click();
   await said(second.page, 'Copied 2 files');
@@ -106,10 +106,10 @@ test('the terminal takes pasted text and endless output, and files come and go @
     document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
   });
   await said(page, 'Copied utf16.txt');
-  await button(page, 'Files').click();
+  await choose(page, 'Files');
   await page.locator('[webkitdirectory]').setInputFiles('src/ui/session/fixtures');
   await said(page, 'Copied fixtures/');
-  await button(page, 'Files').click();
+  await choose(page, 'Files');
   await expect(button(page, 'Download fixtures/autosave-1.json')).toBeVisible();
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download all').click()]);
   const zip = unzipSync(await readFile(await download.path()));
@@ -127,7 +127,7 @@ test('a pasted link opens, its replay can pause and end, and a hub that hangs is
   await page.evaluate((hash) => (location.hash = hash), `run=${deflateRawSync(endless).toString('base64url')}`);
   await expect(page.getByRole('region', { name: 'Replay' })).toContainText('of 2500000:00:00');
   await expect(cluster.terminal).toContainText('early');
-  await expect(page.getByRole('radio', { name: 'max' })).toBeChecked();
+  await expectSpeed(page, 'max');
   await button(page, 'Pause').click();
   await expect(button(page, 'Resume the replay')).toBeVisible();
   await button(page, 'End here').click();
@@ -141,7 +141,7 @@ test('a pasted link opens, its replay can pause and end, and a hub that hangs is
   const hub = page.workers().find((worker) => worker.url().includes('/hub'));
   await hub?.evaluate('setTimeout(() => { for (;;); })');
   await expect(page.getByRole('alert')).toContainText('The last input was: echo culprit');
-  await button(page, 'Share or save this run').click();
+  await button(page, 'Share').click();
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a file').click()]);
   expect(await readFile(await download.path(), 'utf8')).toContain('"line": "echo before > kept.txt"');
   await page.keyboard.press('Escape');

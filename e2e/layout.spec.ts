@@ -1,7 +1,7 @@
 // The page's frame at every size, on one page that stays open from test to test.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, openCluster, run, RUNNING_PODS, smallTargets, type ClusterPage } from './cluster-page.ts';
+import { boxOf, choose, openCluster, run, RUNNING_PODS, smallTargets, type ClusterPage } from './cluster-page.ts';
 
 test.describe.configure({ mode: 'serial' });
 
@@ -65,12 +65,12 @@ test('panels are resized by mouse and keyboard, collapse and come back', async (
   await expect(dock).toBeVisible();
 });
 
-test('one key and one button show the map alone; a fault, the selection and the clock stay usable @full', async () => {
+test('Present shows the picture and the sentence; a fault, the selection and the clock stay usable @full', async () => {
   const before = await boxOf(map());
-  await page.getByRole('button', { name: 'Show the map alone' }).click();
+  await page.getByRole('tab', { name: 'Present' }).click();
   await expect(page.getByRole('region', { name: 'dock' })).toBeHidden();
   const alone = await boxOf(map());
-  expect(alone.width * alone.height).toBeGreaterThan(before.width * before.height * 2);
+  expect(alone.width * alone.height).toBeGreaterThan(1280 * 720 * 0.75);
   await cluster.target('machine:worker-1').focus();
   await page.keyboard.press('x');
   await page.keyboard.press('Enter');
@@ -92,6 +92,8 @@ test('the etcd log hides lease renewals, and one click finds your last write @fu
   // By then its pods have written more than the log shows.
   await expect(page.locator(RUNNING_PODS)).toHaveCount(12);
   await expect(renewal).toHaveCount(0);
+  // A low log hides this switch.
+  for (let rem = 0; rem < 3; rem++) await edge('Terminal').press('ArrowUp');
   await page.getByRole('checkbox', { name: 'Lease renewals' }).check();
   await expect(renewal.first()).toBeAttached();
   const own = log.getByRole('row').filter({ has: page.getByTitle('you wrote this') });
@@ -115,6 +117,10 @@ test('events and beliefs are readable at 1280, with names instead of ids @full',
   await page.getByRole('tablist', { name: 'records' }).getByRole('tab', { name: 'Events' }).click();
   const message = page.getByRole('region', { name: 'events' }).getByRole('cell').nth(3);
   expect((await boxOf(message)).width).toBeGreaterThan(300);
+  await page.getByLabel('Filter the events').fill('scaled DEPLOYMENT/many');
+  await expect(page.getByRole('region', { name: 'events' }).locator('tbody tr')).toHaveText([/from 0 to 12/]);
+  await page.getByLabel('Warnings only').check();
+  await expect(page.getByText('No event matches.')).toBeVisible();
   const inspector = page.getByRole('complementary', { name: 'inspector' });
   await cluster.target('machine:cp-1').click({ position: { x: 100, y: 8 } });
   await inspector.getByRole('tab', { name: 'Belief' }).click();
@@ -138,7 +144,7 @@ test('the timeline is one line with flags, and expands to all lanes @full', asyn
 
 test('the editor fills the window, and Escape gives the map back @full', async () => {
   await page.getByRole('tab', { name: 'Editor' }).click();
-  await page.getByRole('button', { name: 'Enlarge the editor' }).click();
+  await choose(page, 'Enlarge', 'More terminals');
   const editor = page.locator('.monaco-editor').first();
   await expect.poll(async () => (await boxOf(editor)).height).toBeGreaterThan(600);
   expect(await width(editor)).toBe(1280);
@@ -147,13 +153,35 @@ test('the editor fills the window, and Escape gives the map back @full', async (
   await page.getByRole('tab', { name: 'Terminal 1' }).click();
 });
 
+test('Work has the editor beside the terminal, which never both clips and wraps a line', async () => {
+  await page.getByRole('button', { name: 'Close the inspector' }).click();
+  await page.getByRole('tab', { name: 'Work' }).click();
+  await page.getByRole('button', { name: 'Editor', exact: true }).or(page.locator('.monaco-editor').first()).click();
+  const [screen, editor] = [
+    page.locator('[translate]:has(> * > .xterm:visible)'),
+    page.locator('.monaco-editor').first(),
+  ];
+  expect((await boxOf(editor)).x).toBeGreaterThanOrEqual(await width(screen));
+  const rows = cluster.terminal.locator('> div');
+  await run(cluster, 'clear; kubectl get nodes --show-labels');
+  await expect(screen).toHaveAttribute('data-clipped');
+  await expect(rows.filter({ hasText: /^worker-3 .*kubernetes.io\/os=linux/ })).toHaveCount(1);
+  await run(cluster, 'echo $(seq 100)');
+  await expect(rows.filter({ hasText: /^1 2 3/ })).not.toContainText('100');
+  await expect(screen).not.toHaveAttribute('data-clipped');
+  await page.getByRole('button', { name: 'Close the editor' }).click();
+  await expect.poll(() => width(screen)).toBe(1280);
+  await page.getByRole('tab', { name: 'Explore' }).click();
+});
+
 /** The last two are 1280×720 and 1024×768 at 150 % zoom. */
 const SIZES = ['1024x768', '1280x720', '1920x1080', '853x480', '683x512', '390x844'];
 
 for (const theme of ['light', 'dark'])
   test(`nothing is cut, nothing scrolls at any size, and the page passes the accessibility rules, ${theme}${theme === 'dark' ? ' @full' : ''}`, async () => {
-    const other = page.getByRole('button', { name: `Use the ${theme} theme` });
-    if ((await other.count()) > 0) await other.click();
+    if (theme === 'dark') await choose(page, 'Use the dark theme');
+    // Each theme tries another layout.
+    await page.getByRole('tab', { name: theme === 'dark' ? 'Work' : 'Explore' }).click();
     for (const size of SIZES) {
       const [wide = 0, tall = 0] = size.split('x').map(Number);
       await page.setViewportSize({ width: wide, height: tall });
@@ -194,15 +222,10 @@ function cutAt(of: Page): Promise<string[]> {
   });
 }
 
-test('a phone shows the map and one sentence @full', async () => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expect(map()).toBeVisible();
-  await expect(page.getByText('on a larger screen')).toBeVisible();
-  await expect(page.getByRole('region', { name: 'dock' })).toBeHidden();
-  await page.setViewportSize({ width: 1280, height: 720 });
-});
-
-test('the page remembers its panels, and damaged memories do no harm @full', async () => {
+test('the page remembers its layout and panels, and damaged memories do no harm @full', async () => {
+  await page.reload();
+  await expect(page.getByRole('tab', { name: 'Work' })).toHaveAttribute('aria-selected', 'true');
+  await page.getByRole('tab', { name: 'Explore' }).click();
   await edge('Timeline').focus();
   await page.keyboard.press('Enter');
   await page.reload();
@@ -219,7 +242,7 @@ test('the page follows the theme of the system until the user chooses one @full'
     await page.emulateMedia({ colorScheme });
     await expect(shown).toHaveAttribute('data-theme', colorScheme);
   }
-  await page.getByRole('button', { name: 'Use the dark theme' }).click();
+  await choose(page, 'Use the dark theme');
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.emulateMedia({ colorScheme: 'light' });
   await expect(shown).toHaveAttribute('data-theme', 'dark');

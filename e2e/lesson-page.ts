@@ -47,19 +47,11 @@ export class LessonPage {
 
   /** The text of the column, with its buttons. */
   async read(): Promise<string> {
-    await this.showLesson();
     return this.panel.innerText();
-  }
-
-  /** Brings the lesson back, if the inspector covers it. */
-  async showLesson(): Promise<void> {
-    const tab = this.page.getByRole('button', { name: '← Lesson' });
-    if (await tab.isVisible()) await tab.click();
   }
 
   /** Answers the open question: a time in seconds (the flag stops at or after it), a number, or the labels of options. */
   async answer(guess: number | string | RegExp | readonly (string | RegExp)[]): Promise<void> {
-    await this.showLesson();
     const form = this.panel.getByRole('form', { name: 'prediction' });
     if (typeof guess !== 'number') for (const label of [guess].flat()) await form.getByLabel(label).first().check();
     else if ((await form.getAttribute('data-kind')) === 'when') await moveFlag(form.getByRole('slider'), guess);
@@ -69,13 +61,11 @@ export class LessonPage {
 
   /** Presses a button of the lesson, such as "Hint", "Show me", "Next" or a command in the text. */
   async press(name: string | RegExp): Promise<void> {
-    await this.showLesson();
     await this.panel.getByRole('button', { name, exact: true }).first().click();
   }
 
   /** Presses an entry of the lesson's menu, such as "Restart the step". */
   async choose(name: string): Promise<void> {
-    await this.showLesson();
     await this.panel.getByRole('button', { name: 'Restart or leave the lesson' }).click();
     await this.page.getByRole('menuitem', { name }).click();
   }
@@ -91,7 +81,6 @@ export class LessonPage {
 
   /** Skips the wait, unless the result is there already. A skip ends after ten minutes of the cluster's time. */
   async skipToResult(): Promise<void> {
-    await this.showLesson();
     // The button can go at any moment, so a real click could wait for ever.
     await this.panel
       .getByRole('button', { name: 'Skip the wait' })

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, dropFault, SMALL } from './cluster-page.ts';
+import { boxOf, choose, dropFault, SMALL } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { recordingOf, statusOf } from './session.ts';
 
@@ -39,7 +39,11 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress', as
   await picture(page, 'predict');
   await expectAccessible(page, PANEL);
   const [map, column] = [await boxOf(target('machine:worker-3')), await boxOf(panel)];
-  expect(map.x + map.width).toBeLessThan(column.x);
+  expect(map.x).toBeGreaterThan(column.x + column.width);
+  await expect(page.getByRole('tab', { name: 'Work' })).toHaveAttribute('aria-selected', 'true');
+  expect(column.height).toBe(680);
+  expect(await terminal.locator('> div').count()).toBeGreaterThanOrEqual(18);
+  await expect(panel.getByRole('button', { name: 'Predict' })).toBeInViewport({ ratio: 1 });
 
   // The cluster waits for the guess, but commands work.
   await lesson.type('kubectl get nodes');
@@ -54,7 +58,7 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress', as
   await picture(page, 'choice');
   await lesson.answer('Every visit fails.');
   await picture(page, 'task');
-  await dropFault({ page, terminal, target }, 'power-off', target('machine:worker-2'), { x: 0.5, y: 0.1 });
+  await dropFault({ page, terminal, target }, 'power-off', target('machine:worker-2'), { x: 0.3, y: 0.1 });
   await expect(story).toContainText('NotReady');
   await picture(page, 'wait');
   await lesson.skipToResult();
@@ -63,7 +67,6 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress', as
   await expect(panel).toContainText('The run shows: Some visits fail.');
   await expect.poll(() => statusOf(page)).toMatchObject({ running: true, speed: 1 });
   await picture(page, 'result');
-  await lesson.press('More below');
   await lesson.press('Why?');
   await expect(panel).toContainText('you powered off worker-2');
   await picture(page, 'why');
@@ -124,6 +127,7 @@ test('an exercise hides its diagnosis, refuses a dodge, and has variants @full',
   await picture(page, 'exercise');
   await card.getByRole('button').first().click();
   await expect(page.getByRole('tabpanel', { name: 'why' })).toContainText('The exercise hides the explanation.');
+  await expect(panel.getByRole('button', { name: 'Show me' })).toBeInViewport();
   await picture(page, 'inspector');
   await page.getByRole('tabpanel', { name: 'why' }).getByRole('button', { name: 'Show the diagnosis' }).click();
   await expect(page.getByRole('tabpanel', { name: 'why' })).toContainText('app=shpo');
@@ -152,7 +156,7 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   const load = (content: string) =>
     editor.getByLabel('Open a file').setInputFiles({ name: 'a.md', mimeType: '', buffer: Buffer.from(content) });
   const edit = async (button: string): Promise<void> => {
-    await page.getByRole('button', { name: 'Lessons', exact: true }).click();
+    await page.getByRole('button', { name: 'Course', exact: true }).click();
     await page.getByRole('button', { name: button }).click();
   };
   await page.goto(`./${SMALL}`);
@@ -169,7 +173,7 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   await lesson.ready();
   await lesson.type('kubectl get namespaces');
   await expect(lesson.terminal).toContainText('prepared');
-  await page.getByRole('button', { name: /^Connect kubectl/ }).click();
+  await choose(page, 'Connect kubectl');
   await expect(page.getByRole('dialog')).toContainText('without a way in for kubectl');
   await page.keyboard.press('Escape');
   await lesson.press('Back to the editor');

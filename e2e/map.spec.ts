@@ -1,6 +1,6 @@
 // The map and the inspector beside it, on one page that stays open from test to test.
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { boxOf, openCluster, run, RUNNING_PODS, SMALL, type ClusterPage } from './cluster-page.ts';
+import { boxOf, openCluster, run, RUNNING_PODS, showPanel, SMALL, type ClusterPage } from './cluster-page.ts';
 
 test.describe.configure({ mode: 'serial' });
 
@@ -211,7 +211,7 @@ test('a request to worker-1 that ends on worker-2 is drawn through worker-1 @ful
     `kubectl run web --image=nginx --port=80 --overrides='{"spec":{"nodeName":"worker-2"}}' && kubectl expose pod web --type=NodePort`,
   );
   await expect(pod('web')).toHaveAttribute('data-shape', 'running');
-  await page.getByRole('tab', { name: 'Internet' }).click();
+  await showPanel(page, 'Internet');
   const card = await cluster.target('machine:worker-1').evaluate((element) => {
     const node = element.closest<HTMLElement>('.react-flow__node');
     const [x = 0, y = 0] = (node?.style.transform.match(/[\d.]+/g) ?? []).map(Number);

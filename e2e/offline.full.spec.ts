@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { devices, expect, test, type Page } from '@playwright/test';
 import type { Step } from '../src/ui/saved-work/offline.ts';
-import { booted, openCluster, SMALL } from './cluster-page.ts';
+import { booted, choose, expectSpeed, openCluster, SMALL } from './cluster-page.ts';
 import { serveDist } from './serve-dist.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -24,7 +24,7 @@ const questionOf = (page: Page) => page.getByRole('region', { name: 'Keep Kubari
 
 /** Resolves when the browser has the files that the page has loaded. */
 async function openChoice(page: Page): Promise<void> {
-  await button(page, 'Files').click();
+  await choose(page, 'Files');
   await button(page, 'Saved runs').click();
   await expect(choiceOf(page)).toBeVisible();
 }
@@ -34,7 +34,7 @@ async function isWhole(page: Page): Promise<void> {
   // An update that has no new file may be whole already.
   await button(page, 'Keep it now').evaluateAll((all: HTMLElement[]) => all[0]?.click());
   await page.keyboard.press('Escape');
-  await button(page, 'Files').click();
+  await choose(page, 'Files');
   await expect(page.getByText('Offline use: all of Kubarium is ready.')).toBeVisible({ timeout: 200_000 });
   await page.keyboard.press('Escape');
 }
@@ -76,7 +76,7 @@ async function passDelay(page: Page): Promise<void> {
 const TINY = '#controlPlanes=1&workers=0&placement=in-thread';
 const MB = 1_000_000;
 
-const isReady = (page: Page) => expect(page.getByRole('radio', { name: '1×', exact: true })).toBeChecked();
+const isReady = (page: Page) => expectSpeed(page, '1×');
 
 test('after the first visit the page boots a cluster without a server, and a new build shows at the next reload', async ({
   page,
@@ -210,7 +210,7 @@ test('a phone asks first, remembers a refusal, and still opens offline', async (
     await page.reload();
     await booted(page);
     served.pause(false);
-    await button(page, 'Saved runs and offline use').click();
+    await choose(page, 'Saved runs');
     await expect(choiceOf(page)).toContainText('only the parts that you use');
     await passDelay(page);
     await expect(questionOf(page)).toHaveCount(0);

@@ -1,6 +1,16 @@
 // The cluster that every visitor gets, with a worker for each machine, on one page that stays open from test to test.
 import { expect, test } from '@playwright/test';
-import { boxOf, dropFault, openCluster, run, RUNNING_PODS, SMALL, type ClusterPage } from './cluster-page.ts';
+import {
+  boxOf,
+  dropFault,
+  openCluster,
+  run,
+  RUNNING_PODS,
+  setSpeed,
+  showPanel,
+  SMALL,
+  type ClusterPage,
+} from './cluster-page.ts';
 import { replayInNode } from './replay.ts';
 import { recordingOf, statusOf } from './session.ts';
 
@@ -39,7 +49,7 @@ test.describe('a highly available cluster', () => {
       await expect(cluster.target(`machine:${worker}`).locator(RUNNING_PODS)).toHaveCount(2);
 
     await run(cluster, 'kubectl wait --for=condition=available deployment/web');
-    await page.getByRole('tab', { name: 'Internet' }).click();
+    await showPanel(page, 'Internet');
     await page.getByLabel('address').fill('http://10.0.0.21:30080/');
     // kube-proxy may need a second to learn the endpoints.
     await expect(async () => {
@@ -60,7 +70,7 @@ test.describe('a highly available cluster', () => {
     await expect(page.getByText('you typed')).toBeVisible();
     await page.getByText('3 of 6 nodes fit').click();
     await expect(page.getByRole('complementary').getByRole('table')).toContainText('worker-3');
-    await page.getByRole('tab', { name: 'Checks' }).click();
+    await showPanel(page, 'Checks');
     await expect(page.getByText(/^\d+ checks pass$/)).toBeVisible();
   });
 
@@ -103,7 +113,7 @@ test.describe('a highly available cluster', () => {
 
   test('input never becomes markup @full', async () => {
     const { page } = cluster;
-    await page.getByRole('tab', { name: 'Internet' }).click();
+    await showPanel(page, 'Internet');
     await page.getByLabel('how often').selectOption({ index: 0 });
     await page.getByLabel('address').fill('<img src=x onerror=alert(1)>');
     await page.getByRole('button', { name: 'Open', exact: true }).click();
@@ -117,9 +127,9 @@ test.describe('a highly available cluster', () => {
     await run(cluster, 'kubectl explain deployment.spec.strategy.type | grep enum');
     await expect(cluster.terminal).toContainText('Possible enum values:');
     await sixFaults(cluster);
-    await page.getByRole('radio', { name: '10×', exact: true }).click();
+    await setSpeed(page, '10×');
     await page.waitForTimeout(1_500);
-    await page.getByTitle('Pause (Space)').click();
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeVisible();
     expect((await statusOf(page)).placement).toBe('workers');
     const recording = await recordingOf(page);
@@ -198,7 +208,7 @@ test('commands typed during a pause run afterwards @full', async ({ page }) => {
   const cluster = await openCluster(page, SMALL);
   await run(cluster, 'kubectl get nodes');
   await expect(cluster.terminal).toContainText('worker-2');
-  await page.getByTitle('Pause (Space)').click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.locator('.xterm:visible').click();
   await page.keyboard.type('kubectl get ns defau');
   await page.keyboard.press('Tab');

@@ -1,6 +1,6 @@
 // The past, the terminal and recordings, on one page that stays open from test to test.
 import { expect, test, type Page } from '@playwright/test';
-import { openCluster, run, SMALL, type ClusterPage } from './cluster-page.ts';
+import { choose, openCluster, run, setSpeed, SMALL, type ClusterPage } from './cluster-page.ts';
 import { passTime, recordingOf, resumeRun, statusOf } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -40,18 +40,18 @@ test('the past is a recorded broadcast: it replays and steps while the cluster g
   expect(before.running).toBe(true);
   await expect.poll(async () => (await statusOf(page)).now).toBeGreaterThan(before.now);
 
-  await page.getByRole('button', { name: 'Step one event' }).click();
+  await page.getByRole('button', { name: 'Step forward' }).click();
   await expect(clock()).toHaveText(/^0:01\.0/);
-  await page.getByRole('button', { name: 'Replay' }).click();
+  await page.getByRole('button', { name: 'Replay', exact: true }).click();
   await expect(past()).toContainText('replaying');
   await expect(clock()).not.toHaveText(/^0:01\./);
-  await page.getByTitle('Pause (Space)').click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(past()).not.toContainText('replaying');
   expect((await statusOf(page)).running).toBe(true);
 
   // At the end of the record the page is live again.
-  await page.getByRole('radio', { name: 'max' }).click();
-  await page.getByRole('button', { name: 'Replay' }).click();
+  await setSpeed(page, 'max');
+  await page.getByRole('button', { name: 'Replay', exact: true }).click();
   await expect(past()).toHaveCount(0);
   expect((await statusOf(page)).speed).toBe(1);
 });
@@ -63,26 +63,26 @@ test('lines typed while a command runs are run when it ends; a paused run says s
   await expect(cluster.terminal).toContainText('$ echo $((40 + 2))42');
 
   await page.keyboard.press('Escape');
-  await page.getByTitle('Pause (Space)').click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page.getByText('The run is paused: commands run after you resume it.')).toBeVisible();
   await page.locator('.xterm:visible').click();
   await type('kubectl get namespaces');
   await expect(cluster.terminal).not.toContainText('kube-node-lease');
-  await page.getByTitle('Run (Space)').click();
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(cluster.terminal).toContainText('kube-node-lease');
   await expect(page.getByText('The run is paused')).toHaveCount(0);
 });
 
 test('the keyboard leaves terminal and editor with Escape, and reaches the etcd log @full', async () => {
   await page.locator('.xterm:visible').click();
-  await expect(page.getByText('Esc leaves the terminal')).toBeVisible();
+  await expect(page.getByText('Esc leaves')).toBeVisible();
   await page.keyboard.press('Escape');
   for (let i = 0; i < 12 && !(await page.getByRole('region', { name: 'etcd log' }).evaluate(isFocused)); i++)
     await page.keyboard.press('Tab');
   await expect(page.getByRole('region', { name: 'etcd log' })).toBeFocused();
   await page.keyboard.press('`');
   await page.keyboard.press('Shift+Tab');
-  await expect(page.getByRole('button', { name: 'Enlarge the terminal' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Follow my command' })).toBeFocused();
   await page.getByRole('tab', { name: 'Editor' }).click();
   await page.getByLabel('manifest').first().focus();
   await page.keyboard.press('Escape');
@@ -94,7 +94,7 @@ const isFocused = (element: Element): boolean => element === document.activeElem
 
 test('a damaged file is refused inside the dialog, and the run goes on @full', async () => {
   const before = await statusOf(page);
-  await page.getByRole('button', { name: 'Share or save this run' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from('{"format":') };
   await page.locator('input[type=file]').setInputFiles(file);
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('it is not JSON. Export the run again');
@@ -103,14 +103,14 @@ test('a damaged file is refused inside the dialog, and the run goes on @full', a
 });
 
 test('a run in which somebody typed exit replays, with the commands and their outputs @full', async () => {
-  await page.getByRole('button', { name: 'New terminal' }).click();
+  await choose(page, 'New terminal', 'More terminals');
   await run(cluster, 'echo $((6 * 7)) from the second');
   await page.getByRole('tab', { name: 'Terminal 1' }).click();
   await run(cluster, 'fault latency 5ms worker-1');
   await run(cluster, 'exit');
-  await page.getByTitle('Pause (Space)').click();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   const recording = await recordingOf(page);
-  await page.getByRole('button', { name: 'Share or save this run' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const buffer = Buffer.from(JSON.stringify(recording));
   await page.locator('input[type=file]').setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
   await expect(page.getByText('This is the recorded run, event for event.').first()).toBeAttached();

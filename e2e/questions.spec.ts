@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { openCluster, run, smallTargets, type ClusterPage } from './cluster-page.ts';
+import { choose, openCluster, run, smallTargets, type ClusterPage } from './cluster-page.ts';
 import { passTime } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -19,7 +19,7 @@ const fault = (command: string): Promise<unknown> =>
 
 /** Two clicks, with nothing selected before. */
 async function ask(question: string): Promise<void> {
-  await page.getByRole('navigation', { name: 'palette' }).getByRole('button', { name: 'Questions' }).click();
+  await choose(page, 'Questions');
   await inspector.getByRole('button', { name: question }).click();
 }
 
@@ -50,7 +50,7 @@ test.beforeAll(async ({ browser }) => {
 test.afterAll(() => page.context().close());
 
 test('each of the fourteen questions has its answer after two clicks, in at most seven rows', async () => {
-  await page.getByRole('button', { name: 'Questions' }).click();
+  await choose(page, 'Questions');
   await expect(inspector.getByRole('list', { name: 'questions' }).getByRole('button')).toHaveCount(14);
   expect((await new AxeBuilder({ page }).include('aside').analyze()).violations).toEqual([]);
   for (const [question, sentence] of [

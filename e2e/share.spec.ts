@@ -26,7 +26,7 @@ test.describe.serial('a shared run', () => {
   test.afterAll(() => page.context().close());
 
   const openFile = async (text: string): Promise<void> => {
-    await button(page, 'Share or save this run').click();
+    await button(page, 'Share').click();
     const chosen = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) };
     await page.getByLabel('Open a file').setInputFiles(chosen);
   };
@@ -42,7 +42,7 @@ test.describe.serial('a shared run', () => {
     await button(page, 'Step back').click();
     await expect(clockOf(page)).toHaveAttribute('title', /earlier moment/);
     moment = (await clockOf(page).textContent()) ?? '';
-    await button(page, 'Share or save this run').click();
+    await button(page, 'Share').click();
     await page.getByLabel('Title').fill(TITLE);
     await button(page, 'Copy a link').click();
     link = await page.getByLabel('link to this run').inputValue();
@@ -135,7 +135,7 @@ test.describe.serial('a shared run', () => {
     await expect(cardOf(page)).toContainText('This run is 0:02 long.');
     await said(page, 'All inputs were replayed.');
     await expect(page.locator('.xterm-rows:visible')).toContainText('from-an-old-link');
-    await button(page, 'Share or save this run').click();
+    await button(page, 'Share').click();
     await button(page, 'Copy a link').click();
     await expect(page.getByRole('dialog')).toContainText(/The link would have \d,\d+ characters/);
     await expect(page.getByLabel('link to this run')).toHaveCount(0);

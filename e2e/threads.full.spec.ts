@@ -1,12 +1,12 @@
 import AxeBuilder from '@axe-core/playwright';
 import { devices, expect, test, type Page } from '@playwright/test';
-import { booted, openCluster, run } from './cluster-page.ts';
+import { booted, choose, openCluster, run } from './cluster-page.ts';
 import { replayInNode } from './replay.ts';
 import { serveDist } from './serve-dist.ts';
 import { passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
 
 const SMALLEST = '#controlPlanes=1&workers=1';
-const threadsButton = (page: Page) => page.getByRole('button', { name: /^\d+ threads?$/ });
+const threads = (page: Page) => page.getByRole('banner').getByText(/^\d+ threads?$/);
 
 /** A paused run leaves the workers time to catch up, also on a busy computer. */
 async function untilWorkersLead(page: Page): Promise<void> {
@@ -17,7 +17,7 @@ async function untilWorkersLead(page: Page): Promise<void> {
   await expect.poll(async () => (await statusOf(page)).placement, { timeout: 300_000 }).toBe('workers');
   // A pause tells the page the status.
   await pauseRun(page);
-  await expect(threadsButton(page)).toHaveAccessibleName(/^\d\d threads$/);
+  await expect(threads(page)).toHaveText(/^\d\d threads$/);
 }
 
 test('workers end in a long hurry and come back, and the user can choose one thread', async ({ page }) => {
@@ -26,13 +26,13 @@ test('workers end in a long hurry and come back, and the user can choose one thr
   await untilWorkersLead(page);
   await passTime(page, 11 * 60);
   await onlyTheHub();
-  await expect(threadsButton(page)).toHaveAccessibleName('1 thread');
+  await expect(threads(page)).toHaveText('1 thread');
   await untilWorkersLead(page);
   await resumeRun(page);
   await run(cluster, 'kubectl get nodes');
   await expect(cluster.terminal).toContainText(/worker-1\s+Ready/);
 
-  await threadsButton(page).click();
+  await choose(page, 'Threads');
   const dialog = page.getByRole('dialog', { name: 'Threads' });
   await expect(dialog.getByRole('radio', { name: /Automatic.*gets Web Workers/ })).toBeChecked();
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
@@ -46,7 +46,7 @@ test('workers end in a long hurry and come back, and the user can choose one thr
 
   await page.reload();
   await booted(page);
-  await threadsButton(page).click();
+  await choose(page, 'Threads');
   await expect(dialog.getByRole('radio', { name: /^One thread/ })).toBeChecked();
   await expect(dialog.getByRole('status')).toHaveText('The cluster runs in one thread.');
 });
@@ -56,7 +56,7 @@ test('a phone uses one thread until its user asks for workers', async ({ browser
   const page = await context.newPage();
   await page.goto(`./${SMALLEST}`);
   await booted(page);
-  await threadsButton(page).tap();
+  await choose(page, 'Threads');
   await expect(page.getByRole('radio', { name: /Automatic.*gets one thread/ })).toBeChecked();
   await expect(page.getByRole('dialog').getByRole('status')).toHaveText('The cluster runs in one thread.');
   expect(page.workers()).toHaveLength(1);
@@ -72,7 +72,7 @@ test('if a worker cannot be loaded, the page says so and goes on in one thread',
   served.pause(true, /kube-scheduler-/);
   await page.goto(served.url + SMALLEST);
   await booted(page);
-  await threadsButton(page).click();
+  await choose(page, 'Threads');
   const status = page.getByRole('dialog').getByRole('status');
   await expect(status).toContainText(/Web Workers repeat the run|A worker failed/);
   await pauseRun(page);

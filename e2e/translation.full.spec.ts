@@ -5,7 +5,7 @@ import { LessonPage } from './lesson-page.ts';
 import { passTime, statusOf } from './session.ts';
 import { startTranslator, wronglyTranslated } from './translator.ts';
 
-const press = (within: Page | Locator, name: string, role: 'button' | 'tab' = 'button') =>
+const press = (within: Page | Locator, name: string, role: 'button' | 'tab' | 'menuitem' = 'button') =>
   within.getByRole(role, { name }).first().click();
 const plain = async (locator: Locator): Promise<string> => ((await locator.textContent()) ?? '').replace(/[«»]/g, '');
 
@@ -38,7 +38,6 @@ test('a translated lesson works from the guess to Why?', async ({ page }) => {
   await expect(story).toContainText('NotReady');
   await lesson.skipToResult();
   await expect.poll(() => plain(panel)).toMatch(/It took [45]\d s\./);
-  await press(panel, 'More below');
   await press(panel, 'Why?');
   await expect.poll(() => plain(panel)).toContain('you powered off worker-2');
   await expectSound(page);
@@ -74,7 +73,13 @@ test('translated panels and dialogs stay current, and keep names and code', asyn
     ['Events', 'Scheduled'],
     ['Checks', 'checks pass'],
   ] as const) {
-    await press(records, name, 'tab');
+    if (name === 'Dashboard' || name === 'Events') await press(records, name, 'tab');
+    else
+      for (const [label, role] of [
+        ['More panels', 'button'],
+        [name, 'menuitem'],
+      ] as const)
+        await press(page, label, role);
     await expect(page.locator('[data-records]')).toContainText(text);
     await expectSound(page);
   }
@@ -84,8 +89,10 @@ test('translated panels and dialogs stay current, and keep names and code', asyn
   await press(page, 'Editor', 'tab');
   await expect(page.locator('.monaco-editor .view-lines')).toContainText('apiVersion');
   await expect(page.getByRole('button', { name: 'Help' }).first()).toBeInViewport({ ratio: 1 });
-  for (const name of ['Help', 'Files', 'New cluster', 'Share or save this run']) {
-    await press(page, name);
+  for (const name of ['Help', 'Files', 'New cluster', 'Share']) {
+    const isInMenu = name === 'Files' || name === 'New cluster';
+    if (isInMenu) await press(page, 'Menu');
+    await press(page, name, isInMenu ? 'menuitem' : 'button');
     await expect(page.getByRole('dialog').getByRole('heading').first()).toContainText('«');
     await expectSound(page);
     await page.keyboard.press('Escape');

@@ -59,7 +59,7 @@ for (const [placement, options] of [
 
     await page.goto('./#controlPlanes=1&workers=1&placement=in-thread');
     await booted(page);
-    await page.getByRole('button', { name: 'Share or save this run' }).click();
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
     const buffer = Buffer.from(JSON.stringify(recording));
     await page.getByLabel('Open a file').setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
     const replayed = () => page.evaluate(() => window.kubarium.session()?.status());
@@ -80,17 +80,18 @@ test('WebKit plays a step of a lesson, and its editor checks and applies a manif
   await expect.poll(stage).toBe('reveal');
 
   // The tools of the etcd log stay inside the page.
+  await webkit.click('[aria-label="terminals"] [role="tab"]:nth-child(2)');
   const right = () =>
     document.querySelector('[aria-label="etcd log"]')?.parentElement?.querySelector('select')?.getBoundingClientRect()
       .right;
+  await expect.poll(() => webkit.evaluate(right)).toBeGreaterThan(1000);
   expect(await webkit.evaluate(right)).toBeLessThan(1280);
 
-  await webkit.click('[aria-label="terminals"] [role="tab"]:last-child');
+  await webkit.click('[aria-label="dock"] [class*="opener"]');
   await expect.poll(textOf(webkit, '.monaco-editor .view-line')).toContain('apiVersion');
   await webkit.click('[title^="Saves the file"]');
   await expect.poll(textOf(webkit, '.xterm-rows')).toMatch(/apply -f web\.yaml.*(created|configured|invalid)/s);
   // The mark comes from the editor's own worker.
-  await webkit.click('[aria-label="terminals"] [role="tab"]:last-child');
   await webkit.click('.monaco-editor .view-line');
   await webkit.type('\n]');
   await expect

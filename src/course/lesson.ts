@@ -92,6 +92,8 @@ export interface Show {
   /** `on`, `off`, or the believer: `cp-1/kube-scheduler`. */
   readonly belief?: string;
   readonly traffic?: 'all' | 'usual';
+  /** Labels, selectors, tolerations and requests in the Apps view. */
+  readonly details?: 'on' | 'off';
   /** The editor opens this file. */
   readonly editor?: string;
   /** Opens "Follow my command". */

@@ -19,6 +19,7 @@ const SHOW: Readonly<Record<string, (text: string) => Partial<Show>>> = {
   records: (text) => ({ records: oneOf(['etcd', 'dashboard', 'messages', 'events', 'invariants', 'internet'])(text) }),
   belief: (text) => ({ belief: /\/|\{\{/.test(text) ? text : oneOf(['on', 'off', 'MACHINE/PROGRAM'])(text) }),
   traffic: (text) => ({ traffic: oneOf(['all', 'usual'])(text) }),
+  details: (text) => ({ details: oneOf(['on', 'off'])(text) }),
   editor: (editor) => ({ editor }),
   follow: (text) => ({ follow: oneOf(['on', 'off'])(text) }),
   speed(text) {

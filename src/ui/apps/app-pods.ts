@@ -1,11 +1,12 @@
 import type { Pod } from '../../api/types.gen.ts';
+import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { colourOf } from '../stores/colours.ts';
 import type { PodShape, PodView } from '../stores/pods.ts';
 import type { World } from '../stores/world.ts';
 import type { PodMarkText } from '../selectors/pod-marks.ts';
 import { otherScheduler } from '../selectors/other-scheduler.ts';
 import type { AppPod } from './model.ts';
-import type { Entry, Objects } from './objects.ts';
+import { groupBy, type Entry, type Objects } from './objects.ts';
 
 export interface PodSources {
   readonly world: World;
@@ -20,6 +21,7 @@ export function appPodsOf(views: readonly PodView[], { world, objects, words, si
   const entries = new Map(objects('pods').map((entry) => [entry.uid, entry]));
   const claims = new Map(objects('persistentvolumeclaims').map((claim) => [`${claim.namespace}/${claim.name}`, claim]));
   const endpoints = readyEndpoints(objects('endpointslices'));
+  const fresh = newPods(views, entries, world.now);
   return views.map((view) => {
     const entry = entries.get(view.uid);
     const pod = entry?.object ?? {};
@@ -31,12 +33,54 @@ export function appPodsOf(views: readonly PodView[], { world, objects, words, si
       short: shortName(view, pod),
       colour: colourOf(world, view.revision),
       word: wordOf(view, pod, words),
+      isNew: fresh.has(view.uid),
+      waits: isStuck(view, pod) ? waitText(view, entry) : undefined,
       endpoint: endpoints.has(view.uid) ? (answers ? 'live' : 'dead') : undefined,
       disks: disksOf(view, pod, claims),
       labels: pod.metadata?.labels ?? {},
       stale: entry?.stale === true,
     };
   });
+}
+
+/** A pod is new for this long. */
+export const NEW_FOR = MINUTE;
+/** Pods that came within this time came together. */
+const TOGETHER = 5 * SECOND;
+
+function newPods(views: readonly PodView[], entries: ReadonlyMap<string, Entry<'pods'>>, now: Micros): Set<string> {
+  const metadataOf = ({ uid }: PodView) => entries.get(uid)?.object.metadata;
+  const deletedAt = (view: PodView): number => {
+    const { deletionTimestamp = '', deletionGracePeriodSeconds = 0 } = metadataOf(view) ?? {};
+    return Date.parse(deletionTimestamp) - Number(deletionGracePeriodSeconds) * 1_000 || Infinity;
+  };
+  // A Job makes new pods all the time.
+  const lasting = views.filter(({ uid }) => entries.get(uid)?.owner?.kind !== 'Job');
+  const families = groupBy(lasting, ({ controller }) => controller);
+  families.delete('');
+  return new Set(
+    [...families.values()].flatMap((family) => {
+      const first = family.reduce((least, { createdAt }) => Math.min(least, createdAt), Infinity);
+      const lostAt = family.reduce(
+        (least, one) => (one.shape === 'unknown' ? Math.min(least, deletedAt(one)) : least),
+        Infinity,
+      );
+      const isNew = (view: PodView): boolean =>
+        (view.createdAt > first + TOGETHER && now - view.createdAt < NEW_FOR) ||
+        Date.parse(metadataOf(view)?.creationTimestamp ?? '') >= lostAt;
+      return family.flatMap((view) => (isNew(view) && deletedAt(view) === Infinity ? view.uid : []));
+    }),
+  );
+}
+
+/** Only its kubelet removes a deleted pod from the API, and that one is silent. */
+function isStuck({ shape }: PodView, { metadata }: Partial<Pod>): boolean {
+  return shape === 'unknown' && metadata?.deletionTimestamp !== undefined;
+}
+
+/** A StatefulSet's next pod would have the same name. */
+function waitText({ node }: PodView, entry: Entry<'pods'> | undefined): string {
+  return `waits for ${node} to confirm its end${entry?.owner?.kind === 'StatefulSet' ? ', and blocks its replacement' : ''}`;
 }
 
 function isLeaving({ shape }: PodView, { metadata }: Partial<Pod>): boolean {
@@ -67,7 +111,7 @@ function wordOf(view: PodView, pod: Partial<Pod>, words: PodSources['words']): s
   if (node === '' && shape === 'pending') return waitsFor(pod);
   if (isLeaving(view, pod)) return 'deleted';
   if (shape === 'running') return '';
-  if (shape === 'unknown' && pod.metadata?.deletionTimestamp !== undefined) return 'Terminating';
+  if (isStuck(view, pod)) return 'Terminating';
   const statuses = pod.status?.containerStatuses ?? [];
   if (shape === 'pending' && statuses.some(({ state }) => state?.waiting?.reason === 'CreateContainerConfigError'))
     return 'bad config';

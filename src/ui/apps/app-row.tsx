@@ -1,7 +1,9 @@
 import { Fragment, memo, type KeyboardEvent, type ReactNode } from 'react';
 import { SECOND } from '../../sim/env.ts';
 import { scaleCommand } from '../selectors/command-lines.ts';
-import { densityOf, NO_NODE } from './arrangement.ts';
+import { densityOf, NO_NODE, tileHeight } from './arrangement.ts';
+import type { CallNote } from './calls.ts';
+import { Demands, useDetails } from './details.tsx';
 import type { Line, Note, Parent, Row } from './model.ts';
 import { nextRunOf } from '../selectors/next-run.ts';
 import { groupBy } from './objects.ts';
@@ -18,28 +20,50 @@ interface Props {
   readonly row: Row;
   /** Its area of the grid. */
   readonly place: string;
+  /** Its place among the stacked cards and rows. */
+  readonly order: number;
+  readonly calls: readonly CallNote[];
   readonly columns: readonly { readonly id: string; readonly hosts: readonly string[]; readonly isOff: boolean }[];
   /** Of a machine's column, in em. */
   readonly width: number;
+  readonly height: number;
   readonly compact: boolean;
 }
 
+/** The calls of a row are a new list each time. */
+const isSame = (a: Props, b: Props): boolean =>
+  (['row', 'place', 'columns', 'width', 'height', 'compact'] as const).every((name) => a[name] === b[name]) &&
+  JSON.stringify(a.calls) === JSON.stringify(b.calls);
+
 /** An owner with its revisions at the left, and their pods in the columns of their machines. */
-export const AppRow = memo(function AppRow({ row, place, columns, width, compact }: Props): ReactNode {
+export const AppRow = memo(function AppRow(props: Props): ReactNode {
+  const { row, place, order, calls, columns, width, height, compact } = props;
+  const details = useDetails();
   const lines = compact ? row.lines.filter(({ pods }, i, all) => pods.length > 0 || i === all.length - 1) : row.lines;
   const cells = lines.map(({ pods }) => {
     const byNode = groupBy(pods, ({ node }) => node);
     return columns.map(({ hosts }) => hosts.flatMap((host) => byNode.get(host) ?? []));
   });
-  const fullest = Math.max(0, ...cells.flatMap(([, ...machines]) => machines.map(({ length }) => length)));
-  const density = densityOf(fullest, width, compact);
+  const fullest = cells.map(([, ...machines]) => Math.max(1, ...machines.map(({ length }) => length)));
+  const density = densityOf(Math.max(0, ...fullest), width, compact && !details);
+  const tile = tileHeight(
+    fullest.reduce((sum, pods) => sum + pods, 0),
+    width,
+    height,
+  );
   const first = cells.flat(2)[0]?.uid;
   const isSingle = lines.length <= 1;
   const colour = (lines.findLast(({ pods }) => pods.some(({ shape }) => shape === 'running')) ?? lines[0])?.colour ?? 0;
   return (
     <section
       className={css.row}
-      style={{ gridArea: place, gridTemplateRows: `repeat(${lines.length + 2}, auto)`, ...tint(colour) }}
+      style={{
+        gridArea: place,
+        order,
+        gridTemplateRows: `repeat(${lines.length + 2}, auto)`,
+        ...tint(colour),
+        ...{ '--tile': `${tile ?? 0}em` },
+      }}
       aria-label={`${row.kind} ${row.name}`}
       data-anchor={row.id}
       data-stale={row.stale || undefined}
@@ -60,6 +84,8 @@ export const AppRow = memo(function AppRow({ row, place, columns, width, compact
                   pods={pods}
                   place={isSingle ? `1 / ${column + 2} / -1` : `${i + 2} / ${column + 2}`}
                   density={column === 0 ? densityOf(pods.length, NO_NODE, compact) : density}
+                  isTile={tile !== undefined && column > 0 && density === 'names'}
+                  host={columns[column]?.id ?? ''}
                   isOff={columns[column]?.isOff === true}
                   width={column === 0 ? NO_NODE : width}
                   first={first}
@@ -72,10 +98,19 @@ export const AppRow = memo(function AppRow({ row, place, columns, width, compact
         {row.notes.map((note) => (
           <NoteLabel key={note.key} note={note} />
         ))}
+        {calls.map((call) => (
+          <CallLabel key={call.name} {...call} />
+        ))}
+        {details && <Demands spec={row.template.spec} />}
       </div>
+      {row.notes.some(({ isWall }) => isWall) && (
+        <p className={css.wall} data-anchor={`wall ${row.id}`}>
+          <span translate="no">NetworkPolicy</span>
+        </p>
+      )}
     </section>
   );
-});
+}, isSame);
 
 /** The pods of a row are one stop of the Tab key. The arrow keys move among them. */
 function moveAmongPods(event: KeyboardEvent<HTMLElement>): void {
@@ -183,6 +218,22 @@ function NoteLabel({ note }: { readonly note: Note }): ReactNode {
   return (
     <button {...useChoose(objectAt(note.key))} data-bad={(note.bad && plain === undefined) || undefined}>
       {plain ?? note.text}
+    </button>
+  );
+}
+
+const RESULTS = { open: '', refused: ': refused', lost: ': no answer', barred: ': blocked by a policy' } as const;
+
+function CallLabel({ name, connection, result }: CallNote): ReactNode {
+  const told = useVeil() === 'exercise' && result === 'barred' ? 'lost' : result;
+  return (
+    <button
+      {...useChoose({ kind: 'request', id: connection })}
+      data-call={result}
+      data-bad={result !== 'open' || undefined}
+    >
+      calls <b translate="no">{name}</b>
+      {RESULTS[told]}
     </button>
   );
 }

@@ -1,7 +1,9 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
+import { NO_COLOUR } from '../stores/colours.ts';
+import type { Size } from '../widgets/panes/frame.ts';
 import type { Apps } from './apps.ts';
-import { arrange } from './arrangement.ts';
-import { callsOf } from './calls.ts';
+import { arrange, CALLS_MARGIN, MIN_GRID_WIDTH, SHRINK, stacked } from './arrangement.ts';
+import { callNote, callsOf } from './calls.ts';
 import { columnsOf } from './columns.ts';
 import { useRun, useRunState, useView } from '../session/use-run.ts';
 import { useOutageNow, useSlowTick, useWorld } from '../session/use-world.ts';
@@ -10,8 +12,9 @@ import { AppRow } from './app-row.tsx';
 import css from './apps.module.css';
 import { Cards } from './cards.tsx';
 import { ControlStrip } from './control-strip.tsx';
+import { DetailsSwitch, useDetails } from './details.tsx';
 import { Links } from './links.tsx';
-import { MachineColumn } from './machine-column.tsx';
+import { MachineColumn, Zones } from './machine-column.tsx';
 import { NamespaceFilter, SystemPods } from './namespace-filter.tsx';
 import { useApps } from './use-apps.ts';
 
@@ -22,23 +25,33 @@ export function AppsView(): ReactNode {
   const belief = useView((view) => view.belief);
   return (
     <main ref={pane} className={css.apps} aria-label="applications of the cluster" data-belief={belief || undefined}>
-      <div className={css.top}>
+      <Grid apps={apps} belief={belief} />
+      <div className={css.foot}>
         <NamespaceFilter namespaces={apps.namespaces} />
+        <SystemPods namespaces={apps.namespaces} />
+        <DetailsSwitch />
         <ControlStrip />
       </div>
-      <Grid apps={apps} belief={belief} />
       <Consequence pane={pane} />
     </main>
   );
 }
 
+/** The width of a machine's head in a stacked picture, in em. */
+const STACKED_HEAD = 8;
+
 function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean }): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
-  const width = useWidth(scroller);
+  const size = useSize(scroller);
+  const isStacked = size.width < MIN_GRID_WIDTH;
+  const details = useDetails();
   const world = useWorld('traffic');
   const machines = useRunState((state) => state.machines);
   const tick = useSlowTick(3);
   const now = useOutageNow();
+  const room = [size.width, size.height, apps.rows.length, details].join();
+  const [limit, setLimit] = useState({ room, scale: Infinity });
+  const maxScale = limit.room === room ? limit.scale : Infinity;
   const sources = { world, objects: apps.objects, machines, belief, now };
   const columns = useSame(
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
@@ -47,42 +60,71 @@ function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean 
   const hosts = useSame(columns.map(({ id, hosts, look }) => ({ id, hosts, isOff: look === 'off' })));
   // A component knows objects. It does not see the traffic.
   const calls = belief ? [] : callsOf(world, apps);
-  const { lanes, template, scale, compact, machineWidth } = arrange(apps, calls, columns, width);
+  const { lanes, template, scale, compact, isTight, isLow, machineWidth, rowHeight } = isStacked
+    ? stacked(apps, size)
+    : arrange(apps, calls, columns, size, maxScale);
+  // Notes and labels make rows higher than planned. The picture shrinks for them, and stays so until the room changes.
+  useLayoutEffect(() => {
+    const { clientHeight = 0, scrollHeight = 0 } = scroller.current ?? {};
+    if (!isStacked && !compact && scrollHeight > clientHeight + 1)
+      setLimit({ room, scale: Math.min(scale, maxScale) - SHRINK });
+  }, [apps, columns, calls.length, isStacked, compact, room, scale, maxScale]);
+  const blocks = columns.flatMap(({ load }) => (load === undefined ? [] : [...load.cpu.blocks, ...load.memory.blocks]));
+  const showsRequests = details && blocks.some(({ colour }) => colour !== NO_COLOUR);
   const loose = apps.cards.flatMap(({ row }) => (apps.rows.some(({ id }) => id === row) ? [] : row));
   const order = [...apps.rows.map(({ id }) => id), ...new Set(loose)];
-  const rows = `max-content repeat(${Math.max(1, order.length)}, ${compact ? 'auto' : 'minmax(min-content, 12em)'}) max-content`;
+  const rows = `max-content repeat(${Math.max(1, order.length)}, ${compact ? 'auto' : 'minmax(min-content, 1fr)'}) 0`;
   return (
     <div ref={scroller} className={css.scroller} tabIndex={-1}>
       <div
         className={css.grid}
-        style={{ gridTemplateColumns: template, gridTemplateRows: rows, fontSize: `${scale}em` }}
+        style={{
+          gridTemplateColumns: template,
+          gridTemplateRows: rows,
+          fontSize: `${scale}em`,
+          paddingLeft: calls.length > 0 ? `${CALLS_MARGIN}em` : 0,
+        }}
+        data-stacked={isStacked || undefined}
+        data-zones={columns.some(({ zone }) => zone) || undefined}
         data-compact={compact || undefined}
-        data-tight={apps.rows.length > 2 || undefined}
+        data-tight={isTight || undefined}
       >
         {columns.map((column, i) => (
-          <MachineColumn key={column.id} column={column} place={lanes.length + 2 + i} width={machineWidth} />
+          <MachineColumn
+            key={column.id}
+            column={column}
+            place={lanes.length + 2 + i}
+            width={isStacked ? STACKED_HEAD : machineWidth}
+            isLow={isLow && !showsRequests}
+          />
         ))}
-        <p className={css.key} style={{ gridColumn: lanes.length + 1 }}>
-          <span>Bars: </span>
-          <i /> requested / <i data-used /> used
-        </p>
+        <Zones columns={columns} first={lanes.length + 2} />
+        {!isLow && (
+          <p className={css.key} style={{ gridColumn: lanes.length + 1 }}>
+            <span>Bars: </span>
+            <i /> requested / <i data-used /> used
+          </p>
+        )}
         {apps.rows.map((row, i) => (
           <AppRow
             key={row.id}
             row={row}
             place={`${i + 2} / ${lanes.length + 1} / auto / -1`}
+            order={i * 2 + 2}
             columns={hosts}
+            calls={calls.filter(({ from }) => from === row).map(callNote)}
+            height={rowHeight}
             width={machineWidth}
             compact={compact}
           />
         ))}
-        <Cards cards={apps.cards} calls={calls} lanes={lanes} order={order} />
+        <Cards cards={apps.cards} lanes={lanes} order={order} />
         {order.length === 0 && <Empty lanes={lanes.length} />}
-        <SystemPods namespaces={apps.namespaces} place={lanes.length + 1} />
         <Links
+          isStacked={isStacked}
           apps={apps}
           calls={calls}
-          shape={`${template} ${scale} ${JSON.stringify(columns.map(({ remarks }) => remarks))}`}
+          shape={`${template} ${scale} ${rowHeight} ${details} ${JSON.stringify(columns.map(({ remarks }) => remarks))}`}
         />
       </div>
     </div>
@@ -101,17 +143,20 @@ function Empty({ lanes }: { readonly lanes: number }): ReactNode {
   );
 }
 
-/** The width of an element's content, in its em. */
-function useWidth(element: RefObject<HTMLElement | null>): number {
-  const [width, setWidth] = useState(80);
+/** The size of an element's content, in its em. */
+function useSize(element: RefObject<HTMLElement | null>): Size {
+  const [size, setSize] = useState({ width: 80, height: 25 });
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
-      if (entry !== undefined) setWidth(entry.contentRect.width / parseFloat(getComputedStyle(entry.target).fontSize));
+      if (entry === undefined || entry.contentRect.width === 0) return;
+      const em = parseFloat(getComputedStyle(entry.target).fontSize);
+      // A scroll bar at the bottom must not change the arrangement that caused it.
+      setSize({ width: entry.contentRect.width / em, height: entry.target.getBoundingClientRect().height / em - 0.5 });
     });
     if (element.current !== null) observer.observe(element.current);
     return () => observer.disconnect();
   }, [element]);
-  return width;
+  return size;
 }
 
 /** The same object for as long as the data are equal, so that memoized parts need no new render. */

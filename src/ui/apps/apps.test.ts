@@ -144,15 +144,20 @@ it('has the requested and used resources, the cordon and the taints in the heads
   const [, , , , top] = (await cluster.type('kubectl top node worker-1 --no-headers')).trim().split(/\s+/);
   const { cpu, memory } = column('worker-1')?.load ?? expect.fail('no load');
   expect(described).toMatch(new RegExp(`cpu +\\S+ \\(${Math.floor(cpu.requested * 100)}%\\)`));
+  expect(cpu.blocks.filter(({ name }) => name.startsWith('shop-'))).toHaveLength(
+    podsOfRow(row('shop')).filter(({ node }) => node === 'worker-1').length,
+  );
   expect(`${Math.floor((memory.used ?? 0) * 100)}%`).toBe(top);
 });
 
 it('stacks the cards in a narrow pane, so that the machines stay in sight', async () => {
   await press('/registry/services/specs/default/shop', 'Send visitors');
   const columns = columnsOf({ world, objects: apps().objects, machines, belief: false }, apps().pods);
-  const lanesAt = (width: number) => arrange(apps(), [], columns, width).lanes.map((lane) => lane.join('+'));
+  const lanesAt = (width: number, height = 15) =>
+    arrange(apps(), [], columns, { width, height }).lanes.map((lane) => lane.join('+'));
   expect(lanesAt(80)).toEqual(['visitors', 'balancer', 'service']);
   expect(lanesAt(50)).toEqual(['visitors+balancer', 'service']);
+  expect([lanesAt(62).length, lanesAt(62, 30).length]).toEqual([2, 1]);
   expect(lanesAt(41)).toEqual(['visitors+balancer+service']);
 });
 
@@ -166,6 +171,15 @@ it('marks endpoints on a dead machine, which the scheduler still believes to run
   expect(column('worker-2')).toMatchObject({ look: 'off', remarks: ['The API still says Ready'] });
   const believed = there(apps({ believer: { host: 'cp-1', program: 'kube-scheduler' } }));
   expect(new Set(believed.map(({ shape, endpoint }) => `${shape} ${endpoint}`))).toEqual(new Set(['running live']));
+});
+
+it('marks the replacements of lost pods as new, and says why the lost ones stay', async () => {
+  const lost = podsOfRow(row('shop')).filter(({ node }) => node === 'worker-2');
+  // A cordon and a taint keep the pods Pending. They are new all the same.
+  await cluster.runFor(8 * MINUTE);
+  const pods = podsOfRow(row('shop'));
+  expect(pods.filter(({ isNew }) => isNew).map(({ node }) => node)).toEqual(lost.map(() => ''));
+  expect(pods.flatMap(({ waits }) => waits ?? [])).toEqual(lost.map(() => 'waits for worker-2 to confirm its end'));
 });
 
 it('shows names while there is room, then marks, then counts', () => {

@@ -1,4 +1,5 @@
 // Sizes of the Apps view. All lengths are em of its grid, so that one font size scales the whole picture.
+import type { Size } from '../widgets/panes/frame.ts';
 import type { Apps } from './apps.ts';
 import type { Call } from './calls.ts';
 import type { Card, Column } from './model.ts';
@@ -13,7 +14,12 @@ export interface Arrangement {
   readonly scale: number;
   /** Many rows: each gets fewer lines. */
   readonly compact: boolean;
+  /** Each revision gets one line. */
+  readonly isTight: boolean;
+  readonly isLow: boolean;
   readonly machineWidth: number;
+  /** The height that a row can count on. */
+  readonly rowHeight: number;
 }
 
 const CARDS: Readonly<Record<Card['kind'], number>> = {
@@ -26,52 +32,102 @@ const CARDS: Readonly<Record<Card['kind'], number>> = {
 };
 const LABEL = 16.4;
 export const NO_NODE = 6.4;
-/** A machine's column for two named pods side by side, for one, and for a count alone. */
-const WIDTHS = { roomy: 13, narrow: 7.4, least: 2.6 };
+/** A machine's column with room to spare, for two named pods side by side, for one named pod, and for a count alone. */
+const WIDTHS = { wide: 15, roomy: 11.8, narrow: 7.4, least: 2.6 };
 const MAX_NAMED_COLUMNS = 8;
 const MAX_ROOMY_ROWS = 4;
-const SCALES = { least: 0.8, usual: 0.9, most: 1.25 };
+/** A picture that is too high shrinks in these steps. Below the least scale, it loses its tiles and then gets compact. */
+export const SHRINK = 0.05;
+const SCALES = { least: 0.8, usual: 0.9, roomy: 0.95, most: 1.4 };
+
+/** The heights of the machines' heads and of a row. They do not depend on the row's content, so that events move nothing. */
+const HEIGHTS = { head: 4.7, lowHead: 2.4, row: 9.5, tightRow: 6.2, card: 5.8 };
+const LOW_PANE = 20;
+/** The lines of calls enter a Service from the left. */
+export const CALLS_MARGIN = 1.8;
+/** A narrower pane stacks the cards and rows. */
+export const MIN_GRID_WIDTH = 40;
 
 const widthOf = (lane: Lane): number => Math.max(...lane.map((kind) => CARDS[kind]));
 
-/** `width`: of the pane, in em at scale 1. */
-export function arrange(apps: Apps, calls: readonly Call[], columns: readonly Column[], width: number): Arrangement {
+/** `pane`: in em at scale 1. `maxScale`: a larger one has made the picture too high. */
+export function arrange(
+  apps: Apps,
+  calls: readonly Call[],
+  columns: readonly Column[],
+  pane: Size,
+  maxScale = Infinity,
+): Arrangement {
+  const { width, height } = pane;
+  const isLow = height < LOW_PANE;
+  const rows = Math.max(1, apps.rows.length);
+  const head = isLow ? HEIGHTS.lowHead : HEIGHTS.head;
+  const fitting = (row: number): number => Math.floor((height / (head + rows * row)) * 40) / 40;
+  const isTight = rows > 2 || Math.min(maxScale, fitting(HEIGHTS.row)) < SCALES.usual;
   const machines = Math.max(1, columns.length - 1);
-  const compact = apps.rows.length > MAX_ROOMY_ROWS;
+  const compact =
+    rows > MAX_ROOMY_ROWS ||
+    maxScale < SCALES.least - 1.5 * SHRINK ||
+    (rows > 2 && fitting(HEIGHTS.tightRow) < SCALES.least);
   const least = machines > MAX_NAMED_COLUMNS ? WIDTHS.least : WIDTHS.narrow;
   const fixedWith = (lanes: readonly Lane[]): number =>
-    lanes.reduce((sum, lane) => sum + widthOf(lane), LABEL + NO_NODE);
-  const choices = laneChoices(apps, calls);
+    lanes.reduce((sum, lane) => sum + widthOf(lane), LABEL + NO_NODE + (calls.length > 0 ? CALLS_MARGIN : 0));
+  const choices = laneChoices(apps);
   const fits = (lanes: readonly Lane[]): boolean => (fixedWith(lanes) + machines * least) * SCALES.least <= width;
-  const lanes = choices.find(fits) ?? choices.at(-1) ?? [];
+  // Spare height lets the cards stand above each other, which leaves more width to the pods.
+  const tallest = (lanes: readonly Lane[]): number =>
+    Math.max(0, ...lanes.map((lane) => apps.cards.filter(({ kind }) => lane.includes(kind)).length));
+  const upright = choices.filter((lanes) => fits(lanes) && head + tallest(lanes) * HEIGHTS.card <= height);
+  const isRoomy = (lanes: readonly Lane[]): boolean =>
+    (fixedWith(lanes) + machines * WIDTHS.roomy) * SCALES.roomy <= width;
+  const lanes =
+    choices.slice(0, 1).find(isRoomy) ??
+    upright.find(isRoomy) ??
+    upright.at(-1) ??
+    choices.find(fits) ??
+    choices.at(-1) ??
+    [];
   const fixed = fixedWith(lanes);
   // Steps keep the picture still while the pane changes a little.
   const scaleFor = (column: number): number => Math.floor((width / (fixed + machines * column)) * 40) / 40;
-  const roomy = Math.min(apps.rows.length > 2 ? 1 : SCALES.most, scaleFor(WIDTHS.roomy));
-  const scale = Math.max(SCALES.least, roomy, Math.min(SCALES.usual, scaleFor(least)));
-  const machineWidth = Math.max(least, (width / scale - fixed) / machines);
-  const widths = [...lanes.map(widthOf), LABEL, NO_NODE].map((em) => `${em}em`);
+  const roomy = Math.min(SCALES.most, scaleFor(WIDTHS.roomy));
+  const highest = compact ? 1 : fitting(isTight ? HEIGHTS.tightRow + 1 : HEIGHTS.row);
+  const scale = Math.max(
+    SCALES.least,
+    Math.min(highest, maxScale, Math.max(roomy, Math.min(SCALES.usual, scaleFor(least)))),
+  );
+  // A wide label has its notes in one line.
+  const spare = Math.floor(Math.max(0, Math.min(LABEL, width / scale - fixed - machines * WIDTHS.wide)));
+  const machineWidth = Math.max(least, (width / scale - fixed - spare) / machines);
+  const widths = [...lanes.map(widthOf), LABEL + spare, NO_NODE].map((em) => `${em}em`);
   return {
     lanes,
     template: `${widths.join(' ')} repeat(${machines}, ${machineWidth}em)`,
     scale,
     compact,
+    isTight,
+    isLow,
     machineWidth,
+    rowHeight: maxScale < SCALES.least ? 0 : Math.floor((height / scale - head) / rows),
   };
 }
 
+/** On a phone, each row has the whole width, and its cards stand above it. */
+export function stacked(apps: Apps, { width }: Size): Arrangement {
+  const [lanes = []] = laneChoices(apps);
+  const sizes = { scale: 1, machineWidth: width - 8, rowHeight: 0 };
+  return { lanes, template: 'none', ...sizes, compact: false, isTight: true, isLow: true };
+}
+
 /** Each kind of card has a lane. In a narrow pane, the cards before the Services share one, and at last all cards do. */
-function laneChoices({ cards }: Apps, calls: readonly Call[]): Lane[][] {
+function laneChoices({ cards }: Apps): Lane[][] {
   const used = new Set(cards.map(({ kind }) => kind));
-  // Callers stand before the Services.
-  if (calls.length > 0) used.add('service');
-  if (calls.length > 0 && used.size === 1) used.add('visitors');
   const kinds = (['visitors', 'balancer', 'ingress', 'gateway', 'route', 'service'] as const).filter((kind) =>
     used.has(kind),
   );
   const apart = kinds.map((kind) => [kind]);
   if (kinds.length < 2) return [apart];
-  return [apart, [kinds.slice(0, -1), kinds.slice(-1)], ...(calls.length > 0 ? [] : [[kinds]])];
+  return [apart, [kinds.slice(0, -1), kinds.slice(-1)], [kinds]];
 }
 
 /** Pods have names while there is room, then they are small marks, and then counts. */
@@ -88,6 +144,17 @@ const AROUND_NAME = 2.5;
 export function fitName(name: string, width: number, signs = 0): string {
   const most = Math.floor((width - AROUND_NAME) / LETTER) - signs;
   return name.length <= most ? name : `…${name.slice(1 - most)}`;
+}
+
+/** A tile fills its column, and says that it is a Pod. */
+const TILE = { width: 8.4, least: 2.2, most: 4, below: 1.8 };
+
+/** The height of a row's tiles. Undefined: they have no room. `most`: the pods of each line's fullest cell, together. */
+export function tileHeight(most: number, width: number, height: number): number | undefined {
+  const each = (height - 1) / most - TILE.below;
+  return width < TILE.width || each < TILE.least
+    ? undefined
+    : Math.min(TILE.most, Math.max(TILE.least, Math.floor(each * 0.6)));
 }
 
 /** `most`: the pods in the fullest cell of a row. */

@@ -16,8 +16,9 @@ export interface Call {
   readonly colour: number;
   /** The id of the Service's card, or of the row if the caller dials a pod directly. */
   readonly to: string;
-  /** The id of the row beside which it stands. */
+  /** The id of the row that gets it, and the name by which the caller knows it. */
   readonly row: string;
+  readonly name: string;
   /** The newest attempt. */
   readonly dial: Dial;
 }
@@ -47,8 +48,28 @@ function callReader({ rows, services }: Apps): (dial: Dial) => Call | undefined 
     const callee = byUid.get(dial.callee ?? '');
     const [to, row] = service === undefined ? [callee?.id, callee?.id] : [service.id, service.row];
     if (caller === undefined || to === undefined || row === undefined || dial.callee === dial.caller) return undefined;
-    return { id: `call ${caller.row.id} ${to}`, from: caller.row, colour: caller.pod.colour, to, row, dial };
+    return {
+      id: `call ${caller.row.id} ${to}`,
+      from: caller.row,
+      colour: caller.pod.colour,
+      to,
+      row,
+      name: service?.name ?? callee?.name ?? '',
+      dial,
+    };
   };
+}
+
+/** A call as the caller's row says it. */
+export interface CallNote extends Pick<Dial, 'connection' | 'result'> {
+  readonly name: string;
+}
+
+export const callNote = ({ name, dial: { connection, result } }: Call): CallNote => ({ name, connection, result });
+
+/** The id of the wall at which a barred call ends. */
+export function wallOf({ from, row, dial }: Call): string | undefined {
+  return dial.result === 'barred' ? `wall ${dial.barrier === 'egress' ? from.id : row}` : undefined;
 }
 
 /** A request on its way through the picture. */
@@ -56,8 +77,10 @@ export interface Travel {
   /** The id for the target `request`. */
   readonly id: string;
   readonly at: Micros;
-  /** Ids of the cards and calls that it passes. */
+  /** Ids of the cards that it passes. */
   readonly way: readonly string[];
+  /** It starts at a row. */
+  readonly call?: Call;
   /** The uid of the pod at which it ends. Undefined: it ends at the last card. */
   readonly pod: string | undefined;
   readonly failed: boolean;
@@ -74,14 +97,8 @@ export function travelsOf(world: World, history: History, apps: Apps, since: Mic
     const call = callOf(dial);
     if (call === undefined) return [];
     const { connection: id, at, result, callee } = dial;
-    if (result === 'barred') return { id, at, way: [call.id], pod: undefined, failed: true };
-    return {
-      id,
-      at,
-      way: call.to === call.row ? [call.id] : [call.id, call.to],
-      pod: callee,
-      failed: result !== 'open',
-    };
+    const way = call.to === call.row ? [] : [call.to];
+    return { id, at, way, call, pod: result === 'barred' ? undefined : callee, failed: result !== 'open' };
   });
 }
 

@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import { SECOND } from '../../sim/env.ts';
 import { visitCommand } from '../selectors/command-lines.ts';
 import type { Lane } from './arrangement.ts';
-import type { Call } from './calls.ts';
 import type { Card } from './model.ts';
 import { thousands } from '../selectors/time-text.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
@@ -10,33 +9,31 @@ import { useRun } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { useWorld } from '../session/use-world.ts';
 import css from './cards.module.css';
-import { objectAt, tint, useChoose } from './choose.ts';
+import { objectAt, useChoose } from './choose.ts';
+import { Chips, useDetails } from './details.tsx';
 import { ShareLine } from './share.tsx';
 
 interface Props {
   readonly cards: readonly Card[];
-  readonly calls: readonly Call[];
   readonly lanes: readonly Lane[];
   /** Ids of the grid's rows. */
   readonly order: readonly string[];
 }
 
-/** The way of the traffic, left of the rows: visitors and callers, load balancers, Ingresses, Gateways, routes and Services. */
-export function Cards({ cards, calls, lanes, order }: Props): ReactNode {
+/** The way of the traffic, left of the rows: visitors, load balancers, Ingresses, Gateways, routes and Services. */
+export function Cards({ cards, lanes, order }: Props): ReactNode {
   const { visitors } = useWorld('machines');
   const reached = new Set(cards.flatMap(({ kind, next }) => (kind === 'visitors' || kind === 'ingress' ? next : [])));
   for (const { id, next } of cards) if (reached.has(id)) for (const one of next) reached.add(one);
   const isVisited = ({ id, visits }: Card): boolean =>
     reached.has(id) && visits.some(({ url }) => visitors.some((visitor) => visitor.url === url));
-  const contents = (row: string, j: number) => ({
-    own: cards.filter((card) => card.row === row && lanes[j]?.includes(card.kind)),
-    callers: lanes[j + 1]?.[0] === 'service' ? calls.filter((call) => call.row === row) : [],
-  });
-  const isFree = (row: string, j: number): boolean => Object.values(contents(row, j)).flat().length === 0;
+  const cardsAt = (row: string, j: number): Card[] =>
+    cards.filter((card) => card.row === row && lanes[j]?.includes(card.kind));
+  const isFree = (row: string, j: number): boolean => cardsAt(row, j).length === 0;
   return order.flatMap((row, i) =>
     lanes.map((lane, j) => {
-      const { own, callers } = contents(row, j);
-      if (own.length + callers.length === 0) return null;
+      const own = cardsAt(row, j);
+      if (own.length === 0) return null;
       // A route and the cards before it stand beside all its backends, so that they make no row tall.
       const backends = lane.includes('service') ? [] : backendRows(cards, row);
       const end = order.findIndex((other, k) => k > i && !(backends.includes(other) && isFree(other, j)));
@@ -45,7 +42,7 @@ export function Cards({ cards, calls, lanes, order }: Props): ReactNode {
           key={`${row} ${j}`}
           data-shared={lane.length > 1 || undefined}
           className={css.stack}
-          style={{ gridArea: `${i + 2} / ${j + 1} / ${(end < 0 ? order.length : end) + 2}` }}
+          style={{ gridArea: `${i + 2} / ${j + 1} / ${(end < 0 ? order.length : end) + 2}`, order: i * 2 + 1 }}
         >
           {own.map((card) =>
             card.kind === 'visitors' ? (
@@ -58,9 +55,6 @@ export function Cards({ cards, calls, lanes, order }: Props): ReactNode {
               />
             ),
           )}
-          {callers.map((call) => (
-            <Caller key={call.id} call={call} />
-          ))}
         </div>
       );
     }),
@@ -78,7 +72,8 @@ function ObjectCard({ card, invites }: { readonly card: Card; readonly invites: 
   const isExercise = useVeil() === 'exercise';
   const { id, key, kind, title, lines, visits } = card;
   // The rest is a Service's selector.
-  const over = isExercise && kind === 'service' ? card.over.replace(/ · .*/, '') : card.over;
+  const details = useDetails();
+  const over = (isExercise || details) && kind === 'service' ? card.over.replace(/ · .*/, '') : card.over;
   const isBroken = (kind === 'gateway' || kind === 'route') && lines.some(({ bad }) => bad);
   const commands = (kind === 'service' ? visits.slice(0, 1) : visits).map((visit) => visitCommand(visit));
   return (
@@ -91,6 +86,7 @@ function ObjectCard({ card, invites }: { readonly card: Card; readonly invites: 
     >
       <button {...useChoose(objectAt(key))} title={`${title}\n${over}`}>
         <small>{over}</small> <b translate="no">{title}</b>
+        {details && <Chips word="selects" texts={Object.entries(card.selector ?? {}).map((pair) => pair.join('='))} />}
         {lines.map(({ text, plain = text, bad, dot, share }, i) =>
           share === undefined ? (
             <span key={i} data-bad={bad || undefined} data-dot={dot}>
@@ -143,25 +139,5 @@ function Visitors({ card }: { readonly card: Card }): ReactNode {
         {isFailing && <small data-bad> {failure.status === 0 ? 'no answer' : `error ${failure.status}`}</small>}
       </button>
     </div>
-  );
-}
-
-const RESULTS = { open: '', refused: 'refused', lost: 'no answer', barred: 'blocked by a policy' } as const;
-
-function Caller({ call: { id, from, colour, dial } }: { readonly call: Call }): ReactNode {
-  const result = useVeil() === 'exercise' && dial.result === 'barred' ? 'lost' : dial.result;
-  return (
-    <button
-      {...useChoose({ kind: 'request', id: dial.connection })}
-      className={css.caller}
-      style={tint(colour)}
-      data-anchor={id}
-      data-call={dial.result}
-    >
-      <span>
-        <b translate="no">{from.name}</b> calls
-      </span>
-      {dial.result !== 'open' && <small data-bad> {RESULTS[result]}</small>}
-    </button>
   );
 }

@@ -3,12 +3,14 @@ import { podRequests } from '../../api/pods.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import { formatTaint } from '../../api/taints.ts';
 import type { PodSpec } from '../../api/types.gen.ts';
+import { compareStrings } from '../../lib/order.ts';
 import type { Micros } from '../../sim/env.ts';
+import { NO_COLOUR } from '../stores/colours.ts';
 import type { World } from '../stores/world.ts';
 import { cutsOf } from '../explanations/faults/fault-kinds.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { duration } from '../selectors/time-text.ts';
-import type { AppPod, Column } from './model.ts';
+import type { AppPod, Column, Load } from './model.ts';
 import { groupBy, type Entry, type Objects } from './objects.ts';
 
 /** Further machines share the last column. */
@@ -36,14 +38,22 @@ export function columnsOf(sources: ColumnSources, shown: readonly AppPod[]): Col
     ),
     ...[...used].filter((name) => name !== '' && !known.has(name)),
   ];
+  const zoneOf = new Map(machines.map(({ name, zone = '' }) => [name, zone]));
+  const hasZones = new Set(hosts.flatMap((host) => zoneOf.get(host) || [])).size > 1;
+  if (hasZones) hosts.sort((a, b) => compareStrings(zoneOf.get(a) ?? '', zoneOf.get(b) ?? ''));
+  const colours = new Map(shown.map(({ uid, colour }) => [uid, colour]));
   const own = hosts.length > MAX_COLUMNS ? hosts.slice(0, MAX_COLUMNS - 1) : hosts;
   const nodes = new Map(objects('nodes').map((node) => [node.name, node]));
   const pods = groupBy(objects('pods'), ({ object }) => object.spec?.nodeName ?? '');
   const cut = cutOff(world, machines);
   const columns = own.map((host): Column => {
     const node = nodes.get(host);
-    const load = node === undefined ? {} : { load: loadOf(world, node, pods.get(host) ?? []) };
-    return { id: host, hosts: [host], title: host, ...stateOf(sources, host, node, cut.has(host)), ...load };
+    const load =
+      node === undefined
+        ? {}
+        : { load: loadOf(world, node, pods.get(host) ?? [], colours), labels: node.object.metadata?.labels ?? {} };
+    const zone = hasZones ? zoneOf.get(host) : undefined;
+    return { id: host, hosts: [host], title: host, zone, ...stateOf(sources, host, node, cut.has(host)), ...load };
   });
   const rest = hosts.slice(own.length);
   const down = rest.filter((host) => readiness(nodes.get(host)) !== 'Ready').length;
@@ -105,18 +115,23 @@ function stateOf(
 
 const requests = new WeakMap<PodSpec, Record<string, number>>();
 
-function loadOf(world: World, node: Entry<'nodes'>, pods: readonly Entry<'pods'>[]): NonNullable<Column['load']> {
+function loadOf(
+  world: World,
+  node: Entry<'nodes'>,
+  pods: readonly Entry<'pods'>[],
+  colours: ReadonlyMap<string, number>,
+): NonNullable<Column['load']> {
   const { cpu = '1', memory = '1' } = node.object.status?.allocatable ?? {};
   const used = world.now < (world.usage?.until ?? 0) ? world.usage?.nodes[node.name] : undefined;
-  const share = (resource: 'cpu' | 'memory', all: number) => {
-    let requested = 0;
-    for (const { spec, status } of pods.map(({ object }) => object)) {
-      if (spec === undefined || status?.phase === 'Succeeded' || status?.phase === 'Failed') continue;
+  const share = (resource: 'cpu' | 'memory', all: number): Load => {
+    const blocks = pods.flatMap(({ uid, name, object: { spec, status } }) => {
+      if (spec === undefined || status?.phase === 'Succeeded' || status?.phase === 'Failed') return [];
       const own = requests.get(spec) ?? podRequests(spec);
       requests.set(spec, own);
-      requested += own[resource] ?? 0;
-    }
-    return { requested: requested / all, ...(used === undefined ? {} : { used: used[resource] / all }) };
+      return own[resource] ? { name, share: own[resource] / all, colour: colours.get(uid) ?? NO_COLOUR } : [];
+    });
+    const requested = blocks.reduce((sum, block) => sum + block.share, 0);
+    return { requested, blocks, ...(used === undefined ? {} : { used: used[resource] / all }) };
   };
   return { cpu: share('cpu', quantityMilliValue(cpu) || 1), memory: share('memory', quantityValue(memory) || 1) };
 }

@@ -1,3 +1,4 @@
+import { quorumOf } from '../explanations/quorum.ts';
 import { etcdLeader, leaseHolder, processOf } from '../stores/leaders.ts';
 import { PREFIX, readAs } from '../stores/parse.ts';
 import { podsOf } from '../stores/pods.ts';
@@ -34,13 +35,18 @@ export function controlPlaneOf(world: World, machines: readonly MachineInfo[], s
   };
   const etcd = count('etcd', 'etcd', members);
   const leads = etcdLeader(world)?.host;
+  const needs = etcd.bad ? `, needs ${quorumOf(world, members)?.needed ?? 1}` : '';
   const dns = podsOf(world).filter(({ namespace, owner }) => namespace === 'kube-system' && owner === 'coredns');
   const deployment = world.objects.get(COREDNS);
   const wanted = deployment === undefined ? dns.length : (readAs('deployments', deployment).spec?.replicas ?? 1);
   const answering = dns.filter(({ shape, node }) => shape === 'running' && !silent.has(node)).length;
   return [
     count('API', 'kube-apiserver', hosts),
-    { ...etcd, text: `${etcd.text}, ${leads === undefined ? 'no leader' : `${leads} leads`}`, bad: etcd.bad || !leads },
+    {
+      ...etcd,
+      text: `${etcd.text}${needs}, ${leads === undefined ? 'no leader' : `${leads} leads`}`,
+      bad: etcd.bad || !leads,
+    },
     leader('scheduler', 'kube-scheduler'),
     leader('controllers', 'kube-controller-manager'),
     {

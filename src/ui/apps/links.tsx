@@ -3,13 +3,13 @@ import { flushSync } from 'react-dom';
 import type { Apps } from './apps.ts';
 import type { Call } from './calls.ts';
 import { podsOfRow } from './model.ts';
-import { along, callLine, landing, linkBetween, pathText, type Point } from './paths.ts';
+import { along, landing, linkBetween, pathText, type Point } from './paths.ts';
 import { useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { Target } from '../stores/view-store.ts';
 import { tint } from './choose.ts';
 import css from './links.module.css';
-import { createRuler, type Ruler } from './measure.ts';
+import { callWay, createRuler, type Ruler } from './measure.ts';
 import { Requests } from './requests.tsx';
 
 interface Props {
@@ -17,13 +17,15 @@ interface Props {
   readonly calls: readonly Call[];
   /** Changes when the columns move. */
   readonly shape: string;
+  /** Lines would cross the texts of stacked rows, so only neighbours get an arrow. */
+  readonly isStacked: boolean;
 }
 
-/** With more calls, only those of the selected row have a line from their caller. */
+/** With more calls, only barred ones and those of the selected row have a line. */
 const MAX_CALL_LINES = 4;
 
 /** The lines between the cards and rows, drawn where the browser has placed them. */
-export function Links({ apps, calls, shape }: Props): ReactNode {
+export function Links({ apps, calls, shape, isStacked }: Props): ReactNode {
   const svg = useRef<SVGSVGElement>(null);
   const [ruler, setRuler] = useState<Ruler>();
   const selected = useView((view) => view.selected);
@@ -45,23 +47,27 @@ export function Links({ apps, calls, shape }: Props): ReactNode {
         {ruler !== undefined && (
           <>
             {apps.cards.flatMap(({ id, next }) =>
-              next.map((to) => <Arrow key={`${id} ${to}`} points={linkOf(ruler, id, to)} size={ruler.em} />),
+              next.map((to) => {
+                const points = linkOf(ruler, id, to);
+                return (
+                  (!isStacked || points.length === 2) && <Arrow key={`${id} ${to}`} points={points} size={ruler.em} />
+                );
+              }),
             )}
-            {calls.map((call, i) => (
-              <CallLink
-                key={call.id}
-                call={call}
-                ruler={ruler}
-                lane={calls.length <= MAX_CALL_LINES || isOfRow(selected, call) ? i % MAX_CALL_LINES : undefined}
-              />
-            ))}
-            {endpointLines(apps, ruler, selected).map((points, i) => (
-              <path key={i} className={css.chosen} d={pathText(points)} />
-            ))}
+            {calls.map(
+              (call, i) =>
+                (calls.length <= MAX_CALL_LINES || isOfRow(selected, call) || call.dial.result === 'barred') && (
+                  <CallLink key={call.id} call={call} ruler={ruler} lane={i % MAX_CALL_LINES} />
+                ),
+            )}
+            {!isStacked &&
+              endpointLines(apps, ruler, selected).map((points, i) => (
+                <path key={i} className={css.chosen} d={pathText(points)} />
+              ))}
           </>
         )}
       </svg>
-      {ruler !== undefined && !belief && <Requests apps={apps} ruler={ruler} />}
+      {ruler !== undefined && !belief && !isStacked && <Requests apps={apps} ruler={ruler} />}
     </>
   );
 }
@@ -95,38 +101,23 @@ function isOfRow(selected: Target | undefined, { from }: Call): boolean {
   return selected?.kind === 'object' && selected.key === from.key;
 }
 
-function CallLink({
-  call,
-  ruler,
-  lane,
-}: {
-  readonly call: Call;
-  readonly ruler: Ruler;
-  readonly lane: number | undefined;
-}) {
-  const [row, label] = [ruler.anchor(call.from.id), ruler.anchor(call.id)];
-  const link = linkOf(ruler, call.id, call.to);
-  const [x, y] = [(link[0]?.[0] ?? 0) + ruler.em * 0.55, link[0]?.[1] ?? 0];
-  const isBarred = useVeil() !== 'exercise' && call.dial.result === 'barred' && link.length > 0;
+function CallLink({ call, ruler, lane }: { readonly call: Call; readonly ruler: Ruler; readonly lane: number }) {
+  const { open, barred } = callWay(ruler, call, lane);
+  const [x = 0, y = 0] = barred.at(-1) ?? [];
+  const isBarred = useVeil() !== 'exercise' && barred.length > 0;
+  const arm = ruler.em * 0.5;
   return (
     <g className={css.call} style={tint(call.colour)}>
-      {row !== undefined && label !== undefined && lane !== undefined && call.from.id !== call.row && (
-        <path d={pathText(callLine(row, label, ruler.em * 0.6, lane))} />
-      )}
-      {isBarred ? (
+      <Arrow points={open} size={ruler.em} />
+      {isBarred && (
         <>
-          <path d={pathText([along(link, 0), [x, y]])} />
+          <path d={pathText(barred)} />
           <path
             className={css.barrier}
             data-barrier
-            d={pathText([
-              [x, y - ruler.em],
-              [x, y + ruler.em],
-            ])}
+            d={`M${x - arm * 2.4} ${y - arm}l${arm * 2} ${arm * 2}m0 ${-arm * 2}l${-arm * 2} ${arm * 2}`}
           />
         </>
-      ) : (
-        <Arrow points={link} size={ruler.em} />
       )}
     </g>
   );

@@ -1,4 +1,5 @@
-import type { Box } from './paths.ts';
+import { wallOf, type Call } from './calls.ts';
+import { along, callLine, landing, linkBetween, type Box, type Point } from './paths.ts';
 
 /** Finds the parts of the picture in pixels from the grid's corner. It remembers them, so it serves one layout. */
 export interface Ruler {
@@ -24,4 +25,28 @@ export function createRuler(grid: Element): Ruler {
     anchor: (id) => find(`[data-anchor="${CSS.escape(id)}"]`),
     pod: (uid) => find(`[data-pods~="${CSS.escape(uid)}"]`),
   };
+}
+
+/** The way of a call from its row to its Service or row. `barred`: the part from there to the wall that stops it. */
+export function callWay(ruler: Ruler, call: Call, lane: number): { readonly open: Point[]; readonly barred: Point[] } {
+  const [from, to, row] = [call.from.id, call.to, call.row].map((id) => ruler.anchor(id));
+  const wall = ruler.anchor(wallOf(call) ?? '');
+  if (from === undefined || to === undefined || row === undefined) return { open: [], barred: [] };
+  const gap = ruler.em * 0.8;
+  const open = callLine(from, to, ruler.em * 0.6, lane);
+  if (wall === undefined) return { open, barred: [] };
+  // The caller's own wall stops it before it leaves.
+  if (call.dial.barrier === 'egress') {
+    const y = (wall.top + wall.bottom) / 2;
+    return {
+      open: [],
+      barred: [
+        [wall.left + gap * 2, y],
+        [wall.left + gap / 2, y],
+      ],
+    };
+  }
+  // It runs below the Service's own arrow.
+  const link = call.to === call.row ? [] : linkBetween({ ...to, top: to.top + gap * 2 }, row, gap);
+  return { open, barred: [...link, ...landing(along([...open, ...link], 1), row, wall, gap)] };
 }

@@ -11,6 +11,10 @@ export interface AppPod extends PodView {
   readonly colour: number;
   /** Its state or the reason for it, unless it simply runs. */
   readonly word: string;
+  /** It has joined older pods of its revision a moment ago, or has come in place of a lost one. */
+  readonly isNew: boolean;
+  /** The reason why it does not go away. */
+  readonly waits: string | undefined;
   /** A Service sends traffic to it. 'dead': the pod cannot answer. */
   readonly endpoint: 'live' | 'dead' | undefined;
   readonly disks: readonly string[];
@@ -41,6 +45,8 @@ export interface Note {
   readonly bad: boolean;
   /** An exercise shows this text, which names no fault. */
   readonly plain?: string;
+  /** A NetworkPolicy guards the row's pods. */
+  readonly isWall?: true;
 }
 
 /** The custom resource that owns a row's object. */
@@ -93,6 +99,8 @@ export interface Card {
   /** The small first line. */
   readonly over: string;
   readonly title: string;
+  /** Of a Service. */
+  readonly selector?: Readonly<Record<string, string>>;
   readonly lines: readonly (Pick<Note, 'text' | 'plain'> & {
     readonly bad?: boolean;
     readonly dot?: boolean;
@@ -126,8 +134,18 @@ export interface Column {
   readonly look: 'plain' | 'trouble' | 'off';
   readonly state: string;
   readonly remarks: readonly string[];
-  /** Shares of the node's allocatable resources. */
-  readonly load?: Readonly<Record<'cpu' | 'memory', { readonly requested: number; readonly used?: number }>>;
+  /** Undefined: the cluster has one zone. */
+  readonly zone?: string | undefined;
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly load?: Readonly<Record<'cpu' | 'memory', Load>>;
+}
+
+/** Shares of a node's allocatable resource. */
+export interface Load {
+  readonly requested: number;
+  readonly used?: number;
+  /** The request of each pod. */
+  readonly blocks: readonly { readonly name: string; readonly share: number; readonly colour: number }[];
 }
 
 export function podsOfRow({ lines }: Row): AppPod[] {

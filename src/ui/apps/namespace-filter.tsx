@@ -40,7 +40,7 @@ export function NamespaceFilter({ namespaces }: Props): ReactNode {
 }
 
 /** Unfolds the cluster's own pods, or folds them away. */
-export function SystemPods({ namespaces, place }: Props & { readonly place: number }): ReactNode {
+export function SystemPods({ namespaces }: Props): ReactNode {
   const chosen = useView((view) => view.namespaces);
   const set = useView((view) => view.set);
   const system = [...namespaces].filter(([name]) => isSystem(name));
@@ -49,7 +49,7 @@ export function SystemPods({ namespaces, place }: Props & { readonly place: numb
   const toggle = (): void =>
     set({ namespaces: { ...chosen, ...Object.fromEntries(system.map(([name]) => [name, !isOpen])) } });
   return (
-    <button type="button" className={css.fold} style={{ gridColumn: place }} aria-expanded={isOpen} onClick={toggle}>
+    <button type="button" className={css.fold} aria-expanded={isOpen} onClick={toggle}>
       {isOpen ? 'Hide' : 'Show'} {counted(count, 'system pod')}
     </button>
   );

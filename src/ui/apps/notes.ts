@@ -82,7 +82,13 @@ function policyNote({ key, name, object: { spec } }: Entry<'networkpolicies'>): 
           (spec?.egress ?? []).map(({ to }) => to),
         ),
   );
-  return { key, text: `NetworkPolicy ${name}: ${sides.join('; ')}`, bad: false, plain: `NetworkPolicy ${name}` };
+  return {
+    key,
+    text: `NetworkPolicy ${name}: ${sides.join('; ')}`,
+    bad: false,
+    plain: `NetworkPolicy ${name}`,
+    isWall: true,
+  };
 }
 
 function sideText(word: 'from' | 'to', rules: readonly (readonly NetworkPolicyPeer[] | undefined)[]): string {

@@ -3,8 +3,10 @@ import { fitName, type Density } from './arrangement.ts';
 import type { AppPod } from './model.ts';
 import { groupBy } from './objects.ts';
 import { counted } from '../selectors/words.ts';
+import { useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
 import { tint, useChoose } from './choose.ts';
+import { Chips, labelTexts, useDetails } from './details.tsx';
 import css from './pods.module.css';
 
 interface Props {
@@ -12,6 +14,9 @@ interface Props {
   /** Its area of the row's grid. */
   readonly place: string;
   readonly density: Density;
+  /** Each pod fills the column's width. */
+  readonly isTile: boolean;
+  readonly host: string;
   readonly isOff: boolean;
   /** Of its column, in em. */
   readonly width: number;
@@ -24,15 +29,22 @@ const MIN_WORDS_WIDTH = 5;
 const stateOf = ({ shape, word, endpoint, stale, standIn }: AppPod): string =>
   [shape, word, endpoint, stale, standIn].join();
 const isSame = (a: Props, b: Props): boolean =>
-  (['place', 'density', 'isOff', 'width', 'first'] as const).every((name) => a[name] === b[name]) &&
+  (['place', 'density', 'isTile', 'host', 'isOff', 'width', 'first'] as const).every((name) => a[name] === b[name]) &&
   a.pods.length === b.pods.length &&
   a.pods.every((pod, i) => {
     const other = b.pods[i];
-    return pod.uid === other?.uid && stateOf(pod) === stateOf(other) && pod.disks.join() === other.disks.join();
+    return (
+      pod.uid === other?.uid &&
+      stateOf(pod) === stateOf(other) &&
+      pod.isNew === other.isNew &&
+      pod.disks.join() === other.disks.join() &&
+      JSON.stringify(pod.labels) === JSON.stringify(other.labels)
+    );
   });
 
 /** The pods of one revision on one machine. */
-export const PodCell = memo(function PodCell({ pods, place, density, isOff, width, first }: Props): ReactNode {
+export const PodCell = memo(function PodCell(props: Props): ReactNode {
+  const { pods, place, density, isTile, host, isOff, width, first } = props;
   const groups = density === 'counts' ? [...groupBy(pods, stateOf).values()] : pods.map((pod) => [pod]);
   const words = groupBy(pods, wordsOf);
   words.delete('');
@@ -41,12 +53,22 @@ export const PodCell = memo(function PodCell({ pods, place, density, isOff, widt
       className={css.cell}
       style={{ gridArea: place }}
       data-density={density}
+      data-tiles={isTile || undefined}
+      data-machine={host || 'No node yet'}
       data-single={place.endsWith('-1') || undefined}
       data-off={isOff || undefined}
     >
       {groups.map(([pod, ...others]) =>
         pod === undefined ? null : (
-          <Pod key={pod.uid} pod={pod} others={others} density={density} width={width} isFirst={pod.uid === first} />
+          <Pod
+            key={pod.uid}
+            pod={pod}
+            others={others}
+            density={density}
+            isTile={isTile}
+            width={width}
+            isFirst={pod.uid === first}
+          />
         ),
       )}
       {density !== 'names' &&
@@ -69,20 +91,24 @@ interface PodProps {
   /** Further pods that the same mark counts. */
   readonly others: readonly AppPod[];
   readonly density: Density;
+  readonly isTile: boolean;
   readonly width: number;
   readonly isFirst: boolean;
 }
 
+const POD = 'Pod ';
 const SIGNS: Partial<Record<AppPod['shape'], string>> = { done: '✓', pull: '↓', crash: '✕' };
 
-function Pod({ pod, others, density, width, isFirst }: PodProps): ReactNode {
+function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactNode {
+  const details = useDetails();
+  const isExplained = useVeil() === undefined;
   const { uid, key, node: host, name, short, shape, endpoint, disks } = pod;
   const target = { kind: 'pod', uid, key, host } as const;
   const words = wordsOf(pod);
   const traffic =
     endpoint === undefined ? '' : endpoint === 'live' ? ', an endpoint' : ', an endpoint that cannot answer';
   const who = others.length === 0 ? name : `${counted(others.length + 1, 'pod')}, first ${name}`;
-  const label = `${who}, ${words || 'running'}${host === '' ? '' : ` on ${host}`}${traffic}`;
+  const label = `${who}, ${words || 'running'}${host === '' ? '' : ` on ${host}`}${pod.isNew ? ', new' : ''}${traffic}`;
   return (
     <div className={css.place} style={tint(pod.colour)}>
       <button
@@ -101,8 +127,9 @@ function Pod({ pod, others, density, width, isFirst }: PodProps): ReactNode {
       >
         <span translate="no">
           {density !== 'counts' && SIGNS[shape]}
+          {isTile && POD}
           {density === 'names'
-            ? fitName(short, width, SIGNS[shape]?.length)
+            ? fitName(short, width, (SIGNS[shape]?.length ?? 0) + (isTile ? POD.length : 0))
             : density === 'counts'
               ? others.length + 1
               : ''}
@@ -110,9 +137,11 @@ function Pod({ pod, others, density, width, isFirst }: PodProps): ReactNode {
       </button>
       {density === 'names' && (
         <>
-          <small data-shape={shape} data-waits={host === '' || undefined}>
-            {words}
+          {details && <Chips texts={labelTexts(pod.labels)} />}
+          <small data-shape={shape} data-waits={host === '' || undefined} data-new={pod.isNew || undefined}>
+            {pod.isNew ? ['new', ...(words === '' ? [] : [words])].join(', ') : words}
           </small>
+          {isExplained && pod.waits !== undefined && <small>{pod.waits}</small>}
           {disks.map((disk) => (
             <small translate="no" key={disk} className={css.disk}>
               <svg viewBox="0 0 12 12" role="img" aria-label="disk">

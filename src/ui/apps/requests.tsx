@@ -5,8 +5,9 @@ import { travelsOf, type Travel } from './calls.ts';
 import { podsOfRow } from './model.ts';
 import { along, landing, linkBetween, pathText, type Point } from './paths.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
+import { useVeil } from '../stores/guide.ts';
 import css from './links.module.css';
-import type { Ruler } from './measure.ts';
+import { callWay, type Ruler } from './measure.ts';
 
 /** A request takes milliseconds. The picture gives it this long at 1×, and then shows where it has ended. */
 const TRAVEL = 0.7 * SECOND;
@@ -21,6 +22,7 @@ const FRAME = 33;
 export function Requests({ apps, ruler }: { readonly apps: Apps; readonly ruler: Ruler }): ReactNode {
   const { world, history } = useTrace((state) => state.model);
   const { now, speed, running } = useTrace((state) => state.status);
+  const isVeiled = useVeil() === 'exercise';
   if (running && speed > MAX_SPEED) return null;
   // In slow motion, the requests are slow too.
   const stretch = speed > MAX_SPEED ? 1 : Math.max(1, speed);
@@ -33,7 +35,7 @@ export function Requests({ apps, ruler }: { readonly apps: Apps; readonly ruler:
       <Request
         key={travel.id}
         travel={travel}
-        way={wayOf(travel, apps, ruler)}
+        way={wayOf(travel, apps, ruler, isVeiled)}
         share={(now - travel.at) / TRAVEL / stretch}
       />
     ));
@@ -45,14 +47,17 @@ interface Way {
   readonly inside: readonly Point[];
 }
 
-function wayOf({ way, pod }: Travel, { rows }: Apps, ruler: Ruler): Way {
+function wayOf({ way, pod, call }: Travel, { rows }: Apps, ruler: Ruler, isVeiled: boolean): Way {
+  const { open = [], barred = [] } = call === undefined ? {} : callWay(ruler, call, 0);
+  if (barred.length > 0) return { points: isVeiled ? open : [...open, ...barred], inside: [] };
   const row = pod === undefined ? undefined : rows.find((one) => podsOfRow(one).some(({ uid }) => uid === pod));
   const boxes = [...way, ...(row === undefined ? [] : [row.id])].flatMap((id) => ruler.anchor(id) ?? []);
   const gap = ruler.em * 0.8;
-  const points = boxes.flatMap((box, i) => {
+  const links = boxes.flatMap((box, i) => {
     const before = boxes[i - 1];
     return before === undefined ? [] : linkBetween(before, box, gap);
   });
+  const points = [...open, ...links];
   const [last, mark] = [boxes.at(-1), pod === undefined ? undefined : ruler.pod(pod)];
   const inside = row && last && mark ? landing(along(points, 1), last, mark, gap) : [];
   return { points: [...points, ...inside], inside };

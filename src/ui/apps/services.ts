@@ -37,6 +37,7 @@ function cardOf(
     id: key,
     key,
     kind: 'service',
+    selector,
     over: wanted === '' ? kind : `${kind} · ${wanted}`,
     title: [name, ...ports.slice(0, 2).map(({ port }) => `:${port}`)].join(' '),
     lines,

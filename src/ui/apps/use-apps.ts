@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { NEW_FOR } from './app-pods.ts';
 import { appsOf, type Apps } from './apps.ts';
 import { heldLeases } from './leases.ts';
 import { DEFINITIONS, definitionsIn, prefixOf } from '../selectors/custom-resources.ts';
@@ -22,10 +23,24 @@ export function useApps(): Apps {
   const changed = Math.max(...prefixes.map((prefix) => world.changed.get(prefix) ?? 0));
   const power = [...world.machines.values()].reduce((last, { since }) => Math.max(last, since), 0);
   const pods = podsOf(world);
+  const young = pods.length - pods.findLastIndex(({ createdAt }) => world.now - createdAt >= NEW_FOR);
   const holders = JSON.stringify(heldLeases(world));
   return useMemo(
     () => appsOf(world, history, machines, { namespaces, believer }),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the other values tell that it changed
-    [world, machines, namespaces, believer, faults, changed, power, pods, holders, world.visitors, world.visits.size],
+    [
+      world,
+      machines,
+      namespaces,
+      believer,
+      faults,
+      changed,
+      power,
+      pods,
+      young,
+      holders,
+      world.visitors,
+      world.visits.size,
+    ],
   );
 }

@@ -3,6 +3,7 @@ import { useSyncExternalStore, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { Boundary, inCard, late, recoveries } from '../widgets/boundary.tsx';
 import { useView } from '../session/use-run.ts';
+import { BarTools } from './bar-tools.tsx';
 import { useBranchKeys } from './branch-commands.ts';
 import { BranchesDialog } from './branches-dialog.tsx';
 import { useKeptFocus } from './kept-focus.ts';
@@ -16,11 +17,13 @@ export function BranchLayer(): ReactNode {
   const isListed = useView((view) => view.dialog === 'branches');
   // React reads it again after the first render, when the timeline is in the document.
   const tools = useSyncExternalStore(recoveries.subscribe, () => document.getElementById('timeline-tools'));
+  const bar = useSyncExternalStore(recoveries.subscribe, () => document.getElementById('bar-tools'));
   useBranchKeys();
   useKeptFocus();
   return (
     <>
       {tools !== null && createPortal(<TimelineTools />, tools)}
+      {bar !== null && createPortal(<BarTools />, bar)}
       {compared !== undefined && (
         <Boundary part="The comparison" frame={inCard}>
           <Compare ids={compared} />

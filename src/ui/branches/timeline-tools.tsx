@@ -6,7 +6,7 @@ import { instant } from '../selectors/time-text.ts';
 import { scaleOf } from '../timeline/timeline-lanes.ts';
 import { NoticeMarks } from './notice-marks.tsx';
 import { actionsIn, titleOf } from '../session/branches/actions.ts';
-import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useRun, useRunState, useTrace } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { percent } from '../timeline/line.tsx';
 import { useIsWaiting } from './branch-card.tsx';
@@ -14,47 +14,20 @@ import css from './branches.module.css';
 import { TimelineMark } from './timeline-mark.tsx';
 import { useBranches, useBranchesState } from './use-branches.ts';
 
-/** Undo, the shown branch, and the marks of actions. */
+/** The marks of actions and notices. */
 export function TimelineTools(): ReactNode {
   const branches = useBranches();
-  const last = useBranchesState((state) => state.last?.text);
   const shown = useBranchesState((state) => state.shown);
-  const count = useBranchesState((state) => state.list.length);
-  const set = useView((view) => view.set);
   const end = useTrace(({ live }) => scaleOf(live.status.now).end);
   const isVeiled = useVeil() === 'exercise';
   const from = branches.get(shown)?.from;
   return (
-    <>
-      <div className={css.over}>
-        {from !== undefined && <i className={css.parting} style={{ left: percent(from.at, end) }} />}
-        <Unlived end={end} />
-        <NoticeMarks end={end} />
-        {!isVeiled && <Marks end={end} />}
-      </div>
-      <div className={css.tools}>
-        <button
-          type="button"
-          data-focus="undo"
-          aria-keyshortcuts="Control+Z"
-          aria-disabled={last === undefined}
-          title={last === undefined ? 'There is nothing to undo' : `Go back before: ${last} (Ctrl+Z)`}
-          onClick={() => void branches.undo()}
-        >
-          Undo
-        </button>
-        <button
-          type="button"
-          data-focus="branches"
-          className={count > 1 ? css.several : undefined}
-          title="Show, compare, rename and delete branches"
-          aria-haspopup="dialog"
-          onClick={() => set({ dialog: 'branches' })}
-        >
-          Branch {shown}
-        </button>
-      </div>
-    </>
+    <div className={css.over}>
+      {from !== undefined && <i className={css.parting} style={{ left: percent(from.at, end) }} />}
+      <Unlived end={end} />
+      <NoticeMarks end={end} />
+      {!isVeiled && <Marks end={end} />}
+    </div>
   );
 }
 

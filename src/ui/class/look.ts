@@ -5,7 +5,10 @@ import { useGuide, type Guide } from '../stores/guide.ts';
 import { isPast } from '../stores/trace-store.ts';
 import type { ViewState } from '../stores/view-store.ts';
 
-type Shared = Pick<ViewState, 'mode' | 'namespaces' | 'selected' | 'tab' | 'belief' | 'believer' | 'allTraffic'>;
+type Shared = Pick<
+  ViewState,
+  'mode' | 'namespaces' | 'selected' | 'tab' | 'belief' | 'believer' | 'allTraffic' | 'details'
+>;
 
 interface TeacherLook {
   /** A lesson hides the explanations from students as it does from the teacher. */
@@ -19,10 +22,14 @@ interface TeacherLook {
 export function lookOf({ view, trace }: Run, withView: boolean): Look {
   const { veil } = useGuide.getState();
   if (!withView) return { veil };
-  const { mode, namespaces, selected, tab, belief, believer, allTraffic = false } = view.getState();
+  const { mode, namespaces, selected, tab, belief, believer, allTraffic = false, details = false } = view.getState();
   const shown = trace.getState();
   const at = isPast(shown) ? { at: shown.status.now } : {};
-  return { veil, view: { mode, namespaces, selected, tab, belief, believer, allTraffic }, ...at } satisfies TeacherLook;
+  return {
+    veil,
+    view: { mode, namespaces, selected, tab, belief, believer, allTraffic, details },
+    ...at,
+  } satisfies TeacherLook;
 }
 
 /** The look comes from the same server as the page's code, so it needs no checks. */

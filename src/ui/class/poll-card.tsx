@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react';
 import type { Poll } from '../../cluster/class-protocol.ts';
 import css from './class.module.css';
 
-/** The open question above the bar. It covers a part of the page, so a button hides it until the next question or the counts come. */
+/** The open question. It takes room from the page, so a button hides it until the next question or the counts come. */
 export function PollCard({ poll, children }: { readonly poll: Poll; readonly children: ReactNode }): ReactNode {
   const stage = `${poll.number} ${poll.counts === undefined}`;
   const [hiddenStage, hide] = useState<string>();
@@ -13,7 +13,7 @@ export function PollCard({ poll, children }: { readonly poll: Poll; readonly chi
         {isHidden ? 'Show the question' : 'Hide the question'}
       </button>
       {!isHidden && (
-        <section className={css.card} aria-label="Question">
+        <section className={css.card} aria-label="Question" data-poll>
           {children}
         </section>
       )}

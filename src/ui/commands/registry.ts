@@ -1,5 +1,6 @@
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, type PointerEvent } from 'react';
 import { create } from 'zustand';
+import type { IconName } from '../base/icons.tsx';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import { usePage, useRun } from '../session/use-run.ts';
@@ -10,9 +11,16 @@ export interface CommandContext {
   readonly run: Run;
 }
 
-/** An action of the page. Keys, menus, the search and the manual's table of keys come from commands. */
+/** An action of the page. Keys, buttons, menus, the search and the manual's table of keys come from commands. */
 export interface Command {
   readonly name: string;
+  /** The text of its button or menu entry, if it is not the name. */
+  readonly label?: string;
+  readonly icon?: IconName;
+  /** The tooltip. */
+  readonly hint?: string;
+  /** Users can drag it out of a menu. */
+  drag?({ page, run }: CommandContext, event: PointerEvent<HTMLElement>): void;
   /** In the form of `keyOf`. */
   readonly key?: string;
   /** A letter can begin a word for the terminal. So its command either waits, or returns a function that takes it back. */

@@ -9,7 +9,7 @@ import { shownKey, useCommandContext, useRegistry, type Command } from './regist
 /** Lists all commands with their keys. Enter runs the chosen one. */
 export function SearchDialog(): ReactNode {
   const context = useCommandContext();
-  const commands = useRegistry().filter((command) => command.applies?.(context) !== false);
+  const commands = useRegistry().filter(({ key, applies }) => key !== 'Control+K' && applies?.(context) !== false);
   const [opener] = useState(document.activeElement);
   const input = useRef<HTMLInputElement>(null);
   // The dialog would give the focus to the box around the field.

@@ -47,7 +47,7 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
     run.terminals.answerWith({
       edit({ path, text }, session) {
         setEdit({ session, path, text });
-        run.view.getState().set({ left: { kind: 'editor' }, edited: true });
+        run.view.getState().set({ left: { kind: 'editor' } });
       },
     });
   }, [run]);

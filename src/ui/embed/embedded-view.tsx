@@ -13,6 +13,7 @@ import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { playThrough } from '../share/moments.ts';
 import { DifferenceCard } from '../share/replay-cards.tsx';
 import { useGuide } from '../stores/guide.ts';
+import { useHasInspector } from '../widgets/panes/frame-store.ts';
 import { fullPageOf, type Embedded } from './address.ts';
 import css from './embed.module.css';
 
@@ -30,7 +31,7 @@ interface Props {
 export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
   const run = useRun();
   const hasLesson = useGuide((guide) => guide.isOpen);
-  const hasSelection = useView((state) => state.selected !== undefined);
+  const hasSelection = useHasInspector();
   const wantsDiagram = useView((state) => state.large && state.diagram !== undefined);
   const view = wantsDiagram ? 'space-time' : (embedded.view ?? 'map');
   const showsMap = view === 'map' || view === 'apps';
@@ -42,7 +43,7 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
   useEffect(() => refuseDialogs(run), [run]);
   useEffect(() => (hasLesson ? undefined : typeWithoutScreen(run)), [run, hasLesson]);
   return (
-    <div className={`${css.embed} ${hasLesson ? css.lesson : inspector ? css.beside : ''}`} data-view={view}>
+    <div className={`${css.embed} ${hasLesson ? css.lesson : ''} ${inspector ? css.beside : ''}`} data-view={view}>
       <Boundary part="The bar" area="bar">
         <Bar embedded={embedded} isReady={isReady} />
       </Boundary>
@@ -52,13 +53,12 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
           <AnswerSheet view={view} about={embedded.about} isReady={isReady} />
         </Boundary>
       )}
-      {hasLesson ? (
-        <Boundary key="lesson" part="The lesson" area="inspector">
-          <LessonParts>{inspector}</LessonParts>
+      {hasLesson && (
+        <Boundary part="The lesson" area="lesson">
+          <LessonParts />
         </Boundary>
-      ) : (
-        inspector
       )}
+      {inspector}
       {(showsMap || view === 'lanes') && (
         <Boundary part="The story" area="story">
           <StoryBar />

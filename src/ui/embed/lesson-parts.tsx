@@ -1,19 +1,19 @@
 import type { ReactNode } from 'react';
+import { Pane } from '../frame/dock/pane.tsx';
 import { usePageCommands } from '../frame/page-commands.ts';
+import { Toolbar } from '../frame/toolbar.tsx';
 import { LessonPanel } from '../lessons/lesson-panel.tsx';
-import { LeftPane } from '../frame/dock/left-pane.tsx';
-import { Palette } from '../palette/palette.tsx';
 import css from './embed.module.css';
 
-/** A learner must act, so a lesson brings the faults, their keys and the terminal. `children`: the inspector. */
-export function LessonParts({ children }: { readonly children: ReactNode }): ReactNode {
+/** A learner must act, so a lesson brings the faults, their keys and the terminal. */
+export function LessonParts(): ReactNode {
   usePageCommands();
   return (
     <>
-      <Palette />
-      <LessonPanel>{children}</LessonPanel>
+      <LessonPanel />
+      <Toolbar />
       <div className={css.terminal}>
-        <LeftPane />
+        <Pane area="terminal" hasEditor hasRecords />
       </div>
     </>
   );

@@ -15,7 +15,7 @@ import { Crown } from '../base/icons.tsx';
 import { logRows, ownLastWrite, type LogRow } from '../selectors/log-rows.ts';
 import { memberRows } from '../selectors/etcd-members.ts';
 import { writeText } from '../selectors/write-text.ts';
-import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useIsUntouched, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
 import css from './etcd-log.module.css';
 import { MemberActions } from './etcd-members.tsx';
@@ -32,6 +32,7 @@ export function EtcdLog(): ReactNode {
   const history = useTrace((state) => state.model.history);
   const entry = useView((view) => view.entry);
   const set = useView((view) => view.set);
+  const isUntouched = useIsUntouched();
   const [renewals, setRenewals] = useState(false);
   const { rows, commit } = useMemo(
     () => logRows(world, history, column, { count: ROWS, renewals, around: entry }),
@@ -85,6 +86,7 @@ export function EtcdLog(): ReactNode {
           <div className={css.tools}>
             <button
               type="button"
+              hidden={isUntouched}
               className={css.own}
               aria-pressed={entry !== undefined && entry === own}
               disabled={own === undefined}

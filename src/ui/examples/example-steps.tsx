@@ -1,9 +1,10 @@
 import { useEffect, type ReactNode } from 'react';
 import { Icon } from '../base/icons.tsx';
+import { openPanel } from '../widgets/panes/frame-store.ts';
+import { useIsPhone } from '../widgets/panes/phone.ts';
 import { exampleNamed, OPENING, type Example } from './examples.ts';
-import { optionsOf } from '../session/options.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
-import { usePage, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useTick } from '../session/use-world.ts';
 import css from './examples.module.css';
 
@@ -60,7 +61,10 @@ function Steps({ example, isReady }: { readonly example: Example; readonly isRea
       <button
         type="button"
         className={css.link}
-        onClick={() => run.view.getState().set({ left: { kind: 'editor', file }, edited: true })}
+        onClick={() => {
+          openPanel('dock', true);
+          run.view.getState().set({ left: { kind: 'editor', file } });
+        }}
       >
         Manifest
       </button>
@@ -73,8 +77,8 @@ const INVITED = 'worker-2';
 
 /** The first thing that a newcomer is asked to do. */
 function Invitation({ isReady }: { readonly isReady: boolean }): ReactNode {
-  const page = usePage();
-  const { options, view } = useRun();
+  const { view } = useRun();
+  const isPhone = useIsPhone();
   const mode = useView((state) => state.mode);
   const hasTried = useTrace(({ live }) => live.model.history.faults.items.length > 0);
   const invites = isReady && !hasTried;
@@ -82,17 +86,15 @@ function Invitation({ isReady }: { readonly isReady: boolean }): ReactNode {
     document.documentElement.toggleAttribute('data-invites', invites);
     return () => document.documentElement.removeAttribute('data-invites');
   }, [invites]);
-  const empty = (): void => {
-    history.replaceState(null, '', `#seed=${options.seed}`);
-    void page.open(optionsOf(options.seed, {}, page.hasDoor));
-  };
   return (
     <>
       <p className={css.invitation}>
         {!isReady && 'A whole Kubernetes cluster starts in this tab. It will run a small shop.'}
         {invites && (
           <>
-            This cluster serves a shop. <b>Drag Power off onto {INVITED}.</b> Will the visitors notice?
+            This cluster serves a shop.{' '}
+            <b>{isPhone ? `Tap ${INVITED}, then Power off.` : `Drag Power off onto ${INVITED}.`}</b> Will the visitors
+            notice?
           </>
         )}
         {isReady && hasTried && 'The sentence under the map tells what happens.'}
@@ -102,12 +104,11 @@ function Invitation({ isReady }: { readonly isReady: boolean }): ReactNode {
           See what the visitors see
         </button>
       )}
-      <button type="button" className={css.link} onClick={() => view.getState().set({ dialog: 'lessons' })}>
-        Take the course
-      </button>
-      <button type="button" className={css.link} onClick={empty}>
-        Empty cluster
-      </button>
+      {hasTried && (
+        <button type="button" className={css.link} onClick={() => view.getState().set({ dialog: 'lessons' })}>
+          Take the course
+        </button>
+      )}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { MINUTE, SECOND } from '../../sim/env.ts';
-import { visitCommands, type Example } from './examples.ts';
+import { useScreen } from '../widgets/panes/frame-store.ts';
+import { OPENING, visitCommands, type Example } from './examples.ts';
 import { addressesOfObject } from '../selectors/addresses.ts';
 import { ROUTES } from '../selectors/gateways.ts';
 import { PREFIX, readAs } from '../stores/parse.ts';
@@ -22,6 +23,8 @@ const HURRY = 15;
 /** Opens a new cluster and types an example's commands into its terminal. The cluster hurries until the example stands. */
 export async function openExample(page: Page, options: OpenOptions, example: Example): Promise<void> {
   const { name, mode, files, pods, visits } = example;
+  // The opening keeps the user's layout. A teacher who presents stays in Present.
+  useScreen.setState(example === OPENING ? {} : { isWork: false, tab: 'cluster' });
   const opening = page.open(options);
   page.state
     .getState()

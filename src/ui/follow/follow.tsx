@@ -1,6 +1,6 @@
 import { Suspense, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
-import { useRun, useView } from '../session/use-run.ts';
+import { useIsUntouched, useRun, useView } from '../session/use-run.ts';
 import css from './follow-button.module.css';
 
 const FollowBar = late(async () => (await import('./follow-bar.tsx')).FollowBar);
@@ -9,6 +9,7 @@ const FollowedHop = late(async () => (await import('./followed-hop.tsx')).Follow
 /** Starts and ends "Follow my command". */
 export function FollowButton(): ReactNode {
   const { view, trace, playhead } = useRun();
+  const isUntouched = useIsUntouched();
   const following = useView((state) => state.follow !== undefined);
   const toggle = (): void => {
     const command = trace.getState().live.model.history.chains.list.at(-1)?.id;
@@ -16,6 +17,7 @@ export function FollowButton(): ReactNode {
     view.getState().set({ follow: undefined });
     playhead.backToNow();
   };
+  if (isUntouched && !following) return null;
   return (
     <button
       type="button"

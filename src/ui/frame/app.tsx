@@ -1,10 +1,10 @@
 import { type CSSProperties, type ReactNode } from 'react';
+import { useIsPhone } from '../widgets/panes/phone.ts';
 import { Bar } from './bar/bar.tsx';
 import { Dock } from './dock/dock.tsx';
 import { FollowSteps } from '../follow/follow.tsx';
-import { Palette } from '../palette/palette.tsx';
 import { Stage } from './stage.tsx';
-import { Timeline } from '../timeline/timeline.tsx';
+import { Timeline, TimelineButton } from '../timeline/timeline.tsx';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
 import { isPast } from '../stores/trace-store.ts';
@@ -13,12 +13,14 @@ import css from '../widgets/app.module.css';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { CloseInspector } from '../widgets/panes/close-inspector.tsx';
 import { hasLanes, PANELS, type Frame } from '../widgets/panes/frame.ts';
-import { useFrame } from '../widgets/panes/frame-store.ts';
+import { useFrame, useHasInspector, useLayout, useScreen } from '../widgets/panes/frame-store.ts';
 import { PanelBox } from '../widgets/panes/panel-box.tsx';
 import { BootNote, FailureCard, Toast } from './notices.tsx';
 import { Dialogs, KeepingBoundary } from './dialogs.tsx';
 import { DownloadConsent } from '../terminal/download-consent.tsx';
 import { usePageCommands } from './page-commands.ts';
+import { NoLesson, PhoneTabs } from './phone-tabs.tsx';
+import { Toolbar } from './toolbar.tsx';
 
 // Both need the explanations, which are large. The first picture does not wait for them.
 const Inspector = late(async () => (await import('../inspector/inspector.tsx')).Inspector);
@@ -34,35 +36,39 @@ export function App(): ReactNode {
   const past = useTrace(isPast);
   const frame = useFrame();
   const hasLesson = useGuide((guide) => guide.isOpen);
-  const inspector = (
-    <Boundary part="The inspector" area="inspector" shows={selected} buttons={<CloseInspector />}>
-      <Inspector />
-    </Boundary>
-  );
+  const hasInspector = useHasInspector();
+  const isPhone = useIsPhone();
+  const layout = useLayout();
+  const tab = useScreen((screen) => screen.tab);
+  const showsPicture = !isPhone || tab === 'cluster';
   return (
-    <div className={`${css.app} ${dragging ? css.dragging : ''}`} style={sizesOf(frame)}>
+    <div
+      className={`${css.app} ${dragging ? css.dragging : ''}`}
+      style={sizesOf(frame)}
+      data-layout={isPhone ? 'phone' : layout}
+      data-tab={isPhone ? tab : undefined}
+    >
       <Boundary part="The bar" area="bar">
         <Bar />
       </Boundary>
-      <PanelBox panel="palette" frame={frame.palette}>
-        <Boundary part="The list of faults" area="palette">
-          <Palette />
+      <PanelBox panel="lesson" frame={frame.lesson}>
+        <Boundary part="The lesson" area="lesson" shows={hasLesson}>
+          {hasLesson ? <LessonPanel /> : isPhone && <NoLesson />}
         </Boundary>
       </PanelBox>
-      <Stage />
-      {(hasLesson || selected !== undefined) && (
-        <PanelBox panel="inspector" frame={frame.inspector} label={hasLesson ? 'Lesson' : selected}>
-          {hasLesson ? (
-            <Boundary key="lesson" part="The lesson" area="inspector">
-              <LessonPanel>{inspector}</LessonPanel>
-            </Boundary>
-          ) : (
-            inspector
-          )}
+      {showsPicture && <Toolbar />}
+      <Stage isHidden={!showsPicture} />
+      {hasInspector && (
+        <PanelBox panel="inspector" frame={frame.inspector} label={selected}>
+          <Boundary part="The inspector" area="inspector" shows={selected} buttons={<CloseInspector />}>
+            <Inspector />
+          </Boundary>
         </PanelBox>
       )}
       <Boundary part="The story" area="story">
-        <StoryBar>
+        <StoryBar
+          tools={(isPhone ? showsPicture : layout !== 'explore') && <TimelineButton isOpen={frame.timeline.open} />}
+        >
           <FollowSteps />
         </StoryBar>
       </Boundary>
@@ -72,11 +78,9 @@ export function App(): ReactNode {
         </Boundary>
       </PanelBox>
       <PanelBox panel="dock" frame={frame.dock}>
-        <Dock records={frame.records} />
+        <Dock frame={frame} />
       </PanelBox>
-      <footer className={css.small}>
-        This Kubernetes cluster runs in your browser: on a larger screen you can type commands and break machines.
-      </footer>
+      {isPhone && <PhoneTabs />}
       {failure === undefined ? <BootNote /> : <FailureCard failure={failure} />}
       <Toast />
       <DownloadConsent />
@@ -89,7 +93,7 @@ export function App(): ReactNode {
   );
 }
 
-/** `--palette-size` and so on, for the grid and for panels that align with it. */
+/** `--dock-size` and so on, for the grid and for panels that align with it. */
 function sizesOf(frame: Frame): CSSProperties {
   return Object.fromEntries(PANELS.map((panel) => [`--${panel}-size`, `${frame[panel].taken}rem`]));
 }

@@ -19,7 +19,7 @@ import { DropZone } from '../files/drop-zone.tsx';
 import { FilesDialog } from '../files/files-dialog.tsx';
 import css from '../widgets/keeping.module.css';
 import { download } from '../widgets/modal.tsx';
-import { OfflineCard, SavedRunsButton } from '../saved-work/offline-choice.tsx';
+import { OfflineCard } from '../saved-work/offline-choice.tsx';
 import { keepForOffline, useOffline } from '../saved-work/offline.ts';
 import { askToPersist, PersistenceCard, watchWork } from '../saved-work/persistence.tsx';
 import { continueRun, SavedRunsDialog } from '../files/saved-runs-dialog.tsx';
@@ -47,7 +47,7 @@ export function Keeping(): ReactNode {
     const showsOffline = (state: string, before: string): void => {
       const { toast, set } = run.view.getState();
       if (state === 'whole' && before === 'loaded' && toast === undefined)
-        set({ toast: { text: 'This browser has saved Kubarium for offline use.', bad: false } });
+        set({ toast: { text: 'This browser has saved a copy of Kubarium for your next visit.', bad: false } });
     };
     return useOffline.subscribe(showsOffline);
   }, [run]);
@@ -63,7 +63,6 @@ export function Keeping(): ReactNode {
         <PersistenceCard />
         <OfflineCard />
       </div>
-      <SavedRunsButton />
       <BranchLayer />
       <DropZone />
       {dialog === 'files' && <FilesDialog />}

@@ -1,17 +1,16 @@
-import { chooseTheme, useTheme } from '../base/theme.ts';
 import { isIn } from '../commands/keyboard.ts';
-import { opens, useCommands, type Command } from '../commands/registry.ts';
+import { useCommands, type Command } from '../commands/registry.ts';
 import { useShortcuts } from '../commands/shortcuts.ts';
 import { moveCamera } from '../machines/camera.ts';
 import { showBelief, showNextBelief } from '../machines/show-belief.ts';
 import { PALETTE_COMMANDS } from '../palette/palette-commands.ts';
-import { enterTerminal } from '../session/terminal-lines.ts';
 import { isPast } from '../stores/trace-store.ts';
 import { ask } from '../widgets/panes/ask.ts';
 import { closeInspector } from '../widgets/panes/close-inspector.tsx';
-import { openPanel, toggleAlone } from '../widgets/panes/frame-store.ts';
-import { SPEEDS } from './bar/transport.tsx';
-import { RECORD_TABS } from './dock/record-tabs.ts';
+import { chooseLayout, togglePresent } from '../widgets/panes/frame-store.ts';
+import { BAR_COMMANDS, MENU_COMMANDS, THEME } from './bar/bar-commands.ts';
+import { SET_SPEED, STEP_BACK, STEP_FORWARD } from './bar/transport.tsx';
+import { DOCK_COMMANDS } from './dock/dock-commands.ts';
 
 const TIME: readonly Command[] = [
   {
@@ -20,32 +19,28 @@ const TIME: readonly Command[] = [
     applies: (_, event) => event === undefined || !isIn(event, 'button, summary, input'),
     act: ({ run }) => run.playhead.toggle(),
   },
-  { name: 'Step forward', key: '.', act: ({ run }) => run.playhead.step() },
-  { name: 'Step back', key: ',', act: ({ run }) => run.playhead.stepBack() },
+  STEP_FORWARD,
+  STEP_BACK,
   {
     name: 'Back to now',
     applies: ({ run }) => isPast(run.trace.getState()),
     act: ({ run }) => run.playhead.backToNow(),
   },
-  ...SPEEDS.map(([speed, word]): Command => ({
-    name: `Speed: ${word}`,
-    act: ({ run }) => run.playhead.setSpeed(speed),
-  })),
+  ...SET_SPEED,
 ];
 
-const MAP_ALONE: Command = {
-  name: 'Show the map alone',
-  key: 'M',
-  act() {
-    toggleAlone();
-    return toggleAlone;
+const LAYOUTS: readonly Command[] = [
+  { name: 'Layout: Explore', act: () => chooseLayout('explore') },
+  { name: 'Layout: Work', act: () => chooseLayout('work') },
+  {
+    name: 'Layout: Present, or back',
+    key: 'M',
+    act() {
+      togglePresent();
+      return togglePresent;
+    },
   },
-};
-
-const THEME: Command = {
-  name: 'Switch between the light and the dark theme',
-  act: () => chooseTheme(useTheme.getState() === 'dark' ? 'light' : 'dark'),
-};
+];
 
 const VIEW: readonly Command[] = [
   {
@@ -69,20 +64,19 @@ const VIEW: readonly Command[] = [
   },
   { name: 'Show the belief of the previous component', key: '[', act: ({ run }) => showNextBelief(run, -1) },
   { name: 'Show the belief of the next component', key: ']', act: ({ run }) => showNextBelief(run, 1) },
-  MAP_ALONE,
+  {
+    name: 'Show or hide the details: labels, taints and requests',
+    act({ run }) {
+      const { details, set } = run.view.getState();
+      set({ mode: 'apps', details: details !== true });
+    },
+  },
+  ...LAYOUTS,
   { name: 'Zoom in', key: '+', act: () => moveCamera('in') },
   { name: 'Zoom out', key: '-', act: () => moveCamera('out') },
   { name: 'Fit the map', key: '0', act: () => moveCamera('fit') },
   THEME,
-  { name: 'Enter the terminal', key: '`', act: () => void enterTerminal() },
-  ...RECORD_TABS.map(({ value: right, children: word }): Command => ({
-    name: `Show: ${word}`,
-    act({ run }) {
-      openPanel('dock', true);
-      openPanel('records', true);
-      run.view.getState().set({ right, largeLeft: false });
-    },
-  })),
+  ...DOCK_COMMANDS,
   {
     name: 'Ask Why? about the selection, or else open Help',
     key: '?',
@@ -108,13 +102,8 @@ export const PAGE_COMMANDS: readonly Command[] = [
   ...TIME,
   ...PALETTE_COMMANDS,
   ...VIEW,
-  opens('Help', 'help'),
-  opens('Share or save this run', 'share'),
-  opens('Saved runs', 'saved'),
-  opens('Files', 'files'),
-  opens('New cluster', 'reset'),
-  opens('Threads', 'threads'),
-  { ...opens('Connect your own kubectl', 'door', 'U'), letter: 'waits' },
+  ...BAR_COMMANDS,
+  ...MENU_COMMANDS.flat(),
 ];
 
 /** Every drag and every button of the bar has a key. */

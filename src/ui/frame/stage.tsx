@@ -2,17 +2,20 @@ import { type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { useView } from '../session/use-run.ts';
 import { ClusterMap } from '../machines/cluster-map.tsx';
+import { useIsPhone } from '../widgets/panes/phone.ts';
 import css from './stage.module.css';
 
 const AppsView = late(async () => (await import('../apps/apps-view.tsx')).AppsView);
+const MachineStack = late(async () => (await import('../machines/machine-stack.tsx')).MachineStack);
 const ExampleSteps = late(async () => (await import('../examples/example-steps.tsx')).ExampleSteps);
 
 /** The picture of the cluster, by machines or by applications. The steps of an example stand above it. */
-export function Stage(): ReactNode {
+export function Stage({ isHidden = false }: { readonly isHidden?: boolean }): ReactNode {
   const mode = useView((view) => view.mode);
+  const isPhone = useIsPhone();
   const example = useView((view) => view.example);
   return (
-    <div className={css.stage}>
+    <div className={css.stage} hidden={isHidden}>
       {example !== undefined && (
         <div className={css.steps}>
           <Boundary part="The list of steps">
@@ -21,7 +24,7 @@ export function Stage(): ReactNode {
         </div>
       )}
       <Boundary key={mode} part="This view" area="map">
-        {mode === 'apps' ? <AppsView /> : <ClusterMap />}
+        {mode === 'apps' ? <AppsView /> : isPhone ? <MachineStack /> : <ClusterMap />}
       </Boundary>
     </div>
   );

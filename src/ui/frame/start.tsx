@@ -10,6 +10,7 @@ import { messageOf, tell } from '../session/messages.ts';
 import { openExample } from '../examples/open-example.ts';
 import { createPage, type Page } from '../session/page.ts';
 import { PageContext, RunContext } from '../session/use-run.ts';
+import { stayAboveKeyboard } from '../widgets/panes/phone.ts';
 import { App } from './app.tsx';
 import { renderPage } from '../widgets/render-page.tsx';
 import { downloadRun, saveRun } from '../saved-work/rescue.ts';
@@ -19,6 +20,7 @@ import { startTheme } from '../base/theme.ts';
 /** Shows the page at once and lets the cluster boot behind it. */
 export function startPage(hub: Hub | undefined): Page {
   startTheme();
+  stayAboveKeyboard();
   const page = createPage(hub, takeOffer(document));
   const root = document.getElementById('root');
   if (root !== null)

@@ -3,6 +3,7 @@ import { Boundary, late } from '../widgets/boundary.tsx';
 import { CloseInspector } from '../widgets/panes/close-inspector.tsx';
 import { Crown, Icon } from '../base/icons.tsx';
 import { TabList } from '../widgets/tab-list.tsx';
+import { FaultActions } from './fault-actions.tsx';
 import { purposeOf } from './purpose.ts';
 import { subjectOf, type Subject } from '../explanations/subject.ts';
 import { colourOf, NO_COLOUR, revisionOf } from '../stores/colours.ts';
@@ -85,6 +86,7 @@ export function Inspector(): ReactNode {
         </div>
         <CloseInspector />
       </header>
+      <FaultActions target={subject.target} />
       {purpose !== undefined && !isAsked && <p className={css.purpose}>{purpose}</p>}
       <Boundary part="The row of actions" shows={selected}>
         <Actions target={subject.target} />

@@ -11,58 +11,34 @@ import { LessonText } from './lesson-text.tsx';
 import { openLesson } from './open-lesson.ts';
 import { Button, Sheet } from './parts.tsx';
 import { usePlayer, type Player } from './player.ts';
-import { shortName } from './predictions.ts';
 import { StepView } from './step-view.tsx';
 
 interface Props {
   readonly player: Player;
 }
 
-/** The open lesson. It shares its column with `children`, the inspector of the selection. */
-export function LessonPanel({ children }: { readonly children?: ReactNode }): ReactNode {
+/** The column of the open lesson. */
+export function LessonPanel(): ReactNode {
   const { view } = useRun();
   const player = usePlayer((state) => state.player);
-  const selected = useView((state) => state.selected);
-  const inspects = useGuide(({ front }) => front === 'inspector') && selected !== undefined;
   useEffect(
     () =>
       view.subscribe((now, before) => {
-        if (now.selected !== before.selected && now.selected !== undefined) useGuide.setState({ front: 'inspector' });
+        if (now.selected !== before.selected && now.selected !== undefined) useGuide.setState({ inspects: true });
       }),
     [view],
   );
-  if (player === undefined) return null;
-  const tab = (front: 'lesson' | 'inspector', label: string): ReactNode => (
-    <button
-      type="button"
-      aria-pressed={inspects === (front === 'inspector')}
-      onClick={() => useGuide.setState({ front })}
-    >
-      {label}
-    </button>
-  );
-  return (
-    <div className={css.column}>
-      {selected !== undefined && (
-        <nav className={css.tabs} aria-label="lesson or inspector">
-          {tab('lesson', inspects ? '← Lesson' : 'Lesson')}
-          {tab('inspector', `Inspector: ${shortName(selected)}`)}
-        </nav>
-      )}
-      <Lesson player={player} isHidden={inspects} />
-      {inspects && children}
-    </div>
-  );
+  return player && <Lesson player={player} />;
 }
 
-function Lesson({ player, isHidden }: Props & { readonly isHidden: boolean }): ReactNode {
+function Lesson({ player }: Props): ReactNode {
   const { phase, trial, solution } = useStore(player.state);
   const { position } = player;
   const { lesson, name, isDraft } = player.opening;
   const step = phase === 'steps' ? position : undefined;
   const stage = trial !== undefined ? 'trial' : solution === 'running' ? 'act' : (step?.stage ?? phase);
   return (
-    <section className={css.lesson} aria-label="lesson" hidden={isHidden} data-stage={stage} data-step={step?.index}>
+    <section className={css.lesson} aria-label="lesson" data-stage={stage} data-step={step?.index}>
       <header className={css.head}>
         <h2 title={lesson.title}>{lesson.title}</h2>
         {step !== undefined && (
@@ -192,5 +168,5 @@ function Menu({ player }: Props): ReactNode {
     ];
   }, [player]);
   useCommands(commands);
-  return <CommandMenu label="Restart or leave the lesson" commands={commands} />;
+  return <CommandMenu label="Restart or leave the lesson" groups={[commands]} />;
 }

@@ -8,6 +8,7 @@ import { runInTerminal, showTerminal } from '../session/terminal-lines.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
 import type { InspectorTab, Target } from '../stores/view-store.ts';
+import { openPanel } from '../widgets/panes/frame-store.ts';
 import { clickableOf } from './commands.ts';
 import css from './lesson.module.css';
 import { openLesson } from './open-lesson.ts';
@@ -33,6 +34,7 @@ function commandButton(run: Run, code: string, language?: string): ReactNode {
   const { lines, start } = clickable;
   const type = (): void => {
     run.playhead.backToNow();
+    openPanel('dock', true);
     if (start === undefined) return runInTerminal(run, lines);
     showTerminal(run);
     // Ctrl-E and Ctrl-U empty the line.
@@ -63,12 +65,13 @@ export function Parts({ parts, judge, fill = judge.fill }: PartsProps): ReactNod
   });
 }
 
-/** The lesson covers the inspector, so a button leads to the tab that the lesson has chosen. */
+/** The inspector takes room from the picture, so it waits for this button. */
 function Inspect({ target, tab }: { readonly target: Target; readonly tab: InspectorTab }): ReactNode {
   const { view } = useRun();
   const inspect = (): void => {
     view.getState().set({ selected: target, tab });
-    useGuide.setState({ front: 'inspector' });
+    useGuide.setState({ inspects: true });
+    openPanel('inspector', true);
   };
   return (
     <p className={css.row}>

@@ -57,6 +57,15 @@ export function Sheet({ title, buttons, news, children }: SheetProps): ReactNode
       text.current?.focus({ preventScroll: true });
   }, []);
   useEffect(() => {
+    // A long text must not hide the question, its options or its button.
+    const form = text.current?.querySelector('form');
+    if (!form) return undefined;
+    // On a phone, the lesson can be behind another tab.
+    const observer = new ResizeObserver(() => form.scrollIntoView({ block: 'nearest' }));
+    observer.observe(form);
+    return () => observer.disconnect();
+  }, []);
+  useEffect(() => {
     if (shown.current !== news) text.current?.scrollTo({ top: text.current.scrollHeight });
     shown.current = news;
   }, [news]);

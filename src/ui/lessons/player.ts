@@ -3,7 +3,7 @@ import type { Prediction, Script } from '../../course/lesson.ts';
 import { ScriptError } from '../../course/script.ts';
 import { needsProof } from '../../course/verdict.ts';
 import { SECOND } from '../../sim/env.ts';
-import { openPanel } from '../widgets/panes/frame-store.ts';
+import { openPanel, showLayout, useScreen } from '../widgets/panes/frame-store.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import { messageOf } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
@@ -89,8 +89,9 @@ export class Player {
     if (resume !== undefined) this.state.setState({ cursor: resume.cursor, guesses: resume.guesses });
     usePlayer.setState({ player: this });
     const veil = opening.lesson.kind === 'exercise' ? 'exercise' : 'future';
-    useGuide.setState({ isOpen: true, front: 'lesson', veil, hasAsked: false });
-    for (const panel of ['inspector', 'dock'] as const) openPanel(panel, true);
+    useGuide.setState({ isOpen: true, inspects: false, veil, hasAsked: false });
+    showLayout('work');
+    for (const panel of ['dock', 'editor', 'records', 'lesson'] as const) openPanel(panel, true);
     this.ready = this.#begin(resume).catch((error: unknown) =>
       this.state.setState({ phase: 'failed', problem: textOf(error) }),
     );
@@ -200,7 +201,9 @@ export class Player {
     const opened = openRun(this.#page, this.opening, resume);
     const { run } = this.#page.state.getState();
     if (run === undefined) return;
-    run.view.getState().set({ mode: lesson.view, tab: 'why', right: 'etcd' });
+    run.view
+      .getState()
+      .set({ mode: lesson.view, tab: 'why', right: 'etcd', showsRecords: false, isSplit: false, details: false });
     const judges = new Judges(this.#page, this.opening, resume?.start, {
       changed: (judged) => judged === this.shown && judged.judge.version !== this.#arranged.version && this.#change(),
       acted: (judged) => judged === this.shown && this.#pace.allowAction(judged),
@@ -313,7 +316,7 @@ export class Player {
       if (part.kind === 'show') applyShow(shown.run, home.judge, part);
       if (part.kind === 'show' && part.speed !== undefined) this.#pace.setSpeed(shown.run, part.speed);
     }
-    useGuide.setState({ front: 'lesson' });
+    useGuide.setState({ inspects: false, hasNews: useScreen.getState().tab !== 'lesson' });
   }
 
   #stop(): void {

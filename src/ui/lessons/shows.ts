@@ -6,7 +6,7 @@ import type { Run } from '../session/run.ts';
 /** Changes the page as a lesson's `show` block says. The caller sets the speed. */
 export function applyShow(run: Run, judge: Judge, show: Show): void {
   const { set } = run.view.getState();
-  const { view, select, tab, records, belief, traffic, editor, follow } = show;
+  const { view, select, tab, records, belief, traffic, details, editor, follow } = show;
   if (view !== undefined) set({ mode: view });
   if (belief === 'on') showBelief(run);
   else if (belief === 'off') set({ belief: false });
@@ -16,9 +16,10 @@ export function applyShow(run: Run, judge: Judge, show: Show): void {
   }
   if (select !== undefined) set({ selected: judge.target(select) });
   if (tab !== undefined) set({ tab });
-  if (records !== undefined) set({ right: records });
+  if (records !== undefined) set({ right: records, isSplit: true, showsRecords: false });
   if (traffic !== undefined) set({ allTraffic: traffic === 'all' });
-  if (editor !== undefined) set({ left: { kind: 'editor', file: editor }, edited: true });
+  if (details !== undefined) set({ details: details === 'on' });
+  if (editor !== undefined) set({ left: { kind: 'editor', file: editor } });
   if (follow === 'on') {
     const command = run.trace.getState().live.model.history.chains.list.at(-1)?.id;
     set({ follow: { command }, mode: 'machines', belief: false });

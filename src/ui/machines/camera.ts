@@ -1,6 +1,6 @@
 import { useReactFlow } from '@xyflow/react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
-import { fitOf, stretchFor } from './fit.ts';
+import { fitOf, prefersLow, stretchFor } from './fit.ts';
 import { layoutOf } from '../stores/map-layout.ts';
 import { useRun, useRunState } from '../session/use-run.ts';
 
@@ -29,14 +29,20 @@ export function useCamera(pane: RefObject<HTMLElement | null>): {
   useEffect(() => {
     const element = pane.current;
     if (element === null) return undefined;
-    const layout = layoutOf(machines);
+    let layout = layoutOf(machines);
     const stretchTo = (stretch: number): void => {
-      if (run.state.getState().layout.stretch !== stretch) run.state.setState({ layout: layoutOf(machines, stretch) });
+      const shown = run.state.getState().layout;
+      if (shown.stretch !== stretch || shown.isLow !== layout.isLow)
+        run.state.setState({ layout: layoutOf(machines, stretch, layout.isLow) });
     };
     const fit = (): void => {
       const height = element.clientHeight - (element.querySelector('[data-legend]')?.clientHeight ?? 0);
       if (height <= 0 || element.clientWidth === 0) return;
-      const { stretch, ...viewport } = fitOf(layout, { width: element.clientWidth, height });
+      const size = { width: element.clientWidth, height };
+      // The inspector's room counts too, so that the cards keep their shape when it opens.
+      const width = innerWidth - element.getBoundingClientRect().left;
+      layout = layoutOf(machines, 0, prefersLow(machines, { width, height }));
+      const { stretch, ...viewport } = fitOf(layout, size);
       stretchTo(stretch);
       void setViewport(viewport);
       mode.current = 'fitted';

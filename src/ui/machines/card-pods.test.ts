@@ -50,14 +50,15 @@ describe('pods in a card', () => {
 
   it('keep their places when the last owner gets a new one', () => {
     const places = (count: number) => podGrid(pods(count, 1), 500, 44).squares.map(({ x, y }) => [x, y]);
-    expect(places(5).slice(0, 4)).toEqual(places(4));
+    // The marks have one size for up to four pods, and one for five to seven.
+    for (const count of [3, 5, 6]) expect(places(count + 1).slice(0, count)).toEqual(places(count));
   });
 
   it('grow and get names when there is room, and stay the same down to the width that they need', () => {
     const all = pods(5, 2);
     expect(textsOf(onCard('worker', all))).toBe('owner-0 | owner-1');
     const wide = cardPods(all, 'worker', { ...CARD.worker, width: 520 }, REAL_MARKS);
-    expect(textsOf(wide)).toContain('x0k2p | x2k2p');
+    expect(textsOf(wide)).toContain('x0k2p | Pod | x2k2p | Pod');
     expect(cardPods(all, 'worker', { ...CARD.worker, width: Math.ceil(wide.width) }, REAL_MARKS)).toEqual(wide);
   });
 

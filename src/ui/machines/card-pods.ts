@@ -1,5 +1,5 @@
 import type { PodView } from '../stores/pods.ts';
-import { CARD, RING, type Box } from '../stores/map-layout.ts';
+import { CARD, LOW_CARD, RING_LEFT, type Box } from '../stores/map-layout.ts';
 import { flow, podGrid, type PodGrid, type PodLabel, type PodSquare } from './pod-grid.ts';
 import { CORE_DNS, groupsOf, isMinor, isSystem, widthOf, type Group } from './pod-groups.ts';
 import { wordsOf, type PodMarks } from '../selectors/pod-marks.ts';
@@ -13,10 +13,15 @@ export const RIGHT = 16;
 /** The bottom line of a large card. */
 const LINE = 23;
 const SIDE = 14;
+/** In a low card, the width of the chips before the pods of a control plane, and of a worker's own pods. */
+const LOW_CHIPS = 160;
+const LOW_SYSTEM = 102;
+/** Low cards get less zoom beside the inspector, so their squares keep more distance. */
+const LOW_STEP = 25;
 
 /**
  * Places a machine's pods, from the inner corner of its card. Applications stand in the middle of a worker. The cluster's own pods, and all
- * pods of a control plane, stand in the bottom line.
+ * pods of a control plane, stand in the bottom line. In a low card, they stand at its right end.
  */
 export function cardPods(
   pods: readonly PodView[],
@@ -26,12 +31,16 @@ export function cardPods(
 ): PodGrid {
   if (kind === 'waiting') return podGrid(pods, width, height, marks);
   if (kind === 'small') return moved(podGrid(pods, width - LEFT - RIGHT, 27, marks), LEFT, 19, RIGHT);
-  const left = kind === 'control' ? RING.x * 2 : LEFT;
-  const top = CARD.worker.height - LINE + 2;
-  if (kind !== 'worker') return moved(line(pods, width - left - 6, marks), left, top, 6);
-  const own = moved(line(pods.filter(isSystem), CARD.worker.width - LEFT - RIGHT, marks), LEFT, top, RIGHT);
-  const applications = pods.filter((pod) => !isSystem(pod));
-  const grid = moved(podGrid(applications, width - LEFT - RIGHT, 44, marks), LEFT, 44, RIGHT);
+  const isLow = height === LOW_CARD.worker.height;
+  const left = (kind === 'control' ? RING_LEFT * 2 : LEFT) + (isLow ? LOW_CHIPS : 0);
+  const top = height - LINE + (isLow ? -2 : 2);
+  if (kind !== 'worker') return moved(line(pods, width - left - 6, marks, isLow ? LOW_STEP : LINE), left, top, 6);
+  const [system, applications] = [pods.filter(isSystem), pods.filter((pod) => !isSystem(pod))];
+  const right = RIGHT + (isLow ? LOW_SYSTEM : 0);
+  const own = isLow
+    ? moved(line(system, LOW_SYSTEM, marks, LOW_STEP), width - right + 4, top, RIGHT)
+    : moved(line(system, CARD.worker.width - LEFT - RIGHT, marks), LEFT, top, RIGHT);
+  const grid = moved(podGrid(applications, width - LEFT - right, 44, marks), LEFT, isLow ? 22 : 44, right);
   return {
     squares: [...grid.squares, ...own.squares],
     labels: [...grid.labels, ...own.labels],
@@ -52,11 +61,11 @@ function moved(grid: PodGrid, dx: number, dy: number, right: number): PodGrid {
 const GAP = 5;
 
 /** Each group has its text behind its squares. CoreDNS and applications get theirs first. */
-function line(pods: readonly PodView[], width: number, marks: PodMarks): PodGrid {
+function line(pods: readonly PodView[], width: number, marks: PodMarks, wanted = LINE): PodGrid {
   const rank = (group: Group): number => (group.owner === CORE_DNS ? 0 : isMinor(group) ? 2 : 1);
   const groups = groupsOf(pods).sort((a, b) => rank(a) - rank(b));
   const dns = groups[0]?.owner === CORE_DNS ? CORE_DNS : '';
-  const step = [LINE, SIDE + 2].find((each) => pods.length * each + widthOf(dns) + GAP <= width);
+  const step = [wanted, SIDE + 2].find((each) => pods.length * each + widthOf(dns) + GAP <= width);
   if (step === undefined) return packed(groups, width, dns);
   const texts = textsOf(groups, width - pods.length * step, marks);
   const squares: PodSquare[] = [];

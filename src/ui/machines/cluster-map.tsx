@@ -1,16 +1,12 @@
 import '@xyflow/react/dist/base.css';
 import { ReactFlow, ReactFlowProvider, useStore, ViewportPortal, type Node, type NodeProps } from '@xyflow/react';
-import { createContext, memo, Suspense, useContext, useMemo, useRef, useState, type ReactNode } from 'react';
+import { createContext, memo, Suspense, useContext, useMemo, useRef, type ReactNode } from 'react';
 import { late } from '../widgets/boundary.tsx';
-import { createBeliefViewer, type BelievedMap } from './believed-map.ts';
 import { detailAt } from './crowd.ts';
-import { cutsIn } from '../explanations/faults/fault-kinds.ts';
 import { isSmall, opened, type Layout, type Place } from '../stores/map-layout.ts';
-import { createMapViewer, type MapView } from './map-view.ts';
-import { useRunState, useTrace, useView } from '../session/use-run.ts';
+import { type MapView } from './map-view.ts';
+import { useRunState, useView } from '../session/use-run.ts';
 import { targetId } from '../stores/view-store.ts';
-import { useOutageNow, useTick, useWorld } from '../session/use-world.ts';
-import type { World } from '../stores/world.ts';
 import { FollowOverlay } from '../follow/follow.tsx';
 import { moveCamera, useCamera } from './camera.ts';
 import { useChosenPods } from './chosen-pods.ts';
@@ -21,6 +17,8 @@ import css from './map.module.css';
 import { NearWorkers } from './near-workers.tsx';
 import { PacketCanvas } from './packet-canvas.tsx';
 import { usePull } from './pull.ts';
+import { Quorum } from './quorum.tsx';
+import { useMarksOf, useShownMap } from './shown-map.ts';
 import { WaitingPods } from './waiting-pods.tsx';
 import { Threatened, Wires } from './wires.tsx';
 
@@ -48,34 +46,14 @@ export function ClusterMap(): ReactNode {
 
 function Flow(): ReactNode {
   const layout = useRunState((state) => state.layout);
-  const machines = useRunState((state) => state.machines);
   const belief = useView((view) => view.belief);
   const pull = useView((view) => view.pull);
   // Other packets would hide the hop of a followed command.
   const following = useView((view) => view.follow?.step !== undefined);
   const selected = useView((view) => (view.selected === undefined ? '' : targetId(view.selected)));
   const aimed = useView((view) => (view.drag?.over === undefined ? '' : targetId(view.drag.over)));
-  const world = useWorld('machines', 'raft', 'objects', 'pods', 'faults');
-  const tick = useTick('machines', 'raft', 'objects', 'pods');
-  const now = useOutageNow();
-  const [viewOf] = useState(createMapViewer);
-  const shown = useMemo(
-    () => viewOf(world, machines, now),
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [viewOf, world, machines, tick, now],
-  );
-  const believed = useBelieved(world, shown.view);
+  const { shown, believed, cuts } = useShownMap();
   const chosen = useChosenPods();
-  const outages = outagesOf(world);
-  const cuts = useMemo(
-    () =>
-      cutsIn(
-        world,
-        machines.map((machine) => machine.name),
-      ),
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- as above
-    [world, machines, outages],
-  );
   const detail = useStore((state) => (layout.crowd.length === 0 ? 'card' : detailAt(state.transform[2])));
   const nodes = useMemo(
     () =>
@@ -133,12 +111,18 @@ function Flow(): ReactNode {
           >
             <ViewportPortal>
               {layout.zones.map((zone) => (
-                <div translate="no" key={zone.name} className={css.zone} style={{ left: zone.x, top: zone.y }}>
-                  {zone.name}
+                <div key={zone.name} className={css.zone} style={{ left: zone.x, top: zone.y }}>
+                  {zone.name} {zone.name === 'control plane' && <Quorum />}
                 </div>
               ))}
-              {layout.bands.map(({ name, x, y, width }) => (
-                <div key={name} className={css.band} style={{ left: x, top: y, width }}>
+              {layout.bands.map(({ name, x, y, width, height }) => (
+                <div
+                  translate="no"
+                  key={name}
+                  className={css.band}
+                  style={{ left: x, top: y, width, height }}
+                  data-zone={name}
+                >
                   {name}
                 </div>
               ))}
@@ -189,30 +173,10 @@ function Flow(): ReactNode {
   );
 }
 
-/** Changes when a link may have been cut or healed. */
-function outagesOf({ machines, faults }: World): string {
-  const off = [...machines.values()].filter(({ state }) => state === 'off').map(({ name }) => name);
-  return [...faults.keys(), ...off].join(' ');
-}
-
 /** A canvas draws the others. */
 function elementPlaces({ places, crowd }: Layout): Place[] {
   const drawn = new Set(crowd);
   return [...places.values()].filter((place) => !drawn.has(place));
-}
-
-/** In the view of belief: the map as the chosen component knows it. */
-function useBelieved(world: World, real: MapView): BelievedMap | undefined {
-  const believer = useView((view) => (view.belief ? view.believer : undefined));
-  const machines = useRunState((state) => state.machines);
-  const history = useTrace((state) => state.model.history);
-  const tick = useTick('beliefs', 'objects');
-  const [beliefOf] = useState(createBeliefViewer);
-  return useMemo(
-    () => (believer === undefined ? undefined : beliefOf(world, history, machines, real, believer)),
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [beliefOf, believer, world, history, machines, real, tick],
-  );
 }
 
 const PacketLayer = memo(PacketCanvas);
@@ -228,13 +192,7 @@ function Machine({ host }: { readonly host: string }): ReactNode {
   const chosen = useContext(Chosen);
   const view = shown.view.get(host);
   const pull = useView((state) => (state.pull?.host === host ? state.pull : undefined));
-  const selected = useView((state) =>
-    state.selected !== undefined && partOf(state.selected, host) ? targetId(state.selected) : '',
-  );
-  const aimed = useView((state) =>
-    state.drag?.over !== undefined && partOf(state.drag.over, host) ? targetId(state.drag.over) : '',
-  );
-  const believer = useView((state) => state.belief && state.believer?.host === host);
+  const { selected, aimed, believer } = useMarksOf(host);
   const onPointerDown = usePull(host);
   const layout = useRunState((state) => state.layout);
   const place = layout.places.get(host);
@@ -260,6 +218,7 @@ function Machine({ host }: { readonly host: string }): ReactNode {
         believer={believer}
         small={small && !open}
         width={width}
+        height={height}
         unseen={shown.stale !== undefined}
         tag={shown.tags?.get(host)}
         stale={shown.stale}
@@ -267,10 +226,6 @@ function Machine({ host }: { readonly host: string }): ReactNode {
       />
     </div>
   );
-}
-
-function partOf(target: { readonly kind: string; readonly host?: string }, host: string): boolean {
-  return target.host === host;
 }
 
 const NODE_TYPES = { machine: MachineNode };

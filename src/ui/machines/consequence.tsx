@@ -39,7 +39,7 @@ function Hint({ fault }: { readonly fault: FaultKind }): ReactNode {
 }
 
 /** Room that the card needs beside the pointer, in pixels. */
-const CARD = { width: 340, height: 190 };
+const CARD = { width: 340, height: 220 };
 
 interface CarriedProps {
   readonly fault: FaultKind;

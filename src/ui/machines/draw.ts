@@ -1,7 +1,7 @@
 import type { Picture } from '../stores/trace-store.ts';
 import { timerShare } from '../stores/leaders.ts';
 import { HUES, type Flight, type Flights, type Hue } from '../stores/flights.ts';
-import { RING, type Layout, type Point } from '../stores/map-layout.ts';
+import { RING_LEFT, type Layout, type Point } from '../stores/map-layout.ts';
 import { alongPath, cutPoint, routeAlong, routeOf, shareNear } from '../selectors/map-routes.ts';
 import { textAreas } from './text-areas.ts';
 
@@ -109,10 +109,10 @@ function lineOf(layout: Layout, flight: Flight): readonly Point[] | undefined {
 function localPath(layout: Layout, flight: Flight): readonly Point[] | undefined {
   const place = layout.places.get(flight.path[0] ?? '');
   if (place === undefined || place.machine.role !== 'control-plane') return undefined;
-  const y = place.y + RING.y - 24;
+  const y = place.y + place.height / 2 - 24;
   const path = [
-    { x: place.x + RING.x * 2, y },
-    { x: place.x + RING.x, y },
+    { x: place.x + RING_LEFT * 2, y },
+    { x: place.x + RING_LEFT, y },
   ];
   return flight.shape === 'request' ? path : path.reverse();
 }
@@ -277,7 +277,7 @@ function drawTimers(context: CanvasRenderingContext2D, scene: Scene): void {
     if (place === undefined) continue;
     context.globalAlpha = scene.faded ? 0.34 : 1;
     context.beginPath();
-    context.arc(place.x + RING.x, place.y + RING.y, 20, -Math.PI / 2, -Math.PI / 2 + share * Math.PI * 2);
+    context.arc(place.x + RING_LEFT, place.y + place.height / 2, 20, -Math.PI / 2, -Math.PI / 2 + share * Math.PI * 2);
     context.strokeStyle = scene.ink.fill.raft;
     context.stroke();
   }

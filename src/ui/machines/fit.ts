@@ -1,4 +1,4 @@
-import type { Box, Layout } from '../stores/map-layout.ts';
+import { layoutOf, type Box, type Layout, type MachineInfo } from '../stores/map-layout.ts';
 
 export interface Fit {
   readonly x: number;
@@ -14,6 +14,13 @@ export function fitOf(layout: Layout, { width, height }: Pick<Box, 'width' | 'he
   const stretch = stretchFor(layout, width / zoom);
   const x = (width - (layout.width + stretch * layout.columns) * zoom) / 2;
   return { x: Math.floor(Math.max(0, x)), y: (height - layout.height * zoom) / 2, zoom, stretch };
+}
+
+/** Low cards must gain this much zoom, because they have less room for pods. */
+const MIN_GAIN = 1.1;
+
+export function prefersLow(machines: readonly MachineInfo[], pane: Pick<Box, 'width' | 'height'>): boolean {
+  return fitOf(layoutOf(machines, 0, true), pane).zoom > fitOf(layoutOf(machines), pane).zoom * MIN_GAIN;
 }
 
 const MAX_STRETCH = 420;

@@ -1,13 +1,14 @@
 import { memo, type ReactNode } from 'react';
 import { Crown, CROWN, Icon, type IconName } from '../base/icons.tsx';
 import type { CardKind } from './card-pods.ts';
-import { CARD } from '../stores/map-layout.ts';
+import { LOW_CARD } from '../stores/map-layout.ts';
 import type { ChipView, MachineView, RingView } from './map-view.ts';
 import type { Run } from '../session/run.ts';
 import { useRun } from '../session/use-run.ts';
 import type { Target } from '../stores/view-store.ts';
 import css from './map.module.css';
 import { PodSquares } from './pod-squares.tsx';
+import { VisitCounts } from './visit-counts.tsx';
 import { shownNames } from '../stores/shown-names.ts';
 
 interface Props {
@@ -19,6 +20,7 @@ interface Props {
   /** There are many workers: the card has room for the name and the pods. */
   readonly small: boolean;
   readonly width: number;
+  readonly height: number;
   /** The map shows what a component believes, and no watch tells of sites. */
   readonly unseen: boolean;
   readonly tag?: readonly [string, string] | undefined;
@@ -108,7 +110,16 @@ function ComputerCard(props: Props): ReactNode {
   const { role } = view.machine;
   const control = role === 'control-plane';
   return (
-    <div translate="no" className={classes(props, look(view), small ? css.brief : '')} {...machineProps(run, props)}>
+    <div
+      translate="no"
+      className={classes(
+        props,
+        look(view),
+        small ? css.brief : '',
+        props.height === LOW_CARD.worker.height ? css.low : '',
+      )}
+      {...machineProps(run, props)}
+    >
       {view.ring !== undefined && <Ring ring={view.ring} host={view.machine.name} selected={selected} aimed={aimed} />}
       <div className={css.name}>
         {view.state === 'off' && <Icon name="power" />}
@@ -157,7 +168,7 @@ function ComputerCard(props: Props): ReactNode {
           pods={view.pods}
           kind={kindOf(view, small)}
           width={props.width}
-          height={(small ? CARD.small : CARD.worker).height}
+          height={props.height}
           host={view.machine.name}
           stale={props.stale}
           chosen={props.chosen}
@@ -302,9 +313,18 @@ function SiteCard(props: Props): ReactNode {
   const { view } = props;
   const site = SITES[view.machine.role];
   return (
-    <div className={classes(props, css.site, props.unseen ? css.unseen : '')} {...machineProps(run, props)}>
+    <div
+      className={classes(
+        props,
+        css.site,
+        view.machine.role === 'internet' ? css.internet : '',
+        props.unseen ? css.unseen : '',
+      )}
+      {...machineProps(run, props)}
+    >
       {site !== undefined && <Icon name={view.state === 'off' ? 'power' : site.icon} />}
       <b translate="no">{site?.name ?? view.machine.name}</b>
+      {view.machine.role === 'internet' && <VisitCounts />}
       {site?.under !== undefined && <span translate="no">{site.under}</span>}
       {view.machine.role === 'cloud' && Number(view.headline) > 0 && (
         <span className={css.rents} title="Load balancers of Services">

@@ -53,8 +53,8 @@ describe('the layout', () => {
   it.each([7, 9, 12, 20])('keeps the text of %i workers in three zones readable on a small screen', (workers) => {
     const { hosts } = machinesOf(parseTopology({ workers, zones: 3, cloud: true }));
     const { width, height } = layoutOf([...hosts, door]);
-    // The map's area in a window of 1280 × 720 pixels.
-    expect(Math.min(772 / width, 357 / height)).toBeGreaterThan(0.68);
+    // The map's area in a window of 1280 × 720 pixels, beside the inspector.
+    expect(Math.min(960 / width, 392 / height)).toBeGreaterThan(0.8);
   });
 
   it.each([

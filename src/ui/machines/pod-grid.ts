@@ -8,7 +8,7 @@ export interface PodSquare extends Box {
   readonly pod: PodView;
   /** A pointer hits it this far outside, too. */
   readonly margin: number;
-  /** Inside a large mark: the pod's name, and below it the word for its state. */
+  /** Inside a large mark: the pod's name, and the word for its state or else "Pod". */
   readonly lines: readonly PodText[];
 }
 
@@ -48,8 +48,8 @@ interface Size {
 
 const square = (side: number, gap: number): Size => ({ width: side, height: side, gap });
 const SQUARES = [square(22, 3), square(14, 3), square(11, 2), square(9, 2), square(7, 1), square(5, 1), square(4, 1)];
-/** Largest first. The first two have room for text. */
-const SIZES = [{ width: 65, height: 32, gap: 3 }, { width: 48, height: 32, gap: 3 }, ...SQUARES];
+/** Largest first. The first three have room for text. */
+const SIZES = [...[104, 65, 48].map((width) => ({ width, height: 32, gap: 3 })), ...SQUARES];
 const GROUP_GAP = 8;
 const LABEL_HEIGHT = 12;
 /** A shorter label would say nothing. */
@@ -188,7 +188,11 @@ function linesOf(pod: PodView, { width, height }: Size, marks: PodMarks): PodTex
   // A controller's pods differ in the last part of their names.
   const own = pod.name.length > room && pod.name !== pod.owner ? (pod.name.split('-').at(-1) ?? '') : pod.name;
   const name = { text: shorten(own, room), x: (width + left) / 2, size, mono: true };
-  if (word === '') return [{ ...name, y: height / 2 + size * 0.33 }];
+  if (word === '')
+    return [
+      { ...name, y: 26 },
+      { text: 'Pod', x: width / 2, y: 12, size: 10, mono: false },
+    ];
   const small = Math.min(11, (width - 4) / (word.length * 0.5));
   return [
     { ...name, y: 14.5 },

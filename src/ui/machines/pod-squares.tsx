@@ -1,6 +1,6 @@
 import { memo, useMemo, type ReactNode } from 'react';
 import { cardPods, type CardKind } from './card-pods.ts';
-import { CARD, type Box } from '../stores/map-layout.ts';
+import { CARD, LOW_CARD, type Box } from '../stores/map-layout.ts';
 import type { PodLabel, PodSquare } from './pod-grid.ts';
 import { API_MARKS, REAL_MARKS, STAND_IN } from '../selectors/pod-marks.ts';
 import { workloadOf } from '../explanations/subject.ts';
@@ -35,6 +35,7 @@ export const PodSquares = memo(function PodSquares(props: Props): ReactNode {
   const selected = useView((view) => (view.selected?.kind === 'pod' ? view.selected.uid : undefined));
   const select = useView((view) => view.select);
   if (pods.length === 0) return null;
+  const least = kind === 'small' ? CARD.small : height === LOW_CARD.worker.height ? LOW_CARD.worker : CARD.worker;
   const move = (event: React.KeyboardEvent): void => {
     const step = STEPS[event.key];
     if (step === undefined || event.target !== event.currentTarget) return;
@@ -54,7 +55,7 @@ export const PodSquares = memo(function PodSquares(props: Props): ReactNode {
         role="group"
         aria-label={`${pods.length === 1 ? '1 pod' : `${pods.length} pods`} ${host === '' ? 'without a machine' : `on ${host}`}; arrow keys choose one`}
         onKeyDown={move}
-        data-stretch={kind === 'worker' || kind === 'small' ? Math.ceil(grid.width - CARD[kind].width) : 0}
+        data-stretch={kind === 'worker' || kind === 'small' ? Math.ceil(grid.width - least.width) : 0}
       >
         {grid.labels.map((label) => (
           <Label key={`${label.x} ${label.y}`} label={label} host={host} />

@@ -1,5 +1,5 @@
 import { RIGHT } from './card-pods.ts';
-import { RING, type Box, type Layout, type Place } from '../stores/map-layout.ts';
+import { RING_LEFT, type Box, type Layout, type Place } from '../stores/map-layout.ts';
 import { widthOf } from './pod-groups.ts';
 
 const known = new WeakMap<Layout, readonly Box[]>();
@@ -30,12 +30,12 @@ function areasOf({ column }: Layout, { machine, x, y, width, height }: Place): B
     width: width - left - right,
     height: height - 2,
   });
-  const ring = { x: x + RING.x - 15, y: y + RING.y - 15, width: 30, height: 28 };
+  const ring = { x: x + RING_LEFT - 15, y: y + height / 2 - 15, width: 30, height: 28 };
   switch (machine.role) {
     case 'worker':
       return [inside(EDGE, RIGHT - 1)];
     case 'control-plane':
-      return column.includes(machine.name) ? [ring, inside(RING.x * 2, EDGE)] : [inside(EDGE, EDGE)];
+      return column.includes(machine.name) ? [ring, inside(RING_LEFT * 2, EDGE)] : [inside(EDGE, EDGE)];
     case 'etcd':
       return [ring, { x, y, width, height: LINE }, { x, y: y + height - LINE, width, height: LINE }];
     default:

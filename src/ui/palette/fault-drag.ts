@@ -7,7 +7,7 @@ import { shownNames } from '../stores/shown-names.ts';
 
 const STARTS_AFTER = 5;
 
-/** Carries a fault from the palette to the target where it is dropped. Works for mouse, pen and touch. */
+/** Carries a fault from the toolbar to the target where it is dropped. Works for mouse, pen and touch. */
 export function startFaultDrag(run: Run, fault: string, event: ReactPointerEvent<HTMLElement>): void {
   if (event.button !== 0) return;
   const start = { x: event.clientX, y: event.clientY };
@@ -101,7 +101,11 @@ function accepts(run: Run, fault: FaultKind, target: Target): boolean {
 /** The fault affects this element's own target and not its machine. */
 export function befalls(run: Run, fault: FaultKind, element: HTMLElement | SVGElement): boolean {
   const target = readTarget(element);
-  return target !== undefined && befallen(fault, target) === target && accepts(run, fault, target);
+  return target !== undefined && affects(run, fault, target);
+}
+
+export function affects(run: Run, fault: FaultKind, target: Target): boolean {
+  return befallen(fault, target) === target && accepts(run, fault, target);
 }
 
 /** Some faults affect the whole machine, whichever part is the target. */

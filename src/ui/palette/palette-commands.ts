@@ -1,35 +1,12 @@
-import type { IconName } from '../base/icons.tsx';
-import { opens, type Command } from '../commands/registry.ts';
-import { FAULTS } from '../explanations/faults/fault-kinds.ts';
+import { create } from 'zustand';
+import { recall, remember } from '../base/remembered.ts';
+import type { Command } from '../commands/registry.ts';
+import { FAULTS, type FaultKind } from '../explanations/faults/fault-kinds.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
-import { ask } from '../widgets/panes/ask.ts';
-import { applyFault, armFault, disarm, keyboardTarget } from './fault-drag.ts';
+import { applyFault, armFault, disarm, keyboardTarget, startFaultDrag } from './fault-drag.ts';
 import { commandsOf, WORKLOADS } from './workloads.ts';
 
-/** A command with a button in the palette. */
-export interface PaletteCommand extends Command {
-  readonly icon: IconName;
-  /** The button's text, if it is not the name. */
-  readonly label?: string;
-  /** The lines that it types into the terminal. */
-  readonly types?: readonly string[];
-}
-
-export const LESSONS: PaletteCommand = { ...opens('Lessons', 'lessons'), icon: 'book' };
-export const EXAMPLES: PaletteCommand = { ...opens('Examples', 'examples'), icon: 'play' };
-export const QUESTIONS: PaletteCommand = {
-  name: 'Questions',
-  icon: 'help',
-  act: ({ run }) => ask(run, { kind: 'run' }),
-};
-export const SEARCH: PaletteCommand = {
-  ...opens('Search the commands', 'commands', 'Control+K'),
-  label: 'Search',
-  icon: 'search',
-  applies: (_, event) => event !== undefined,
-};
-
-export const HEAL_ALL: PaletteCommand = {
+export const HEAL_ALL: Command = {
   name: 'Heal all faults',
   label: 'Heal all',
   icon: 'heal',
@@ -38,36 +15,57 @@ export const HEAL_ALL: PaletteCommand = {
   act: ({ run }) => void run.control.fault('heal all'),
 };
 
-export const ADD_WORKLOADS = WORKLOADS.map((workload): PaletteCommand => ({
+const typesHint = (lines: readonly string[]): string => ['Types into the terminal:', ...lines].join('\n');
+
+const ADD_WORKLOADS = WORKLOADS.map((workload): Command => ({
   name: `Add ${workload.label}`,
   label: workload.label,
   icon: workload.icon,
   key: workload.key,
-  types: workload.commands,
+  hint: typesHint(workload.commands),
   act: ({ run }) => runInTerminal(run, commandsOf(workload, run.trace.getState().model.world)),
 }));
 
 const RENT = ['cloud machine create'];
 
 /** A worker's own card in the inspector returns it to the cloud. */
-export const ADD_MACHINE: PaletteCommand = {
+const ADD_MACHINE: Command = {
   name: 'Add machine',
   label: 'machine',
   icon: 'plus',
-  types: RENT,
+  hint: typesHint(RENT),
   applies: ({ run }) => run.options.topology['cloud'] === true,
   act: ({ run }) => runInTerminal(run, RENT),
 };
 
-const ARM_FAULTS = FAULTS.map(({ name, label, key }): Command => ({
+export const ADD_COMMANDS = [...ADD_WORKLOADS, ADD_MACHINE];
+
+export const faultCommand = ({ name, label, key, icon, accepts }: FaultKind): Command => ({
   name: `Fault: ${label}`,
+  label,
+  icon,
+  hint: `Drag it onto ${accepts}, or click both`,
   key: key.toUpperCase(),
   letter: 'arms',
+  // A finger scrolls the menu.
+  drag: ({ run }, event) => void (event.pointerType === 'mouse' && startFaultDrag(run, name, event)),
   act({ run }) {
     armFault(run, name);
     return () => disarm(run);
   },
-}));
+});
+
+const ALL_FAULTS = 'all-faults';
+
+export const useShowsAllFaults = create<boolean>()(() => recall(ALL_FAULTS) === 'open');
+
+export const showAllFaults = (showsAll: boolean): Command => ({
+  name: showsAll ? 'Keep all faults in the toolbar' : 'Keep three faults in the toolbar',
+  act() {
+    remember(ALL_FAULTS, showsAll ? 'open' : 'closed');
+    useShowsAllFaults.setState(showsAll, true);
+  },
+});
 
 const APPLY_FAULT: Command = {
   name: 'Apply the chosen fault to the focused target',
@@ -84,13 +82,8 @@ const APPLY_FAULT: Command = {
 };
 
 export const PALETTE_COMMANDS: readonly Command[] = [
-  SEARCH,
-  LESSONS,
-  EXAMPLES,
-  QUESTIONS,
-  ...ARM_FAULTS,
+  ...FAULTS.map(faultCommand),
   APPLY_FAULT,
   HEAL_ALL,
-  ...ADD_WORKLOADS,
-  ADD_MACHINE,
+  ...ADD_COMMANDS,
 ];

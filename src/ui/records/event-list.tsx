@@ -1,4 +1,4 @@
-import { useMemo, type ReactNode } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import type { Event } from '../../api/types.gen.ts';
 import { instant } from '../selectors/time-text.ts';
 import { PREFIX, readAs } from '../stores/parse.ts';
@@ -38,14 +38,45 @@ const SHOWN = 300;
 export function EventList(): ReactNode {
   const world = useWorld('objects');
   const tick = useTick('objects');
+  const [text, setText] = useState('');
+  const [onlyWarnings, setOnlyWarnings] = useState(false);
   // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-  const rows = useMemo(() => eventsOf(world).slice(0, SHOWN), [world, tick]);
-  if (rows.length === 0) return <p className={css.empty}>No component has reported an event yet.</p>;
+  const all = useMemo(() => eventsOf(world), [world, tick]);
+  if (all.length === 0) return <p className={css.empty}>No component has reported an event yet.</p>;
+  const words = text.toLowerCase().split(/\s+/);
+  const rows = all.filter(({ event }) => (!onlyWarnings || event.type === 'Warning') && hasWords(event, words));
   return (
-    <div className={css.scroll} tabIndex={0} role="region" aria-label="events">
-      <EventTable rows={rows} />
+    <div className={css.filtered}>
+      <div className={css.filter}>
+        <input
+          type="search"
+          aria-label="Filter the events"
+          placeholder="Filter: a name, a reason or any word"
+          value={text}
+          onChange={({ target }) => setText(target.value)}
+        />
+        <label>
+          <input type="checkbox" checked={onlyWarnings} onChange={({ target }) => setOnlyWarnings(target.checked)} />
+          Warnings only
+        </label>
+        <span className={css.where}>
+          {Math.min(SHOWN, rows.length)} of {all.length}
+        </span>
+      </div>
+      <div className={css.scroll} tabIndex={0} role="region" aria-label="events">
+        {rows.length === 0 ? (
+          <p className={css.empty}>No event matches.</p>
+        ) : (
+          <EventTable rows={rows.slice(0, SHOWN)} />
+        )}
+      </div>
     </div>
   );
+}
+
+function hasWords({ reason, message, involvedObject: about }: Partial<Event>, words: readonly string[]): boolean {
+  const text = `${reason} ${about?.namespace ?? ''} ${about?.kind}/${about?.name} ${message}`.toLowerCase();
+  return words.every((word) => text.includes(word));
 }
 
 interface EventTableProps {

@@ -1,11 +1,10 @@
 import type { ReactNode } from 'react';
-import { useView } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
 import css from '../widgets/keeping.module.css';
 import { chooseOffline, useOfflineCopy, type OfflineCopy } from './offline.ts';
 
 /** A browser test compares it with the build. */
-const SIZE = '40\u00a0MB';
+const SIZE = '45\u00a0MB';
 
 /** The question on a small device, and with Save-Data. */
 export function OfflineCard(): ReactNode {
@@ -24,18 +23,6 @@ export function OfflineCard(): ReactNode {
         </button>
       </div>
     </section>
-  );
-}
-
-/** A phone has no button "Files", which leads to the same dialog. */
-export function SavedRunsButton(): ReactNode {
-  const set = useView((view) => view.set);
-  const isChosen = useOfflineCopy((copy) => copy.isChosen);
-  if (!isChosen) return null;
-  return (
-    <button type="button" className={css.phone} onClick={() => set({ dialog: 'saved' })}>
-      Saved runs and offline use
-    </button>
   );
 }
 

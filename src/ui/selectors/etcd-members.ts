@@ -10,6 +10,7 @@ export interface MemberRow {
   readonly role: MemberRole;
   /** undefined: the machine has no member. */
   readonly id: string | undefined;
+  readonly isVoter: boolean;
   readonly peerUrl: string;
   readonly actions: readonly MemberAction[];
 }
@@ -51,7 +52,7 @@ function rowOf(world: World, host: string, leader: string | undefined, member: E
   const kubelet = processOf(world, host, 'kubelet');
   const peerUrl = member?.address ?? `https://${kubelet?.ip ?? process?.ip ?? ''}:2380`;
   const role = roleOf(world, host, leader, member);
-  const row = { host, role, id: member?.id, peerUrl };
+  const row = { host, role, id: member?.id, isVoter: member?.vote === true, peerUrl };
   return { ...row, actions: actionsOf(row, member, kubelet !== undefined) };
 }
 

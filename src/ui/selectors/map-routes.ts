@@ -1,4 +1,4 @@
-import { controlPort, dataPort, RING, type Layout, type Place, type Point } from '../stores/map-layout.ts';
+import { controlPort, dataPort, RING_LEFT, ringOf, type Layout, type Place, type Point } from '../stores/map-layout.ts';
 
 /** The path between two machines: right angles along common lines. Its place shows the protocol: Raft stays in the etcd column. */
 export function routeOf(layout: Layout, from: string, to: string, raft: boolean): readonly Point[] | undefined {
@@ -204,12 +204,11 @@ function outside(layout: Layout, place: Place): Point[] {
 function alongColumn(layout: Layout, a: Place, b: Place): Point[] {
   const [top, low] = a.y < b.y ? [a, b] : [b, a];
   const near = Math.abs(layout.column.indexOf(a.machine.name) - layout.column.indexOf(b.machine.name)) === 1;
-  const ringOf = (place: Place): Point => ({ x: place.x + RING.x, y: place.y + RING.y });
   const t = ringOf(top);
   const l = ringOf(low);
   // The median is the column's place, also while the user drags one of its machines away.
   const xs = layout.column.map((name) => layout.places.get(name)?.x ?? 0).sort((one, other) => one - other);
-  const side = (xs[Math.floor(xs.length / 2)] ?? 0) + RING.x - 26;
+  const side = (xs[Math.floor(xs.length / 2)] ?? 0) + RING_LEFT - 26;
   const points = near
     ? [
         { x: t.x, y: t.y + 22 },

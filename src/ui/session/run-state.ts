@@ -70,7 +70,8 @@ export function followMachine(state: StoreApi<RunState>, event: TraceEvent): voi
   const before = state.getState().machines;
   if (before.some(({ name }) => name === changed.name) === changed.exists) return;
   const machines = machinesAfter(before, changed, changed.exists ? 'created' : 'deleted');
-  state.setState({ machines, layout: layoutOf(machines, state.getState().layout.stretch) });
+  const { stretch, isLow } = state.getState().layout;
+  state.setState({ machines, layout: layoutOf(machines, stretch, isLow) });
 }
 
 function machineIn(event: TraceEvent): (MachineInfo & { readonly exists: boolean }) | undefined {

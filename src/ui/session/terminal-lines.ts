@@ -18,11 +18,8 @@ export function runInTerminal(shown: Run, lines: readonly string[]): void {
 
 /** Brings a terminal to the front. Lines and keys wait for it. */
 export function showTerminal(run: Run): void {
-  const { left, sessions, set } = run.view.getState();
-  set({ large: false });
-  if (left.kind === 'terminal') return;
-  run.terminals.setTypist(undefined);
-  set({ left: { kind: 'terminal', session: sessions[0] ?? 1 } });
+  const { session, set } = run.view.getState();
+  set({ large: false, left: { kind: 'terminal', session } });
 }
 
 /** Gives the keyboard to the front terminal. */

@@ -161,7 +161,7 @@ export class Terminals {
       if (request.kind === 'fault') fault?.(request, session);
       else if (request.kind !== 'edit') download?.(request, session);
       else if (edit === undefined) {
-        this.#view.getState().set({ left: { kind: 'editor' }, edited: true });
+        this.#view.getState().set({ left: { kind: 'editor' } });
         continue;
       } else {
         this.#edited.set(session, request);

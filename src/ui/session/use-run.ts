@@ -34,3 +34,9 @@ export function useTrace<T>(select: (state: TraceState) => T): T {
 export function useView<T>(select: (state: ViewState) => T): T {
   return useStore(useRun().view, select);
 }
+
+/** An example has only its set-up, so the tools for the user's own commands can wait. */
+export function useIsUntouched(): boolean {
+  const isExample = useView((view) => view.example !== undefined);
+  return useStore(useRun().work.state, (state) => state.actions === 0) && isExample;
+}

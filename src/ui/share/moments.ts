@@ -21,7 +21,7 @@ export function goTo(run: Run, at: Micros): void {
 
 /** Shows what the sender saw. */
 export function showMoment(run: Run, { moment, until, view }: Recording): void {
-  if (view !== undefined) run.view.getState().set(parseView(view));
+  if (view !== undefined) run.view.getState().set({ ...parseView(view), showsRecords: false });
   goTo(run, moment ?? until);
 }
 

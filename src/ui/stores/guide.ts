@@ -2,10 +2,11 @@ import { create } from 'zustand';
 
 /** The state of a lesson, as far as the rest of the page needs it. It outlasts a change of the run. */
 export interface Guide {
-  /** A lesson takes the inspector's column. */
   readonly isOpen: boolean;
-  /** The lesson shares the column with the inspector of the selection. */
-  readonly front: 'lesson' | 'inspector';
+  /** The learner has made the selection, or has asked for its inspector. */
+  readonly inspects: boolean;
+  /** The lesson went on after the learner last saw it. A phone marks its tab. */
+  readonly hasNews?: boolean;
   /** The lesson has paused the run, and lets it run for each command. */
   readonly isHolding?: boolean;
   /** The learner has asked for the diagnosis of an exercise. */
@@ -17,7 +18,7 @@ export interface Guide {
   readonly veil?: 'future' | 'prediction' | 'exercise' | undefined;
 }
 
-export const useGuide = create<Guide>()(() => ({ isOpen: false, front: 'lesson' }));
+export const useGuide = create<Guide>()(() => ({ isOpen: false, inspects: false }));
 
 export const useVeil = (): Guide['veil'] => useGuide((guide) => guide.veil);
 

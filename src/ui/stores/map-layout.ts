@@ -1,4 +1,4 @@
-/** Places of all machines in map units (CSS pixels at zoom 1). They depend only on the topology and the pane's width, so nothing moves by itself. */
+/** Places of all machines in map units (CSS pixels at zoom 1). They depend only on the topology and the pane's size, so nothing moves by itself. */
 export type Role =
   'laptop' | 'door' | 'etcd' | 'control-plane' | 'balancer' | 'worker' | 'internet' | 'registry' | 'cloud';
 
@@ -31,11 +31,8 @@ export interface Zone extends Point {
 }
 
 /** The rows of an availability zone of the cloud. */
-export interface Band {
+export interface Band extends Box {
   readonly name: string;
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
 }
 
 export interface Layout {
@@ -49,6 +46,8 @@ export interface Layout {
   readonly columns: number;
   /** Each worker's card is this much wider than it has to be. */
   readonly stretch: number;
+  /** The cards are wide and low. */
+  readonly isLow: boolean;
   readonly lanes: Lanes;
   /** The area for pods without a machine: between the schedulers and the workers, above the load balancer. */
   readonly waiting: Box;
@@ -84,6 +83,12 @@ export const CARD = {
   /** A worker among many: its name and its pods. The selected one gets the size of a worker. */
   small: { width: 136, height: 50 },
 } as const;
+/** In a low pane, these cards fill the width and need less zoom. */
+export const LOW_CARD = {
+  etcd: { width: 70, height: 72 },
+  control: { width: 346, height: 72 },
+  worker: { width: 340, height: 72 },
+} as const;
 /** The largest number of workers with large cards. */
 const MOST_LARGE = 6;
 /** The largest number of workers that are elements of the page. */
@@ -92,16 +97,22 @@ const MOST_ELEMENTS = 150;
 const MOST_WAITING = 500;
 const TOP = 22;
 const STEP = 122;
+const LOW_STEP = 80;
 const SMALL_STEP = 61;
+/** Width of the sites outside. The internet's card counts visits. */
+const OUTSIDE = 76;
 const LEFT = 94;
 /** Width of a column with etcd's separate machines. */
 const ETCD_COLUMN = 98;
 const COLUMN_GAP = 24;
 /** Heights of a machine's links: control on the left of a worker, data on its right. */
 const CONTROL_PORT = 32;
-const DATA_PORT = 64;
-/** Centre of the etcd ring in its card. */
-export const RING: Point = { x: 31, y: 56 };
+/** The distance of the etcd ring's centre from the left edge of its card. */
+export const RING_LEFT = 31;
+
+export function ringOf({ x, y, height }: Box): Point {
+  return { x: x + RING_LEFT, y: y + height / 2 };
+}
 
 export function isSmall({ machine, height }: Place): boolean {
   return machine.role === 'worker' && height === CARD.small.height;
@@ -118,22 +129,25 @@ export function controlPort(place: Place): number {
 }
 
 export function dataPort(place: Place): number {
-  return place.y + (isSmall(place) ? 28 : DATA_PORT);
+  return place.y + place.height / 2 + (isSmall(place) ? 3 : 8);
 }
 
-export function layoutOf(machines: readonly MachineInfo[], stretch = 0): Layout {
+/** `prefersLow`: a cluster with few workers gets low cards. */
+export function layoutOf(machines: readonly MachineInfo[], stretch = 0, prefersLow = false): Layout {
   const controls = machines.filter((machine) => machine.role === 'control-plane');
   const workers = machines.filter((machine) => machine.role === 'worker');
   const etcd = machines.filter((machine) => machine.role === 'etcd');
   const grid = gridOf(etcd, controls, workers);
-  const { rows, columns, step } = grid;
-  const least = step === SMALL_STEP ? CARD.small : CARD.worker;
+  const { rows, columns } = grid;
+  const isLow = prefersLow && grid.step === STEP && workers.length <= MOST_LARGE;
+  const [cards, step] = isLow ? [LOW_CARD, LOW_STEP] : [CARD, grid.step];
+  const least = step === SMALL_STEP ? CARD.small : cards.worker;
   const card = { ...least, width: least.width + stretch };
   const controlLeft = etcd.length === 0 ? LEFT : LEFT + ETCD_COLUMN;
-  const controlRight = controlLeft + CARD.control.width;
+  const controlRight = controlLeft + cards.control.width;
   const workersLeft = controlRight + 102;
   const right = workersLeft + columns * card.width + (columns - 1) * COLUMN_GAP;
-  const middle = TOP + CONTROL_PORT + (rows * step - STEP) / 2;
+  const middle = TOP + CONTROL_PORT + (rows * step - (isLow ? LOW_STEP : STEP)) / 2;
   const bottom = TOP + rows * step - 3;
   const places = new Map<string, Place>();
   const put = (machine: MachineInfo, box: Box, row: number): void =>
@@ -142,17 +156,17 @@ export function layoutOf(machines: readonly MachineInfo[], stretch = 0): Layout 
     const { row, column } = grid.cells.get(machine.name) ?? { row: 0, column: 0 };
     put(machine, { x: x + column * (card.width + COLUMN_GAP), y: TOP + row * step, ...size }, Math.floor(row));
   };
-  for (const machine of etcd) inGrid(machine, LEFT, CARD.etcd);
-  for (const machine of controls) inGrid(machine, controlLeft, CARD.control);
+  for (const machine of etcd) inGrid(machine, LEFT, cards.etcd);
+  for (const machine of controls) inGrid(machine, controlLeft, cards.control);
   for (const machine of workers) inGrid(machine, workersLeft, card);
   const door = machines.some((machine) => machine.role === 'door');
   const sites: Readonly<Record<string, Box>> = {
     laptop: { x: 6, y: door ? middle - 74 : middle - 32, width: 72, height: 64 },
     door: { x: 6, y: middle + 10, width: 72, height: 64 },
     balancer: { x: controlRight + 23, y: middle - 31, width: 54, height: 62 },
-    internet: { x: right + 22, y: middle - 97, width: 52, height: 62 },
-    cloud: { x: right + 22, y: middle - 18, width: 52, height: 62 },
-    registry: { x: right + 22, y: middle + 35, width: 52, height: 62 },
+    internet: { x: right + 22, y: middle - 97, width: OUTSIDE, height: 62 },
+    cloud: { x: right + 22, y: middle - 18, width: OUTSIDE, height: 62 },
+    registry: { x: right + 22, y: middle + 35, width: OUTSIDE, height: 62 },
   };
   const cloud = machines.some((machine) => machine.role === 'cloud');
   for (const machine of machines) {
@@ -172,16 +186,18 @@ export function layoutOf(machines: readonly MachineInfo[], stretch = 0): Layout 
       { name: 'workers', x: workersLeft, y: caption },
       { name: 'outside', x: right + 22, y: caption },
     ],
-    bands: grid.bands.map(({ name, row }) => ({
+    bands: grid.bands.map(({ name, row }, i) => ({
       name,
-      x: controlLeft,
-      y: TOP + row * step,
-      width: CARD.control.width,
+      x: LEFT - 15,
+      y: TOP + row * step - 3,
+      width: right - LEFT + 21,
+      height: ((grid.bands[i + 1]?.row ?? grid.end) - row) * step - 3,
     })),
-    width: right + 79,
+    width: right + OUTSIDE + 27,
     height: bottom + 7,
     columns,
     stretch,
+    isLow,
     lanes: {
       ...(door ? { you: 86 } : {}),
       etcd: controlLeft - 13,
@@ -209,7 +225,7 @@ export function lifted(layout: Layout, { host, dx, dy }: { host: string; dx: num
 }
 
 /** Width of the map without its workers. */
-const OTHERS = 481;
+const OTHERS = 505;
 /** Width of the map's pane, as a multiple of its height. */
 const PANE = 2.4;
 
@@ -243,6 +259,8 @@ interface Grid {
   readonly columns: number;
   readonly cells: ReadonlyMap<string, Cell>;
   readonly bands: readonly { readonly name: string; readonly row: number }[];
+  /** The row after the last band. */
+  readonly end: number;
 }
 
 type Group = readonly MachineInfo[];
@@ -269,7 +287,7 @@ function gridOf(etcd: Group, controls: Group, workers: Group): Grid {
     put(etcd, etcd.length, span);
     put(controls, controls.length, span);
     put(workers, slots, 1);
-    return { rows, step, columns: Math.max(1, Math.ceil(slots / rows)), cells, bands: [] };
+    return { rows, step, columns: Math.max(1, Math.ceil(slots / rows)), cells, bands: [], end: 0 };
   }
   const depth = Math.max(3 * span, controls.length * span, rowsFor(slots));
   // No row holds workers of two zones.
@@ -291,7 +309,7 @@ function gridOf(etcd: Group, controls: Group, workers: Group): Grid {
     row += Math.max(1, members.length * span, deciders.length * span, Math.ceil(slotCount(hosts) / columns));
     return band;
   });
-  return { rows: Math.max(3 * span, row), step, columns, cells, bands };
+  return { rows: Math.max(3 * span, row), step, columns, cells, bands, end: row };
 }
 
 function zonesIn(machines: Group): string[] {

@@ -64,17 +64,25 @@ export interface ViewState {
   readonly tab: InspectorTab;
   readonly left: LeftTab;
   readonly sessions: readonly number[];
+  /** The terminal that was in front last. */
+  readonly session: number;
   readonly right: RightTab;
+  /** If the records share a pane with the terminals, they are in front. */
+  readonly showsRecords: boolean;
+  /** In Work, the records stand beside the terminal while no file is open. */
+  readonly isSplit?: boolean;
   /** The records fill the page. */
   readonly large: boolean;
   /** The editor or the terminal fills the page. */
   readonly largeLeft: boolean;
-  /** The editor was opened and stays mounted. */
+  /** The editor has a file open. It stays mounted behind other tabs. */
   readonly edited: boolean;
   readonly believer?: { readonly host: string; readonly program: string } | undefined;
   readonly belief: boolean;
   /** The map also shows heartbeats, lease renewals and health checks. */
   readonly allTraffic?: boolean;
+  /** The Apps view also shows labels, selectors, tolerations and requests. */
+  readonly details?: boolean;
   readonly drag?: Drag | undefined;
   readonly pull?: Pull | undefined;
   /** The next click or Enter on the map applies this fault. */
@@ -120,16 +128,27 @@ export function createViewStore(before?: ViewState): ViewStore {
     tab: before?.tab ?? 'why',
     left: { kind: 'terminal', session: 1 },
     sessions: [1],
+    session: 1,
+    showsRecords: false,
+    isSplit: before?.isSplit ?? false,
+    details: before?.details ?? false,
     right: before?.right ?? 'etcd',
     large: false,
     largeLeft: false,
     edited: false,
     belief: false,
     said: '',
-    set: (change) => set(change),
+    set: (change) => set({ ...frontAfter(change), ...change }),
     select: (target) => set(target === undefined ? { selected: undefined } : { selected: target }),
     say: (text) => set({ said: text }),
   }));
+}
+
+/** A chosen tab comes to the front of its pane. */
+function frontAfter({ left, right }: Partial<ViewState>): Partial<ViewState> {
+  if (left?.kind === 'terminal') return { session: left.session, showsRecords: false };
+  if (left?.kind === 'editor') return { edited: true, showsRecords: false };
+  return right === undefined ? {} : { showsRecords: true };
 }
 
 export function sameTarget(a: Target | undefined, b: Target | undefined): boolean {

@@ -16,10 +16,12 @@ interface Props {
   readonly children?: ReactNode;
   /** The same, but only while all is well. */
   readonly calm?: ReactNode;
+  /** They stand behind its own buttons. */
+  readonly tools?: ReactNode;
 }
 
 /** The large sentence under the map. */
-export function StoryBar({ children, calm }: Props): ReactNode {
+export function StoryBar({ children, calm, tools }: Props): ReactNode {
   const { story, now } = useStory();
   const rest = restOf(story, now);
   const text = sentences(story.says, rest);
@@ -33,6 +35,7 @@ export function StoryBar({ children, calm }: Props): ReactNode {
             <strong>{story.says}</strong> {rest}
           </p>
           <Buttons story={story} />
+          {tools}
         </div>
       </section>
       <ProofLayer />
@@ -53,7 +56,8 @@ function useStory(): { readonly story: Story; readonly now: Micros } {
     status.running ? Math.floor(ticks.any / TICKS) : `${ticks.any} ${status.now}`,
   );
   const selected = useView((view) => view.selected);
-  const explained = useFrame().inspector.open ? undefined : selected;
+  const hasLesson = useGuide((guide) => guide.isOpen);
+  const explained = useFrame().inspector.open || hasLesson ? undefined : selected;
   const veil = useVeil();
   const epoch = options.recording?.epoch ?? options.epoch;
   return useMemo(() => {
@@ -72,7 +76,7 @@ function Buttons({ story: { subject, next, waits, bad } }: { readonly story: Sto
   const replaying = useRunState((state) => state.replaying);
   const why = (): void => {
     view.getState().set({ selected: subject, tab: 'why' });
-    useGuide.setState({ front: 'inspector' });
+    useGuide.setState({ inspects: true });
     openPanel('inspector', true);
   };
   // The button stays while it has the focus, so that the keyboard keeps its place.

@@ -2,6 +2,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { completeLine } from './complete.ts';
 import type { Run } from '../session/run.ts';
+import { LineWidth } from './line-width.ts';
 import { createPastVeil } from './past-veil.ts';
 import { PastedLines } from './pasted-lines.ts';
 import { createScreenWriter } from './screen-writer.ts';
@@ -9,12 +10,13 @@ import { EMPTY_LINE, insert, paste, type, type LineEffect, type LineState, type 
 
 export interface Screen {
   paint(): void;
-  toFront(front: boolean): void;
+  /** It takes the lines of buttons, until the caller runs the returned function. */
+  toFront(): () => void;
   dispose(): void;
 }
 
-/** Wrapped tables are hard to read. So the terminal always has this many columns, and its pane scrolls sideways. */
-const COLUMNS = 160;
+/** A narrower pane is a hidden one. */
+const MIN_COLUMNS = 10;
 const PROMPT = 'laptop:~$ ';
 /** The shell's second prompt for an incomplete command. */
 const CONTINUED = '> ';
@@ -25,8 +27,11 @@ const MAX_PARTIAL = 8_192;
 
 /** An xterm that sends finished lines to the laptop's terminal program and shows its output. */
 export function createScreen(run: Run, place: HTMLElement, session: number): Screen {
+  const width = new LineWidth();
+  /** The width for the next text. xterm gets it when it has drawn the earlier text. */
+  let cols = width.columns;
   const terminal = new Terminal({
-    cols: COLUMNS,
+    cols,
     rows: 11,
     fontFamily: '"Fira Mono", ui-monospace, "DejaVu Sans Mono", monospace',
     fontSize: fontSize(),
@@ -67,21 +72,32 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const cursor = (): number => lead() + spaced(line.text.slice(0, line.cursor)).length;
   const lead = (): number => bare(partial).length + prompt.length;
   const erase = (): string => {
-    const up = Math.floor(cursor() / terminal.cols);
+    const up = Math.floor(cursor() / cols);
     return `${up > 0 ? `\x1b[${up}A` : ''}\r\x1b[J`;
+  };
+  /** Call it after the line with the cursor has been erased, because xterm does not wrap that line anew. */
+  const fitLines = (): void => {
+    width.type(lead() + spaced(line.text).length);
+    if (width.columns === cols) return;
+    const wanted = (cols = width.columns);
+    write('', () => {
+      terminal.resize(wanted, terminal.rows);
+      measure();
+    });
   };
   const drawn = (): string => {
     const length = lead() + spaced(line.text).length;
     const at = cursor();
-    const down = Math.floor(length / terminal.cols) - Math.floor(at / terminal.cols);
-    const wrapped = length > 0 && length % terminal.cols === 0 ? '\r\n' : '';
-    const column = at % terminal.cols;
+    const down = Math.floor(length / cols) - Math.floor(at / cols);
+    const wrapped = length > 0 && length % cols === 0 ? '\r\n' : '';
+    const column = at % cols;
     return `${partial}${dim(prompt)}${spaced(line.text)}${wrapped}${down > 0 ? `\x1b[${down}A` : ''}\r${column > 0 ? `\x1b[${column}C` : ''}`;
   };
   const redraw = (change: () => void): void => {
-    const before = erase();
+    write(erase());
     change();
-    write(before + drawn());
+    fitLines();
+    write(drawn());
   };
 
   const act = (effect: LineEffect): void => {
@@ -140,29 +156,37 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
 
   /** Ends the prompt with a line. Undefined: the screen shows the line already. */
   const showLine = (text: string | undefined): void => {
-    write(text === undefined ? erase() : `${erase()}${partial}${dim(prompt)}${spaced(text)}\n`);
-    if (text !== undefined) partial = '';
+    write(erase());
+    if (text !== undefined) {
+      width.type(lead() + spaced(text).length);
+      fitLines();
+      write(`${partial}${dim(prompt)}${spaced(text)}\n`);
+      partial = '';
+    }
     prompt = '';
     setBusy(true);
     write(drawn());
   };
 
   const output = (text: string): void => {
-    const before = erase();
+    write(erase());
     const whole = partial + text.replaceAll('\0', '');
     const end = FINISHED.exec(whole)?.[0].length ?? 0;
     partial = whole.slice(end);
+    for (const finished of bare(whole.slice(0, end)).split(/[\r\n]/)) width.print(finished.trimEnd());
+    fitLines();
     let rows = '';
     if (partial.length > MAX_PARTIAL) {
       const plain = bare(partial);
-      rows = plain.slice(0, Math.max(0, plain.length - (plain.length % terminal.cols || terminal.cols)));
+      rows = plain.slice(0, Math.max(0, plain.length - (plain.length % cols || cols)));
       partial = plain.slice(rows.length);
     }
-    write(before + whole.slice(0, end) + rows + drawn());
+    write(whole.slice(0, end) + rows + drawn());
   };
 
   const ready = (next: string): void => {
     write(erase());
+    width.prompt();
     setBusy(false);
     prompt = next;
     write(drawn());
@@ -180,7 +204,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     const found = completeLine(line.text.slice(0, line.cursor), world);
     if (found.insert !== '') redraw(() => (line = insert(line, found.insert)));
     else if (found.choices.length > 1)
-      write(`${erase()}${dim(prompt)}${line.text}\n${columns(found.choices, terminal.cols)}\n${drawn()}`);
+      write(`${erase()}${dim(prompt)}${line.text}\n${columns(found.choices, cols)}\n${drawn()}`);
   };
 
   const take = (data: string): void => show(type(line, data));
@@ -204,19 +228,20 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   place.addEventListener('paste', takePasted, { capture: true });
 
   const show = (typed: Typed): void => {
-    let before = erase();
     const finished = typed.effects.some((effect) => effect.kind === 'line' || effect.kind === 'interrupt');
     if (!finished) {
-      line = typed.state;
-      write(before + drawn());
+      redraw(() => (line = typed.state));
       typed.effects.forEach(act);
       return;
     }
+    let before = erase();
     // A finished line stays on the screen as it was typed.
     for (const effect of typed.effects) {
       if (effect.kind === 'line') {
         line = { ...line, text: effect.text, cursor: effect.text.length };
-        write(`${before}${drawn()}\n`);
+        write(before);
+        fitLines();
+        write(`${drawn()}\n`);
         partial = '';
         before = '';
       }
@@ -232,6 +257,8 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     take(data);
   });
   const past = createPastVeil(run, terminal, place, write);
+  // The screen starts with the session's earlier output, which needs the pane's width.
+  width.pane = Math.max(MIN_COLUMNS, place.clientWidth === 0 ? cols : fit.proposeDimensions()?.cols || cols);
   write(drawn());
   const leave = run.terminals.join(session, (message, at) => {
     if (message.kind === 'output') output(message.text);
@@ -251,19 +278,21 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   };
 
   /** The columns up to the right edge of the pane. Text beyond it fades at the edge. */
-  let visible = COLUMNS;
+  let visible = cols;
   const measure = (): void => {
     const pane = place.parentElement;
-    const width = terminal.element?.querySelector('.xterm-screen')?.clientWidth ?? 0;
-    if (pane === null || width === 0) return;
-    visible = Math.floor(((pane.scrollLeft + pane.clientWidth) / width) * terminal.cols);
+    const pixels = terminal.element?.querySelector('.xterm-screen')?.clientWidth ?? 0;
+    if (pane === null || pixels === 0) return;
+    visible = Math.floor(((pane.scrollLeft + pane.clientWidth) / pixels) * terminal.cols);
     fade();
   };
   const fade = (): void => {
     const { active } = terminal.buffer;
-    const length = (row: number): number => active.getLine(active.viewportY + row)?.translateToString(true).length ?? 0;
-    const cut = Array.from({ length: terminal.rows }, (_, row) => length(row)).some((each) => each > visible);
-    place.parentElement?.toggleAttribute('data-clipped', cut);
+    const rows = Array.from({ length: terminal.rows }, (_, row) => active.getLine(active.viewportY + row));
+    const isClipped = rows.some((row) => (row?.translateToString(true).length ?? 0) > visible);
+    place.parentElement?.toggleAttribute('data-clipped', isClipped);
+    if (isClipped && terminal.cols === cols && cols > width.pane && rows.some((row) => row?.isWrapped))
+      redraw(() => width.wrap());
   };
   const drawing = terminal.onRender(fade);
   place.parentElement?.addEventListener('scroll', measure, { passive: true });
@@ -272,7 +301,8 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     terminal.options.fontSize = fontSize();
     const wanted = fit.proposeDimensions();
     if (wanted === undefined || !Number.isSafeInteger(wanted.rows) || !Number.isSafeInteger(wanted.cols)) return;
-    terminal.resize(Math.max(COLUMNS, wanted.cols), Math.max(2, wanted.rows));
+    terminal.resize(terminal.cols, Math.max(2, wanted.rows));
+    if (wanted.cols >= MIN_COLUMNS && wanted.cols !== width.pane) redraw(() => (width.pane = wanted.cols));
     measure();
   };
   const watcher = new ResizeObserver(size);
@@ -283,8 +313,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     paint: () => {
       terminal.options.theme = colours(place);
     },
-    toFront(front) {
-      if (!front) return;
+    toFront() {
       size();
       run.terminals.setTypist({
         lines: typist,
@@ -293,10 +322,10 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
           terminal.input(keys);
         },
       });
+      return () => run.terminals.setTypist(undefined);
     },
     dispose() {
       run.terminals.typed.set(session, line);
-      run.terminals.setTypist(undefined);
       watcher.disconnect();
       drawing.dispose();
       place.parentElement?.removeEventListener('scroll', measure);

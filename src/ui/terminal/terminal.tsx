@@ -18,7 +18,7 @@ export function TerminalScreen({ session, front }: { readonly session: number; r
     return () => made.dispose();
   }, [run, session]);
   useEffect(() => screen.current?.paint(), [theme]);
-  useEffect(() => screen.current?.toFront(front), [front]);
+  useEffect(() => (front ? screen.current?.toFront() : undefined), [front]);
   return (
     <div translate="no" className={css.screen}>
       <div ref={place} className={css.inner} />

@@ -16,10 +16,12 @@ export function PastNote(): ReactNode {
   if (!past) return null;
   return (
     <div className={css.past} role="group" aria-label="the past">
-      <span title={paused ? 'The cluster is paused at its present.' : 'The cluster goes on in the present.'}>
+      <span
+        title={`${paused ? 'The cluster is paused at its present.' : 'The cluster goes on in the present.'}${packets ? '' : ' The packets of this moment are no longer stored.'}`}
+      >
         {replaying && 'replaying, '}
         {behind} ago
-        {!packets && ' · packets no longer stored'}
+        {!packets && ' · no packets'}
       </span>
       <button type="button" onClick={run.playhead.backToNow} aria-keyshortcuts="Escape">
         Back to now

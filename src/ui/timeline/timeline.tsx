@@ -1,6 +1,6 @@
 import { memo, useMemo, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { TIMELINE } from '../widgets/panes/frame.ts';
-import { resizePanel } from '../widgets/panes/frame-store.ts';
+import { openPanel, resizePanel } from '../widgets/panes/frame-store.ts';
 import { Icon } from '../base/icons.tsx';
 import { FAULTS } from '../explanations/faults/fault-kinds.ts';
 import { instant, mark } from '../selectors/time-text.ts';
@@ -10,7 +10,6 @@ import { useVeil } from '../stores/guide.ts';
 import { isPast } from '../stores/trace-store.ts';
 import { useSlowNow } from '../session/use-world.ts';
 import { Line, percent } from './line.tsx';
-import { PastNote } from './past-note.tsx';
 import css from './timeline.module.css';
 
 /** The whole run up to the present. Selecting an earlier moment shows the cluster at that time. */
@@ -19,24 +18,31 @@ export function Timeline({ lanes }: { readonly lanes: boolean }): ReactNode {
   const scale = useMemo(() => scaleOf(now), [now]);
   const second = Math.floor(now / 250_000);
   return (
-    <>
-      <section className={`${css.timeline} ${lanes ? '' : css.low}`} aria-label="timeline">
-        {lanes && <Axis end={scale.end} step={scale.step} />}
-        {lanes ? <Lanes end={scale.end} second={second} /> : <Line end={scale.end} second={second} />}
-        <Heads scale={scale} now={now} />
-        {/* The controls of branches load late, and draw themselves into this element. */}
-        <div id="timeline-tools" />
-        <button
-          type="button"
-          className={css.expand}
-          aria-expanded={lanes}
-          onClick={() => resizePanel('timeline', lanes ? TIMELINE.line : TIMELINE.allLanes)}
-        >
-          {lanes ? 'One line' : 'All lanes'}
-        </button>
-      </section>
-      <PastNote />
-    </>
+    <section className={`${css.timeline} ${lanes ? '' : css.low}`} aria-label="timeline">
+      {lanes && <Axis end={scale.end} step={scale.step} />}
+      {lanes ? <Lanes end={scale.end} second={second} /> : <Line end={scale.end} second={second} />}
+      <Heads scale={scale} now={now} />
+      {/* The controls of branches load late, and draw themselves into this element. */}
+      <div id="timeline-tools" />
+      <button
+        type="button"
+        className={css.expand}
+        aria-expanded={lanes}
+        onClick={() => resizePanel('timeline', lanes ? TIMELINE.line : TIMELINE.allLanes)}
+      >
+        {lanes ? 'One line' : 'All lanes'}
+      </button>
+    </section>
+  );
+}
+
+/** Shows or hides the timeline in the layouts that start without it. */
+export function TimelineButton({ isOpen }: { readonly isOpen: boolean }): ReactNode {
+  return (
+    <button type="button" aria-expanded={isOpen} onClick={() => openPanel('timeline', !isOpen)}>
+      Timeline
+      <Icon name="down" />
+    </button>
   );
 }
 
@@ -79,7 +85,7 @@ export const Lanes = memo(function Lanes({ end }: { readonly end: number; readon
               style={{ left: percent(span.at, end), width: percent(span.until - span.at, end) }}
             >
               {kind !== undefined && <Icon name={kind.icon} />}
-              {span.roomy ? span.text : ''}
+              {span.roomy && <span className={css.text}>{span.text}</span>}
             </span>
           );
         })}
@@ -92,7 +98,7 @@ export const Lanes = memo(function Lanes({ end }: { readonly end: number; readon
             title={`term ${span.term}, ${span.host}`}
             style={{ left: percent(span.at, end), width: percent(span.until - span.at, end) }}
           >
-            {span.label}
+            <span className={css.text}>{span.label}</span>
           </span>
         ))}
       </Lane>
@@ -141,11 +147,6 @@ function Lane({
       <div className={css.track}>{children}</div>
     </div>
   );
-}
-
-/** The same second as on the clock of the bar, which also shows its fractions while the run goes on. */
-function Now(): ReactNode {
-  return useTrace(({ status: { now, running } }) => (running ? mark(now) : instant(now)));
 }
 
 /** The playhead and the present. Dragging or the arrow keys move the playhead to the past. */
@@ -201,9 +202,7 @@ export function Heads({ scale, now }: { readonly scale: Scale; readonly now: num
           <span className={`${css.head} ${css.present}`} style={{ left: percent(now, scale.end) }} />
         </>
       )}
-      <span className={`${css.head} ${at > scale.end * 0.9 ? css.flip : ''}`} style={{ left: percent(at, scale.end) }}>
-        <b>{moment === undefined ? <Now /> : instant(moment)}</b>
-      </span>
+      <span className={css.head} style={{ left: percent(at, scale.end) }} />
     </div>
   );
 }

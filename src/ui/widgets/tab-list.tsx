@@ -1,5 +1,6 @@
 import * as Tabs from '@radix-ui/react-tabs';
 import type { ComponentProps, ReactNode } from 'react';
+import { Tip } from './tip.tsx';
 
 export interface Tab<T extends string> extends Omit<ComponentProps<typeof Tabs.Trigger>, 'value'> {
   readonly value: T;
@@ -18,10 +19,18 @@ export function TabList<T extends string>({ label, className, tabs, chosen, choo
   return (
     <Tabs.Root asChild value={chosen} activationMode="manual">
       <Tabs.List className={className} aria-label={label}>
-        {tabs.map((tab) => (
+        {tabs.map(({ title, ...tab }) => {
           // A click also reaches the chosen tab, and comes from screen readers too. The panels stand elsewhere and have no id.
-          <Tabs.Trigger key={tab.value} {...tab} aria-controls={undefined} onClick={() => choose(tab.value)} />
-        ))}
+          const trigger = (
+            <Tabs.Trigger key={tab.value} {...tab} aria-controls={undefined} onClick={() => choose(tab.value)} />
+          );
+          if (title === undefined) return trigger;
+          return (
+            <Tip key={tab.value} text={title} shortcut={tab['aria-keyshortcuts']}>
+              {trigger}
+            </Tip>
+          );
+        })}
       </Tabs.List>
     </Tabs.Root>
   );

@@ -17,14 +17,14 @@ export interface FaultKind {
   readonly label: string;
   readonly key: string;
   readonly icon: IconName;
-  /** The palette shows it first. */
+  /** The toolbar shows it. */
   readonly common: boolean;
   /** `a machine or a link` */
   readonly accepts: string;
   readonly described: OfferedFault;
 }
 
-/** In the order of the palette. */
+/** In the order of the menu. */
 export const FAULTS: readonly FaultKind[] = offeredFaults.map((fault) => ({
   name: fault.name,
   label: fault.label,

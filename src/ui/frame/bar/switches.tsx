@@ -2,20 +2,31 @@ import type { ReactNode } from 'react';
 import { useRun, useView } from '../../session/use-run.ts';
 import type { Mode } from '../../stores/view-store.ts';
 import { showBelief } from '../../machines/show-belief.ts';
+import { chooseLayout, useLayout, type Layout } from '../../widgets/panes/frame-store.ts';
 import { TabList, type Tab } from '../../widgets/tab-list.tsx';
 import css from './bar.module.css';
+
+const LAYOUTS: readonly Tab<Layout>[] = [
+  { value: 'explore', children: 'Explore', title: 'The picture, the timeline, the terminal and the etcd log' },
+  { value: 'work', children: 'Work', title: 'A large terminal, with the editor beside it' },
+  { value: 'present', children: 'Present', title: 'The picture and the sentence alone', 'aria-keyshortcuts': 'M' },
+];
+
+export function LayoutSwitch(): ReactNode {
+  return <TabList label="layout" className={css.switch} tabs={LAYOUTS} chosen={useLayout()} choose={chooseLayout} />;
+}
 
 const MODES: readonly Tab<Mode>[] = [
   {
     value: 'machines',
     children: 'Machines',
-    title: 'The machines, their programs and the network (G)',
+    title: 'The machines, their programs and the network',
     'aria-keyshortcuts': 'G',
   },
   {
     value: 'apps',
     children: 'Apps',
-    title: 'The applications, their pods and their visitors (G)',
+    title: 'The applications, their pods and their visitors',
     'aria-keyshortcuts': 'G',
   },
 ];
@@ -40,11 +51,16 @@ export function BeliefSwitch(): ReactNode {
       label="view"
       className={`${css.switch} ${css.belief}`}
       tabs={[
-        { value: 'reality', children: 'Reality', title: 'The programs that really run on the machines (B)' },
+        {
+          value: 'reality',
+          children: 'Reality',
+          title: 'The programs that really run on the machines',
+          'aria-keyshortcuts': 'B',
+        },
         {
           value: 'belief',
           children: `Belief${whose}`,
-          title: 'The cluster as the selected component knows it, which can be old (B)',
+          title: 'The cluster as the selected component knows it, which can be old',
           'aria-keyshortcuts': 'B',
         },
       ]}

@@ -1,20 +1,35 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import { Icon } from '../../base/icons.tsx';
+import { CommandButton } from '../../commands/command-button.tsx';
+import { CommandMenu } from '../../commands/command-menu.tsx';
+import type { Command } from '../../commands/registry.ts';
 import { duration, instant } from '../../selectors/time-text.ts';
 import { useRun, useRunState, useTrace } from '../../session/use-run.ts';
 import { isPast } from '../../stores/trace-store.ts';
 import { useTick } from '../../session/use-world.ts';
+import { PastNote } from '../../timeline/past-note.tsx';
 import css from './bar.module.css';
 import { MAX_SAMPLES, reachedText, SAMPLE_GAP, type Sample } from './reached-speed.ts';
 
-export const SPEEDS: readonly (readonly [number, string])[] = [
-  [0.1, '0.1×'],
-  [0.5, '0.5×'],
-  [1, '1×'],
-  [10, '10×'],
-  [100, '100×'],
-  [Infinity, 'max'],
-];
+const speedText = (speed: number): string => (speed === Infinity ? 'max' : `${speed}×`);
+
+export const SET_SPEED = [0.1, 0.5, 1, 10, 100, Infinity].map((speed): Command => ({
+  name: `Speed: ${speedText(speed)}`,
+  label: speedText(speed),
+  act: ({ run }) => run.playhead.setSpeed(speed),
+}));
+
+export const STEP_FORWARD: Command = {
+  name: 'Step forward',
+  key: '.',
+  icon: 'step',
+  act: ({ run }) => run.playhead.step(),
+};
+export const STEP_BACK: Command = {
+  name: 'Step back',
+  key: ',',
+  icon: 'stepBack',
+  act: ({ run }) => run.playhead.stepBack(),
+};
 
 /** Moves the cluster, or the replay while the page shows the past. */
 export function Transport(): ReactNode {
@@ -25,54 +40,26 @@ export function Transport(): ReactNode {
   const ready = useRunState((run) => run.session !== undefined);
   const play = running ? 'Pause' : past ? 'Replay' : 'Run';
   return (
-    <div className={css.transport}>
-      <button
-        type="button"
-        className={`${css.tool} ${css.extra}`}
-        title="Step back (,)"
-        aria-label="Step back"
-        disabled={!ready}
-        onClick={run.playhead.stepBack}
-      >
-        <Icon name="stepBack" />
-      </button>
-      <button
-        type="button"
+    <div className={css.transport} data-running={(running && !past) || undefined}>
+      <CommandButton command={STEP_BACK} isIcon className={css.step} disabled={!ready} />
+      <CommandButton
+        command={{ name: play, hint: play, key: 'Space', act: run.playhead.toggle }}
         className={`${css.tool} ${css.primary}`}
-        title={`${play} (Space)`}
-        aria-label={play}
         disabled={!ready}
-        onClick={run.playhead.toggle}
+      />
+      <CommandButton command={STEP_FORWARD} isIcon className={css.step} disabled={!ready} />
+      <CommandMenu
+        label={`Speed${past ? ' of the replay' : ''}: ${speedText(speed)}`}
+        className={css.speed}
+        groups={[SET_SPEED]}
       >
-        {play}
-      </button>
-      <button
-        type="button"
-        className={`${css.tool} ${css.extra}`}
-        title="Step one event (.)"
-        aria-label="Step one event"
-        disabled={!ready}
-        onClick={run.playhead.step}
-      >
-        <Icon name="step" />
-      </button>
-      <div className={css.speed} role="radiogroup" aria-label={past ? 'speed of the replay' : 'speed'}>
-        {SPEEDS.map(([value, word]) => (
-          <button
-            key={word}
-            type="button"
-            role="radio"
-            aria-checked={speed === value}
-            onClick={() => run.playhead.setSpeed(value)}
-          >
-            {word}
-          </button>
-        ))}
-      </div>
+        <span translate="no">{speedText(speed)}</span>
+      </CommandMenu>
       <div className={css.time}>
         <Clock past={past} />
         {running && <ReachedSpeed key={`${speed} ${past}`} chosen={speed} />}
       </div>
+      <PastNote />
     </div>
   );
 }

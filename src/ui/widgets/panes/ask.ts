@@ -9,6 +9,6 @@ export function ask({ view }: Run, target: Target, name = ''): void {
   const about = targetId(target);
   const isDirect = !sameTarget(selected, target) || (asked?.about === about && asked.isDirect);
   set({ selected: target, tab: 'why', asked: { about, name, isDirect }, large: false });
-  useGuide.setState({ front: 'inspector' });
+  useGuide.setState({ inspects: true });
   openPanel('inspector', true);
 }

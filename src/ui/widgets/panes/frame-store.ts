@@ -3,11 +3,32 @@ import { create } from 'zustand';
 import { useView } from '../../session/use-run.ts';
 import { useGuide } from '../../stores/guide.ts';
 import { recall, remember } from '../../base/remembered.ts';
-import { frameOf, parseChoice, withOpen, type Choice, type Frame, type Panel } from './frame.ts';
+import {
+  frameOf,
+  parseChoice,
+  phoneFrameOf,
+  withOpen,
+  withSize,
+  type Choice,
+  type Frame,
+  type Panel,
+  type PhoneTab,
+  type Scene,
+} from './frame.ts';
+import { isPhoneNow, useIsPhone } from './phone.ts';
 
 const KEY = 'panels';
+const LAYOUT_KEY = 'layout';
 
-export const useChoice = create<Choice>()(() => parseChoice(recall(KEY)));
+export type Layout = 'explore' | 'work' | 'present';
+
+const useChoice = create<Choice>()(() => parseChoice(recall(KEY)));
+
+/** Lessons and examples change these too, so they are not part of the stored choice. */
+export const useScreen = create<{ readonly isWork: boolean; readonly tab: PhoneTab }>()(() => ({
+  isWork: recall(LAYOUT_KEY) === 'work',
+  tab: 'cluster',
+}));
 
 function choose(choice: Choice): void {
   useChoice.setState(choice);
@@ -15,16 +36,37 @@ function choose(choice: Choice): void {
 }
 
 export function resizePanel(panel: Panel, size: number): void {
-  const choice = withOpen(useChoice.getState(), panel, true);
-  choose({ ...choice, sizes: { ...choice.sizes, [panel]: size } });
+  choose(withSize(useChoice.getState(), useScreen.getState().isWork, panel, size));
 }
 
+/** On a phone, it also shows the tab of an opened panel. */
 export function openPanel(panel: Panel, open: boolean): void {
-  choose(withOpen(useChoice.getState(), panel, open));
+  const choice = useChoice.getState();
+  if (!isPhoneNow()) return choose(withOpen(choice, useScreen.getState().isWork, panel, open));
+  if (panel === 'timeline') choose(withOpen({ ...choice, alone: undefined }, true, panel, open));
+  const isInCluster = panel === 'inspector' || panel === 'timeline';
+  if (open) useScreen.setState({ tab: isInCluster ? 'cluster' : panel === 'lesson' ? 'lesson' : 'terminal' });
 }
 
-/** Shows the map alone, or the panels as they were before. */
-export function toggleAlone(): void {
+export function useLayout(): Layout {
+  const isPresent = useChoice((choice) => choice.alone !== undefined);
+  const isWork = useScreen((screen) => screen.isWork);
+  return isPresent ? 'present' : isWork ? 'work' : 'explore';
+}
+
+export function showLayout(layout: Layout): void {
+  if (layout !== 'present') useScreen.setState({ isWork: layout === 'work' });
+  choose({ ...useChoice.getState(), alone: layout === 'present' ? {} : undefined });
+}
+
+/** The page opens in the layout that the user chose last. A lesson is no such choice. */
+export function chooseLayout(layout: Layout): void {
+  showLayout(layout);
+  if (layout !== 'present' && !useGuide.getState().isOpen) remember(LAYOUT_KEY, layout);
+}
+
+/** Shows Present, or the layout before it. */
+export function togglePresent(): void {
   const choice = useChoice.getState();
   choose({ ...choice, alone: choice.alone === undefined ? {} : undefined });
 }
@@ -39,20 +81,41 @@ export function remNow(): number {
   return measured.rem;
 }
 
-function watchWindow(changed: () => void): () => void {
-  addEventListener('resize', changed);
-  return () => removeEventListener('resize', changed);
+/** The window without the bar and the poll of a class, in rem. */
+let room: { readonly width: number; readonly height: number } | undefined;
+
+const roomNow = () => (room ??= { width: innerWidth / remNow(), height: innerHeight / remNow() });
+
+function watchRoom(changed: () => void): () => void {
+  const root = document.getElementById('root') ?? document.body;
+  const observer = new ResizeObserver(() => {
+    const [width, height] = [root.clientWidth / remNow(), root.clientHeight / remNow()];
+    if (width !== room?.width || height !== room.height) room = { width, height };
+    changed();
+  });
+  observer.observe(root);
+  return () => observer.disconnect();
+}
+
+/** A lesson selects things to mark them. The inspector opens only when the learner wants it. */
+export function useHasInspector(): boolean {
+  const isWanted = useGuide((guide) => !guide.isOpen || guide.inspects);
+  return useView((view) => view.selected !== undefined) && isWanted;
 }
 
 export function useFrame(): Frame {
-  const width = useSyncExternalStore(watchWindow, () => innerWidth / remNow());
-  const height = useSyncExternalStore(watchWindow, () => innerHeight / remNow());
+  const size = useSyncExternalStore(watchRoom, roomNow);
   const choice = useChoice();
+  const { isWork, tab } = useScreen();
+  const isPhone = useIsPhone();
   const hasLesson = useGuide((guide) => guide.isOpen);
-  const selected = useView((view) => view.selected !== undefined) || hasLesson;
-  const working = useView((view) => view.left.kind === 'editor' || view.right === 'dashboard');
-  return useMemo(
-    () => frameOf({ width, height }, choice, selected, working),
-    [width, height, choice, selected, working],
+  const hasInspector = useHasInspector();
+  const side = useView((view): Scene['side'] =>
+    isWork && view.edited ? 'editor' : !isWork || view.isSplit ? 'records' : undefined,
   );
+  const needsHeight = useView((view) => view.left.kind === 'editor' || view.right === 'dashboard');
+  return useMemo(() => {
+    const scene = { isWork, hasLesson, hasInspector, side, needsHeight };
+    return isPhone ? phoneFrameOf(size, choice, scene, tab) : frameOf(size, choice, scene);
+  }, [size, choice, isPhone, tab, isWork, hasLesson, hasInspector, side, needsHeight]);
 }

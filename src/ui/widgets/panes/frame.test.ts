@@ -1,59 +1,70 @@
 import { describe, expect, test } from 'vitest';
-import { frameOf, hasLanes, parseChoice, withOpen } from './frame.ts';
+import { frameOf, hasLanes, parseChoice, phoneFrameOf, withOpen, withSize, type Scene } from './frame.ts';
 
 const NO_CHOICE = parseChoice(undefined);
 const PROJECTOR = { width: 80, height: 45 };
-const SMALL = { width: 53, height: 30 };
+const EXPLORE: Scene = { isWork: false, hasLesson: false, hasInspector: false, side: 'records', needsHeight: false };
+const LESSON: Scene = { ...EXPLORE, isWork: true, hasLesson: true, side: undefined };
+const opened = (frame: object) => Object.entries(frame).flatMap(([name, { open }]) => (open ? name : []));
 
 describe('frameOf', () => {
   test.each([PROJECTOR, { width: 64, height: 48 }, { width: 96, height: 54 }])(
-    'gives half of a window of $width × $height rem to the map',
+    'gives half of a window of $width × $height rem to the picture in Explore',
     (size) => {
-      const { palette, inspector, timeline, dock } = frameOf(size, NO_CHOICE, false);
-      const barAndSentence = 5.25;
-      const width = size.width - palette.taken - inspector.taken;
-      const height = size.height - barAndSentence - timeline.taken - dock.taken;
-      expect(width * height).toBeGreaterThan((size.width * size.height) / 2);
-      expect([palette.open, timeline.open, dock.open, hasLanes(timeline)]).toEqual([true, true, true, false]);
+      const frame = frameOf(size, NO_CHOICE, EXPLORE);
+      const barsAndSentence = 7.5;
+      expect(size.height - barsAndSentence - frame.timeline.taken - frame.dock.taken).toBeGreaterThan(size.height / 2);
+      expect(opened(frame)).toEqual(['timeline', 'dock', 'records']);
+      expect(hasLanes(frame.timeline)).toBe(false);
     },
   );
 
-  test('opens the inspector only for a selection, and leaves a small window to the map', () => {
-    const opened = withOpen(NO_CHOICE, 'inspector', true);
-    expect(frameOf(PROJECTOR, opened, false).inspector).toMatchObject({ open: false, taken: 0 });
-    expect(frameOf(SMALL, NO_CHOICE, true).inspector.open).toBe(true);
-    expect(frameOf(SMALL, NO_CHOICE, false).palette.open).toBe(false);
+  test('keeps the lesson beside the inspector in Work, and gives the timeline no room', () => {
+    const frame = frameOf(PROJECTOR, NO_CHOICE, { ...LESSON, hasInspector: true, side: 'editor' });
+    expect(opened(frame)).toEqual(['lesson', 'inspector', 'dock', 'editor']);
+    expect(frame.timeline.taken).toBe(0);
   });
 
   test('follows the settings that the first release stored', () => {
     const stored =
       '{"sizes":{"palette":12,"inspector":25,"timeline":3.25,"dock":15,"records":30},"open":{"palette":false,"inspector":true}}';
-    const frame = frameOf(PROJECTOR, parseChoice(stored), true);
-    expect(Object.values(frame).map(({ size }) => size)).toEqual([12, 25, 3.25, 15, 30]);
-    expect([frame.palette.open, frame.inspector.open, hasLanes(frame.timeline)]).toEqual([false, true, true]);
+    const { inspector, timeline, dock, records } = frameOf(PROJECTOR, parseChoice(stored), {
+      ...EXPLORE,
+      hasInspector: true,
+    });
+    expect([inspector, timeline, dock, records].map(({ taken }) => taken)).toEqual([25, 3.25, 15, 30]);
+    expect(hasLanes(timeline)).toBe(true);
   });
 
-  test('limits a chosen size to the window', () => {
-    const choice = { sizes: { dock: 100, palette: 1 }, open: {} };
-    const { dock, palette } = frameOf(PROJECTOR, choice, false);
-    expect(dock.size).toBe(PROJECTOR.height * 0.6);
-    expect(palette.size).toBe(palette.least);
+  test('keeps the sizes of Work and Explore apart, and limits them to the window', () => {
+    const choice = withSize(withSize(NO_CHOICE, true, 'dock', 100), false, 'dock', 1);
+    expect(frameOf(PROJECTOR, choice, LESSON).dock.size).toBe(PROJECTOR.height * 0.6);
+    expect(frameOf(PROJECTOR, choice, EXPLORE).dock.size).toBe(6);
   });
 
-  test('hides all panels for the map alone and restores them', () => {
-    const before = withOpen(NO_CHOICE, 'timeline', false);
-    const alone = withOpen({ ...before, alone: {} }, 'palette', true);
-    const frame = frameOf(PROJECTOR, alone, true);
-    expect(Object.values(frame).filter((panel) => panel.open)).toEqual([frame.palette]);
-    expect(frameOf(PROJECTOR, { ...alone, alone: undefined }, true)).toEqual(frameOf(PROJECTOR, before, true));
+  test('gives all room to the picture in Present, and restores the panels', () => {
+    const before = withOpen(NO_CHOICE, false, 'timeline', false);
+    const { timeline, dock } = frameOf(PROJECTOR, { ...before, alone: {} }, EXPLORE);
+    expect(timeline.taken + dock.taken).toBe(0);
+    const alone = withOpen({ ...before, alone: {} }, false, 'timeline', true);
+    expect(frameOf(PROJECTOR, alone, EXPLORE).timeline.open).toBe(true);
+    expect(frameOf(PROJECTOR, { ...alone, alone: undefined }, EXPLORE)).toEqual(frameOf(PROJECTOR, before, EXPLORE));
   });
 });
 
+test('a phone shows the panels of one tab', () => {
+  const scene = { ...LESSON, hasInspector: true };
+  const tabs = (['cluster', 'lesson', 'terminal'] as const).map((tab) =>
+    opened(phoneFrameOf(PROJECTOR, NO_CHOICE, scene, tab)),
+  );
+  expect(tabs).toEqual([['inspector'], ['lesson'], ['dock']]);
+});
+
 test('parseChoice reads valid choices and ignores the rest', () => {
-  const choice = { sizes: { dock: 12 }, open: { palette: false }, alone: {} };
+  const choice = { sizes: { dock: 12 }, open: { dock: false }, work: { sizes: { lesson: 20 }, open: {} }, alone: {} };
   expect(parseChoice(JSON.stringify(choice))).toEqual(choice);
-  for (const bad of [undefined, '', '{', 'null', '[]', '{"sizes":3,"open":"x","alone":null}'])
+  for (const bad of [undefined, '', '{', 'null', '[]', '{"sizes":3,"open":"x","work":1,"alone":null}'])
     expect(parseChoice(bad)).toEqual(NO_CHOICE);
-  const mixed = '{"sizes":{"dock":-1,"palette":"9","records":20,"__proto__":1},"open":{"dock":1,"timeline":true}}';
+  const mixed = '{"sizes":{"dock":-1,"lesson":"9","records":20,"__proto__":1},"open":{"dock":1,"timeline":true}}';
   expect(parseChoice(mixed)).toEqual({ sizes: { records: 20 }, open: { timeline: true } });
 });

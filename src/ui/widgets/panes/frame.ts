@@ -1,7 +1,7 @@
 import { isObject } from '../../../lib/json.ts';
 
-/** The panels around the map. `records` is the right half of the dock. All lengths are rem. */
-export const PANELS = ['palette', 'inspector', 'timeline', 'dock', 'records'] as const;
+/** The panels around the picture. `records` or `editor` is the right part of the dock. All lengths are rem. */
+export const PANELS = ['lesson', 'inspector', 'timeline', 'dock', 'records', 'editor'] as const;
 export type Panel = (typeof PANELS)[number];
 
 export interface Size {
@@ -11,12 +11,32 @@ export interface Size {
 
 type Open = Partial<Readonly<Record<Panel, boolean>>>;
 
-/** The user's choice. A panel without a choice follows the window. */
-export interface Choice {
+/** The user's sizes and collapsed panels in one layout. A panel without a choice follows the window. */
+interface Preferences {
   readonly sizes: Partial<Readonly<Record<Panel, number>>>;
   readonly open: Open;
-  /** The map alone: all panels are collapsed except those opened since. */
+}
+
+/** Its own preferences are those of Explore. */
+export interface Choice extends Preferences {
+  readonly work?: Preferences;
+  /** Present: all panels are hidden except those opened since. */
   readonly alone?: Open | undefined;
+}
+
+/** A phone shows one of them at a time. */
+export type PhoneTab = 'cluster' | 'lesson' | 'terminal';
+
+/** The content that needs room. */
+export interface Scene {
+  /** Work, and not Explore. Present returns to it. */
+  readonly isWork: boolean;
+  readonly hasLesson: boolean;
+  readonly hasInspector: boolean;
+  /** The pane beside the terminal. */
+  readonly side: 'records' | 'editor' | undefined;
+  /** The editor or the dashboard is in front. */
+  readonly needsHeight: boolean;
 }
 
 export interface PanelFrame {
@@ -32,32 +52,59 @@ export type Frame = Readonly<Record<Panel, PanelFrame>>;
 
 /** A collapsed panel leaves a strip with its name. */
 export const STRIP = 1.5;
-/** In narrower windows, the map needs the panel's space. */
-const PALETTE_FITS = 60;
 /** The heights of the timeline. */
 export const TIMELINE = { line: 2.25, someLanes: 3.25, allLanes: 7.5 } as const;
+/** The tabs, 18 rows of the terminal, and its scroll bar. */
+const WORK_DOCK = 20.75;
+const MIN_PANE = 14;
 
-/** Where each panel ends in this window, for these choices. The map takes the rest. `working`: the dock shows the editor or the dashboard. */
-export function frameOf(
-  { width, height }: Size,
-  { sizes, open, alone }: Choice,
-  selected: boolean,
-  working = false,
-): Frame {
-  const panel = (name: Panel, usual: number, least: number, most: number, fits = true): PanelFrame => {
+const NOTHING: Preferences = { sizes: {}, open: {} };
+const ABSENT: PanelFrame = { open: false, size: 0, taken: 0, least: 0, most: 0 };
+
+/** Where each panel ends in this window, for these choices. The picture takes the rest. */
+export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): Frame {
+  const { isWork, hasLesson, hasInspector, side, needsHeight } = scene;
+  const { sizes, open } = preferencesOf(choice, isWork);
+  const { alone } = choice;
+  const panel = (name: Panel, usual: number, least: number, most: number): PanelFrame => {
     const upTo = Math.max(least, most);
-    const isOpen = alone === undefined ? (open[name] ?? fits) : (alone[name] ?? false);
+    // The sentence's bar has a button for the timeline, which Work starts without.
+    const isOptional = name === 'timeline' && isWork;
+    const isInDock = name === 'records' || name === 'editor';
+    const isOpen = alone === undefined || isInDock ? (open[name] ?? !isOptional) : (alone[name] ?? false);
+    const hasStrip = !isOptional && (alone === undefined || (name !== 'timeline' && name !== 'dock'));
     const size = Math.min(upTo, Math.max(least, sizes[name] ?? usual));
-    return { open: isOpen, size, taken: isOpen ? size : STRIP, least, most: upTo };
+    return { open: isOpen, size, taken: isOpen ? size : hasStrip ? STRIP : 0, least, most: upTo };
   };
-  const inspector = panel('inspector', Math.max(18.5, width / 4), 12, width / 2);
+  const lesson = hasLesson ? panel('lesson', Math.max(18.5, width * 0.275), 12, width / 2) : ABSENT;
+  const rest = width - lesson.taken;
+  const inspector = hasInspector ? panel('inspector', Math.max(18.5, width / 4), 12, rest / 2) : ABSENT;
+  const dockWidth = isWork ? rest - inspector.taken : rest;
+  // The picture keeps the larger part of any further height.
+  const dockHeight = isWork
+    ? Math.max(Math.min(WORK_DOCK, height / 2), height * 0.44)
+    : Math.max(height / (needsHeight ? 3 : 5), 9 + (height - 45) * 0.4);
   return {
-    palette: panel('palette', 10, 8, width / 4, width >= PALETTE_FITS),
-    inspector: selected ? inspector : { ...inspector, open: false, taken: 0 },
+    lesson,
+    inspector,
     timeline: panel('timeline', TIMELINE.line, TIMELINE.line, height / 4),
-    // The map keeps the larger part of any further height.
-    dock: panel('dock', Math.max(height / (working ? 3 : 5), 9 + (height - 45) * 0.4), 6, height * 0.6),
-    records: panel('records', width / 2, 14, width - 14),
+    dock: panel('dock', dockHeight, 6, height * 0.6),
+    records: side === 'records' ? panel(side, dockWidth / 2, MIN_PANE, dockWidth - MIN_PANE) : ABSENT,
+    editor: side === 'editor' ? panel(side, dockWidth * 0.45, MIN_PANE, dockWidth - MIN_PANE) : ABSENT,
+  };
+}
+
+/** The chosen tab fills a phone. Nothing is resized there. */
+export function phoneFrameOf({ height }: Size, { work }: Choice, scene: Scene, tab: PhoneTab): Frame {
+  const panel = (open: boolean, size = 0): PanelFrame =>
+    open ? { open, size, taken: size, least: size, most: size } : ABSENT;
+  return {
+    lesson: panel(tab === 'lesson'),
+    inspector: panel(tab === 'cluster' && scene.hasInspector, height * 0.42),
+    timeline: panel(tab === 'cluster' && work?.open.timeline === true, TIMELINE.line),
+    dock: panel(tab === 'terminal'),
+    records: ABSENT,
+    editor: ABSENT,
   };
 }
 
@@ -66,20 +113,38 @@ export function hasLanes({ size }: PanelFrame): boolean {
   return size >= TIMELINE.someLanes;
 }
 
-export function withOpen(choice: Choice, panel: Panel, open: boolean): Choice {
-  return choice.alone === undefined
-    ? { ...choice, open: { ...choice.open, [panel]: open } }
-    : { ...choice, alone: { ...choice.alone, [panel]: open } };
+function preferencesOf(choice: Choice, isWork: boolean): Preferences {
+  return isWork ? (choice.work ?? NOTHING) : choice;
+}
+
+function withPreferences(choice: Choice, isWork: boolean, change: Partial<Preferences>): Choice {
+  return isWork ? { ...choice, work: { ...NOTHING, ...choice.work, ...change } } : { ...choice, ...change };
+}
+
+export function withOpen(choice: Choice, isWork: boolean, panel: Panel, open: boolean): Choice {
+  if (choice.alone !== undefined && panel !== 'records' && panel !== 'editor')
+    return { ...choice, alone: { ...choice.alone, [panel]: open } };
+  return withPreferences(choice, isWork, { open: { ...preferencesOf(choice, isWork).open, [panel]: open } });
+}
+
+export function withSize(choice: Choice, isWork: boolean, panel: Panel, size: number): Choice {
+  const sizes = { ...preferencesOf(choice, isWork).sizes, [panel]: size };
+  return withPreferences(withOpen(choice, isWork, panel, true), isWork, { sizes });
 }
 
 /** Reads a stored choice. Ignores invalid parts. */
 export function parseChoice(text: string | undefined): Choice {
   const value = parsed(text);
+  const { work, alone } = isObject(value) ? value : { work: undefined, alone: undefined };
   return {
-    sizes: pick(value, 'sizes', isSize),
-    open: pick(value, 'open', isFlag),
-    ...(isObject(value) && isObject(value['alone']) ? { alone: pick(value, 'alone', isFlag) } : {}),
+    ...preferencesIn(value),
+    ...(isObject(work) ? { work: preferencesIn(work) } : {}),
+    ...(isObject(alone) ? { alone: pick(value, 'alone', isFlag) } : {}),
   };
+}
+
+function preferencesIn(value: unknown): Preferences {
+  return { sizes: pick(value, 'sizes', isSize), open: pick(value, 'open', isFlag) };
 }
 
 const isSize = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value) && value > 0;

@@ -1,0 +1,46 @@
+import { chooseTheme, useTheme } from '../../base/theme.ts';
+import { opens, type Command } from '../../commands/registry.ts';
+import { optionsOf } from '../../session/options.ts';
+import { ask } from '../../widgets/panes/ask.ts';
+
+/** The words in the bar. */
+export const BAR_COMMANDS: readonly Command[] = [
+  { ...opens('The course: lessons and exercises', 'lessons'), label: 'Course' },
+  opens('Examples', 'examples'),
+  { ...opens('Share or save this run', 'share'), label: 'Share' },
+  opens('Help', 'help'),
+];
+
+export const CONNECT: Command = {
+  ...opens('Connect your own kubectl', 'door', 'U'),
+  label: 'Connect kubectl',
+  letter: 'waits',
+};
+
+const EMPTY_CLUSTER: Command = {
+  name: 'Empty cluster',
+  act({ page, run: { options } }) {
+    history.replaceState(null, '', `#seed=${options.seed}`);
+    void page.open(optionsOf(options.seed, {}, page.hasDoor));
+  },
+};
+
+/** The groups of the bar's menu. */
+export const MENU_COMMANDS: readonly (readonly Command[])[] = [
+  [
+    opens('Search the commands', 'commands', 'Control+K'),
+    { name: 'Questions', act: ({ run }) => ask(run, { kind: 'run' }) },
+  ],
+  [opens('Saved runs', 'saved'), opens('Branches', 'branches')],
+  [opens('New cluster', 'reset'), EMPTY_CLUSTER, CONNECT, opens('Threads', 'threads')],
+];
+
+export const THEME: Command = {
+  name: 'Switch between the light and the dark theme',
+  act: () => chooseTheme(useTheme.getState() === 'dark' ? 'light' : 'dark'),
+};
+
+export const themeCommand = (shown: string): Command => ({
+  ...THEME,
+  label: `Use the ${shown === 'dark' ? 'light' : 'dark'} theme`,
+});

@@ -1,0 +1,24 @@
+import type { ReactNode } from 'react';
+import { FAULTS } from '../explanations/faults/fault-kinds.ts';
+import { applyFault, affects } from '../palette/fault-drag.ts';
+import { useRun } from '../session/use-run.ts';
+import { useTick } from '../session/use-world.ts';
+import type { Target } from '../stores/view-store.ts';
+import css from './actions.module.css';
+
+/** On a touch screen, users tap a target and then its fault. */
+export function FaultActions({ target }: { readonly target: Target }): ReactNode {
+  const run = useRun();
+  useTick('machines', 'faults');
+  const faults = FAULTS.filter((fault) => fault.common && affects(run, fault, target)).reverse();
+  if (faults.length === 0) return null;
+  return (
+    <div className={`${css.actions} ${css.faults}`} role="group" aria-label="faults of the selection">
+      {faults.map(({ name, label }) => (
+        <button key={name} type="button" onClick={() => applyFault(run, name, target)}>
+          {label}
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,70 @@
+import type { ReactNode } from 'react';
+import { Icon } from '../base/icons.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
+import { CommandMenu } from '../commands/command-menu.tsx';
+import { FAULTS, type FaultKind } from '../explanations/faults/fault-kinds.ts';
+import { useRun, useView } from '../session/use-run.ts';
+import { useIsPhone } from '../widgets/panes/phone.ts';
+import { ActiveFaults } from './active-faults.tsx';
+import { disarm, startFaultDrag } from './fault-drag.ts';
+import { ADD_COMMANDS, faultCommand, showAllFaults, useShowsAllFaults } from './palette-commands.ts';
+import css from './palette.module.css';
+
+/** Power off comes first, because a newcomer drags it first. */
+const COMMON = FAULTS.filter(({ common }) => common).reverse();
+const RARE = FAULTS.filter(({ common }) => !common);
+
+/** The right part of the picture's toolbar. Users drag a fault onto its target, or click it and then the target. */
+export function FaultTools(): ReactNode {
+  const showsAll = useShowsAllFaults();
+  const isPhone = useIsPhone();
+  const shown = isPhone ? [] : showsAll ? [...COMMON, ...RARE] : COMMON;
+  // A narrow toolbar drops common faults too, so the menu has all.
+  const all = [COMMON, RARE].map((faults) => faults.map(faultCommand));
+  return (
+    <>
+      <ActiveFaults />
+      <div
+        className={css.tools}
+        role="group"
+        aria-label="faults"
+        data-wraps={shown.length > COMMON.length || undefined}
+      >
+        {!isPhone && <span className={css.hint}>Drag a fault</span>}
+        {shown.map((fault) => (
+          <FaultButton key={fault.name} fault={fault} />
+        ))}
+        <CommandMenu
+          label="More faults"
+          className={css.pill}
+          groups={[...all, isPhone ? ADD_COMMANDS : [showAllFaults(!showsAll)]]}
+        >
+          {isPhone ? 'Faults' : 'More'}
+        </CommandMenu>
+        {!isPhone && (
+          <CommandMenu label="Add" className={`${css.pill} ${css.add}`} groups={[ADD_COMMANDS]}>
+            Add
+          </CommandMenu>
+        )}
+      </div>
+    </>
+  );
+}
+
+function FaultButton({ fault }: { readonly fault: FaultKind }): ReactNode {
+  const run = useRun();
+  const isArmed = useView((view) => (view.armed ?? view.drag?.fault) === fault.name);
+  return (
+    <CommandButton
+      command={faultCommand(fault)}
+      className={`${css.pill} ${css.fault}`}
+      aria-pressed={isArmed}
+      data-fault={fault.name}
+      onPointerDown={(event) => startFaultDrag(run, fault.name, event)}
+      {...(isArmed && { onClick: () => disarm(run) })}
+    >
+      <Icon name={fault.icon} />
+      <span>{fault.label}</span>
+    </CommandButton>
+  );
+}

@@ -1,0 +1,45 @@
+/** A wider table wraps. */
+export const MAX_COLUMNS = 700;
+/** The head of a table of kubectl, crictl or docker. */
+const TABLE_HEAD = /^[A-Z][A-Z\d ()%/_.:-]* {2}[A-Z][A-Z\d ()%/_.:-]*$/;
+
+/**
+ * Chooses the terminal's width, so that it never both clips and wraps a line. The newest line that does not fit the pane decides. A table makes
+ * the terminal as wide as its longest line, and the pane scrolls sideways. Any other text wraps at the pane's edge.
+ */
+export class LineWidth {
+  /** The columns that the pane shows. */
+  pane = 80;
+  #longest = 0;
+  #isInTable = false;
+  #scrolls = false;
+
+  get columns(): number {
+    return this.#scrolls ? Math.max(this.pane, this.#longest + 1) : this.pane;
+  }
+
+  /** A finished line of output, without colours. */
+  print(line: string): void {
+    this.#isInTable ||= TABLE_HEAD.test(line);
+    const fits = line.length < MAX_COLUMNS;
+    if (fits) this.#longest = Math.max(this.#longest, line.length);
+    if (line.length > this.pane) this.#scrolls = this.#isInTable && fits;
+  }
+
+  /** The line with the cursor has this length. The user must see its end. */
+  type(length: number): void {
+    if (length < this.pane) return;
+    this.#scrolls = false;
+    if (length < MAX_COLUMNS) this.#longest = Math.max(this.#longest, length);
+  }
+
+  /** A command has ended, and its table with it. */
+  prompt(): void {
+    this.#isInTable = false;
+  }
+
+  /** A line wraps although the pane scrolls. */
+  wrap(): void {
+    this.#scrolls = false;
+  }
+}

@@ -1,0 +1,26 @@
+import { useSyncExternalStore } from 'react';
+
+/** A phone, or a window as small. The style sheets have the same query. */
+const PHONE = '(width < 40rem), (height < 24rem)';
+
+export const isPhoneNow = (): boolean => matchMedia(PHONE).matches;
+
+function watchQuery(changed: () => void): () => void {
+  const query = matchMedia(PHONE);
+  query.addEventListener('change', changed);
+  return () => query.removeEventListener('change', changed);
+}
+
+export const useIsPhone = (): boolean => useSyncExternalStore(watchQuery, isPhoneNow);
+
+/** The keyboard of a touch screen covers the page and does not resize it. So the page follows the visible part. */
+export function stayAboveKeyboard(): void {
+  const viewport = visualViewport;
+  viewport?.addEventListener('resize', () => {
+    // A zoom with two fingers changes the height too.
+    const height = viewport.height * viewport.scale;
+    const isCovered = height < document.documentElement.clientHeight - 1;
+    document.body.style.height = isCovered ? `${height}px` : '';
+    if (isCovered) scrollTo(0, 0);
+  });
+}
