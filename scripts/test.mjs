@@ -3,6 +3,7 @@
 // hooks, and more random runs.
 // With files, the checks `unit` and `browser` run only these.
 import { readFileSync, statSync } from 'node:fs';
+import { setPriority } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { spawn } from 'node:child_process';
@@ -21,14 +22,22 @@ const env = { ...process.env, CHROMIUM: ensureChromium(), ...(full ? { FULL_TEST
 const wantsBrowser = words.length === files.length || words.includes('browser');
 if (full && wantsBrowser) Object.assign(env, { FIREFOX: ensureFirefox(), WEBKIT_DRIVER: ensureWebKit() });
 const bin = (...path) => join(root, 'node_modules', ...path);
+const start = (args) => spawn(process.execPath, args, { cwd: root, stdio: 'inherit', env });
+const passes = (child) => new Promise((resolve) => child.on('close', (code) => resolve(code === 0)));
 const node =
-  (script, ...args) =>
+  (...args) =>
   () =>
-    new Promise((resolve) =>
-      spawn(process.execPath, [script, ...args], { cwd: root, stdio: 'inherit', env }).on('close', (code) =>
-        resolve(code === 0),
-      ),
-    );
+    passes(start(args));
+
+/** The lowest priority. */
+const IDLE = 19;
+
+/** The browser tests often wait for the cluster's clock. The random runs take only the time that they leave. */
+function seeds() {
+  const child = start([join('scripts', 'run.mjs'), 'src/bin/fuzz.ts', ...SEEDS]);
+  setPriority(child.pid, IDLE);
+  return passes(child);
+}
 
 /** gzip bytes that index.html loads before the user opens anything. */
 const FIRST_LOAD_LIMIT = 340 * 1024;
@@ -91,12 +100,14 @@ const groups = [
     ['build', () => (ensureBuild(), true)],
   ],
   [['unit', unit]],
-  [['seeds', node(join('scripts', 'run.mjs'), 'src/bin/fuzz.ts', ...SEEDS)]],
   [
     ['sizes', sizes],
     ['late modules', node(join('scripts', 'late-modules.mjs'))],
   ],
-  [['browser', node(bin('@playwright', 'test', 'cli.js'), 'test', ...files)]],
+  [
+    ['seeds', seeds],
+    ['browser', node(bin('@playwright', 'test', 'cli.js'), 'test', ...files)],
+  ],
 ];
 
 const only = words.filter((word) => !files.includes(word));
