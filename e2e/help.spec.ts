@@ -16,6 +16,7 @@ test('Help loads on demand, shows the manual and follows its links', async ({ pa
   await page.getByRole('button', { name: 'Help', exact: true }).click();
   await expect(heading('The page and its keys')).toBeVisible();
   expect(isLoaded()).toBe(true);
+  await expect(help.getByRole('img').first()).toHaveJSProperty('naturalWidth', 1280);
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
 
   await help.getByRole('button', { name: 'The terminal' }).click();

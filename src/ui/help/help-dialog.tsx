@@ -4,7 +4,7 @@ import { closeDialog, Modal } from '../widgets/modal.tsx';
 import { Markdown, type LinkAction } from '../widgets/markdown.tsx';
 import { useRun } from '../session/use-run.ts';
 import css from './help.module.css';
-import { PAGES, placeOf, type Place } from './pages.ts';
+import { PAGES, pictureOf, placeOf, type Place } from './pages.ts';
 
 /** Shows the pages of docs/. */
 export function HelpDialog(): ReactNode {
@@ -31,7 +31,7 @@ export function HelpDialog(): ReactNode {
           ))}
         </nav>
         <article ref={article} aria-label={page.title} tabIndex={0}>
-          <Markdown key={page.file} text={page.text} topLevel={3} actionOf={actionOf} />
+          <Markdown key={page.file} text={page.text} topLevel={3} actionOf={actionOf} pictureOf={pictureOf} />
         </article>
       </div>
       <div className={appCss.row}>

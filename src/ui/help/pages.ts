@@ -1,4 +1,11 @@
 const TEXTS = import.meta.glob<string>('../../../docs/*.md', { query: '?raw', import: 'default', eager: true });
+const PICTURES = import.meta.glob<string>('../../../docs/pictures/*.png', {
+  query: '?url',
+  import: 'default',
+  eager: true,
+});
+
+export const pictureOf = (href: string): string | undefined => PICTURES[`../../../docs/${href}`];
 
 const ORDER =
   'page branches why lessons lesson-format teaching class faults terminal gateway-api images image-list javascript extending admission saved-runs real-clients limits settings performance';

@@ -1,4 +1,4 @@
-// Shows Markdown that may come from anywhere. It builds elements from tokens, so HTML stays text, and it loads no picture.
+// Shows Markdown that may come from anywhere. It builds elements from tokens, so HTML stays text, and it loads only pictures that its caller knows.
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { createElement, Fragment, useMemo, type ReactNode } from 'react';
 import css from './markdown.module.css';
@@ -12,6 +12,8 @@ interface Props {
   /** The level of `#` among the page's headings. */
   readonly topLevel: number;
   readonly actionOf: LinkAction;
+  /** Gives the address of a picture of the page's own. Undefined: the picture shows as its text. */
+  readonly pictureOf?: (href: string) => string | undefined;
   /** Shows a piece of code in a way of its own. `language`: of a fenced block. Undefined: it shows as usual. */
   readonly codeOf?: (code: string, language?: string) => ReactNode;
 }
@@ -76,8 +78,11 @@ function renderInline(token: MarkedToken, context: Context): ReactNode {
     case 'text':
       return token.tokens === undefined ? decodeEntities(token.text) : renderAll(token.tokens, context);
     case 'escape':
-    case 'image':
       return token.text;
+    case 'image': {
+      const src = context.pictureOf?.(token.href);
+      return src === undefined ? token.text : <img src={src} alt={token.text} />;
+    }
     case 'codespan':
       return context.codeOf?.(token.text) ?? <code translate="no">{token.text}</code>;
     case 'strong':

@@ -218,15 +218,20 @@ describe('the manual', () => {
     expect(inReadme.sort()).toEqual([...PAGE_FILES].sort());
   });
 
-  it.each([...PAGE_FILES, '../README.md', '../CHANGELOG.md'])('%s links to pages and headings that exist', (file) => {
-    const broken = matches(readPage(file), /(?<!!)\[[^\]]*\]\((?!https:)([^)]*)\)/g).filter((href) => {
-      const [path = '', anchor] = href.split('#');
-      const target = path === '' ? file : join(file, '..', path);
-      if (!existsSync(join(DOCS, target))) return true;
-      return anchor !== undefined && !matches(readPage(target), /^#+ (.*)/gm).some((text) => anchorOf(text) === anchor);
-    });
-    expect(broken).toEqual([]);
-  });
+  it.each([...PAGE_FILES, '../README.md', '../CHANGELOG.md'])(
+    '%s links to pages, headings and pictures that exist',
+    (file) => {
+      const broken = matches(readPage(file), /\[[^\]]*\]\((?!https:)([^)]*)\)/g).filter((href) => {
+        const [path = '', anchor] = href.split('#');
+        const target = path === '' ? file : join(file, '..', path);
+        if (!existsSync(join(DOCS, target))) return true;
+        return (
+          anchor !== undefined && !matches(readPage(target), /^#+ (.*)/gm).some((text) => anchorOf(text) === anchor)
+        );
+      });
+      expect(broken).toEqual([]);
+    },
+  );
 
   it('names every parameter of the address', () => {
     const read = matches(source('ui/share/share-link.ts') + source('ui/frame/start.tsx'), /words\.get\('(\w+)'\)/g);

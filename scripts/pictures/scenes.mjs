@@ -1,0 +1,163 @@
+// Each scene opens one cluster, and takes the pictures that it can give.
+const SMALL = 'controlPlanes=1&workers=2';
+
+const centreOf = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
+
+async function dragPowerOff(studio) {
+  const { page } = studio;
+  const [fromX, fromY] = centreOf(await page.locator('[data-fault="power-off"]').boundingBox());
+  const [toX, toY] = centreOf(await page.locator('[data-target="machine:worker-2"]').boundingBox());
+  await page.mouse.move(fromX, fromY);
+  await page.mouse.down();
+  for (const share of [0.1, 0.2, 0.3, 1]) {
+    await page.mouse.move(fromX + (toX - fromX) * share, fromY + (toY - fromY) * share);
+    await studio.frame(share === 1 ? 2_000 : 200);
+  }
+  await studio.picture('faults');
+  await page.mouse.up();
+}
+
+async function outage(studio) {
+  const { page } = studio;
+  const watch = async (frames, seconds, delay) => {
+    for (let frame = 0; frame < frames; frame++) {
+      await studio.pass(seconds);
+      await studio.frame(delay);
+    }
+  };
+  await studio.open('example=opening');
+  await studio.pass(25);
+  await studio.picture('explore');
+  await watch(5, 0.5, 400);
+  await dragPowerOff(studio);
+  await watch(5, 3, 600);
+  await studio.press('See what the visitors see');
+  await watch(6, 7, 800);
+  await watch(4, 72, 600);
+  await watch(4, 4, 900);
+  await studio.frame(3_000);
+  studio.saveAnimation('demo.gif');
+  await studio.press('Close this line');
+  await studio.press('Why?');
+  await studio.picture('why');
+  await studio.press('Close the inspector');
+  await page.getByRole('button', { name: /^Action at .*power-off/ }).click();
+  await page.getByRole('group', { name: 'power-off worker-2' }).getByRole('button', { name: 'Without it?' }).click();
+  await page.getByRole('row', { name: 'Failed visits' }).waitFor();
+  await studio.picture('branches');
+}
+
+async function quorum(studio) {
+  await studio.open('example=quorum');
+  await studio.press('Power off the leader');
+  await studio.page.getByRole('region', { name: 'active faults' }).waitFor();
+  await studio.pass(5);
+  await studio.choose('Messages', 'More panels');
+  await studio.press('diagram', 'radio');
+  const choices = studio.page.locator('[data-records] select');
+  await choices.selectOption(
+    await choices
+      .locator('option', { hasText: /term 3/ })
+      .first()
+      .getAttribute('value'),
+  );
+  await studio.picture('election');
+  await studio.press('Shrink');
+  await studio.type('fault power-off cp-3');
+  await studio.pass(20);
+  await studio.press('Present', 'tab');
+  await studio.picture('present');
+}
+
+async function tools(studio) {
+  const { page } = studio;
+  const dialog = async (name, open) => {
+    await open();
+    await page.getByRole('dialog').waitFor();
+    await studio.picture(name);
+    await page.keyboard.press('Escape');
+  };
+  await studio.open(`example=self-healing&${SMALL}`);
+  await studio.press('Close this line');
+  await studio.type('kubectl create deployment search --image=quay.io/keycloak/keycloak');
+  await studio.pass(40);
+  await page.locator('[data-pods][data-key*="/search-"]').click();
+  await studio.picture('images');
+  await studio.press('Close the inspector');
+  await dialog('share', () => studio.press('Share'));
+  await dialog('connect', async () => {
+    await studio.choose('Connect kubectl');
+    // The real path names a temporary folder.
+    await page
+      .getByLabel('In a shell')
+      .first()
+      .evaluate((input) => (input.value = 'export KUBECONFIG=…'));
+  });
+  await dialog('threads', () => studio.choose('Threads'));
+  await studio.press('Work', 'tab');
+  await studio.type('clear; kubectl delete deployment search; kubectl describe service shop');
+  await studio.press('Editor');
+  await page.locator('.monaco-editor .view-line').first().waitFor();
+  await studio.picture('terminal');
+  await studio.press('Close the editor');
+  await studio.press('Explore', 'tab');
+  await studio.type('kubectl apply -f webhook.yaml');
+  await studio.pass(25);
+  await studio.type(
+    'kubectl -n guard scale deployment guard --replicas=0; sleep 5; kubectl create deployment web --image=nginx',
+  );
+  await studio.pass(5);
+  await studio.press('Why?');
+  await studio.picture('admission');
+  await studio.press('Course');
+  await studio.press('Write a lesson from this run');
+  await page.locator('dialog .view-line').first().waitFor();
+  await studio.picture('lesson-editor');
+}
+
+async function lesson(studio) {
+  await studio.open('lesson=services');
+  await studio.type('kubectl get pods --show-labels');
+  await studio.picture('work');
+}
+
+async function phone(studio) {
+  await studio.page.setViewportSize({ width: 390, height: 720 });
+  await studio.open('example=opening');
+  await studio.pass(25);
+  await studio.picture('phone');
+}
+
+async function operator(studio) {
+  const { page } = studio;
+  await studio.open('lesson=operator');
+  await studio.press('Go on without a guess');
+  await studio.press('Show me');
+  await page.locator('[data-stage=reveal]').waitFor();
+  await studio.picture('custom-resource');
+  await studio.press('Next');
+  await page.locator('.monaco-editor .view-line').first().waitFor();
+  await studio.picture('javascript');
+}
+
+async function canary(studio) {
+  await studio.open(`example=canary&${SMALL}`);
+  await studio.pass(30);
+  await studio.picture('canary');
+}
+
+async function poll(studio) {
+  await studio.open('example=opening');
+  await studio.pass(25);
+  await studio.press('Ask a question');
+  await studio.page.getByRole('textbox', { name: 'Question' }).fill('Will the visitors notice?');
+  await studio.press('Ask');
+  await studio.picture('class');
+}
+
+export const SCENES = {
+  ...Object.fromEntries(
+    Object.entries({ outage, quorum, tools, lesson, phone, operator, canary }).map(([name, play]) => [name, { play }]),
+  ),
+  poll: { play: poll, flags: '--class --class-address 127.0.0.1 --class-port 0' },
+};
