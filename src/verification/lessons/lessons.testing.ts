@@ -8,7 +8,7 @@ export const FILES = readdirSync(FOLDER)
   .filter((name) => name.endsWith('.md'))
   .sort();
 /** These run with every `npm test`. The others need `--full`. */
-export const QUICK = ['02-it-comes-back.md', '51-wrong-selector.md'];
+export const QUICK = ['10-it-comes-back.md', '71-no-answer.md'];
 const SHARES = 3;
 
 /** One of three parts of the other lessons, so that several cores work. */
