@@ -38,7 +38,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 /** The folders of `ui/`, from the lowest to the highest. `ui/README.md` explains them. */
 const PAGE_FOLDERS = `base stores selectors explanations session widgets commands
   share saved-work files help editor terminal examples palette follow machines apps dashboard space-time records timeline etcd-log
-  proof branches story why inspector lessons class frame embed`.split(/\s+/);
+  proof branches story why inspector lessons homework class frame embed`.split(/\s+/);
 
 const banned: readonly (readonly [RegExp, string])[] = [
   [/\bMath\.random\b|\bcrypto\.(randomUUID|getRandomValues|subtle)\b/, 'env.random'],

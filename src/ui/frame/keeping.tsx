@@ -27,6 +27,9 @@ import { downloadFiles, RunSummary } from '../saved-work/saved-work.tsx';
 
 const CourseDialog = late(async () => (await import('../lessons/course-dialog.tsx')).CourseDialog);
 const EditorDialog = late(async () => (await import('../lessons/editor-dialog.tsx')).EditorDialog);
+const AssignmentDialog = late(async () => (await import('../homework/assignment-dialog.tsx')).AssignmentDialog);
+const HomeworkDialog = late(async () => (await import('../homework/homework-dialog.tsx')).HomeworkDialog);
+const GradeDialog = late(async () => (await import('../homework/grade-dialog.tsx')).GradeDialog);
 
 const MAIN = `${app.button} ${app.main}`;
 
@@ -71,6 +74,9 @@ export function Keeping(): ReactNode {
       <Suspense>
         {dialog === 'lessons' && <CourseDialog />}
         {dialog === 'lesson-editor' && <EditorDialog />}
+        {dialog === 'assignment' && <AssignmentDialog />}
+        {dialog === 'homework' && <HomeworkDialog />}
+        {dialog === 'grades' && <GradeDialog />}
       </Suspense>
     </>
   );

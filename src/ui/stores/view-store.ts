@@ -109,6 +109,9 @@ export interface ViewState {
     | 'branches'
     | 'lessons'
     | 'lesson-editor'
+    | 'assignment'
+    | 'homework'
+    | 'grades'
     | undefined;
   readonly said: string;
   readonly toast?: { readonly text: string; readonly bad: boolean } | undefined;

@@ -1,0 +1,98 @@
+// The file that a student gives to the teacher. fixtures/hand-in-1.json is an example.
+import { parseRecording, RecordingError } from '../../cluster/recording.ts';
+import { normalText } from '../../lib/decode-text.ts';
+import { isObject } from '../../lib/json.ts';
+import type { Recording } from '../../sim/session.ts';
+import type { Guess } from '../lesson.ts';
+import { assignmentJson, hashOf, MAX_NAME, readAssignment, type Assignment } from './assignment.ts';
+import { fieldsOf, HomeworkError, lineOf, parseJson } from './fields.ts';
+
+export const HAND_IN_FORMAT = 'kubarium-hand-in/1';
+/** Characters of the file. */
+export const MAX_HAND_IN = 20_000_000;
+/** Guesses, hints and steps of one lesson. */
+const MAX_ENTRIES = 1_000;
+
+/** A student's work on one lesson. It contains no result: the grader replays the run. */
+export interface Work {
+  readonly lessonHash: string;
+  /** The whole run: the boot, the set-up and the student's inputs. */
+  readonly recording: Recording;
+  /** By the name of the prediction. Null: the student has skipped the question. */
+  readonly guesses: readonly (readonly [string, Guess | null])[];
+  /** The number of opened hints, by the index of the step. */
+  readonly hints: Readonly<Record<number, number>>;
+  /** The indexes of the steps for which Show me ran. */
+  readonly shown: readonly number[];
+}
+
+export interface HandIn {
+  readonly name: string;
+  /** The student's clock, as `Date.toISOString` writes it. */
+  readonly date: string;
+  /** The build that wrote the file. Each recording names its own. */
+  readonly build: string;
+  readonly assignment: Assignment;
+  /** One for each lesson of the assignment. Null: the student has not started it. */
+  readonly works: readonly (Work | null)[];
+}
+
+/** Line ends do not change the hash. */
+export const lessonHash = (text: string): string => hashOf(normalText(text));
+
+export function handInText({ name, date, build, assignment, works }: HandIn): string {
+  const file = { format: HAND_IN_FORMAT, name, date, build, assignment: assignmentJson(assignment), works };
+  return `${JSON.stringify(file)}\n`;
+}
+
+/** Throws HomeworkError. */
+export function parseHandIn(text: string): HandIn {
+  const fields = fieldsOf(parseJson(text, 'hand-in', MAX_HAND_IN), 'hand-in', HAND_IN_FORMAT);
+  const { name, date, build, works } = fields;
+  const assignment = readAssignment(fields['assignment']);
+  if (typeof date !== 'string' || !/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{3})?Z$/.test(date))
+    throw new HomeworkError('The hand-in has no date of the form 2026-01-31T12:00:00Z.');
+  if (!Array.isArray(works) || works.length !== assignment.items.length)
+    throw new HomeworkError('The hand-in does not have one work for each lesson of its assignment.');
+  return {
+    name: lineOf(name, "The student's name", MAX_NAME),
+    date,
+    build: lineOf(build, 'The build of the hand-in', 64),
+    assignment,
+    works: works.map((work, i) => (work === null ? null : parseWork(work, `The work on lesson ${i + 1}`))),
+  };
+}
+
+/** Reads parsed JSON. `what` is the subject of the messages. Throws HomeworkError. */
+export function parseWork(value: unknown, what = 'The work'): Work {
+  const bad = (reason: string) => new HomeworkError(`${what} is damaged: ${reason}.`);
+  if (!isObject(value)) throw bad('it is not an object');
+  const { lessonHash, guesses, hints, shown } = value;
+  if (typeof lessonHash !== 'string' || !/^[0-9a-f]{16}$/.test(lessonHash)) throw bad('"lessonHash" is not a hash');
+  if (!isList(guesses, isGuess)) throw bad('"guesses" does not list names with guesses');
+  if (!isHints(hints)) throw bad('"hints" does not give a count for each step');
+  if (!isList(shown, isCount)) throw bad('"shown" does not list steps');
+  try {
+    return { lessonHash, recording: parseRecording(value['recording']), guesses, hints, shown };
+  } catch (error) {
+    if (!(error instanceof RecordingError)) throw error;
+    throw new HomeworkError(`${what} is damaged. ${error.message.replace(/ Export the run again.*/, '')}`);
+  }
+}
+
+const isList = <T>(value: unknown, isItem: (item: unknown) => item is T): value is T[] =>
+  Array.isArray(value) && value.length <= MAX_ENTRIES && value.every(isItem);
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+
+const isCount = (value: unknown): value is number =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= MAX_ENTRIES;
+
+const isHints = (value: unknown): value is Work['hints'] =>
+  isObject(value) && Object.keys(value).every((key) => /^\d{1,3}$/.test(key)) && isList(Object.values(value), isCount);
+
+function isGuess(pair: unknown): pair is [string, Guess | null] {
+  if (!Array.isArray(pair) || pair.length !== 2 || !isText(pair[0])) return false;
+  const guess: unknown = pair[1];
+  return guess === null || Number.isFinite(guess) || isList(guess, isText);
+}

@@ -1,0 +1,1 @@
+export const openAssignment: (page: import('../session/page.ts').Page, text: string) => Promise<void> = async () => {};
