@@ -16,7 +16,7 @@ export interface Block {
 }
 
 export const START_BLOCKS = ['recording', 'vary', 'file', 'setup'];
-const STEP_BLOCKS = ['let', 'show', 'predict', 'do', 'hint', 'cheat', 'until', 'expect', 'why', 'otherwise'];
+const STEP_BLOCKS = 'let show predict question write do hint cheat until expect why otherwise'.split(' ');
 const BLOCKS = [...START_BLOCKS, ...STEP_BLOCKS];
 /** These fences show code, so they belong to the prose. */
 const LANGUAGES = ['', 'text', 'sh', 'bash', 'shell', 'console', 'yaml', 'json'];

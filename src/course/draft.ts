@@ -12,7 +12,7 @@ Say what the learner sees. Then change the question, the task and the goal.
 
 \`\`\`predict choice
 You create a ConfigMap. What does \`kubectl get configmaps\` show?
-- The list has the new name.
+- [x] The list has the new name.
   if: configmap/greeting
 - The list stays as it is.
   if: not configmap/greeting
@@ -26,7 +26,10 @@ kubectl create configmap greeting
 \`\`\`
 
 \`\`\`until
-acted configmap/greeting
+- The ConfigMap \`greeting\` exists.
+  acted configmap/greeting
+  found: configmaps
+  say: The ConfigMaps are: {{found}}.
 \`\`\`
 
 Explain what happened.

@@ -2,12 +2,12 @@
 import { parseTopology } from '../cluster/topology.ts';
 import { normalText } from '../lib/decode-text.ts';
 import type { JsonObject } from '../sim/env.ts';
-import { LESSON_FORMAT, type Header, type Mistake } from './lesson.ts';
+import { FIRST_FORMAT, LESSON_FORMAT, type Header, type Mistake } from './lesson.ts';
 
 export const MAX_WORKERS = 12;
 const MAX_FIELD = 400;
 const MAX_SEED = 1_000_000_000;
-const KEYS = ['format', 'title', 'summary', 'part', 'learned', 'minutes', 'kind', 'seed', 'machines', 'view'];
+const KEYS = ['format', 'title', 'summary', 'part', 'learned', 'minutes', 'kind', 'seed', 'machines', 'view', 'lang'];
 const MACHINE_KEYS = ['controlPlanes', 'workers', 'etcd', 'etcdMembers', 'cloud', 'zones', 'controlPlaneNodes'];
 
 export interface FrontMatter {
@@ -18,7 +18,7 @@ export interface FrontMatter {
   readonly lines: ReadonlyMap<string, number>;
 }
 
-/** `src/lessons/25-silent-machine.md` gives `silent-machine`. */
+/** `src/lessons/50-silent-machine.md` gives `silent-machine`. */
 export function lessonName(path: string): string {
   return path.replace(/^.*[/\\]/, '').replace(/^\d+-|\.md$/g, '');
 }
@@ -54,8 +54,9 @@ export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): 
       return fallback;
     }
   };
-  field('format', LESSON_FORMAT, oneOf([LESSON_FORMAT]));
   const header: Header = {
+    format: field('format', FIRST_FORMAT, oneOf([FIRST_FORMAT, LESSON_FORMAT])),
+    lang: field<string | undefined>('lang', undefined, languageOf),
     title: field('title', '', String),
     summary: field('summary', '', String),
     part: field('part', '', String),
@@ -84,6 +85,11 @@ const wholeNumber =
     if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
     throw new Error(`write a whole number from ${least} to ${most}, not "${text}"`);
   };
+
+function languageOf(text: string): string {
+  if (/^[a-z]{2,3}(-[a-z\d]{2,8}){0,3}$/i.test(text)) return text;
+  throw new Error(`write the code of a language, such as de or pt-BR, not "${text}"`);
+}
 
 /** `controlPlanes=1 workers=2 cloud=true` */
 function machinesOf(text: string): JsonObject {

@@ -1,11 +1,12 @@
 import type { Guard } from '../cluster/guard.ts';
 import { parseClaim, parseQuery } from '../cluster/queries/expression.ts';
 import { Facts, isReadByFacts } from '../cluster/queries/facts.ts';
-import { fillPlaceholders, itemsOf, QueryError, textOf, wordOf, type Value } from '../cluster/queries/value.ts';
+import { fillPlaceholders, itemsOf, placeholdersIn, textOf, wordOf, type Value } from '../cluster/queries/value.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { TraceEvent } from '../sim/trace.ts';
-import type { Expression, Lesson, Prediction, Step } from './lesson.ts';
-import { StepWatch, type Bench, type StepResult } from './step-watch.ts';
+import { sayOf } from './findings.ts';
+import type { Caption, Expression, Lesson, Prediction, Step } from './lesson.ts';
+import { StepWatch, type Bench, type Standing, type StepResult } from './step-watch.ts';
 import { findTarget, type LessonTarget } from './target.ts';
 import { needsProof } from './verdict.ts';
 
@@ -30,6 +31,8 @@ export class Judge implements Bench {
   readonly values = new Map<string, Value>();
   /** The results of the steps that have begun. A step begins when the one before it ends. */
   results: readonly StepResult[] = [];
+  /** The first error of each query that has failed, by its text. Such a condition counts as false. */
+  readonly errors = new Map<string, string>();
   /** Grows with each change of `results` and `values`. */
   version = 0;
   #start: Start | undefined;
@@ -51,6 +54,11 @@ export class Judge implements Bench {
   /** The line that the open step waits for. */
   get awaited(): Expression | undefined {
     return this.#watch?.awaited;
+  }
+
+  /** The lines of the open step's goal. */
+  get standings(): readonly Standing[] {
+    return this.#watch?.standings ?? [];
   }
 
   see(event: TraceEvent): void {
@@ -114,7 +122,7 @@ export class Judge implements Bench {
     for (const { name, text } of step.lets) this.set(name, this.ask(text, before));
     const asked = step.predictions.filter(({ kind }) => kind === 'which');
     const result: StepResult = {
-      ...{ since, origin: step.solution.length === 0 ? before : since, isLate: false, trueOptions: {} },
+      ...{ since, origin: step.solution.length === 0 ? before : since, isLate: false, trueOptions: {}, times: {} },
       among: Object.fromEntries(asked.map((one) => [one.name, this.#among(one, before)])),
       facts: this.#provedIn(step),
     };
@@ -153,17 +161,19 @@ export class Judge implements Bench {
 
   /** `other`: the judge of a branch. The query then reads the branch. */
   #evaluate(parse: typeof parseQuery, text: string, since: Micros, other?: Judge): Value | undefined {
-    const lookup = (name: string): Value => {
-      const value = this.#valueOf(name, other);
-      if (value === undefined) throw new QueryError(`{{${name}}} has no value yet`);
-      return value;
-    };
+    // The condition of a `when` prediction may quote a value that a later stage keeps.
+    if (placeholdersIn(text).some((name) => this.#valueOf(name, other) === undefined)) return undefined;
     try {
-      return parse(text, lookup)((other ?? this).facts, since);
-    } catch {
-      // Learners can store objects of any shape, and a value can spoil a selector. Such a query has no answer.
+      return parse(text, (name) => this.#valueOf(name, other) ?? '')((other ?? this).facts, since);
+    } catch (error) {
+      if (!this.errors.has(text)) this.version++;
+      if (!this.errors.has(text)) this.errors.set(text, error instanceof Error ? error.message : String(error));
       return undefined;
     }
+  }
+
+  say(caption: Caption, since: Micros): string {
+    return sayOf(this, caption, since);
   }
 
   holds(text: string, since: Micros, other?: Judge): boolean {

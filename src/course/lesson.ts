@@ -3,7 +3,9 @@
 import type { JsonObject, Micros } from '../sim/env.ts';
 import type { Recording } from '../sim/session.ts';
 
-export const LESSON_FORMAT = 'kubarium-lesson/1';
+export const LESSON_FORMAT = 'kubarium-lesson/2';
+/** The default. It has the same blocks, but demands neither goals in words nor marked options. */
+export const FIRST_FORMAT = 'kubarium-lesson/1';
 
 /** A mistake in a lesson's file. Lines count from 1. */
 export interface Mistake {
@@ -12,6 +14,9 @@ export interface Mistake {
 }
 
 export interface Header {
+  readonly format: typeof FIRST_FORMAT | typeof LESSON_FORMAT;
+  /** The language of the texts, such as `de`. Undefined: the page's own. */
+  readonly lang: string | undefined;
   readonly title: string;
   readonly summary: string;
   /** The part of the course, such as "Failures". May be empty. */
@@ -148,7 +153,22 @@ export interface Line {
   readonly isSuspect: boolean;
 }
 
-export type Command = Line | Wait | Run | Let;
+/** A file for the laptop's home directory. */
+export interface Write {
+  readonly kind: 'write';
+  readonly line: number;
+  readonly path: string;
+  readonly text: string;
+}
+
+/** The page runs at this speed from this stage on. */
+export interface Speed {
+  readonly kind: 'speed';
+  readonly line: number;
+  readonly speed: number;
+}
+
+export type Command = Line | Wait | Run | Let | Write;
 export type Script = readonly Command[];
 
 export interface Goal {
@@ -156,9 +176,22 @@ export interface Goal {
   /** Becomes true with the learner's action. Times and counts start there. */
   readonly acted: Expression | undefined;
   /** They come true one after another. */
-  readonly stages: readonly (Wait | Run | Let)[];
-  /** They must hold at the end. `say` tells the learner why the result does not count. */
-  readonly requires: readonly (Expression & { readonly say: string })[];
+  readonly stages: readonly (Wait | Run | Let | Speed)[];
+  /** They must hold at the end. */
+  readonly requires: readonly Expression[];
+  /** One for each line with `acted`, `wait`, `run` or `require`, in the order of the text. */
+  readonly captions: readonly Caption[];
+}
+
+/** The texts of one line of a goal. Both are Markdown and may be empty. */
+export interface Caption {
+  readonly of: Expression | Run;
+  /** The line in the list of goals. */
+  readonly words: string;
+  /** Tells what the cluster has instead. */
+  readonly say: string;
+  /** The query for `{{found}}` in `say`. Default: the left side of the condition. */
+  readonly found: Expression | undefined;
 }
 
 export interface Prediction {
@@ -178,6 +211,10 @@ export interface Prediction {
   readonly tolerance: number | undefined;
   /** Words of the text that look like the answer and are not. */
   readonly given: readonly string[];
+  /** `choice`: the index of the option that the author calls right. */
+  readonly intended: number | undefined;
+  /** A `choice` without conditions. The intended option is its answer. */
+  readonly isPlain: boolean;
   /** The options of a `choice`, or the typical mistakes of another kind. */
   readonly options: readonly Option[];
 }

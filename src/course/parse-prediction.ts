@@ -6,6 +6,7 @@ import { neededClaim, rangeOf } from './verdict.ts';
 
 const KINDS = ['when', 'which', 'number', 'choice'] as const;
 const MAX_OPTIONS = 8;
+const MARK = /^- +\[x\] /i;
 type Kind = Prediction['kind'];
 
 const KEYS: Readonly<Record<Kind, readonly string[]>> = {
@@ -18,6 +19,7 @@ const ALL_KEYS = ['answer', 'among', 'order', 'tolerance', 'given', 'if', 'say']
 
 interface Entry {
   readonly label: Row;
+  readonly isMarked: boolean;
   readonly fields: Map<string, Row>;
 }
 
@@ -31,7 +33,8 @@ export interface OpenPrediction {
 /** `fallback`: its name, if the fence gives none. */
 export function readPrediction(reader: Reader, block: Block, fallback: string): OpenPrediction | undefined {
   const { line } = block;
-  const [word, name = fallback, ...more] = block.words.split(' ');
+  const isPlain = block.kind === 'question';
+  const [word, name = fallback, ...more] = `${isPlain ? 'choice ' : ''}${block.words}`.trim().split(' ');
   const kind = KINDS.find((one) => one === word);
   if (kind === undefined || more.length > 0)
     return void reader.fail(line, `write "predict KIND [NAME]"; the kinds are: ${KINDS.join(', ')}`);
@@ -41,6 +44,9 @@ export function readPrediction(reader: Reader, block: Block, fallback: string): 
   if (entries.length > MAX_OPTIONS) reader.fail(line, `a prediction has at most ${MAX_OPTIONS} options`);
   if (kind === 'choice' && entries.length < 2) reader.fail(line, 'a choice needs two options, each after "- "');
   if (kind === 'choice') for (const { label } of entries) reader.markdown(label);
+  const marked = entries.flatMap(({ isMarked }, i) => (isMarked ? [i] : []));
+  if (marked.length > 1 || (marked.length === 0 && kind === 'choice' && (isPlain || reader.isStrict)))
+    reader.fail(line, 'mark one option as the right one: "- [x] TEXT"');
   const [answer, among, order] = ['answer', 'among', 'order'].map((key) => fields.get(key));
   if (kind !== 'choice' && answer === undefined) reader.fail(line, 'add a line "answer: …" with a query');
   if (kind === 'which' && among === undefined && neededClaim({ kind, answer }) === undefined)
@@ -48,6 +54,7 @@ export function readPrediction(reader: Reader, block: Block, fallback: string): 
   if (order !== undefined && order.text !== 'counts') reader.fail(order.line, 'write "order: counts"');
   const known = {
     ...{ kind, line, name, question, among: among && reader.query(among), isOrdered: order !== undefined },
+    ...{ isPlain, intended: marked[0] },
     tolerance: readTolerance(reader, kind, fields.get('tolerance')),
     given: (fields.get('given')?.text.split('|') ?? []).map((words) => words.trim()),
   };
@@ -56,7 +63,7 @@ export function readPrediction(reader: Reader, block: Block, fallback: string): 
     finish: () => ({
       ...known,
       answer: answer && readAnswer(reader, kind, answer),
-      options: entries.map((entry) => readOption(reader, kind, entry)),
+      options: entries.map((entry) => readOption(reader, isPlain ? 'plain' : kind, entry)),
     }),
   };
 }
@@ -71,7 +78,9 @@ function sortRows(reader: Reader, block: Block, kind: Kind) {
     const field = fieldOf(row, ALL_KEYS);
     const isOfOption = field?.key === 'say' || (field?.key === 'if' && kind === 'choice');
     const owner = isOfOption ? entries.at(-1)?.fields : KEYS[kind].includes(field?.key ?? '') ? fields : undefined;
-    if (text.startsWith('- ')) entries.push({ label: { line, text: text.slice(2).trim() }, fields: new Map() });
+    const isMarked = kind === 'choice' && MARK.test(text);
+    const label = { line, text: (isMarked ? text.replace(MARK, '') : text.slice(2)).trim() };
+    if (text.startsWith('- ')) entries.push({ label, isMarked, fields: new Map() });
     else if (field === undefined && fields.size + entries.length === 0) rows.push(row);
     else if (field !== undefined && owner?.has(field.key) === false) owner.set(field.key, field);
     else if (text.trim() !== '') {
@@ -96,12 +105,14 @@ function readAnswer(reader: Reader, kind: Kind, { line, text }: Row): Expression
   return { line, text };
 }
 
-function readOption(reader: Reader, kind: Kind, { label, fields }: Entry): Option {
+function readOption(reader: Reader, kind: Kind | 'plain', { label, fields }: Entry): Option {
   const { line, text } = label;
   const [condition, say] = [fields.get('if'), fields.get('say')];
   if (kind === 'choice' && condition === undefined) reader.fail(line, 'add a line "if: …" with a condition');
-  if (kind !== 'choice' && say === undefined) reader.fail(line, 'add a line "say: …" that answers this mistake');
-  if (kind !== 'choice') reader.filled(label);
+  if (kind === 'plain' && condition !== undefined) reader.fail(condition.line, '"if:" belongs into "predict choice"');
+  const isMistake = kind !== 'choice' && kind !== 'plain';
+  if (isMistake && say === undefined) reader.fail(line, 'add a line "say: …" that answers this mistake');
+  if (isMistake) reader.filled(label);
   if ((kind === 'when' || kind === 'number') && placeholdersIn(text).length === 0 && !rangeOf(kind, text))
     reader.fail(line, `write a wrong guess such as ${kind === 'when' ? '0s..5s' : '3 or 4..6'}, not "${text}"`);
   return {

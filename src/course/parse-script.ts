@@ -1,7 +1,7 @@
-// The blocks that hold commands: setup, do, cheat, otherwise, let and until.
+// The blocks that hold commands: setup, do, cheat, otherwise and let.
 import { MILLISECOND, MINUTE, SECOND } from '../sim/env.ts';
-import { fieldOf, statementsOf, type Block, type Row } from './blocks.ts';
-import type { Command, Expression, Goal, Let, Line, Run, Script, Wait } from './lesson.ts';
+import { statementsOf, type Block, type Row } from './blocks.ts';
+import type { Command, Expression, Let, Line, Run, Script, Wait } from './lesson.ts';
 import type { Reader } from './reader.ts';
 
 const MAX_COMMANDS = 100;
@@ -9,7 +9,7 @@ const MAX_LINE = 2_000;
 /** A script looks at a condition at most this often. */
 const MAX_LOOKS = 10_000;
 
-function split({ line, text }: Row): readonly [string, Row] {
+export function split({ line, text }: Row): readonly [string, Row] {
   const [word = ''] = text.split(/\s/, 1);
   return [word, { line, text: text.slice(word.length).trim() }];
 }
@@ -25,7 +25,7 @@ export function readLet(reader: Reader, row: Row): Let {
 }
 
 /** `CONDITION [for 10s] [within 60s] [every 1s]` */
-function readWait(reader: Reader, { line, text }: Row, place: 'script' | 'goal'): Wait {
+export function readWait(reader: Reader, { line, text }: Row, place: 'script' | 'goal'): Wait {
   const times = new Map<string, number>();
   let rest = text;
   for (let found; (found = / (for|within|every) +(\d\S*)$/.exec(rest)) !== null;) {
@@ -42,7 +42,7 @@ function readWait(reader: Reader, { line, text }: Row, place: 'script' | 'goal')
   return { kind: 'wait', ...reader.condition({ line, text: rest }), lasts, within, every };
 }
 
-function readRun(reader: Reader, row: Row): Run {
+export function readRun(reader: Reader, row: Row): Run {
   const duration = reader.duration(row);
   reader.time += duration;
   return { kind: 'run', line: row.line, duration };
@@ -59,7 +59,7 @@ function readLine(reader: Reader, row: Row, isSetUp: boolean): Line {
   return { kind: 'line', line: row.line, text, result, isSuspect: false };
 }
 
-function limited(reader: Reader, block: Block): Row[] {
+export function limited(reader: Reader, block: Block): Row[] {
   const rows = statementsOf(block);
   const long = rows.find(({ text }) => text.length > MAX_LINE);
   if (rows.length === 0) reader.fail(block.line, `this "${block.kind}" block is empty`);
@@ -85,26 +85,3 @@ export const readLets = (reader: Reader, block: Block): Let[] =>
 
 export const readConditions = (reader: Reader, block: Block): Expression[] =>
   limited(reader, block).map((row) => reader.condition(row));
-
-export function readGoal(reader: Reader, block: Block): Goal {
-  let acted: Expression | undefined;
-  const stages: (Wait | Run | Let)[] = [];
-  const requires: (Expression & { say: string })[] = [];
-  for (const [i, row] of limited(reader, block).entries()) {
-    const [word, rest] = split(row);
-    const say = fieldOf(row, ['say']);
-    const last = requires.at(-1);
-    if (word === 'acted' && i === 0) acted = reader.condition(rest);
-    else if (word === 'wait') stages.push(readWait(reader, rest, 'goal'));
-    else if (word === 'run') stages.push(readRun(reader, rest));
-    else if (word === 'let') stages.push(readLet(reader, rest));
-    else if (word === 'require') requires.push({ ...reader.condition(rest), say: '' });
-    else if (say !== undefined && last?.say === '') last.say = reader.markdown(say);
-    else reader.fail(row.line, 'a line of "until" starts with acted (only the first), wait, run, let or require');
-  }
-  for (const { line, say } of requires)
-    if (say === '') reader.fail(line, 'add a line "say: …" that tells the learner why the result does not count');
-  if (acted === undefined && stages.every(({ kind }) => kind === 'let'))
-    reader.fail(block.line, '"until" needs a line with acted, wait or run');
-  return { line: block.line, acted, stages, requires };
-}

@@ -1,16 +1,19 @@
 import { fieldOf, statementsOf, textOfRows, type Block } from './blocks.ts';
 import { oneOf } from './header.ts';
 import type { Expression, Goal, Let, Otherwise, Part, Prediction, Script, Show, Step, Text, Why } from './lesson.ts';
+import { readGoal } from './parse-goal.ts';
 import { readPrediction, type OpenPrediction } from './parse-prediction.ts';
-import { readConditions, readGoal, readLets, readScript } from './parse-script.ts';
+import { readConditions, readLets, readScript } from './parse-script.ts';
 import type { Reader } from './reader.ts';
 
 const MAX_PREDICTIONS = 4;
 const MAX_CHEATS = 6;
-const MAX_SPEED = 100;
-const BEFORE_GOAL = ['let', 'predict', 'do', 'hint', 'cheat'];
+const MAX_WRITES = 20;
+const ASKING = ['predict', 'question'];
+const SCRIPTS = ['do', 'cheat', 'otherwise'];
+const BEFORE_GOAL = ['let', 'predict', 'question', 'do', 'hint', 'cheat'];
 const SINGLE = ['do', 'until', 'otherwise'];
-const WITH_WORDS = ['heading', 'predict', 'otherwise', 'cheat'];
+const WITH_WORDS = ['heading', 'predict', 'question', 'write', 'otherwise', 'cheat'];
 
 const SHOW: Readonly<Record<string, (text: string) => Partial<Show>>> = {
   view: (text) => ({ view: oneOf(['machines', 'apps'])(text) }),
@@ -22,19 +25,16 @@ const SHOW: Readonly<Record<string, (text: string) => Partial<Show>>> = {
   details: (text) => ({ details: oneOf(['on', 'off'])(text) }),
   editor: (editor) => ({ editor }),
   follow: (text) => ({ follow: oneOf(['on', 'off'])(text) }),
-  speed(text) {
-    if (Number(text) >= 1 / MAX_SPEED && Number(text) <= MAX_SPEED) return { speed: Number(text) };
-    throw new Error(`write a number from ${1 / MAX_SPEED} to ${MAX_SPEED}`);
-  },
 };
 
 function readShow(reader: Reader, block: Block): Show {
   let show: Show = { kind: 'show', line: block.line };
+  const keys = [...Object.keys(SHOW), 'speed'];
   for (const row of statementsOf(block)) {
-    const field = fieldOf(row, Object.keys(SHOW));
+    const field = fieldOf(row, keys);
     try {
-      if (field === undefined) throw new Error(`write KEY: VALUE; the keys are: ${Object.keys(SHOW).join(', ')}`);
-      show = { ...show, ...SHOW[field.key]?.(reader.filled(field)) };
+      if (field === undefined) throw new Error(`write KEY: VALUE; the keys are: ${keys.join(', ')}`);
+      show = { ...show, ...(SHOW[field.key]?.(reader.filled(field)) ?? { speed: reader.speed(field) }) };
     } catch (error) {
       reader.fail(row.line, error instanceof Error ? error.message : '');
     }
@@ -66,18 +66,20 @@ function readPart(reader: Reader, block: Block, from: Why['from']): Part[] {
 function checkOrder(reader: Reader, blocks: readonly Block[]): void {
   const seen = new Set<string>();
   const hasGoal = blocks.some(({ kind }) => kind === 'until');
-  const counts = { predict: MAX_PREDICTIONS, cheat: MAX_CHEATS };
-  for (const { kind, line, words } of blocks) {
+  const counts = { predict: MAX_PREDICTIONS, question: MAX_PREDICTIONS, cheat: MAX_CHEATS, write: MAX_WRITES };
+  for (const [i, { kind, line, words }] of blocks.entries()) {
     if (SINGLE.includes(kind) && seen.has(kind))
       reader.fail(line, `a step has one "${kind}". Start the next step with a heading: ## Title`);
     else if (BEFORE_GOAL.includes(kind) && seen.has('until'))
       reader.fail(line, `"${kind}" comes before the step's "until". Start the next step with a heading: ## Title`);
-    else if (BEFORE_GOAL.includes(kind) && kind !== 'let' && !hasGoal)
+    else if (BEFORE_GOAL.includes(kind) && kind !== 'let' && kind !== 'question' && !hasGoal)
       reader.fail(line, `a step with "${kind}" needs an "until"`);
     else if ((kind === 'expect' || kind === 'otherwise') && !seen.has('until'))
       reader.fail(line, `"${kind}" comes after the step's "until"`);
     else if ((kind === 'otherwise' || kind === 'cheat') && !blocks.some((one) => one.kind === 'do'))
       reader.fail(line, `a step with "${kind}" needs a "do"`);
+    else if (kind === 'write' && ![...SCRIPTS, 'write'].includes(blocks[i + 1]?.kind ?? ''))
+      reader.fail(line, '"write" stands directly before "do", "cheat" or "otherwise"');
     if (words !== '' && !WITH_WORDS.includes(kind)) reader.fail(line, `no words follow "${kind}" on this line`);
     seen.add(kind);
   }
@@ -87,9 +89,16 @@ function checkOrder(reader: Reader, blocks: readonly Block[]): void {
   }
 }
 
+/** The script of a block, after the files of the `write` blocks before it. */
+function scriptAt(reader: Reader, blocks: readonly Block[], block: Block): Script {
+  const before = blocks.slice(0, blocks.indexOf(block));
+  const writes = before.slice(before.findLastIndex(({ kind }) => kind !== 'write') + 1);
+  return [...writes.map((one) => reader.file(one)), ...readScript(reader, block)];
+}
+
 /** The blocks before `until`. */
 function readOpening(reader: Reader, blocks: readonly Block[], index: number) {
-  const lastPrediction = blocks.findLastIndex(({ kind }) => kind === 'predict');
+  const lastPrediction = blocks.findLastIndex(({ kind }) => ASKING.includes(kind));
   const lets: Let[] = blocks.flatMap((block) => (block.kind === 'let' ? readLets(reader, block) : []));
   const [intro, task]: [Part[], Part[]] = [[], []];
   const open: OpenPrediction[] = [];
@@ -99,9 +108,9 @@ function readOpening(reader: Reader, blocks: readonly Block[], index: number) {
   for (const [i, block] of blocks.entries()) {
     (lastPrediction < 0 || i < lastPrediction ? intro : task).push(...readPart(reader, block, 'any'));
     if (block.kind === 'hint') hints.push(readText(reader, block));
-    if (block.kind === 'do') solution = readScript(reader, block);
-    if (block.kind === 'cheat') cheats.push(readScript(reader, block));
-    const prediction = block.kind === 'predict' && readPrediction(reader, block, `p${index + 1}-${open.length + 1}`);
+    if (block.kind === 'do') solution = scriptAt(reader, blocks, block);
+    if (block.kind === 'cheat') cheats.push(scriptAt(reader, blocks, block));
+    const prediction = ASKING.includes(block.kind) && readPrediction(reader, block, `p${index + 1}-${open.length + 1}`);
     if (prediction) open.push(prediction);
   }
   return { lets, intro, task, open, hints, cheats, solution };
@@ -113,11 +122,12 @@ function readReveal(reader: Reader, blocks: readonly Block[], from: Why['from'])
   return { reveal, expects };
 }
 
-function readOtherwise(reader: Reader, [block, ...rest]: readonly Block[]): Otherwise | undefined {
+function readOtherwise(reader: Reader, blocks: readonly Block[], at: number): Otherwise | undefined {
+  const [block, ...rest] = blocks.slice(at);
   if (block === undefined) return undefined;
   const { line, words } = block;
   if (words === '') reader.fail(line, 'name the other way: "otherwise With a shorter toleration"');
-  const script = readScript(reader, block);
+  const script = scriptAt(reader, blocks, block);
   reader.hasBranch = true;
   const after = readReveal(reader, rest, 'any');
   reader.hasBranch = false;
@@ -125,6 +135,8 @@ function readOtherwise(reader: Reader, [block, ...rest]: readonly Block[]): Othe
 }
 
 function checkMeasure(reader: Reader, predictions: readonly Prediction[], goal: Goal, solution: Script): void {
+  if (reader.isStrict && solution.length > 0 && goal.captions.every(({ words }) => words === ''))
+    reader.fail(goal.line, 'name a goal: put a line such as "- Three Pods are Ready." above its condition');
   if (solution.length === 0 && goal.acted !== undefined)
     reader.fail(goal.acted.line, 'a step with "acted" needs a "do" with the model solution');
   if (solution.length > 0 && goal.acted === undefined && predictions.some(({ kind }) => kind === 'when'))
@@ -148,6 +160,6 @@ export function readStep(reader: Reader, blocks: readonly Block[], index: number
   return {
     ...{ line: blocks[0]?.line ?? 1, title, ...opening, predictions, goal },
     ...readReveal(reader, blocks.slice(goalAt + 1, otherAt), from),
-    otherwise: readOtherwise(reader, blocks.slice(otherAt)),
+    otherwise: readOtherwise(reader, blocks, otherAt),
   };
 }

@@ -6,7 +6,7 @@ import { MINUTE } from '../sim/env.ts';
 import type { Recording } from '../sim/session.ts';
 import { blocksOf, START_BLOCKS, statementsOf, textOfRows, type Block } from './blocks.ts';
 import { MAX_WORKERS, readFrontMatter } from './header.ts';
-import type { Lesson, Mistake, Script, Step } from './lesson.ts';
+import { LESSON_FORMAT, type Lesson, type Mistake, type Script, type Step } from './lesson.ts';
 import { readScript } from './parse-script.ts';
 import { readStep } from './parse-step.ts';
 import { MAX_DURATION, Reader } from './reader.ts';
@@ -37,6 +37,7 @@ export function parseLesson(text: string): Parsed {
 
 function readLesson(reader: Reader, lines: readonly string[]): Lesson {
   const { header, length, lines: places } = readFrontMatter(lines, reader.mistakes);
+  reader.isStrict = header.format === LESSON_FORMAT;
   const blocks = blocksOf(lines, length, reader.mistakes);
   const all = (name: string): Block[] => blocks.filter(({ kind }) => kind === name);
   const recording = readRecording(reader, all('recording'));
@@ -97,11 +98,10 @@ function readVary(reader: Reader, block: Block): Lesson['vary'] {
   });
 }
 
-function readFile(reader: Reader, { line, words: path, rows }: Block, index: number): Lesson['files'][number] {
-  if (path.length > 100 || !path.split('/').every((part) => /^\w[\w.-]*$/.test(part)))
-    reader.fail(line, 'write "file NAME" with a name in the home directory, such as web.yaml');
-  if (index === MAX_FILES) reader.fail(line, `a lesson has at most ${MAX_FILES} files`);
-  return { path, text: `${reader.filled({ line: line + 1, text: textOfRows(rows) })}\n` };
+function readFile(reader: Reader, block: Block, index: number): Lesson['files'][number] {
+  if (index === MAX_FILES) reader.fail(block.line, `a lesson has at most ${MAX_FILES} files`);
+  const { path, text } = reader.file(block);
+  return { path, text };
 }
 
 function checkSuspects(reader: Reader, setup: Script, steps: readonly Step[]): void {

@@ -4,12 +4,13 @@ import { placeholdersIn, QueryError } from '../cluster/queries/value.ts';
 import { DurationError, parseDuration } from '../lib/duration.ts';
 import { externalUrl, known, parseMarkdown } from '../lib/markdown.ts';
 import { MINUTE, type Micros } from '../sim/env.ts';
-import type { Row } from './blocks.ts';
-import type { Expression, Mistake } from './lesson.ts';
+import { textOfRows, type Block, type Row } from './blocks.ts';
+import type { Expression, Mistake, Write } from './lesson.ts';
 
 export const MAX_DURATION = 30 * MINUTE;
 /** Characters of one piece of prose. The reader of Markdown needs more than linear time. */
 export const MAX_PROSE = 5_000;
+const MAX_SPEED = 100;
 
 /** Reads the small parts of a lesson and collects their mistakes. */
 export class Reader {
@@ -18,6 +19,8 @@ export class Reader {
   readonly names = new Set<string>();
   /** `{{other.NAME}}` has a value here. */
   hasBranch = false;
+  /** The format demands goals in words and marked options. */
+  isStrict = false;
   /** The longest virtual time that the lesson can take. */
   time: Micros = 0;
 
@@ -75,6 +78,21 @@ export class Reader {
     }
     this.fail(line, `write a duration up to ${MAX_DURATION / MINUTE}m, such as 500ms or 90s, not "${text}"`);
     return 0;
+  }
+
+  speed({ line, text }: Row): number {
+    if (!(Number(text) >= 1 / MAX_SPEED && Number(text) <= MAX_SPEED))
+      this.fail(line, `write a number from ${1 / MAX_SPEED} to ${MAX_SPEED}`);
+    return Number(text);
+  }
+
+  /** A `file` or `write` block. */
+  file({ kind, line, words: path, rows }: Block): Write {
+    if (path.length > 100 || !path.split('/').every((part) => /^\w[\w.-]*$/.test(part)))
+      this.fail(line, `write "${kind} NAME" with a name in the home directory, such as web.yaml`);
+    const text = this.filled({ line: line + 1, text: textOfRows(rows) });
+    // An empty file of the first format has one line, and stored runs contain it.
+    return { kind: 'write', line, path, text: text === '' && this.isStrict ? '' : `${text}\n` };
   }
 
   /** The page would show HTML and pictures as plain text. The author learns it here. */

@@ -57,6 +57,8 @@ class Interpreter {
         return this.#runFor(command.duration);
       case 'wait':
         return this.wait(command);
+      case 'write':
+        return this.write(command);
       case 'line':
         return /^fault\s/.test(command.text) ? this.#inject(command) : this.#type(command);
     }
@@ -66,7 +68,11 @@ class Interpreter {
     return this.#driver.runTo(this.#driver.now() + duration);
   }
 
-  send(message: TerminalInput): Promise<void> {
+  write({ path, text }: Lesson['files'][number]): Promise<void> {
+    return this.#send({ session: this.#session, kind: 'file', path, text: this.#judge.command(text) });
+  }
+
+  #send(message: TerminalInput): Promise<void> {
     return this.#driver.input({ kind: 'text', process: 'laptop/terminal', text: JSON.stringify(message) });
   }
 
@@ -95,7 +101,7 @@ class Interpreter {
     await this.#awaitPrompt();
     this.since = this.#driver.now();
     this.#running = command;
-    await this.send({ session: this.#session, kind: 'line', text: this.#judge.command(command.text) });
+    await this.#send({ session: this.#session, kind: 'line', text: this.#judge.command(command.text) });
     if (command.result !== 'unawaited') await this.#awaitPrompt();
   }
 
@@ -108,7 +114,7 @@ class Interpreter {
     const quoted = `"${this.#judge.command(text)}"`;
     for (let pause = FIRST_LOOK; endOf() === undefined; pause = Math.min(2 * pause, SECOND)) {
       if (this.#driver.now() - this.since > MAX_COMMAND) {
-        await this.send({ session: this.#session, kind: 'interrupt' });
+        await this.#send({ session: this.#session, kind: 'interrupt' });
         throw new ScriptError(line, `${quoted} did not end within ${spanText(MAX_COMMAND)}`);
       }
       await this.#runFor(pause);
@@ -139,8 +145,7 @@ export async function prepare(
     await interpreter.wait({ line: 1, text, lasts: 0, within: MAX_BOOT, every: 2 * SECOND });
     await driver.runTo(driver.now() + SETTLE);
   }
-  for (const { path, text } of lesson.files)
-    await interpreter.send({ session: SETUP_SESSION, kind: 'file', path, text: judge.command(text) });
+  for (const file of lesson.files) await interpreter.write(file);
   for (const [i, command] of lesson.setup.entries()) {
     onProgress?.(i + 1, lesson.setup.length + 1);
     await interpreter.run(command);

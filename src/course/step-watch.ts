@@ -1,7 +1,10 @@
 import { itemsOf, wordOf, type Value } from '../cluster/queries/value.ts';
-import type { Micros } from '../sim/env.ts';
-import type { Expression, Goal, Guess, Prediction, Step } from './lesson.ts';
+import { SECOND, type Micros } from '../sim/env.ts';
+import type { Caption, Expression, Goal, Guess, Prediction, Step } from './lesson.ts';
 import { needsProof } from './verdict.ts';
+
+/** The time for requirements in a goal without `wait` and `run`. */
+const UNTIMED = 30 * SECOND;
 
 /** The judge's findings about one step. A change makes a new object. */
 export interface StepResult {
@@ -16,6 +19,10 @@ export interface StepResult {
   readonly isLate: boolean;
   /** Markdown: the reason why the present state does not count. */
   readonly blocked?: string | undefined;
+  /** The speed that the goal asks for at its present stage. */
+  readonly speed?: number | undefined;
+  /** By the name of a `when` prediction: the time that it has measured. */
+  readonly times: Readonly<Record<string, Micros>>;
   /** By the name of a `which` prediction: the names that the learner can pick. */
   readonly among: Readonly<Record<string, readonly string[]>>;
   /** By the name of a prediction, from `doneAt` on. Undefined: this run did not decide it. */
@@ -30,16 +37,32 @@ export interface Bench {
   ask(text: string, since: Micros): Value;
   set(name: string, value: Value): void;
   fill(text: string): string;
+  /** The text of `say:`, with what the cluster has now. */
+  say(caption: Caption, since: Micros): string;
+}
+
+/** One line of a goal at this moment. */
+export interface Standing {
+  readonly caption: Caption;
+  /** `lasting`: only time is missing. `broken`: a requirement that was met, or that alone is missing. `later`: its turn has not come. */
+  readonly state: 'met' | 'open' | 'lasting' | 'broken' | 'later';
+  /** It is met, and was not at the start of the step. */
+  readonly isAchieved?: boolean;
+  /** `lasting`: its end. */
+  readonly endsAt?: Micros;
 }
 
 /** The time that the model solution may need from the action to the goal. */
-export function allowanceOf({ stages }: Goal): Micros {
+export function allowanceOf({ stages, requires }: Goal): Micros {
+  if (!stages.some(isTimed) && requires.length > 0) return UNTIMED;
   return stages.reduce(
     (sum, stage) =>
       sum + (stage.kind === 'run' ? stage.duration : stage.kind === 'wait' ? stage.within + stage.lasts : 0),
     0,
   );
 }
+
+const isTimed = ({ kind }: Goal['stages'][number]): boolean => kind === 'wait' || kind === 'run';
 
 /** Follows one step from its start to its goal. */
 export class StepWatch {
@@ -52,9 +75,10 @@ export class StepWatch {
   #stageAt: Micros;
   #heldSince: Micros | undefined;
   #isActed = false;
-  readonly #times = new Map<string, Micros>();
+  #isThrough = false;
   /** Requirements that were met at some time. The learner hears at once when one of them breaks. */
   readonly #met = new Set<Expression>();
+  readonly #unmet = new Set<Expression>();
 
   constructor(step: Step, bench: Bench, result: StepResult) {
     this.#step = step;
@@ -74,21 +98,51 @@ export class StepWatch {
     );
   }
 
+  get standings(): Standing[] {
+    const { acted, stages = [], requires = [], captions = [] } = this.#step.goal ?? {};
+    const hasActed = acted === undefined || this.result.actedAt !== undefined;
+    return captions.map((caption): Standing => {
+      const required = requires.find((one) => one === caption.of);
+      if (required !== undefined && this.#holds(required))
+        return { caption, state: 'met', isAchieved: this.#unmet.has(required) };
+      if (required !== undefined) return { caption, state: this.#isBroken(required) ? 'broken' : 'open' };
+      if (caption.of === acted) return { caption, state: hasActed ? 'met' : 'open', isAchieved: hasActed };
+      const index = stages.findIndex((one) => one === caption.of);
+      if (!hasActed || index > this.#stage) return { caption, state: 'later' };
+      if (index < this.#stage || this.#isThrough) return { caption, state: 'met', isAchieved: true };
+      return this.#heldSince === undefined
+        ? { caption, state: 'open' }
+        : { caption, state: 'lasting', endsAt: this.due };
+    });
+  }
+
+  #isBroken(required: Expression): boolean {
+    return this.#met.has(required) || (this.#isThrough && this.#hasStages);
+  }
+
+  get #hasStages(): boolean {
+    const { goal } = this.#step;
+    return goal !== undefined && goal.captions.length > goal.requires.length;
+  }
+
   look(now: Micros): void {
     const { goal, predictions, solution } = this.#step;
     this.due = Infinity;
-    if (goal === undefined) return this.#change({ doneAt: now });
+    if (goal === undefined) return this.#finish(now);
     if (goal.acted !== undefined && !this.#hasActed(goal.acted, now)) return;
     const broken = goal.requires.filter((one) => !this.#holds(one));
-    for (const one of goal.requires) if (!broken.includes(one)) this.#met.add(one);
-    const isThrough = this.#passStages(goal, now, broken.length > 0);
+    for (const one of goal.requires) (broken.includes(one) ? this.#unmet : this.#met).add(one);
+    this.#isThrough = this.#passStages(goal, now, broken.length > 0);
     for (const { kind, name, answer } of predictions)
-      if (kind === 'when' && !this.#times.has(name) && this.#holds(answer))
-        this.#times.set(name, now - this.result.origin);
-    if (isThrough && broken.length === 0) return this.#finish(now);
-    const say = broken.find((one) => isThrough || this.#met.has(one))?.say;
+      if (kind === 'when' && !Object.hasOwn(this.result.times, name) && this.#holds(answer))
+        this.#change({ times: { ...this.result.times, [name]: now - this.result.origin } });
+    if (this.#isThrough && broken.length === 0) return this.#finish(now);
+    // A goal without stages names its first open requirement, as the list of goals does.
+    const blocking = broken.find((one) => this.#isBroken(one)) ?? (this.#isThrough ? broken[0] : undefined);
+    const caption = goal.captions.find(({ of }) => of === blocking);
+    const blocked = caption && (this.#bench.say(caption, this.result.origin) || this.#bench.fill(caption.words));
     const start = this.result.actedAt ?? (solution.length === 0 ? this.result.since : Infinity);
-    const [blocked, isLate] = [say && this.#bench.fill(say), now - start > allowanceOf(goal) && goal.stages.length > 0];
+    const isLate = now - start > allowanceOf(goal) && goal.stages.some(isTimed);
     if (blocked !== this.result.blocked || isLate !== this.result.isLate) this.#change({ blocked, isLate });
   }
 
@@ -104,8 +158,7 @@ export class StepWatch {
     const wasActed = this.#isActed;
     this.#isActed = this.#bench.holds(text, this.result.since);
     if (this.#isActed && !wasActed) {
-      this.#change({ actedAt: now, origin: now });
-      this.#times.clear();
+      this.#change({ actedAt: now, origin: now, times: {}, speed: undefined });
       this.#enter(0, now);
     }
     return this.result.actedAt !== undefined;
@@ -117,9 +170,10 @@ export class StepWatch {
 
   /** Returns true if all stages have come. The last one stays open while a requirement is broken. */
   #passStages({ stages }: Goal, now: Micros, isBroken: boolean): boolean {
-    const last = stages.findLastIndex(({ kind }) => kind !== 'let');
+    const last = stages.findLastIndex(isTimed);
     for (let stage = stages[this.#stage]; stage !== undefined; stage = stages[this.#stage]) {
       if (stage.kind === 'let') this.#bench.set(stage.name, this.#bench.ask(stage.text, this.result.origin));
+      else if (stage.kind === 'speed') this.#change({ speed: stage.speed });
       else {
         this.#heldSince = stage.kind === 'run' || this.#holds(stage) ? (this.#heldSince ?? now) : undefined;
         if (this.#heldSince === undefined) return false;
@@ -137,21 +191,23 @@ export class StepWatch {
     const facts = new Map<string, Guess | undefined>();
     const trueOptions = new Map<string, readonly number[]>();
     for (const prediction of this.#step.predictions.filter((one) => !needsProof(one))) {
-      const { kind, name, options } = prediction;
-      const holding = options.flatMap(({ condition }, i) => (this.#holds(condition) ? [i] : []));
+      const { kind, name, options, isPlain, intended } = prediction;
+      const holding = options.flatMap(({ condition }, i) =>
+        (isPlain ? i === intended : this.#holds(condition)) ? [i] : [],
+      );
       const fact = kind === 'choice' ? (holding.length === 1 ? holding[0] : undefined) : this.#measure(prediction);
       if (kind === 'choice') trueOptions.set(name, holding);
       facts.set(name, fact);
       this.#bench.set(name, this.#valueOf(prediction, fact));
     }
     this.#change({
-      ...{ doneAt: now, blocked: undefined, trueOptions: Object.fromEntries(trueOptions) },
+      ...{ doneAt: now, blocked: undefined, speed: undefined, trueOptions: Object.fromEntries(trueOptions) },
       facts: { ...this.result.facts, ...Object.fromEntries(facts) },
     });
   }
 
   #measure({ kind, name, answer }: Prediction): Guess | undefined {
-    if (kind === 'when') return this.#times.get(name);
+    if (kind === 'when') return new Map(Object.entries(this.result.times)).get(name);
     const value = this.#bench.ask(answer?.text ?? '', this.result.origin);
     if (kind === 'which') return [...new Set(itemsOf(value))];
     return /^-?\d+(\.\d+)?$/.test(wordOf(value)) ? Number(wordOf(value)) : undefined;

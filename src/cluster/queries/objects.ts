@@ -2,7 +2,7 @@
 import { isConditionTrue } from '../../api/conditions.ts';
 import { KINDS, prefixOf, type Kind } from '../../api/scheme.ts';
 import { matchesLabels, parseSelector } from '../../api/selector.ts';
-import { findResults, parseJsonPath, valueText } from '../../lib/jsonpath.ts';
+import { findResults, JsonPathError, parseJsonPath, valueText } from '../../lib/jsonpath.ts';
 import { compareStrings } from '../../lib/order.ts';
 import { nameIn, read, type Stored } from '../stored.ts';
 import { from, type Write } from './facts.ts';
@@ -50,7 +50,15 @@ function labelFilter(text: string): Filter {
 
 function pathReader(path: string): Selection['valuesOf'] {
   const nodes = parseJsonPath(`{${path}}`);
-  return (stored) => findResults(nodes, read('any', stored), { allowMissingKeys: true }).flat().map(valueText);
+  return (stored) => {
+    try {
+      return findResults(nodes, read('any', stored), { allowMissingKeys: true }).flat().map(valueText);
+    } catch (error) {
+      // Users store objects of any shape. One without a second container has no value at `containers[1]`.
+      if (error instanceof JsonPathError) return [];
+      throw error;
+    }
+  };
 }
 
 /** `.status.phase=Running`, `.spec.nodeName!=worker-1`, or a path alone, which must lead to a value. */

@@ -12,11 +12,14 @@ const UNDECIDED: Readonly<Record<Prediction['kind'], string>> = {
 
 /** The mistakes of a prediction in a step that has ended. */
 export function checkPrediction(judge: Judge, step: Step, prediction: Prediction, result: StepResult): Mistake[] {
-  const { kind, line, name, options } = prediction;
+  const { kind, line, name, options, isPlain, intended } = prediction;
+  if (isPlain) return [];
   const fact = result.facts[name];
   const holding = (result.trueOptions[name] ?? []).map((i) => options[i]?.line);
   if (holding.length > 1) return [{ line, message: `the options of the lines ${holding.join(' and ')} are all true` }];
   if (fact === undefined) return [{ line, message: UNDECIDED[kind] }];
+  if (intended !== undefined && fact !== intended)
+    return [{ line, message: `the option of line ${holding.join()} is true, and the marked one is not` }];
   if (kind === 'when' && fact === 0) return [{ line, message: 'the condition of this prediction is true at once' }];
   const among = result.among[name] ?? [];
   const shown = guessText(prediction, fact, judge.fill);

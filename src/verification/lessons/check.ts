@@ -2,6 +2,7 @@
 import { createGuard } from '../../cluster/guard.ts';
 import { InvariantChecks } from '../../cluster/invariants/index.ts';
 import { spanText, textOf } from '../../cluster/queries/value.ts';
+import { goalsOf } from '../../course/goals.ts';
 import type { Expression, Goal, Lesson, Mistake, Otherwise, Part, Script, Step } from '../../course/lesson.ts';
 import { parseLesson } from '../../course/parse.ts';
 import type { CheckOptions, Report } from '../../course/report.ts';
@@ -38,7 +39,7 @@ export async function checkLesson(
   const measured: string[] = [];
   for (let i = 0; i < Math.min(seeds, MAX_SEEDS) && mistakes.length === 0; i++) {
     const seed = lesson.seed + i;
-    const check = new Check(lesson, seed, READING[i % READING.length] ?? 0, listener);
+    const check = new Check(lesson, text, seed, READING[i % READING.length] ?? 0, listener);
     await check.play((doing) => onProgress?.(`Seed ${seed}: ${doing}`));
     measured.push(...check.measured.map((line) => `seed ${seed}: ${line}`));
     mistakes.push(
@@ -53,6 +54,7 @@ class Check {
   readonly mistakes: Mistake[] = [];
   readonly measured: string[] = [];
   readonly #lesson: Lesson;
+  readonly #lines: readonly string[];
   readonly #seed: number;
   readonly #reading: Micros;
   readonly #listener: Options['listener'];
@@ -62,7 +64,8 @@ class Check {
   readonly #run: LessonRun;
   readonly #told = new Set<string>();
 
-  constructor(lesson: Lesson, seed: number, reading: Micros, listener: Options['listener']) {
+  constructor(lesson: Lesson, text: string, seed: number, reading: Micros, listener: Options['listener']) {
+    this.#lines = text.split('\n');
     [this.#lesson, this.#seed, this.#reading, this.#listener] = [lesson, seed, reading, listener];
     const parts = lesson.steps.flatMap(({ intro, task, reveal }) => [...intro, ...task, ...reveal]);
     this.#explainer = parts.some(({ kind }) => kind === 'why') ? new Explainer() : undefined;
@@ -89,6 +92,7 @@ class Check {
       if (!(error instanceof ScriptError)) throw error;
       this.#fail(error.line, error.message);
     }
+    this.#checkErrors(this.#run);
     const { values } = this.#run.judge;
     this.measured.push(...[...values].map(([name, value]) => `${name} = ${textOf(value).slice(0, 200)}`));
   }
@@ -119,6 +123,7 @@ class Check {
     this.#checkParts([...step.intro, ...step.task], 0);
     if (goal === undefined) return;
     if (solution.length > 0) await this.#read(goal, index);
+    for (const { mark, words, note } of goalsOf(run.judge)) this.#listener?.(`goal (${mark}): ${words} ${note}`);
     const mark = run.mark();
     await this.#solve(run, solution, goal, index);
     const { results } = run.judge;
@@ -166,9 +171,12 @@ class Check {
     const line = script[0]?.line ?? goal.line;
     const run = await this.#branch(mark, `the cheat in line ${line}`);
     await runScript(script, run.judge, run);
-    if (await run.finishStep(index, run.now() + Math.max(MIN_CHEAT, allowanceOf(goal))))
-      return this.#fail(line, 'this cheat reaches the goal. Add a "require" to "until"');
-    this.measured.push(`the cheat in line ${line} fails: ${run.judge.results[index]?.blocked ?? 'no message'}`);
+    const isDone = await run.finishStep(index, run.now() + Math.max(MIN_CHEAT, allowanceOf(goal)));
+    this.#checkErrors(run);
+    if (isDone) return this.#fail(line, 'this cheat reaches the goal. Add a "require" to "until"');
+    this.measured.push(
+      `the cheat in line ${line} fails: ${run.judge.results[index]?.blocked ?? (goalsOf(run.judge).find(({ note }) => note)?.note || 'no message')}`,
+    );
   }
 
   async #otherwise(
@@ -210,6 +218,14 @@ class Check {
       const { says, problem } = this.#explainer.check(judge.command(part.target), part.from, times);
       if (problem === undefined) this.measured.push(`why ${part.target}: ${says}`);
       else this.#fail(part.line, problem);
+    }
+  }
+
+  #checkErrors({ judge }: LessonRun): void {
+    for (const [text, message] of judge.errors) {
+      const line = this.#lines.findIndex((one) => one.includes(text)) + 1 || 1;
+      if (!this.#told.has(text)) this.#fail(line, `"${text}" fails with an error: ${message}`);
+      this.#told.add(text);
     }
   }
 

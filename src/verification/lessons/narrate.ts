@@ -1,11 +1,10 @@
 // Texts that help the author of a lesson to see what happened.
 import { from, type Facts } from '../../cluster/queries/facts.ts';
-import { textOf } from '../../cluster/queries/value.ts';
+import { answerText, clausesOf, subjectOf } from '../../course/findings.ts';
 import type { Judge } from '../../course/judge.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 
-const MAX_STATE = 200;
 const told = new WeakSet<object>();
 
 /** Tells the commands, faults and notices of a record that `facts` has just seen. */
@@ -24,10 +23,8 @@ export function narrate(facts: Facts, event: TraceEvent, listener: (text: string
 
 /** The present answers of the queries in a condition: `; count pods is 2`. */
 export function stateOf(judge: Judge, condition: string, since: Micros, other?: Judge): string {
-  return condition
-    .split(/ (?:and|or) /)
-    .map((clause) => clause.replace(/^(not )+/, '').replace(/ (?:[<>!]?=|[<>]|has|contains) .*$/, ''))
-    .filter((query) => !/^(ready-pods|ready-nodes|not-ready|evicted|pods \d)/.test(query))
-    .map((query) => `; ${query} is "${textOf(judge.ask(query, since, other)).slice(0, MAX_STATE)}"`)
+  return clausesOf(condition)
+    .map(subjectOf)
+    .map((query) => `; ${query} is "${answerText(judge.ask(query, since, other))}"`)
     .join('');
 }

@@ -1,0 +1,70 @@
+// Words for what the cluster has, where a goal wants something else.
+import { waitingFor } from '../cluster/notices/pods.ts';
+import { from, type Facts } from '../cluster/queries/facts.ts';
+import { textOf, type Value } from '../cluster/queries/value.ts';
+import { KEYS, nameIn, read } from '../cluster/stored.ts';
+import type { Micros } from '../sim/env.ts';
+import type { Caption } from './lesson.ts';
+import { FOUND } from './parse-goal.ts';
+
+const MAX_FOUND = 200;
+const NO_IMAGE = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull'];
+const NO_START = ['CrashLoopBackOff', 'CreateContainerConfigError', 'CreateContainerError', 'RunContainerError'];
+/** The queries behind the short conditions. */
+const SHORT: readonly (readonly [RegExp, string])[] = [
+  [/^ready-pods .*/, 'count pods --ready'],
+  [/^pods \d+$/, 'count pods'],
+  [/^ready-nodes .*/, 'count nodes --ready'],
+  [/^not-ready .*/, 'nodes --not-ready'],
+  [/^evicted (.*)/, 'pods --live --on $1'],
+];
+
+interface Asker {
+  readonly values: ReadonlyMap<string, Value>;
+  holds(text: string, since: Micros): boolean;
+  ask(text: string, since: Micros): Value;
+  fill(text: string): string;
+}
+
+export const clausesOf = (condition: string): string[] =>
+  condition.split(/ (?:and|or) (?=(?:[^"]*"[^"]*")*[^"]*$)(?=(?:[^']*'[^']*')*[^']*$)/);
+
+/** The query that a clause compares. */
+export function subjectOf(clause: string): string {
+  const query = clause.replace(/^(not )+/, '').replace(/ (?:[<>!]?=|[<>]|has|contains) .*$/, '');
+  return SHORT.reduce((text, [pattern, long]) => text.replace(pattern, long), query);
+}
+
+export const answerText = (value: Value): string => textOf(value).slice(0, MAX_FOUND);
+
+/** The cluster's words are the learner's text, so they must not become Markdown. */
+export const asCode = (text: string): string => text.replace(/[`\s]+/g, ' ').trim();
+const asProse = (text: string): string => asCode(text).replace(/[!-/:-@[-`{-~]/g, '\\$&');
+
+export function sayOf(judge: Asker, { of, say, found }: Caption, since: Micros): string {
+  const [first = '', ...rest] = say.split(`{{${FOUND}}}`);
+  if (rest.length === 0 || (found === undefined && judge.values.has(FOUND))) return judge.fill(say);
+  const clauses = 'text' in of ? clausesOf(of.text) : ['elapsed'];
+  const query = found?.text ?? subjectOf(clauses.find((one) => !judge.holds(one, since)) ?? clauses[0] ?? '');
+  const answer = answerText(judge.ask(query, since));
+  return rest.reduce((text, next) => {
+    const isInCode = text.split('`').length % 2 === 0;
+    return `${text}${isInCode ? asCode(answer) : asProse(answer)}${judge.fill(next)}`;
+  }, judge.fill(first));
+}
+
+/** Markdown about the first Pod that was created since this time and cannot start. */
+export function stuckPodOf({ writes, objects }: Facts, since: Micros): string | undefined {
+  for (const { change, stored } of from(writes, since)) {
+    const present = change === 'created' && stored.key.startsWith(KEYS.pods) ? objects.get(stored.key) : undefined;
+    const pod = present && read('pods', present);
+    if (pod === undefined || pod.metadata?.deletionTimestamp !== undefined) continue;
+    const subject = `The Pod \`${nameIn(stored.key)}\``;
+    const image = waitingFor(pod, ...NO_IMAGE)?.image;
+    if (image !== undefined) return `${subject} cannot get its image \`${asCode(image)}\`.`;
+    const reason = waitingFor(pod, ...NO_START)?.state?.waiting?.reason;
+    if (reason !== undefined) return `${subject} does not run: \`${reason}\`.`;
+    if (pod.status?.conditions?.some((one) => one.reason === 'Unschedulable')) return `${subject} fits on no node.`;
+  }
+  return undefined;
+}

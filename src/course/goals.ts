@@ -1,0 +1,63 @@
+// The list of goals that a learner sees.
+import { spanText } from '../cluster/queries/value.ts';
+import { SECOND } from '../sim/env.ts';
+import { answerText, asCode, clausesOf, stuckPodOf, subjectOf } from './findings.ts';
+import type { Judge } from './judge.ts';
+import type { Caption } from './lesson.ts';
+import type { Standing, StepResult } from './step-watch.ts';
+
+export interface ShownGoal {
+  readonly line: number;
+  /** `next`: the first goal that is not met. `missed`: the learner has done something that does not meet it. */
+  readonly mark: 'met' | 'next' | 'missed' | 'later';
+  /** Both are Markdown. The note says what the cluster has instead, and may be empty. */
+  readonly words: string;
+  readonly note: string;
+}
+
+/** The goals of the open step. A line without words appears only when the step is stuck there. */
+export function goalsOf(judge: Judge): ShownGoal[] {
+  const { standings, results, lesson, facts } = judge;
+  const result = results.at(-1);
+  if (result === undefined) return [];
+  const isListed = ({ caption }: Standing): boolean => caption.words !== '';
+  const open = standings.filter(({ state }) => state !== 'met');
+  const next = open.find(({ state }) => state !== 'later');
+  const nextListed = open.find(isListed);
+  // The symptom of an exercise is the learner's to find.
+  const stuck = lesson.kind === 'lesson' && next?.state !== 'lasting' ? stuckPodOf(facts, result.since) : undefined;
+  return standings.flatMap((standing): ShownGoal[] => {
+    const { caption, state } = standing;
+    const { line } = caption.of;
+    const words = judge.fill(caption.words);
+    if (state === 'met') return isListed(standing) ? [{ line, mark: 'met', words, note: '' }] : [];
+    const isNext = standing === next;
+    const isMissed =
+      state === 'broken' || (isNext && state === 'open' && (stuck !== undefined || isOff(judge, standing, result)));
+    if (!isMissed && !isListed(standing)) return [];
+    const hasTurn = isMissed || (standing === nextListed && state !== 'later');
+    const note = [hasTurn && noteOf(judge, standing, result), isNext && stuck].filter(Boolean).join(' ');
+    const mark = isMissed ? 'missed' : standing === nextListed ? 'next' : 'later';
+    return [{ line, mark, words, note: words + note === '' ? conditionText(judge, caption, result) : note }];
+  });
+}
+
+/** The learner's work has met the goal before this one, and this one needs no time, or has had its time. */
+function isOff({ standings, lesson, results }: Judge, { caption }: Standing, { isLate }: StepResult): boolean {
+  if ('kind' in caption.of) return isLate;
+  const isRequired = lesson.steps[results.length - 1]?.goal?.acted !== caption.of;
+  return isRequired && caption.words !== '' && standings.some((one) => one.isAchieved);
+}
+
+function noteOf(judge: Judge, { caption, endsAt }: Standing, { origin }: StepResult): string {
+  if (endsAt === undefined) return judge.say(caption, origin);
+  return `${spanText(Math.max(1, Math.ceil((endsAt - judge.facts.now) / SECOND)) * SECOND)} to go.`;
+}
+
+/** For a goal whose author gave no words. */
+function conditionText(judge: Judge, { of }: Caption, { origin }: StepResult): string {
+  if (!('text' in of) || judge.lesson.kind === 'exercise') return 'The cluster has not reached the goal.';
+  const clause = clausesOf(of.text).find((one) => !judge.holds(one, origin)) ?? of.text;
+  const answer = answerText(judge.ask(subjectOf(clause), origin));
+  return `The lesson waits for \`${asCode(judge.command(clause))}\`. The cluster has: \`${asCode(answer)}\`.`;
+}

@@ -1,0 +1,54 @@
+// The block `until`.
+import { fieldOf, type Block, type Row } from './blocks.ts';
+import type { Caption, Expression, Goal, Run } from './lesson.ts';
+import { limited, readLet, readRun, readWait, split } from './parse-script.ts';
+import type { Reader } from './reader.ts';
+
+/** The placeholder of `say:` for what the cluster has. */
+export const FOUND = 'found';
+
+const STARTS = 'a line of "until" starts with acted (only the first), wait, run, let, speed or require';
+
+type Draft = { -readonly [Key in keyof Caption]: Caption[Key] };
+
+export function readGoal(reader: Reader, block: Block): Goal {
+  let acted: Expression | undefined;
+  const stages: Goal['stages'][number][] = [];
+  const requires: Expression[] = [];
+  const captions: Draft[] = [];
+  let words: Row | undefined;
+  const named = <T extends Expression | Run>(of: T): T => {
+    captions.push({ of, words: words ? reader.markdown(words) : '', say: '', found: undefined });
+    words = undefined;
+    return of;
+  };
+  const dropWords = (): void =>
+    words && reader.fail(words.line, 'the line after these words starts with acted, wait, run or require');
+  for (const row of limited(reader, block)) {
+    const [word, rest] = split(row);
+    const field = fieldOf(row, ['say', FOUND]);
+    const last = captions.at(-1);
+    if (word === '-' || field !== undefined) dropWords();
+    if (word === '-') words = rest;
+    else if (word === 'acted' && captions.length + stages.length === 0) acted = named(reader.condition(rest));
+    else if (word === 'wait') stages.push(named(readWait(reader, rest, 'goal')));
+    else if (word === 'run') stages.push(named(readRun(reader, rest)));
+    else if (word === 'require') requires.push(named(reader.condition(rest)));
+    else if (word === 'let') stages.push(readLet(reader, rest));
+    else if (word === 'speed') stages.push({ kind: 'speed', line: row.line, speed: reader.speed(rest) });
+    else if (field?.key === 'say' && last?.say === '') last.say = readSay(reader, field);
+    else if (field?.key === FOUND && last !== undefined && last.found === undefined) last.found = reader.query(field);
+    else reader.fail(row.line, STARTS);
+  }
+  dropWords();
+  for (const { of, words, say } of captions)
+    if (words + say === '' && requires.some((one) => one === of))
+      reader.fail(of.line, 'add a line "say: …" that tells the learner why the result does not count');
+  if (captions.length === 0) reader.fail(block.line, '"until" needs a line with acted, wait, run or require');
+  return { line: block.line, acted, stages, requires, captions };
+}
+
+function readSay(reader: Reader, row: Row): string {
+  reader.markdown({ ...row, text: row.text.replaceAll(`{{${FOUND}}}`, FOUND) });
+  return row.text;
+}
