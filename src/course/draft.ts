@@ -1,7 +1,7 @@
 import { neededChoices } from '../cluster/choices.ts';
 import { MINUTE } from '../sim/env.ts';
 import type { Recording } from '../sim/session.ts';
-import { LESSON_FORMAT } from './lesson.ts';
+import { LESSON_FORMAT, type Header } from './lesson.ts';
 
 /** The cluster is at rest this long after the last input. Learners need not wait for more. */
 const MAX_IDLE = 10 * MINUTE;
@@ -36,7 +36,7 @@ Explain what happened.
 `;
 
 /** The text of a lesson that starts where this run stands. The run's secret opens its gateway, so the text lacks it. */
-export function draftOf(recording: Recording): string {
+export function draftOf(recording: Recording, view: Header['view'] = 'machines'): string {
   const { format, seed, epoch } = recording;
   const inputs = recording.inputs.filter(({ at }) => at <= recording.until);
   const until = Math.min(recording.until, (inputs.at(-1)?.at ?? 0) + MAX_IDLE);
@@ -44,7 +44,7 @@ export function draftOf(recording: Recording): string {
   const head = JSON.stringify({ format, seed, epoch, topology, until, hash: '', choices: neededChoices(recording) });
   const json = `${head.slice(0, -1)},"inputs":[\n${inputs.map((input) => JSON.stringify(input)).join(',\n')}\n]}`;
   return [
-    `---\nformat: ${LESSON_FORMAT}\ntitle: My lesson\nsummary: One sentence for the list.\nminutes: 5\n---\n`,
+    `---\nformat: ${LESSON_FORMAT}\ntitle: My lesson\nsummary: One sentence for the list.\nminutes: 5\nkind: lesson\nview: ${view}\n---\n`,
     STEP,
     `\`\`\`recording\n${json}\n\`\`\`\n`,
   ].join('\n');

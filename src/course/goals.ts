@@ -13,6 +13,8 @@ export interface ShownGoal {
   /** Both are Markdown. The note says what the cluster has instead, and may be empty. */
   readonly words: string;
   readonly note: string;
+  /** Only time is missing, and the note counts it down. */
+  readonly isLasting?: boolean;
 }
 
 /** The goals of the open step. A line without words appears only when the step is stuck there. */
@@ -36,9 +38,20 @@ export function goalsOf(judge: Judge): ShownGoal[] {
       state === 'broken' || (isNext && state === 'open' && (stuck !== undefined || isOff(judge, standing, result)));
     if (!isMissed && !isListed(standing)) return [];
     const hasTurn = isMissed || (standing === nextListed && state !== 'later');
-    const note = [hasTurn && noteOf(judge, standing, result), isNext && stuck].filter(Boolean).join(' ');
+    const said = hasTurn ? noteOf(judge, standing, result) : '';
+    // The author's words about a requirement say more than the Pod's state.
+    const note =
+      isNext && stuck !== undefined && (said === '' || 'kind' in caption.of) ? `${said} ${stuck}`.trim() : said;
     const mark = isMissed ? 'missed' : standing === nextListed ? 'next' : 'later';
-    return [{ line, mark, words, note: words + note === '' ? conditionText(judge, caption, result) : note }];
+    return [
+      {
+        line,
+        mark,
+        words,
+        isLasting: state === 'lasting',
+        note: words + note === '' ? conditionText(judge, caption, result) : note,
+      },
+    ];
   });
 }
 

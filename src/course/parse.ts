@@ -1,4 +1,5 @@
 // Reads a lesson that may come from anywhere. docs/lesson-format.md describes the text.
+import { parseInput, SETUP_SESSION } from '../cli/terminal/messages.ts';
 import { parseRecording, RecordingError } from '../cluster/recording.ts';
 import { parseTopology } from '../cluster/topology.ts';
 import { normalText } from '../lib/decode-text.ts';
@@ -40,7 +41,9 @@ function readLesson(reader: Reader, lines: readonly string[]): Lesson {
   reader.isStrict = header.format === LESSON_FORMAT;
   const blocks = blocksOf(lines, length, reader.mistakes);
   const all = (name: string): Block[] => blocks.filter(({ kind }) => kind === name);
-  const recording = readRecording(reader, all('recording'));
+  const recorded = readRecording(reader, all('recording'));
+  const recording =
+    recorded && reader.isStrict && header.kind === 'exercise' ? withHiddenTerminals(recorded) : recorded;
   for (const line of recording === undefined ? [] : [places.get('seed'), places.get('machines')])
     if (line !== undefined) reader.fail(line, 'the recording brings its own seed and machines');
   const vary = all('vary').flatMap((block) => readVary(reader, block));
@@ -86,6 +89,16 @@ function readRecording(reader: Reader, [block, second]: readonly Block[]): Recor
     if (!(error instanceof RecordingError)) throw error;
     return void reader.fail(block.line, error.message);
   }
+}
+
+/** The teacher's terminals, and their `history`, would give the fault away. */
+function withHiddenTerminals(recording: Recording): Recording {
+  const inputs = recording.inputs.map((input) => {
+    const message = input.kind === 'text' && input.process === 'laptop/terminal' ? parseInput(input.text) : undefined;
+    if (message === undefined || message.session >= SETUP_SESSION) return input;
+    return { ...input, text: JSON.stringify({ ...message, session: SETUP_SESSION + 1 + message.session }) };
+  });
+  return { ...recording, inputs, hash: '' };
 }
 
 /** `NAME: one | two | three` */

@@ -29,7 +29,7 @@ export type TerminalOutput =
   | { readonly session: number; readonly kind: 'exit' }
   | ({ readonly session: number } & TerminalRequest);
 
-/** The terminal of a lesson's set-up. The page does not show it. */
+/** The terminal of a lesson's set-up. The page shows neither it nor one with a higher number. */
 export const SETUP_SESSION = 99;
 
 /** The output after Ctrl-C. The terminal then waits for no answer. */

@@ -44,7 +44,8 @@ const isSame = (a: Props, b: Props): boolean =>
 
 /** The pods of one revision on one machine. */
 export const PodCell = memo(function PodCell(props: Props): ReactNode {
-  const { pods, place, density, isTile, host, isOff, width, first } = props;
+  const { place, density, isTile, host, isOff, width, first } = props;
+  const pods = useVeil() === 'exercise' ? props.pods.map(withoutCause) : props.pods;
   const groups = density === 'counts' ? [...groupBy(pods, stateOf).values()] : pods.map((pod) => [pod]);
   const words = groupBy(pods, wordsOf);
   words.delete('');
@@ -81,6 +82,10 @@ export const PodCell = memo(function PodCell(props: Props): ReactNode {
     </div>
   );
 }, isSame);
+
+/** The words for these shapes can name the cause, which the learner of an exercise must find. */
+const SYMPTOMS: Partial<Record<AppPod['shape'], string>> = { pending: 'Pending', crash: 'crashes' };
+const withoutCause = (pod: AppPod): AppPod => ({ ...pod, word: SYMPTOMS[pod.shape] ?? pod.word });
 
 function wordsOf({ word, standIn, stale }: AppPod): string {
   return [word, standIn ? 'stand-in' : '', stale ? 'out of date' : ''].filter((text) => text !== '').join(', ');

@@ -1,5 +1,6 @@
 import { lessonName, parseHeader } from '../../course/header.ts';
 import type { Header } from '../../course/lesson.ts';
+import { must } from '../../lib/assert.ts';
 
 // vite.config.ts cuts the headers out of the files, so the list loads no lesson's text.
 const HEADERS = import.meta.glob<string>('../../lessons/*.md', { query: '?header', import: 'default', eager: true });
@@ -21,4 +22,30 @@ export const COURSE: readonly Entry[] = Object.entries(TEXTS)
 export function entryAfter(name: string | undefined): Entry | undefined {
   const index = COURSE.findIndex((entry) => entry.name === name);
   return index < 0 ? undefined : COURSE[index + 1];
+}
+
+/** Links and stored progress can have a lesson's earlier name. */
+const RENAMED: ReadonlyMap<string, string> = new Map([['wrong-selector', 'no-answer']]);
+
+export const presentName = (name: string): string => RENAMED.get(name) ?? name;
+
+export const entryNamed = (name: string): Entry | undefined => COURSE.find((entry) => entry.name === presentName(name));
+
+/** The name of an exercise that the seed chooses. */
+export const SURPRISE = 'surprise';
+const VARIANTS = 3;
+const EXERCISES = COURSE.filter(({ kind }) => kind === 'exercise');
+
+/** The exercise behind a surprise, and its own seed. */
+export function surpriseOf(seed: number): { readonly name: string; readonly seed: number } {
+  const { name, seed: first } = must(EXERCISES[seed % EXERCISES.length]);
+  return { name, seed: first + (Math.floor(seed / EXERCISES.length) % VARIANTS) };
+}
+
+/** The seed of a surprise. It avoids the exercises with these names, unless that leaves none. */
+export function surpriseSeed(known: readonly string[]): number {
+  const seeds = Array.from({ length: 1_000 }, (_, i) => i + 1);
+  const fresh = seeds.filter((seed) => !known.map(presentName).includes(surpriseOf(seed).name));
+  const left = fresh.length > 0 ? fresh : seeds;
+  return must(left[Math.floor(Math.random() * left.length)]);
 }

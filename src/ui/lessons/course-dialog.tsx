@@ -1,4 +1,5 @@
 import { useEffect, type ReactNode } from 'react';
+import type { ViewState } from '../stores/view-store.ts';
 import app from '../widgets/app.module.css';
 import { Icon } from '../base/icons.tsx';
 import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
@@ -6,7 +7,7 @@ import { DELETION, usePersistence } from '../saved-work/persistence.tsx';
 import { takeProgress } from '../files/user-files.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import type { Source } from './address.ts';
-import { COURSE, type Entry } from './catalogue.ts';
+import { COURSE, presentName, type Entry } from './catalogue.ts';
 import css from './dialogs.module.css';
 import { readDraft } from './draft.ts';
 import { FileButton } from './file-button.tsx';
@@ -15,9 +16,14 @@ import { progressText, useProgress } from '../saved-work/progress.ts';
 const UNSAVED = 'This browser does not keep your progress: download it.';
 const AT_RISK = `This browser may delete your progress. ${DELETION} Download it to keep it.`;
 
+const EXERCISES = 'Repair exercises';
+
+/** `shown`: the learner has reached the end with "Show me". */
+type Mark = 'done' | 'shown' | undefined;
+
 const forgetOpened = (): void => useProgress.setState({ opened: undefined });
 
-const partOf = ({ kind, part }: Entry): string => (kind === 'exercise' ? 'Repair exercises' : part || 'Lessons');
+const partOf = ({ kind, part }: Entry): string => (kind === 'exercise' ? EXERCISES : part || 'Lessons');
 
 /** The list of lessons and exercises. */
 export function CourseDialog(): ReactNode {
@@ -26,14 +32,17 @@ export function CourseDialog(): ReactNode {
   const { lessons, isUnsaved, opened } = useProgress();
   const isAtRisk = usePersistence((state) => state.isAtRisk) && lessons.length > 0;
   useEffect(() => forgetOpened, []);
-  const isDone = ({ name }: Entry): boolean => lessons.some((one) => one.lesson === name && one.isDone);
-  const next = COURSE.find((entry) => !isDone(entry));
-  const open = (source: Source): void => {
-    import('./open-lesson.ts').then(
-      ({ openLesson }) => openLesson(page, source),
-      () => complain(run, 'The lessons could not be loaded. Reload the page when you are online.'),
+  const markOf = ({ name }: Entry): Mark => {
+    const own = lessons.filter(({ lesson }) => presentName(lesson) === name);
+    return own.some(({ isDone }) => isDone) ? 'done' : own.some(({ isShown }) => isShown) ? 'shown' : undefined;
+  };
+  const next = COURSE.find((entry) => markOf(entry) === undefined);
+  const start = (how: (opener: typeof import('./open-lesson.ts')) => Promise<void>): void => {
+    import('./open-lesson.ts').then(how, () =>
+      complain(run, 'The lessons could not be loaded. Reload the page when you are online.'),
     );
   };
+  const open = (source: Source): void => start(({ openLesson }) => openLesson(page, source));
   return (
     <Modal title="Lessons">
       <p>
@@ -50,9 +59,17 @@ export function CourseDialog(): ReactNode {
           <section key={part}>
             <h3>{part}</h3>
             <ol>
+              {part === EXERCISES && (
+                <li>
+                  <button type="button" onClick={() => start(({ openSurprise }) => openSurprise(page))}>
+                    <span className={css.number}>?</span> <b>Surprise me</b>{' '}
+                    <span className={css.summary}>Starts one of these exercises, and does not say which.</span>
+                  </button>
+                </li>
+              )}
               {COURSE.filter((entry) => partOf(entry) === part).map((entry) => (
                 <li key={entry.name}>
-                  <Row entry={entry} isDone={isDone(entry)} isNext={entry === next} open={open} />
+                  <Row entry={entry} mark={markOf(entry)} isNext={entry === next} open={open} />
                 </li>
               ))}
             </ol>
@@ -70,18 +87,29 @@ export function CourseDialog(): ReactNode {
         </button>
         <ProgressButton />
         <FileButton label="Open a lesson file" take={(text) => open({ text })} />
-        <button
-          type="button"
-          className={app.button}
-          onClick={() => run.view.getState().set({ dialog: 'lesson-editor', toast: undefined })}
-        >
+        <DialogButton dialog="homework">My homework</DialogButton>
+      </div>
+      <div className={`${app.row} ${css.tools}`}>
+        <small>For teachers:</small>
+        <DialogButton dialog="assignment">Make an assignment</DialogButton>
+        <DialogButton dialog="grades">Grade homework</DialogButton>
+        <DialogButton dialog="lesson-editor">
           {readDraft() === undefined ? 'Write a lesson from this run' : 'Edit your lesson'}
-        </button>
+        </DialogButton>
         <button type="button" className={`${app.button} ${css.last}`} onClick={() => closeDialog(run)}>
           Close
         </button>
       </div>
     </Modal>
+  );
+}
+
+function DialogButton({ dialog, children }: Pick<ViewState, 'dialog'> & { readonly children: string }): ReactNode {
+  const { view } = useRun();
+  return (
+    <button type="button" className={app.button} onClick={() => view.getState().set({ dialog, toast: undefined })}>
+      {children}
+    </button>
   );
 }
 
@@ -107,13 +135,14 @@ function ProgressButton(): ReactNode {
 
 interface RowProps {
   readonly entry: Entry;
-  readonly isDone: boolean;
+  readonly mark: Mark;
   /** It is the first one that is not done. */
   readonly isNext: boolean;
   readonly open: (source: Source) => void;
 }
 
-function Row({ entry, isDone, isNext, open }: RowProps): ReactNode {
+function Row({ entry, mark, isNext, open }: RowProps): ReactNode {
+  const isDone = mark === 'done';
   const { name, kind, title, summary, minutes } = entry;
   const number = COURSE.filter((other) => other.kind === kind).indexOf(entry) + 1;
   return (
@@ -122,7 +151,8 @@ function Row({ entry, isDone, isNext, open }: RowProps): ReactNode {
         {isDone ? <Icon name="check" /> : number}
         {isDone && <span className="visually-hidden">Done:</span>}
       </span>{' '}
-      <b>{title}</b> <small>{minutes} min</small> <span className={css.summary}>{summary}</span>
+      <b>{title}</b> <small>{mark === 'shown' ? 'shown' : `${minutes} min`}</small>{' '}
+      <span className={css.summary}>{summary}</span>
     </button>
   );
 }

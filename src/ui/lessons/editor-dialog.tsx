@@ -21,10 +21,10 @@ import { useCheck, type Check } from './use-check.ts';
 
 const FORMAT = PAGES.find(({ file }) => file === 'lesson-format.md')?.text ?? '';
 
-function textOfRun({ work }: Run): string {
+function textOfRun({ work, view }: Run): string {
   const recording = work.recording();
   if (recording === undefined) throw new Error('The cluster is still starting.');
-  return draftOf(recording);
+  return draftOf(recording, view.getState().mode);
 }
 
 /** The teacher's draft, or else a lesson that starts from the run. */

@@ -6,31 +6,34 @@ import { useRun } from '../session/use-run.ts';
 import { MAX_LESSON_BYTES } from './address.ts';
 import css from './dialogs.module.css';
 
-async function textOf(file: File): Promise<string> {
-  if (file.size > MAX_LESSON_BYTES) throw new Error(`${file.name} is larger than ${MAX_LESSON_BYTES / 1e6} MB.`);
+async function textOf(file: File, maxBytes: number): Promise<string> {
+  if (file.size > maxBytes) throw new Error(`${file.name} is larger than ${maxBytes / 1e6} MB.`);
   return decodeText(new Uint8Array(await file.arrayBuffer()));
 }
 
-/** Lets the user choose the file of a lesson. */
-export function FileButton({
-  label,
-  take,
-}: {
+interface Props {
   readonly label: string;
   readonly take: (text: string) => void;
-}): ReactNode {
+  readonly accept?: string;
+  readonly maxBytes?: number;
+}
+
+const LESSON_TYPES = '.md,.markdown,.txt,text/markdown';
+
+/** Lets the user choose a text file: by default, a lesson. */
+export function FileButton({ label, take, accept = LESSON_TYPES, maxBytes = MAX_LESSON_BYTES }: Props): ReactNode {
   const run = useRun();
   return (
     <label className={`${app.button} ${css.file}`}>
       {label}
       <input
         type="file"
-        accept=".md,.markdown,.txt,text/markdown"
+        accept={accept}
         className="visually-hidden"
         onChange={({ target }) => {
           const file = target.files?.[0];
           run.view.getState().set({ toast: undefined });
-          if (file !== undefined) textOf(file).then(take, (error: unknown) => complain(run, error));
+          if (file !== undefined) textOf(file, maxBytes).then(take, (error: unknown) => complain(run, error));
           // Allows the user to choose the same file again after a correction.
           target.value = '';
         }}

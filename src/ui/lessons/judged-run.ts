@@ -15,7 +15,7 @@ export interface RunEvents {
   /** The judge has seen another batch. */
   changed(run: JudgedRun): void;
   /** A person has typed a line, caused a fault or sent a request. */
-  acted(run: JudgedRun): void;
+  acted(run: JudgedRun, isTyped: boolean): void;
 }
 
 /** A run with the judge that reads its trace. */
@@ -44,7 +44,7 @@ export class JudgedRun implements TraceListener {
   see(event: TraceEvent): void {
     this.#judge(event);
     if (event.kind === 'output' && event.process === TERMINAL) this.#hear(event.text);
-    if (event.kind === 'cause' && ['client', 'fault'].includes(event.action.by)) this.#events.acted(this);
+    if (event.kind === 'cause' && ['client', 'fault'].includes(event.action.by)) this.#events.acted(this, false);
   }
 
   reached(now: Micros): void {
@@ -69,7 +69,7 @@ export class JudgedRun implements TraceListener {
 
   /** A command runs in one of the learner's terminals. */
   isBusy(): boolean {
-    return [...this.#prompts].some(([session, prompt]) => session !== SETUP_SESSION && prompt === '');
+    return [...this.#prompts].some(([session, prompt]) => session < SETUP_SESSION && prompt === '');
   }
 
   /** The terminal waits for a command of the laptop's own shell. */
@@ -119,7 +119,7 @@ export class JudgedRun implements TraceListener {
       if (message.kind === 'prompt') this.#prompts.set(message.session, message.text);
       if (message.kind !== 'echo') continue;
       this.#prompts.set(message.session, '');
-      this.#events.acted(this);
+      this.#events.acted(this, true);
     }
   }
 

@@ -2,14 +2,15 @@ import { useEffect, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { CommandMenu } from '../commands/command-menu.tsx';
 import { opens, useCommands, type Command } from '../commands/registry.ts';
+import { counted } from '../selectors/words.ts';
 import type { Page } from '../session/page.ts';
 import { usePage, useRun, useView } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
 import { entryAfter } from './catalogue.ts';
 import css from './lesson.module.css';
 import { LessonText } from './lesson-text.tsx';
-import { openLesson } from './open-lesson.ts';
-import { Button, Sheet } from './parts.tsx';
+import { openLesson, openSurprise } from './open-lesson.ts';
+import { Button, Language, Sheet } from './parts.tsx';
 import { usePlayer, type Player } from './player.ts';
 import { StepView } from './step-view.tsx';
 
@@ -28,19 +29,28 @@ export function LessonPanel(): ReactNode {
       }),
     [view],
   );
-  return player && <Lesson player={player} />;
+  return (
+    player && (
+      <Language value={player.opening.lesson.lang}>
+        <Lesson player={player} />
+      </Language>
+    )
+  );
 }
 
 function Lesson({ player }: Props): ReactNode {
   const { phase, trial, solution } = useStore(player.state);
   const { position } = player;
-  const { lesson, name, isDraft } = player.opening;
+  const { lesson, name, isDraft, isSurprise, homework } = player.opening;
+  const title = isSurprise === true && phase !== 'end' ? 'A surprise exercise' : lesson.title;
   const step = phase === 'steps' ? position : undefined;
   const stage = trial !== undefined ? 'trial' : solution === 'running' ? 'act' : (step?.stage ?? phase);
   return (
     <section className={css.lesson} aria-label="lesson" data-stage={stage} data-step={step?.index}>
       <header className={css.head}>
-        <h2 title={lesson.title}>{lesson.title}</h2>
+        <h2 title={title} lang={lesson.lang}>
+          {title}
+        </h2>
         {step !== undefined && (
           <small>
             <span className="visually-hidden">Step </span>
@@ -56,6 +66,7 @@ function Lesson({ player }: Props): ReactNode {
         value={phase === 'end' ? lesson.steps.length : (step?.index ?? 0) + (step?.stage === 'reveal' ? 1 : 0)}
       />
       {name === undefined && <Origin isDraft={isDraft} />}
+      {homework !== undefined && <HomeworkLine student={homework.student} />}
       <Body player={player} />
       <p className="visually-hidden" role="status">
         {step?.stage === 'reveal' && step.step.goal !== undefined && 'The step is done. The lesson shows its result.'}
@@ -78,6 +89,18 @@ function Origin({ isDraft }: { readonly isDraft: boolean }): ReactNode {
   );
 }
 
+function HomeworkLine({ student }: { readonly student: string }): ReactNode {
+  const set = useView((view) => view.set);
+  return (
+    <p className={css.origin}>
+      Homework of <span translate="no">{student}</span>.{' '}
+      <button type="button" className={css.link} onClick={() => set({ dialog: 'homework' })}>
+        Show the list
+      </button>
+    </p>
+  );
+}
+
 function Body({ player }: Props): ReactNode {
   const { phase, share, problem } = useStore(player.state);
   const { home, position } = player;
@@ -85,6 +108,7 @@ function Body({ player }: Props): ReactNode {
   if (phase === 'failed')
     return (
       <Sheet
+        isOurs
         title="The lesson could not be set up"
         buttons={<Button onClick={() => player.restart()}>Try again</Button>}
       >
@@ -96,7 +120,7 @@ function Body({ player }: Props): ReactNode {
   if (phase === 'boot' || phase === 'setup')
     return (
       <Sheet title="">
-        <LessonText text={summary} />
+        {player.opening.isSurprise !== true && <LessonText text={summary} />}
         <p className={css.note}>It takes about {minutes} minutes.</p>
         <p className={css.status} role="status">
           {phase === 'boot' ? 'The cluster starts.' : 'The lesson sets up its cluster.'}
@@ -117,12 +141,20 @@ function Body({ player }: Props): ReactNode {
 function End({ player, learned }: Props & { readonly learned: string }): ReactNode {
   const page = usePage();
   const set = useView((view) => view.set);
-  const { name, lesson } = player.opening;
-  const next = entryAfter(name);
+  const { name, lesson, homework, isSurprise = false } = player.opening;
+  const { shown } = useStore(player.state, ({ help }) => help);
+  const next = homework === undefined && !isSurprise ? entryAfter(name) : undefined;
+  const variant = variantOf(player);
   const buttons = (
     <>
       <Button onClick={() => player.goTo(lesson.steps.length - 1)}>Back</Button>
-      <Button onClick={() => set({ dialog: 'lessons' })}>All lessons</Button>
+      {homework === undefined ? (
+        <Button onClick={() => set({ dialog: 'lessons' })}>All lessons</Button>
+      ) : (
+        <Button isMain isLast onClick={() => set({ dialog: 'homework' })}>
+          Back to the homework
+        </Button>
+      )}
       {next !== undefined && (
         <Button isMain isLast onClick={() => void openLesson(page, { name: next.name })}>
           Next {next.kind}
@@ -131,38 +163,50 @@ function End({ player, learned }: Props & { readonly learned: string }): ReactNo
     </>
   );
   return (
-    <Sheet title={`You have finished this ${lesson.kind}`} buttons={buttons}>
+    <Sheet isOurs title={`You have ${shown.length > 0 ? 'seen' : 'finished'} this ${lesson.kind}`} buttons={buttons}>
       <LessonText text={learned} />
+      {shown.length > 0 && homework === undefined && (
+        <p className={css.status}>
+          You took Show me in {counted(shown.length, 'step')}, so it does not count as done.{' '}
+          <button type="button" className={css.link} onClick={() => player.restart()}>
+            Do it yourself
+          </button>
+        </p>
+      )}
       {next !== undefined && (
         <p className={css.hint}>
           Next: <b>{next.title}</b> ({next.minutes} min). {next.summary}
         </p>
       )}
       <p className={css.row}>
-        {lesson.kind === 'exercise' && <AnotherVariant player={player} />}
+        {variant !== undefined && <Button onClick={() => variant.open(page)}>{variant.name}</Button>}
         <Button onClick={() => player.close()}>Keep playing with this cluster</Button>
       </p>
     </Sheet>
   );
 }
 
-function AnotherVariant({ player }: Props): ReactNode {
-  const page = usePage();
-  return <Button onClick={() => openVariant(page, player)}>Another variant</Button>;
-}
-
-function openVariant(page: Page, { opening: { name, text, seed } }: Player): void {
-  void openLesson(page, name === undefined ? { text } : { name }, seed + 1);
+/** Undefined: it is no exercise, or the homework has chosen its variant. */
+function variantOf({ opening }: Player): { readonly name: string; open(page: Page): void } | undefined {
+  const { lesson, name, text, seed, isSurprise, homework } = opening;
+  if (lesson.kind !== 'exercise' || homework !== undefined) return undefined;
+  if (isSurprise === true) return { name: 'Another surprise', open: (page) => void openSurprise(page) };
+  return {
+    name: 'Another variant',
+    open: (page) => void openLesson(page, name === undefined ? { text } : { name }, seed + 1),
+  };
 }
 
 function Menu({ player }: Props): ReactNode {
   const commands = useMemo((): Command[] => {
     const { kind } = player.opening.lesson;
-    const variant: Command = { name: 'Another variant', act: ({ page }) => openVariant(page, player) };
+    const variant = variantOf(player);
     return [
       { name: 'Restart the step', act: () => player.restartStep() },
       { name: `Restart the ${kind}`, act: () => player.restart() },
-      ...(kind === 'exercise' ? [variant] : []),
+      ...(variant === undefined
+        ? []
+        : [{ name: variant.name, act: ({ page }) => variant.open(page) } satisfies Command]),
       opens('All lessons', 'lessons'),
       { name: `Leave the ${kind}`, act: () => player.close() },
     ];

@@ -2,7 +2,7 @@
 import type { Start } from '../../course/judge.ts';
 import type { Lesson } from '../../course/lesson.ts';
 import { prepare } from '../../course/script.ts';
-import { MILLISECOND, type Micros } from '../../sim/env.ts';
+import { MILLISECOND, SECOND, type Micros } from '../../sim/env.ts';
 import type { Recording } from '../../sim/session.ts';
 import { planOf } from '../session/branches/plan.ts';
 import type { OpenOptions } from '../session/hub.ts';
@@ -10,6 +10,18 @@ import { newSecret, optionsOf, optionsOfRecording } from '../session/options.ts'
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import type { JudgedRun } from './judged-run.ts';
+import type { Help, Place } from './place.ts';
+
+const AFTER_LAST = 5 * SECOND;
+
+/** The homework to which a lesson belongs. */
+export interface Homework {
+  readonly student: string;
+  /** The help of earlier attempts. */
+  readonly help: Help;
+  /** Hears each change of the learner's work. `steps`: the number of finished steps. */
+  keep(place: Place, steps: number): void;
+}
 
 /** A lesson that is about to start. */
 export interface Opening {
@@ -20,6 +32,9 @@ export interface Opening {
   /** It is the text in the teacher's editor. */
   readonly isDraft: boolean;
   readonly seed: number;
+  /** The page does not name it before its end. */
+  readonly isSurprise?: boolean;
+  readonly homework?: Homework;
   /** The address has asked for a placement. */
   readonly placement: OpenOptions['placement'] | undefined;
 }
@@ -28,7 +43,7 @@ export interface Opening {
 export function openRun(
   page: Page,
   { lesson, name, seed, placement }: Opening,
-  replay?: { readonly recording: Recording; readonly note: string },
+  replay?: Pick<Place, 'recording' | 'drafts'> & { readonly note: string },
 ): Promise<Run | undefined> {
   const isOwn = name !== undefined;
   const door = isOwn && page.hasDoor;
@@ -36,7 +51,7 @@ export function openRun(
   const options =
     recording === undefined ? optionsOf(seed, { ...lesson.machines, door }, door) : optionsOfRecording(recording, door);
   const note = recording && (replay?.note ?? 'The lesson starts from this run.');
-  const earlier = { files: new Map(), drafts: new Map(), isOwn, ...(note === undefined ? {} : { note }) };
+  const earlier = { files: new Map(), drafts: new Map(replay?.drafts), isOwn, ...(note === undefined ? {} : { note }) };
   return page.open(
     { ...options, ...(placement && { placement, fixed: true }), refusesClients: !isOwn },
     isOwn && recording === undefined ? undefined : earlier,
@@ -53,6 +68,16 @@ function withNewSecret(recording: Recording): Recording {
 export function recordingUntil({ work }: Run, until: Micros, inputsEnd = until): Recording | undefined {
   const whole = work.recording();
   return whole && planOf(whole, { at: inputsEnd, until }, until).recording;
+}
+
+/** The run until shortly after its last input or result. A reload leaves out the idle rest. */
+export function workOf({ run, judge }: JudgedRun, start: Start): Recording | undefined {
+  const times = [
+    start.at,
+    run.work.recording()?.inputs.at(-1)?.at ?? 0,
+    ...judge.results.map(({ doneAt = 0 }) => doneAt),
+  ];
+  return recordingUntil(run, Math.min(Math.max(...times) + AFTER_LAST, run.trace.getState().live.status.now));
 }
 
 /** Runs the lesson's set-up at full speed. `onProgress` gets the finished share. */

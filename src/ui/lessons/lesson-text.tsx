@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import { use, useState, type ReactNode } from 'react';
 import type { Judge } from '../../course/judge.ts';
 import type { Part } from '../../course/lesson.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
@@ -12,20 +12,29 @@ import { openPanel } from '../widgets/panes/frame-store.ts';
 import { clickableOf } from './commands.ts';
 import css from './lesson.module.css';
 import { openLesson } from './open-lesson.ts';
-import { Button, CommandText } from './parts.tsx';
+import { Button, CommandText, Language } from './parts.tsx';
 import { shortName } from './predictions.ts';
 
 const ExplanationOf = late(async () => (await import('../why/explanation.tsx')).ExplanationOf);
 
 /** Markdown of a lesson. A click on a command types it into the terminal, and a link can lead to another lesson. */
-export function LessonText({ text }: { readonly text: string }): ReactNode {
+export function LessonText({ text, isOurs = false }: { readonly text: string; readonly isOurs?: boolean }): ReactNode {
+  const lang = use(Language);
   const page = usePage();
   const run = useRun();
   const actionOf: LinkAction = (href) => {
     const name = /^#lesson=([\w-]+)$/.exec(href)?.[1];
     return name === undefined ? undefined : () => void openLesson(page, { name });
   };
-  return <Markdown text={text} topLevel={3} actionOf={actionOf} codeOf={(...code) => commandButton(run, ...code)} />;
+  return (
+    <Markdown
+      text={text}
+      lang={isOurs ? undefined : lang}
+      topLevel={3}
+      actionOf={actionOf}
+      codeOf={(...code) => commandButton(run, ...code)}
+    />
+  );
 }
 
 function commandButton(run: Run, code: string, language?: string): ReactNode {

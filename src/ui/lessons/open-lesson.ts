@@ -1,19 +1,20 @@
 import { parseLesson } from '../../course/parse.ts';
 import type { Recording } from '../../sim/session.ts';
+import { useProgress } from '../saved-work/progress.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
 import { messageOf } from '../session/messages.ts';
 import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import { fragmentOf, sourceOf, type Source } from './address.ts';
-import { COURSE } from './catalogue.ts';
+import { entryNamed, presentName, SURPRISE, surpriseOf, surpriseSeed } from './catalogue.ts';
 import { readDraft } from './draft.ts';
 import type { Opening } from './lesson-run.ts';
 import { keptPlace } from './place.ts';
 import { Player } from './player.ts';
 
 const MAX_SHOWN_MISTAKES = 3;
-const CONTINUED = 'The lesson continues where you left it.';
+export const CONTINUED = 'The lesson continues where you left it.';
 
 type Choices = Partial<Pick<Opening, 'seed' | 'placement'>>;
 
@@ -29,6 +30,12 @@ export async function openLesson(page: Page, source: Source, seed?: number): Pro
   } catch (error) {
     showList(page, messageOf(error));
   }
+}
+
+/** Starts an exercise that the learner has not finished. */
+export function openSurprise(page: Page): Promise<void> {
+  const known = useProgress.getState().lessons.map(({ lesson }) => lesson);
+  return openLesson(page, { name: SURPRISE }, surpriseSeed(known));
 }
 
 /** Opens `#lesson=NAME` or `#lesson-text=…`. After a reload, the learner continues at the same place. */
@@ -60,8 +67,13 @@ async function loadAddress(hash: string): Promise<Opening> {
   return load(sourceOf(words), { ...(words.has('seed') ? { seed } : {}), ...(fixed === true ? { placement } : {}) });
 }
 
-async function load(source: Source, { seed, placement }: Choices): Promise<Opening> {
-  const name = 'name' in source ? source.name : undefined;
+/** Throws an error with a message for the learner. */
+export async function load(source: Source, { seed, placement }: Choices): Promise<Opening> {
+  const name = 'name' in source ? presentName(source.name) : undefined;
+  if (name === SURPRISE) {
+    const exercise = surpriseOf(seed ?? 0);
+    return { ...(await load(exercise, { seed: exercise.seed, placement })), isSurprise: true };
+  }
   const text = 'text' in source ? source.text : await textOf(source.name);
   const { lesson, mistakes } = parseLesson(text);
   if (lesson === undefined) {
@@ -75,7 +87,7 @@ async function load(source: Source, { seed, placement }: Choices): Promise<Openi
 }
 
 async function textOf(name: string): Promise<string> {
-  const entry = COURSE.find((one) => one.name === name);
+  const entry = entryNamed(name);
   if (entry === undefined) throw new Error(`There is no lesson "${name.slice(0, 80)}". Choose one from the list.`);
   return entry.load().catch(() => {
     throw new Error('The lesson could not be loaded. Reload the page when you are online.');

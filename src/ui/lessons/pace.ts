@@ -33,7 +33,10 @@ export class Pace {
   }
 
   setSpeed(run: Run, speed: number): void {
-    this.#order(run, (session) => session.setSpeed(speed));
+    this.#order(run, async (session) => {
+      await run.playhead.stopSkip();
+      await session.setSpeed(speed);
+    });
   }
 
   /** Forgets the orders for a run that the page no longer shows. */
@@ -57,9 +60,12 @@ export class Pace {
     await this.#queue;
   }
 
-  /** A held run goes on until the learner's command has ended, so that learners can look around before they guess. */
-  allowAction(judged: JudgedRun): void {
+  /** A held run goes on until the learner's command has ended, so that learners can look around before they guess. `resumes`: a run that the learner has paused goes on, too. */
+  allowAction(judged: JudgedRun, resumes: boolean): void {
     const { run } = judged;
+    const { arriving, replaying } = run.state.getState();
+    if (resumes && !this.#isHolding && arriving === undefined && !replaying)
+      this.#order(run, (session) => session.resume());
     const runsByHand = this.#timer === undefined && run.trace.getState().live.status.running;
     if (!this.#isHolding || runsByHand) return;
     if (this.#timer === undefined) this.#order(run, (session) => session.resume());

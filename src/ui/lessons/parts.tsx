@@ -1,5 +1,8 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { createContext, use, useEffect, useRef, useState, type ReactNode } from 'react';
 import css from './lesson.module.css';
+
+/** The language of the open lesson's own texts. */
+export const Language = createContext<string | undefined>(undefined);
 
 interface ButtonProps {
   readonly onClick: () => void;
@@ -33,6 +36,8 @@ export function CommandText({ text }: { readonly text: string }): ReactNode {
 
 interface SheetProps {
   readonly title: string;
+  /** The title comes from the page, and not from the lesson. */
+  readonly isOurs?: boolean;
   readonly buttons?: ReactNode;
   /** A change scrolls to the end, where new text appears. */
   readonly news?: string;
@@ -40,7 +45,8 @@ interface SheetProps {
 }
 
 /** One page of a lesson: a text that scrolls, and buttons that stay in view. */
-export function Sheet({ title, buttons, news, children }: SheetProps): ReactNode {
+export function Sheet({ title, isOurs = false, buttons, news, children }: SheetProps): ReactNode {
+  const lang = use(Language);
   const text = useRef<HTMLDivElement>(null);
   const end = useRef<HTMLElement>(null);
   const shown = useRef(news);
@@ -72,7 +78,7 @@ export function Sheet({ title, buttons, news, children }: SheetProps): ReactNode
   return (
     <>
       <div ref={text} className={css.text} role="group" aria-label="step" tabIndex={0}>
-        {title !== '' && <h3>{title}</h3>}
+        {title !== '' && <h3 lang={isOurs ? undefined : lang}>{title}</h3>}
         {children}
         <i ref={end} className={css.end} />
       </div>

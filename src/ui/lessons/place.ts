@@ -1,5 +1,6 @@
 // The learner's place in the open lesson. It outlasts a reload of its tab. fixtures/place-1.json is an example.
 import { parseRecording } from '../../cluster/recording.ts';
+import type { Work } from '../../course/homework/hand-in.ts';
 import type { Start } from '../../course/judge.ts';
 import type { Guess } from '../../course/lesson.ts';
 import { isObject } from '../../lib/json.ts';
@@ -11,6 +12,10 @@ const KEY = 'kubarium.lesson';
 /** By the name of the prediction. Null: the learner has skipped the question. */
 export type Guesses = ReadonlyMap<string, Guess | null>;
 
+/** The help that the learner has taken. */
+export type Help = Pick<Work, 'hints' | 'shown'>;
+export const NO_HELP: Help = { hints: {}, shown: [] };
+
 export interface Place {
   readonly start: Start;
   /** The run up to the place. */
@@ -18,6 +23,9 @@ export interface Place {
   /** The index of the shown step. */
   readonly cursor: number;
   readonly guesses: Guesses;
+  readonly help: Help;
+  /** The editor's unsaved texts, by their paths. */
+  readonly drafts: readonly (readonly [string, string])[];
 }
 
 /** A place belongs to one text and one seed. */
@@ -35,20 +43,36 @@ export function parsePlace(owner: Owner, stored: string): Place | undefined {
   try {
     const value: unknown = JSON.parse(stored);
     if (!isObject(value) || value['format'] !== FORMAT) return undefined;
-    const { text, seed, start, recording, cursor, guesses } = value;
-    if (text !== owner.text || seed !== owner.seed || !Array.isArray(guesses)) return undefined;
-    if (!isObject(start) || typeof start['at'] !== 'number' || !isObject(start['values'])) return undefined;
-    if (typeof cursor !== 'number') return undefined;
-    return {
-      start: start as unknown as Start,
-      recording: parseRecording(recording),
-      cursor: Math.max(0, Math.floor(cursor)),
-      guesses: new Map((guesses as unknown[]).filter(isGuess)),
-    };
+    return value['text'] === owner.text && value['seed'] === owner.seed ? readPlace(value) : undefined;
   } catch {
     return undefined;
   }
 }
+
+/** Undefined: a field is damaged. Throws if it is the recording. Older places have neither help nor drafts. */
+export function readPlace({
+  start,
+  recording,
+  cursor,
+  guesses,
+  help,
+  drafts,
+}: Record<string, unknown>): Place | undefined {
+  if (!isObject(start) || typeof start['at'] !== 'number' || !isObject(start['values'])) return undefined;
+  if (typeof cursor !== 'number' || !Array.isArray(guesses)) return undefined;
+  return {
+    start: start as unknown as Start,
+    recording: parseRecording(recording),
+    cursor: Math.max(0, Math.floor(cursor)),
+    guesses: new Map((guesses as unknown[]).filter(isGuess)),
+    help:
+      isObject(help) && isObject(help['hints']) && Array.isArray(help['shown']) ? (help as unknown as Help) : NO_HELP,
+    drafts: Array.isArray(drafts) ? (drafts as unknown[]).filter(isDraft) : [],
+  };
+}
+
+const isDraft = (pair: unknown): pair is [string, string] =>
+  Array.isArray(pair) && pair.length === 2 && pair.every(isText);
 
 function isGuess(pair: unknown): pair is [string, Guess | null] {
   if (!Array.isArray(pair) || typeof pair[0] !== 'string') return false;

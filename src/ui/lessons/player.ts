@@ -2,7 +2,6 @@ import { create, createStore } from 'zustand';
 import type { Prediction, Script } from '../../course/lesson.ts';
 import { ScriptError } from '../../course/script.ts';
 import { needsProof } from '../../course/verdict.ts';
-import { SECOND } from '../../sim/env.ts';
 import { openPanel, showLayout, useScreen } from '../widgets/panes/frame-store.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import { messageOf } from '../session/messages.ts';
@@ -11,16 +10,16 @@ import { useGuide } from '../stores/guide.ts';
 import { inChecker } from './checker.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { Judges } from './judges.ts';
-import { disownSetUp, openRun, recordingUntil, setUp, type Opening } from './lesson-run.ts';
+import { disownSetUp, openRun, recordingUntil, setUp, workOf, type Opening } from './lesson-run.ts';
 import { Pace, skipWait } from './pace.ts';
-import { keepPlace, type Guesses, type Place } from './place.ts';
+import { keepPlace, NO_HELP, type Guesses, type Help, type Place } from './place.ts';
 import { mustHold, partsUpTo, positionOf, veilOf, type Position } from './position.ts';
 import { valueOf } from './predictions.ts';
 import { usePresentQuestion } from './present-question.ts';
 import type { Guess } from './question.ts';
 import { reportProgress, reportQuestion } from './reports.ts';
 import { applyShow } from './shows.ts';
-import { showScript } from './solution.ts';
+import { Scripts, startsOf, type Starts } from './solution.ts';
 
 /** The learner tries a step again in a branch. */
 export interface Trial {
@@ -40,6 +39,7 @@ export interface PlayerState {
   readonly proofProblem?: string;
   readonly cursor: number;
   readonly guesses: Guesses;
+  readonly help: Help;
   /** The number of hints that the step shows. */
   readonly hints: number;
   readonly solution: 'hidden' | 'running' | 'shown';
@@ -49,8 +49,8 @@ export interface PlayerState {
 }
 
 const FRESH_STEP = { hints: 0, solution: 'hidden', problem: undefined } as const;
-/** A reload replays the run until this time after its last input or result, and leaves out the idle rest. */
-const AFTER_LAST = 5 * SECOND;
+/** Milliseconds between two saves of a homework. */
+const SAVE_INTERVAL = 2_000;
 
 /** The open lesson. */
 export const usePlayer = create<{ readonly player?: Player | undefined }>()(() => ({}));
@@ -62,6 +62,7 @@ export class Player {
     share: 0,
     cursor: 0,
     guesses: new Map(),
+    help: NO_HELP,
     version: 0,
     ...FRESH_STEP,
   }));
@@ -72,8 +73,10 @@ export class Player {
   readonly #pace = new Pace();
   readonly #ending = new AbortController();
   #judges: Judges | undefined;
-  /** The script that runs, unless the learner has stopped it. */
-  #script: Script | undefined;
+  readonly #scripts: Scripts;
+  /** The speed that the goal has asked for. */
+  #speed: number | undefined;
+  #saving: number | undefined;
   /** The state for which the page was last arranged. */
   #arranged = { key: '', isHolding: false, parts: 0, version: -1 };
   /** The run stands as the set-up, a script or a trial has left it, so it needs its pace in any case. */
@@ -83,10 +86,12 @@ export class Player {
   constructor(page: Page, opening: Opening, resume?: Place & { readonly note: string }) {
     this.opening = opening;
     this.#page = page;
+    this.#scripts = new Scripts(page, this.#pace, () => this.shown);
     const before = usePlayer.getState().player;
     if (before !== undefined) before.#stop();
     keepPlace(opening, resume);
-    if (resume !== undefined) this.state.setState({ cursor: resume.cursor, guesses: resume.guesses });
+    const { cursor = 0, guesses = new Map(), help = opening.homework?.help ?? NO_HELP } = resume ?? {};
+    this.state.setState({ cursor, guesses, help });
     usePlayer.setState({ player: this });
     const veil = opening.lesson.kind === 'exercise' ? 'exercise' : 'future';
     useGuide.setState({ isOpen: true, inspects: false, veil, hasAsked: false });
@@ -125,21 +130,41 @@ export class Player {
   }
 
   hint(): void {
-    this.state.setState(({ hints }) => ({ hints: hints + 1 }));
+    const hints = this.state.getState().hints + 1;
+    this.state.setState({ hints });
+    this.#countHints(hints);
+  }
+
+  #countHints(count: number): void {
+    const { help } = this.state.getState();
+    const index = this.position?.index ?? 0;
+    this.#change({ help: { ...help, hints: { ...help.hints, [index]: Math.max(count, help.hints[index] ?? 0) } } });
   }
 
   async skip(): Promise<void> {
     const { shown, position } = this;
     if (shown === undefined || position === undefined) return;
-    await skipWait(shown.run, () => this.shown === shown && shown.judge.results[position.index]?.doneAt === undefined);
+    const speed = this.#speed;
+    await skipWait(
+      shown.run,
+      () => this.shown === shown && shown.judge.results[position.index]?.doneAt === undefined && this.#speed === speed,
+    );
   }
 
+  /** After a change of the learner, the solution runs in a branch from the start of the step, or else of the lesson. */
   async showMe(): Promise<void> {
-    await this.#play(this.position?.step.solution ?? []);
+    const { shown, position } = this;
+    const { help, solution } = this.state.getState();
+    if (shown === undefined || position === undefined) return;
+    const { index, step } = position;
+    const { isLate, blocked } = shown.judge.results[index] ?? {};
+    const starts = startsOf(shown, index, solution === 'shown' && (isLate === true || blocked !== undefined));
+    this.state.setState({ help: { ...help, shown: [...new Set([...help.shown, index])] } });
+    await this.#play(step.solution, starts, index);
   }
 
   stopScript(): void {
-    this.#script = undefined;
+    this.#scripts.stop();
   }
 
   /** Starts a branch from before the step. */
@@ -176,24 +201,28 @@ export class Player {
     if (position === undefined || start === undefined || recording === undefined) return this.restart();
     const asked = this.opening.lesson.steps.slice(0, position.index).flatMap(({ predictions }) => predictions);
     const guesses = new Map([...this.state.getState().guesses].filter(([name]) => asked.some((p) => p.name === name)));
+    const place = { help: this.state.getState().help, drafts: [...(home?.run.work.state.getState().drafts ?? [])] };
     const note = 'The cluster is as it was at the start of this step.';
-    new Player(this.#page, this.opening, { start, recording, cursor: position.index, guesses, note });
+    new Player(this.#page, this.opening, { ...place, start, recording, cursor: position.index, guesses, note });
   }
 
   restart(): void {
-    new Player(this.#page, this.opening);
+    const { homework } = this.opening;
+    const { help } = this.state.getState();
+    new Player(this.#page, { ...this.opening, ...(homework && { homework: { ...homework, help } }) });
   }
 
   /** Ends the lesson. Its cluster stays. */
   close(): void {
     const { shown } = this;
-    const isFree = !this.#arranged.isHolding && !this.#needsPace;
+    const isFree = !this.#arranged.isHolding && !this.#needsPace && this.state.getState().solution !== 'running';
     this.#stop();
     if (shown !== undefined && !isFree) this.#pace.set(shown, false, 1);
     keepPlace(this.opening, undefined);
     usePlayer.setState({ player: undefined });
     useGuide.setState({ isOpen: false, veil: undefined });
-    if (/^#lesson(-text)?=/.test(location.hash)) history.replaceState(null, '', `#seed=${this.opening.seed}`);
+    if (/^#(lesson|lesson-text|homework)=/.test(location.hash))
+      history.replaceState(null, '', `#seed=${this.opening.seed}`);
   }
 
   async #begin(resume: (Place & { readonly note: string }) | undefined): Promise<void> {
@@ -206,7 +235,11 @@ export class Player {
       .set({ mode: lesson.view, tab: 'why', right: 'etcd', showsRecords: false, isSplit: false, details: false });
     const judges = new Judges(this.#page, this.opening, resume?.start, {
       changed: (judged) => judged === this.shown && judged.judge.version !== this.#arranged.version && this.#change(),
-      acted: (judged) => judged === this.shown && this.#pace.allowAction(judged),
+      acted: (judged, isTyped) => {
+        const { phase, solution } = this.state.getState();
+        if (judged === this.shown)
+          this.#pace.allowAction(judged, isTyped && phase === 'steps' && solution !== 'running');
+      },
     });
     this.#judges = judges;
     const judged = judges.add(run);
@@ -242,51 +275,60 @@ export class Player {
       const { trial } = this.state.getState();
       this.#pace.reset();
       this.#arranged.isHolding = false;
+      const goesOn = this.#scripts.survivesSwitch();
       this.#needsPace = run === trial?.home.run;
-      this.#change({ ...FRESH_STEP, trial: this.#needsPace ? undefined : trial });
+      this.#change({ ...(!goesOn && FRESH_STEP), trial: this.#needsPace ? undefined : trial });
     });
     signal.addEventListener('abort', stop);
-    addEventListener('pagehide', () => this.#keepPlace(), { signal });
+    // The diagnosis of an exercise counts as a hint.
+    signal.addEventListener(
+      'abort',
+      useGuide.subscribe((now, before) => now.hasAsked && !before.hasAsked && this.#countHints(1)),
+    );
+    addEventListener('pagehide', () => this.keepPlace(), { signal });
+    // A browser does not finish a write to its database while the page closes.
+    if (this.opening.homework !== undefined) this.#saving = window.setInterval(() => this.keepPlace(), SAVE_INTERVAL);
   }
 
-  #keepPlace(): void {
+  /** Stores the learner's place for a reload, and in the homework. */
+  keepPlace(): void {
     const { home } = this;
-    const { cursor, guesses, phase } = this.state.getState();
+    const { cursor, guesses, help, phase } = this.state.getState();
     const start = this.#judges?.start;
     if (home === undefined || start === undefined || (phase !== 'steps' && phase !== 'end')) return;
-    const last = Math.max(
-      start.at,
-      home.run.work.recording()?.inputs.at(-1)?.at ?? 0,
-      ...home.judge.results.map((result) => result?.doneAt ?? 0),
-    );
-    const until = Math.min(last + AFTER_LAST, home.run.trace.getState().live.status.now);
-    const recording = recordingUntil(home.run, until);
-    keepPlace(this.opening, recording && { start, recording, cursor, guesses });
+    const recording = workOf(home, start);
+    const drafts = [...home.run.work.state.getState().drafts];
+    const place = recording && { start, recording, cursor, guesses, help, drafts };
+    keepPlace(this.opening, place);
+    if (place)
+      this.opening.homework?.keep(place, home.judge.results.filter(({ doneAt }) => doneAt !== undefined).length);
   }
 
-  async #play(script: Script): Promise<void> {
-    const { shown } = this;
-    if (shown === undefined || this.state.getState().solution === 'running') return;
-    this.#script = script;
-    const isWanted = (): boolean => this.shown === shown && this.#script === script;
+  /** `starts`: see `Scripts.play`. */
+  async #play(script: Script, starts: Starts = [undefined], index = 0): Promise<void> {
+    if (this.state.getState().solution === 'running') return;
     this.state.setState({ solution: 'running', problem: undefined });
-    this.#needsPace = true;
-    let problem: string | undefined;
-    try {
-      await this.#pace.handOver(shown.run);
-      await showScript(shown, script, isWanted);
-    } catch (error) {
-      if (isWanted()) problem = `The solution does not fit the cluster's present state. ${textOf(error)}`;
-    }
-    if (this.shown === shown) this.#change({ solution: 'shown', problem });
+    const { isShown, error } = await this.#scripts.play(script, starts, index);
+    const problem = error === undefined ? undefined : `The solution has failed. ${textOf(error)}`;
+    this.#needsPace ||= isShown;
+    if (isShown) this.#change({ solution: 'shown', problem });
   }
 
   #change(change: Partial<PlayerState> = {}): void {
     if (this.#ending.signal.aborted) return;
     this.#arranged.version = this.shown?.judge.version ?? -1;
     this.state.setState(({ version }) => ({ ...change, version: version + 1 }));
+    this.#followSpeed();
     const { phase, solution } = this.state.getState();
     if ((phase === 'steps' || phase === 'end') && solution !== 'running') this.#arrange();
+  }
+
+  #followSpeed(): void {
+    const { shown } = this;
+    const speed = shown?.judge.results[this.state.getState().cursor]?.speed;
+    if (shown === undefined || speed === this.#speed) return;
+    this.#speed = speed;
+    this.#pace.setSpeed(shown.run, speed ?? 1);
   }
 
   /** Makes the run's pace, the page's panels and the reports agree with the learner's position. */
@@ -298,7 +340,8 @@ export class Player {
     const hasAsked = useGuide.getState().hasAsked === true;
     useGuide.setState({ veil: veilOf(opening.lesson, results, position, { guesses, hasAsked }) });
     reportQuestion(opening, home.judge, position);
-    if (position.stage === 'reveal') reportProgress(opening, home.judge, position, guesses);
+    if (position.stage === 'reveal') reportProgress(opening, home.judge, position, this.state.getState());
+    if (position.stage === 'reveal' && opening.homework !== undefined) this.keepPlace();
     const before = this.#arranged;
     const isDone = shown.judge.results[position.index]?.doneAt !== undefined;
     const key = [position.index, position.stage, position.open?.name, isDone].join();
@@ -320,6 +363,8 @@ export class Player {
   }
 
   #stop(): void {
+    if (this.opening.homework !== undefined && !this.#ending.signal.aborted) this.keepPlace();
+    clearInterval(this.#saving);
     this.#ending.abort();
     this.#judges?.stop();
     this.#pace.release();

@@ -1,5 +1,6 @@
-import { useEffect, useId, useState, type ReactNode } from 'react';
+import { use, useEffect, useId, useState, type ReactNode } from 'react';
 import { Markdown } from '../widgets/markdown.tsx';
+import { Language } from './parts.tsx';
 import css from './prediction.module.css';
 import { isGuessFor, secondsText, toggled, type Guess, type Question } from './question.ts';
 import { TimeScale } from './time-scale.tsx';
@@ -36,7 +37,7 @@ export function PredictionInput({ question, onGuess, submit = 'Predict', watchPi
         if (isReady) onGuess(guess);
       }}
     >
-      <div id={id} className={css.question}>
+      <div id={id} className={css.question} lang={use(Language)}>
         <Markdown text={question.text} topLevel={3} actionOf={noAction} />
       </div>
       {question.kind === 'when' && <WhenInput labelId={id} guess={guess} choose={setGuess} />}
@@ -116,7 +117,7 @@ interface OptionsProps {
 
 function Options({ question: { options, many, ordered }, labelId, chosen, choose }: OptionsProps): ReactNode {
   return (
-    <div className={css.options} role={many ? 'group' : 'radiogroup'} aria-labelledby={labelId}>
+    <div className={css.options} role={many ? 'group' : 'radiogroup'} lang={use(Language)} aria-labelledby={labelId}>
       {options.map(({ id, label }) => (
         <label key={id}>
           <input

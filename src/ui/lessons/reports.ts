@@ -2,7 +2,7 @@
 import type { Judge } from '../../course/judge.ts';
 import { verdictOf } from '../../course/verdict.ts';
 import type { Opening } from './lesson-run.ts';
-import type { Guesses } from './place.ts';
+import type { Place } from './place.ts';
 import type { Position } from './position.ts';
 import { guessOf, questionOf } from './predictions.ts';
 import { usePresentQuestion } from './present-question.ts';
@@ -25,7 +25,12 @@ export function reportQuestion(opening: Opening, judge: Judge, position: Positio
   if (JSON.stringify(next) !== JSON.stringify(usePresentQuestion.getState())) usePresentQuestion.setState(next, true);
 }
 
-export function reportProgress(opening: Opening, judge: Judge, { index, step }: Position, guesses: Guesses): void {
+export function reportProgress(
+  opening: Opening,
+  judge: Judge,
+  { index, step }: Position,
+  { guesses, help }: Pick<Place, 'guesses' | 'help'>,
+): void {
   if (opening.isDraft) return;
   const answers = step.predictions.flatMap((prediction): Answer[] => {
     const { name, question } = prediction;
@@ -35,5 +40,12 @@ export function reportProgress(opening: Opening, judge: Judge, { index, step }: 
     return [{ name, question: judge.fill(question), guess: verdict.guessed, fact: verdict.fact }];
   });
   const { title, steps } = opening.lesson;
-  addProgress({ lesson: idOf(opening), title, isDone: index === steps.length - 1, answers });
+  const [isAtEnd, isShown] = [index === steps.length - 1, help.shown.length > 0];
+  addProgress({
+    lesson: idOf(opening),
+    title,
+    isDone: isAtEnd && !isShown,
+    ...(isAtEnd && isShown && { isShown }),
+    answers,
+  });
 }

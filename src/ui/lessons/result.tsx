@@ -36,15 +36,27 @@ export function Pending(props: Props & { readonly isTimed: boolean }): ReactNode
   if (guess === undefined || result === undefined) return null;
   return (
     <div className={css.pending}>
-      <LessonText text={`You said: **${textOf(props, guess)}**.`} />
-      {prediction.kind === 'when' && isTimed && <Stopwatch guess={guess} result={result} />}
+      <LessonText isOurs text={`You said: **${textOf(props, guess)}**.`} />
+      {prediction.kind === 'when' && isTimed && <Stopwatch guess={guess} result={result} name={prediction.name} />}
     </div>
   );
 }
 
-function Stopwatch({ guess, result }: { readonly guess: Guess; readonly result: StepResult }): ReactNode {
+/** It stops when the prediction's condition comes true, also if the step waits for more. */
+function Stopwatch({
+  guess,
+  result,
+  name,
+}: {
+  readonly guess: Guess;
+  readonly result: StepResult;
+  readonly name: string;
+}): ReactNode {
   const passed = Math.max(0, useSlowNow() - result.origin);
-  return <TimeScale marks={[...markOf(guess, 'You: ', 'guess'), ...markOf(passed, '', 'passed')]} />;
+  const mark = Object.hasOwn(result.times, name)
+    ? markOf(result.times[name], 'Fact: ', 'fact')
+    : markOf(passed, '', 'passed');
+  return <TimeScale marks={[...markOf(guess, 'You: ', 'guess'), ...mark]} />;
 }
 
 /** The guess and the fact together, and the answer to a typical mistake. */
@@ -59,7 +71,7 @@ export function Result(props: Props): ReactNode {
       <div className={css.asked}>
         <LessonText text={fill(prediction.question)} />
       </div>
-      <LessonText text={sentenceOf(props, fact, verdict?.isRight === true)} />
+      <LessonText isOurs text={sentenceOf(props, fact, verdict?.isRight === true)} />
       {isTime && <TimeScale marks={[...markOf(guess, 'You: ', 'guess'), ...markOf(fact, 'Fact: ', 'fact')]} />}
       {verdict !== undefined && verdict.say !== '' && <LessonText text={verdict.say} />}
     </div>
@@ -74,7 +86,7 @@ function sentenceOf(props: Props, fact: Guess | undefined, isRight: boolean): st
   if (was === undefined) return `${first} ${whyNoFact(props)}`;
   if (isRight && said === was) return `${first} That is right.`;
   // The guess comes last, because the answer to a mistake follows and refers to it.
-  if (isList) return `The run shows: **${was}**.\n\n${first}`;
+  if (isList) return `${prediction.isPlain ? 'The answer is' : 'The run shows'}: **${was}**.\n\n${first}`;
   return `${first} It ${prediction.kind === 'when' ? 'took' : 'was'} **${was}**.${isRight ? ' That is close.' : ''}`;
 }
 
@@ -95,7 +107,7 @@ export function Difference({ other, ...props }: Props & { readonly other: Judge 
       <div className={css.asked}>
         <LessonText text={judge.fill(prediction.question)} />
       </div>
-      <LessonText text={`${before}This branch: **${textOf(props, here)}**.`} />
+      <LessonText isOurs text={`${before}This branch: **${textOf(props, here)}**.`} />
       {prediction.kind === 'when' && (
         <TimeScale marks={[...markOf(first, 'First run: ', 'guess'), ...markOf(here, 'This branch: ', 'fact')]} />
       )}

@@ -1,9 +1,12 @@
 import { useCallback, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { goalsOf } from '../../course/goals.ts';
 import type { Judge } from '../../course/judge.ts';
 import type { Part, Prediction, Script } from '../../course/lesson.ts';
-import { useRun, useRunState } from '../session/use-run.ts';
+import { useRun, useRunState, useTrace } from '../session/use-run.ts';
+import { useSlowNow } from '../session/use-world.ts';
 import { askForDiagnosis, useGuide } from '../stores/guide.ts';
+import { GoalList } from './goal-list.tsx';
 import css from './lesson.module.css';
 import { LessonText, Parts } from './lesson-text.tsx';
 import { Button, CommandText, Sheet } from './parts.tsx';
@@ -64,6 +67,7 @@ function PredictView({ player, judge, position, prediction }: Props & { readonly
       <PredictionInput
         question={questionOf('', judge, index, prediction)}
         watchPicks={prediction.kind === 'which' ? watchPicks : undefined}
+        submit={prediction.isPlain ? 'Answer' : 'Predict'}
         onGuess={(guess) => player.guess(prediction, guess)}
       />
       <p className={css.note}>
@@ -79,7 +83,9 @@ function PredictView({ player, judge, position, prediction }: Props & { readonly
 function ActView({ player, judge, position: { index, step } }: Props): ReactNode {
   const { guesses, hints, solution } = useStore(player.state);
   const isVeiled = useGuide(({ veil }) => veil === 'exercise');
-  const { actedAt, blocked, isLate = false } = judge.results[index] ?? {};
+  const { actedAt, isLate = false } = judge.results[index] ?? {};
+  const goals = useGoals(judge, index);
+  const isMissed = goals.some(({ mark }) => mark === 'missed');
   const isWaiting = actedAt !== undefined || step.solution.length === 0;
   const hasAsked = step.predictions.length > 0;
   const buttons =
@@ -89,11 +95,11 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
       <>
         {hints < step.hints.length && <Button onClick={() => player.hint()}>{hints ? 'Next hint' : 'Hint'}</Button>}
         {step.solution.length > 0 && <Button onClick={() => void player.showMe()}>Show me</Button>}
-        <SkipButton player={player} isMain={isWaiting && !isLate && blocked === undefined} />
+        <SkipButton player={player} isMain={!isMissed && (isWaiting || goals.some(({ isLasting }) => isLasting))} />
       </>
     );
   return (
-    <Sheet title={judge.fill(step.title)} buttons={buttons} news={[hints, solution, blocked, isWaiting, isLate].join()}>
+    <Sheet title={judge.fill(step.title)} buttons={buttons} news={[hints, solution, isMissed, isWaiting].join()}>
       {hasAsked && <Earlier judge={judge} parts={step.intro} />}
       <Parts judge={judge} parts={hasAsked ? step.task : [...step.intro, ...step.task]} />
       {step.predictions.map((prediction) => (
@@ -110,10 +116,9 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
         </div>
       ))}
       {solution !== 'hidden' && <Solution judge={judge} script={step.solution} />}
-      <div className={css.status} role="status" data-bad={blocked !== undefined || undefined}>
-        {blocked === undefined ? statusOf(isWaiting, isLate) : <LessonText text={judge.fill(blocked)} />}
-      </div>
-      <Trouble player={player} isStuck={blocked !== undefined || (isLate && isWaiting)} />
+      <GoalList goals={goals} />
+      {solution !== 'running' && <Status hasGoals={goals.length > 0} isWaiting={isWaiting} />}
+      <Trouble player={player} judge={judge} isStuck={isLate && isWaiting} />
       {isVeiled && (
         <p className={css.note}>
           The page hides its explanations.{' '}
@@ -126,14 +131,33 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
   );
 }
 
-function statusOf(isWaiting: boolean, isLate: boolean): string {
-  if (!isWaiting) return 'Your turn. The lesson goes on when the cluster gets there.';
-  return isLate ? 'This takes longer than it should. Compare your action with the task.' : 'Watch the cluster.';
+/** The goals change with the cluster, also while the judge's results stay. */
+function useGoals(judge: Judge, index: number): ReturnType<typeof goalsOf> {
+  useSlowNow();
+  return judge.results.length === index + 1 ? goalsOf(judge) : [];
 }
 
-/** Offers a way out when a script has failed, or the cluster cannot reach the goal. */
-function Trouble({ player, isStuck }: { readonly player: Player; readonly isStuck: boolean }): ReactNode {
-  const problem = useStore(player.state, (state) => state.problem);
+function Status({ hasGoals, isWaiting }: { readonly hasGoals: boolean; readonly isWaiting: boolean }): ReactNode {
+  const { control } = useRun();
+  const isHolding = useGuide((guide) => guide.isHolding === true);
+  const isPaused = useTrace(({ live }) => !live.status.running) && !isHolding;
+  const turn = isWaiting ? 'The lesson waits for the cluster.' : 'Your turn.';
+  return (
+    <p className={isPaused || !hasGoals ? css.status : 'visually-hidden'} role="status">
+      {isPaused ? 'The cluster is paused. Your next command resumes it. ' : turn}
+      {isPaused && (
+        <button type="button" className={css.link} onClick={() => void control.toggle()}>
+          Resume now
+        </button>
+      )}
+    </p>
+  );
+}
+
+/** Offers a way out when a script or a query has failed, or the cluster cannot reach the goal. */
+function Trouble({ player, judge, isStuck }: Omit<Props, 'position'> & { readonly isStuck: boolean }): ReactNode {
+  const [failed] = [...judge.errors].map(([text, error]) => `The lesson cannot check "${text}": ${error}`);
+  const problem = useStore(player.state, (state) => state.problem) ?? failed;
   if (problem === undefined && !isStuck) return null;
   return (
     <>
@@ -162,9 +186,20 @@ function SkipButton({ player, isMain }: { readonly player: Player; readonly isMa
 function Solution({ judge, script }: { readonly judge: Judge; readonly script: Script }): ReactNode {
   const lines = script.flatMap((command) => (command.kind === 'line' ? judge.command(command.text) : []));
   return (
-    <pre translate="no" className={css.solution} role="note" aria-label="solution">
-      <CommandText text={lines.join('\n')} />
-    </pre>
+    <div translate="no" className={css.solution} role="note" aria-label="solution">
+      {script.map(
+        (file) =>
+          file.kind === 'write' && (
+            <pre key={file.line}>
+              <small>{file.path}</small>
+              {judge.command(file.text)}
+            </pre>
+          ),
+      )}
+      <pre>
+        <CommandText text={lines.join('\n')} />
+      </pre>
+    </div>
   );
 }
 
@@ -225,9 +260,10 @@ function TrialView({ player, judge, position: { index, step } }: Props): ReactNo
       {!isDone && !isArriving && solution !== 'running' && <SkipButton player={player} isMain={false} />}
     </>
   );
+  const goals = useGoals(other ?? judge, index);
   const title = otherwise === undefined ? 'Try it differently' : `What if: ${judge.fill(otherwise.label)}`;
   return (
-    <Sheet key={String(isDone)} title={title} buttons={buttons}>
+    <Sheet key={String(isDone)} isOurs title={title} buttons={buttons}>
       <p className={css.status} role="status">
         {isArriving || other === undefined
           ? 'The cluster returns to the start of this step.'
@@ -243,6 +279,7 @@ function TrialView({ player, judge, position: { index, step } }: Props): ReactNo
           {problem}
         </p>
       )}
+      {!isArriving && <GoalList goals={goals} />}
       {isDone && step.predictions.length === 0 && <p className={css.done}>This branch has reached the goal, too.</p>}
       {isDone &&
         step.predictions.map((prediction) => (

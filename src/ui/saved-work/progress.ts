@@ -22,6 +22,8 @@ export interface LessonProgress {
   readonly lesson: string;
   readonly title: string;
   readonly isDone: boolean;
+  /** The learner has reached the end with "Show me", which does not count as done. */
+  readonly isShown?: boolean;
   readonly answers: readonly Answer[];
 }
 
@@ -31,9 +33,17 @@ export function parseProgress(text: string | undefined): LessonProgress[] {
   if (!isObject(value) || value['format'] !== PROGRESS_FORMAT) return [];
   return listOf(value['lessons']).flatMap((item) => {
     if (!isObject(item)) return [];
-    const { lesson, title, isDone, answers } = item;
+    const { lesson, title, isDone, isShown, answers } = item;
     if (typeof lesson !== 'string' || typeof title !== 'string') return [];
-    return [{ lesson, title, isDone: isDone === true, answers: listOf(answers).filter(isAnswer) }];
+    return [
+      {
+        lesson,
+        title,
+        isDone: isDone === true,
+        ...(isShown === true && { isShown }),
+        answers: listOf(answers).filter(isAnswer),
+      },
+    ];
   });
 }
 
@@ -61,7 +71,12 @@ export function merged(...all: readonly LessonProgress[]): LessonProgress[] {
   for (const next of all) {
     const { isDone = false, answers = [] } = byLesson.get(next.lesson) ?? {};
     const added = next.answers.filter(({ name }) => !answers.some((old) => old.name === name));
-    byLesson.set(next.lesson, { ...next, isDone: isDone || next.isDone, answers: [...answers, ...added] });
+    byLesson.set(next.lesson, {
+      ...byLesson.get(next.lesson),
+      ...next,
+      isDone: isDone || next.isDone,
+      answers: [...answers, ...added],
+    });
   }
   return [...byLesson.values()];
 }

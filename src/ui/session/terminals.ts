@@ -134,7 +134,7 @@ export class Terminals {
     if (message.kind === 'output' && message.text === INTERRUPTED) this.#answerers.cancel?.(session);
     const listener = this.#listeners.get(session);
     if (listener !== undefined) return this.#tell(listener, message, at);
-    if (session === SETUP_SESSION) return;
+    if (session >= SETUP_SESSION) return;
     // A recording brings its terminals along.
     const { sessions, set } = this.#view.getState();
     if (!sessions.includes(session)) set({ sessions: [...sessions, session] });

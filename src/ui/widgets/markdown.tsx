@@ -9,6 +9,8 @@ export type LinkAction = (href: string) => (() => void) | undefined;
 
 interface Props {
   readonly text: string;
+  /** The language of the text, if it differs from the page's. */
+  readonly lang?: string | undefined;
   /** The level of `#` among the page's headings. */
   readonly topLevel: number;
   readonly actionOf: LinkAction;
@@ -26,10 +28,10 @@ interface Context extends Omit<Props, 'text'> {
 const MAX_NESTING = 32;
 
 /** Each heading has `data-anchor`. An id could replace a global of the page. */
-export function Markdown({ text, ...rest }: Props): ReactNode {
+export function Markdown({ text, lang, ...rest }: Props): ReactNode {
   const tokens = useMemo(() => parseMarkdown(text), [text]);
   return (
-    <div className={css.markdown} data-markdown>
+    <div className={css.markdown} lang={lang} data-markdown>
       {tokens === undefined ? <pre translate="no">{text}</pre> : renderAll(tokens, { ...rest, depth: 0 })}
     </div>
   );
