@@ -79,6 +79,8 @@ async function openAddress(page: Page): Promise<void> {
       return await (await import('../share/open-shared.ts')).openLink(page, words);
     if (words.has('lesson') || words.has('lesson-text'))
       return await (await import('../lessons/open-lesson.ts')).openLessonAddress(page, location.hash);
+    if (words.has('assignment') || words.has('homework'))
+      return await (await import('../homework/open-assignment.ts')).openHomeworkAddress(page, words);
     const options = optionsFromUrl(location.hash, page.hasDoor);
     const name = words.size === 0 ? OPENING.name : words.get('example');
     if (name === null) return void (await page.open(options));

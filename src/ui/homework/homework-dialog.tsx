@@ -1,1 +1,227 @@
-export const HomeworkDialog = (): null => null;
+import { useEffect, useState, type ReactNode } from 'react';
+import { assignmentId, MAX_NAME, type Assignment } from '../../course/homework/assignment.ts';
+import { plainLine } from '../../course/homework/fields.ts';
+import { handInText, MAX_HAND_IN } from '../../course/homework/hand-in.ts';
+import { isHandIn } from '../../course/homework/gradebook.ts';
+import { FileButton } from '../lessons/file-button.tsx';
+import { usePlayer } from '../lessons/player.ts';
+import { DELETION, usePersistence } from '../saved-work/persistence.tsx';
+import { counted } from '../selectors/words.ts';
+import { usePage, useRun } from '../session/use-run.ts';
+import app from '../widgets/app.module.css';
+import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
+import css from './homework.module.css';
+import { openAssignment, openItem } from './open-assignment.ts';
+import {
+  addWork,
+  dated,
+  deleteHomework,
+  isSolved,
+  keyOf,
+  newHandIn,
+  readHomework,
+  useHomework,
+} from './student-work.ts';
+import { parseOwnHandIn, type HandIn, type Work } from './student-work.ts';
+import { headerOf, minutesOf, slugOf } from './titles.ts';
+
+const MAIN = `${app.button} ${app.main}`;
+
+const show = (handIn: HandIn | undefined): void =>
+  useHomework.setState({ offered: undefined, shown: handIn && keyOf(handIn) });
+
+/** The student's view: an assignment that asks for a name, one homework, or the list of all. */
+export function HomeworkDialog(): ReactNode {
+  const { offered, shown, all, problem } = useHomework();
+  useEffect(() => void readHomework(), []);
+  const handIn = all.get(shown ?? '');
+  return (
+    <Modal title={(offered ?? handIn?.assignment)?.title ?? 'My homework'}>
+      {problem !== undefined && (
+        <p className={app.problem} role="alert">
+          {problem}
+        </p>
+      )}
+      {offered ? <Offer assignment={offered} /> : handIn ? <Lessons handIn={handIn} /> : <All />}
+    </Modal>
+  );
+}
+
+function Close(): ReactNode {
+  const run = useRun();
+  return (
+    <button type="button" className={app.button} onClick={() => closeDialog(run)}>
+      Close
+    </button>
+  );
+}
+
+function Stored({ handIns }: { readonly handIns: readonly HandIn[] }): ReactNode {
+  return (
+    <ul className={css.list} aria-label="homework in this browser">
+      {handIns.map((one) => (
+        <li key={keyOf(one)}>
+          <span translate="no">
+            <b>{one.name}</b> <small>{one.assignment.title}</small>
+          </span>
+          <small>
+            {one.works.filter(isSolved).length} of {one.works.length} solved
+          </small>
+          <button type="button" className={app.button} onClick={() => show(one)}>
+            Continue
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Offer({ assignment }: { readonly assignment: Assignment }): ReactNode {
+  const all = useHomework((state) => state.all);
+  const [typed, setTyped] = useState('');
+  const name = plainLine(typed);
+  const { items } = assignment;
+  const begun = [...all.values()].filter((one) => assignmentId(one.assignment) === assignmentId(assignment));
+  return (
+    <form
+      className={css.homework}
+      onSubmit={(event) => {
+        event.preventDefault();
+        const handIn = newHandIn(assignment, name);
+        void addWork(handIn);
+        show(handIn);
+      }}
+    >
+      <p>
+        This homework has {counted(items.length, 'lesson')} and takes about {minutesOf(items)} minutes:{' '}
+        {items.map((item) => headerOf(item).title).join('; ')}.
+      </p>
+      <Stored handIns={begun} />
+      <label>
+        Your name
+        <input
+          autoComplete="name"
+          maxLength={MAX_NAME}
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+        />
+      </label>
+      <p>
+        Write it as your teacher knows it. The name chooses your variant of each lesson, so you cannot change it later.
+      </p>
+      <div className={app.row}>
+        <Close />
+        <button type="submit" className={MAIN} disabled={name === ''}>
+          Start the homework
+        </button>
+      </div>
+    </form>
+  );
+}
+
+function stateOf(work: Work | null | undefined): string {
+  if (!work) return '';
+  if (!isSolved(work)) return `${work.place?.stepsDone ?? 0} of ${counted(work.place?.steps ?? 0, 'step')}`;
+  if (work.shown.length > 0) return 'Shown';
+  return Object.keys(work.hints).length > 0 ? 'Solved with hints' : 'Solved alone';
+}
+
+function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
+  const page = usePage();
+  const run = useRun();
+  const isAtRisk = usePersistence((state) => state.isAtRisk);
+  const [saved, setSaved] = useState<string>();
+  const { name, assignment, works } = handIn;
+  const open = (index: number): void => {
+    // The open lesson first saves its last seconds.
+    usePlayer.getState().player?.keepPlace();
+    const newest = useHomework.getState().all.get(keyOf(handIn)) ?? handIn;
+    openItem(page, newest, index).catch((error: unknown) => complain(run, error));
+  };
+  const save = (): void => {
+    usePlayer.getState().player?.keepPlace();
+    const file = `${slugOf(assignment.title)}-${slugOf(name)}.hand-in.json`;
+    download(file, handInText(dated(useHomework.getState().all.get(keyOf(handIn)) ?? handIn)), 'application/json');
+    setSaved(file);
+  };
+  return (
+    <div className={css.homework}>
+      <p>
+        Homework of <b translate="no">{name}</b>. This browser keeps your work, so you can go on another day.{' '}
+        {isAtRisk && `It may delete it. ${DELETION} A hand-in file brings it back.`}
+      </p>
+      <ol className={css.list} aria-label="lessons of the homework">
+        {assignment.items.map((item, i) => (
+          <li key={i} data-solved={isSolved(works[i]) || undefined}>
+            <b>{headerOf(item).title}</b>
+            <small>{stateOf(works[i]) || `${headerOf(item).minutes} min`}</small>
+            <button type="button" className={app.button} onClick={() => open(i)}>
+              {isSolved(works[i]) ? 'Open' : works[i] ? 'Continue' : 'Start'}
+            </button>
+          </li>
+        ))}
+      </ol>
+      <p role="status">
+        {saved === undefined
+          ? 'Hand in saves one file with your name, your guesses, your use of hints and Show me, and everything that you typed.'
+          : `Give the file ${saved} to your teacher. Kubarium sends nothing.`}
+      </p>
+      <div className={`${app.row} ${css.tools}`}>
+        <Delete handIn={handIn} />
+        <button type="button" className={app.button} onClick={() => show(undefined)}>
+          All homework
+        </button>
+        <Close />
+        <button type="button" className={MAIN} onClick={save}>
+          Hand in
+        </button>
+      </div>
+    </div>
+  );
+}
+
+/** The next student of a shared computer must not find it. */
+function Delete({ handIn }: { readonly handIn: HandIn }): ReactNode {
+  const run = useRun();
+  const [isAsked, setIsAsked] = useState(false);
+  const remove = (): void => {
+    const { player } = usePlayer.getState();
+    if (player?.opening.homework !== undefined) player.close();
+    deleteHomework(keyOf(handIn)).catch((error: unknown) => complain(run, error));
+  };
+  return (
+    <button type="button" className={`${app.button} ${css.first}`} onClick={isAsked ? remove : () => setIsAsked(true)}>
+      {isAsked ? 'Really delete this work' : 'Delete'}
+    </button>
+  );
+}
+
+function All(): ReactNode {
+  const page = usePage();
+  const run = useRun();
+  const all = useHomework((state) => state.all);
+  const take = async (text: string): Promise<void> => {
+    if (!isHandIn(text)) return openAssignment(page, text);
+    const handIn = parseOwnHandIn(text);
+    await addWork(handIn);
+    show(handIn);
+  };
+  return (
+    <div className={css.homework}>
+      <p>
+        Open your teacher's link or assignment file to start. To go on at another computer, open your own hand-in file
+        here.
+      </p>
+      <Stored handIns={[...all.values()]} />
+      <div className={`${app.row} ${css.tools}`}>
+        <FileButton
+          label="Open a file"
+          accept=".json"
+          maxBytes={MAX_HAND_IN}
+          take={(text) => void take(text).catch((error: unknown) => complain(run, error))}
+        />
+        <Close />
+      </div>
+    </div>
+  );
+}

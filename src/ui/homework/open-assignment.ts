@@ -1,1 +1,87 @@
-export const openAssignment: (page: import('../session/page.ts').Page, text: string) => Promise<void> = async () => {};
+// Opens an assignment, and the lessons of a student's homework.
+import { assignmentJson, MAX_ASSIGNMENT, parseAssignment, seedOf } from '../../course/homework/assignment.ts';
+import type { Assignment } from '../../course/homework/assignment.ts';
+import { lessonHash } from '../../course/homework/hand-in.ts';
+import { seal, unseal } from '../../lib/sealed-text.ts';
+import type { Homework } from '../lessons/lesson-run.ts';
+import { CONTINUED, load } from '../lessons/open-lesson.ts';
+import { keptPlace, NO_HELP, readPlace, type Place } from '../lessons/place.ts';
+import { Player } from '../lessons/player.ts';
+import { askToPersist } from '../saved-work/persistence.tsx';
+import { messageOf } from '../session/messages.ts';
+import { optionsOf } from '../session/options.ts';
+import type { Page } from '../session/page.ts';
+import { addWork, dated, keyOf, readHomework, useHomework, type HandIn, type Work } from './student-work.ts';
+
+export const linkOf = (assignment: Assignment): string =>
+  new URL(`#assignment=${seal(JSON.stringify(assignmentJson(assignment)))}`, location.href).href;
+
+/** Throws HomeworkError. */
+export async function openAssignment(page: Page, text: string): Promise<void> {
+  useHomework.setState({ offered: parseAssignment(text), shown: undefined });
+  await readHomework();
+  showDialog(page);
+}
+
+/** Opens `#assignment=…`, or after a reload `#homework=KEY&item=N`. */
+export async function openHomeworkAddress(page: Page, words: URLSearchParams): Promise<void> {
+  const [sealed, key] = [words.get('assignment'), words.get('homework') ?? ''];
+  try {
+    if (sealed !== null) return await openAssignment(page, unseal(sealed, { maxBytes: MAX_ASSIGNMENT }));
+    await readHomework();
+    const handIn = useHomework.getState().all.get(key);
+    if (handIn === undefined) throw new Error("This browser does not have this homework. Open your teacher's link.");
+    await openItem(page, handIn, Number(words.get('item')) - 1, words.get('placement') === 'in-thread');
+  } catch (error) {
+    showDialog(page, messageOf(error));
+  }
+}
+
+function showDialog(page: Page, problem?: string): void {
+  if (page.state.getState().run === undefined) void page.open(optionsOf(1, {}, page.hasDoor));
+  const toast = problem === undefined ? undefined : { text: problem, bad: true };
+  page.state.getState().run?.view.getState().set({ dialog: 'homework', toast });
+}
+
+/** Starts one lesson of a homework, or continues it. Throws an error with a message for the student. */
+export async function openItem(page: Page, handIn: HandIn, index: number, isInThread = false): Promise<void> {
+  const { assignment, name, works } = handIn;
+  const [item, work] = [assignment.items[index], works[index]];
+  if (item === undefined) throw new Error('The homework has no lesson with this number.');
+  const options = page.state.getState().run?.options;
+  const placement = isInThread ? 'in-thread' : options?.fixed === true ? options.placement : undefined;
+  const loaded = await load(item, { placement });
+  const seed = seedOf(assignment, index, name, loaded.lesson);
+  const hash = lessonHash(loaded.text);
+  const homework: Homework = {
+    student: name,
+    help: work ? { hints: work.hints, shown: work.shown } : NO_HELP,
+    keep: keeper(handIn, index, hash, loaded.lesson.steps.length),
+  };
+  const opening = { ...loaded, isDraft: false, seed, homework };
+  // The tab's own place is newer than the stored one by up to two seconds.
+  const own = page.state.getState().opened === 0 ? keptPlace(opening) : undefined;
+  const place = own ?? (work?.lessonHash === hash ? placeIn(work) : undefined);
+  useHomework.setState({ offered: undefined, shown: keyOf(handIn) });
+  askToPersist();
+  new Player(page, opening, place && { ...place, note: CONTINUED });
+  const words = [`homework=${keyOf(handIn)}`, `item=${index + 1}`, placement && `placement=${placement}`];
+  history.replaceState(null, '', `#${words.filter(Boolean).join('&')}`);
+}
+
+const placeIn = ({ place, recording, guesses, hints, shown }: Work): Place | undefined =>
+  place && readPlace({ ...place, recording, guesses, help: { hints, shown } });
+
+/** It writes only after a change. */
+function keeper(handIn: HandIn, index: number, hash: string, steps: number): Homework['keep'] {
+  let last = '';
+  return ({ recording, guesses, help, ...place }, stepsDone) => {
+    const work = { lessonHash: hash, guesses: [...guesses], ...help, place: { ...place, steps, stepsDone } };
+    const state = JSON.stringify([work, recording.epoch, recording.until, recording.inputs.length]);
+    if (state === last) return;
+    last = state;
+    void addWork(
+      dated({ ...handIn, works: handIn.works.map((_, i) => (i === index ? { ...work, recording } : null)) }),
+    );
+  };
+}
