@@ -48,6 +48,15 @@ const COMMANDS: readonly Command[] = [
     },
   },
   {
+    name: 'grade',
+    usage: 'FILE|DIR… [--csv FILE] [--json]',
+    summary: 'Replays the hand-ins of students, also from a ZIP, and prints a row of results for each student.',
+    async run(words) {
+      const { threadGraders } = await import('./commands/grade-thread.ts');
+      process.exitCode = await (await import('./commands/grade.ts')).gradeFiles(words, threadGraders());
+    },
+  },
+  {
     name: 'export',
     usage: 'DIR',
     summary: 'Writes the page as static files for any web server.',

@@ -1,0 +1,31 @@
+// The report as a file for a spreadsheet.
+import { RESULTS, type Grade } from './grade.ts';
+import type { Report, Table } from './report.ts';
+
+/** Excel reads a file without this mark in the system's old encoding. */
+const BYTE_ORDER_MARK = '\ufeff';
+
+export const gradeText = ({ kind, detail }: Grade): string => RESULTS[kind] + (detail === '' ? '' : ` (${detail})`);
+
+/** Each assignment has its own block of lines. The last block lists the files without a row. */
+export function csvOf({ tables, problems }: Report): string {
+  const unread = [['File', 'Problem'], ...problems.map(({ file, message }) => [file, message])];
+  const blocks = [...tables.map(linesOf), ...(problems.length > 0 ? [unread] : [])];
+  const texts = blocks.map((lines) => lines.map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join(''));
+  return BYTE_ORDER_MARK + texts.join('\r\n');
+}
+
+function linesOf({ title, warning, lessons, rows }: Table): string[][] {
+  return [
+    ['Student', ...lessons, 'Right guesses', 'Guesses', 'Notes', 'Date', 'Assignment', 'File'],
+    ...rows.map(({ handIn: { name, date }, grades, right, answered, notes, file }) => [
+      ...[name, ...grades.map(gradeText), String(right), String(answered)],
+      ...[[warning, ...notes].join(' ').trim(), date, title, file],
+    ]),
+  ];
+}
+
+/** A spreadsheet runs a cell that starts like a formula. In many countries, it also starts a cell after a semicolon. */
+function cellOf(text: string): string {
+  return `"${text.replace(/(^|;)(?=[\s"]*[=+\-@])/g, "$1'").replaceAll('"', '""')}"`;
+}

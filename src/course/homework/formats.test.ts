@@ -1,0 +1,54 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { assignmentId, assignmentText, parseAssignment, seedOf } from './assignment.ts';
+import { handInText, lessonHash, parseHandIn } from './hand-in.ts';
+
+const fixture = (name: string): string => readFileSync(join(import.meta.dirname, 'fixtures', name), 'utf8');
+const assignment = parseAssignment(fixture('assignment-1.json'));
+const handIn = parseHandIn(fixture('hand-in-1.json'));
+
+describe('an assignment', () => {
+  it('keeps its id and its seeds in every version', () => {
+    const lesson = { seed: 1, recording: undefined };
+    expect(assignmentId(parseAssignment(assignmentText(assignment)))).toBe('e09b7c103f011bb5');
+    expect(seedOf(assignment, 0, 'Zoë Müller', lesson)).toBe(326);
+    expect(seedOf(assignment, 0, ' zoe\u0308  MÜLLER', lesson)).toBe(326);
+    expect(seedOf(assignment, 0, 'Zoë Müller', { seed: 7, recording: handIn.works[0]?.recording })).toBe(7);
+  });
+
+  it.each([
+    [{ format: 'kubarium-assignment/2' }, 'Update Kubarium'],
+    [{ format: 'kubarium/2' }, 'does not have the format'],
+    [{ title: '\n' }, 'The title of the assignment is missing.'],
+    [{ items: [] }, 'has no lessons'],
+    [{ items: new Array(21).fill({ name: 'tour' }) }, 'more than 20 lessons'],
+    [{ items: [{ name: '../tour' }] }, 'Lesson 1 of the assignment needs'],
+    [{ title: 'x'.repeat(2_000_000) }, 'larger than 2 MB'],
+  ])('rejects change %#', (change, message) => {
+    const text = JSON.stringify({ ...JSON.parse(assignmentText(assignment)), ...change });
+    expect(() => parseAssignment(text)).toThrow(message);
+  });
+});
+
+describe('a hand-in', () => {
+  it('survives its writer, and line ends do not change a lesson', () => {
+    expect(parseHandIn(handInText(handIn))).toEqual(handIn);
+    expect(handIn.assignment).toEqual(assignment);
+    expect(lessonHash('a\r\nb')).toBe(lessonHash('a\nb'));
+  });
+
+  const work = (change: object): object => ({ works: [{ ...handIn.works[0], ...change }, null] });
+  it.each([
+    [{ name: 'x'.repeat(81) }, 'more than 80 characters'],
+    [{ name: '\u001b\u202e' }, "The student's name is missing."],
+    [{ date: '=1+1' }, 'has no date'],
+    [{ works: [null] }, 'one work for each lesson'],
+    [work({ hints: { 0: -1 } }), 'The work on lesson 1 is damaged: "hints"'],
+    [work({ guesses: [['a', {}]] }), '"guesses"'],
+    [work({ shown: true }), '"shown"'],
+    [work({ recording: { format: 'kubarium/2' } }), '"inputs" is missing'],
+  ])('rejects change %#', (change, message) => {
+    expect(() => parseHandIn(JSON.stringify({ ...JSON.parse(handInText(handIn)), ...change }))).toThrow(message);
+  });
+});

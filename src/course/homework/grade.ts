@@ -1,0 +1,46 @@
+// The result of one work. The page and the command show it without the code of a cluster.
+import { MINUTE } from '../../sim/env.ts';
+import type { Assignment } from './assignment.ts';
+import type { Work } from './hand-in.ts';
+
+/** The virtual time of one replay, and its wall time in milliseconds. */
+export const MAX_RUN = 360 * MINUTE;
+export const MAX_REPLAY_MS = 300_000;
+
+/** One lesson of one student. `text`: the lesson as the grader knows it. */
+export interface Task {
+  readonly assignment: Assignment;
+  readonly index: number;
+  readonly student: string;
+  readonly text: string;
+  readonly work: Work;
+}
+
+export interface Answer {
+  /** The name of the prediction. */
+  readonly name: string;
+  readonly question: string;
+  readonly isRight: boolean;
+}
+
+export const RESULTS = {
+  alone: 'solved alone',
+  hints: 'solved with hints',
+  shown: 'shown',
+  unsolved: 'not solved',
+  uncheckable: 'not checkable',
+  waiting: 'not graded yet',
+} as const;
+
+export interface Grade {
+  readonly kind: keyof typeof RESULTS;
+  /** `2 hints`, `1 of 4 steps`, or the reason why the work is not checkable. May be empty. */
+  readonly detail: string;
+  readonly answers: readonly Answer[];
+  /** Two runs with a common mark are equal. */
+  readonly marks: readonly string[];
+}
+
+export const plainGrade = (kind: Grade['kind'], detail = ''): Grade => ({ kind, detail, answers: [], marks: [] });
+
+export const uncheckable = (reason: string): Grade => plainGrade('uncheckable', reason);

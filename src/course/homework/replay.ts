@@ -1,0 +1,133 @@
+// Replays one work and judges it again. It runs in a worker.
+import { Cluster } from '../../cluster/cluster.ts';
+import { createGuard } from '../../cluster/guard.ts';
+import { programs } from '../../cluster/programs.ts';
+import { actionsOf } from '../../cluster/proof/actions.ts';
+import { READ } from '../../cluster/queries/facts.ts';
+import { fillPlaceholders } from '../../cluster/queries/value.ts';
+import { parseTopology } from '../../cluster/topology.ts';
+import { stableStringify } from '../../lib/json.ts';
+import { BUILD } from '../../sim/build.ts';
+import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
+import { drainTrace } from '../../sim/kernel/trace.ts';
+import { createInThread } from '../../sim/placement/in-thread.ts';
+import type { Placement } from '../../sim/placement/placement.ts';
+import type { Recording } from '../../sim/session.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
+import { Judge } from '../judge.ts';
+import { parseLesson } from '../parse.ts';
+import { isRightGuess } from '../verdict.ts';
+import { hashOf, seedOf } from './assignment.ts';
+import { HomeworkError, plainLine } from './fields.ts';
+import { MAX_RUN, uncheckable, type Answer, type Grade, type Task } from './grade.ts';
+import { lessonHash, type Work } from './hand-in.ts';
+import { checkStart, followSetUp, type Replay } from './set-up.ts';
+
+/** The grader's steps can begin a moment later than those of the page. */
+const GRACE = 2 * SECOND;
+
+/** Gives a grade for every work. Throws only if the simulation fails. */
+export async function gradeWork(task: Task, maxRun: Micros = MAX_RUN): Promise<Grade> {
+  const { assignment, index, student, text, work } = task;
+  const { lesson, mistakes } = parseLesson(text);
+  if (lesson === undefined) return uncheckable(`Line ${mistakes[0]?.line} of the lesson has a mistake.`);
+  const seed = seedOf(assignment, index, student, lesson);
+  const placement = createInThread(programs);
+  let failure: string | undefined;
+  const guard = createGuard((said) => (failure = said));
+  const judge = new Judge(lesson, seed, undefined, guard);
+  try {
+    checkStart(lesson, seed, work.recording);
+    const see = (event: TraceEvent): void => guard("The lesson's judge", () => judge.see(event));
+    const replay = replayOf(work.recording, judge, { see, placement, maxRun });
+    const start = await followSetUp(judge, replay);
+    const end = work.recording.until + GRACE;
+    while (!isSolved(judge) && replay.cluster.now < end) await replay.runTo(Math.min(end, replay.cluster.now + SECOND));
+    const grade = gradeOf(judge, task, start.at);
+    const doubt = ageOf(task) ?? failure;
+    if (grade.kind !== 'unsolved' || doubt === undefined) return grade;
+    return { ...grade, kind: 'uncheckable', detail: `${doubt} The replay does not solve the lesson.` };
+  } catch (error) {
+    if (!(error instanceof HomeworkError)) throw error;
+    return uncheckable([ageOf(task), error.message].filter(Boolean).join(' '));
+  } finally {
+    placement.stop();
+  }
+}
+
+interface Setting {
+  readonly see: (event: TraceEvent) => void;
+  readonly placement: Placement;
+  readonly maxRun: Micros;
+}
+
+function replayOf(recording: Recording, judge: Judge, { see, placement, maxRun }: Setting): Replay {
+  const { seed, epoch, inputs, choices } = recording;
+  const topology = parseTopology(recording.topology);
+  const onTrace = (events: readonly TraceEvent[]): void => events.forEach(see);
+  const cluster = new Cluster({ seed, epoch, inputs, choices, topology, placement, onTrace });
+  const { trace } = cluster.kernel.world;
+  trace.only = new Set([...READ, 'packet']);
+  return {
+    cluster,
+    async runTo(at) {
+      if (at > maxRun) throw new HomeworkError(`The replay stops after ${maxRun / MINUTE} minutes of the run.`);
+      await cluster.runUntilTime(at);
+      // A paused page has also seen the last records.
+      const last = drainTrace(trace, cluster.now, true);
+      cluster.view.fold(last);
+      onTrace(last);
+      judge.reach(cluster.now);
+    },
+  };
+}
+
+const stepsDone = ({ results }: Judge): number => results.filter(({ doneAt }) => doneAt !== undefined).length;
+const isSolved = (judge: Judge): boolean => stepsDone(judge) === judge.lesson.steps.length;
+
+/** The reason why a replay may differ from the student's run. */
+function ageOf({ text, work }: Task): string | undefined {
+  if (work.lessonHash !== lessonHash(text)) return 'The student had another version of the lesson.';
+  return work.recording.build === BUILD ? undefined : 'The student had another version of Kubarium.';
+}
+
+function gradeOf(judge: Judge, { text, work }: Task, start: Micros): Grade {
+  const hints = Object.values(work.hints).reduce((sum, count) => sum + count, 0);
+  const shown = new Set(work.shown).size;
+  const steps = judge.lesson.steps.length;
+  // Another text may have other questions, or another order of options.
+  const answers = work.lessonHash === lessonHash(text) ? answersOf(judge, work) : [];
+  const found = { answers, marks: marksOf(judge, work, start) };
+  if (!isSolved(judge)) return { ...found, kind: 'unsolved', detail: `${stepsDone(judge)} of ${count(steps, 'step')}` };
+  if (shown > 0) return { ...found, kind: 'shown', detail: `${shown} of ${count(steps, 'step')}` };
+  return hints > 0
+    ? { ...found, kind: 'hints', detail: count(hints, 'hint') }
+    : { ...found, kind: 'alone', detail: '' };
+}
+
+const count = (number: number, thing: string): string => `${number} ${thing}${number === 1 ? '' : 's'}`;
+
+/** The facts come from the replay. A `needed` prediction has none, because it takes further runs. */
+function answersOf({ lesson, results }: Judge, work: Work): Answer[] {
+  const guesses = new Map(work.guesses);
+  return lesson.steps.flatMap(({ predictions }, i) =>
+    predictions.flatMap((prediction): Answer[] => {
+      const { name } = prediction;
+      const [guess, fact] = [guesses.get(name) ?? undefined, results[i]?.facts[name]];
+      if (guess === undefined || fact === undefined) return [];
+      const question = plainLine(fillPlaceholders(prediction.question, () => '…'));
+      return [{ name, question, isRight: isRightGuess(prediction, guess, fact) }];
+    }),
+  );
+}
+
+/**
+ * A hash of the student's own actions with their times. The page waits for the first action at a fixed time, and Show me acts at fixed
+ * times. So only later actions outside of shown steps tell two students apart.
+ */
+function marksOf({ results }: Judge, { recording, shown }: Work, start: Micros): string[] {
+  const isOwn = (at: Micros): boolean => !shown.includes(results.findLastIndex(({ since }) => since <= at + 1));
+  const own = actionsOf(recording.inputs.filter(({ at }) => at >= start && isOwn(at)));
+  const span = (own.at(-1)?.at ?? 0) - (own[0]?.at ?? 0);
+  return span < SECOND ? [] : [hashOf(stableStringify(own.map(({ at, text }) => [at, text])))];
+}

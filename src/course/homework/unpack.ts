@@ -1,0 +1,101 @@
+// Turns the files that a teacher gives into texts. Each of them may be a ZIP, and may be hostile.
+import { concatBytes } from '@noble/hashes/utils.js';
+import { Inflate, Unzip, UnzipPassThrough } from 'fflate';
+import { decodeText } from '../../lib/decode-text.ts';
+import { HomeworkError } from './fields.ts';
+import { MAX_HAND_IN } from './hand-in.ts';
+
+/** Bytes of a ZIP, both packed and unpacked. */
+export const MAX_ZIP = 200_000_000;
+export const MAX_ZIP_FILES = 2_000;
+/** DEFLATE makes at most 4 MB of this many bytes. */
+const PIECE = 4_096;
+const DEFLATE = 8;
+const TOO_LARGE = `The file is larger than ${MAX_HAND_IN / 1e6} MB.`;
+
+/** A file on a disk or in the browser. */
+export interface Source {
+  readonly name: string;
+  readonly size: number;
+  read(): Promise<Uint8Array>;
+}
+
+export type Unpacked = { readonly file: string } & ({ readonly text: string } | { readonly problem: string });
+
+/** Folders, and the files that macOS and Windows add by themselves. */
+export const isClutter = (path: string): boolean => /\/$|(?:^|\/)(?:\.[^./][^/]*|Thumbs\.db|desktop\.ini)$/.test(path);
+
+const isZip = (bytes: Uint8Array): boolean => bytes[0] === 0x50 && bytes[1] === 0x4b && (bytes[2] ?? 0) <= 5;
+
+/** One entry for a plain file, and one for each file of a ZIP. */
+export async function unpack(source: Source): Promise<Unpacked[]> {
+  const { name: file, size } = source;
+  if (size > MAX_ZIP) return [{ file, problem: `The file is larger than ${MAX_ZIP / 1e6} MB.` }];
+  try {
+    const bytes = await source.read();
+    return isZip(bytes) ? unzip(file, bytes) : [textOf(file, bytes)];
+  } catch (error) {
+    return [{ file, problem: `The file cannot be read: ${messageOf(error)}` }];
+  }
+}
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+function textOf(file: string, bytes: Uint8Array): Unpacked {
+  if (bytes.length > MAX_HAND_IN) return { file, problem: TOO_LARGE };
+  if (isZip(bytes)) return { file, problem: 'The file is a ZIP inside a ZIP. Unpack it first.' };
+  return { file, text: decodeText(bytes) };
+}
+
+/** Leaves the data packed, so that `inflate` can stop in the middle of a file. */
+class KeepPacked extends UnzipPassThrough {
+  static override compression = DEFLATE;
+}
+
+function unzip(name: string, bytes: Uint8Array): Unpacked[] {
+  const found: Unpacked[] = [];
+  const budget = { bytes: MAX_ZIP, files: MAX_ZIP_FILES };
+  const reader = new Unzip((entry) => {
+    if (budget.bytes < 0 || --budget.files < 0)
+      throw new HomeworkError(`it has more than ${MAX_ZIP_FILES} files or ${MAX_ZIP / 1e6} MB`);
+    const file = `${name}/${entry.name}`;
+    if (entry.compression !== 0 && entry.compression !== DEFLATE)
+      return void found.push({ file, problem: 'The ZIP packs this file with an unknown method.' });
+    const pieces: Uint8Array[] = [];
+    entry.ondata = (error, piece, isLast) => {
+      if (error !== null) throw error;
+      pieces.push(piece);
+      if (!isLast || isClutter(entry.name)) return;
+      const data = concatBytes(...pieces);
+      budget.bytes -= data.length;
+      found.push(entry.compression === DEFLATE ? inflate(file, data, budget) : textOf(file, data));
+    };
+    entry.start();
+  });
+  reader.register(KeepPacked);
+  try {
+    reader.push(bytes, true);
+  } catch (error) {
+    found.push({ file: name, problem: `The rest of this ZIP was not read: ${messageOf(error)}.` });
+  }
+  return found.length > 0 ? found : [{ file: name, problem: 'The ZIP has no files.' }];
+}
+
+/** Counts the bytes, because a ZIP can lie about its sizes. */
+function inflate(file: string, data: Uint8Array, budget: { bytes: number }): Unpacked {
+  const pieces: Uint8Array[] = [];
+  let size = 0;
+  const stream = new Inflate((piece) => {
+    size += piece.length;
+    if (piece.length > 0) pieces.push(piece);
+  });
+  try {
+    for (let start = 0; start < data.length && size <= MAX_HAND_IN; start += PIECE)
+      stream.push(data.subarray(start, start + PIECE), start + PIECE >= data.length);
+    return size > MAX_HAND_IN ? { file, problem: TOO_LARGE } : textOf(file, concatBytes(...pieces));
+  } catch (error) {
+    return { file, problem: `The file is damaged or has a password: ${messageOf(error)}.` };
+  } finally {
+    budget.bytes -= size;
+  }
+}
