@@ -20,7 +20,7 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
   const story = page.getByRole('region', { name: 'story' });
   const provers = (): Promise<number> =>
     Promise.all(page.workers().map((worker) => worker.evaluate(() => self.name).catch(() => ''))).then(
-      (names) => names.filter((name) => name === 'proof').length,
+      (names) => names.filter((name) => name === 'replay').length,
     );
 
   // The proof's code waits here, so the test can cancel it on a machine of any speed.

@@ -18,7 +18,6 @@ import { createWorkers, type WorkerFactory, type WorkerPort } from '../src/sim/p
 import type { Follower, Placement } from '../src/sim/placement/placement.ts';
 import type { Machines, Session } from '../src/sim/session.ts';
 import type { HubSession } from '../src/sim/session-options.ts';
-import type { Prover } from '../src/ui/proof/prover.ts';
 import { createFlowControl } from '../src/ui/session/flow-control.ts';
 import { followLaptop } from '../src/ui/session/laptop-files.ts';
 import { connectDoor, DoorLink } from '../src/ui/session/door-link.ts';
@@ -26,6 +25,7 @@ import type { DoorState } from '../src/ui/session/door.ts';
 import { BATCH, type HubRun, type HubWorker } from '../src/ui/session/hub.ts';
 import { hasModuleWorkers } from '../src/ui/session/module-workers.ts';
 import { isLarge } from '../src/ui/session/placement.ts';
+import type { Replayer } from '../src/ui/session/replay-pool.ts';
 
 type Start = (name: string) => Worker;
 
@@ -199,12 +199,13 @@ const hub: HubWorker = {
   },
 };
 
-/** The page starts this file once more for each proof. */
-const prover: Prover = {
+/** The page starts this file once more for each worker of its pool. */
+const replayer: Replayer = {
   prove: async (...args) => (await import('../src/ui/proof/prover.ts')).proveInWorker(...args),
+  grade: async (task) => (await import('../src/course/homework/replay.ts')).gradeWork(task),
 };
 
 // The page shows it. An `error` event would end all runs.
 addEventListener('unhandledrejection', ({ reason }) => postMessage({ unhandled: String(reason) }));
 
-expose({ ...hub, ...prover });
+expose({ ...hub, ...replayer });

@@ -1,22 +1,22 @@
-import { proxy, wrap } from 'comlink';
+import { proxy } from 'comlink';
 import type { Progress } from '../../cluster/proof/proof.ts';
 import { explain } from '../explanations/questions/index.ts';
 import type { Step } from '../explanations/why.ts';
 import { messageOf } from '../session/messages.ts';
+import { replayPool } from '../session/replay-pool.ts';
 import { useProof, type ProofRequest, type ProofStatus } from './proof-store.ts';
-import type { Prover } from './prover.ts';
 
-let worker: Worker | undefined;
-/** The request that the worker has. */
+let ending = new AbortController();
+/** The request that the pool has. */
 let working: ProofRequest | undefined;
 
-/** Keeps one worker while a proof runs, and none otherwise. */
+/** Keeps one worker of the pool while a proof runs, and none otherwise. */
 export function followProof(): void {
   const { request, status } = useProof.getState();
   const wanted = status.kind === 'running' ? request : undefined;
   if (wanted === working) return;
-  worker?.terminate();
-  worker = undefined;
+  ending.abort();
+  ending = new AbortController();
   working = wanted;
   if (wanted === undefined) return;
   const tell = (next: ProofStatus): void => {
@@ -28,17 +28,11 @@ export function followProof(): void {
 async function prove(request: ProofRequest, tell: (status: ProofStatus) => void): Promise<void> {
   const { run, effect, only } = request;
   const steps = stepsOf(request).filter(({ by }) => by !== 'future');
-  // The hub's file has all programs, and the browser has loaded it already.
-  worker = new Worker(new URL('../../../workers/hub.ts', import.meta.url), { type: 'module', name: 'proof' });
-  worker.addEventListener('error', (event) => {
-    event.preventDefault();
-    tell({ kind: 'failed', error: event instanceof ErrorEvent ? event.message : 'Its thread could not be loaded.' });
-  });
-  const prover = wrap<Prover>(worker);
   const recording = run.work.recording();
   if (recording === undefined) throw new Error('The cluster is still starting.');
   const onProgress = proxy((progress: Progress) => tell({ kind: 'running', progress }));
-  tell({ kind: 'done', steps, proof: await prover.prove(recording, effect, only, onProgress) });
+  const proof = await replayPool.run((worker) => worker.prove(recording, effect, only, onProgress), ending.signal);
+  tell({ kind: 'done', steps, proof });
 }
 
 function stepsOf({ run, steps, target }: ProofRequest): readonly Step[] {

@@ -8,7 +8,7 @@ import type { Recording } from '../../sim/session.ts';
 /** Milliseconds between two reports. Each one draws the card again. */
 const PROGRESS_INTERVAL = 100;
 
-/** Runs in a worker of its own. */
+/** Runs in a worker of the pool. */
 export async function proveInWorker(
   recording: Recording,
   effect: Effect,
@@ -23,8 +23,4 @@ export async function proveInWorker(
   };
   const choices = await choicesFor(recording);
   return prove({ ...recording, choices }, effect, { only, onProgress });
-}
-
-export interface Prover {
-  readonly prove: typeof proveInWorker;
 }

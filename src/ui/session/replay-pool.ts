@@ -1,0 +1,32 @@
+// The page's workers for runs that nobody watches. Proofs and the grading of homework share them.
+import { wrap, type Remote } from 'comlink';
+import type { Grade, Task } from '../../course/homework/grade.ts';
+import type { Named } from '../../cluster/proof/actions.ts';
+import type { Effect } from '../../cluster/proof/effect.ts';
+import type { Progress, Proof } from '../../cluster/proof/proof.ts';
+import { JobPool, type PoolThread } from '../../sim/placement/job-pool.ts';
+import type { Recording } from '../../sim/session.ts';
+import { isSmallDevice } from './device.ts';
+
+/** The functions of `workers/hub.ts` in the pool. */
+export interface Replayer {
+  prove(run: Recording, effect: Effect, only: Named | undefined, tell: (progress: Progress) => unknown): Promise<Proof>;
+  grade(task: Task): Promise<Grade>;
+}
+
+/** Each worker holds a whole cluster in its memory. */
+const MOST_WORKERS = isSmallDevice() ? 2 : 16;
+
+export const replayPool = new JobPool(Math.min(MOST_WORKERS, navigator.hardwareConcurrency || 1), startWorker);
+
+function startWorker(): PoolThread<Remote<Replayer>> {
+  // The hub's file has all programs, and the browser has loaded it already.
+  const worker = new Worker(new URL('../../../workers/hub.ts', import.meta.url), { type: 'module', name: 'replay' });
+  const failure = new Promise<never>((_, reject) => {
+    worker.addEventListener('error', (event) => {
+      event.preventDefault();
+      reject(new Error(event instanceof ErrorEvent ? event.message : 'Its thread could not be loaded.'));
+    });
+  });
+  return { api: wrap<Replayer>(worker), failure, terminate: () => worker.terminate() };
+}
