@@ -29,7 +29,7 @@ export function DropZone(): ReactNode {
   return (
     isOver && (
       <div className={css.drop}>
-        Drop files or folders for the laptop, or a recording, a lesson or your progress to open it
+        Drop files or folders for the laptop, or a recording, a lesson, homework or your progress to open it
       </div>
     )
   );

@@ -22,13 +22,16 @@ const TOO_MUCH = `No file was copied. The limit is ${FILE_LIMITS}.`;
 /** A path below the home directory, and the file for it. */
 export type Picked = readonly [string, File];
 
-/** Opens a single recording, lesson or progress file outside of a folder. Copies everything else to the laptop. */
+/** Grades hand-ins. Opens a single recording, lesson, assignment or progress file outside of a folder. Copies everything else to the laptop. */
 export async function takeFiles(page: Page, run: Run, picked: readonly Picked[]): Promise<void> {
   const files = picked.filter(([path]) => !SKIPPED.test(path));
+  if (await takeHandIns(run, files)) return;
   const megabytes = files.reduce((sum, [, { size }]) => sum + size, 0) / 1_000_000;
   const [only] =
     files.length === 1 && megabytes <= MAX_RECORDING_MB ? files.filter(([path]) => !path.includes('/')) : [];
   const text = only === undefined ? '' : await textOf(only[1]);
+  if (/^\s*\{/.test(text) && /"format"\s*:\s*"kubarium-assignment\//.test(text))
+    return (await import('../homework/open-assignment.ts')).openAssignment(page, text);
   if (text.trimStart().startsWith('{') && /"format"\s*:\s*"kubarium\//.test(text))
     return openShared(page, parseRecording(text));
   if (only !== undefined && isProgressFile(text)) return takeProgress(run, only[1]);
@@ -37,6 +40,20 @@ export async function takeFiles(page: Page, run: Run, picked: readonly Picked[])
   if (files.length === 0) throw new Error('There is no file to copy.');
   const texts = await Promise.all(files.map(async ([path, file]) => [path, await textOf(file)] as const));
   await writeFiles(run, new Map(texts), picked.length > files.length ? ', without .git and node_modules' : '');
+}
+
+/** Returns false if the files are for another purpose. The open table of grades takes all files. */
+async function takeHandIns(run: Run, files: readonly Picked[]): Promise<boolean> {
+  const heads = await Promise.all(
+    files.map(([path, file]) => (/\.json$/i.test(path) ? textOf(file.slice(0, 200)) : '')),
+  );
+  const isSure = run.view.getState().dialog === 'grades' || heads.some((head) => head.includes('"kubarium-hand-in/'));
+  const zips = files.filter(([path]) => /\.zip$/i.test(path));
+  if (!isSure && zips.length === 0) return false;
+  const { gradeFiles, hasHandIn } = await import('../homework/grading.ts');
+  if (!isSure && !(await hasHandIn(zips))) return false;
+  await gradeFiles(run, files);
+  return true;
 }
 
 /** The list of lessons shows the result. */
@@ -50,7 +67,7 @@ export async function takeProgress({ view }: Run, file: File): Promise<void> {
 const isLesson = (path: string, text: string): boolean =>
   path.endsWith('.md') && text.startsWith('---') && /^(?:`{3,}|~{3,}) *(?:setup|predict|until)\b/m.test(text);
 
-const textOf = async (file: File): Promise<string> => decodeText(new Uint8Array(await file.arrayBuffer()));
+const textOf = async (file: Blob): Promise<string> => decodeText(new Uint8Array(await file.arrayBuffer()));
 
 export async function writeFiles(run: Run, files: Files, remark = ''): Promise<void> {
   if (run.state.getState().session === undefined) return tell(run, 'The cluster is still starting', true);

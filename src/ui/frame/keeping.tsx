@@ -17,6 +17,7 @@ import app from '../widgets/app.module.css';
 import { late } from '../widgets/boundary.tsx';
 import { DropZone } from '../files/drop-zone.tsx';
 import { FilesDialog } from '../files/files-dialog.tsx';
+import { GradesCard } from '../homework/grades-card.tsx';
 import css from '../widgets/keeping.module.css';
 import { download } from '../widgets/modal.tsx';
 import { OfflineCard } from '../saved-work/offline-choice.tsx';
@@ -59,6 +60,7 @@ export function Keeping(): ReactNode {
       <div className={css.cards}>
         <ContinueCard />
         <StorageCard />
+        <GradesCard />
         <InvitationCard />
         <DifferenceCard />
         {hangs ? <HangCard /> : replaying && <ReplayCard />}

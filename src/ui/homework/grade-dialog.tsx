@@ -1,1 +1,112 @@
-export const GradeDialog = (): null => null;
+import type { ReactNode } from 'react';
+import { csvOf } from '../../course/homework/csv.ts';
+import type { Report } from '../../course/homework/report.ts';
+import type { Picked } from '../files/user-files.ts';
+import { useRun } from '../session/use-run.ts';
+import app from '../widgets/app.module.css';
+import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
+import { GradeTable } from './grade-table.tsx';
+import css from './grades.module.css';
+import { useGrades } from './grades-store.ts';
+import { cancelGrading, clearGrades, gradeFiles } from './grading.ts';
+
+/** The teacher's view of the hand-ins. */
+export function GradeDialog(): ReactNode {
+  const run = useRun();
+  const { report, isBusy } = useGrades();
+  const grade = (files: readonly Picked[]): void =>
+    void gradeFiles(run, files).catch((error: unknown) => complain(run, error));
+  return (
+    <Modal title="Grade homework">
+      <p>
+        {report === undefined
+          ? 'Drop the hand-ins or a ZIP of them here, with your assignment file. Kubarium replays each run and judges it again. The files stay on this computer.'
+          : "Click a result to open the student's run. Hints, Show me and guesses are the student's own report."}
+      </p>
+      {report !== undefined && <Progress report={report} isBusy={isBusy} resume={() => grade([])} />}
+      <div className={css.results}>{report !== undefined && <Results report={report} />}</div>
+      <div className={`${app.row} ${css.tools}`}>
+        <label className={`${app.button} ${css.file}`}>
+          Add hand-ins
+          <input
+            type="file"
+            multiple
+            className="visually-hidden"
+            onChange={({ target }) => {
+              grade([...(target.files ?? [])].map((file) => [file.name, file]));
+              target.value = '';
+            }}
+          />
+        </label>
+        {report !== undefined && (
+          <>
+            <button
+              type="button"
+              className={app.button}
+              disabled={isBusy}
+              onClick={() => download('grades.csv', csvOf(report), 'text/csv')}
+            >
+              Download CSV
+            </button>
+            <button type="button" className={app.button} onClick={clearGrades}>
+              Clear
+            </button>
+          </>
+        )}
+        <button type="button" className={`${app.button} ${css.last}`} onClick={() => closeDialog(run)}>
+          Close
+        </button>
+      </div>
+    </Modal>
+  );
+}
+
+interface ProgressProps {
+  readonly report: Report;
+  readonly isBusy: boolean;
+  readonly resume: () => void;
+}
+
+function Progress({ report: { graded, total }, isBusy, resume }: ProgressProps): ReactNode {
+  const isLeft = graded < total;
+  const idle =
+    total === 0 ? 'There is no hand-in to grade.' : isLeft ? 'You cancelled the grading.' : 'All works are graded.';
+  return (
+    <div className={css.progress}>
+      <span role="status">{!isBusy ? idle : isLeft ? 'Kubarium replays the runs.' : 'Kubarium reads the files.'}</span>
+      {isLeft && (
+        <>
+          <progress aria-label="graded works" value={graded} max={total} />
+          <span>
+            {graded} of {total}
+          </span>
+          <button type="button" className={app.button} onClick={isBusy ? cancelGrading : resume}>
+            {isBusy ? 'Cancel' : 'Continue'}
+          </button>
+        </>
+      )}
+    </div>
+  );
+}
+
+function Results({ report: { tables, problems } }: { readonly report: Report }): ReactNode {
+  return (
+    <>
+      {problems.length > 0 && (
+        <section className={css.warning}>
+          <h3>Files that were not graded</h3>
+          <ul aria-label="Files that were not graded">
+            {problems.map(({ file, message }, i) => (
+              <li key={i}>
+                <b translate="no">{file}</b>: {message}
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {tables.map((table) => (
+        <GradeTable key={table.id} table={table} />
+      ))}
+    </>
+  );
+}

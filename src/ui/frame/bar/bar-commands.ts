@@ -31,7 +31,7 @@ export const MENU_COMMANDS: readonly (readonly Command[])[] = [
     opens('Search the commands', 'commands', 'Control+K'),
     { name: 'Questions', act: ({ run }) => ask(run, { kind: 'run' }) },
   ],
-  [opens('Saved runs', 'saved'), opens('Branches', 'branches')],
+  [opens('Saved runs', 'saved'), opens('Branches', 'branches'), opens('Grade homework', 'grades')],
   [opens('New cluster', 'reset'), EMPTY_CLUSTER, CONNECT, opens('Threads', 'threads')],
 ];
 

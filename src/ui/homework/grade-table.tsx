@@ -1,0 +1,95 @@
+import type { ReactNode } from 'react';
+import { RESULTS, type Grade } from '../../course/homework/grade.ts';
+import type { Row, Table } from '../../course/homework/report.ts';
+import type { Recording } from '../../sim/session.ts';
+import { usePage } from '../session/use-run.ts';
+import { openShared } from '../share/open-shared.ts';
+import css from './grades.module.css';
+import { useGrades } from './grades-store.ts';
+
+/** The hand-ins of one assignment. */
+export function GradeTable({ table }: { readonly table: Table }): ReactNode {
+  const { title, warning, lessons, rows, questions } = table;
+  return (
+    <section>
+      <h3>{title}</h3>
+      {warning !== '' && (
+        <p className={css.warning} role="alert">
+          {warning}
+        </p>
+      )}
+      <div className={css.scroller} role="region" aria-label={`Results of ${title}`} tabIndex={0}>
+        <table aria-label={title}>
+          <thead>
+            <tr>
+              {['Student', ...lessons, 'Right guesses', 'Notes'].map((head, i) => (
+                <th key={i} scope="col">
+                  {head}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row, i) => (
+              <StudentRow key={i} row={row} lessons={lessons} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {questions.length > 0 && (
+        <>
+          <h4>Questions that most got wrong</h4>
+          <ol aria-label="Questions that most got wrong">
+            {questions.map(({ lesson, question, wrong, answered }, i) => (
+              <li key={i}>
+                <b>
+                  {wrong} of {answered} wrong:
+                </b>{' '}
+                {question} <small>{lesson}</small>
+              </li>
+            ))}
+          </ol>
+        </>
+      )}
+    </section>
+  );
+}
+
+function StudentRow({ row, lessons }: { readonly row: Row; readonly lessons: readonly string[] }): ReactNode {
+  const { file, handIn, grades, right, answered, notes } = row;
+  return (
+    <tr>
+      <th scope="row" title={file}>
+        <bdi translate="no">{handIn.name}</bdi> <small>{handIn.date.slice(0, 10)}</small>
+      </th>
+      {grades.map((grade, i) => (
+        <td key={i}>
+          <Result grade={grade} recording={handIn.works[i]?.recording} student={`${handIn.name}: ${lessons[i]}`} />{' '}
+          <small>{grade.detail}</small>
+        </td>
+      ))}
+      <td>{answered > 0 && `${right} of ${answered}`}</td>
+      <td className={css.notes}>{notes.join(' ')}</td>
+    </tr>
+  );
+}
+
+interface ResultProps {
+  readonly grade: Grade;
+  readonly recording: Recording | undefined;
+  readonly student: string;
+}
+
+function Result({ grade: { kind }, recording, student }: ResultProps): ReactNode {
+  const page = usePage();
+  if (recording === undefined) return <span data-result={kind}>{RESULTS[kind]}</span>;
+  const open = (): void => {
+    void openShared(page, recording);
+    useGrades.setState({ opened: page.state.getState().opened, student });
+  };
+  return (
+    <button type="button" data-result={kind} title={`Open the run of ${student}`} onClick={open}>
+      {RESULTS[kind]}
+    </button>
+  );
+}

@@ -1,0 +1,15 @@
+import { create } from 'zustand';
+import type { Report } from '../../course/homework/report.ts';
+
+export interface GradesState {
+  /** Undefined: the teacher has given no file. */
+  readonly report?: Report | undefined;
+  readonly isBusy: boolean;
+  /** The page's count of opened runs when it opened a student's run. */
+  readonly opened?: number | undefined;
+  /** The name and the lesson of that run. */
+  readonly student?: string;
+}
+
+/** The grades outlast their dialog and the page's runs. A reload forgets them. */
+export const useGrades = create<GradesState>()(() => ({ isBusy: false }));
