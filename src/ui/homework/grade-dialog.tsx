@@ -92,6 +92,9 @@ function Progress({ report: { graded, total }, isBusy, resume }: ProgressProps):
 function Results({ report: { tables, problems } }: { readonly report: Report }): ReactNode {
   return (
     <>
+      {tables.length > 1 && (
+        <p className={css.warning}>The files contain {tables.length} different assignments. Each has its own table.</p>
+      )}
       {problems.length > 0 && (
         <section className={css.warning}>
           <h3>Files that were not graded</h3>
