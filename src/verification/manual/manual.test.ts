@@ -59,6 +59,7 @@ import { MAX_FILES, MAX_PATH_DEPTH, MAX_STORED } from '../../unix/file-limits.ts
 import { OUTPUT_RATE } from '../../unix/paced-output.ts';
 import { MAX_PROCESSES } from '../../unix/shell/forks.ts';
 import { MAX_NESTING } from '../../unix/shell/interpreter.ts';
+import { CKA, CKAD, curriculumList, KCNA } from './curricula.testing.ts';
 import { lessonList } from './lesson-list.testing.ts';
 import { code, codeBlock, DOCS, names, PAGE_FILES, readPage, table } from './pages.testing.ts';
 
@@ -152,6 +153,8 @@ function imagesByRegistry(): string {
 const IDLE_SESSION = { laptop: { etcdEndpoints: [] } } as unknown as Session;
 
 const LISTS: Readonly<Record<string, () => string>> = {
+  cka: () => curriculumList(CKA),
+  ckad: () => curriculumList(CKAD),
   commands: () => names(Object.keys(laptopCommands(IDLE_SESSION)).sort()),
   examples: () =>
     EXAMPLES.map(({ title, name, shows, files, steps }, index) =>
@@ -175,6 +178,7 @@ const LISTS: Readonly<Record<string, () => string>> = {
     `The registry has ${count(simulated.length)} repositories with a shell, a model or a component, and ${count(standIns.length)} with a stand-in.`,
   'image-yaml': () => codeBlock('yaml', samples['image.yaml'] ?? ''),
   images: imagesByRegistry,
+  kcna: () => curriculumList(KCNA),
   kinds: () => names([...new Set(KINDS.map(({ kind }) => kind))].sort()),
   keys: () =>
     table([
@@ -232,6 +236,10 @@ describe('the manual', () => {
       expect(broken).toEqual([]);
     },
   );
+
+  it('maps no competency to a lesson that does not exist', () => {
+    expect(() => curriculumList({ Storage: [['Volumes', 'tour no-such-lesson']] })).toThrow('"no-such-lesson"');
+  });
 
   it('names every parameter of the address', () => {
     const read = matches(source('ui/share/share-link.ts') + source('ui/frame/start.tsx'), /words\.get\('(\w+)'\)/g);

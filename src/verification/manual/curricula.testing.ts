@@ -1,0 +1,126 @@
+// Maps the exam curricula of the CNCF to the lessons. docs/curricula.md names their source and their versions.
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { lessonName } from '../../course/header.ts';
+import { code, DOCS, table } from './pages.testing.ts';
+
+/** `lessons`: names with spaces between them. `missing`: the part of the competency that no lesson teaches. */
+type Competency = readonly [subject: string, lessons: string, missing?: string];
+
+/** By the name of a domain, with its weight in the exam. */
+type Curriculum = Readonly<Record<string, readonly Competency[]>>;
+
+export const CKAD: Curriculum = {
+  'Application design and build (20 %)': [
+    ['Building and changing images', 'own-image'],
+    ['Choosing a kind of workload', 'first-deployment jobs stateful-sets', 'DaemonSets'],
+    ['Pods with several containers', 'init-containers stuck-at-start'],
+    ['Persistent and ephemeral volumes', 'init-containers volumes stateful-sets no-database'],
+  ],
+  'Application deployment (20 %)': [
+    ['Release strategies', 'canary', 'Blue/green'],
+    ['Deployments and rolling updates', 'first-deployment it-comes-back bad-image'],
+    ['Installing packages with Helm', ''],
+    ['Kustomize', 'debug-and-kustomize'],
+  ],
+  'Application observability and maintenance (15 %)': [
+    ['Deprecated APIs', ''],
+    ['Probes', 'services probes not-ready'],
+    ['Monitoring from the command line', 'look-inside too-few-pods'],
+    ['Logs of containers', 'look-inside stuck-at-start'],
+    ['Debugging', 'look-inside debug-and-kustomize no-container restarts old-version'],
+  ],
+  'Application environment, configuration and security (25 %)': [
+    ['Custom resources and operators', 'operator'],
+    ['Authentication, authorization and admission', 'permissions pod-security dead-webhook no-report'],
+    ['Requests, limits and quotas', 'pending quotas too-few-pods'],
+    ['Stating the resources of a container', 'pending quotas restarts'],
+    ['ConfigMaps', 'configuration no-container'],
+    ['Secrets', 'configuration ingress old-version'],
+    ['ServiceAccounts', 'permissions no-report'],
+    ['Security contexts and capabilities', 'pod-security'],
+  ],
+  'Services and networking (20 %)': [
+    ['NetworkPolicies', 'dns-and-policies no-connection'],
+    ['Services and their repair', 'first-service two-tiers services no-answer refused'],
+    ['Ingress rules', 'ingress not-found'],
+  ],
+};
+
+export const CKA: Curriculum = {
+  'Storage (10 %)': [
+    ['StorageClasses and dynamic provisioning', 'volumes no-database'],
+    ['Types of volumes, access modes and reclaim policies', 'init-containers volumes'],
+    ['PersistentVolumes and their claims', 'volumes stateful-sets no-database'],
+  ],
+  'Workloads and scheduling (15 %)': [
+    ['Deployments, rolling updates and rollbacks', 'first-deployment bad-image'],
+    ['ConfigMaps and Secrets', 'configuration no-container'],
+    ['Autoscaling of workloads', 'autoscaling'],
+    ['Applications that heal themselves', 'it-comes-back services probes five-minutes'],
+    ['Admission and scheduling of Pods', 'scheduling pending spreading quotas idle-worker'],
+  ],
+  'Services and networking (20 %)': [
+    ['Connections between Pods', 'two-tiers dns-and-policies load-balancers'],
+    ['NetworkPolicies', 'dns-and-policies no-connection'],
+    ['Types of Services, and endpoints', 'first-service services packet-rules load-balancers'],
+    ['The Gateway API', 'canary'],
+    ['Ingresses and their controllers', 'ingress not-found'],
+    ['CoreDNS', 'dns-and-policies no-calls'],
+  ],
+  'Troubleshooting (30 %)': [
+    ['Clusters and nodes', 'silent-machine explain-outage node-not-ready thrown-out does-not-return'],
+    ['Components of the cluster', 'slow-disk dead-webhook always-pending'],
+    ['Watching the use of resources', 'autoscaling too-few-pods', 'The use of whole nodes'],
+    ['Output of containers', 'look-inside stuck-at-start'],
+    ['Services and the network', 'packet-rules no-answer no-connection refused no-calls now-and-then'],
+  ],
+  'Cluster architecture, installation and configuration (25 %)': [
+    ['RBAC', 'permissions no-report'],
+    ['Preparing machines for a cluster', ''],
+    ['Clusters with kubeadm', ''],
+    ['The life cycle of a cluster', 'replace-member restore-backup drain-hangs', 'Upgrades'],
+    ['A highly available control plane', 'api-servers etcd-leader majority replace-member', 'Setting one up'],
+    ['Installing components with Helm and Kustomize', 'debug-and-kustomize operator', 'Helm'],
+    ['Extension interfaces: CNI, CSI and CRI', ''],
+    ['Custom resources and operators', 'operator'],
+  ],
+};
+
+export const KCNA: Curriculum = {
+  'Kubernetes fundamentals (44 %)': [
+    ['Core concepts', 'tour first-pod first-deployment first-service it-comes-back'],
+    ['Administration', 'look-inside quotas no-control-plane restore-backup drain-hangs'],
+    ['Scheduling', 'scheduling pending spreading scheduler'],
+    ['Containers', 'first-pod own-image'],
+  ],
+  'Container orchestration (28 %)': [
+    ['Networking', 'first-service packet-rules dns-and-policies load-balancers ingress'],
+    ['Security', 'dns-and-policies permissions pod-security'],
+    ['Troubleshooting', 'explain-outage no-answer restarts node-not-ready'],
+    ['Storage', 'volumes stateful-sets'],
+  ],
+  'Cloud native application delivery (16 %)': [
+    ['Delivery of applications', 'bad-image debug-and-kustomize canary', 'GitOps, CI/CD and Helm'],
+    ['Debugging', 'look-inside debug-and-kustomize'],
+  ],
+  'Cloud native architecture (12 %)': [
+    ['Observability', 'look-inside', 'Systems for metrics and traces'],
+    ['The ecosystem and its principles', ''],
+    ['The community', ''],
+  ],
+};
+
+/** One table for each domain. Throws if a lesson does not exist. */
+export function curriculumList(curriculum: Curriculum): string {
+  const known = new Set(readdirSync(join(DOCS, '..', 'src', 'lessons')).map(lessonName));
+  const rowOf = ([subject, lessons, missing = '']: Competency): string[] => {
+    const taught = lessons.split(' ').filter(Boolean);
+    const unknown = taught.find((name) => !known.has(name));
+    if (unknown !== undefined) throw new Error(`"${subject}" names the lesson "${unknown}", which does not exist`);
+    return taught.length === 0 ? [subject, 'No lesson', 'All of it'] : [subject, taught.map(code).join(', '), missing];
+  };
+  return Object.entries(curriculum)
+    .map(([domain, all]) => `### ${domain}\n\n${table([['Competency', 'Lessons', 'Not taught'], ...all.map(rowOf)])}`)
+    .join('\n\n');
+}
