@@ -19,7 +19,7 @@ export const START_BLOCKS = ['recording', 'vary', 'file', 'setup'];
 const STEP_BLOCKS = 'let show predict question write do hint cheat until expect why otherwise'.split(' ');
 const BLOCKS = [...START_BLOCKS, ...STEP_BLOCKS];
 /** These fences show code, so they belong to the prose. */
-const LANGUAGES = ['', 'text', 'sh', 'bash', 'shell', 'console', 'yaml', 'json'];
+const LANGUAGES = ['', 'text', 'sh', 'bash', 'shell', 'console', 'yaml', 'json', 'js', 'dockerfile'];
 
 /** `first`: the index of the first line after the front matter. */
 export function blocksOf(lines: readonly string[], first: number, mistakes: Mistake[]): Block[] {

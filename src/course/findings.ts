@@ -26,12 +26,21 @@ interface Asker {
   fill(text: string): string;
 }
 
-export const clausesOf = (condition: string): string[] =>
-  condition.split(/ (?:and|or) (?=(?:[^"]*"[^"]*")*[^"]*$)(?=(?:[^']*'[^']*')*[^']*$)/);
+/** Splits outside of quotes. */
+function splitAt(text: string, separator: RegExp): string[] {
+  const parts: string[][] = [[]];
+  for (const word of text.match(/'[^']*'(?!\S)|"[^"]*"(?!\S)|\S+/g) ?? []) {
+    if (separator.test(word)) parts.push([]);
+    else parts.at(-1)?.push(word);
+  }
+  return parts.map((words) => words.join(' '));
+}
+
+export const clausesOf = (condition: string): string[] => splitAt(condition, /^(and|or)$/);
 
 /** The query that a clause compares. */
 export function subjectOf(clause: string): string {
-  const query = clause.replace(/^(not )+/, '').replace(/ (?:[<>!]?=|[<>]|has|contains) .*$/, '');
+  const [query = ''] = splitAt(clause.replace(/^(not )+/, ''), /^([<>!]?=|[<>]|has|contains)$/);
   return SHORT.reduce((text, [pattern, long]) => text.replace(pattern, long), query);
 }
 

@@ -1,6 +1,7 @@
 import type { Guard } from '../cluster/guard.ts';
 import { parseClaim, parseQuery } from '../cluster/queries/expression.ts';
 import { Facts, isReadByFacts } from '../cluster/queries/facts.ts';
+import type { Query } from '../cluster/queries/query.ts';
 import { fillPlaceholders, itemsOf, placeholdersIn, textOf, wordOf, type Value } from '../cluster/queries/value.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { TraceEvent } from '../sim/trace.ts';
@@ -39,6 +40,8 @@ export class Judge implements Bench {
   #watch: StepWatch | undefined;
   #due: Micros = Infinity;
   #looked = -1;
+  /** The conditions and the queries by their texts. They contain the present values. */
+  readonly #parsed = new Map<typeof parseQuery, Map<string, Query>>();
   readonly #proved = new Map<string, readonly string[]>();
 
   constructor(lesson: Lesson, seed: number, start?: Start, guard?: Guard) {
@@ -152,6 +155,7 @@ export class Judge implements Bench {
 
   set(name: string, value: Value): void {
     this.values.set(name, value);
+    this.#parsed.clear();
     this.version++;
   }
 
@@ -161,10 +165,15 @@ export class Judge implements Bench {
 
   /** `other`: the judge of a branch. The query then reads the branch. */
   #evaluate(parse: typeof parseQuery, text: string, since: Micros, other?: Judge): Value | undefined {
+    const known = (other === undefined && this.#parsed.get(parse)) || new Map<string, Query>();
+    if (other === undefined) this.#parsed.set(parse, known);
     // The condition of a `when` prediction may quote a value that a later stage keeps.
-    if (placeholdersIn(text).some((name) => this.#valueOf(name, other) === undefined)) return undefined;
+    if (!known.has(text) && placeholdersIn(text).some((name) => this.#valueOf(name, other) === undefined))
+      return undefined;
     try {
-      return parse(text, (name) => this.#valueOf(name, other) ?? '')((other ?? this).facts, since);
+      const query = known.get(text) ?? parse(text, (name) => this.#valueOf(name, other) ?? '');
+      known.set(text, query);
+      return query((other ?? this).facts, since);
     } catch (error) {
       if (!this.errors.has(text)) this.version++;
       if (!this.errors.has(text)) this.errors.set(text, error instanceof Error ? error.message : String(error));

@@ -7,6 +7,7 @@ import { lessonName, parseHeader } from './header.ts';
 import { parseLesson } from './parse.ts';
 
 const FIXTURE = readFileSync(new URL('./fixtures/kubarium-lesson-1.md', import.meta.url), 'utf8');
+const SECOND_FIXTURE = readFileSync(new URL('./fixtures/kubarium-lesson-2.md', import.meta.url), 'utf8');
 const fence = (words: string, ...rows: string[]): string => ['```' + words, ...rows, '```'].join('\n');
 const UNTIL = fence('until', 'run 1s');
 
@@ -34,12 +35,40 @@ describe('the parser of lessons', () => {
         intro: [{ kind: 'show', speed: 2, tab: 'yaml' }, { kind: 'text' }],
         predictions: [{ name: 'gone' }, { name: 'p2-2' }, { isOrdered: true }, { name: 'culprit' }],
         task: [{ markdown: 'Replace it.' }],
-        goal: { stages: [{ kind: 'wait' }, { kind: 'run' }, { kind: 'let' }], requires: [{ say: 'Keep `{{app}}`.' }] },
+        goal: { stages: [{ kind: 'wait' }, { kind: 'run' }, { kind: 'let' }], requires: [{}] },
         reveal: [{ kind: 'text' }, { kind: 'why', from: 'any' }],
         otherwise: { label: 'With three', script: [{ result: 'unawaited' }, {}], expects: [{}] },
       },
     ]);
   });
+
+  it('reads the format kubarium-lesson/2', () => {
+    expect(parseLesson(SECOND_FIXTURE).lesson).toMatchObject({
+      lang: 'de',
+      files: [{ text: '' }],
+      steps: [
+        { goal: undefined, predictions: [{ isPlain: true, intended: 1, options: [{}, { label: '`kind`' }] }] },
+        {
+          solution: [{ kind: 'write', path: 'note.yaml', text: expect.stringContaining('hallo') }, { kind: 'line' }],
+          cheats: [[{ text: expect.stringContaining('falsch') }, { kind: 'line' }]],
+          goal: { captions: [{ found: { text: 'configmaps' } }, { say: 'Er ist {{found}}.' }, {}] },
+        },
+      ],
+    });
+  });
+
+  it.each([
+    ['- [x] Die Notiz', '- Die Notiz', 'mark one option'],
+    ['- Nichts', '- [x] Nichts', 'mark one option'],
+    ['  say: Dort', '  if: pods\n  say: Dort', '"if:" belongs into "predict choice"'],
+    [/^- E[si].*\n|^- Der.*\n/gm, '', 'name a goal'],
+    ['  run 1s', '  let a = pods', 'the line after these words'],
+    ['```do', '```hint\nx\n```\n```do', '"write" stands directly before'],
+    ['lang: de', 'lang: "de" onload', 'the code of a language'],
+    ['speed 0.5', 'speed fast', 'write a number from 0.01 to 100'],
+  ])('refuses the second format with %s as %s', (old, text, message) =>
+    expect(mistakesOf(SECOND_FIXTURE.replace(old, text))).toEqual([expect.stringContaining(message)]),
+  );
 
   it.each([
     ['CRLF', FIXTURE.replaceAll('\n', '\r\n')],
@@ -58,7 +87,7 @@ describe('the parser of lessons', () => {
     ['Text', '1: a lesson starts with "---"'],
     ['---\nminutes: 3\n---\nText', '1: the title is missing'],
     ['---\ntitle: a\ntitel: b\n---\nText', '3: unknown key "titel"'],
-    ['---\ntitle: a\nformat: kubarium-lesson/2\n---\nText', '3: format: write kubarium-lesson/1'],
+    ['---\ntitle: a\nformat: kubarium-lesson/3\n---\nText', '3: format: write kubarium-lesson/1'],
     ['---\ntitle: a\nmachines: workers=5000\n---\nText', '3: machines: a lesson has at most 12 workers'],
     ['---\ntitle: a\nmachines: door=true\n---\nText', '3: machines: write KEY=VALUE'],
     ['---\ntitle: a\nseed: -1\n---\nText', '3: seed: write a whole number'],

@@ -109,7 +109,7 @@ export class StepWatch {
       if (caption.of === acted) return { caption, state: hasActed ? 'met' : 'open', isAchieved: hasActed };
       const index = stages.findIndex((one) => one === caption.of);
       if (!hasActed || index > this.#stage) return { caption, state: 'later' };
-      if (index < this.#stage || this.#isThrough) return { caption, state: 'met', isAchieved: true };
+      if (index < this.#stage || this.#isThrough) return { caption, state: 'met', isAchieved: caption.words !== '' };
       return this.#heldSince === undefined
         ? { caption, state: 'open' }
         : { caption, state: 'lasting', endsAt: this.due };
@@ -169,8 +169,10 @@ export class StepWatch {
   }
 
   /** Returns true if all stages have come. The last one stays open while a requirement is broken. */
-  #passStages({ stages }: Goal, now: Micros, isBroken: boolean): boolean {
+  #passStages({ acted, stages }: Goal, now: Micros, isBroken: boolean): boolean {
     const last = stages.findLastIndex(isTimed);
+    // A goal of requirements alone keeps its values at the end.
+    if (isBroken && last < 0 && acted === undefined) return true;
     for (let stage = stages[this.#stage]; stage !== undefined; stage = stages[this.#stage]) {
       if (stage.kind === 'let') this.#bench.set(stage.name, this.#bench.ask(stage.text, this.result.origin));
       else if (stage.kind === 'speed') this.#change({ speed: stage.speed });

@@ -40,6 +40,8 @@ export class Facts implements Objects {
   now: Micros = 0;
   /** Grows with each record that can change an answer. */
   version = 0;
+  /** Grows with each change of `objects`. */
+  objectsVersion = 0;
   readonly objects = new Map<string, Stored>();
   readonly machines = new Map<string, string>();
   readonly addresses = new Map<string, string>();
@@ -192,6 +194,7 @@ export class Facts implements Objects {
     const before = this.objects.get(key);
     const stored = value === undefined ? before : { key, value };
     if (stored === undefined) return;
+    this.objectsVersion++;
     if (value === undefined) this.objects.delete(key);
     else this.objects.set(key, stored);
     const isDeleted = before?.value.includes(GRACE) === false && (value === undefined || value.includes(GRACE));

@@ -5,7 +5,7 @@ import { matchesLabels, parseSelector } from '../../api/selector.ts';
 import { findResults, JsonPathError, parseJsonPath, valueText } from '../../lib/jsonpath.ts';
 import { compareStrings } from '../../lib/order.ts';
 import { nameIn, read, type Stored } from '../stored.ts';
-import { from, type Write } from './facts.ts';
+import { from, type Facts, type Write } from './facts.ts';
 import type { Query } from './query.ts';
 import { QueryError } from './value.ts';
 
@@ -112,7 +112,14 @@ export function selectFrom(objects: Iterable<Stored>, { matches }: Selection): S
 
 export function presentObjects(words: readonly string[]): Query {
   const selection = parseSelection(words);
-  return ({ objects }) => selectFrom(objects.values(), selection).flatMap(selection.valuesOf);
+  // A judge asks after each record, and few records change an object.
+  let last: { readonly facts: Facts; readonly version: number; readonly values: readonly string[] } | undefined;
+  return (facts) => {
+    const { objects, objectsVersion: version } = facts;
+    if (last?.facts !== facts || last.version !== version)
+      last = { facts, version, values: selectFrom(objects.values(), selection).flatMap(selection.valuesOf) };
+    return last.values;
+  };
 }
 
 /** The objects with such a write, each once, in the order of these writes. */

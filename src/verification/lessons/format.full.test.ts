@@ -16,6 +16,14 @@ it('plays every block of the format kubarium-lesson/1', async () => {
     expect(measured).toContain(`seed 4: ${line}`);
 });
 
+it('plays the format kubarium-lesson/2, and notices when the marked option is false', async () => {
+  const text = readFileSync(new URL('../../course/fixtures/kubarium-lesson-2.md', import.meta.url), 'utf8');
+  const { mistakes, measured } = await checkLesson(text.replace('- Nichts', '- [x] Nichts').replace('[x] Die', 'Die'));
+  expect(mistakes).toEqual([{ line: 24, message: 'the option of line 28 is true, and the marked one is not' }]);
+  expect(measured).toContain('seed 1: art = `kind`');
+  expect(measured).toContainEqual(expect.stringMatching(/the cheat .* fails: Er ist falsch\.$/));
+});
+
 it("plays the draft of a teacher's run from the state of that run", async () => {
   const topology = { controlPlanes: 1, workers: 1, secret: 'ab'.repeat(32) };
   const cluster = new Cluster({ topology, seed: 3 });
