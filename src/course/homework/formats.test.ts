@@ -12,9 +12,9 @@ describe('an assignment', () => {
   it('keeps its id and its seeds in every version', () => {
     const lesson = { seed: 1, recording: undefined };
     expect(assignmentId(parseAssignment(assignmentText(assignment)))).toBe('e09b7c103f011bb5');
-    expect(seedOf(assignment, 0, 'Zoë Müller', lesson)).toBe(326);
-    expect(seedOf(assignment, 0, ' zoe\u0308  MÜLLER', lesson)).toBe(326);
-    expect(seedOf(assignment, 0, 'Zoë Müller', { seed: 7, recording: handIn.works[0]?.recording })).toBe(7);
+    expect(seedOf(assignment, 0, 'Élève 342', lesson)).toBe(326);
+    expect(seedOf(assignment, 0, ' e\u0301LÈVE  342', lesson)).toBe(326);
+    expect(seedOf(assignment, 0, 'Élève 342', { seed: 7, recording: handIn.works[0]?.recording })).toBe(7);
   });
 
   it.each([

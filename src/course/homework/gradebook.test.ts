@@ -27,8 +27,8 @@ describe('the gradebook', () => {
     const zip = zipSync(
       {
         'bomb.json': new Uint8Array(MAX_HAND_IN + 1),
-        'ana/a.json': fileOf({ name: 'Ana' }),
-        'again.json': [fileOf({ name: 'Ana' }), { level: 0 }],
+        'one/a.json': fileOf({ name: 'A' }),
+        'again.json': [fileOf({ name: 'A' }), { level: 0 }],
         '__MACOSX/._a.json': strToU8('x'),
         'inner.zip': zipSync({ a: strToU8('a') }),
         'empty.json': strToU8(''),
@@ -38,10 +38,10 @@ describe('the gradebook', () => {
     // The first entry lies about its size.
     new DataView(zip.buffer).setUint32(22, 10, true);
     const book = await bookOf({ 'all.zip': zip, 'cut.zip': zipSync({ 'b.json': fileOf({}) }).slice(0, 300) });
-    expect(namesOf(book)).toEqual([['Ana']]);
+    expect(namesOf(book)).toEqual([['A']]);
     expect(problemsOf(book)).toEqual([
       'all.zip/bomb.json: The file is larger than 20 MB.',
-      'all.zip/again.json: The file repeats all.zip/ana/a.json.',
+      'all.zip/again.json: The file repeats all.zip/one/a.json.',
       'all.zip/inner.zip: The file is a ZIP inside a ZIP. Unpack it first.',
       'all.zip/empty.json: The hand-in is empty.',
       'cut.zip: The rest of this ZIP was not read: invalid zip data.',
@@ -51,13 +51,13 @@ describe('the gradebook', () => {
   it('reads a ZIP that was written as a stream, as learning platforms do', async () => {
     const pieces: Uint8Array[] = [];
     const zip = new Zip((_, piece) => pieces.push(piece));
-    for (const name of ['Zed', 'Émile']) {
+    for (const name of ['Student', 'Élève']) {
       const entry = new ZipDeflate(`${name}.json`);
       zip.add(entry);
       entry.push(fileOf({ name }), true);
     }
     zip.end();
-    expect(namesOf(await bookOf({ 'all.zip': Buffer.concat(pieces) }))).toEqual([['Émile', 'Zed']]);
+    expect(namesOf(await bookOf({ 'all.zip': Buffer.concat(pieces) }))).toEqual([['Élève', 'Student']]);
   });
 
   it('shows a changed assignment apart, and takes the assignment file as the reference', async () => {
@@ -66,7 +66,7 @@ describe('the gradebook', () => {
     const warningsOf = (book: Gradebook) => book.report().tables.map(({ warning }) => warning);
     expect(warningsOf(await bookOf(files))).toEqual(new Array(2).fill(expect.stringContaining('2 different')));
     const book = await bookOf({ ...files, week: strToU8(assignmentText(handIn.assignment)) });
-    expect(namesOf(book)).toEqual([['Zoë Müller'], ['A', 'B']]);
+    expect(namesOf(book)).toEqual([['Élève 342'], ['A', 'B']]);
     expect(warningsOf(book)).toEqual(['', expect.stringContaining('differs from the assignment file')]);
   });
 
@@ -98,9 +98,9 @@ describe('the gradebook', () => {
   });
 
   it('writes names into the CSV as text', async () => {
-    const names = ['+1', '-1', '=A1', '@a', 'a"b;=1', 'Zoë'];
+    const names = ['+1', '-1', '=A1', '@a', 'a"b;=1', 'Élève'];
     const csv = csvOf((await bookOf(Object.fromEntries(names.map((name) => [name, fileOf({ name })])))).report());
     const firstCells = csv.split('\r\n').map((line) => line.split(',')[0]);
-    expect(firstCells).toEqual(['\ufeff"Student"', `"'+1"`, `"'-1"`, `"'=A1"`, `"'@a"`, `"a""b;'=1"`, '"Zoë"', '']);
+    expect(firstCells).toEqual(['\ufeff"Student"', `"'+1"`, `"'-1"`, `"'=A1"`, `"'@a"`, `"a""b;'=1"`, '"Élève"', '']);
   });
 });

@@ -44,7 +44,7 @@ export async function gradeWork(task: Task, maxRun: Micros = MAX_RUN): Promise<G
     const end = work.recording.until + GRACE;
     while (!isSolved(judge) && replay.cluster.now < end) await replay.runTo(Math.min(end, replay.cluster.now + SECOND));
     const grade = gradeOf(judge, task, start.at);
-    const doubt = ageOf(task) ?? failure;
+    const doubt = ageOf(task) ?? failure ?? (judge.errors.size > 0 ? 'A query of the lesson has failed.' : undefined);
     if (grade.kind !== 'unsolved' || doubt === undefined) return grade;
     return { ...grade, kind: 'uncheckable', detail: `${doubt} The replay does not solve the lesson.` };
   } catch (error) {

@@ -77,13 +77,13 @@ function Uses({ assignment, children }: { readonly assignment: Assignment; reado
   const [link, setLink] = useState<{ readonly text: string; readonly url: string }>();
   const { title, items } = assignment;
   const text = assignmentText(assignment);
-  const button = (label: string, use: () => void, look = ''): ReactNode => {
+  const button = (label: string, action: () => void, look = ''): ReactNode => {
     const click = (): void => {
       try {
         // A student's page must not refuse what this one has written.
         parseAssignment(text);
         run.view.getState().set({ toast: undefined });
-        use();
+        action();
       } catch (error) {
         complain(run, error);
       }

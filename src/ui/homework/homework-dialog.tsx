@@ -19,10 +19,13 @@ import {
   isSolved,
   keyOf,
   newHandIn,
+  parseOwnHandIn,
   readHomework,
   useHomework,
+  withoutOutdated,
+  type HandIn,
+  type Work,
 } from './student-work.ts';
-import { parseOwnHandIn, type HandIn, type Work } from './student-work.ts';
 import { headerOf, minutesOf, slugOf } from './titles.ts';
 
 const MAIN = `${app.button} ${app.main}`;
@@ -203,7 +206,7 @@ function All(): ReactNode {
   const take = async (text: string): Promise<void> => {
     if (!isHandIn(text)) return openAssignment(page, text);
     const handIn = parseOwnHandIn(text);
-    await addWork(handIn);
+    await addWork(withoutOutdated(handIn, all.get(keyOf(handIn))));
     show(handIn);
   };
   return (

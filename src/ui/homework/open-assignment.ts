@@ -8,9 +8,10 @@ import { CONTINUED, load } from '../lessons/open-lesson.ts';
 import { keptPlace, NO_HELP, readPlace, type Place } from '../lessons/place.ts';
 import { Player } from '../lessons/player.ts';
 import { askToPersist } from '../saved-work/persistence.tsx';
+import type { OpenOptions } from '../session/hub.ts';
 import { messageOf } from '../session/messages.ts';
-import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
+import { optionsFromUrl } from '../share/share-link.ts';
 import { addWork, dated, keyOf, readHomework, useHomework, type HandIn, type Work } from './student-work.ts';
 
 export const linkOf = (assignment: Assignment): string =>
@@ -31,25 +32,31 @@ export async function openHomeworkAddress(page: Page, words: URLSearchParams): P
     await readHomework();
     const handIn = useHomework.getState().all.get(key);
     if (handIn === undefined) throw new Error("This browser does not have this homework. Open your teacher's link.");
-    await openItem(page, handIn, Number(words.get('item')) - 1, words.get('placement') === 'in-thread');
+    await openItem(page, handIn, Number(words.get('item')) - 1);
   } catch (error) {
     showDialog(page, messageOf(error));
   }
 }
 
+/** The cluster behind the dialog. It takes only the placement from the address. */
+function smallCluster(page: Page): OpenOptions {
+  const asked = [...new URLSearchParams(location.hash.slice(1))].filter(([name]) => name === 'placement');
+  return optionsFromUrl(`controlPlanes=1&workers=2&${new URLSearchParams(asked).toString()}`, page.hasDoor);
+}
+
 function showDialog(page: Page, problem?: string): void {
-  if (page.state.getState().run === undefined) void page.open(optionsOf(1, {}, page.hasDoor));
+  if (page.state.getState().run === undefined) void page.open(smallCluster(page));
   const toast = problem === undefined ? undefined : { text: problem, bad: true };
   page.state.getState().run?.view.getState().set({ dialog: 'homework', toast });
 }
 
 /** Starts one lesson of a homework, or continues it. Throws an error with a message for the student. */
-export async function openItem(page: Page, handIn: HandIn, index: number, isInThread = false): Promise<void> {
+export async function openItem(page: Page, handIn: HandIn, index: number): Promise<void> {
   const { assignment, name, works } = handIn;
   const [item, work] = [assignment.items[index], works[index]];
   if (item === undefined) throw new Error('The homework has no lesson with this number.');
-  const options = page.state.getState().run?.options;
-  const placement = isInThread ? 'in-thread' : options?.fixed === true ? options.placement : undefined;
+  const { placement: asked, fixed } = page.state.getState().run?.options ?? smallCluster(page);
+  const placement = fixed === true ? asked : undefined;
   const loaded = await load(item, { placement });
   const seed = seedOf(assignment, index, name, loaded.lesson);
   const hash = lessonHash(loaded.text);

@@ -73,6 +73,17 @@ const merged = (old: HandIn | undefined, next: HandIn): HandIn => ({
   works: next.works.map((work, i) => mergedWork(old?.works[i] ?? null, work)),
 });
 
+/** A student can open last week's file. Its works must not replace those that have come further since. */
+export function withoutOutdated(opened: HandIn, stored: HandIn | undefined): HandIn {
+  const lead = (work: Work, own: Work): number =>
+    (work.place?.stepsDone ?? 0) - (own.place?.stepsDone ?? 0) || work.recording.until - own.recording.until;
+  const works = opened.works.map((work, i) => {
+    const own = stored?.works[i];
+    return work && own && lead(work, own) < 0 ? null : work;
+  });
+  return dated({ ...opened, works });
+}
+
 const database = () => openDB('kubarium-homework', 1, { upgrade: (made) => void made.createObjectStore(STORE) });
 
 function remember(handIn: HandIn): void {

@@ -72,6 +72,14 @@ describe('the grader', () => {
     expect(await resultOf(older)).toMatch(/^not checkable \(.*another version of Kubarium/);
   });
 
+  it('never fails a student because a query of the lesson fails', async () => {
+    const broken = text
+      .replace('app: red', 'odd: a b(\napp: red')
+      .replace('wait configmap/copy', 'wait pods -l a={{odd}}');
+    const work = workWith({}, { lessonHash: lessonHash(broken) });
+    expect(await resultOf(work, { text: broken })).toMatch(/^not checkable \(A query of the lesson has failed/);
+  });
+
   it('ends an endless run', async () => {
     const endless = workWith({ inputs: without('copy'), until: 1e15 });
     expect(await resultOf(endless, {}, MINUTE)).toBe('not checkable (The replay stops after 1 minutes of the run.)');
@@ -103,9 +111,9 @@ describe('kubarium grade', () => {
     const { epoch } = recorded.recording;
     const files = {
       'a.json': FIXTURE,
-      'b.json': fileOf('=Ben', { epoch: epoch + 1 }, { hints: { 0: 1 }, guesses: [['made', 2]] }),
-      'c.json': fileOf('Cy', { epoch: epoch + 2 }, { shown: [0, 1] }),
-      'd.json': fileOf('Di\u001b[2J', { inputs: without('copy') }).replace('"shown"', '"done":true,"shown"'),
+      'b.json': fileOf('=Second', { epoch: epoch + 1 }, { hints: { 0: 1 }, guesses: [['made', 2]] }),
+      'c.json': fileOf('Third', { epoch: epoch + 2 }, { shown: [0, 1] }),
+      'd.json': fileOf('Fourth\u001b[2J', { inputs: without('copy') }).replace('"shown"', '"done":true,"shown"'),
       'e.json': FIXTURE.slice(0, 500),
     };
     for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
@@ -114,15 +122,15 @@ describe('kubarium grade', () => {
     const csv = join(folder, 'grades.csv');
     expect(await gradeFiles([folder, '--csv', csv], { size: 1, grade: (task) => gradeWork(task) })).toBe(0);
     const output = String(log.mock.calls[0]?.[0]);
-    expect(output).toMatch(/^Zoë Müller +solved alone +not solved \(not started\) +1 of 1 /m);
-    expect(output).toMatch(/^=Ben .\. +solved with hints \(1 hint\) .* 0 of 1 /m);
-    expect(output).toMatch(/^Cy .\. +shown \(2 of 2 steps\)/m);
-    expect(output).toMatch(/^Di \[2J .\. +not solved \(1 of 2 steps\)/m);
-    expect(output.match(/\S+(?= \S+: The run of .* equals)/g)).toEqual(['=Ben', 'Zoë']);
+    expect(output).toMatch(/^Élève 342 +solved alone +not solved \(not started\) +1 of 1 /m);
+    expect(output).toMatch(/^=Second .\. +solved with hints \(1 hint\) .* 0 of 1 /m);
+    expect(output).toMatch(/^Third .\. +shown \(2 of 2 steps\)/m);
+    expect(output).toMatch(/^Fourth \[2J .\. +not solved \(1 of 2 steps\)/m);
+    expect(output.match(/\S+(?= \S+: The run of .* equals)/g)).toEqual(['=Second', 'Élève']);
     expect(output).toContain(
       '1 of 4 wrong in "The missing ConfigMap": How many ConfigMaps does the repair of … create?',
     );
     expect(output).toContain('e.json: The hand-in is not JSON, or it is cut off.');
-    expect(readFileSync(csv, 'utf8')).toMatch(/^\ufeff"Student","The missing ConfigMap",.*\r\n"'=Ben /);
+    expect(readFileSync(csv, 'utf8')).toMatch(/^\ufeff"Student","The missing ConfigMap",.*\r\n"'=Second /);
   });
 });
