@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { fragmentOf } from '../src/ui/lessons/address.ts';
 import { boxOf, choose, dropFault, SMALL } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { recordingOf, statusOf } from './session.ts';
@@ -93,12 +94,20 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress', as
   await picture(page, 'end');
 
   await lesson.press('All lessons');
-  await expect(page.locator('[data-lesson="silent-machine"]')).toContainText('Done');
+  await expect(page.locator('[data-lesson="silent-machine"]')).toContainText('shown');
+  await expect(page.locator('[data-lesson="silent-machine"]')).not.toContainText('Done');
   await expect(page.locator('[data-lesson="it-comes-back"]')).not.toContainText('Done');
   await picture(page, 'course');
   await expectAccessible(page, 'dialog');
   expect(JSON.parse(await downloaded(page, 'Download my progress'))).toMatchObject({
-    lessons: [{ lesson: 'silent-machine', isDone: true, answers: [{ guess: '5 s' }, { fact: 'Some visits fail.' }] }],
+    lessons: [
+      {
+        lesson: 'silent-machine',
+        isDone: false,
+        isShown: true,
+        answers: [{ guess: '5 s' }, { fact: 'Some visits fail.' }],
+      },
+    ],
   });
   expect(lesson.problems).toEqual([]);
 });
@@ -113,9 +122,9 @@ test('an exercise hides its diagnosis, refuses a dodge, and has variants @full',
   const list = page.getByRole('dialog', { name: 'Lessons' });
   await expect(list.getByRole('alert')).toContainText('There is no lesson "no-such-lesson"');
   await expect(list.locator('[data-lesson="it-comes-back"]')).toContainText('Done');
-  await list.locator('[data-lesson="wrong-selector"]').click();
+  await list.locator('[data-lesson="no-answer"]').click();
   await lesson.ready();
-  expect(loaded.filter((url) => /\/\d\d-/.test(url))).toEqual([expect.stringContaining('wrong-selector')]);
+  expect(loaded.filter((url) => /\/\d\d-/.test(url))).toEqual([expect.stringContaining('no-answer')]);
 
   const card = page.locator('[data-card="service"]');
   await expect(story).toContainText('Something is wrong');
@@ -136,11 +145,16 @@ test('an exercise hides its diagnosis, refuses a dodge, and has variants @full',
   await expect(panel).toContainText('is no repair');
   await lesson.choose('Another variant');
   await expect(panel).toContainText('application store');
-  expect(page.url()).toContain('#lesson=wrong-selector&seed=2');
+  expect(page.url()).toContain('#lesson=no-answer&seed=2');
   await expect(story).toContainText('Something is wrong');
   await lesson.type('kubectl set selector service store app=store');
   await lesson.skipToResult();
   await expect(panel).toContainText('The Service asked for Pods with name=store');
+  await lesson.choose('All lessons');
+  await expect(list.locator('[data-lesson="no-answer"]')).toContainText('Done');
+  await list.getByRole('button', { name: 'Surprise me' }).click();
+  await expect(panel.getByRole('heading', { level: 2 })).toHaveText('A surprise exercise');
+  expect(page.url()).toMatch(/#lesson=surprise&seed=\d+$/);
   await lesson.choose('Leave the exercise');
   await expect(panel).toHaveCount(0);
   expect(page.url()).not.toContain('lesson');
@@ -162,6 +176,7 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   await page.goto(`./${SMALL}`);
   await expect(page.getByRole('region', { name: 'story' })).toContainText('All is well');
   await lesson.type('kubectl create namespace prepared');
+  await page.getByRole('tab', { name: 'Apps' }).click();
   await edit('Write a lesson from this run');
   await expect(editor.locator('.view-lines')).toContainText('title:');
   await picture(page, 'editor');
@@ -173,6 +188,16 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   await lesson.ready();
   await lesson.type('kubectl get namespaces');
   await expect(lesson.terminal).toContainText('prepared');
+  await expect(lesson.terminal).toContainText('create namespace');
+  await lesson.press('Back to the editor');
+  await load(draft.replace('kind: lesson', 'kind: exercise'));
+  await editor.getByRole('button', { name: 'Preview' }).click();
+  await expect(lesson.terminal).not.toContainText('get namespaces');
+  await lesson.ready();
+  await lesson.type('history; kubectl get namespaces');
+  await expect(lesson.terminal).toContainText('prepared');
+  await expect(lesson.terminal).not.toContainText('create namespace');
+  await expect(page.getByRole('tab', { name: 'Apps' })).toHaveAttribute('aria-selected', 'true');
   await choose(page, 'Connect kubectl');
   await expect(page.getByRole('dialog')).toContainText('without a way in for kubectl');
   await page.keyboard.press('Escape');
@@ -222,6 +247,60 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   await expect(panel).toContainText(/First run: worker-2\.\s*This branch: cp-1\./);
   await lesson.press('Back to the lesson');
   await expect(panel).toContainText('You said 2. It was 3.');
+  expect(lesson.problems).toEqual([]);
+});
+
+const TWO_STEPS = `---
+format: kubarium-lesson/2
+title: Zwei Schritte
+lang: de
+machines: controlPlanes=1 workers=1
+---
+'''do
+kubectl create configmap first --from-literal=color=red
+'''
+'''until
+- Es gibt eine ConfigMap.
+  acted configmap/first
+'''
+## Starten
+'''write pod.yaml
+{ apiVersion: v1, kind: Pod, metadata: { name: web }, spec: { containers: [{ name: web, image: nginx }] } }
+'''
+'''do
+kubectl get configmap first -o jsonpath={.data.color} | grep red
+kubectl create -f pod.yaml
+'''
+'''until
+- Ein Pod existiert.
+  acted pods
+- Er läuft.
+  wait ready-pods 1
+'''`.replaceAll("'''", '```');
+
+test('goals name a mistake, and Show me works after it', async ({ page }) => {
+  const lesson = new LessonPage(page);
+  const goals = lesson.panel.getByRole('region', { name: 'goals' });
+  await page.goto(`./#${fragmentOf({ text: TWO_STEPS })}&placement=in-thread`);
+  await lesson.ready();
+  await expect(goals.locator('[lang=de]')).toHaveText('Es gibt eine ConfigMap.');
+  // This reaches the goal, but the next solution needs more.
+  await lesson.type('kubectl create configmap first');
+  await lesson.press('Next');
+  await lesson.type('kubectl run other --image=nginx --dry-run=client; kubectl create configmap second');
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(lesson.panel).toContainText('The cluster is paused.');
+  await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeEnabled();
+  await lesson.type('kubectl run web --image=ngnix');
+  await expect(goals).toContainText('The Pod web cannot get its image ngnix.');
+  await expect(goals.getByRole('img', { name: 'Not met' })).toHaveCount(1);
+  await picture(page, 'goals');
+  await expectAccessible(page, PANEL);
+  await lesson.press('Show me');
+  await lesson.waitFor('reveal');
+  await expect(lesson.panel.getByRole('note', { name: 'solution' })).toContainText('kind: Pod');
+  await expect(lesson.terminal).toContainText('color=red');
+  await expect.poll(() => statusOf(page)).toMatchObject({ running: true, speed: 1 });
   expect(lesson.problems).toEqual([]);
 });
 

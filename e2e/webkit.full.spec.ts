@@ -76,7 +76,7 @@ test('WebKit plays a step of a lesson, and its editor checks and applies a manif
   await webkit.click('[aria-label="prediction"] label');
   await webkit.click('[aria-label="prediction"] [type="submit"]');
   await expect.poll(stage).toBe('act');
-  await webkit.click('[aria-label="lesson"] button[class*="command"]');
+  await runCommand(webkit, 'kubectl delete $(kubectl get pods -o name | head -1)', /deleted/);
   await expect.poll(stage).toBe('reveal');
 
   // The tools of the etcd log stay inside the page.

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
 import { NO_COLOUR } from '../stores/colours.ts';
+import { useGuide } from '../stores/guide.ts';
 import type { Size } from '../widgets/panes/frame.ts';
 import type { Apps } from './apps.ts';
 import { arrange, CALLS_MARGIN, MIN_GRID_WIDTH, SHRINK, stacked } from './arrangement.ts';
@@ -133,12 +134,16 @@ function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean 
 
 function Empty({ lanes }: { readonly lanes: number }): ReactNode {
   const { view } = useRun();
+  // An example would end the lesson.
+  const isInLesson = useGuide(({ isOpen }) => isOpen);
   return (
     <p className={css.empty} style={{ gridColumn: `${lanes + 1} / span 2` }}>
       No application runs here yet.{' '}
-      <button type="button" onClick={() => view.getState().set({ dialog: 'examples' })}>
-        Open an example
-      </button>
+      {!isInLesson && (
+        <button type="button" onClick={() => view.getState().set({ dialog: 'examples' })}>
+          Open an example
+        </button>
+      )}
     </p>
   );
 }

@@ -23,4 +23,5 @@ it.each([
   ['short/patch.yaml', 'kubectl apply -k short'],
   ['long/a.yaml', 'kubectl apply -k long'],
   ['server.js', undefined],
+  ['app/Dockerfile', undefined],
 ])('applies %s with %s', (path, command) => expect(applyCommand(path, files)).toBe(command));

@@ -15,5 +15,7 @@ export function applyCommand(path: string, files: ReadonlyMap<string, string>): 
   const words = kustomization.replaceAll(/#.*/g, '').split(/[\s,=[\]{}'"]+(?:\.\/)?/);
   if (KUSTOMIZATIONS.includes(name) || words.includes(name))
     return `kubectl apply -k ${quoted(folder.slice(0, -1) || '.')}`;
-  return isJavaScript(path) ? undefined : `kubectl apply -f ${quoted(path)}`;
+  return isJavaScript(path) || /^Dockerfile(\.(?!ya?ml$|json$).*)?$/.test(name)
+    ? undefined
+    : `kubectl apply -f ${quoted(path)}`;
 }

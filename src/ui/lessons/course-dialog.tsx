@@ -11,6 +11,7 @@ import { COURSE, presentName, type Entry } from './catalogue.ts';
 import css from './dialogs.module.css';
 import { readDraft } from './draft.ts';
 import { FileButton } from './file-button.tsx';
+import type * as Opener from './open-lesson.ts';
 import { progressText, useProgress } from '../saved-work/progress.ts';
 
 const UNSAVED = 'This browser does not keep your progress: download it.';
@@ -37,7 +38,7 @@ export function CourseDialog(): ReactNode {
     return own.some(({ isDone }) => isDone) ? 'done' : own.some(({ isShown }) => isShown) ? 'shown' : undefined;
   };
   const next = COURSE.find((entry) => markOf(entry) === undefined);
-  const start = (how: (opener: typeof import('./open-lesson.ts')) => Promise<void>): void => {
+  const start = (how: (opener: typeof Opener) => Promise<void>): void => {
     import('./open-lesson.ts').then(how, () =>
       complain(run, 'The lessons could not be loaded. Reload the page when you are online.'),
     );
@@ -77,6 +78,8 @@ export function CourseDialog(): ReactNode {
         ))}
       </div>
       <div className={`${app.row} ${css.tools}`}>
+        <small>For students:</small>
+        <DialogButton dialog="homework">My homework</DialogButton>
         <button
           type="button"
           className={app.button}
@@ -87,7 +90,6 @@ export function CourseDialog(): ReactNode {
         </button>
         <ProgressButton />
         <FileButton label="Open a lesson file" take={(text) => open({ text })} />
-        <DialogButton dialog="homework">My homework</DialogButton>
       </div>
       <div className={`${app.row} ${css.tools}`}>
         <small>For teachers:</small>

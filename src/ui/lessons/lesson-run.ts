@@ -1,6 +1,6 @@
 // Opens the run of a lesson.
 import type { Start } from '../../course/judge.ts';
-import type { Lesson } from '../../course/lesson.ts';
+import { FIRST_FORMAT, type Lesson } from '../../course/lesson.ts';
 import { prepare } from '../../course/script.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../sim/env.ts';
 import type { Recording } from '../../sim/session.ts';
@@ -47,9 +47,13 @@ export function openRun(
 ): Promise<Run | undefined> {
   const isOwn = name !== undefined;
   const door = isOwn && page.hasDoor;
+  // Lessons of the first format have always had a cloud in the page, although the checker gives them none.
+  const cloud = lesson.format === FIRST_FORMAT;
   const recording = replay?.recording ?? (lesson.recording && withNewSecret(lesson.recording));
   const options =
-    recording === undefined ? optionsOf(seed, { ...lesson.machines, door }, door) : optionsOfRecording(recording, door);
+    recording === undefined
+      ? optionsOf(seed, { cloud, ...lesson.machines, door }, door)
+      : optionsOfRecording(recording, door);
   const note = recording && (replay?.note ?? 'The lesson starts from this run.');
   const earlier = { files: new Map(), drafts: new Map(replay?.drafts), isOwn, ...(note === undefined ? {} : { note }) };
   return page.open(

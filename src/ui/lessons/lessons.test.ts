@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseLesson } from '../../course/parse.ts';
 import { assert } from '../../lib/assert.ts';
+import { entryNamed, surpriseOf, surpriseSeed, COURSE } from './catalogue.ts';
 import { clickableOf } from './commands.ts';
 import { mustHold, positionOf, veilOf } from './position.ts';
 import { guessOf, optionAt, valueOf } from './predictions.ts';
@@ -139,4 +140,15 @@ describe("a command in a lesson's text", () => {
     ['kubectl \u202eget'],
     ['ls\x1b[2K', 'sh'],
   ])('stays text: %j', (code, language?: string) => expect(clickableOf(code, language)).toBeUndefined());
+});
+
+describe('the catalogue', () => {
+  it('knows the earlier name of an exercise', () => expect(entryNamed('wrong-selector')?.name).toBe('no-answer'));
+
+  it('surprises with an exercise that is left, and with any when none is', () => {
+    const all = COURSE.filter(({ kind }) => kind === 'exercise').map(({ name }) => name);
+    expect(all).toHaveLength(20);
+    expect(surpriseOf(surpriseSeed(['wrong-selector', ...all.slice(1, -1)])).name).toBe(all.at(-1));
+    expect(all).toContain(surpriseOf(surpriseSeed(all)).name);
+  });
 });

@@ -16,7 +16,7 @@ export function applyShow(run: Run, judge: Judge, show: Show): void {
   }
   if (select !== undefined) set({ selected: judge.target(select) });
   if (tab !== undefined) set({ tab });
-  if (records !== undefined) set({ right: records, isSplit: true, showsRecords: false });
+  if (records !== undefined) set({ right: records, isSplit: true, showsRecords: false, edited: false });
   if (traffic !== undefined) set({ allTraffic: traffic === 'all' });
   if (details !== undefined) set({ details: details === 'on' });
   if (editor !== undefined) set({ left: { kind: 'editor', file: editor } });
