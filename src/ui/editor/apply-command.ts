@@ -1,6 +1,6 @@
 import { quoted } from '../selectors/command-lines.ts';
 
-const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+export const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 export const isJavaScript = (path: string): boolean => /\.[cm]?js$/.test(path);
 

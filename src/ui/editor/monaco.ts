@@ -32,6 +32,20 @@ function setUpMonaco(): void {
     schemas: schemas(),
   };
   yaml = configureMonacoYaml(withWorkers() as unknown as typeof monaco, options);
+  monaco.languages.onLanguage('yaml', () => void indentListItems());
+}
+
+/** After `- name: web`, the next line starts below `name`. */
+async function indentListItems(): Promise<void> {
+  // This waits for Monaco's lazy definition of YAML, whose rules would replace these.
+  await monaco.editor.colorize('', 'yaml', {});
+  const indentAction = monaco.languages.IndentAction.Indent;
+  monaco.languages.setLanguageConfiguration('yaml', {
+    onEnterRules: [
+      { beforeText: /^\s*- [\w./-]+:\s*$/, action: { indentAction, appendText: '  ' } },
+      { beforeText: /^\s*- [\w./-]+: |:\s*$/, action: { indentAction } },
+    ],
+  });
 }
 
 function schemas(): NonNullable<MonacoYamlOptions['schemas']> {
@@ -81,8 +95,8 @@ export function createCode(element: HTMLElement): Code {
     tabSize: 2,
     insertSpaces: true,
     detectIndentation: false,
-    // Enter ends the line if the suggestion is what people have typed already.
-    acceptSuggestionOnEnter: 'smart',
+    // Enter ends the line, unless people have chosen a suggestion or asked for the list.
+    suggest: { selectionMode: 'never' },
     quickSuggestions: { other: true, comments: false, strings: true },
     fixedOverflowWidgets: true,
     stickyScroll: { enabled: false },

@@ -1,5 +1,5 @@
 import { useEffect, useRef, type RefObject } from 'react';
-import { isJavaScript } from './apply-command.ts';
+import { isJavaScript, KUSTOMIZATIONS } from './apply-command.ts';
 import { useRun } from '../session/use-run.ts';
 import { createCode, monaco, type Code } from './monaco.ts';
 
@@ -31,7 +31,9 @@ export function useCode(place: RefObject<HTMLElement | null>, path: string, text
 function modelOf(path: string, text: string): monaco.editor.ITextModel {
   const isYaml = /\.ya?ml$|^\//.test(path) && !isJavaScript(path);
   const language = isYaml ? 'yaml' : isJavaScript(path) ? 'javascript' : 'plaintext';
-  const name = `${path.replace(/^\/+/, '')}${isYaml && !path.endsWith('.yaml') ? '.yaml' : ''}`;
+  const isKustomization = KUSTOMIZATIONS.includes(path.slice(path.lastIndexOf('/') + 1));
+  const ending = isKustomization ? '.unchecked' : isYaml && !path.endsWith('.yaml') ? '.yaml' : '';
+  const name = `${path.replace(/^\/+/, '')}${ending}`;
   const uri = monaco.Uri.file(`/home/user/${name}`);
   const model = monaco.editor.getModel(uri) ?? monaco.editor.createModel(text, language, uri);
   if (model.getValue() !== text) model.setValue(text);

@@ -88,7 +88,11 @@ function structSchema(type: string, parts: Parts): JsonObject {
   const required: string[] = [];
   const texts = parts.texts[DOCUMENT_NAMES[type] ?? '']?.[1];
   for (const field of fieldsOf(type).values()) {
-    if (field.name === 'managedFields' || (field.name === 'status' && type !== 'CustomResourceSubresources')) continue;
+    if (field.name === 'managedFields' || (field.name === 'status' && type !== 'CustomResourceSubresources')) {
+      // People do not write these fields, but the drafts of kubectl have them.
+      properties[field.name] = { doNotSuggest: true };
+      continue;
+    }
     const said = texts?.[field.name];
     const description = typeof said === 'string' ? said : said?.[0];
     properties[field.name] = {
