@@ -2,7 +2,6 @@ import { sudo } from '../unix/commands/sudo.ts';
 import { ETCD_PKI_DIRECTORY } from '../api/etcd-pki.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
 import { isObject } from '../lib/json.ts';
-import { formatTime } from '../lib/time.ts';
 import type { Env, Program } from '../sim/env.ts';
 import { serveHttp } from '../sim/net/http-server.ts';
 import type { Exchange, HttpStream } from '../sim/net/http.ts';
@@ -158,10 +157,6 @@ const tools: CommandTable = {
   journalctl: lateCommand(async () => (await import('./journalctl.ts')).journalctl),
   systemctl: lateCommand(async () => (await import('./systemctl.ts')).systemctl),
   crictl: lateCommand(async () => (await import('../cli/crictl/command.ts')).crictlCommand),
-  async date(task) {
-    await task.print(`${formatTime(task.env.now())}\n`);
-    return 0;
-  },
   etcdctl: lateCommand(async () =>
     (await import('../cli/etcdctl/command.ts')).etcdctlCommand([`127.0.0.1:${Ports.etcdClient}`]),
   ),

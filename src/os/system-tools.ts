@@ -114,8 +114,9 @@ const timedatectl: Command = async (task) => {
       ['Universal time', `${time} UTC`],
       ['RTC time', time],
       ['Time zone', 'Etc/UTC (UTC, +0000)'],
-      ['System clock synchronized', 'yes'],
-      ['NTP service', 'active'],
+      // No time service corrects a skewed clock here.
+      ['System clock synchronized', 'no'],
+      ['NTP service', 'n/a'],
       ['RTC in local time', 'no'],
     ]),
   );
