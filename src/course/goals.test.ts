@@ -49,6 +49,11 @@ describe('the list of goals', () => {
   it('counts down a condition that must last', () =>
     expect(shown(SHOP, [service(3, 'shop', 80), pod(8, READY)])).toEqual(['met', 'met', 'next 3 s to go.']));
 
+  it('counts again after a broken requirement is mended', () => {
+    const events = [service(3, 'shop', 80), service(4, 'shop', 81), pod(5, READY), service(19, 'shop', 80)];
+    expect(shown(SHOP, events, { now: 20 })).toEqual(['met', 'met', 'next 4 s to go.']);
+  });
+
   it('names a new Pod that cannot start, but not in an exercise', () => {
     const events = [service(3, 'shop', 80), pod(4, NO_IMAGE)];
     expect(shown(SHOP, events)[2]).toBe('missed The Pod `web` cannot get its image `ngnix`.');

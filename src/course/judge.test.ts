@@ -81,7 +81,7 @@ describe('the judge', () => {
     const cheat = [power(3, 'w', 'off'), write(4, 'deployments/default/web'), seen(5)];
     expect(judgeOf(...cheat).results).toEqual([expect.objectContaining({ blocked: 'Keep it.', isLate: true })]);
     const { results } = judgeOf(...cheat, write(99, 'deployments/default/web', {}));
-    expect(results[0]).toMatchObject({ doneAt: 99 * SECOND, blocked: undefined });
+    expect(results[0]).toMatchObject({ doneAt: 101 * SECOND, blocked: undefined });
   });
 
   it('varies the details with the seed', () => {

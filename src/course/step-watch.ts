@@ -76,6 +76,8 @@ export class StepWatch {
   #heldSince: Micros | undefined;
   #isActed = false;
   #isThrough = false;
+  /** A requirement that was met is broken. */
+  #isDodging = false;
   /** Requirements that were met at some time. The learner hears at once when one of them breaks. */
   readonly #met = new Set<Expression>();
   readonly #unmet = new Set<Expression>();
@@ -131,6 +133,9 @@ export class StepWatch {
     if (goal === undefined) return this.#finish(now);
     if (goal.acted !== undefined && !this.#hasActed(goal.acted, now)) return;
     const broken = goal.requires.filter((one) => !this.#holds(one));
+    // The effect of a forbidden repair outlasts its undoing for a moment, so a condition must last once more.
+    if (this.#isDodging && broken.length === 0) this.#heldSince = undefined;
+    this.#isDodging = broken.some((one) => this.#met.has(one));
     for (const one of goal.requires) (broken.includes(one) ? this.#unmet : this.#met).add(one);
     this.#isThrough = this.#passStages(goal, now, broken.length > 0);
     for (const { kind, name, answer } of predictions)
