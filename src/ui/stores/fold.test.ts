@@ -135,6 +135,7 @@ describe('pods', () => {
       'running',
       'unready',
     ],
+    ['that its kubelet has refused', [...bound, ...reported({}, { phase: 'Failed' }, {})], 'unknown', 'crash'],
     ['whose image is on its way', waits('ContainerCreating'), 'pending', 'pending'],
     ['whose image cannot be pulled', waits('ImagePullBackOff'), 'pull', 'pull'],
     ['whose image has a bad name', waits('InvalidImageName'), 'pull', 'pull'],

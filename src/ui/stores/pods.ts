@@ -298,6 +298,8 @@ function realShape(world: World, pod: Pick<Identity, 'node' | 'containers'>, san
 
 /** A runtime knows nothing of probes and keeps no failed pulls. The last report of the kubelet adds them. */
 function withReport(shape: PodShape, pod: Partial<Pod>): PodShape {
+  // The kubelet has refused this pod, so it never starts.
+  if (shape === 'pending' && pod.status?.phase === 'Failed') return 'unknown';
   if (shape === 'pending') return statusesOf(pod).some(cannotPull) ? 'pull' : shape;
   if (shape !== 'running') return shape;
   // Not the Ready condition itself: the control plane turns that off for a silent node, whose pods may work well.
