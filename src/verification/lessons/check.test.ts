@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { LESSON_FORMAT, type Lesson } from '../../course/lesson.ts';
 import { parseLesson } from '../../course/parse.ts';
 import { checkLesson } from './check.ts';
 import { FILES, FOLDER } from './lessons.testing.ts';
@@ -122,6 +123,17 @@ try kubectl get pod none
 wait count configmaps = 9 within 2s ← did not come true in time; count configmaps is "1"
 '''`));
 
+  it('reports a query that fails with an error', () =>
+    expectMistakes(`'''vary
+app: a b(
+'''
+'''until
+run 1s
+'''
+'''expect
+pods -l app={{app}} ← is false at the goal ← fails with an error
+'''`));
+
   it('stops at a command that fails, and downloads nothing', () =>
     expectMistakes(`'''setup
 kubectl apply -f https://example.com/a.yaml ← ended with status 1
@@ -134,5 +146,28 @@ describe('the course', () => {
     const unread = FILES.flatMap((name) => parseLesson(readFileSync(`${FOLDER}${name}`, 'utf8')).mistakes);
     expect(unread).toEqual([]);
     expect(new Set(FILES.map(lessonName)).size).toBe(FILES.length);
+  });
+
+  const lessons = (): Lesson[] =>
+    FILES.flatMap((name) => parseLesson(readFileSync(`${FOLDER}${name}`, 'utf8')).lesson ?? []);
+
+  it('names its goals, and tries three wrong repairs on each exercise', () => {
+    const isWeak = ({ format, kind, steps }: Lesson): boolean =>
+      format !== LESSON_FORMAT || (kind === 'exercise' && steps.flatMap(({ cheats }) => cheats).length < 3);
+    expect(
+      lessons()
+        .filter(isWeak)
+        .map(({ title }) => title),
+    ).toEqual([]);
+  });
+
+  it('prints the solution of at most half of its action steps', () => {
+    const acting = lessons().flatMap(({ steps }) => steps.filter(({ solution }) => solution.length > 0));
+    const printing = acting.filter(({ intro, task, solution }) => {
+      const text = [...intro, ...task].map((part) => (part.kind === 'text' ? part.markdown : '')).join('\n');
+      const parts = solution.filter((part) => part.kind === 'line' || part.kind === 'write');
+      return parts.every((part) => text.includes(part.text.trim()));
+    });
+    expect(printing.length).toBeLessThanOrEqual(acting.length / 2);
   });
 });

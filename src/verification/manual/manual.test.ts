@@ -119,6 +119,7 @@ function parameters(): string {
     ['`example`', 'the name of an [example](teaching.md#the-examples)', ''],
     ['`lesson`', 'the name of a [lesson](lessons.md#the-course), which takes only `seed` and `placement`', ''],
     ['`lesson-text`', 'the text of a [shared lesson](lessons.md#write-a-lesson)', ''],
+    ['`assignment`, `homework`', "an [assignment](homework.md), or a student's own work on one in this browser", ''],
     ['`r`, `run`', 'a recording, which replaces all other parameters', ''],
   ]);
 }
