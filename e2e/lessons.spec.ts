@@ -304,6 +304,71 @@ test('goals name a mistake, and Show me works after it', async ({ page }) => {
   expect(lesson.problems).toEqual([]);
 });
 
+const SKEWED = `---
+title: A clock
+kind: exercise
+machines: controlPlanes=1 workers=1
+---
+~~~setup
+fault clock-skew worker-1 +2s
+~~~
+~~~until
+wait configmap/never
+~~~`;
+
+test('an exercise marks no fault, and never says that all is well @full', async ({ page }) => {
+  const lesson = new LessonPage(page);
+  await page.goto(`./#${fragmentOf({ text: SKEWED })}&placement=in-thread`);
+  await lesson.ready();
+  await page.locator('[data-target="machine:worker-1"]').getByText('worker-1').click();
+  await expect(page.getByRole('term').filter({ hasText: 'pods' })).toBeVisible();
+  const clues = page.locator('[data-target] [title*="clock"], dd:has-text("clock")');
+  await expect(clues).toHaveCount(0);
+  await lesson.type('fault heal all');
+  await expect(lesson.story).toContainText('The page hides its diagnosis.');
+  await lesson.type('fault clock-skew worker-1 +2s');
+  await lesson.press('Show the diagnosis');
+  await expect(clues).toHaveCount(2);
+});
+
+test('a beginner types a manifest key by key @full', async ({ page }) => {
+  const lesson = new LessonPage(page);
+  await lesson.open('first-pod');
+  for (let step = 0; step < 2; step++) {
+    await lesson.press('Go on without a guess');
+    await lesson.press('Next');
+  }
+  await lesson.panel.getByText('The step before').click();
+  await expect(lesson.panel.getByText('holds your wish').first()).toBeVisible();
+  await page.locator('.monaco-editor .view-line').click();
+  await page.keyboard.type('apiVersion: v');
+  await expect(page.locator('.suggest-widget .monaco-list-row').first()).toContainText('v1');
+  await page.keyboard.type('1');
+  for (const line of [
+    'kind: Pod',
+    'status: {}',
+    'metadata:',
+    'name: hello',
+    'spec:',
+    'containers:',
+    '- name: web',
+    'image: nginx:1.27',
+  ]) {
+    await page.keyboard.press('Enter');
+    if (line === 'spec:') await page.keyboard.press('Backspace');
+    await page.keyboard.type(line);
+    // Monaco indents only after it has coloured the line.
+    await expect(
+      page.locator('.view-line', { hasText: line }).locator('span span:text-matches("^[a-z]+$")').first(),
+    ).toBeVisible();
+  }
+  await expect(lesson.panel).toContainText('your changes to pod.yaml only after you save them');
+  await page.getByRole('button', { name: 'Apply', exact: true }).click();
+  await expect(lesson.terminal).toContainText('pod/hello created');
+  await lesson.waitFor('reveal');
+  await expect(page.locator('.squiggly-warning, .squiggly-error')).toHaveCount(0);
+});
+
 const AWAY = 'https://raw.githubusercontent.com/example/example/main';
 const MARKUP = [
   `<img src="${AWAY}/a.png" onerror="document.title=1"><script>document.title=1</script>`,

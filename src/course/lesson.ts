@@ -99,6 +99,8 @@ export interface Show {
   readonly traffic?: 'all' | 'usual';
   /** Labels, selectors, tolerations and requests in the Apps view. */
   readonly details?: 'on' | 'off';
+  /** `off` hides the page's explanations, as an exercise does. */
+  readonly diagnosis?: 'on' | 'off';
   /** The editor opens this file. */
   readonly editor?: string;
   /** Opens "Follow my command". */

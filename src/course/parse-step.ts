@@ -23,6 +23,7 @@ const SHOW: Readonly<Record<string, (text: string) => Partial<Show>>> = {
   belief: (text) => ({ belief: /\/|\{\{/.test(text) ? text : oneOf(['on', 'off', 'MACHINE/PROGRAM'])(text) }),
   traffic: (text) => ({ traffic: oneOf(['all', 'usual'])(text) }),
   details: (text) => ({ details: oneOf(['on', 'off'])(text) }),
+  diagnosis: (text) => ({ diagnosis: oneOf(['on', 'off'])(text) }),
   editor: (editor) => ({ editor }),
   follow: (text) => ({ follow: oneOf(['on', 'off'])(text) }),
 };

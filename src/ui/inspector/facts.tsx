@@ -6,6 +6,7 @@ import { instant } from '../selectors/time-text.ts';
 import { useRun, useRunState, useTrace } from '../session/use-run.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useSlowTick, useWorld } from '../session/use-world.ts';
+import { useVeil } from '../stores/guide.ts';
 import css from '../widgets/details.module.css';
 
 /** The state of the selected part, and the parts that it works with. */
@@ -14,10 +15,11 @@ export function Facts({ subject }: { readonly subject: Subject }): ReactNode {
   const tick = useSlowTick(3);
   const layout = useRunState((state) => state.layout);
   const history = useTrace((state) => state.model.history);
+  const hidesFaults = useVeil() === 'exercise';
   const facts = useMemo(
-    () => factsOf({ world, history, layout }, subject),
+    () => factsOf({ world, history, layout }, subject).filter(({ name }) => !hidesFaults || name !== 'faults'),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [world, history, layout, subject, tick],
+    [world, history, layout, subject, tick, hidesFaults],
   );
   return (
     <>

@@ -39,6 +39,12 @@ export function LessonText({ text, isOurs = false }: { readonly text: string; re
 
 function commandButton(run: Run, code: string, language?: string): ReactNode {
   const clickable = clickableOf(code, language);
+  if (language === undefined && /^-.*$/.test(code))
+    return (
+      <code translate="no" className={css.flag}>
+        {code}
+      </code>
+    );
   if (clickable === undefined) return undefined;
   const { lines, start } = clickable;
   const type = (): void => {

@@ -60,6 +60,13 @@ describe("a learner's position", () => {
     expect(positionOf(lesson, [], 0, new Map())).toBeUndefined();
   });
 
+  it('hides the diagnosis between two switches of a lesson', () => {
+    const show = (value: string): string => `## A\n\nText.\n\n${block('show', `diagnosis: ${value}`)}`;
+    const own = parseLesson(['---\ntitle: a\n---', show('off'), '## B\n\nText.', show('on')].join('\n\n')).lesson;
+    const veils = [0, 1, 2].map((cursor) => look([done, done, done], cursor, [], own).split(' ').at(-1));
+    expect(veils).toEqual(['exercise', 'exercise', 'undefined']);
+  });
+
   it('hides the diagnosis of an exercise until its last step is done', () => {
     const exercise = { ...lesson, kind: 'exercise' } as const;
     expect(look([done, open], 1, ['off', 'noticed'], exercise)).toBe('1 act runs exercise');

@@ -111,8 +111,7 @@ export async function skipWait(run: Run, isWanted: () => boolean): Promise<void>
   const end = now() + MAX_SKIP;
   run.playhead.backToNow();
   for (let from = now(); isWanted() && from < end; from = now()) {
-    run.playhead.skip(end);
-    await stateIs(run, ({ skipping }) => !skipping);
+    if (!(await run.playhead.skip(end))) return;
     if (now() === from || nextNotice(run.trace, from, end) === undefined) return;
   }
 }

@@ -238,7 +238,7 @@ export class Player {
       acted: (judged, isTyped) => {
         const { phase, solution } = this.state.getState();
         if (judged === this.shown)
-          this.#pace.allowAction(judged, isTyped && phase === 'steps' && solution !== 'running');
+          this.#pace.allowAction(judged, isTyped && (phase === 'steps' || phase === 'end') && solution !== 'running');
       },
     });
     this.#judges = judges;

@@ -41,11 +41,16 @@ export function mustHold({ steps }: Steps, results: Results, { stage }: Position
 export function veilOf(
   { steps, kind }: Steps,
   results: Results,
-  { stage }: Position,
+  position: Position,
   { guesses, hasAsked }: { readonly guesses: Guesses; readonly hasAsked: boolean },
 ): Guide['veil'] {
+  const { stage } = position;
   const isSolved = results[steps.length - 1]?.doneAt !== undefined;
   if (kind === 'exercise') return hasAsked || (isSolved && stage !== 'predict') ? undefined : 'exercise';
+  const switches = partsUpTo({ steps, kind }, position).flatMap(
+    (part) => (part.kind === 'show' && part.diagnosis) || [],
+  );
+  if (switches.at(-1) === 'off' && !hasAsked) return 'exercise';
   if (stage === 'predict') return 'prediction';
   return steps.some((step) => openIn(step, guesses) !== undefined) ? 'future' : undefined;
 }

@@ -2,7 +2,7 @@ import { useCallback, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { goalsOf } from '../../course/goals.ts';
 import type { Judge } from '../../course/judge.ts';
-import type { Part, Prediction, Script } from '../../course/lesson.ts';
+import type { Part, Prediction, Script, Step } from '../../course/lesson.ts';
 import { useRun, useRunState, useTrace } from '../session/use-run.ts';
 import { useSlowNow } from '../session/use-world.ts';
 import { askForDiagnosis, useGuide } from '../stores/guide.ts';
@@ -32,12 +32,18 @@ export function StepView(props: Props): ReactNode {
   return stage === 'act' || isPlaying ? <ActView key={index} {...props} /> : <RevealView key={index} {...props} />;
 }
 
+interface EarlierProps {
+  readonly judge: Judge;
+  readonly parts: readonly Part[];
+  readonly label?: string;
+}
+
 /** Texts that the learner has read already. */
-function Earlier({ judge, parts }: { readonly judge: Judge; readonly parts: readonly Part[] }): ReactNode {
+function Earlier({ judge, parts, label = 'Read again' }: EarlierProps): ReactNode {
   if (!parts.some(({ kind }) => kind === 'text')) return null;
   return (
     <details className={css.earlier}>
-      <summary>Read again</summary>
+      <summary>{label}</summary>
       <Parts judge={judge} parts={parts} />
     </details>
   );
@@ -100,6 +106,7 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
     );
   return (
     <Sheet title={judge.fill(step.title)} buttons={buttons} news={[hints, solution, isMissed, isWaiting].join()}>
+      <Earlier judge={judge} parts={textsOf(judge.lesson.steps[index - 1])} label="The step before" />
       {hasAsked && <Earlier judge={judge} parts={step.intro} />}
       <Parts judge={judge} parts={hasAsked ? step.task : [...step.intro, ...step.task]} />
       {step.predictions.map((prediction) => (
@@ -117,6 +124,7 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
       ))}
       {solution !== 'hidden' && <Solution judge={judge} script={step.solution} />}
       <GoalList goals={goals} />
+      <Unsaved />
       {solution !== 'running' && <Status hasGoals={goals.length > 0} isWaiting={isWaiting} />}
       <Trouble player={player} judge={judge} isStuck={isLate && isWaiting} />
       {isVeiled && (
@@ -131,16 +139,33 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
   );
 }
 
+const textsOf = (step: Step | undefined): Part[] =>
+  step === undefined ? [] : [...step.intro, ...step.task, ...step.reveal].filter(({ kind }) => kind === 'text');
+
 /** The goals change with the cluster, also while the judge's results stay. */
 function useGoals(judge: Judge, index: number): ReturnType<typeof goalsOf> {
   useSlowNow();
   return judge.results.length === index + 1 ? goalsOf(judge) : [];
 }
 
+/** Beginners edit a file and then type a command, which reads the old text. */
+function Unsaved(): ReactNode {
+  const drafts = useStore(useRun().work.state, (state) => state.drafts);
+  // `kubectl edit` uses absolute paths, and Show me sets drafts aside as `my-NAME`.
+  const paths = [...drafts.keys()].filter((path) => !/^\/|(^|\/)my-[^/]*$/.test(path));
+  if (paths.length === 0) return null;
+  return (
+    <p className={css.note}>
+      Commands see your changes to <code translate="no">{paths.join(', ')}</code> only after you save them.
+    </p>
+  );
+}
+
 function Status({ hasGoals, isWaiting }: { readonly hasGoals: boolean; readonly isWaiting: boolean }): ReactNode {
   const { control } = useRun();
   const isHolding = useGuide((guide) => guide.isHolding === true);
-  const isPaused = useTrace(({ live }) => !live.status.running) && !isHolding;
+  const isSkipping = useRunState(({ skipping }) => skipping);
+  const isPaused = useTrace(({ live }) => !live.status.running) && !isHolding && !isSkipping;
   const turn = isWaiting ? 'The lesson waits for the cluster.' : 'Your turn.';
   return (
     <p className={isPaused || !hasGoals ? css.status : 'visually-hidden'} role="status">

@@ -83,13 +83,15 @@ interface Source {
 }
 
 /** Projects the world again and again, keeping what is the same. Only machines that have changed cost time. */
-export function createMapViewer(): (world: World, machines: readonly MachineInfo[], now?: Micros) => ShownMap {
+export function createMapViewer(
+  marksFaults = true,
+): (world: World, machines: readonly MachineInfo[], now?: Micros) => ShownMap {
   let before: ShownMap = { view: new Map(), waiting: [] };
   let sources = new Map<string, Source>();
   return (world, machines, now = world.now) => {
     const leader = etcdLeader(world);
     const etcdRole = machines.some(({ role }) => role === 'etcd') ? 'etcd' : 'control-plane';
-    const faults = marksOf(world);
+    const faults = marksFaults ? marksOf(world) : undefined;
     const view = new Map<string, MachineView>();
     const read = new Map<string, Source>();
     for (const machine of machines) {
@@ -97,7 +99,7 @@ export function createMapViewer(): (world: World, machines: readonly MachineInfo
       const source = sourceOf(world, name);
       read.set(name, source);
       const old = before.view.get(name);
-      const marks = faults.get(name) ?? NO_MARKS;
+      const marks = faults?.get(name) ?? NO_MARKS;
       if (old?.machine === machine && marks === old.faults && isSettled(machine, source, sources.get(name))) {
         view.set(name, old);
         continue;

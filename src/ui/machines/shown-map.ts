@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react';
 import { cutsIn, type CutLink } from '../explanations/faults/fault-kinds.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useOutageNow, useTick, useWorld } from '../session/use-world.ts';
+import { useVeil } from '../stores/guide.ts';
 import { targetId, type Target } from '../stores/view-store.ts';
 import type { World } from '../stores/world.ts';
 import { createBeliefViewer, type BelievedMap } from './believed-map.ts';
@@ -17,7 +18,8 @@ export function useShownMap(): {
   const world = useWorld('machines', 'raft', 'objects', 'pods', 'faults');
   const tick = useTick('machines', 'raft', 'objects', 'pods');
   const now = useOutageNow();
-  const [viewOf] = useState(createMapViewer);
+  const marksFaults = useVeil() !== 'exercise';
+  const viewOf = useMemo(() => createMapViewer(marksFaults), [marksFaults]);
   const shown = useMemo(
     () => viewOf(world, machines, now),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed

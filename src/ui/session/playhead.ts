@@ -27,8 +27,8 @@ export interface Playhead {
   step(): void;
   stepBack(): void;
   setSpeed(speed: Speed): void;
-  /** To the next notice, or to a time if no notice comes before it. */
-  skip(until: Micros | undefined): void;
+  /** To the next notice, or to a time if no notice comes before it. Resolves to false if it does not get there. */
+  skip(until: Micros | undefined): Promise<boolean>;
   stopSkip(): Promise<void>;
 }
 
@@ -90,11 +90,12 @@ export function createPlayhead(run: RunStores, control: Control): Playhead {
       else if (replay !== undefined) replay.speed = speed;
       else show({ model, status: { ...status, speed } });
     },
-    skip(until) {
+    async skip(until) {
       const { now, running } = trace.getState().status;
-      if (!isPast(trace.getState())) return void skip.start(until);
+      if (!isPast(trace.getState())) return skip.start(until);
       lookAt((nextNotice(trace, now, until)?.at ?? until ?? Infinity) + AFTER_NOTICE);
       if (running && isPast(trace.getState())) replay = startReplay(trace, backToNow);
+      return true;
     },
     stopSkip: () => skip.stop(),
   };

@@ -20,7 +20,8 @@ export function nextNotice(trace: TraceStore, after: Micros, until: Micros | und
 
 /** Runs the present at full speed to the next notice, or until a time. Then the run goes on as before. */
 export interface Skip {
-  start(until: Micros | undefined): Promise<void>;
+  /** Resolves at the end. False: it could not start, or somebody has stopped it. */
+  start(until: Micros | undefined): Promise<boolean>;
   /** Resolves when the run has its old speed again. `pause`: it stays paused. */
   stop(pause?: boolean): Promise<void>;
 }
@@ -54,7 +55,7 @@ export function createSkip(run: RunStores): Skip {
   return {
     async start(until) {
       const { session, replaying } = run.state.getState();
-      if (session === undefined || replaying || active !== undefined) return;
+      if (session === undefined || replaying || active !== undefined) return false;
       const own: Active = {};
       active = own;
       run.state.setState({ skipping: true });
@@ -65,6 +66,7 @@ export function createSkip(run: RunStores): Skip {
           run.state.setState({ skipping: false });
         });
       await own.done;
+      return own.wish === undefined;
     },
     async stop(pause = false) {
       if (active === undefined) return;

@@ -100,7 +100,7 @@ function Buttons({ story: { subject, next, waits, bad } }: { readonly story: Sto
           onBlur={() => setFocused(false)}
           onClick={() => {
             if (skipping) void playhead.stopSkip();
-            else if (canSkip) playhead.skip(next && next.at + next.margin);
+            else if (canSkip) void playhead.skip(next && next.at + next.margin);
           }}
         >
           {skipping ? 'Stop skipping' : 'Skip the wait'}

@@ -5,15 +5,18 @@ import { isPast } from '../stores/trace-store.ts';
 import css from './terminal.module.css';
 
 const PAUSED = 'The run is paused: commands run after you resume it.';
+const PAUSED_IN_LESSON = 'The run is paused: a command resumes it.';
 
 /** Says what becomes of typed lines, and how the keyboard enters and leaves the terminal. */
 export function TerminalStatus(): ReactNode {
   const ready = useRunState((run) => run.session !== undefined);
   const isHeld = useGuide((guide) => guide.isHolding === true);
-  const paused = useTrace((state) => !state.live.status.running) && !isHeld;
+  const pause = useGuide(({ isOpen }) => (isOpen ? PAUSED_IN_LESSON : PAUSED));
+  const isSkipping = useRunState(({ skipping }) => skipping);
+  const paused = useTrace((state) => !state.live.status.running) && !isHeld && !isSkipping;
   const past = useTrace(isPast);
   const isReadOnly = useRunState((run) => run.isReadOnly === true);
-  const note = past || isReadOnly ? 'A command starts a branch here.' : paused ? PAUSED : '';
+  const note = past || isReadOnly ? 'A command starts a branch here.' : paused ? pause : '';
   return (
     <span className={css.status}>
       <b role="status">{ready && note}</b>
