@@ -76,12 +76,10 @@ export function recordingUntil({ work }: Run, until: Micros, inputsEnd = until):
 
 /** The run until shortly after its last input or result. A reload leaves out the idle rest. */
 export function workOf({ run, judge }: JudgedRun, start: Start): Recording | undefined {
-  const times = [
-    start.at,
-    run.work.recording()?.inputs.at(-1)?.at ?? 0,
-    ...judge.results.map(({ doneAt = 0 }) => doneAt),
-  ];
-  return recordingUntil(run, Math.min(Math.max(...times) + AFTER_LAST, run.trace.getState().live.status.now));
+  // At full speed, the picture's clock is seconds behind the judge. The recording's end never is.
+  const { inputs = [], until = 0 } = run.work.recording() ?? {};
+  const times = [start.at, inputs.at(-1)?.at ?? 0, ...judge.results.map(({ doneAt = 0 }) => doneAt)];
+  return recordingUntil(run, Math.min(Math.max(...times) + AFTER_LAST, until));
 }
 
 /** Runs the lesson's set-up at full speed. `onProgress` gets the finished share. */
