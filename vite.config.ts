@@ -29,6 +29,10 @@ const bundles = process.env['TEST_BUNDLES'];
 const LONGEST = [
   'scenarios',
   'planted-bugs',
+  'lessons-1',
+  'lessons-2',
+  'lessons-3',
+  'stories',
   'applications',
   'parity-more',
   'mistakes',
@@ -154,7 +158,7 @@ export default defineConfig({
     testTimeout: 240_000,
     hookTimeout: 240_000,
     // Some files wait for real clients while others compute. Modules keep no state between tests.
-    maxWorkers: 4,
+    maxWorkers: 3,
     isolate: false,
     // Most objects of a run live briefly.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],

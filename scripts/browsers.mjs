@@ -79,6 +79,17 @@ export function ensureChromium() {
   );
 }
 
+/** As `ensureChromium`, but prefers the build without windows. The whole browser draws its own bars for each test, which costs CPU. */
+export function ensureHeadlessChromium() {
+  const shells = onPath('chromium-headless-shell');
+  return (
+    fromVariable('CHROMIUM') ??
+    shells.find(isRunnable) ??
+    installAsRoot('chromium-headless-shell', shells) ??
+    ensureChromium()
+  );
+}
+
 /** Path of a Firefox: $FIREFOX, the system's, or a new installation. Prints advice and returns '' if none is available. */
 export function ensureFirefox() {
   const found = fromVariable('FIREFOX') ?? FIREFOXES.find(isRunnable) ?? installAsRoot('firefox-esr', FIREFOXES);

@@ -38,6 +38,6 @@ export async function bundleTests() {
       output: { entryFileNames: '[name].js', chunkFileNames: 'shared/[name]-[hash].js' },
     },
   };
-  await buildForNode(options, [sourcePlaces], ['vitest', 'vite', 'typescript']);
+  await buildForNode(options, [sourcePlaces], ['vitest', 'vite', 'typescript', '@kubernetes/client-node']);
   return relative(root, outDir);
 }

@@ -33,13 +33,16 @@ async function bundleWith(changes: readonly Change[], number: number, ssr: strin
       {
         name: 'planted-bug',
         enforce: 'pre',
-        transform: (code, id) =>
-          changes
-            .filter(({ file }) => id === join(src, file))
-            .reduce<string | undefined>(
-              (text, { find, replace }) => (text ?? code).replace(find, () => replace),
-              undefined,
-            ),
+        transform: {
+          filter: { id: changes.map(({ file }) => `**/${file}`) },
+          handler: (code, id) =>
+            changes
+              .filter(({ file }) => id === join(src, file))
+              .reduce<string | undefined>(
+                (text, { find, replace }) => (text ?? code).replace(find, () => replace),
+                undefined,
+              ),
+        },
       },
     ],
     build: {
