@@ -320,7 +320,7 @@ test('an exercise marks no fault, and never says that all is well @full', async 
   const lesson = new LessonPage(page);
   await page.goto(`./#${fragmentOf({ text: SKEWED })}&placement=in-thread`);
   await lesson.ready();
-  await page.locator('[data-target="machine:worker-1"]').getByText('worker-1').click();
+  await page.locator('[data-target="machine:worker-1"]').getByText('worker-1', { exact: true }).click();
   await expect(page.getByRole('term').filter({ hasText: 'pods' })).toBeVisible();
   const clues = page.locator('[data-target] [title*="clock"], dd:has-text("clock")');
   await expect(clues).toHaveCount(0);
