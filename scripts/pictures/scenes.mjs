@@ -119,6 +119,11 @@ async function lesson(studio) {
   await studio.open('lesson=services');
   await studio.type('kubectl get pods --show-labels');
   await studio.picture('work');
+  await studio.press('Course');
+  await studio.press('Make an assignment');
+  await studio.page.getByLabel('Title').fill('Week 1');
+  for (const title of ['Your first Pod', 'Look inside']) await studio.page.getByLabel(title).check();
+  await studio.picture('assignment');
 }
 
 async function phone(studio) {
