@@ -35,6 +35,10 @@ x.s.upperAscii() == 'HéLLO' && ' a '.trim() == 'a' && 'a,b,c'.split(',', 2) == 
 '%s has %d, %.1f %x %s%%'.format(['a', 2, 0.25 + 0.5, 255, ['b']]) == 'a has 2, 0.8 ff ["b"]%'
 'a12b3'.find('[0-9]+') == '12' && 'a12b3'.findAll('[0-9]', 2) == ['1', '2'] && 'AB'.matches('(?i)^ab$') && matches('a', r'\w')
 string(1.5) == '1.5' && string(1e6) == '1e+06' && int('-4') == -4 && int(2.9) == 2 && int(3u) == 3 && string(b'a' + bytes('é')) == 'aé'
+b'ÿ' == b'\303\277' && size(b'\xffÿ😀') == 7 && string(( B'''é'€''' )) == "é'€" && b'\377' != b'ÿ' && '\xff' == 'ÿ' && size(b'') == 0
+br'\n' == b'\\n' && BR"ÿ\" == b'ÿ\\' && bR'''a'\''' == b"a'\\" && br'' == b'' && r'\' + (r"\") == '\\\\' && size("br'\n'") == 5
+'''a${'\r'}b''' == 'a\nb' && '\u0085\u00a0 a b\u3000\v'.trim() == 'a b' && size('\ufeffa\u200b'.trim()) == 3 && ' '.trim() == ''
+{true: 1, false: 2, true: 3}[true] == 3 && {'a': 1, 'a': 2} == {'a': 2}
 x.list.sum() == 6 && x.list.min() == 1 && x.list.max() == 3 && !x.list.isSorted() && x.list.indexOf(1) == 1
 type([1.5].filter(i, false).sum()) == double && [duration('1s')].filter(i, false).sum() == duration('0s') && type([1u].filter(i, false).sum()) == uint && type([].sum()) == int
 '!'.matches('[(?!]') && 'a='.find('[(?<=]') == '=' && '(?!'.matches(r'^\Q(?!\E$') && uint('18446744073709551615') == 18446744073709551615u
@@ -59,6 +63,7 @@ it.each(TRUE.trim().split('\n'))('%s', (text) => {
 
 it.each([
   ['y', "1:1: undeclared reference to 'y' (in container '')"],
+  ["br'ÿ' + y", "1:9: undeclared reference to 'y' (in container '')"],
   ['x.nope()', "1:7: undeclared reference to 'nope' (in container '')"],
   ["b'a'.hex()", "1:9: undeclared reference to 'hex' (in container '')"],
   ["(1) > '1'", "1:5: found no matching overload for '_>_' applied to '(int, string)'"],

@@ -66,6 +66,7 @@ function compute(expression: Expression, variables: Variables): Value {
       return expression.items.map((item) => valueOf(item, variables));
     case 'map':
       spend(3);
+      // The specification forbids a repeated key, but cel-go v0.26 keeps its last value.
       return new Map(
         expression.keys.map((key, i) => [
           keyOf(valueOf(key, variables)),

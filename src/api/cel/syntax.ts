@@ -2,6 +2,7 @@
 import { ParseError, type ASTNode } from '@marcbachmann/cel-js';
 import { deeper, LimitError, MAX_DEPTH } from '../../lib/limits.ts';
 import { isFunction, MAX_NESTING, parseTree } from './library.ts';
+import { addLeadingZeros, maskRawStrings, quotedValue } from './literals.ts';
 import { typeValue, type Value } from './values.ts';
 
 export type Expression = Literal | Name | Field | Call | Loop | ListOf | MapOf;
@@ -52,14 +53,7 @@ class IssueError extends Error {
 
 const MAX_LENGTH = 100_000;
 
-/** A comment, a raw string, a string, or the point at the start of a number. */
-const LEADING_POINT =
-  /\/\/[^\n]*|(?<=r)("""|'''|["']).*?(?:\1|$)|("""|'''|["'])(?:\\.?|[^\\])*?(?:\2|$)|(?<![\w)\]])\.(?=\d)/gis;
-
-/** The library cannot read `.5`, so it gets `0.5`. */
-export function withLeadingZeros(text: string): string {
-  return text.length > MAX_LENGTH ? text : text.replace(LEADING_POINT, (token) => (token === '.' ? '0.' : token));
-}
+export const withLeadingZeros = (text: string): string => (text.length > MAX_LENGTH ? text : addLeadingZeros(text));
 
 export function parse(text: string): Expression | Issue[] {
   if (text.length > MAX_LENGTH)
@@ -68,7 +62,7 @@ export function parse(text: string): Expression | Issue[] {
   if ((text.match(/[!-](?=\s*[!/-])/g) ?? []).length > 1000)
     return [{ at: -1, message: new LimitError(`${MAX_DEPTH} levels of nesting`).message }];
   try {
-    return convert(parseTree(text));
+    return deeper(() => convertNode(parseTree(maskRawStrings(text)), text));
   } catch (error) {
     if (error instanceof ParseError) return syntaxIssues(text, error);
     if (error instanceof IssueError) return [{ at: error.at, message: error.message }];
@@ -122,7 +116,7 @@ function syntaxIssues(text: string, { code, summary, range }: ParseError, mayRea
   if (!mayReadOn || !/^unexpected_character|^unterminated/.test(code)) return issues;
   const repaired = text.slice(0, at) + ' '.repeat(skipped.length) + text.slice(at + skipped.length);
   try {
-    parseTree(repaired);
+    parseTree(maskRawStrings(repaired));
     return issues;
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
@@ -137,10 +131,8 @@ function after({ input, end }: ASTNode): number {
   return end + (gap.exec(input)?.[0].length ?? 0);
 }
 
-const convert = (node: ASTNode): Expression => deeper(() => convertNode(node));
-
-function operator(name: string, at: number, operands: readonly ASTNode[]): Call {
-  return { kind: 'call', at, name, hasReceiver: false, args: operands.map(convert) };
+function operator(name: string, at: number, args: readonly Expression[]): Call {
+  return { kind: 'call', at, name, hasReceiver: false, args };
 }
 
 function literal(at: number, value: Value): Literal {
@@ -150,11 +142,12 @@ function literal(at: number, value: Value): Literal {
 
 const TYPE_NAMES = /^(?:google\.protobuf\.(?:Duration|Timestamp)|net\.(?:IP|CIDR))$/;
 
-function convertNode(node: ASTNode): Expression {
+function convertNode(node: ASTNode, source: string): Expression {
+  const convert = (inner: ASTNode): Expression => deeper(() => convertNode(inner, source));
   const at = node.start;
   switch (node.op) {
     case 'value':
-      return literal(at, node.args);
+      return literal(at, quotedValue(source.slice(at, node.end)) ?? node.args);
     case 'id':
       return { kind: 'name', at, name: node.args };
     case '.':
@@ -184,10 +177,10 @@ function convertNode(node: ASTNode): Expression {
     case '!_':
       if (node.op === '-_' && node.args.op === 'value' && typeof node.args.args === 'bigint')
         return literal(at, -node.args.args);
-      return operator(node.op, at, [node.args]);
+      return operator(node.op, at, [convert(node.args)]);
     default: {
       const special: Partial<Record<string, string>> = { in: '@in', '[]': '_[_]', '[?]': '_[?_]', '?:': '_?_:_' };
-      return operator(special[node.op] ?? `_${node.op}_`, after(node.args[0]), node.args);
+      return operator(special[node.op] ?? `_${node.op}_`, after(node.args[0]), node.args.map(convert));
     }
   }
 }

@@ -54,6 +54,14 @@ function substring(text: string, start: bigint, end?: bigint): string {
   return text.slice(offsetOf(text, start), end === undefined ? undefined : offsetOf(text, end));
 }
 
+/** Go's TrimSpace. JavaScript's `trim` keeps U+0085 and removes U+FEFF. */
+function trimSpace(text: string): string {
+  const start = text.search(/\P{White_Space}/u);
+  let end = text.length;
+  while (/\p{White_Space}/u.test(text.charAt(end - 1))) end--;
+  return start < 0 ? '' : text.slice(start, end);
+}
+
 /** Go's SplitN. */
 function split(text: string, by: string, limit = -1n): string[] {
   const parts = by === '' ? [...text] : text.split(by);
@@ -165,7 +173,7 @@ export const STRING_FUNCTIONS: Functions = {
   'string.split(string, int): list<string>': split,
   'string.substring(int): string': substring,
   'string.substring(int, int): string': substring,
-  'string.trim(): string': (text: string) => text.trim(),
+  'string.trim(): string': trimSpace,
   'string.format(list): string': format,
   'list<string>.join(): string': join,
   'list<string>.join(string): string': join,
