@@ -9,7 +9,7 @@ export const ipRoute: Command = async (task) => {
   const [object = '', action = 'show', ...words] = task.argv.slice(1).filter((word) => !word.startsWith('-'));
   const { env } = task;
   const routes = await routesOf(env);
-  const shows = /^(s|l)/.test(action);
+  const shows = /^(s(?!et)|l)/.test(action);
   if (/^n(e|$)/.test(object) && shows) {
     await task.print(neighboursText(routes));
     return 0;
@@ -18,6 +18,7 @@ export const ipRoute: Command = async (task) => {
     await task.print(interfacesText(task, machineInterfaces(task, routes, await trafficOf(task)), object));
     return 0;
   }
+  if (/^[^alnr]/.test(object)) return fail(task, `Object "${object}" is unknown, try "ip help".`);
   if (!/^r(o|$)/.test(object)) return ip(task);
   if (shows) {
     await task.print(routes.map((route) => `${lineOf(route, env.ip)}\n`).join(''));

@@ -4,26 +4,11 @@ import type { MachineState } from '../sim/services.ts';
 import type { Command, Task } from '../unix/task.ts';
 import { parseOptions } from '../unix/commands/options.ts';
 import { inspect, journalTexts, serviceName, serviceOf, unitOf } from './units.ts';
-
-const LONG_OPTIONS: Readonly<Record<string, string>> = {
-  '--unit': '-u',
-  '--lines': '-n',
-  '--follow': '-f',
-  '--reverse': '-r',
-  '--no-pager': '-q',
-  '--since': '-S',
-  '--pager-end': '-e',
-  '--catalog': '-x',
-};
+import { checked } from '../unix/commands/usage/checked.ts';
 
 /** `journalctl -u kubelet`: what a service has printed, and what happened to it. */
-export const journalctl: Command = async (task) => {
-  const args = task.argv.slice(1).flatMap((word) => {
-    const [name = '', ...value] = word.split('=');
-    const short = LONG_OPTIONS[name];
-    return short === undefined ? [word] : [short, ...(value.length > 0 ? [value.join('=')] : [])];
-  });
-  const { flags, values } = parseOptions(args, 'frqexb', 'unSo');
+export const journalctl: Command = checked('journalctl', async (task) => {
+  const { flags, values } = parseOptions(task.argv.slice(1), 'fre', 'unS');
   const machine = await inspect(task);
   const wanted = values.has('u') ? [serviceName(values.get('u') ?? '')] : machine.services.map(({ name }) => name);
   const names = wanted.filter((name) => serviceOf(machine, name) !== undefined);
@@ -45,7 +30,7 @@ export const journalctl: Command = async (task) => {
     last = now.at(-1);
   }
   return 0;
-};
+});
 
 interface Entry {
   readonly at: Micros;

@@ -4,35 +4,38 @@ import type { CommandTable } from '../unix/task.ts';
 import { conntrack } from './conntrack.ts';
 import { ipRoute } from './ip-route.ts';
 import { iptables, iptablesRestore, iptablesSave } from './iptables.ts';
+import { checked, withCheckedOptions } from '../unix/commands/usage/checked.ts';
 
 /** Commands that show and change the network of a machine. */
 export const NETWORK_TOOLS: CommandTable = {
   conntrack,
-  ip: ipRoute,
-  async iptables(task) {
-    const { env, argv } = task;
-    const result = iptables(argv.slice(1), await tablesOf(env), await trafficOf(env));
-    if (result.changes !== undefined) env.net.restore(result.changes);
-    await task.print(result.stdout);
-    await task.printError(result.stderr);
-    return result.code;
-  },
-  async 'iptables-save'(task) {
-    const at = task.argv.findIndex((word) => word === '-t' || word === '--table');
-    const counts = task.argv.includes('-c') || task.argv.includes('--counters');
-    const [tables, traffic] = [await tablesOf(task.env), counts ? await trafficOf(task.env) : undefined];
-    await task.print(iptablesSave(tables, task.env.now(), at < 0 ? undefined : task.argv[at + 1], traffic));
-    return 0;
-  },
-  async 'iptables-restore'(task) {
-    const file = task.argv.slice(1).find((word) => !word.startsWith('-'));
-    const text = file === undefined ? await task.wait(readAll(task.stdin)) : task.fs.read(task.path(file));
-    const keeps = task.argv.some((word) => word === '-n' || word === '--noflush');
-    const result = iptablesRestore(text, await tablesOf(task.env), keeps);
-    if ('changes' in result) task.env.net.restore(result.changes);
-    else await task.printError(`${result.error}\n`);
-    return 'changes' in result ? 0 : 1;
-  },
+  ip: checked('ip', ipRoute),
+  ...withCheckedOptions({
+    async iptables(task) {
+      const { env, argv } = task;
+      const result = iptables(argv.slice(1), await tablesOf(env), await trafficOf(env));
+      if (result.changes !== undefined) env.net.restore(result.changes);
+      await task.print(result.stdout);
+      await task.printError(result.stderr);
+      return result.code;
+    },
+    async 'iptables-save'(task) {
+      const at = task.argv.findIndex((word) => word === '-t' || word === '--table');
+      const counts = task.argv.includes('-c') || task.argv.includes('--counters');
+      const [tables, traffic] = [await tablesOf(task.env), counts ? await trafficOf(task.env) : undefined];
+      await task.print(iptablesSave(tables, task.env.now(), at < 0 ? undefined : task.argv[at + 1], traffic));
+      return 0;
+    },
+    async 'iptables-restore'(task) {
+      const file = task.argv.slice(1).find((word) => !word.startsWith('-'));
+      const text = file === undefined ? await task.wait(readAll(task.stdin)) : task.fs.read(task.path(file));
+      const keeps = task.argv.some((word) => word === '-n' || word === '--noflush');
+      const result = iptablesRestore(text, await tablesOf(task.env), keeps);
+      if ('changes' in result) task.env.net.restore(result.changes);
+      else await task.printError(`${result.error}\n`);
+      return 'changes' in result ? 0 : 1;
+    },
+  }),
 };
 
 function trafficOf(env: Env): Promise<Traffic> {

@@ -1,6 +1,8 @@
 // Kubernetes' packages on a machine. This world has one version of them, which every machine has.
 import { ClusterDefaults } from '../api/ports.ts';
 import type { Command, CommandTable, Task } from '../unix/task.ts';
+import { checked } from '../unix/commands/usage/checked.ts';
+import { refuse } from '../unix/commands/refuse.ts';
 
 const VERSION = `${ClusterDefaults.kubernetesVersion.slice(1)}-1.1`;
 const SERIES = ClusterDefaults.kubernetesVersion.replace(/\.\d+$/, '');
@@ -11,6 +13,13 @@ const fail = async (task: Task, text: string): Promise<number> => {
   await task.printError(`E: ${text}\n`);
   return 100;
 };
+
+/** The package or version may be real. */
+async function lack(task: Task, text: string): Promise<number> {
+  const code = await fail(task, text);
+  await refuse(task, `other packages than ${PACKAGES.join(', ')} ${VERSION} on a machine`);
+  return code;
+}
 
 const apt: Command = async (task) => {
   const [verb = '', ...wanted] = task.argv.slice(1).filter((word) => !word.startsWith('-'));
@@ -26,10 +35,10 @@ const apt: Command = async (task) => {
   );
   for (const word of wanted) {
     const [name = '', version = VERSION] = word.split('=');
-    if (!PACKAGES.includes(name)) return fail(task, `Unable to locate package ${name}`);
+    if (!PACKAGES.includes(name)) return lack(task, `Unable to locate package ${name}`);
     const [start = ''] = version.split('*');
     if (!VERSION.startsWith(start) || (!version.includes('*') && version !== VERSION))
-      return fail(task, `Version '${version}' for '${name}' was not found`);
+      return lack(task, `Version '${version}' for '${name}' was not found`);
     await task.print(`${name} is already the newest version (${VERSION}).\n`);
   }
   await task.print('Summary:\n  Upgrading: 0, Installing: 0, Removing: 0, Not Upgrading: 0\n');
@@ -73,4 +82,9 @@ const aptMark: Command = async (task) => {
   return 0;
 };
 
-export const PACKAGE_COMMANDS: CommandTable = { apt, 'apt-cache': aptCache, 'apt-get': apt, 'apt-mark': aptMark };
+export const PACKAGE_COMMANDS: CommandTable = {
+  apt: checked('apt', apt),
+  'apt-cache': checked('apt-cache', aptCache),
+  'apt-get': checked('apt-get', apt),
+  'apt-mark': checked('apt-mark', aptMark),
+};

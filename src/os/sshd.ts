@@ -20,6 +20,7 @@ import { sh } from '../unix/shell/late.ts';
 import { runTask, Task, type Command, type CommandTable, type ContainerContext } from '../unix/task.ts';
 import { MACHINE_PROCESS_COMMANDS } from './machine-processes.ts';
 import { SHUTDOWN_COMMANDS } from './shutdown.ts';
+import { checked } from '../unix/commands/usage/checked.ts';
 
 /** Runs the operator's command lines on its machine, one at a time. */
 export const sshd: Program = (env) => {
@@ -175,7 +176,7 @@ const tools: CommandTable = {
     for (const name of task.argv.slice(1)) await task.print(`${name}:${found(name)}\n`);
     return 0;
   },
-  etcdutl: ownProgram('etcdutl'),
+  etcdutl: checked('etcdutl', ownProgram('etcdutl')),
   async help(task) {
     await task.print(`${Object.keys(task.context.commands).sort().join('  ')}\n`);
     return 0;

@@ -8,6 +8,7 @@ import type { Command, Task } from '../unix/task.ts';
 import { entriesOf } from './journalctl.ts';
 import { power } from './shutdown.ts';
 import { exitText, inspect, isFailure, serviceName, serviceOf, unitOf } from './units.ts';
+import { checked } from '../unix/commands/usage/checked.ts';
 
 const ACTIONS: Readonly<Record<string, ServiceAction>> = {
   start: 'start',
@@ -24,12 +25,13 @@ const NO_SUCH_UNIT = 4;
 const NOT_INSTALLED = 5;
 
 /** Starts, stops and explains the machine's services. */
-export const systemctl: Command = async (task) => {
+export const systemctl: Command = checked('systemctl', async (task) => {
   const words = task.argv.slice(1).filter((word) => !word.startsWith('-'));
   const [verb = 'list-units', ...units] = words;
   const machine = await inspect(task);
   const action = Object.hasOwn(ACTIONS, verb) ? ACTIONS[verb] : undefined;
   if (action !== undefined) return act(task, machine, verb, action, units);
+  const isQuiet = task.argv.includes('-q');
   switch (verb) {
     case 'daemon-reload':
       task.env.services.control('', 'daemon-reload');
@@ -60,13 +62,14 @@ export const systemctl: Command = async (task) => {
     case 'is-active':
       return each(units, async (name) => {
         const service = serviceOf(machine, name);
-        await task.print(`${activeWord(service)}\n`);
+        if (!isQuiet) await task.print(`${activeWord(service)}\n`);
         return service?.state === 'running' ? 0 : service === undefined ? NO_SUCH_UNIT : NOT_ACTIVE;
       });
     case 'is-enabled':
       return each(units, async (name) => {
         const service = serviceOf(machine, name);
-        await task.print(`${service === undefined ? 'not-found' : service.enabled ? 'enabled' : 'disabled'}\n`);
+        if (!isQuiet)
+          await task.print(`${service === undefined ? 'not-found' : service.enabled ? 'enabled' : 'disabled'}\n`);
         return service?.enabled === true ? 0 : service === undefined ? NO_SUCH_UNIT : 1;
       });
     case 'list-units':
@@ -77,7 +80,7 @@ export const systemctl: Command = async (task) => {
       await task.printError(`Unknown command verb '${verb}'.\n`);
       return 1;
   }
-};
+});
 
 async function each(units: readonly string[], check: (name: string) => Promise<number>): Promise<number> {
   let code = 0;

@@ -3,6 +3,7 @@ import { CORES, MEMORY_SIZE, KERNEL_RELEASE } from '../sim/hardware.ts';
 import { machineUsage } from './control-group.ts';
 import { processStatus } from './process-status.ts';
 import type { Task } from './task.ts';
+import { FileError } from './file-system.ts';
 
 /** Files that the kernel provides in /proc, /sys and /dev, and the container's own name. */
 export function virtualFile(task: Task, path: string): string | undefined {
@@ -11,7 +12,7 @@ export function virtualFile(task: Task, path: string): string | undefined {
   const [, subject, file = ''] = /^\/proc\/(self|\d+)\/(cmdline|comm|environ)$/.exec(path) ?? [];
   const other = subject === 'self' ? task : task.context.tasks.get(Number(subject));
   if (other !== undefined) return OF_PROCESS[file]?.(other);
-  const parameter = /^\/proc\/sys\/(.+)$/.exec(path)?.[1]?.replaceAll('/', '.');
+  const parameter = parameterAt(path);
   if (parameter !== undefined) return parameterOf(task, parameter);
   const make = Object.hasOwn(FILES, path) ? FILES[path] : undefined;
   return make?.(task);
@@ -19,21 +20,58 @@ export function virtualFile(task: Task, path: string): string | undefined {
 
 /** Defaults of common parameters. */
 export const PARAMETERS: Readonly<Record<string, string>> = {
+  'fs.aio-max-nr': '65536',
   'fs.file-max': '9223372036854775807',
+  'fs.inotify.max_queued_events': '16384',
   'fs.inotify.max_user_instances': '128',
   'fs.inotify.max_user_watches': '65536',
+  'fs.nr_open': '1048576',
+  'fs.suid_dumpable': '0',
+  'kernel.core_pattern': 'core',
+  'kernel.dmesg_restrict': '1',
+  'kernel.keys.root_maxbytes': '25000000',
+  'kernel.keys.root_maxkeys': '1000000',
+  'kernel.kptr_restrict': '0',
   'kernel.msgmax': '8192',
+  'kernel.msgmnb': '16384',
   'kernel.panic': '10',
   'kernel.panic_on_oops': '1',
   'kernel.pid_max': '4194304',
+  'kernel.randomize_va_space': '2',
   'kernel.shm_rmid_forced': '0',
+  'kernel.shmmax': '18446744073692774399',
+  'net.bridge.bridge-nf-call-arptables': '1',
   'net.bridge.bridge-nf-call-ip6tables': '1',
   'net.bridge.bridge-nf-call-iptables': '1',
+  'net.core.netdev_max_backlog': '1000',
+  'net.core.rmem_max': '212992',
   'net.core.somaxconn': '4096',
+  'net.core.wmem_max': '212992',
+  'net.ipv4.conf.all.forwarding': '1',
+  'net.ipv4.conf.all.rp_filter': '0',
+  'net.ipv4.conf.default.rp_filter': '2',
   'net.ipv4.ip_forward': '1',
   'net.ipv4.ip_local_port_range': '32768\t60999',
+  'net.ipv4.ip_local_reserved_ports': '',
+  'net.ipv4.ip_nonlocal_bind': '0',
   'net.ipv4.ip_unprivileged_port_start': '0',
+  'net.ipv4.ping_group_range': '0\t2147483647',
+  'net.ipv4.tcp_fin_timeout': '60',
+  'net.ipv4.tcp_keepalive_intvl': '75',
+  'net.ipv4.tcp_keepalive_probes': '9',
+  'net.ipv4.tcp_keepalive_time': '7200',
+  'net.ipv4.tcp_max_syn_backlog': '512',
+  'net.ipv4.tcp_rmem': '4096\t131072\t6291456',
   'net.ipv4.tcp_syncookies': '1',
+  'net.ipv4.tcp_tw_reuse': '2',
+  'net.ipv4.tcp_wmem': '4096\t16384\t4194304',
+  'net.ipv6.conf.all.disable_ipv6': '0',
+  'net.ipv6.conf.all.forwarding': '0',
+  'net.ipv6.conf.default.disable_ipv6': '0',
+  'net.ipv6.conf.default.forwarding': '0',
+  'net.netfilter.nf_conntrack_max': '131072',
+  'vm.dirty_background_ratio': '10',
+  'vm.dirty_ratio': '20',
   'vm.max_map_count': '1048576',
   'vm.overcommit_memory': '1',
   'vm.panic_on_oom': '0',
@@ -45,8 +83,28 @@ const changeOf = ({ env }: Task, name: string): string =>
   `/proc/sys/${name.startsWith('net.') ? `${env.ip}/` : ''}${name}`;
 
 export function changeParameter(task: Task, name: string, value: string): void {
-  task.env.disk.write(changeOf(task, name), value, 'memory');
+  task.env.disk.write(
+    changeOf(task, name),
+    /^[\d\s]+$/.test(value) ? value.trim().replace(/\s+/g, '\t') : value.trim(),
+    'memory',
+  );
 }
+
+/** Only privileged containers and the machine's own shell may change parameters. */
+export const mayChangeParameters = ({ context: { capabilities } }: Task): boolean =>
+  capabilities === undefined || capabilities.effective.has('SYS_ADMIN');
+
+/** Opens a file of /proc/sys for writing. Undefined: the path names no parameter. Throws FileError. */
+export function parameterWriter(task: Task, path: string): ((text: string) => void) | undefined {
+  const name = parameterAt(path);
+  if (name === undefined || parameterOf(task, name) === undefined) return undefined;
+  if (!mayChangeParameters(task)) throw new FileError('Read-only file system');
+  return (text) => {
+    if (text.trim() !== '') changeParameter(task, name, text);
+  };
+}
+
+const parameterAt = (path: string): string | undefined => /^\/proc\/sys\/(.+)$/.exec(path)?.[1]?.replaceAll('/', '.');
 
 function parameterOf(task: Task, name: string): string | undefined {
   const { context, env } = task;

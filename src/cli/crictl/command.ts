@@ -2,9 +2,10 @@ import { CriSocket } from '../../api/protocols/cri.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import type { Command } from '../../unix/task.ts';
 import { crictl } from './crictl.ts';
+import { checked } from '../../unix/commands/usage/checked.ts';
 
 /** crictl as a shell command on the machine of the runtime. */
-export const crictlCommand: Command = async (task) => {
+export const crictlCommand: Command = checked('crictl', async (task) => {
   const { env } = task;
   const interrupted = env.deferred<void>();
   const code = crictl(task.argv.slice(1), {
@@ -22,4 +23,4 @@ export const crictlCommand: Command = async (task) => {
     interrupted.resolve();
     throw error;
   }
-};
+});

@@ -65,12 +65,12 @@ const commands: Readonly<Record<string, Command>> = {
 export async function crictl(argv: readonly string[], io: CrictlIo): Promise<number> {
   const [name = 'help', ...rest] = argv;
   const command = commands[name];
-  if (command === undefined) {
+  if (command === undefined || rest[0] === '--help') {
     const lines = Object.entries(commands).map(([verb, { about }]) => `   ${verb.padEnd(9)} ${about}`);
     io.stdout(
       `NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl [global options] command [command options] [arguments...]\n\nCOMMANDS:\n${lines.join('\n')}\n`,
     );
-    return name === 'help' || name === '--help' ? 0 : 1;
+    return name === 'help' || argv.includes('--help') ? 0 : 1;
   }
   // An invalid expression matches no name.
   const named = regexpOf(name === 'ps' || name === 'pods' ? (takeValue(rest, '--name') ?? '') : '') ?? /(?!)/;

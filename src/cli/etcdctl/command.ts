@@ -5,10 +5,11 @@ import { readAll } from '../../unix/pipe.ts';
 import { Killed, type Command, type Task } from '../../unix/task.ts';
 import type { EtcdctlIo } from './contract.ts';
 import { etcdctl } from './etcdctl.ts';
+import { checked } from '../../unix/commands/usage/checked.ts';
 
 /** etcdctl as a shell command. `endpoints`: the default of `--endpoints`. */
 export function etcdctlCommand(endpoints: readonly Address[]): Command {
-  return async (task) => {
+  return checked('etcdctl', async (task) => {
     const interrupted = task.env.deferred<void>();
     const clients: HttpClient[] = [];
     let over = false;
@@ -27,7 +28,7 @@ export function etcdctlCommand(endpoints: readonly Address[]): Command {
       }
       throw error;
     }
-  };
+  });
 }
 
 function run(

@@ -11,6 +11,10 @@ export async function etcdctl(argv: readonly string[], io: EtcdctlIo): Promise<n
   const command = commandOf(words);
   if (command === undefined) return usage(words, io);
   const { flagWords, args } = split(argv, command);
+  if (flagWords.includes('--help')) {
+    io.stdout(`NAME:\n\t${command.name} - ${command.about}\n\nUSAGE:\n\tetcdctl ${command.name} ${command.usage}\n`);
+    return 0;
+  }
   const flags = withVariables(parseFlags(flagWords), io);
   const given = flags.list('endpoints');
   try {
@@ -81,7 +85,7 @@ function tlsOf(flags: Flags, io: EtcdctlIo): ClientTls {
 }
 
 const shorthands: Readonly<Record<string, string>> = { '-w': '--write-out' };
-const globalSwitches = ['cluster', 'hex', 'debug', 'insecure-skip-tls-verify', 'insecure-transport'];
+const globalSwitches = ['cluster', 'help', 'hex', 'debug', 'insecure-skip-tls-verify', 'insecure-transport'];
 
 /** Separates flags with their values (`--rev 3`, `--rev=3`) from arguments and removes the command's own words. */
 function split(argv: readonly string[], command: EtcdctlCommand): { flagWords: string[]; args: string[] } {

@@ -19,6 +19,7 @@ import { apr1 } from '../../unix/passwords.ts';
 import { readAll } from '../../unix/pipe.ts';
 import type { Command, Task } from '../../unix/task.ts';
 import { certificateText, hexOf, nameText, parseSubject, requestText, serialOf, timeText } from './describe.ts';
+import { checked } from '../../unix/commands/usage/checked.ts';
 
 const NO_RSA = 'This openssl has no RSA. The key is an elliptic one (P-256).\n';
 
@@ -339,7 +340,7 @@ const COMMANDS: Readonly<Record<string, Run>> = {
   x509,
 };
 
-export const openssl: Command = async (task) => {
+export const openssl: Command = checked('openssl', async (task) => {
   const name = task.argv[1] ?? '';
   const run = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (run === undefined) {
@@ -354,4 +355,4 @@ export const openssl: Command = async (task) => {
     await task.printError(`Could not find ${what} from ${new Options(task).value('in') ?? '<stdin>'}\n`);
     return 1;
   }
-};
+});

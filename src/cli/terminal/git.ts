@@ -2,14 +2,15 @@ import type { Command, Task } from '../../unix/task.ts';
 import type { DownloadFailure } from '../kubectl/io.ts';
 import { parseClone, type Clone, type MissingFiles } from './download-answers.ts';
 import type { Session } from './laptop.ts';
+import { checked } from '../../unix/commands/usage/checked.ts';
+import { parseOptions } from '../../unix/commands/options.ts';
 
 const FATAL = 128;
 const GITHUB = /^(?:\w+:\/\/)?(?:[^@/]*@)?(?:www\.)?github\.com[/:]([\w-]+\/[\w.-]+?)(?:\.git)?\/?$/;
 
-/** `git clone https://github.com/owner/name`: the page reads the repository's texts. Other actions need a repository. */
-export const git =
-  (session: Session): Command =>
-  async (task) => {
+/** `git clone https://github.com/owner/name`: the page reads the repository's texts. */
+export const git = (session: Session): Command =>
+  checked('git', async (task) => {
     const [action = '', ...args] = task.argv.slice(1);
     const fatal = async (text: string): Promise<number> => {
       await task.printError(`fatal: ${text}\n`);
@@ -19,8 +20,17 @@ export const git =
       await task.print('git version 2.47.3\n');
       return 0;
     }
-    if (action !== 'clone') return fatal('not a git repository (or any of the parent directories): .git');
-    const { url, folder, branch } = parseArguments(args);
+    if (action !== 'clone') {
+      await task.printError(
+        action === ''
+          ? 'usage: git clone <repo> [<dir>]\n'
+          : `git: '${action}' is not a git command. See 'git --help'.\n`,
+      );
+      return 1;
+    }
+    const { values, operands } = parseOptions(args, '', 'b');
+    const [url, folder] = operands;
+    const branch = values.get('b') ?? 'HEAD';
     if (url === undefined) return fatal('You must specify a repository to clone.');
     const repository = GITHUB.exec(url)?.[1];
     if (repository === undefined)
@@ -35,25 +45,7 @@ export const git =
     if (answer === undefined) return fatal(`unable to access '${url}/': Could not resolve host: github.com`);
     const clone = parseClone(answer);
     return 'failure' in clone ? fatal(failureText(clone, url, branch)) : checkOut(task, target, clone);
-  };
-
-const TAKES_VALUE = /^(?:-[bcjo]|--(?:branch|config|depth|filter|jobs|origin))$/;
-
-function parseArguments(args: readonly string[]): {
-  url?: string | undefined;
-  folder?: string | undefined;
-  branch: string;
-} {
-  const operands: string[] = [];
-  let branch = 'HEAD';
-  for (let i = 0; i < args.length; i++) {
-    const word = args[i] ?? '';
-    const value = TAKES_VALUE.test(word) ? args[++i] : /^(?:-b|--branch=)(.+)$/.exec(word)?.[1];
-    if (/^(?:-b|--branch)/.test(word)) branch = value ?? branch;
-    else if (!word.startsWith('-')) operands.push(word);
-  }
-  return { url: operands[0], folder: operands[1], branch };
-}
+  });
 
 function failureText({ failure, text }: DownloadFailure, url: string, branch: string): string {
   if (failure === 'no-branch') return `Remote branch ${branch} not found in upstream origin`;

@@ -11,6 +11,8 @@ import { fullName, localImages } from './docker/local-images.ts';
 import { loadImage } from './docker/registry.ts';
 import { ingressNginxYaml } from './samples/ingress-nginx.ts';
 import type { Session } from './laptop.ts';
+import { checked } from '../../unix/commands/usage/checked.ts';
+import { refuse } from '../../unix/commands/refuse.ts';
 
 const USAGE = `This cluster understands the minikube commands of tutorials:
 
@@ -73,10 +75,14 @@ const ADDONS: Readonly<Record<string, Addon>> = {
   'metrics-server': { pods: replicas('kube-system', 'metrics-server'), enable: scale(1), disable: scale(0) },
 };
 
+const OTHER_ADDONS = `csi-hostpath-driver dashboard default-storageclass efk gcp-auth gvisor headlamp ingress-dns istio
+  istio-provisioner kong kubevirt metallb olm registry registry-creds storage-provisioner volumesnapshots yakd`.split(
+  /\s+/,
+);
+
 /** For tutorials that use minikube. It changes the cluster only with kubectl. */
-export const minikube =
-  ({ laptop: { machines } }: Session): Command =>
-  async (task) => {
+export const minikube = ({ laptop: { machines } }: Session): Command =>
+  checked('minikube', async (task) => {
     const args = withLetters(task.argv.slice(1), { namespace: 'n', node: 'n', url: 'u', profile: 'p' });
     const { flags, values, operands } = parseOptions(args, 'u', 'np');
     const [verb = 'help', ...words] = operands;
@@ -109,7 +115,7 @@ export const minikube =
       default:
         return fail(task, `unknown command "${verb}" for "minikube"`);
     }
-  };
+  });
 
 const DOCKER_ENV = `export DOCKER_HOST="tcp://IP:2376"
 export MINIKUBE_ACTIVE_DOCKERD="minikube"
@@ -148,6 +154,8 @@ export const kind =
     const [verb, what, ...names] = parseOptions(task.argv.slice(1), '', 'n').operands;
     if (verb === 'load' && what === 'docker-image') return loadImages(task, Object.keys(machines), names);
     if (verb === 'get' && what === 'clusters') return say(task, 'kind');
+    if (/^(?:build|completion|export|get|load|version)$/.test(verb ?? ''))
+      return refuse(task, `the command "${task.argv.slice(0, 3).join(' ')}"`);
     return say(task, verb === 'create' ? (ELSEWHERE['start'] ?? '') : 'usage: kind load docker-image NAME');
   };
 
@@ -230,6 +238,7 @@ async function addons(task: Task, machine: string, [verb, name = '']: readonly s
   }
   const addon = Object.hasOwn(ADDONS, name) ? ADDONS[name] : undefined;
   if (verb !== 'enable' && verb !== 'disable') return fail(task, 'usage: minikube addons list|enable|disable [NAME]');
+  if (OTHER_ADDONS.includes(name)) return refuse(task, `the addon ${name}`);
   if (addon === undefined) return fail(task, `${name} is not an addon of this cluster: see minikube addons list`);
   if (name === 'ingress') task.fs.write(INGRESS_FILE, ingressNginxYaml('baremetal', machine));
   if ((await ask(task, addon[verb])) === undefined) return 1;

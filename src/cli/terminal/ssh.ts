@@ -17,12 +17,7 @@ const FAILED = 255;
 
 /** `ssh MACHINE [COMMAND …]`: without a command, a prompt on that machine until `exit`. */
 export async function ssh(session: Session, task: Task): Promise<number> {
-  const words = task.argv
-    .slice(1)
-    .filter(
-      (word, index, all) => !(word.startsWith('-') && all.slice(0, index).every((before) => before.startsWith('-'))),
-    );
-  const [target = '', ...command] = words;
+  const [target = '', ...command] = task.argv.slice(1).filter((word, at) => word !== '--' || at > 1);
   const { machine, ip } = await task.wait(machineOf(session, target));
   if (machine === '') {
     await task.printError('usage: ssh machine [command [argument ...]]\n');
@@ -75,7 +70,8 @@ export async function scp(session: Session, task: Task): Promise<number> {
     await task.printError('usage: scp source target\n');
     return 1;
   }
-  const remote = /^([^/:]+):(.*)$/;
+  // A remote path starts in the home directory, with or without `~`.
+  const remote = /^([^/:]+):(?:~\/|~$)?(.*)$/;
   const [, target = '', path = ''] = remote.exec(to) ?? remote.exec(from) ?? [];
   const { machine, ip } = await task.wait(machineOf(session, target));
   if (ip === undefined) {
@@ -88,8 +84,8 @@ export async function scp(session: Session, task: Task): Promise<number> {
   const name = (whole: string): string => whole.split('/').at(-1) ?? '';
   try {
     if (remote.test(to)) {
-      const target2 = path === '' || path.endsWith('/') ? `${path}${name(from)}` : path;
-      return (await there.run({ command: `cat > '${target2}'`, stdin: task.fs.read(task.path(from)) })).code;
+      const command = `to='${path || '.'}'; [ -d "$to" ] && to="$to"/'${name(from)}'; cat > "$to"`;
+      return (await there.run({ command, stdin: task.fs.read(task.path(from)) })).code;
     }
     let text = '';
     const { code } = await there.run({ command: `cat '${path}'` }, async (part) => {

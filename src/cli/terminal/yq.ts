@@ -8,12 +8,15 @@ import { JqError } from '../../unix/commands/jq/values.ts';
 import { parseOptions } from '../../unix/commands/options.ts';
 import { readAll } from '../../unix/pipe.ts';
 import type { Command, Task } from '../../unix/task.ts';
+import { checked } from '../../unix/commands/usage/checked.ts';
+import { refuse } from '../../unix/commands/refuse.ts';
+import { missingFunction } from '../../unix/commands/jq/real-functions.ts';
 
 /** Mike Farah's yq 4, with the expressions that it shares with jq. */
-export const yq: Command = async (task) => {
+export const yq: Command = checked('yq', async (task) => {
   const { flags, values, operands: words } = parseOptions(task.argv.slice(1), 'ijnrMPCV', 'op');
   const operands = [...words];
-  if (flags.has('V') || operands[0] === '--version') {
+  if (flags.has('V')) {
     await task.print('yq (https://github.com/mikefarah/yq/) version v4.44.3\n');
     return 0;
   }
@@ -22,6 +25,8 @@ export const yq: Command = async (task) => {
   const isFile = (name = ''): boolean => task.fs.kind(task.path(name)) === 'file';
   const expression = operands.length === 0 || (operands.length === 1 && isFile(operands[0])) ? '.' : operands.shift();
   const asJson = flags.has('j') || /^=?j/.test(values.get('o') ?? '');
+  if (/^=?[^=ajy]/.test(values.get('o') ?? '') || /^=?[^=ajy]/.test(values.get('p') ?? ''))
+    return refuse(task, 'other formats than YAML and JSON');
   try {
     const filter = parse((expression ?? '.').replace(/\b(?:str)?env\((\w+)\)/g, 'env.$1'));
     const variables = { ENV: Object.fromEntries(task.vars) };
@@ -43,10 +48,12 @@ export const yq: Command = async (task) => {
     return 0;
   } catch (error) {
     if (!(error instanceof SyntaxProblem || error instanceof JqError || error instanceof YamlError)) throw error;
+    const missing = missingFunction('yq', error.message);
+    if (missing !== undefined) return refuse(task, missing);
     await task.printError(`Error: ${error.message}\n`);
     return 1;
   }
-};
+});
 
 async function documentsOf(task: Task, name: string | undefined): Promise<readonly Json[]> {
   const text =

@@ -19,7 +19,8 @@ export interface KubeadmCommand {
   /** `token create`. */
   readonly name: string;
   readonly about: string;
-  run(call: Call): Promise<void>;
+  /** May return an exit code. */
+  run(call: Call): Promise<number | void>;
 }
 
 export const KUBERNETES = '/etc/kubernetes';

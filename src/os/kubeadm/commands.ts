@@ -5,6 +5,7 @@ import { join } from './join.ts';
 import { kubeconfigUser } from './kubeconfig.ts';
 import { reset } from './reset.ts';
 import { TOKEN_COMMANDS } from './token.ts';
+import { upgradeApply } from './upgrade-apply.ts';
 import { UPGRADE_NODE_COMMANDS } from './upgrade-node.ts';
 import { upgradePlan } from './upgrade.ts';
 import { version } from './version.ts';
@@ -16,6 +17,7 @@ export const COMMANDS: readonly KubeadmCommand[] = [
   kubeconfigUser,
   reset,
   ...TOKEN_COMMANDS,
+  upgradeApply,
   ...UPGRADE_NODE_COMMANDS,
   upgradePlan,
   version,

@@ -54,8 +54,6 @@ Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
 
 function optionsOf({ flags, args }: Call): Parameters<typeof discover>[1] {
   const [server] = args;
-  if (flags.bool('control-plane', false))
-    throw new KubeadmError('this machine has no certificates for a control plane: it can only become a worker');
   if (server === undefined) throw new KubeadmError('discovery: Invalid value: "": bootstrapToken or file must be set');
   const token = flags.get('token') ?? flags.get('discovery-token') ?? '';
   const pins = flags.list('discovery-token-ca-cert-hash');

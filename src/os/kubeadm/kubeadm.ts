@@ -5,41 +5,34 @@ import { RpcFailure } from '../../sim/net/http.ts';
 import type { Command } from '../../unix/task.ts';
 import { KubeadmError, type Call, type KubeadmCommand } from './call.ts';
 import { COMMANDS, GROUPS } from './commands.ts';
+import { checked } from '../../unix/commands/usage/checked.ts';
 
 /** kubeadm on a machine of the cluster. Models cmd/kubeadm/app/cmd. */
-export const kubeadm: Command = async (task) => {
+export const kubeadm: Command = checked('kubeadm', async (task) => {
   const { words, flags } = commandLine(task.argv.slice(1));
   const command = commandOf(words);
   try {
     if (command === undefined) return await usage(task, words);
-    await command.run({ task, flags, args: words.slice(command.name.split(' ').length) });
+    if (!flags.bool('help', false))
+      return (await command.run({ task, flags, args: words.slice(command.name.split(' ').length) })) ?? 0;
+    await task.print(`${command.about}\n\nUsage:\n  kubeadm ${command.name} [flags]\n`);
     return 0;
   } catch (error) {
     if (!(error instanceof KubeadmError || error instanceof ApiError || error instanceof RpcFailure)) throw error;
     await task.printError(`error: ${errorText(error)}\n${HINT}`);
     return 1;
   }
-};
+});
 
 const HINT = 'To see the stack trace of this error execute with --v=5 or higher\n';
-const SHORT: Readonly<Record<string, string>> = { '-f': '--force', '-h': '--help', '-o': '--output', '-v': '--v' };
-const SWITCHES = new Set([
-  'cleanup-tmp-dir',
-  'control-plane',
-  'discovery-token-unsafe-skip-ca-verification',
-  'dry-run',
-  'force',
-  'help',
-  'print-join-command',
-]);
+const SWITCHES = new Set(['discovery-token-unsafe-skip-ca-verification', 'force', 'help', 'print-join-command', 'yes']);
 
 /** Separates flags with their values from other words. */
 function commandLine(argv: readonly string[]): Pick<Call, 'flags'> & { readonly words: readonly string[] } {
   const words: string[] = [];
   const flags: string[] = [];
   for (let at = 0; at < argv.length; at++) {
-    const raw = argv[at] ?? '';
-    const word = SHORT[raw] ?? raw;
+    const word = at === 0 && argv[at] === 'help' ? '--help' : (argv[at] ?? '');
     if (!word.startsWith('-')) words.push(word);
     else if (word.includes('=') || SWITCHES.has(word.replace(/^-+/, ''))) flags.push(word);
     else flags.push(`${word}=${argv[++at] ?? ''}`);

@@ -1,5 +1,6 @@
 // Models cmd/kubeadm/app/cmd/upgrade/node.go.
 import { clientWithConfig } from '../../client/component-client.ts';
+import type { RestClient } from '../../client/contract.ts';
 import { ConfigMaps } from '../../client/resources.ts';
 import { KUBERNETES, readConfiguration, type Call, type KubeadmCommand } from './call.ts';
 
@@ -15,12 +16,16 @@ async function writeKubeletConfig(call: Call, announces: boolean): Promise<void>
       await task.print(
         `[upgrade/preflight] Running pre-flight checks\n${['preflight] Skipping prepull', 'control-plane] Skipping phase', 'kubeconfig] Skipping phase'].map((text) => `[upgrade/${text}. Not a control plane node.\n`).join('')}`,
       );
-    const { data = {} } = await task.wait(client.get(ConfigMaps, 'kubelet-config', 'kube-system'));
-    task.env.disk.write(KUBELET_CONFIG, data['kubelet'] ?? '');
-    task.env.disk.fsync(() => undefined);
+    await copyKubeletConfig(call, client);
   } finally {
     client.close();
   }
+}
+
+export async function copyKubeletConfig({ task }: Call, client: RestClient): Promise<void> {
+  const { data = {} } = await task.wait(client.get(ConfigMaps, 'kubelet-config', 'kube-system'));
+  task.env.disk.write(KUBELET_CONFIG, data['kubelet'] ?? '');
+  task.env.disk.fsync(() => undefined);
   await task.print(
     `[kubelet-start] Writing kubelet configuration to file "${KUBELET_CONFIG}"\n[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n`,
   );

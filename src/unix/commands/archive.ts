@@ -5,6 +5,9 @@ import type { TarEntry } from '../tar.ts';
 import { packTar, unpackTar } from '../tar.ts';
 import { FILE_STEPS } from './input.ts';
 import { parseOptions } from './options.ts';
+import { checked } from './usage/checked.ts';
+import { refuse } from './refuse.ts';
+import { isRealOption } from './usage/scope.ts';
 
 /** The messages of one version of tar. */
 interface Texts {
@@ -34,7 +37,10 @@ const tarWith =
     const [first = '', ...rest] = task.argv.slice(1);
     const args = /^[a-z]/.test(first) ? [`-${first}`, ...rest] : [first, ...rest];
     const { flags, values, operands, unknown } = parseOptions(args, 'cxtvmophz', 'fC');
-    if (unknown !== undefined) return fail(task, `invalid option -- '${unknown}'`);
+    if (unknown !== undefined)
+      return isRealOption('tar', unknown)
+        ? refuse(task, `the option -${unknown}`)
+        : fail(task, `invalid option -- '${unknown}'`);
     const archive = values.get('f') ?? '-';
     const directory = task.path(values.get('C') ?? '.');
     try {
@@ -55,7 +61,7 @@ const tarWith =
   };
 
 export const tar = tarWith(BUSYBOX);
-export const gnuTar = tarWith(GNU);
+export const gnuTar = checked('tar', tarWith(GNU));
 
 async function fail(task: Task, message: string): Promise<number> {
   await task.printError(`tar: ${message}\n`);

@@ -8,8 +8,7 @@ const PIECE = 8_192;
 
 /** `base64 [-d] [-i] [-w COLUMNS] [FILE]` */
 export const base64: Command = async (task) => {
-  const args = task.argv.slice(1).map((arg) => (arg === '--decode' ? '-d' : arg.replace(/^--wrap=/, '-w')));
-  const { flags, values, operands } = parseOptions(args, 'di', 'w');
+  const { flags, values, operands } = parseOptions(task.argv.slice(1), 'di', 'w');
   const columns = Number(values.get('w') ?? LINE_LENGTH);
   let invalid = false;
   const code = await readOperands(task, operands, async (text) => {

@@ -5,23 +5,14 @@ import { normalDiff, unifiedDiff } from '../../lib/unified-diff.ts';
 import { FileError } from '../file-system.ts';
 import { readAll } from '../pipe.ts';
 import type { Command, Task } from '../task.ts';
-import { parseOptions, withLetters } from './options.ts';
-
-const LONG = {
-  unified: 'u',
-  recursive: 'r',
-  brief: 'q',
-  'new-file': 'N',
-  'ignore-all-space': 'w',
-  color: 'y',
-  'side-by-side': 'y',
-};
+import { parseOptions } from './options.ts';
+import { checked } from './usage/checked.ts';
 
 /** Compares two files or directories. busybox always prints the unified form, and no times. */
 const compare =
   (gnu: boolean): Command =>
   async (task) => {
-    const { flags, values, operands } = parseOptions(withLetters(task.argv.slice(1), LONG), 'uNrqwbBiya', 'U');
+    const { flags, values, operands } = parseOptions(task.argv.slice(1), 'uNrqwbBiya', 'U');
     const [from = '', to = ''] = operands;
     if (operands.length !== 2) {
       await task.printError(`${task.name}: missing operand after '${operands.at(-1) ?? task.name}'\n`);
@@ -47,7 +38,7 @@ const compare =
     return code;
   };
 
-export const gnuDiff = compare(true);
+export const gnuDiff = checked('diff', compare(true));
 export const busyboxDiff = compare(false);
 
 const squeeze = (text: string): string => text.replace(/[ \t]+/g, ' ').replace(/ $/gm, '');

@@ -11,6 +11,7 @@ import { chunksOf, FILE_STEPS } from './input.ts';
 import { eachOperand } from './operands.ts';
 import { groupName, modeText, userName } from './owner.ts';
 import { parseOptions } from './options.ts';
+import { withCheckedOptions } from './usage/checked.ts';
 
 /** Returns the text of the operand files or of standard input. */
 export async function readOperands(
@@ -44,8 +45,11 @@ export function readFile(task: Task, operand: string): string {
   return virtual ?? task.fs.read(path);
 }
 
+const markingCat = lateCommand(async () => (await import('./marking-cat.ts')).markingCat);
+
 const cat: Command = async (task) => {
-  const { operands } = parseOptions(task.argv.slice(1), 'nevtuA');
+  const { flags, operands } = parseOptions(task.argv.slice(1), 'AETentv');
+  if (task.name === 'cat' && flags.size > 0) return markingCat(task);
   return eachInput(task, operands, async (operand) => {
     if (isEndless(task.path(operand)) && task.stdout === NULL_SINK) {
       task.compute();
@@ -120,6 +124,7 @@ const ls: Command = async (task) => {
     const shown = flags.has('a')
       ? ['.', '..', ...listed]
       : listed.filter((name) => flags.has('A') || !name.startsWith('.'));
+    if (flags.has('r')) shown.reverse();
     if (titled) await task.print(`${gap}${operand}:\n`);
     const total = shown.reduce((sum, name) => sum + blocksOf(task, task.path(`${path}/${name}`)), 0);
     if (flags.has('l')) await task.print(`total ${total}${flags.has('h') ? 'K' : ''}\n`);
@@ -211,8 +216,9 @@ function destination(task: Task, from: string, to: string): string {
   return task.fs.kind(path) === 'directory' ? task.path(`${path}/${from.split('/').at(-1) ?? ''}`) : path;
 }
 
-async function copyTree(task: Task, from: string, to: string): Promise<void> {
+async function copyTree(task: Task, from: string, to: string, keeps = false): Promise<void> {
   await task.pace(FILE_STEPS);
+  if (keeps && task.fs.kind(to) === 'file') return;
   const program = task.fs.kind(from) === undefined ? programText(task, from) : undefined;
   if (program !== undefined) return task.fs.write(to, program);
   if (task.fs.kind(from) !== 'directory') return task.fs.copy(from, to);
@@ -220,7 +226,8 @@ async function copyTree(task: Task, from: string, to: string): Promise<void> {
   if (`${task.fs.realPath(to)}/`.startsWith(source === '/' ? source : `${source}/`))
     throw new FileError('cannot copy a directory into itself');
   if (task.fs.kind(to) === undefined) task.fs.makeDirectory(to);
-  for (const name of task.fs.list(from)) await copyTree(task, task.path(`${from}/${name}`), task.path(`${to}/${name}`));
+  for (const name of task.fs.list(from))
+    await copyTree(task, task.path(`${from}/${name}`), task.path(`${to}/${name}`), keeps);
 }
 
 const cp: Command = async (task) => {
@@ -233,19 +240,20 @@ const cp: Command = async (task) => {
       const path = task.path(operand);
       if (task.fs.kind(path) === 'directory' && !['r', 'R', 'a'].some((flag) => flags.has(flag)))
         throw new FileError('omitting directory');
-      return copyTree(task, path, destination(task, operand, to));
+      return copyTree(task, path, destination(task, operand, to), flags.has('n'));
     },
     "can't stat",
   );
 };
 
 const mv: Command = async (task) => {
-  const { operands } = parseOptions(task.argv.slice(1), 'fniv');
+  const { flags, operands } = parseOptions(task.argv.slice(1), 'fniv');
   const to = operands.at(-1) ?? '';
   return eachOperand(
     task,
     operands.slice(0, -1),
     async (operand) => {
+      if (flags.has('n') && task.fs.kind(destination(task, operand, to)) !== undefined) return;
       await copyTree(task, task.path(operand), destination(task, operand, to));
       task.fs.remove(task.path(operand));
     },
@@ -330,7 +338,7 @@ const readlink: Command = async (task) => {
 const realpath: Command = async (task) =>
   eachOperand(task, task.argv.slice(1), (operand) => task.print(`${task.fs.realPath(task.path(operand))}\n`));
 
-export const FILE_COMMANDS: CommandTable = {
+export const FILE_COMMANDS: CommandTable = withCheckedOptions({
   cat,
   cp,
   less: cat,
@@ -348,4 +356,4 @@ export const FILE_COMMANDS: CommandTable = {
   stat,
   tar: lateCommand(async () => (await import('./archive.ts')).tar),
   touch,
-};
+});

@@ -14,6 +14,8 @@ import { parseOptions } from './options.ts';
 import { refuse } from './refuse.ts';
 import { keyOrder } from './sort-order.ts';
 import { head, tail, wc } from './parts.ts';
+import { withCheckedOptions } from './usage/checked.ts';
+import { parameterWriter } from '../virtual-files.ts';
 
 /** The characters of POSIX classes. */
 const CLASSES: Readonly<Record<string, string>> = {
@@ -31,9 +33,8 @@ const grep = lateCommand(async () => (await import('./grep.ts')).grep);
 
 const sort: Command = async (task) => {
   const options = parseOptions(task.argv.slice(1), 'bfhnrsuV', 'kt');
-  const { flags, operands, unknown } = options;
+  const { flags, operands } = options;
   const byKeys = keyOrder(options);
-  if (unknown !== undefined) return refuse(task, `the option -${unknown}`);
   if (byKeys === undefined) return refuse(task, 'this form of a key');
   const lines: string[] = [];
   const code = await readOperands(task, operands, async (text) => {
@@ -47,8 +48,7 @@ const sort: Command = async (task) => {
 };
 
 const uniq: Command = async (task) => {
-  const { flags, operands, unknown } = parseOptions(task.argv.slice(1), 'cdiu');
-  if (unknown !== undefined) return refuse(task, `the option -${unknown}`);
+  const { flags, operands } = parseOptions(task.argv.slice(1), 'cdiu');
   const fold = (line: string): string => (flags.has('i') ? line.toLowerCase() : line);
   return readOperands(task, operands, async (text) => {
     const groups: { line: string; count: number }[] = [];
@@ -87,14 +87,20 @@ const tr: Command = async (task) => {
   const { flags, operands } = parseOptions(task.argv.slice(1), 'dsc');
   const from = characterSet(operands[0] ?? '');
   const to = characterSet(operands[1] ?? '');
+  const targets = new Set(to);
   const places = new Map(from.map((char, at) => [char, at] as const).reverse());
+  const squeezes = (char: string): boolean =>
+    flags.has('s') && (to.length > 0 ? targets.has(char) : places.has(char) !== flags.has('c'));
+  let last = '';
   for await (const part of piecesOf(task, '-')) {
     let out = '';
     for (const char of part) {
       const at = places.get(char) ?? -1;
       const hit = at >= 0 !== flags.has('c');
-      if (!hit) out += char;
-      else if (!flags.has('d')) out += to[Math.min(flags.has('c') ? to.length - 1 : at, to.length - 1)] ?? char;
+      if (hit && flags.has('d')) continue;
+      const next = hit ? (to[Math.min(flags.has('c') ? to.length - 1 : at, to.length - 1)] ?? char) : char;
+      if (next !== last || !squeezes(next)) out += next;
+      last = next;
     }
     await task.print(out);
   }
@@ -141,27 +147,29 @@ const rev: Command = async (task) =>
 
 const tee: Command = async (task) => {
   const { flags, operands } = parseOptions(task.argv.slice(1), 'ai');
-  const files: string[] = [];
+  const writers: ((text: string) => void)[] = [];
   const code = await eachOperand(task, operands, (operand) => {
-    if (flags.has('a')) task.fs.append(task.path(operand), '');
-    else task.fs.write(task.path(operand), '');
-    files.push(task.path(operand));
+    const path = task.path(operand);
+    const parameter = parameterWriter(task, path);
+    if (parameter === undefined) task.fs[flags.has('a') ? 'append' : 'write'](path, '');
+    writers.push(parameter ?? ((text) => task.fs.append(path, text)));
   });
   for (let part = await task.wait(task.stdin.read()); part !== undefined; part = await task.wait(task.stdin.read())) {
-    for (const file of files) task.fs.append(file, part);
+    for (const write of writers) write(part);
     await task.print(part);
   }
   return code;
 };
 
 const xargs: Command = async (task) => {
-  const { values, operands } = parseOptions(task.argv.slice(1), 'rt0', 'nIP');
+  const { flags, values, operands } = parseOptions(task.argv.slice(1), 'ir0', 'nI', true);
   const words = (await task.wait(readAll(task.stdin)))
     .trim()
-    .split(/\s+/, MAX_ITEMS + 1)
+    .split(flags.has('0') ? '\0' : /\s+/, MAX_ITEMS + 1)
     .filter((word) => word !== '');
   checkItems(words.length);
-  const replace = values.get('I');
+  if (words.length === 0 && flags.has('r')) return 0;
+  const replace = values.get('I') ?? (flags.has('i') ? '{}' : undefined);
   const size = replace !== undefined ? 1 : Number(values.get('n') ?? Math.max(1, words.length));
   if (!(size >= 1)) {
     await task.printError(`xargs: invalid number '${values.get('n') ?? ''}'\n`);
@@ -186,7 +194,7 @@ const xargs: Command = async (task) => {
 const rare = (name: 'gzip' | 'nohup' | 'paste' | 'shuf'): Command =>
   lateCommand(async () => (await import('./rare-filters.ts'))[name]);
 
-export const FILTER_COMMANDS: CommandTable = {
+export const FILTER_COMMANDS: CommandTable = withCheckedOptions({
   awk: lateCommand(async () => (await import('./awk/awk.ts')).awk),
   base64,
   cut,
@@ -215,4 +223,4 @@ export const FILTER_COMMANDS: CommandTable = {
   wc,
   xargs,
   zcat: rare('gzip'),
-};
+});

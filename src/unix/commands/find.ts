@@ -7,6 +7,8 @@ import { FileError } from '../file-system.ts';
 import type { Command, Task } from '../task.ts';
 import { eachOperand } from './operands.ts';
 import { runChild } from './run-child.ts';
+import { refuse } from './refuse.ts';
+import { isRealOption } from './usage/scope.ts';
 
 interface Entry {
   /** As the user named the start. */
@@ -28,6 +30,7 @@ interface Expression {
 }
 
 class UsageError extends Error {}
+class MissingOption extends Error {}
 
 export const find: Command = async (task) => {
   const args = task.argv.slice(1);
@@ -37,6 +40,7 @@ export const find: Command = async (task) => {
   try {
     expression = new Parser(task, first < 0 ? [] : args.slice(first)).parse();
   } catch (error) {
+    if (error instanceof MissingOption) return refuse(task, `the option ${error.message}`);
     if (!(error instanceof UsageError)) throw error;
     await task.printError(`find: ${error.message}\n`);
     return 1;
@@ -192,6 +196,7 @@ class Parser {
         };
       }
       default:
+        if (word.startsWith('-') && isRealOption('find', word.replace(/^--?/, ''))) throw new MissingOption(word);
         throw new UsageError(`unrecognized: ${word}`);
     }
   }

@@ -2,6 +2,7 @@ import { lookUpName } from '../../sim/net/resolver.ts';
 import type { Command, Task } from '../task.ts';
 import { resolveHost } from './find-host.ts';
 import { resolverOf } from './name-lookup.ts';
+import { refuse } from './refuse.ts';
 
 /** The addresses of a name, each with its full name. */
 async function addressesOf(task: Task, name: string): Promise<readonly (readonly [ip: string, name: string])[]> {
@@ -30,7 +31,9 @@ async function entriesOf(task: Task, database: string, key: string): Promise<rea
 export const getent: Command = async (task) => {
   const [, database = '', ...keys] = task.argv;
   if (!['ahosts', 'ahostsv4', 'group', 'hosts', 'passwd'].includes(database)) {
-    await task.printError(`Unknown database: ${database}\nKubarium has ahosts, ahostsv4, group, hosts and passwd.\n`);
+    if (/^(?:ahostsv6|aliases|ethers|g?shadow|initgroups|netgroup|networks|protocols|rpc|services)$/.test(database))
+      return refuse(task, `the database ${database}`);
+    await task.printError(`Unknown database: ${database}\n`);
     return 1;
   }
   const print = (lines: readonly string[]): Promise<void> => task.print(lines.map((line) => `${line}\n`).join(''));

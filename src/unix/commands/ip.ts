@@ -1,5 +1,6 @@
 import type { Command } from '../task.ts';
 import { interfacesText, macOf, podInterfaces, trafficOf } from './interfaces.ts';
+import { refuse, warnOfMissing } from './refuse.ts';
 
 /** `ip` of iproute2 in a pod. It knows the traffic, which busybox does not show. */
 export const podIp: Command = async (task) => {
@@ -17,7 +18,12 @@ export const ip: Command = async (task) => {
   const { ip: address } = task.env;
   const subnet = address.replace(/\d+$/, '');
   if (/^(add|del|delete|set|change)$/.test(action)) {
-    if (task.context.capabilities?.effective.has('NET_ADMIN') === true) return 0;
+    const { capabilities } = task.context;
+    if (capabilities === undefined) return refuse(task, `the command "ip ${object} ${action}"`);
+    if (capabilities.effective.has('NET_ADMIN')) {
+      await warnOfMissing(task, `the command "ip ${object} ${action}"`);
+      return 0;
+    }
     await task.printError('ip: RTNETLINK answers: Operation not permitted\n');
     return 2;
   }
@@ -28,6 +34,7 @@ export const ip: Command = async (task) => {
     );
     return 0;
   }
+  if (object === 'neighbor') return refuse(task, 'the neighbours of a pod');
   const isUnknown = task.argv.slice(1).some((word) => /^-(?![46o]|f)/.test(word));
   if (!/^[al]/.test(object) || isUnknown) {
     await task.printError(

@@ -4,19 +4,23 @@ import { ifconfig } from './interfaces.ts';
 import { ip, podIp } from './ip.ts';
 import { bindLookup, nslookup } from './name-lookup.ts';
 import { ping } from './ping.ts';
+import { checked, withCheckedOptions } from './usage/checked.ts';
 
 const linux = (name: 'nc' | 'ping'): Command => lateCommand(async () => (await import('./linux-network.ts'))[name]);
 
 /** Ubuntu and images for network tests have these programs instead of BusyBox's. */
-export const LINUX_NETWORK_COMMANDS: CommandTable = { nc: linux('nc'), ping: linux('ping') };
+export const LINUX_NETWORK_COMMANDS: CommandTable = withCheckedOptions({ nc: linux('nc'), ping: linux('ping') });
 
 export const NETWORK_COMMANDS: CommandTable = {
   ifconfig,
-  ip,
-  nc: lateCommand(async () => (await import('./netcat.ts')).nc),
+  ip: checked('ip', ip),
+  nc: checked(
+    'nc',
+    lateCommand(async () => (await import('./netcat.ts')).nc),
+  ),
   netstat: lateCommand(async () => (await import('./netstat.ts')).netstat),
   nslookup,
-  ping,
+  ping: checked('ping', ping),
   ss: lateCommand(async () => (await import('./netstat.ts')).ss),
   telnet: lateCommand(async () => (await import('./telnet.ts')).telnet),
   wget: lateCommand(async () => (await import('./wget.ts')).wget),
@@ -32,6 +36,6 @@ export const DNS_COMMANDS: CommandTable = {
   dig: lateCommand(async () => (await import('./dig.ts')).dig),
   getent,
   host: lateCommand(async () => (await import('./dig.ts')).host),
-  ip: podIp,
+  ip: checked('ip', podIp),
   nslookup: bindLookup,
 };

@@ -10,7 +10,7 @@ export interface Options {
   readonly unknown?: string;
 }
 
-export function parseOptions(args: readonly string[], known: string, withValue = ''): Options {
+export function parseOptions(args: readonly string[], known: string, withValue = '', endsAtOperand = false): Options {
   const flags = new Set<string>();
   const repeated = new Map<string, string[]>();
   const operands: string[] = [];
@@ -19,6 +19,10 @@ export function parseOptions(args: readonly string[], known: string, withValue =
     const arg = args[i] ?? '';
     if (arg === '--') {
       operands.push(...args.slice(i + 1));
+      break;
+    }
+    if (endsAtOperand && !/^-./.test(arg)) {
+      operands.push(...args.slice(i));
       break;
     }
     if (!/^-./.test(arg) || arg.startsWith('--')) {

@@ -1,7 +1,13 @@
 import type { Task } from '../task.ts';
 
+const say = (task: Task, text: string): Promise<void> =>
+  task.printError(`${task.argv[0]}: Kubarium does not simulate ${text}\n`);
+
 /** Ends a command whose result would be wrong without this feature. Returns the exit code. */
 export async function refuse(task: Task, feature: string): Promise<number> {
-  await task.printError(`${task.argv[0]}: Kubarium does not simulate ${feature}\n`);
+  await say(task, feature);
   return 2;
 }
+
+/** For a command whose result is still useful without this feature. */
+export const warnOfMissing = (task: Task, feature: string): Promise<void> => say(task, `${feature}. It has no effect.`);

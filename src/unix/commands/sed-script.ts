@@ -1,10 +1,18 @@
 // Reads the script of sed.
 import type { Regexp } from '../../lib/regexp.ts';
 import { posixRegexp } from './regexp.ts';
+import { plainText, withCharacters } from './sed-escapes.ts';
 
 /** A script with a mistake. */
 export class ScriptError extends Error {
   override readonly name = 'ScriptError';
+  /** The script is right, and the message names what Kubarium lacks. */
+  readonly isMissing: boolean;
+
+  constructor(message: string, isMissing = false) {
+    super(message);
+    this.isMissing = isMissing;
+  }
 }
 
 export type Address =
@@ -114,10 +122,11 @@ export function parse(script: string, extended: boolean): readonly Step[] {
     else if (name === 'y') step = { ...base, letters: lettersOf(reader) };
     else if ('aic'.includes(name) && name !== '') {
       const text = cut(/^\s*\\?\n?[ \t]*((?:[^\\\n]|\\[\s\S])*)/)?.[1] ?? '';
-      step = { ...base, text: text.replace(/\\([\s\S])/g, '$1') };
+      step = { ...base, text: plainText(text) };
     } else if (':bt'.includes(name)) step = { ...base, text: cut(/^\s*([^\s;}]*)/)?.[1] ?? '' };
     else if ('rw'.includes(name)) step = { ...base, text: cut(/^\s*([^\n]*)/)?.[1] ?? '' };
     else if ('qQ'.includes(name)) step = { ...base, text: cut(/^\s*(\d*)/)?.[1] ?? '' };
+    else if ('eFlRTvWz'.includes(name)) throw new ScriptError(`the command ${name}`, true);
     else if (!'{dDpPnNgGhHx='.includes(name) || name === '') throw new ScriptError(`unsupported command ${name}`);
     steps.push(step);
     if (name === '{') open.push(step);
@@ -127,7 +136,7 @@ export function parse(script: string, extended: boolean): readonly Step[] {
 }
 
 function compile(pattern: string, extended: boolean, ignoreCase: boolean): Regexp {
-  const regexp = posixRegexp(pattern, extended, ignoreCase);
+  const regexp = posixRegexp(withCharacters(pattern), extended, ignoreCase);
   if (regexp === undefined) throw new ScriptError(`bad regex '${pattern}': Invalid regexp`);
   return regexp;
 }
@@ -154,7 +163,10 @@ function substitutionOf(reader: Reader, extended: boolean): Pick<Step, 'text' | 
 }
 
 function lettersOf(reader: Reader): ReadonlyMap<string, string> {
-  const [, , from = '', to = ''] = reader.cut(/^(.)((?:(?!\1).)*)\1((?:(?!\1).)*)\1/) ?? [];
-  const letters = [...to];
-  return new Map([...from].map((letter, index) => [letter, letters[index] ?? letter]));
+  const problem = "unterminated `y' command";
+  const [mark = ''] = reader.cut(/^[^\n\\]/) ?? [];
+  const read = (): readonly string[] => [...plainText(reader.until(mark, false, problem))];
+  const [from, letters] = [read(), read()];
+  if (from.length !== letters.length) throw new ScriptError("strings for `y' command are different lengths");
+  return new Map(from.map((letter, index) => [letter, letters[index] ?? letter]));
 }

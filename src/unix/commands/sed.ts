@@ -5,6 +5,8 @@ import { readOperands } from './files.ts';
 import { linesIn, linesOf } from './input.ts';
 import { eachOperand } from './operands.ts';
 import { parse, ScriptError, type Address, type Step } from './sed-script.ts';
+import { refuse } from './refuse.ts';
+import { expandReplacement } from './sed-escapes.ts';
 
 /** Edits text line by line. */
 export const sed: Command = async (task) => {
@@ -15,23 +17,13 @@ export const sed: Command = async (task) => {
   const args = task.argv.slice(1);
   while (args.length > 0) {
     const arg = args.shift() ?? '';
-    if (arg === '--expression' || arg === '-e') scripts.push(args.shift() ?? '');
+    if (arg === '-e') scripts.push(args.shift() ?? '');
     else if (arg === '-f') scripts.push(task.fs.read(task.path(args.shift() ?? '')).replace(/\n$/, ''));
-    else if (/^--(quiet|silent)$/.test(arg)) quiet = true;
-    else if (/^--in-place/.test(arg)) {
-      inPlace = true;
-      suffix = arg.slice('--in-place='.length);
-    } else if (/^--regexp-extended$/.test(arg)) extended = true;
-    else if (/^-[nErisz]+(\..*)?$/.test(arg)) {
-      quiet ||= arg.includes('n');
-      extended ||= /[Er]/.test(arg);
-      inPlace ||= arg.includes('i');
-      suffix ||= /i(\..*)$/.exec(arg)?.[1] ?? '';
-      if (arg.endsWith('e')) scripts.push(args.shift() ?? '');
-    } else if (/^-[nEri]*e/.test(arg)) {
-      quiet ||= arg.includes('n');
-      scripts.push(args.shift() ?? '');
-    } else operands.push(arg);
+    else if (arg === '-n') quiet = true;
+    else if (arg === '-E' || arg === '-r') extended = true;
+    else if (arg.startsWith('-i')) [inPlace, suffix] = [true, arg.slice(2)];
+    else if (arg === '--') operands.push(...args.splice(0));
+    else operands.push(arg);
   }
   const script = scripts.length > 0 ? scripts.join('\n') : operands.shift();
   if (script === undefined) {
@@ -43,6 +35,7 @@ export const sed: Command = async (task) => {
     steps = parse(script, extended);
   } catch (error) {
     if (!(error instanceof ScriptError)) throw error;
+    if (error.isMissing) return refuse(task, error.message);
     await task.printError(`sed: ${error.message}\n`);
     return 1;
   }
@@ -269,18 +262,7 @@ class Editor {
     const edit = (found: Match): string => {
       if (++count < nth) return found[0];
       changed = true;
-      let length = 0;
-      return replacement.replace(/\\([\s\S])|&/g, (_mark, letter: string = '0') => {
-        const part = /\d/.test(letter)
-          ? (found[Number(letter)] ?? '')
-          : letter === 'n'
-            ? '\n'
-            : letter === 't'
-              ? '\t'
-              : letter;
-        checkLength((length += part.length));
-        return part;
-      });
+      return expandReplacement(replacement, found);
     };
     this.#space = pattern.replace(this.#space, edit, all ? Infinity : nth);
     if (changed && prints) await this.#print(`${this.#space}\n`);

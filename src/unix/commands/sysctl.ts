@@ -1,25 +1,32 @@
 import type { Command, Task } from '../task.ts';
-import { changeParameter, PARAMETERS, virtualFile } from '../virtual-files.ts';
+import { changeParameter, mayChangeParameters, PARAMETERS, virtualFile } from '../virtual-files.ts';
 import { parseOptions } from './options.ts';
+import { sortedStrings } from '../../lib/order.ts';
+import { isRealParameter } from './real-parameters.ts';
+import { refuse, warnOfMissing } from './refuse.ts';
 
 /** `sysctl --system` reads the files of these folders by their names, and then the file at the end. */
-const FOLDERS = ['/usr/lib/sysctl.d', '/etc/sysctl.d'];
+const FOLDERS = ['/usr/lib/sysctl.d', '/run/sysctl.d', '/etc/sysctl.d'];
 const MAIN_FILE = '/etc/sysctl.conf';
 
 /** Reads parameters of the kernel. Only privileged containers and the machine's own shell may change them. */
 export const sysctl: Command = async (task) => {
   const { fs } = task;
-  const words = task.argv.slice(1).filter((word) => word !== '--system');
-  const { flags, operands } = parseOptions(words, 'aenpwq');
+  const words = task.argv.slice(1).flatMap((word) => (/^-p./.test(word) ? ['-p', word.slice(2)] : [word]));
+  const { flags, operands } = parseOptions(words, 'aenNpwq');
   const isFile = (path: string): boolean => fs.kind(path) === 'file';
-  const show = { name: !flags.has('n'), text: !flags.has('q') };
   let settings = operands;
-  if (words.length < task.argv.length - 1) {
-    const files = FOLDERS.filter((folder) => fs.kind(folder) === 'directory')
-      .flatMap((folder) => fs.list(folder).map((name) => `${folder}/${name}`))
-      .filter((path) => path.endsWith('.conf'));
+  if (words.includes('--system')) {
+    const byName = new Map(
+      FOLDERS.filter((folder) => fs.kind(folder) === 'directory').flatMap((folder) =>
+        fs.list(folder).map((name) => [name, `${folder}/${name}`] as const),
+      ),
+    );
+    const files = sortedStrings([...byName.keys()]).flatMap((name) =>
+      name.endsWith('.conf') ? (byName.get(name) ?? []) : [],
+    );
     const all = [...files, MAIN_FILE].filter(isFile);
-    for (const path of all) await task.print(`* Applying ${path} ...\n`);
+    if (!flags.has('q')) for (const path of all) await task.print(`* Applying ${path} ...\n`);
     settings = all.flatMap((path) => settingsIn(fs.read(path)));
   } else if (flags.has('p')) {
     const paths = (operands.length === 0 ? [MAIN_FILE] : operands).map((path) => task.path(path));
@@ -31,7 +38,7 @@ export const sysctl: Command = async (task) => {
     settings = paths.flatMap((path) => settingsIn(fs.read(path)));
   } else if (flags.has('a')) settings = Object.keys(PARAMETERS);
   let code = 0;
-  for (const setting of settings) code = (await apply(task, setting, show)) || code;
+  for (const setting of settings.flatMap(withChildren)) code = (await apply(task, setting, flags)) || code;
   return code;
 };
 
@@ -39,25 +46,42 @@ function settingsIn(text: string): readonly string[] {
   return text
     .split('\n')
     .filter((line) => /^\s*[^#;\s]/.test(line))
-    .map((line) => line.replace(/^\s*-?/, ''));
+    .map((line) => line.trim());
 }
 
-async function apply(
-  task: Task,
-  setting: string,
-  show: { readonly name: boolean; readonly text: boolean },
-): Promise<number> {
-  const [name = '', given] = setting.split('=').map((part) => part.trim());
-  const value = virtualFile(task, `/proc/sys/${name.replaceAll('.', '/')}`);
-  const { capabilities } = task.context;
-  const mayWrite = capabilities === undefined || capabilities.effective.has('SYS_ADMIN');
-  if (value === undefined || (given !== undefined && !mayWrite)) {
-    const reason = value === undefined ? 'No such file or directory' : 'Read-only file system';
-    await task.printError(`sysctl: error ${given === undefined ? 'reading' : 'setting'} key '${name}': ${reason}\n`);
+/** `sysctl net.bridge` shows a whole folder. */
+function withChildren(setting: string): readonly string[] {
+  const children = Object.keys(PARAMETERS).filter((name) => name.startsWith(`${setting}.`));
+  return children.length === 0 ? [setting] : children;
+}
+
+/** In a file, a setting that starts with `-` may fail. */
+async function apply(task: Task, setting: string, flags: ReadonlySet<string>): Promise<number> {
+  const [key = '', given] = setting.split(/=(.*)/s).map((part) => part.trim());
+  const name = key.replace(/^-/, '').replaceAll('/', '.');
+  const path = `/proc/sys/${name.replaceAll('.', '/')}`;
+  const value = virtualFile(task, path);
+  const fail = async (text: string): Promise<number> => {
+    await task.printError(`sysctl: ${text}\n`);
     return 1;
+  };
+  if (value === undefined && !isRealParameter(name)) {
+    if (flags.has('e') || key.startsWith('-')) return 0;
+    // Machines have the program of procps, and containers that of BusyBox.
+    return fail(
+      task.context.capabilities === undefined
+        ? `cannot stat ${path}: No such file or directory`
+        : `error: '${name}' is an unknown key`,
+    );
   }
-  if (given !== undefined) changeParameter(task, name, given);
+  if (given !== undefined) {
+    if (!mayChangeParameters(task)) return fail(`error setting key '${name}': Read-only file system`);
+    if (value === undefined) await warnOfMissing(task, `the parameter ${name}`);
+    changeParameter(task, name, given);
+    if (flags.has('q')) return 0;
+  }
   const shown = given === undefined ? value : `${given}\n`;
-  if (show.text) await task.print(show.name ? `${name} = ${shown}` : shown);
+  if (shown === undefined) return refuse(task, `the parameter ${name}`);
+  await task.print(flags.has('N') ? `${name}\n` : flags.has('n') ? shown : `${name} = ${shown}`);
   return 0;
 }

@@ -15,6 +15,7 @@ import { PROCESS_COMMANDS } from './processes.ts';
 import { RESOURCE_COMMANDS } from './resources.ts';
 import { watch } from './watch.ts';
 import { testExpression } from '../shell/test-expression.ts';
+import { withCheckedOptions } from './usage/checked.ts';
 
 const sleep: Command = async (task) => {
   const args = task.argv.slice(1);
@@ -175,8 +176,6 @@ const timeout: Command = async (task) => {
 const BUFFER = 4_096;
 
 const seq: Command = async (task) => {
-  const option = task.argv.find((word) => /^--?[a-z]/.test(word));
-  if (option !== undefined) return refuse(task, `the option ${option}`);
   const numbers = task.argv.slice(1).map(Number);
   if (numbers.length === 0 || numbers.some((n) => Number.isNaN(n))) {
     await task.printError(`seq: invalid number '${task.argv[1] ?? ''}'\n`);
@@ -293,7 +292,7 @@ const print =
     return 0;
   };
 
-export const SYSTEM_COMMANDS: CommandTable = {
+export const SYSTEM_COMMANDS: CommandTable = withCheckedOptions({
   ...PERMISSION_COMMANDS,
   ...PROCESS_COMMANDS,
   ...RESOURCE_COMMANDS,
@@ -345,7 +344,7 @@ export const SYSTEM_COMMANDS: CommandTable = {
   },
   which,
   yes,
-};
+});
 
 async function testCommand(task: Task, args: readonly string[]): Promise<number> {
   const result = testExpression(task, args);

@@ -5,20 +5,11 @@ import type { Command, Task } from '../task.ts';
 import { fetchUrl, headText, reasonPhrase, redirectOf } from './fetch.ts';
 import { findHost } from './find-host.ts';
 import { parseOptions, withLetters, type Options } from './options.ts';
+import { checked } from './usage/checked.ts';
 
 /** Some long options have no letter in busybox, so they get one that is free. */
 const LETTERS: Readonly<Record<string, string>> = {
-  continue: 'c',
-  quiet: 'q',
-  'server-response': 'S',
   spider: 'Z',
-  'no-check-certificate': 'k',
-  'output-document': 'O',
-  'output-file': 'o',
-  'directory-prefix': 'P',
-  timeout: 'T',
-  tries: 't',
-  'user-agent': 'U',
   header: 'H',
   'post-data': 'D',
   'post-file': 'F',
@@ -26,10 +17,9 @@ const LETTERS: Readonly<Record<string, string>> = {
 const MOST_REDIRECTIONS = 5;
 
 /** Busybox's wget. */
-export const wget: Command = async (task) => {
-  const options = parseOptions(withLetters(task.argv.slice(1), LETTERS), 'cqSZk', 'OoPTtUHDF');
-  // GNU's wget has many more options. They change nothing here.
-  let url = parseUrl(options.operands.find((word) => !word.startsWith('--')) ?? '');
+export const wget: Command = checked('wget', async (task) => {
+  const options = parseOptions(withLetters(task.argv.slice(1), LETTERS), 'qSZ', 'OPTUHDF');
+  let url = parseUrl(options.operands[0] ?? '');
   if (url === undefined) {
     await task.printError('wget: missing URL\n');
     return 1;
@@ -53,7 +43,7 @@ export const wget: Command = async (task) => {
     if (redirections === MOST_REDIRECTIONS) return complain(task, 'too many redirections');
     url = next;
   }
-};
+});
 
 async function ask(task: Task, { values, repeated }: Options, url: Url, ip: string): Promise<HttpResponse> {
   const file = values.get('F');

@@ -1,6 +1,6 @@
 import { FileError, NO_SUCH_FILE, WriteError } from '../file-system.ts';
 import { deviceSource } from '../devices.ts';
-import { virtualFile } from '../virtual-files.ts';
+import { parameterWriter, virtualFile } from '../virtual-files.ts';
 import { callbackSink, NULL_SINK, textSource, type Sink, type Source } from '../pipe.ts';
 import type { Task } from '../task.ts';
 import type { Redirect } from './ast.ts';
@@ -67,9 +67,17 @@ function openWrite(task: Task, name: string, append: boolean, outer: Streams): S
     const first = task.context.tasks.get(1);
     return (path.endsWith('1') ? first?.stdout : first?.stderr) ?? NULL_SINK;
   }
+  const parameter = parameterWriter(task, path);
+  if (parameter !== undefined) return callbackSink(parameter);
+  let isNew = !task.fs.isFile(path);
   if (append) task.fs.append(path, '');
   else task.fs.write(path, '');
-  return callbackSink((text) => appendTo(task, path, text));
+  return callbackSink((text) => {
+    appendTo(task, path, text);
+    // A new script needs `chmod +x`. The mode of other files is not worth a write.
+    if (isNew && text.startsWith('#!')) task.fs.change(path, { mode: 0o644 });
+    isNew = false;
+  });
 }
 
 /** A full disk still takes the new file's name, but no contents. */

@@ -10,6 +10,7 @@ import { ownProgram } from '../../../unix/own-program.ts';
 import { sh } from '../../../unix/shell/late.ts';
 import type { Command, CommandTable } from '../../../unix/task.ts';
 import { componentHelp } from './help.ts';
+import { checked } from '../../../unix/commands/usage/checked.ts';
 
 /** A component answers questions about itself. A second one does not start, because the first has its port. */
 const component =
@@ -49,7 +50,7 @@ export const services: Readonly<Record<string, ImageContent>> = {
       ...pick(FILE_COMMANDS, 'cp'),
       etcd: component('etcd', etcdVersion),
       etcdctl: etcdctlCommand([`127.0.0.1:${Ports.etcdClient}`]),
-      etcdutl: ownProgram('etcdutl'),
+      etcdutl: checked('etcdutl', ownProgram('etcdutl')),
       sh,
     },
   },

@@ -231,7 +231,7 @@ class Parser {
     } else if (!this.#ended() && !this.#tokens.is('>') && !this.#tokens.is('>>')) list();
     const append = this.#tokens.is('>>');
     const to = this.#tokens.take('>') || this.#tokens.take('>>') ? this.#expressions.concatenation() : undefined;
-    if (this.#tokens.is('|')) throw new AwkError('output to a command is not supported');
+    if (this.#tokens.is('|')) throw new AwkError('Kubarium does not simulate output to a command');
     this.#expressions.printing = false;
     return plain((machine) => {
       const all = values.map((value) => value(machine));

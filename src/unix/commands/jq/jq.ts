@@ -7,6 +7,9 @@ import { linesOf } from '../input.ts';
 import { evaluate } from './evaluate.ts';
 import { parse, SyntaxProblem, type Filter } from './parser.ts';
 import { isTrue, JqError } from './values.ts';
+import { checked } from '../usage/checked.ts';
+import { refuse } from '../refuse.ts';
+import { missingFunction } from './real-functions.ts';
 
 interface Options {
   readonly flags: ReadonlySet<string>;
@@ -18,20 +21,6 @@ interface Options {
   readonly problem: string | undefined;
 }
 
-const LONG: Readonly<Record<string, string>> = {
-  'ascii-output': 'a',
-  'color-output': 'C',
-  'compact-output': 'c',
-  'exit-status': 'e',
-  'from-file': 'f',
-  'join-output': 'j',
-  'monochrome-output': 'M',
-  'null-input': 'n',
-  'raw-input': 'R',
-  'raw-output': 'r',
-  slurp: 's',
-  'sort-keys': 'S',
-};
 const USAGE = `Usage:\tjq [OPTIONS] FILTER [FILES...]
 \tjq [OPTIONS] -f FILE [FILES...]
 \tjq [OPTIONS] --args FILTER [ARGUMENTS...]
@@ -42,7 +31,7 @@ const HELP =
   'Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://jqlang.github.io/jq\n';
 
 /** Selects and changes parts of JSON texts. */
-export const jq: Command = async (task) => {
+export const jq: Command = checked('jq', async (task) => {
   const options = readOptions(task);
   if (options.flags.has('version')) {
     await task.print('jq-1.6\n');
@@ -57,7 +46,7 @@ export const jq: Command = async (task) => {
     filter = parse(options.program);
   } catch (error) {
     if (!(error instanceof SyntaxProblem)) throw error;
-    return refuse(task, error, options.program);
+    return reject(task, error, options.program);
   }
   const texts: string[] = [];
   for (const file of options.files) {
@@ -74,7 +63,7 @@ export const jq: Command = async (task) => {
         ? await task.wait(readAll(task.stdin))
         : texts.join('\n');
   return filterAll(task, filter, source, options);
-};
+});
 
 function readOptions(task: Task): Options {
   const flags = new Set<string>();
@@ -93,7 +82,7 @@ function readOptions(task: Task): Options {
       else named[name] = value;
     } else if (arg === '--indent') indent = Number(args[++i]);
     else if (arg === '--tab') indent = '\t';
-    else if (arg.startsWith('--')) flags.add(LONG[arg.slice(2)] ?? arg.slice(2));
+    else if (arg.startsWith('--')) flags.add(arg.slice(2));
     else if (/^-[a-zA-Z]+$/.test(arg)) for (const letter of arg.slice(1)) flags.add(letter);
     else words.push(arg);
   }
@@ -110,7 +99,9 @@ function readOptions(task: Task): Options {
   };
 }
 
-async function refuse(task: Task, { message }: SyntaxProblem, program: string): Promise<number> {
+async function reject(task: Task, { message }: SyntaxProblem, program: string): Promise<number> {
+  const missing = missingFunction('jq', message);
+  if (missing !== undefined) return refuse(task, missing);
   const hint = message.startsWith('syntax error') ? ' (Unix shell quoting issues?)' : '';
   await task.printError(`jq: error: ${message}${hint} at <top-level>, line 1:\n${program}\njq: 1 compile error\n`);
   return 3;
@@ -152,7 +143,7 @@ async function filterAll(task: Task, filter: Filter, source: string, options: Op
       else for (const input of inputs) await answer(input);
     }
   } catch (error) {
-    if (error instanceof SyntaxProblem) return refuse(task, error, options.program ?? '');
+    if (error instanceof SyntaxProblem) return reject(task, error, options.program ?? '');
     if (!(error instanceof SyntaxError)) throw error;
     await task.printError(`jq: parse error: ${error.message}\n`);
     return 2;

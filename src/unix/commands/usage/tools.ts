@@ -1,0 +1,203 @@
+import type { Usages } from './usage.ts';
+
+const cobra = (option: string): string =>
+  option.startsWith('--') ? `unknown flag: ${option}` : `unknown shorthand flag: '${option.slice(1)}' in ${option}`;
+const bare = (option: string): string => option.replace(/^-+/, '');
+const GO = { syntax: 'go', mistake: (option: string) => `Error: ${cobra(option)}` } as const;
+/** The list of the program's options is not complete. */
+const OPEN = { mistake: () => undefined };
+const openSsh = (option: string): string => `unknown option -- ${option.charAt(1)}`;
+
+/** The simulated subcommands and options of the larger programs. A subcommand has the fields of its parent, unless it sets them. */
+export const TOOLS: Usages = {
+  apt: {
+    ...OPEN,
+    subcommands: 'install update upgrade',
+    skips:
+      'y q f m s allow-change-held-packages allow-downgrades allow-unauthenticated no-install-recommends only-upgrade',
+    warns: '*',
+  },
+  'apt-cache': { ...OPEN, subcommands: 'madison policy show' },
+  'apt-mark': { ...OPEN, subcommands: 'hold showhold unhold' },
+  crictl: {
+    subcommands: 'exec help images inspect logs pods ps pull rm rmi rmp stats stop stopp version',
+    reads: 'help',
+    skips: 'image-endpoint runtime-endpoint timeout',
+    warns: '*',
+    syntax: 'go',
+    splits: true,
+    mistake: (option) => `FATA[0000] flag provided but not defined: -${bare(option)} `,
+  },
+  'crictl exec': { skips: 'i s t', ownOperands: 0 },
+  'crictl logs': { reads: 'f tail' },
+  'crictl pods': { reads: 'name q' },
+  'crictl ps': { reads: 'a name q' },
+  'crictl rm': { reads: 'f', refuses: 'all' },
+  'crictl rmi': { refuses: 'all prune' },
+  'crictl rmp': { skips: 'f', refuses: 'all' },
+  'crictl stop': { refuses: 'all' },
+  curl: {
+    reads: `# A b c d D e E f F G H i I k L m o O s S T u v V w X cacert connect-timeout data-ascii data-binary data-raw
+      data-urlencode fail-with-body interface key no-progress-meter resolve retry retry-all-errors retry-connrefused
+      retry-delay tls-max tlsv1.0 tlsv1.1 tlsv1.2 tlsv1.3 url`,
+    skips: '1 2 4 g N q compressed http1.1 http2 no-keepalive noproxy path-as-is tcp-nodelay',
+    warns: '0 a B C j J K l n p P Q r R t U x y Y z max-redirs proto retry-max-time',
+    syntax: 'exact',
+    mistake: (option) =>
+      `curl: option ${option}: is unknown\ncurl: try 'curl --help' or 'curl --manual' for more information`,
+    code: 2,
+  },
+  etcdctl: {
+    ...GO,
+    subcommands: 'alarm compaction defrag del endpoint get lease member move-leader put snapshot txn version watch',
+    reads: `cacert cert cluster consistency count-only endpoints from-key help ignore-lease ignore-value insecure-skip-tls-verify
+      interactive key keys keys-only learner lease limit once order peer-urls physical prefix prev-kv print-value-only
+      progress-notify rev sort-by write-out`,
+    skips: 'insecure-transport keepalive-time keepalive-timeout range',
+    warns: '*',
+  },
+  etcdutl: {
+    ...GO,
+    subcommands: 'snapshot version',
+    reads: `bump-revision data-dir help initial-advertise-peer-urls initial-cluster initial-cluster-token mark-compacted name
+      skip-hash-check write-out`,
+    warns: '*',
+  },
+  git: {
+    subcommands: 'clone version',
+    reads: 'version',
+    skips: 'c P',
+    syntax: 'exact',
+    mistake: (option) => `unknown option: ${option}`,
+    code: 129,
+  },
+  'git clone': {
+    reads: 'b',
+    skips: 'c j o v depth filter no-tags progress single-branch',
+    warns: '*',
+    mistake: (option) => `error: unknown ${option.startsWith('--') ? 'option' : 'switch'} \`${bare(option)}'`,
+  },
+  ip: {
+    ...OPEN,
+    subcommands: 'address link neighbor route',
+    reads: '4 br c s',
+    warns: '*',
+    refuses: 'b n V',
+    syntax: 'words',
+  },
+  'ip route': { subcommands: 'add change del get list replace show' },
+  iptables: {
+    reads: `A D F I L N P S X d j m n p s t v x comment ctstate destination-port dport dst-type line-numbers mark mask mode name
+      nfacct-name probability random-fully rcheck reap reject-with rsource seconds set set-xmark src-type state to-destination`,
+    skips: '4 w W',
+    splits: true,
+    mistake: (option) => `iptables v1.8.11 (nf_tables): unknown option "${option}"`,
+    code: 2,
+  },
+  'iptables-restore': { reads: 'n', skips: 'w W wait wait-interval', warns: 'c T v' },
+  'iptables-save': { reads: 'c t', splits: true },
+  journalctl: {
+    reads: 'e f n r S u',
+    skips: 'a b l q x no-pager system utc',
+    warns: '*',
+    refuses: 'disk-usage field fields flush k list-boots rotate sync vacuum-files vacuum-size vacuum-time verify',
+  },
+  jq: {
+    reads: 'c e f j n r R s S arg argjson indent tab version',
+    skips: 'b C M unbuffered',
+    warns: 'a',
+    syntax: 'exact',
+    mistake: (option) =>
+      `jq: Unknown option ${option}\nUse jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://jqlang.github.io/jq`,
+    code: 2,
+  },
+  kubeadm: {
+    subcommands: 'certs config help join kubeconfig reset token upgrade version',
+    reads: `client-name description discovery-token discovery-token-ca-cert-hash
+      discovery-token-unsafe-skip-ca-verification force groups help ignore-preflight-errors image-repository kubeconfig
+      kubernetes-version org output print-join-command token ttl usages validity-period yes`,
+    skips: 'cleanup-tmp-dir cri-socket v',
+    warns: '*',
+    refuses: 'control-plane',
+    syntax: 'go',
+    mistake: (option) => `error: ${cobra(option)}\nTo see the stack trace of this error execute with --v=5 or higher`,
+  },
+  'kubeadm certs': { subcommands: 'certificate-key check-expiration renew' },
+  'kubeadm config': { subcommands: 'images print' },
+  'kubeadm config images': { subcommands: 'list pull' },
+  'kubeadm config print': { subcommands: 'init-defaults join-defaults' },
+  'kubeadm kubeconfig': { subcommands: 'user' },
+  'kubeadm token': { subcommands: 'create delete generate list' },
+  'kubeadm upgrade': { subcommands: 'apply node plan' },
+  'kubeadm upgrade node': { subcommands: 'phase' },
+  'kubeadm upgrade node phase': { subcommands: 'kubelet-config' },
+  kubectx: { reads: 'c d', mistake: (option) => `error: unsupported option '${option}'` },
+  kubens: { reads: 'c', warns: 'f', mistake: (option) => `error: unsupported option "${option}"` },
+  minikube: {
+    ...GO,
+    subcommands: 'addons dashboard delete docker-env image ip kubectl service ssh start status stop tunnel',
+    reads: 'h',
+    skips: 'p',
+    warns: '*',
+    code: 14,
+  },
+  'minikube addons': { subcommands: 'disable enable list' },
+  'minikube dashboard': OPEN,
+  'minikube delete': OPEN,
+  'minikube image': { ...OPEN, subcommands: 'build load ls' },
+  'minikube kubectl': { ...OPEN, ownOperands: 0 },
+  'minikube service': { reads: 'n url', refuses: 'all', splits: true },
+  'minikube ssh': { reads: 'n' },
+  'minikube start': OPEN,
+  'minikube stop': OPEN,
+  'minikube tunnel': OPEN,
+  openssl: {
+    subcommands: 'ecparam genpkey genrsa passwd rand req s_client verify version x509',
+    reads: 'sha1 sha256',
+    warns: '*',
+    syntax: 'words',
+    mistake: (option, command) => `${command}: Unknown option: ${option}\n${command}: Use -help for summary.`,
+  },
+  'openssl ecparam': { reads: 'genkey name noout out', refuses: 'list_curves' },
+  'openssl genpkey': { reads: 'algorithm out pkeyopt', skips: 'quiet' },
+  'openssl genrsa': { reads: 'out', skips: 'quiet' },
+  'openssl passwd': { reads: 'apr1 salt stdin' },
+  'openssl rand': { reads: 'base64 hex out' },
+  'openssl req': {
+    reads: 'addext config days in key keyout new newkey noout out subj subject text verify x509',
+    skips: 'batch extensions nodes noenc pkeyopt quiet reqexts utf8',
+  },
+  'openssl s_client': { reads: 'CAfile connect servername tls1 tls1_1 tls1_2 tls1_3', skips: '4 showcerts' },
+  'openssl verify': { reads: 'CAfile', skips: 'verbose' },
+  'openssl version': { skips: 'v' },
+  'openssl x509': {
+    reads: `CA CAkey checkend copy_extensions dates days enddate extfile fingerprint in issuer key noout out req serial signkey
+      startdate subject text`,
+    skips: 'CAcreateserial CAserial extensions',
+  },
+  scp: { skips: '4 B C i o O p q', warns: '*', mistake: openSsh },
+  ssh: {
+    skips: '4 a A C i l n o q t T x',
+    warns: '*',
+    refuses: 'D G L N O Q R V w W',
+    ownOperands: 1,
+    mistake: openSsh,
+    code: 255,
+  },
+  systemctl: {
+    subcommands: `cat daemon-reload disable enable halt is-active is-enabled list-unit-files list-units poweroff reboot reload
+      reload-or-restart restart start status stop`,
+    reads: 'now q',
+    skips: 'a f l t no-ask-password no-block no-pager plain system',
+    warns: '*',
+    refuses: 'H M',
+  },
+  wget: {
+    reads: 'O P q S T U header post-data post-file spider',
+    skips: '4 c n t v no-cache no-check-certificate no-proxy no-verbose progress show-progress',
+    warns: '*',
+    refuses: 'i',
+    syntax: 'exact',
+  },
+  yq: { ...GO, reads: 'i j n o p V', skips: 'C M P r', warns: 'e I N v' },
+};
