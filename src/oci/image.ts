@@ -39,6 +39,9 @@ export interface ImageConfig {
   readonly workingDir?: string;
   /** A number or a name in the image's /etc/passwd. Default: root. */
   readonly user?: string;
+  readonly group?: string;
+  /** The builder knows that /etc/passwd lacks the user. */
+  readonly unknownUser?: true;
   readonly stopSignal?: SignalName;
   /** Directories that get an own volume unless the pod mounts one. */
   readonly volumes?: readonly string[];

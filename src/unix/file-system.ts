@@ -34,6 +34,7 @@ export interface FileSystemOptions {
 
 const READ = 4;
 const WRITE = 2;
+const EXECUTE = 1;
 const SET_GROUP_ID = 0o2000;
 const MOST_LINKS = 40;
 const SPACE_CHECK = 16 * 1024 * 1024;
@@ -103,6 +104,27 @@ export class FileSystem {
 
   kind(path: string): FileKind | undefined {
     return this.#kind(this.#follow(path));
+  }
+
+  /** Faster than `kind` for a path that does not exist. */
+  isFile(path: string): boolean {
+    return this.#layers.readFile(this.#follow(path)) !== undefined;
+  }
+
+  /** The first characters of a file, as the kernel reads them to execute it. Empty for other paths. */
+  head(path: string): string {
+    return this.#layers.readFile(this.#follow(path))?.slice(0, 256) ?? '';
+  }
+
+  /** Undefined: nothing has set the file's mode. A dropped or cloned file has none. */
+  knownMode(path: string): number | undefined {
+    return this.#attributes(this.#follow(path), 'file').mode;
+  }
+
+  /** Only a known mode can forbid it. */
+  mayExecute(path: string): boolean {
+    const mode = this.knownMode(path);
+    return mode === undefined || ((mode & 0o111) !== 0 && this.#allows(path, EXECUTE));
   }
 
   #kind(path: string): FileKind | undefined {
@@ -364,10 +386,14 @@ export class FileSystem {
   }
 
   #demand(path: string, right: number): void {
-    if (this.#may('DAC_OVERRIDE')) return;
+    if (!this.#allows(path, right)) throw new FileError(PERMISSION_DENIED);
+  }
+
+  #allows(path: string, right: number): boolean {
+    if (this.#may('DAC_OVERRIDE')) return true;
     const { mode, uid, gid } = this.status(path);
     const shift = uid === this.user.uid ? 6 : gid === this.user.gid || this.user.groups.includes(gid) ? 3 : 0;
-    if (((mode >> shift) & right) === 0) throw new FileError(PERMISSION_DENIED);
+    return ((mode >> shift) & right) !== 0;
   }
 
   /** Checks whether the process may create or remove this entry. */

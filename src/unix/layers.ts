@@ -15,7 +15,11 @@ export interface MountPoint {
   readonly readonly: boolean;
 }
 
-const WHITEOUT = '.wh.';
+export const WHITEOUT = '.wh.';
+
+/** Whether an image's file holds modes, owners and links, or hides a file. Such a mark has an effect only in the upper layer. */
+export const isMark = (path: string, text: string): boolean =>
+  path.includes(`/${WHITEOUT}`) || (text !== '' && path.endsWith(`/${DIRECTORY_MARK}`));
 
 /**
  * Finds a path without links in the image's files, in the changes on the host's disk above them, or in a mounted volume. A removed file of
@@ -51,7 +55,8 @@ export class Layers {
       for (const file of this.#lower.keys()) {
         if (!file.startsWith(prefix)) continue;
         const name = file.slice(prefix.length).split('/')[0] ?? '';
-        if (name !== DIRECTORY_MARK && !this.#isWhitedOut(`${prefix}${name}`)) names.add(name);
+        if (name !== DIRECTORY_MARK && !name.startsWith(WHITEOUT) && !this.#isWhitedOut(`${prefix}${name}`))
+          names.add(name);
       }
     }
     for (const { containerPath } of this.#mounts) {

@@ -4,7 +4,10 @@ import type { Capabilities } from './capabilities.ts';
 import { FileError, resolvePath, type FileSystem } from './file-system.ts';
 import type { ControlGroup } from './control-group.ts';
 import { BrokenPipe, type Sink, type Source } from './pipe.ts';
+import { compiledProgram, isProgram, programIn } from './program-file.ts';
 import { Throttle } from './throttle.ts';
+
+export { compiledProgram };
 
 /** Signals inside a container, without the SIG prefix. */
 export type SignalName =
@@ -85,6 +88,7 @@ export interface Workload {
   readonly image: string;
   readonly imagePorts?: string;
   readonly podPorts: readonly number[];
+  readonly hostNetwork?: boolean;
 }
 
 export interface TaskStart {
@@ -297,53 +301,47 @@ const HARMLESS: ReadonlySet<SignalName> = new Set(['CHLD', 'CONT', 'WINCH', 'STO
 /** The result of a search for a program. */
 export type Lookup = { readonly command: Command } | { readonly error: string };
 
-const SEARCH_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
+export const SEARCH_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
 
-/** Finds a program as execvp does: by name in $PATH, by path, or as a script on the file system. */
-export function lookUp(commands: CommandTable, fs: FileSystem, word: string, cwd: string): Lookup {
-  const own = (name: string): Command | undefined => (Object.hasOwn(commands, name) ? commands[name] : undefined);
-  if (!word.includes('/')) {
-    const known = own(word);
-    if (known !== undefined) return { command: known };
-    const folder = SEARCH_PATH.find((place) => fs.kind(`${place}/${word}`) === 'file');
-    if (folder !== undefined) return lookUpFile(commands, fs, `${folder}/${word}`);
-    const command = own('*');
-    return command === undefined ? { error: 'executable file not found in $PATH' } : { command };
+export interface Search {
+  /** The value of $PATH. The usual folders always follow it. */
+  readonly path?: string | undefined;
+  /** The container runtime starts the program, without a shell. */
+  readonly byRuntime?: boolean;
+}
+
+/** Finds a program as execvp does: by name in $PATH, or by path. A file wins over a built-in program. */
+export function lookUp(commands: CommandTable, fs: FileSystem, word: string, cwd: string, search: Search = {}): Lookup {
+  const isName = !word.includes('/');
+  const files = isName
+    ? [...new Set([...(search.path?.split(':') ?? []), ...SEARCH_PATH])].map((folder) => `${folder || '.'}/${word}`)
+    : [word];
+  const file = files.find((one) => fs.isFile(resolvePath(cwd, one)));
+  const path = resolvePath(cwd, file ?? word);
+  const own = isName ? builtIn(commands, word) : (builtIn(commands, path) ?? builtIn(commands, fs.realPath(path)));
+  // A download of a real binary such as kubectl cannot run here, so the built-in one stays.
+  if (file !== undefined && (own === undefined || file.endsWith('.sh') || isProgram(fs.head(path)))) {
+    if (fs.mayExecute(path)) return { command: fileCommand(fs.head(path), file, search) };
+    if (!isName || own === undefined) return { error: 'permission denied' };
   }
-  const path = resolvePath(cwd, word);
-  const slash = path.lastIndexOf('/');
-  const command = own(path) ?? (SEARCH_PATH.includes(path.slice(0, slash)) ? own(path.slice(slash + 1)) : undefined);
+  if (own !== undefined) return { command: own };
+  if (!isName && fs.kind(path) === 'directory') return { error: 'is a directory' };
+  // Builds put all programs of packages into /usr/bin. The real folder depends on the distribution.
+  const installed = isName ? '' : fs.head(`/usr/bin/${nameInSearchPath(path)}`);
+  const command = programIn(installed) === undefined ? commands['*'] : fileCommand(installed, word, search);
   if (command !== undefined) return { command };
-  const kind = fs.kind(path);
-  if (kind === 'directory') return { error: 'is a directory' };
-  if (kind === 'file' && fs.sparseSize(path) === undefined && fs.read(path).startsWith(PROGRAM_MARK))
-    return { command: runCopy(path) };
-  const shell = own('sh');
-  if (kind === 'file' && shell !== undefined) return { command: shell };
-  const other = own('*');
-  if (other !== undefined) return { command: other };
-  return { error: `stat ${word}: no such file or directory` };
+  return { error: isName ? 'executable file not found in $PATH' : `stat ${word}: no such file or directory` };
 }
 
-/** A script or program in a folder of the search path. */
-function lookUpFile(commands: CommandTable, fs: FileSystem, path: string): Lookup {
-  const found = lookUp(commands, fs, path, '/');
-  if ('error' in found) return found;
-  return {
-    command: (task) => {
-      task.argv = [path, ...task.argv.slice(1)];
-      return found.command(task);
-    },
-  };
+function nameInSearchPath(path: string): string {
+  const slash = path.lastIndexOf('/');
+  return SEARCH_PATH.includes(path.slice(0, slash)) ? path.slice(slash + 1) : '';
 }
 
-/**
- * Init containers copy programs of their image for others. Such a file has no code: it names the image's content and the original.
- */
-const PROGRAM_MARK = '\x7fELF ';
-
-/** A file that runs a program of another image's content. */
-export const compiledProgram = (program: string, original: string): string => `${PROGRAM_MARK}${program} ${original}\n`;
+function builtIn(commands: CommandTable, word: string): Command | undefined {
+  const name = [word, nameInSearchPath(word)].find((one) => Object.hasOwn(commands, one));
+  return name === undefined ? undefined : commands[name];
+}
 
 /** The content of a copy of the program at `path`. Undefined: the image has no such program. */
 export function programText({ context, fs }: Task, path: string): string | undefined {
@@ -354,13 +352,17 @@ export function programText({ context, fs }: Task, path: string): string | undef
   return original === undefined ? undefined : compiledProgram(program, original);
 }
 
-const runCopy =
-  (path: string): Command =>
+const fileCommand =
+  (head: string, file: string, { byRuntime = false }: Search): Command =>
   async (task) => {
-    const [program = '', original = ''] = task.fs.read(path).slice(PROGRAM_MARK.length).split(/\s+/);
-    const found = lookUp((await task.context.programsOf?.(program)) ?? {}, task.fs, original, '/');
-    if ('command' in found) return found.command(task);
-    await task.printError(`${path}: cannot execute binary file: Exec format error\n`);
+    const copy = programIn(head);
+    if (copy === undefined)
+      return (await task.wait(task.env.load(() => import('./script.ts')))).runScriptFile(task, file, byRuntime);
+    const { program = copy.program, commands } = task.context;
+    const table = program === copy.program ? commands : ((await task.context.programsOf?.(copy.program)) ?? {});
+    const command = builtIn(table, copy.original) ?? table['*'];
+    if (command !== undefined) return command(task);
+    await task.printError(`${file}: cannot execute binary file: Exec format error\n`);
     return 126;
   };
 

@@ -61,10 +61,13 @@ export function bitnami(
 
 /** `exec "$@"` in an entry point script. */
 export async function execInPlace(task: Task, argv: readonly string[]): Promise<number> {
-  const found = lookUp(task.context.commands, task.fs, argv[0] ?? '', task.cwd);
+  const found = lookUp(task.context.commands, task.fs, argv[0] ?? '', task.cwd, { path: task.vars.get('PATH') });
   if ('error' in found) {
-    await task.printError(`${task.argv[0]}: exec: line 47: ${argv[0]}: not found\n`);
-    return 127;
+    const denied = found.error === 'permission denied';
+    await task.printError(
+      `${task.argv[0]}: exec: line 47: ${argv[0]}: ${denied ? 'Permission denied' : 'not found'}\n`,
+    );
+    return denied ? 126 : 127;
   }
   task.argv = argv;
   return found.command(task);

@@ -10,12 +10,13 @@ import { MILLISECOND, SECOND, type Child, type Env, type ExitStatus, type JsonOb
 import { fileSize } from '../../sim/disk-space.ts';
 import { CriFailure, notFound } from './cri-error.ts';
 import { variablesOf } from './cdi.ts';
-import type { ContainerArgs } from './container/container.ts';
+import { searchOf, type ContainerArgs } from './container/container.ts';
 import { remembered } from '../../lib/remembered.ts';
 import { changeEntry } from '../../unix/attributes.ts';
 import { cpuTime, createGroup, removeGroup, setLimits, usageOf } from '../../unix/control-group.ts';
 import { distributionOf } from '../../unix/distribution.ts';
 import { FileSystem, type MountPoint } from '../../unix/file-system.ts';
+import { isMark } from '../../unix/layers.ts';
 import { forgetRoot, shareRoot } from '../../unix/process-roots.ts';
 import { lookUp } from '../../unix/task.ts';
 import type { ImageStore } from './image-store.ts';
@@ -100,6 +101,11 @@ export class Containers {
         'NotFound',
         `failed to create containerd container: error unpacking image: image "${config.image}": not found`,
       );
+    if (image.entry.family.config.unknownUser === true && config.securityContext?.runAsUser === undefined)
+      throw new CriFailure(
+        'Unknown',
+        'failed to create containerd container: mount callback failed on /var/lib/containerd/tmpmounts/containerd-mount: no users found',
+      );
     const id = this.#ids.next(`${sandbox.id} ${config.metadata.name} ${config.metadata.attempt}`);
     const { annotations, labels } = config;
     const added = this.#records.add({
@@ -138,6 +144,8 @@ export class Containers {
     const content =
       family.ownWorker === true ? undefined : await this.#parts.images.catalogue.contentOf(this.#env, family.program);
     this.#ownVolumes(record, family.config);
+    for (const [path, text] of Object.entries({ ...content?.files, ...args.files }))
+      if (isMark(path, text)) this.#env.disk.write(args.root + path, text);
     const problem = startProblem(this.#env, family, content, args);
     if (problem !== undefined) this.#failStart(record, problem);
     this.#createGroup(record, family);
@@ -164,7 +172,7 @@ export class Containers {
     const { config, ip } = this.#parts.sandboxes.must(record.sandboxId);
     const devices = variablesOf(this.#env.disk, record.config.cdiDevices ?? []);
     const points = await mountPoints(this.#env, this.#parts.images, record.config.mounts);
-    return { ...image.entry, args: containerArgs(record, image.entry, config.hostname, devices, points), ip };
+    return { ...image.entry, args: containerArgs(record, image.entry, config, devices, points), ip };
   }
 
   /** Lets containers that see this one's processes read its files, too. */
@@ -402,7 +410,7 @@ type Entry = NonNullable<ReturnType<ImageStore['find']>>['entry'];
 function containerArgs(
   record: ContainerRecord,
   { family, release }: Entry,
-  hostname: string,
+  { hostname, hostNetwork }: PodSandboxConfig,
   devices: ReturnType<typeof variablesOf>,
   points: readonly MountPoint[],
 ): ContainerArgs {
@@ -440,7 +448,7 @@ function containerArgs(
     version: release.version,
     ...(distribution === undefined ? {} : { distribution }),
     program: family.program,
-    workload: workloadOf(record, image, hostname),
+    workload: { ...workloadOf(record, image, hostname), hostNetwork },
     root: rootOf(record.id),
     mounts,
     files: image.files ?? {},
@@ -448,7 +456,7 @@ function containerArgs(
     tty: config.tty === true,
     stopSignal: image.stopSignal ?? 'TERM',
     security,
-    imageUser,
+    imageUser: image.group === undefined ? imageUser : `${imageUser}:${image.group}`,
     requestTime: family.usage?.request ?? REQUEST_TIME,
   };
 }
@@ -478,7 +486,7 @@ function startProblem(
   );
   // runc creates a missing working directory.
   if (fs.kind(args.cwd) === undefined) fs.makeDirectory(args.cwd);
-  const found = lookUp(content.commands, fs, word, args.cwd);
+  const found = lookUp(content.commands, fs, word, args.cwd, searchOf(args));
   return 'error' in found ? notFound(found.error) : undefined;
 }
 

@@ -1,12 +1,21 @@
+import { userOf } from '../accounts.ts';
 import { FileError } from '../file-system.ts';
+import { isProgram } from '../program-file.ts';
 import type { Command, CommandTable, Task } from '../task.ts';
 import { eachOperand } from './operands.ts';
 import { nameOf } from './owner.ts';
-import { parseOptions } from './options.ts';
+import { parseOptions, withLetters } from './options.ts';
 
 const id: Command = async (task) => {
-  const { uid, gid, groups } = task.fs.user;
-  const { flags } = parseOptions(task.argv.slice(1), 'ugGn');
+  const { flags, operands } = parseOptions(task.argv.slice(1), 'ugGn');
+  const [wanted] = operands;
+  const read = (path: string): string => (task.fs.isFile(path) ? task.fs.read(path) : 'root:x:0:0');
+  const { uid, gid, groups } =
+    wanted === undefined ? task.fs.user : userOf(wanted, read('/etc/passwd'), read('/etc/group'));
+  if (wanted !== undefined && nameOf(task, 'passwd', uid) === undefined) {
+    await task.printError(`id: unknown user ${wanted}\n`);
+    return 1;
+  }
   const shown = (number: number, name: string | undefined): string =>
     name === undefined ? String(number) : `${number}(${name})`;
   const plain = (number: number, file: 'passwd' | 'group'): string =>
@@ -34,9 +43,11 @@ export function changedMode(text: string, old: number): number | undefined {
   if (/^[0-7]{1,4}$/.test(text)) return Number.parseInt(text, 8);
   let mode = old;
   for (const clause of text.split(',')) {
-    const match = /^([ugoa]*)([-+=])([rwxst]*)$/.exec(clause);
+    const match = /^([ugoa]*)([-+=])([rwxXst]*|u)$/.exec(clause);
     if (match === null) return undefined;
-    const [, who = '', operator = '', rights = ''] = match;
+    const [, who = '', operator = '', given = ''] = match;
+    const ofOwner = [...'rwx'].filter((_, bit) => (mode & (0o400 >> bit)) !== 0).join('');
+    const rights = given === 'u' ? ofOwner : given.replace('X', (mode & 0o111) === 0 ? '' : 'x');
     const classes = who === '' || who.includes('a') ? 'ugo' : who;
     let bits = 0;
     let all = 0;
@@ -72,28 +83,33 @@ async function eachFile(
     if (task.fs.kind(path) === undefined) throw new FileError('No such file or directory');
     action(path);
     if (recursive && task.fs.kind(path) === 'directory')
-      for (const name of task.fs.list(path)) visit(task.path(`${path}/${name}`));
+      for (const inner of task.fs.list(path).map((name) => task.path(`${path}/${name}`)))
+        if (task.fs.linkTarget(inner) === undefined) visit(inner);
   };
   return eachOperand(task, operands, (operand) => visit(task.path(operand)));
 }
 
 const chmod: Command = async (task) => {
   const args = task.argv.slice(1);
-  const recursive = args[0] === '-R';
-  const [mode = '', ...operands] = recursive ? args.slice(1) : args;
+  const isRecursive = (word: string): boolean => /^(?:-f?Rf?|--recursive)$/.test(word);
+  const recursive = args.some(isRecursive);
+  const [mode = '', ...operands] = args.filter((word) => !isRecursive(word));
   if (changedMode(mode, 0) === undefined) {
     await task.printError(`chmod: invalid mode '${mode}'\n`);
     return 1;
   }
-  return eachFile(task, recursive, operands, (path) =>
-    task.fs.change(path, { mode: changedMode(mode, task.fs.status(path).mode) ?? 0 }),
-  );
+  const { fs } = task;
+  return eachFile(task, recursive, operands, (path) => {
+    // `chmod g+w` must not make a script without a known mode fail.
+    const staysExecutable = !mode.includes('x') && fs.knownMode(path) === undefined && isProgram(fs.head(path));
+    fs.change(path, { mode: changedMode(mode, staysExecutable ? 0o755 : fs.status(path).mode) ?? 0 });
+  });
 };
 
-const chown: Command = async (task) => {
-  const { flags, operands } = parseOptions(task.argv.slice(1), 'RhLP');
+export const chown: Command = async (task) => {
+  const { flags, operands } = parseOptions(withLetters(task.argv.slice(1), { recursive: 'R' }), 'RhLP');
   const [owner = '', ...files] = operands;
-  const [user = '', group = ''] = owner.split(':');
+  const [user = '', group = ''] = task.name === 'chgrp' ? ['', owner] : owner.split(':');
   const numberOf = (name: string, file: 'passwd' | 'group'): number | undefined => {
     if (/^\d+$/.test(name)) return Number(name);
     const path = `/etc/${file}`;
@@ -104,7 +120,7 @@ const chown: Command = async (task) => {
   const uid = numberOf(user, 'passwd');
   const gid = numberOf(group, 'group');
   if ((user !== '' && uid === undefined) || (group !== '' && gid === undefined)) {
-    await task.printError(`chown: unknown user/group ${owner}\n`);
+    await task.printError(`${task.name}: unknown user/group ${owner}\n`);
     return 1;
   }
   return eachFile(task, flags.has('R'), files, (path) =>

@@ -4,7 +4,7 @@ import { lookUp, runTask, Task } from '../task.ts';
 
 /** Runs a command with the files and streams of its parent. Undefined: there is no such command. */
 export async function runChild(task: Task, argv: readonly string[], output?: Sink): Promise<number | undefined> {
-  const found = lookUp(task.context.commands, task.fs, argv[0] ?? '', task.cwd);
+  const found = lookUp(task.context.commands, task.fs, argv[0] ?? '', task.cwd, { path: task.vars.get('PATH') });
   if ('error' in found) return undefined;
   await task.pace(FORK_STEPS);
   checkFork(task);

@@ -218,10 +218,13 @@ const jump =
 const exec: Builtin = async (shell, args, streams) => {
   if (args.length === 0) return 0;
   const { task } = shell;
-  const found = lookUp(task.context.commands, task.fs, args[0] ?? '', task.cwd);
+  const found = lookUp(task.context.commands, task.fs, args[0] ?? '', task.cwd, { path: shell.variables.get('PATH') });
   if ('error' in found) {
-    await streams.stderr.write(`${shell.name}: exec: line 0: ${args[0]}: not found\n`);
-    throw new Exit(127);
+    const denied = found.error === 'permission denied';
+    await streams.stderr.write(
+      `${shell.name}: exec: line 0: ${args[0]}: ${denied ? 'Permission denied' : 'not found'}\n`,
+    );
+    throw new Exit(denied ? 126 : 127);
   }
   throw new Exit(await replaceTask(task, args, shell, found.command, streams));
 };

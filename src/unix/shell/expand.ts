@@ -113,7 +113,9 @@ function expandTilde(shell: Expander, text: string): string {
 }
 
 async function expandParameter(shell: Expander, part: Extract<Part, { kind: 'parameter' }>): Promise<readonly Piece[]> {
-  const { name, operator, quoted } = part;
+  const { operator, quoted } = part;
+  // `${!name:-default}` reads the variable that another names.
+  const name = /^!./.test(part.name) ? (shell.get(part.name.slice(1)) ?? '') : part.name;
   const items = name === '@' ? shell.positional : itemsOf(shell, name);
   const spread = (texts: readonly string[]): readonly Piece[] =>
     texts.map((text, i) => ({ text, quoted, breakBefore: i > 0 }));

@@ -50,6 +50,8 @@ export class Shell implements Expander, ShellState {
   readonly #quota = new Quota(MAX_VARIABLES, () =>
     [this.variables, ...this.#locals].reduce((sum, frame) => sum + sizeOf(frame), 0),
   );
+  /** A script file in a container reads a carriage return as a part of a word, as on Linux. */
+  keepsReturns = false;
 
   constructor(task: Task, name: string, positional: readonly string[], parent?: Shell, jobs?: Jobs) {
     this.task = task;
@@ -215,7 +217,7 @@ export class Shell implements Expander, ShellState {
 
   async runText(text: string, streams: Streams): Promise<number> {
     await this.task.pace(text.length / 4);
-    return this.runList(parseScript(text), streams);
+    return this.runList(parseScript(text, this.keepsReturns), streams);
   }
 
   async runList(list: List, streams: Streams): Promise<number> {
@@ -370,13 +372,15 @@ export class Shell implements Expander, ShellState {
   /** Forks, executes and waits for the end. */
   async runCommand(argv: readonly string[], assigned: ReadonlyMap<string, string>, streams: Streams): Promise<number> {
     const [word = ''] = argv;
-    const found = lookUp(this.task.context.commands, this.task.fs, word, this.cwd);
+    const found = lookUp(this.task.context.commands, this.task.fs, word, this.cwd, {
+      path: assigned.get('PATH') ?? this.get('PATH'),
+    });
     if ('error' in found) {
-      const directory = found.error === 'is a directory';
+      const denied = found.error === 'is a directory' || found.error === 'permission denied';
       await streams.stderr.write(
-        `${this.name}: ${word}: ${directory ? 'Permission denied' : this.name.endsWith('bash') ? 'command not found' : 'not found'}\n`,
+        `${this.name}: ${word}: ${denied ? 'Permission denied' : this.name.endsWith('bash') ? 'command not found' : 'not found'}\n`,
       );
-      return directory ? 126 : 127;
+      return denied ? 126 : 127;
     }
     this.turns.rest();
     this.task.context.group?.spend(FORK_TIME);

@@ -37,11 +37,13 @@ const ESCAPES: Readonly<Record<string, string>> = { e: '\x1b', n: '\n', r: '\r',
 export class Lexer {
   readonly #text: string;
   readonly #parse: (text: string) => List;
+  readonly #blanks: string;
   #at = 0;
   #start = 0;
   readonly #hereDocuments: { delimiter: string; strip: boolean; quoted: boolean; fill: (word: Word) => void }[] = [];
 
-  constructor(text: string, parse: (text: string) => List) {
+  constructor(text: string, parse: (text: string) => List, keepsReturns = false) {
+    this.#blanks = keepsReturns ? ' \t' : ' \t\r';
     this.#text = text;
     this.#parse = parse;
   }
@@ -100,14 +102,14 @@ export class Lexer {
   #skipBlanks(): void {
     for (;;) {
       const char = this.#text[this.#at];
-      if (char === ' ' || char === '\t' || char === '\r') this.#at++;
+      if (char !== undefined && this.#blanks.includes(char)) this.#at++;
       else if (char === '\\' && this.#text[this.#at + 1] === '\n') this.#at += 2;
       else if (char === '#') while (this.#at < this.#text.length && this.#text[this.#at] !== '\n') this.#at++;
       else return;
     }
   }
 
-  #word(end = ' \t\r\n;&|()<>'): Token {
+  #word(end = `${this.#blanks}\n;&|()<>`): Token {
     const parts: Part[] = [];
     let plain = '';
     let isPlain = true;
@@ -266,7 +268,9 @@ export class Lexer {
     const [, indirect] = /^!([A-Za-z_]\w*(?:\[[^\]]*\])?)$/.exec(inner) ?? [];
     if (indirect !== undefined) return { kind: 'parameter', name: indirect, operator: '!', quoted };
     const match =
-      /^([A-Za-z_]\w*(?:\[[^\]]*\])?|[0-9]+|[@*#?$!-])(?:(:?[-=?+]|%%?|##?|\/\/?|\^\^?|,,?|:)([\s\S]*))?$/.exec(inner);
+      /^(!?[A-Za-z_]\w*(?:\[[^\]]*\])?|[0-9]+|[@*#?$!-])(?:(:?[-=?+]|%%?|##?|\/\/?|\^\^?|,,?|:)([\s\S]*))?$/.exec(
+        inner,
+      );
     if (match === null) throw new SyntaxError('bad substitution');
     const [, name = '', operator, argument] = match;
     if (operator === undefined) return { kind: 'parameter', name, quoted };

@@ -38,8 +38,8 @@ const DECLARATIONS = new Set(['declare', 'export', 'local', 'readonly', 'typeset
 const CLOSERS = new Set(['then', 'else', 'elif', 'fi', 'do', 'done', 'esac', '}']);
 
 /** Parses a POSIX shell script. Throws SyntaxError with ash's text. */
-export function parseScript(text: string): List {
-  const parser = deeper(() => new Parser(new Lexer(text, parseScript)));
+export function parseScript(text: string, keepsReturns = false): List {
+  const parser = deeper(() => new Parser(new Lexer(text, parseScript, keepsReturns)));
   const list = deeper(() => parser.list());
   parser.expectEnd();
   return list;

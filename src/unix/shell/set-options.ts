@@ -1,4 +1,5 @@
 import type { Builtin } from './builtin.ts';
+import { Exit } from './control.ts';
 
 const LETTERS = { e: 'errexit', u: 'nounset', x: 'xtrace' } as const;
 
@@ -7,6 +8,10 @@ export const setOptions: Builtin = async (shell, args, streams) => {
   while (rest[0] !== undefined && /^[-+]\w/.test(rest[0])) {
     const [sign, ...letters] = rest.shift() ?? '';
     for (const letter of letters) {
+      if (letter === '\r') {
+        await streams.stderr.write(`${shell.name}: set: illegal option ${sign}\r\n`);
+        throw new Exit(2);
+      }
       // `set -euo pipefail`
       const name = letter === 'o' ? rest.shift() : Object.entries(LETTERS).find(([own]) => own === letter)?.[1];
       if (name === 'errexit' || name === 'nounset' || name === 'xtrace' || name === 'pipefail')

@@ -12,7 +12,6 @@ import { parseScript } from './parser.ts';
 export const sh: Command = async (task) => {
   const args = [...task.argv.slice(1)];
   const name = task.argv[0] ?? 'sh';
-  if (/^[^-].*\//.test(name) && task.fs.kind(task.path(name)) === 'file') return runFile(task, name, args);
   let commandText = false;
   const options = { errexit: false, nounset: false, xtrace: false, pipefail: false };
   while (args[0] !== undefined && /^-[a-z]/.test(args[0])) {
@@ -47,6 +46,7 @@ async function runFile(
 ): Promise<number> {
   try {
     const shell = new Shell(task, file, args);
+    shell.keepsReturns = task.context.program !== undefined;
     Object.assign(shell.options, options);
     return await shell.runScript(task.fs.read(task.path(file)));
   } catch (error) {

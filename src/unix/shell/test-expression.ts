@@ -103,8 +103,9 @@ export function testExpression(task: Task, args: readonly string[]): Outcome {
       case '-e':
       case '-r':
       case '-w':
-      case '-x':
         return status(operand) !== undefined;
+      case '-x':
+        return status(operand) !== undefined && fs.mayExecute(resolve(operand));
       default:
         error = `${operator}: unknown operand`;
         return false;

@@ -1,3 +1,4 @@
+import { modelledScript } from '../../../unix/program-file.ts';
 import { defaultConf, ROOT } from './image.ts';
 import { TYPES } from '../../common/web-server.ts';
 
@@ -105,7 +106,7 @@ const parameters = (protocol: string, text: string): string =>
 export const FILES: Readonly<Record<string, string>> = {
   [`${ROOT}/index.html`]: WELCOME,
   [`${ROOT}/50x.html`]: ERROR,
-  '/docker-entrypoint.sh': '#!/bin/sh\nexec "$@"\n',
+  '/docker-entrypoint.sh': modelledScript('nginx', '/docker-entrypoint.sh'),
   [DEFAULT_CONF]: defaultConf(80),
   [MAIN_CONF]: MAIN,
   '/etc/nginx/fastcgi.conf': parameters('fastcgi', SCRIPT + PARAMETERS),

@@ -5,7 +5,8 @@ import type { Exchange } from '../../../sim/net/http.ts';
 import { serveHttp } from '../../../sim/net/http-server.ts';
 import { DIRECTORY_MARK, MACHINE_DIRECTORIES } from '../../../unix/attributes.ts';
 import { capabilitiesOf } from '../../../unix/capabilities.ts';
-import { ACCOUNT_FILES, distributionFiles } from '../../../unix/distribution.ts';
+import { accountFiles, accountOf } from '../../../unix/accounts.ts';
+import { distributionFiles } from '../../../unix/distribution.ts';
 import { FileSystem, type MountPoint } from '../../../unix/file-system.ts';
 import { FilesWithCgroup } from '../../../unix/cgroup-files.ts';
 import { ControlGroup } from '../../../unix/control-group.ts';
@@ -18,6 +19,7 @@ import {
   Task,
   type CommandTable,
   type ContainerContext,
+  type Search,
   type SignalName,
   type Workload,
 } from '../../../unix/task.ts';
@@ -79,19 +81,24 @@ export function runContainer(
 ): void {
   const args = parseArgs(env.args);
   const lower = new Map(
-    Object.entries({ ...ACCOUNT_FILES, ...systemFiles(content.commands, args), ...content.files, ...args.files }),
+    Object.entries({
+      ...accountFiles(content.account),
+      ...systemFiles(content.commands, args),
+      ...content.files,
+      ...args.files,
+    }),
   );
   for (const name of rootDirectories(content.commands)) lower.set(`/${name}/${DIRECTORY_MARK}`, '');
-  const [name = '', id = ''] = content.account?.split(':') ?? [];
-  if (name !== '') {
-    lower.set('/etc/passwd', `${lower.get('/etc/passwd') ?? ''}${name}:x:${id}:${id}::/home/${name}:/bin/sh\n`);
-    lower.set('/etc/group', `${lower.get('/etc/group') ?? ''}${name}:x:${id}:\n`);
-  }
   const tasks = new Map<number, Task>();
   const group = new ControlGroup(env, () => tasks.size);
   const { privileged, noNewPrivs, readonlyRootfs, seccomp, sysctls = {}, pidNamespace } = args.security;
   const passwd = lower.get('/etc/passwd') ?? '';
   const user = processUser(args.security, args.imageUser, passwd, lower.get('/etc/group') ?? '');
+  const home = accountOf(passwd, String(user.uid))?.[5];
+  const vars = new Map(args.env);
+  // Kubarium knows a user's real home only if the image has given that folder an owner.
+  if (vars.get('HOME') === '/' && home !== undefined && Boolean(lower.get(`${home}/${DIRECTORY_MARK}`)))
+    vars.set('HOME', home);
   const capabilities = capabilitiesOf(privileged === true, args.security.capabilities ?? {}, user.uid);
   const options = {
     user,
@@ -121,14 +128,19 @@ export function runContainer(
     group,
     nextPid: pidNamespace !== undefined ? env.pid : args.argv.length === 0 ? 2 : 1,
   };
-  serveHttp(env, containerSocket(env.name), (exchange) => executeBeside(context, args, exchange), { protocol: 'cri' });
+  serveHttp(
+    env,
+    containerSocket(env.name),
+    (exchange) => executeBeside(context, { ...args, env: [...vars] }, exchange),
+    { protocol: 'cri' },
+  );
   if (args.argv.length === 0) return;
   const input = new Pipe(env);
   if (!args.stdin) input.close();
   const output = new PacedOutput(env, SCREEN_BURST);
   const first = new Task(context, {
     argv: args.argv,
-    vars: new Map(args.env),
+    vars,
     cwd: args.cwd,
     stdin: input,
     stdout: output.sink((text) => env.print(text)),
@@ -139,13 +151,18 @@ export function runContainer(
   if (pidNamespace !== undefined) context.nextPid = env.pid * 1_000;
   env.onInput((text) => feed(env, input, context, text, args.tty));
   env.onSignal((signal) => first.signal(signal === 'SIGTERM' ? args.stopSignal : (signalOf(signal) ?? 'TERM')));
-  const found = lookUp(content.commands, context.fs, args.argv[0] ?? '', args.cwd);
-  if ('error' in found) return env.exit(127);
+  const found = lookUp(content.commands, context.fs, args.argv[0] ?? '', args.cwd, searchOf(args));
+  if ('error' in found) {
+    env.print(`exec: "${args.argv[0]}": ${found.error}\n`, 'stderr');
+    return env.exit(127);
+  }
   env.spawn(async () => {
     const code = await runTask(first, found.command);
     output.afterwards(() => env.exit(code));
   });
 }
+
+export const searchOf = ({ env }: ContainerArgs): Search => ({ path: new Map(env).get('PATH'), byRuntime: true });
 
 /** Every request that arrives takes some processor time. */
 function metered(env: Env, group: ControlGroup, requestTime: Micros): Env {
@@ -180,7 +197,7 @@ function feed(env: Env, input: Pipe, context: ContainerContext, text: string, tt
 function executeBeside(context: ContainerContext, args: ContainerArgs, exchange: Exchange): void {
   const body = parseExec(exchange.request.body);
   const { env } = context;
-  const found = lookUp(context.commands, context.fs, body.argv[0] ?? '', args.cwd);
+  const found = lookUp(context.commands, context.fs, body.argv[0] ?? '', args.cwd, searchOf(args));
   const stream = exchange.start(200);
   const output = new PacedOutput(env, body.tty ? SCREEN_BURST : STREAM_BURST);
   const finish = (result: ExecResult): void =>
