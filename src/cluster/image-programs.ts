@@ -20,7 +20,7 @@ export const imagePrograms: ProgramTable = Object.fromEntries(
       withContent(env, String(env.args['program']), (content) =>
         runContainer(
           env,
-          isAlpine(env.args) ? onAlpine(content) : content,
+          isAlpine(env.args) ? onAlpine(content, String(env.args['program'])) : content,
           async (program) => (await contentOf(env, program))?.commands,
         ),
       ),

@@ -1,6 +1,6 @@
 import { earlierBuild, manifestOf, type ImageFamily, type Manifest, type Reference } from './image.ts';
 import { STAND_IN } from './stand-in-notice.ts';
-import { openRelease, releasesOf, withoutDistribution, type Release } from './tags.ts';
+import { openRelease, plainTag, releasesOf, withoutDistribution, type Release } from './tags.ts';
 
 /** One image of a repository. */
 export interface CatalogueEntry {
@@ -30,7 +30,7 @@ function releasesIn(family: ImageFamily): Releases {
 function releaseNamed({ tags, program }: ImageFamily, byTag: Map<string, Release>, tag: string): Release | undefined {
   const known = byTag.get(tag) ?? byTag.get(withoutDistribution(tag));
   if (known !== undefined) return known;
-  const release = openRelease(tags, tag, program !== STAND_IN);
+  const release = openRelease(tags, tag, program !== STAND_IN) ?? byTag.get(plainTag(tag));
   if (release !== undefined) byTag.set(tag, release);
   return release;
 }

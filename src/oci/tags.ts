@@ -124,6 +124,15 @@ export function withoutDistribution(tag: string): string {
     .replace(/-(?:debian|oracle|stretch|buster|bullseye|bookworm|trixie|xenial|bionic|focal|jammy|noble)$/, '');
 }
 
+/** A tag without Debian's name at any place, and without nginx's `otel`: `lts-bookworm-slim`, `trixie`. */
+export function plainTag(tag: string): string {
+  const words = tag.replace(/alpine3\.\d+/, 'alpine').split('-');
+  return (
+    words.filter((word) => !/^(?:jessie|stretch|buster|bullseye|bookworm|trixie|otel)$/.test(word)).join('-') ||
+    'latest'
+  );
+}
+
 /** `1.8.0..1 1.9.0` → 1.8.0, 1.8.1, 1.9.0. */
 function expandVersions(text: string): readonly string[] {
   return text.split(' ').flatMap((word) => {

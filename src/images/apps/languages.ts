@@ -1,11 +1,13 @@
 import { unescapeUrl } from '../../lib/url.ts';
 import { formatHttpDate } from '../../lib/time.ts';
 import type { ImageContent } from '../../oci/catalogue.ts';
+import { DIRECTORY_MARK } from '../../unix/attributes.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { accessLine, TYPES } from '../common/web-server.ts';
 import { node, nodemon } from '../languages/node/node.ts';
-import { npm } from '../languages/node/npm.ts';
+import { entrypoint } from '../languages/node/entrypoint.ts';
+import { corepack, npm } from '../languages/node/npm.ts';
 import { Unsupported } from '../languages/python/lexer.ts';
 import { canParsePython, runPython } from '../languages/python/python.ts';
 import { serveUntilStopped } from '../common/server.ts';
@@ -131,16 +133,22 @@ export const services: Readonly<Record<string, ImageContent>> = {
     },
     'java',
   ),
-  node: tools(
-    {
-      ...named('node nodejs /nodejs/bin/node', node),
-      nodemon,
-      ...named('npm pnpm yarn', npm),
-      ...named(NODE_STAND_INS, standIn),
-      ...named('corepack nest next ng npx tsc vite webpack', notRun),
-    },
-    NODE_STAND_INS,
-  ),
+  node: {
+    account: 'node:1000',
+    files: { [`/home/node/${DIRECTORY_MARK}`]: JSON.stringify({ '.': { uid: 1000, gid: 1000 } }) },
+    ...tools(
+      {
+        corepack,
+        'docker-entrypoint.sh': entrypoint,
+        ...named('node nodejs /nodejs/bin/node', node),
+        nodemon,
+        ...named('npm pnpm yarn', npm),
+        ...named(NODE_STAND_INS, standIn),
+        ...named('nest next ng npx tsc vite webpack', notRun),
+      },
+      NODE_STAND_INS,
+    ),
+  },
   other: tools(
     named(
       'bun cabal clojure composer conda dart deno elixir erl g++ gcc ghc julia lein mix mono R Rscript swift',

@@ -14,6 +14,7 @@ export const tutorials: readonly ImageFamily[] = [
   httpEcho,
   nodeHello,
   whoami,
+  family('sixeyed/whoami', 'whoami', '21.04 21.04.01 24.07 latest', { run: '/app/whoami', memory: 3, size: 3 }),
   ...families('containous/whoami ghcr.io/traefik/whoami', 'whoami', 'v1.* latest', { run: '/whoami', memory: 3 }),
   image(
     'ghcr.io/stefanprodan/podinfo',

@@ -1,6 +1,6 @@
 import { headerName } from '../../lib/http-text.ts';
 import { formatHttpDate } from '../../lib/time.ts';
-import type { CommandTable } from '../../unix/task.ts';
+import type { Command, CommandTable } from '../../unix/task.ts';
 import type { ImageFamily } from '../../oci/image.ts';
 import { flag, logLine, serveUntilStopped } from '../common/server.ts';
 
@@ -16,8 +16,12 @@ export const whoami: ImageFamily = {
   },
 };
 
-export const WHOAMI_COMMANDS: CommandTable = {
-  '/whoami': async (task) => {
+/** `isFork`: sixeyed/whoami. Source: courselabs/kubernetes, labs/docker/whoami/app.go. */
+const serve =
+  (isFork: boolean): Command =>
+  async (task) => {
+    const isQuiet = isFork && flag(task, 'mode', task.vars.get('WHOAMI_MODE') ?? '') === 'q';
+    let health = 200;
     const port = Number(flag(task, 'port', task.vars.get('WHOAMI_PORT_NUMBER') ?? '80'));
     const name = flag(task, 'name', task.vars.get('WHOAMI_NAME') ?? '');
     await logLine(task, `Starting up on port ${port}`);
@@ -25,13 +29,21 @@ export const WHOAMI_COMMANDS: CommandTable = {
       task,
       port,
       (exchange) => {
-        const { method, path, headers } = exchange.request;
+        const { method, path, headers, body } = exchange.request;
+        if (path === '/health' && method === 'POST') {
+          const isStatus = /^[1-9]\d\d$/.test(body.trim());
+          if (isStatus) health = Number(body);
+          return exchange.respond(isStatus ? 200 : 400, '');
+        }
+        if (path === '/health' || (isFork && health !== 200)) return exchange.respond(health, '');
         const { host = '', ...others } = headers;
         const lines = [
           ...(name === '' ? [] : [`Name: ${name}`]),
           `Hostname: ${task.context.hostname}`,
-          'IP: 127.0.0.1',
+          ...(isFork ? [] : ['IP: 127.0.0.1']),
           `IP: ${task.env.ip}`,
+        ];
+        const request = [
           `RemoteAddr: ${exchange.peer}`,
           `${method} ${path} HTTP/1.1`,
           `Host: ${host}`,
@@ -39,12 +51,13 @@ export const WHOAMI_COMMANDS: CommandTable = {
             .sort()
             .map((header) => `${headerName(header)}: ${others[header] ?? ''}`),
         ];
-        exchange.respond(200, `${lines.join('\n')}\n\n`, {
+        exchange.respond(200, `${[...lines, ...(isQuiet ? [] : [...request, ''])].join('\n')}\n`, {
           'content-type': 'text/plain; charset=utf-8',
           date: formatHttpDate(task.env.now()),
         });
       },
       async () => {},
     );
-  },
-};
+  };
+
+export const WHOAMI_COMMANDS: CommandTable = { '/whoami': serve(false), '/app/whoami': serve(true) };

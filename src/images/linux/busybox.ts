@@ -1,6 +1,7 @@
 import { FILE_COMMANDS } from '../../unix/commands/files.ts';
 import { FILTER_COMMANDS } from '../../unix/commands/filters.ts';
 import { CURL_COMMANDS, getent, NETWORK_COMMANDS } from '../../unix/commands/network.ts';
+import { chown } from '../../unix/commands/permissions.ts';
 import { SYSTEM_COMMANDS } from '../../unix/commands/system.ts';
 import type { CommandTable } from '../../unix/task.ts';
 import { lateCommand } from '../../unix/late-command.ts';
@@ -43,7 +44,16 @@ export const testBusybox: ImageFamily = {
 
 /** Commands of every image with a shell. */
 export const SHELL_COMMANDS: CommandTable = { ...FILE_COMMANDS, ...FILTER_COMMANDS, ...SYSTEM_COMMANDS, sh, ash: sh };
-export const BUSYBOX_COMMANDS: CommandTable = { ...SHELL_COMMANDS, ...NETWORK_COMMANDS };
+const addAccount = lateCommand(async () => (await import('./add-accounts.ts')).addAccount);
+const ACCOUNT_COMMANDS: CommandTable = { addgroup: addAccount, adduser: addAccount, chgrp: chown };
+/** Alpine has them only with the package `shadow`. */
+export const SHADOW_COMMANDS: CommandTable = { groupadd: addAccount, useradd: addAccount, usermod: addAccount };
+export const BUSYBOX_COMMANDS: CommandTable = {
+  ...SHELL_COMMANDS,
+  ...NETWORK_COMMANDS,
+  ...ACCOUNT_COMMANDS,
+  dos2unix: lateCommand(async () => (await import('./dos2unix.ts')).dos2unix),
+};
 const managers = (...names: readonly Manager[]): CommandTable =>
   Object.fromEntries(
     names.map((name) => [name, lateCommand(async () => (await import('./packages.ts')).MANAGERS[name])]),
@@ -53,6 +63,8 @@ export const ALPINE_COMMANDS: CommandTable = { ...BUSYBOX_COMMANDS, getent, ...m
 /** Commands of Debian and images based on it. Images for other distributions share them. */
 export const DEBIAN_COMMANDS: CommandTable = {
   ...SHELL_COMMANDS,
+  ...ACCOUNT_COMMANDS,
+  ...SHADOW_COMMANDS,
   ...CURL_COMMANDS,
   bash: sh,
   getent,

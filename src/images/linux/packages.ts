@@ -3,10 +3,13 @@ import { SECOND } from '../../sim/env.ts';
 import { jq } from '../../unix/commands/jq/late.ts';
 import { ab } from '../../unix/commands/http-load.ts';
 import { CURL_COMMANDS, DNS_COMMANDS, LINUX_NETWORK_COMMANDS, NETWORK_COMMANDS } from '../../unix/commands/network.ts';
+import { sh } from '../../unix/shell/late.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { reach } from '../common/client.ts';
-import { execInPlace } from '../common/server.ts';
 import { STRESS_COMMANDS } from '../test-tools/stress.ts';
+import { DEBIAN_COMMANDS, SHADOW_COMMANDS } from './busybox.ts';
+import { dos2unix } from './dos2unix.ts';
+import { init } from './init.ts';
 
 /** Packages that people install in a container, and their commands. */
 
@@ -33,16 +36,15 @@ const postgres = async (): Promise<ImageContent> => {
 
 const git = async (): Promise<ImageContent> => ({ commands: (await import('./git.ts')).GIT_COMMANDS });
 const httpd = async (): Promise<ImageContent> => (await import('../web/httpd/server.ts')).content;
-const languages = async (name: string): Promise<ImageContent> =>
-  (await import('../apps/languages.ts')).services[name] ?? { commands: {} };
-
-/** `tini -- node server.js`: the first process of a container, which starts another. */
-const starter: Command = (task) =>
-  execInPlace(task, task.argv.slice(1 + task.argv.slice(1).findIndex((word) => !word.startsWith('-'))));
+/** A package has a language's own programs, without the system and the entry point of its image. */
+async function languages(name: string): Promise<ImageContent> {
+  const all = Object.entries((await import('../apps/languages.ts')).services[name]?.commands ?? {});
+  return { commands: Object.fromEntries(all.filter(([one]) => !(one in DEBIAN_COMMANDS) && !one.endsWith('.sh'))) };
+}
 
 /** Packages without a command that Kubarium has. */
 const OTHERS =
-  'bsdmainutils libc6-compat libffi-dev libssl-dev libstdc++ linux-headers build-essential build-base cifs-utils cron dialog file findutils g++ gawk gcc gettext gettext-base git-lfs gpg groff iperf iperf3 kmod lib32gcc-s1 libpq-dev locales lsb-release lsof ltrace make man-db mtr musl-dev nfs-common nfs-utils nmap openssh openssh-client openssh-server openssl psmisc python3-dev python3-venv rsync screen shadow socat software-properties-common strace sysstat tar tcpdump tmux traceroute tzdata unzip util-linux xz-utils zip zsh';
+  'bsdmainutils libc6-compat libffi-dev libssl-dev libstdc++ linux-headers build-essential build-base cifs-utils cron dialog file findutils g++ gawk gcc gettext gettext-base git-lfs gpg groff iperf iperf3 kmod lib32gcc-s1 libpq-dev locales lsb-release lsof ltrace make man-db mtr musl-dev nfs-common nfs-utils nmap openssh openssh-client openssh-server openssl psmisc python3-dev python3-venv rsync screen socat software-properties-common strace sysstat tar tcpdump tmux traceroute tzdata unzip util-linux xz-utils zip zsh';
 
 const PACKAGES: Readonly<Record<string, Package>> = {
   ...Object.fromEntries(OTHERS.split(' ').map((name) => [name, ['stand-in'] as const])),
@@ -56,7 +58,7 @@ const PACKAGES: Readonly<Record<string, Package>> = {
   'python3-pip': ['25.1.1', () => languages('python')],
   'apache2-utils': ['2.4.65', { ab }],
   'apt-transport-https': ['2.6.1'],
-  bash: ['5.2.37'],
+  bash: ['5.2.37', { bash: sh }],
   'bind-tools': ['9.20.15', DNS_COMMANDS],
   'bind-utils': ['9.16.23', DNS_COMMANDS],
   'bind9-dnsutils': ['9.18.33', DNS_COMMANDS],
@@ -65,9 +67,10 @@ const PACKAGES: Readonly<Record<string, Package>> = {
   'ca-certificates': ['20230311'],
   coreutils: ['9.7'],
   curl: ['8.14.1', CURL_COMMANDS],
-  'dumb-init': ['1.2.5', { 'dumb-init': starter }],
+  'dumb-init': ['1.2.5', { 'dumb-init': init }],
   'default-mysql-client': ['1.1.0', mysql],
   dnsutils: ['9.18.33', DNS_COMMANDS],
+  dos2unix: ['7.4.3', { dos2unix }],
   gnupg: ['2.2.40'],
   htop: ['3.2.2'],
   'inetutils-ping': ['2.4', only('ping')],
@@ -93,14 +96,16 @@ const PACKAGES: Readonly<Record<string, Package>> = {
   'procps-ng': ['4.0.4'],
   redis: ['7.0.15', redis],
   'redis-tools': ['7.0.15', redis],
+  shadow: ['4.17.3', SHADOW_COMMANDS],
   stress: ['1.0.7', STRESS_COMMANDS],
   'stress-ng': ['0.15.6', STRESS_COMMANDS],
   sudo: ['1.9.13'],
-  tini: ['0.19.0', { tini: starter }],
+  tini: ['0.19.0', { tini: init }],
   telnet: ['0.17', only('telnet')],
   tree: ['2.1.0'],
   vim: ['9.0.1378'],
   wget: ['1.21.3', only('wget')],
+  yarn: ['1.22.22', () => languages('node')],
 };
 
 interface Chosen {
@@ -137,8 +142,12 @@ async function install(task: Task, names: readonly string[]): Promise<readonly C
   return chosen;
 }
 
-/** The words after the action, without options. */
-const wordsOf = (task: Task): readonly string[] => task.argv.slice(1).filter((word) => !word.startsWith('-'));
+/** The words after the action, without options and versions. */
+const wordsOf = (task: Task): readonly string[] =>
+  task.argv
+    .slice(1)
+    .filter((word, i) => !word.startsWith('-') && !/^(?:-[toX]|--virtual|--repository)$/.test(task.argv[i] ?? ''))
+    .map((word) => word.replace(/[=~<>].*/, ''));
 /** Names that look like libraries. There are too many for a list. */
 const LIBRARY = /^(?:lib|fonts-|ttf-|php|python3?-|py3-|linux-)|-(?:dev|devel|headers|libs|data|common)$/;
 
