@@ -4,8 +4,10 @@ export interface BuildRequest {
   /** `docker.io/ann/web:1.0` */
   readonly image: string;
   readonly dockerfile: string;
-  /** The folder's files by relative path. */
+  /** The folder's files by relative path. The path of a folder ends with a slash. */
   readonly files: Readonly<Record<string, string>>;
+  /** The modes that are known. */
+  readonly modes?: Readonly<Record<string, number>>;
   readonly args: Readonly<Record<string, string>>;
   /** The stage that `--target` names. */
   readonly target?: string;

@@ -1,67 +1,31 @@
 import { BUILD_PATH, type BuildAnswer, type BuildRequest, type BuildStep } from '../../../api/build.ts';
 import { Glob } from '../../../lib/glob.ts';
 import { SECOND } from '../../../sim/env.ts';
+import { refuse } from '../../../unix/commands/refuse.ts';
+import { readAll } from '../../../unix/pipe.ts';
 import { readTree } from '../../../unix/file-tree.ts';
 import type { Task } from '../../../unix/task.ts';
 import { fullName, keepImages, localImages, type LocalImage } from './local-images.ts';
 import { askRegistry } from './registry.ts';
-
-interface Options {
-  readonly tags: readonly string[];
-  readonly file: string | undefined;
-  readonly target: string | undefined;
-  readonly args: Readonly<Record<string, string>>;
-  readonly folder: string | undefined;
-}
-
-const WITH_VALUE = [
-  '--build-arg',
-  '--cache-from',
-  '--file',
-  '--label',
-  '--network',
-  '--platform',
-  '--progress',
-  '--tag',
-  '--target',
-  '-f',
-  '-t',
-];
-
-function readOptions(words: readonly string[]): Options {
-  const tags: string[] = [];
-  const args: Record<string, string> = {};
-  const values = new Map<string, string>();
-  let folder: string | undefined;
-  for (let i = 0; i < words.length; i++) {
-    const [, name = words[i] ?? '', given] = /^(--[\w-]+)=([\s\S]*)$/.exec(words[i] ?? '') ?? [];
-    if (!name.startsWith('-') || name === '-') {
-      folder = name;
-      continue;
-    }
-    if (!WITH_VALUE.includes(name)) continue;
-    const value = given ?? words[++i] ?? '';
-    if (name === '-t' || name === '--tag') tags.push(value);
-    else if (name === '--build-arg') {
-      const [key = '', ...rest] = value.split('=');
-      args[key] = rest.join('=');
-    } else values.set(name.replace('--file', '-f'), value);
-  }
-  return { tags, file: values.get('-f'), target: values.get('--target'), args, folder };
-}
+import { readArguments, type Arguments } from './usage.ts';
 
 /** The folder's files without those that .dockerignore names. The last pattern that matches decides: `!` keeps a file. */
-function contextOf({ fs }: Task, folder: string): Readonly<Record<string, string>> {
+function contextOf({ fs }: Task, folder: string): Pick<BuildRequest, 'files' | 'modes'> {
   const ignored = fs.kind(`${folder}/.dockerignore`) === 'file' ? fs.read(`${folder}/.dockerignore`).split('\n') : [];
   const rules = ['.git', ...ignored.map((line) => line.trim())]
     .filter((line) => line !== '' && !line.startsWith('#'))
     .map((line) => ({
       ignores: !line.startsWith('!'),
-      pattern: new Glob(`${line.replace(/^!?\/?|\/$/g, '')}/**`, 'paths'),
+      pattern: new Glob(`${line.replace(/^!?(?:\.?\/)?|\/$/g, '')}/**`, 'paths'),
     }));
   const isIgnored = (path: string): boolean =>
     rules.findLast(({ pattern }) => pattern.test(`${path}/`))?.ignores ?? false;
-  return Object.fromEntries([...readTree(fs, folder)].filter(([path]) => !path.endsWith('/') && !isIgnored(path)));
+  const files = [...readTree(fs, folder)].filter(([path]) => !isIgnored(path.replace(/\/$/, '')));
+  const modes = files.flatMap(([path]) => {
+    const mode = path.endsWith('/') ? undefined : fs.knownMode(`${folder}/${path}`);
+    return mode === undefined ? [] : [[path, mode] as const];
+  });
+  return { files: Object.fromEntries(files), modes: Object.fromEntries(modes) };
 }
 
 const WIDTH = 78;
@@ -100,37 +64,67 @@ function report(steps: readonly BuildStep[], name: string, id: string, failed: b
   ].join('');
 }
 
-/** `docker build -t NAME [-f FILE] FOLDER`. Returns the new image. */
-export async function build(task: Task, words: readonly string[]): Promise<LocalImage | undefined> {
-  const { tags, file, target, args, folder } = readOptions(words);
-  if (folder === undefined) {
-    await task.printError(
-      "ERROR: docker: 'docker buildx build' requires 1 argument\n\nUsage:  docker buildx build [OPTIONS] PATH | URL | -\n",
-    );
-    return undefined;
-  }
+/** Reads the Dockerfile and the folder. A text says why this fails. */
+async function sourcesOf(
+  task: Task,
+  folder: string,
+  file: string | undefined,
+): Promise<Pick<BuildRequest, 'dockerfile' | 'files' | 'modes'> | string> {
+  if (folder === '-') return { dockerfile: await task.wait(readAll(task.stdin)), files: {} };
   const place = task.path(folder);
-  const dockerfile = file === undefined ? `${place}/Dockerfile` : task.path(file);
-  if (task.fs.kind(dockerfile) !== 'file') {
-    await task.printError(
-      `ERROR: failed to build: failed to solve: failed to read dockerfile: open ${file ?? 'Dockerfile'}: no such file or directory\n`,
+  if (task.fs.kind(place) !== 'directory') return `unable to prepare context: path "${folder}" not found`;
+  if (file === '-') return { dockerfile: await task.wait(readAll(task.stdin)), ...contextOf(task, place) };
+  const names = file === undefined ? [`${place}/Dockerfile`, `${place}/dockerfile`] : [file];
+  const path = names.map((name) => task.path(name)).find((one) => task.fs.isFile(one));
+  if (path !== undefined) return { dockerfile: task.fs.read(path), ...contextOf(task, place) };
+  return `failed to solve: failed to read dockerfile: open ${file ?? 'Dockerfile'}: no such file or directory`;
+}
+
+/** `--build-arg NAME` takes the value of the shell's variable. */
+const buildArgs = ({ vars }: Task, words: readonly string[]): BuildRequest['args'] =>
+  Object.fromEntries(
+    words.flatMap((word) => {
+      const [name = '', value = vars.get(name)] = word.split(/=(.*)/s);
+      return value === undefined ? [] : [[name, value]];
+    }),
+  );
+
+/** `minikube image build`, which has some options of its own. */
+export async function build(task: Task, words: readonly string[]): Promise<LocalImage | undefined> {
+  const given = await readArguments(
+    task,
+    'build',
+    words.filter((word) => !/^--(?:all$|(?:node|profile|build-env|build-opt)=)/.test(word)),
+  );
+  return typeof given === 'number' ? undefined : buildWith(task, given);
+}
+
+/** `docker build -t NAME [-f FILE] FOLDER`. Returns the new image. */
+export async function buildWith(task: Task, { options, operands }: Arguments): Promise<LocalImage | undefined> {
+  const [file, target, idFile] = ['file', 'target', 'iidfile'].map((option) => options.get(option)?.at(-1));
+  const tags = options.get('tag') ?? [];
+  const [folder] = operands;
+  const fail = async (text: string): Promise<undefined> => void (await task.printError(`ERROR: ${text}\n`));
+  if (folder === undefined || operands.length > 1)
+    return fail(
+      "docker: 'docker buildx build' requires 1 argument\n\nUsage:  docker buildx build [OPTIONS] PATH | URL | -",
     );
-    return undefined;
-  }
+  if (/^(?:\w+:\/\/|git@|github\.com\/)/.test(folder))
+    return void (await refuse(task, 'a build from an address. Use "git clone" first.'));
+  const upper = tags.find((tag) => /[A-Z][^/:]*:[^/:]*$/.test(fullName(tag)));
+  if (upper !== undefined) return fail(`failed to build: invalid tag "${upper}": repository name must be lowercase`);
+  const sources = await sourcesOf(task, folder, file);
+  if (typeof sources === 'string') return fail(`failed to build: ${sources}`);
   const [name = `docker.io/library/${task.env.choices.stream('docker').hex(12)}:latest`, ...others] =
     tags.map(fullName);
-  const request: BuildRequest = {
-    image: name,
-    dockerfile: task.fs.read(dockerfile),
-    files: contextOf(task, place),
-    args,
-    ...(target === undefined ? {} : { target }),
-  };
+  const args = buildArgs(task, options.get('build-arg') ?? []);
+  const request: BuildRequest = { image: name, ...sources, args, ...(target === undefined ? {} : { target }) };
   const answer = await askRegistry(task, { method: 'POST', path: BUILD_PATH, body: JSON.stringify(request) });
   if (answer === undefined) return undefined;
   const { steps, image, bytes = 0, standIn, problem }: BuildAnswer = JSON.parse(answer.body);
   const id = task.env.choices.stream('docker').hex(64);
-  await task.printError(report(steps, name, id, image === undefined));
+  if (options.has('quiet') && image !== undefined) await task.print(`sha256:${id}\n`);
+  else await task.printError(report(steps, name, id, image === undefined));
   if (image === undefined) {
     const last = steps.at(-1);
     if (last !== undefined && last.output !== '')
@@ -142,6 +136,7 @@ export async function build(task: Task, words: readonly string[]): Promise<Local
     await task.printError(
       `WARNING: This image is a stand-in, because ${standIn}.\nIts containers answer on their ports, but your program does not run.\n`,
     );
+  if (idFile !== undefined) task.fs.write(task.path(idFile), `sha256:${id}`);
   const made = { id, bytes, createdAt: task.env.now() };
   const images = [name, ...others].map((one): LocalImage => ({
     ...made,

@@ -2,11 +2,13 @@ import { isObject } from '../../../lib/json.ts';
 import { parseYaml, splitYamlDocuments, YamlError } from '../../../lib/yaml-parse.ts';
 import { DAY, HOUR, MINUTE } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
+import { refuse } from '../../../unix/commands/refuse.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import type { Session } from '../laptop.ts';
-import { build } from './build.ts';
-import { fullName, keepImages, localImages, shortName, tagOf, type LocalImage } from './local-images.ts';
+import { buildWith } from './build.ts';
+import { fullName, keepImages, localImages, shortName, tagOf } from './local-images.ts';
 import { askRegistry, loadImage, manifestPath, upload } from './registry.ts';
+import { OTHER_COMMANDS, readArguments, type Arguments } from './usage.ts';
 
 const USAGE = `Usage:  docker build -t NAME FOLDER
         docker push NAME
@@ -16,9 +18,7 @@ const USAGE = `Usage:  docker build -t NAME FOLDER
 Containers run on the machines of the cluster: kubectl run web --image=NAME
 `;
 
-type Verb = (task: Task, words: readonly string[]) => Promise<number>;
-
-const plain = (words: readonly string[]): readonly string[] => words.filter((word) => !word.startsWith('-'));
+type Verb = (task: Task, given: Arguments) => Promise<number>;
 
 /** Pushes an image that a short YAML file describes. */
 async function pushFile(task: Task, file: string): Promise<number> {
@@ -45,8 +45,8 @@ async function pushed(task: Task, name: string, content: object, file?: string):
   return 0;
 }
 
-async function push(task: Task, words: readonly string[]): Promise<number> {
-  const [given = ''] = plain(words);
+async function push(task: Task, { operands }: Arguments): Promise<number> {
+  const [given = ''] = operands;
   if (given === '') return say(task, USAGE, 1);
   if (/\.ya?ml$/.test(given) || task.fs.kind(task.path(given)) === 'file') {
     if (task.fs.kind(task.path(given)) === 'file') return pushFile(task, given);
@@ -66,8 +66,8 @@ async function push(task: Task, words: readonly string[]): Promise<number> {
   return pushed(task, name, image.content);
 }
 
-async function pull(task: Task, words: readonly string[]): Promise<number> {
-  const [given = ''] = plain(words);
+async function pull(task: Task, { operands }: Arguments): Promise<number> {
+  const [given = ''] = operands;
   const name = fullName(given);
   const { host, path } = manifestPath(name);
   const answer = await askRegistry(task, { method: 'GET', path, headers: { host } });
@@ -116,11 +116,10 @@ function ago(age: number): string {
 const sizeText = (bytes: number): string =>
   bytes < 1_000_000 ? `${Number((bytes / 1000).toPrecision(3))}kB` : `${Number((bytes / 1_000_000).toPrecision(3))}MB`;
 
-async function images(task: Task, words: readonly string[]): Promise<number> {
-  const [wanted] = plain(words);
+async function images(task: Task, { operands, options }: Arguments): Promise<number> {
+  const [wanted] = operands;
   const shown = localImages(task).filter(({ name }) => wanted === undefined || shortName(name) === wanted);
-  if (words.some((word) => /^-\w*q/.test(word)))
-    return say(task, shown.map(({ id }) => `${id.slice(0, 12)}\n`).join(''));
+  if (options.has('quiet')) return say(task, shown.map(({ id }) => `${id.slice(0, 12)}\n`).join(''));
   const rows = [
     ['REPOSITORY', 'TAG', 'IMAGE ID', 'CREATED', 'SIZE'],
     ...shown.map(({ name, id, bytes, createdAt }) => [
@@ -135,8 +134,8 @@ async function images(task: Task, words: readonly string[]): Promise<number> {
   return say(task, rows.map((row) => `${row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join('')}\n`).join(''));
 }
 
-async function tag(task: Task, words: readonly string[]): Promise<number> {
-  const [from = '', to = ''] = plain(words).map(fullName);
+async function tag(task: Task, { operands }: Arguments): Promise<number> {
+  const [from = '', to = ''] = operands.map(fullName);
   const known = localImages(task);
   const image = known.find(({ name }) => name === from);
   if (image === undefined)
@@ -146,9 +145,9 @@ async function tag(task: Task, words: readonly string[]): Promise<number> {
   return 0;
 }
 
-async function remove(task: Task, words: readonly string[]): Promise<number> {
+async function remove(task: Task, { operands }: Arguments): Promise<number> {
   let code = 0;
-  for (const word of plain(words)) {
+  for (const word of operands) {
     const known = localImages(task);
     const gone = known.find(({ name, id }) => name === fullName(word) || id.startsWith(word));
     if (gone === undefined) code = await say(task, `Error response from daemon: No such image: ${word}\n`, 1);
@@ -177,46 +176,69 @@ async function login(task: Task, words: readonly string[]): Promise<number> {
   return say(task, 'Login Succeeded\n');
 }
 
-const NO_CONTAINERS = `This laptop builds images but runs no containers. The machines of the cluster do:
+const NO_CONTAINERS = `"docker run".
+This laptop builds images but runs no containers. The machines of the cluster do:
 
   kubectl run NAME --image=IMAGE --port=PORT
-  kubectl port-forward pod/NAME 8080:PORT
-`;
+  kubectl port-forward pod/NAME 8080:PORT`;
+
+const LONG_FORMS: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(['build', 'pull', 'push', 'tag'].map((verb) => [`image ${verb}`, verb])),
+  'builder build': 'build',
+  'buildx build': 'build',
+  'container list': 'ps',
+  'container ls': 'ps',
+  'container ps': 'ps',
+  'container run': 'run',
+  'image list': 'images',
+  'image ls': 'images',
+  'image remove': 'rmi',
+  'image rm': 'rmi',
+  'image rmi': 'rmi',
+};
 
 /** Builds images and exchanges them with registries. */
 export const docker =
   ({ laptop: { machines } }: Session): Command =>
   async (task) => {
     /** After `eval $(minikube docker-env)`, the cluster has each new image. */
-    const make: Verb = async (_, words) => {
-      const image: LocalImage | undefined = await build(task, words);
+    const make: Verb = async (_, given) => {
+      const image = await buildWith(task, given);
       if (image === undefined) return 1;
       if (task.vars.has('MINIKUBE_ACTIVE_DOCKERD')) await loadImage(task, Object.keys(machines), image);
+      for (const name of given.options.has('push') ? (given.options.get('tag') ?? []) : [])
+        if ((await push(task, { ...given, operands: [name] })) !== 0) return 1;
       return 0;
     };
     const verbs: Readonly<Record<string, Verb>> = {
       build: make,
       images,
-      login,
-      ps: () => say(task, 'CONTAINER ID   IMAGE     COMMAND   CREATED   STATUS    PORTS     NAMES\n'),
+      logout: (_, { operands: [server = 'https://index.docker.io/v1/'] }) =>
+        say(task, `Removing login credentials for ${server}\n`),
+      ps: (_, { options }) =>
+        say(
+          task,
+          options.has('quiet') ? '' : 'CONTAINER ID   IMAGE     COMMAND   CREATED   STATUS    PORTS     NAMES\n',
+        ),
       pull,
       push,
       rmi: remove,
-      run: () => say(task, NO_CONTAINERS, 1),
       tag,
       version: () =>
         say(task, 'Client: Docker Engine - Community\n Version:           29.1.2\n API version:       1.52\n'),
     };
     const words = task.argv.slice(1);
     if (words[0] === '--version' || words[0] === '-v') return say(task, 'Docker version 29.1.2, build 890dcca\n');
-    // `docker buildx build` and `docker image ls` are longer forms.
-    const isContainer = words[0] === 'container';
-    while (/^(?:buildx|image|container)$/.test(words[0] ?? '')) words.shift();
-    const [name = ''] = words;
-    const short = new Map([
-      ['ls', isContainer ? 'ps' : 'images'],
-      ['rm', 'rmi'],
-    ]);
-    const verb = new Map(Object.entries(verbs)).get(short.get(name) ?? name);
-    return verb === undefined ? say(task, USAGE, 1) : verb(task, words.slice(1));
+    const both = words.slice(0, 2).join(' ');
+    const [name = 'help', ...rest] = Object.hasOwn(LONG_FORMS, both) ? [LONG_FORMS[both], ...words.slice(2)] : words;
+    if (name === 'help' || name === '-h' || words.includes('--help')) return say(task, USAGE);
+    if (name === 'login') return login(task, rest);
+    if (name === 'run') return refuse(task, NO_CONTAINERS);
+    if (name.startsWith('-')) return refuse(task, `the option ${name}`);
+    if (OTHER_COMMANDS.includes(name))
+      return refuse(task, `"docker ${/^(?:build|container|image)/.test(name) ? both : name}"`);
+    const verb = new Map(Object.entries(verbs)).get(name);
+    if (verb === undefined) return say(task, `docker: unknown command: docker ${name}\n\n${USAGE}`, 1);
+    const given = await readArguments(task, name, rest);
+    return typeof given === 'number' ? given : verb(task, given);
   };

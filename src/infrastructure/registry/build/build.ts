@@ -2,15 +2,19 @@
 import { PacedOutput, SCREEN_BURST } from '../../../unix/paced-output.ts';
 import type { BuildAnswer, BuildRequest, BuildStep } from '../../../api/build.ts';
 import { SECOND, type Env } from '../../../sim/env.ts';
+import { accountFiles, accountOf } from '../../../unix/accounts.ts';
+import { DIRECTORY_MARK, MACHINE_DIRECTORIES, ROOT_USER } from '../../../unix/attributes.ts';
+import { isMark } from '../../../unix/layers.ts';
 import { ACCOUNT_FILES, distributionFiles, distributionOf } from '../../../unix/distribution.ts';
-import { FileError, FileSystem } from '../../../unix/file-system.ts';
+import { FileError, FileSystem, resolvePath } from '../../../unix/file-system.ts';
 import { EMPTY_SOURCE } from '../../../unix/pipe.ts';
 import {
   compiledProgram,
   lookUp,
   runTask,
+  SEARCH_PATH,
+  signalOf,
   Task,
-  type CommandTable,
   type ContainerContext,
 } from '../../../unix/task.ts';
 import { capabilitiesOf } from '../../../unix/capabilities.ts';
@@ -18,52 +22,47 @@ import { isAlpine, onAlpine } from '../../../images/linux/alpine.ts';
 import type { BuiltImage } from '../../../oci/built-image.ts';
 import { familyOf } from '../../../images/catalogue.ts';
 import { customEntry } from '../../../oci/custom-image.ts';
-import { formatReference, parseReference, type ImageConfig } from '../../../oci/image.ts';
+import { formatReference, parseReference } from '../../../oci/image.ts';
 import { contentOf } from '../../../images/contents.ts';
 import { findRelease, type CatalogueEntry } from '../../../oci/releases.ts';
 import { STAND_IN } from '../../../oci/stand-in-notice.ts';
 import type { Uploads } from '../uploads.ts';
-import { DockerfileError, expand, pairsOf, parseDockerfile, type Instruction } from './dockerfile.ts';
-import { matching } from './context-files.ts';
+import { DockerfileError, expand, neededFor, pairsOf, parseDockerfile, type Instruction } from './dockerfile.ts';
+import { bindMounts, copyFiles, type Sources } from './copy.ts';
+import {
+  asOwner,
+  BuildError,
+  filesIn,
+  knowsAccounts,
+  lacksUser,
+  makeParents,
+  presentUser,
+  type Stage,
+} from './stage.ts';
 
 const ROOT = '/var/lib/buildkit';
 
-/** One `FROM` and the instructions after it. */
-interface Stage {
-  readonly name: string;
-  readonly entry: CatalogueEntry | undefined;
-  readonly context: ContainerContext;
-  readonly own: CommandTable;
-  /** Files of the base image. */
-  readonly files: Readonly<Record<string, string>>;
-  readonly root: string;
-  readonly vars: Map<string, string>;
-  /** Commands of the base image that start a stand-in. */
-  readonly standIns: readonly string[];
-  config: ImageConfig;
-  /** A step of the stage was not executed, so files may be missing. */
-  incomplete: boolean;
-}
-
-class BuildError extends Error {
-  override readonly name = 'BuildError';
-}
+/** Dockerfiles copy files into these folders of their base image. */
+const FOLDERS = [...MACHINE_DIRECTORIES, 'usr/local/bin', 'usr/sbin', 'usr/share', 'var/cache', 'var/lib', 'var/tmp'];
 
 export async function build(env: Env, uploads: Uploads, request: BuildRequest): Promise<BuildAnswer> {
   const steps: BuildStep[] = [];
   const id = env.choices.stream('build').hex(8);
   try {
-    const instructions = parseDockerfile(request.dockerfile);
+    const instructions = neededFor(parseDockerfile(request.dockerfile), request.target);
     const given = new Map(Object.entries(request.args));
-    const builder = new Builder(env, uploads, new Map(Object.entries(request.files)), `${ROOT}/${id}`, given);
+    const files = Object.entries(request.files).map(
+      ([path, text]) => [`/${path.replace(/\/$/, `/${DIRECTORY_MARK}`)}`, text] as const,
+    );
+    const context = new FileSystem(env.disk, `${ROOT}/${id}/context`, new Map(files), []);
+    for (const [path, mode] of Object.entries(request.modes ?? {})) context.change(`/${path}`, { mode });
+    const builder = new Builder(env, uploads, context, `${ROOT}/${id}`, given);
     for (const instruction of instructions) {
       const startedAt = env.uptime();
       const output: string[] = [];
       const isLayer = LAYERS.has(instruction.name);
       if (isLayer) builder.title = instruction.line;
       builder.notExecuted = undefined;
-      const last = builder.stages.at(-1);
-      if (request.target !== undefined && instruction.name === 'FROM' && last?.name === request.target) break;
       try {
         await builder.follow(instruction, (text) => void output.push(text));
       } finally {
@@ -92,26 +91,21 @@ const LAYERS = new Set(['ADD', 'COPY', 'FROM', 'RUN', 'WORKDIR']);
 /** Bytes per second of a download. */
 const RATE = 50_000_000;
 
-class Builder {
+class Builder implements Sources {
   readonly stages: Stage[] = [];
   title = '';
+  #runs = 0;
   /** The reason why the present step was not executed. */
   notExecuted: string | undefined;
   readonly #env: Env;
   readonly #uploads: Uploads;
-  readonly #files: ReadonlyMap<string, string>;
+  readonly #files: FileSystem;
   readonly #root: string;
   readonly #given: ReadonlyMap<string, string>;
   /** Of the ARG instructions before the first FROM. */
   readonly #global = new Map<string, string>();
 
-  constructor(
-    env: Env,
-    uploads: Uploads,
-    files: ReadonlyMap<string, string>,
-    root: string,
-    given: ReadonlyMap<string, string>,
-  ) {
+  constructor(env: Env, uploads: Uploads, files: FileSystem, root: string, given: ReadonlyMap<string, string>) {
     this.#env = env;
     this.#uploads = uploads;
     this.#files = files;
@@ -125,48 +119,52 @@ class Builder {
     return stage;
   }
 
-  #skip(reason: string): void {
+  skip(reason: string): void {
     this.notExecuted ??= reason;
     this.#stage.incomplete = true;
   }
 
   async follow(instruction: Instruction, say: (text: string) => void): Promise<void> {
     const { name, text, words } = instruction;
-    if (name === 'FROM') return this.#from(text);
+    if (name === 'FROM') return this.#from(instruction);
     if (name === 'ARG') return this.#argument(text);
     const stage = this.#stage;
     const { vars } = stage;
     const value = expand(text, vars).replace(/^(["'])(.*)\1$/, '$2');
     // The wrapper scripts of Maven and Gradle download the tool first.
     const plain = (line: string): string => line.replace(/\.\/mvnw\b/g, 'mvn').replace(/\.\/gradlew\b/g, 'gradle');
-    const shell = (line: string): readonly string[] => ['/bin/sh', '-c', plain(line)];
+    const shell = (line: string): readonly string[] => [...stage.shell, plain(line)];
     switch (name) {
       case 'RUN':
         return this.#run(
           stage,
+          instruction,
           instruction.document === undefined ? (words ?? shell(text)) : shell(instruction.document),
           say,
         );
       case 'COPY':
       case 'ADD':
-        return this.#copy(stage, instruction);
-      case 'ENV':
-        for (const [key, raw] of pairsOf(text)) vars.set(key, expand(raw, vars));
-        stage.config = { ...stage.config, env: { ...stage.config.env, ...Object.fromEntries(pairsOf(value)) } };
+        return copyFiles(stage, instruction, this);
+      case 'ENV': {
+        const pairs = pairsOf(text).map(([key, raw]) => [key, expand(raw, vars)] as const);
+        for (const pair of pairs) vars.set(...pair);
+        stage.config = { ...stage.config, env: { ...stage.config.env, ...Object.fromEntries(pairs) } };
         return;
+      }
       case 'WORKDIR': {
-        const path = value.startsWith('/') ? value : `${(stage.config.workingDir ?? '').replace(/\/$/, '')}/${value}`;
+        const path = resolvePath(stage.config.workingDir ?? '/', value);
         stage.config = { ...stage.config, workingDir: path };
-        makeParents(stage.context.fs, `${path}/`);
+        makeParents(stage.context.fs, `${path}/`, asOwner(presentUser(stage)));
         return;
       }
       case 'CMD':
+        stage.hasOwnCmd = true;
         stage.config = { ...stage.config, cmd: words ?? shell(text) };
         return;
       case 'ENTRYPOINT': {
         // The base image's arguments belong to its own entry point.
         const { cmd: _, ...rest } = stage.config;
-        stage.config = { ...rest, entrypoint: words ?? shell(text) };
+        stage.config = { ...(stage.hasOwnCmd ? stage.config : rest), entrypoint: words ?? shell(text) };
         return;
       }
       case 'EXPOSE': {
@@ -175,8 +173,17 @@ class Builder {
         stage.config = { ...stage.config, ports: [earlier, ...ports].join(' ') };
         return;
       }
-      case 'USER':
-        stage.config = { ...stage.config, user: value.split(':')[0] ?? '' };
+      case 'USER': {
+        const [user = '', group] = value.split(':');
+        const { group: _, ...rest } = stage.config;
+        stage.config = { ...rest, user, ...(group === undefined ? {} : { group }) };
+        return;
+      }
+      case 'SHELL':
+        stage.shell = words ?? stage.shell;
+        return;
+      case 'STOPSIGNAL':
+        stage.config = { ...stage.config, stopSignal: signalOf(value) ?? 'TERM' };
         return;
       default:
         return;
@@ -193,10 +200,9 @@ class Builder {
     if (value !== undefined) vars.set(name, value);
   }
 
-  async #from(text: string): Promise<void> {
-    const [, source = '', name = String(this.stages.length)] =
-      /^(\S+)(?:\s+AS\s+(\S+))?/i.exec(expand(text, this.#global)) ?? [];
-    const earlier = this.stages.find((stage) => stage.name === source);
+  async #from({ text, stage: index }: Instruction): Promise<void> {
+    const [, source = '', name = String(index)] = /^(\S+)(?:\s+AS\s+(\S+))?/i.exec(expand(text, this.#global)) ?? [];
+    const earlier = this.#stageNamed(source);
     const entry = earlier === undefined && source !== 'scratch' ? this.#entry(source) : earlier?.entry;
     const bytes = earlier === undefined ? (entry?.release.layers ?? []).reduce((sum, size) => sum + size, 0) : 0;
     await this.#env.sleep(Math.round((bytes * SECOND) / RATE));
@@ -206,19 +212,22 @@ class Builder {
     const system = distribution === undefined ? {} : distributionFiles(...distribution);
     const image = entry && (await contentOf(this.#env, program));
     const files = { ...system, ...config.files };
-    const content = image && isAlpine({ files }) ? onAlpine(image) : image;
+    const content = image && isAlpine({ files }) ? onAlpine(image, program) : image;
     const root = `${this.#root}/${this.stages.length}`;
-    const lower = new Map(Object.entries({ ...ACCOUNT_FILES, ...content?.files, ...files }));
+    const own = content?.commands ?? {};
+    const debian = 'apt' in own ? distributionFiles('debian', '12.12') : {};
+    const lower = new Map(
+      Object.entries({ ...debian, ...accountFiles(content?.account), ...content?.files, ...files }),
+    );
+    if ('apk' in own)
+      for (const folder of FOLDERS)
+        if (!lower.has(`/${folder}/${DIRECTORY_MARK}`)) lower.set(`/${folder}/${DIRECTORY_MARK}`, '');
     lower.set('/etc/resolv.conf', this.#env.disk.read('/etc/resolv.conf') ?? '');
     const fs = new FileSystem(this.#env.disk, root, lower, []);
-    if (earlier !== undefined)
-      for (const [path, file] of filesIn(earlier)) {
-        makeParents(fs, path);
-        fs.write(path, file);
-      }
-    const own = content?.commands ?? {};
-    const vars = new Map(Object.entries(earlier?.config.env ?? config.env ?? {}));
-    const { files: _, ...settings } = earlier?.config ?? config;
+    const upper = earlier === undefined ? [...lower].filter((file) => isMark(...file)) : filesIn(earlier);
+    for (const [path, file] of upper) this.#env.disk.write(root + path, file);
+    const vars = new Map(earlier?.vars ?? Object.entries({ PATH: SEARCH_PATH.join(':'), ...config.env }));
+    const { files: _, unknownUser: _user, ...settings } = earlier?.config ?? config;
     const env = this.#env;
     const context: ContainerContext = {
       env,
@@ -229,13 +238,14 @@ class Builder {
       commands: { ...own, ...earlier?.context.commands },
       program,
       programsOf: async (other) => (await contentOf(env, other))?.commands,
-      onNotExecuted: (reason) => this.#skip(reason),
+      onNotExecuted: (reason) => this.skip(reason),
       tasks: new Map(),
       // The first process of a container ends with it.
       nextPid: 7,
     };
     const rest = { standIns: content?.standIns ?? [], config: settings, incomplete: earlier?.incomplete ?? false };
-    this.stages.push({ name, entry, context, own, files, root, vars, ...rest });
+    const shell = earlier?.shell ?? ['/bin/sh', '-c'];
+    this.stages.push({ name, index, entry, context, files, lower, root, vars, shell, hasOwnCmd: false, ...rest });
   }
 
   #entry(image: string): CatalogueEntry {
@@ -259,24 +269,34 @@ class Builder {
     );
   }
 
-  async #run(stage: Stage, argv: readonly string[], say: (text: string) => void): Promise<void> {
-    const { context, vars, config } = stage;
-    const { fs } = context;
-    const found = lookUp(context.commands, fs, argv[0] ?? '', '/');
+  async #run(
+    stage: Stage,
+    instruction: Instruction,
+    argv: readonly string[],
+    say: (text: string) => void,
+  ): Promise<void> {
+    const { vars, config, root, lower } = stage;
+    const user = presentUser(stage) ?? ROOT_USER;
+    const rights = knowsAccounts(stage) ? {} : { capabilities: new Set(['CHOWN', 'DAC_OVERRIDE', 'FOWNER']) };
+    const mounts = bindMounts(stage, instruction, this, `${this.#root}/mounts/${this.#runs++}`);
+    const fs = new FileSystem(this.#env.disk, root, lower, mounts, { user, ...rights });
+    const context = { ...stage.context, fs };
+    const found = lookUp(context.commands, fs, argv[0] ?? '', config.workingDir ?? '/', { path: vars.get('PATH') });
     const line = argv.join(' ');
     const fail = (code: number): void => {
-      if (stage.incomplete) return this.#skip(`it failed with exit code ${code}, and may need an earlier step`);
+      if (stage.incomplete) return this.skip(`it failed with exit code ${code}, and may need an earlier step`);
       throw new BuildError(`failed to solve: process "${line}" did not complete successfully: exit code: ${code}`);
     };
+    if (lacksUser(stage))
+      throw new BuildError(
+        `failed to solve: process "${line}" did not complete successfully: unable to find user ${config.user}: no matching entries in passwd file`,
+      );
     if ('error' in found) return fail(127);
+    const home = user.uid === 0 ? '/root' : accountOf(fs.read('/etc/passwd'), String(user.uid))?.[5];
     const output = new PacedOutput(context.env, SCREEN_BURST).sink(say);
     const task = new Task(context, {
       argv,
-      vars: new Map([
-        ['PATH', '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'],
-        ['HOME', '/root'],
-        ...vars,
-      ]),
+      vars: new Map([['HOME', home ?? '/'], ...vars]),
       cwd: config.workingDir ?? '/',
       stdin: EMPTY_SOURCE,
       stdout: output,
@@ -287,59 +307,23 @@ class Builder {
     if (code !== 0) fail(code);
     // Installed packages belong to the image.
     for (const name of Object.keys(context.commands))
-      if (!Object.hasOwn(stage.own, name) && !name.includes('/'))
-        fs.write(`/usr/bin/${name}`, compiledProgram('packages', name));
-  }
-
-  #copy(stage: Stage, { flags, text, words, document }: Instruction): void {
-    const parts = (words ?? text.split(/\s+/)).map((word) => expand(word, stage.vars));
-    const { fs } = stage.context;
-    const target = parts.at(-1) ?? '';
-    const cwd = stage.config.workingDir ?? '/';
-    const place = target.startsWith('/') ? target : `${cwd.replace(/\/$/, '')}/${target.replace(/^\.\/?/, '')}`;
-    const put = (path: string, content: string): void => {
-      makeParents(fs, path);
-      fs.write(path, content);
-    };
-    if (document !== undefined) return put(place, document);
-    const from = flags.get('from');
-    const source = from === undefined ? this.#files : this.#filesFrom(from);
-    const isIncomplete = from !== undefined && this.#isIncomplete(from);
-    stage.incomplete ||= isIncomplete;
-    for (const pattern of parts.slice(0, -1)) {
-      const { isFolder, found } = matching(source, pattern);
-      if (/^https?:/.test(pattern)) this.#skip('Kubarium does not download files for a build');
-      else if (found.length === 0 && isIncomplete) this.#skip(`the stage "${from}" did not make ${pattern}`);
-      else if (found.length === 0)
-        throw new BuildError(
-          `failed to solve: failed to compute cache key: failed to calculate checksum of ref: "/${pattern.replace(/^\.?\//, '')}": not found`,
-        );
-      const inside =
-        isFolder ||
-        parts.length > 2 ||
-        found.length > 1 ||
-        /(?:^\.|\/)$/.test(target) ||
-        fs.kind(place) === 'directory';
-      for (const [path, content] of found) put(inside ? `${place.replace(/\/$/, '')}/${path}` : place, content);
-    }
+      if (!Object.hasOwn(stage.context.commands, name) && !name.includes('/'))
+        stage.context.fs.write(`/usr/bin/${name}`, compiledProgram('packages', name));
+    stage.context.commands = context.commands;
+    stage.context.nextPid = context.nextPid;
   }
 
   #stageNamed(name: string): Stage | undefined {
-    return this.stages.find((one, i) => one.name === name || String(i) === name);
+    return this.stages.find((one) => one.name.toLowerCase() === name.toLowerCase() || String(one.index) === name);
   }
 
-  /** Whether a stage or an image may lack files that the real one has. */
-  #isIncomplete(name: string): boolean {
-    return this.#stageNamed(name)?.incomplete ?? /^(?:stand-in|languages\/)/.test(this.#entry(name).family.program);
-  }
-
-  #filesFrom(name: string): ReadonlyMap<string, string> {
-    const stage = this.#stageNamed(name);
-    const files =
-      stage === undefined
-        ? Object.entries(this.#entry(name).family.config.files ?? {})
-        : [...Object.entries(stage.files), ...filesIn(stage)];
-    return new Map(files.map(([path, text]) => [path.replace(/^\//, ''), text]));
+  open(from: string | undefined): ReturnType<Sources['open']> {
+    if (from === undefined) return { fs: this.#files, incomplete: false };
+    const stage = this.#stageNamed(from);
+    if (stage !== undefined) return { fs: stage.context.fs, incomplete: stage.incomplete };
+    const { config, program } = this.#entry(from).family;
+    const fs = new FileSystem(this.#env.disk, `${this.#root}/image`, new Map(Object.entries(config.files ?? {})), []);
+    return { fs, incomplete: /^(?:stand-in|languages\/)/.test(program) };
   }
 
   /** The reason why a stand-in replaces the program of the last stage. */
@@ -354,12 +338,21 @@ class Builder {
 
   /** The last stage as an image. */
   image(name: string): BuiltImage {
-    const { config, entry, files: base, incomplete } = this.#stage;
+    const { config, entry, files: base, lower, incomplete } = this.#stage;
     const written = filesIn(this.#stage);
-    const files = [
-      ...Object.entries(base).filter(([path]) => !written.some(([mark]) => mark === whiteoutOf(path))),
-      ...written,
-    ];
+    // A stand-in's content lacks the user of the base image.
+    const accounts =
+      incomplete && config.user !== undefined ? [...lower].filter(([path]) => path in ACCOUNT_FILES) : [];
+    const files = [...accounts, ...Object.entries(base).filter(([path, text]) => !isMark(path, text)), ...written];
+    // A stand-in has no model of Node's entry point.
+    const start =
+      incomplete &&
+      entry?.family.program === 'languages/node' &&
+      config.entrypoint === entry.family.config.entrypoint &&
+      config.entrypoint?.[0] === 'docker-entrypoint.sh'
+        ? { entrypoint: [] }
+        : {};
+    const user = lacksUser(this.#stage) ? { unknownUser: true as const } : {};
     const bytes = written.reduce((sum, [, text]) => sum + text.length, 1024);
     const { tag = 'latest' } = parseReference(name) ?? {};
     return {
@@ -367,7 +360,7 @@ class Builder {
       family: {
         program: incomplete ? STAND_IN : (entry?.family.program ?? 'scratch'),
         ...(entry?.family.usage === undefined ? {} : { usage: entry.family.usage }),
-        config: { ...config, files: Object.fromEntries(files.filter(([path]) => !path.includes(`/${WHITEOUT}`))) },
+        config: { ...config, ...start, ...user, files: Object.fromEntries(files) },
       },
       release: {
         tags: [tag],
@@ -375,22 +368,5 @@ class Builder {
         version: entry?.release.version ?? tag,
       },
     };
-  }
-}
-
-/** A removed file of the base image leaves a mark. */
-const WHITEOUT = '.wh.';
-const whiteoutOf = (path: string): string => path.replace(/([^/]*)$/, `${WHITEOUT}$1`);
-
-/** The files that the steps have written. */
-function filesIn({ context: { env }, root }: Stage): readonly (readonly [string, string])[] {
-  return env.disk.list(`${root}/`).map((path) => [path.slice(root.length), env.disk.read(path) ?? ''] as const);
-}
-
-function makeParents(fs: FileSystem, path: string): void {
-  const folders = path.split('/').slice(1, -1);
-  for (let i = 1; i <= folders.length; i++) {
-    const folder = `/${folders.slice(0, i).join('/')}`;
-    if (fs.kind(folder) === undefined) fs.makeDirectory(folder);
   }
 }

@@ -6,6 +6,10 @@ export interface Instruction {
   readonly line: string;
   /** `--from=build` */
   readonly flags: ReadonlyMap<string, string>;
+  /** The fields of each `--mount=type=bind,target=/a`. */
+  readonly mounts: readonly ReadonlyMap<string, string>[];
+  /** The number of its stage. -1: before the first FROM. */
+  readonly stage: number;
   readonly text: string;
   /** The words of the JSON form: `["node", "server.js"]`. */
   readonly words: readonly string[] | undefined;
@@ -27,21 +31,26 @@ const NAMES = new Set(
 export function parseDockerfile(text: string): readonly Instruction[] {
   const lines = text.replaceAll('\r', '').split('\n');
   const instructions: Instruction[] = [];
+  let stage = -1;
   for (let i = 0; i < lines.length; i++) {
     let line = (lines[i] ?? '').trim();
     const number = i + 1;
     if (line === '' || line.startsWith('#')) continue;
     while (line.endsWith('\\') && i + 1 < lines.length) {
       const next = (lines[++i] ?? '').trim();
-      if (!next.startsWith('#')) line = `${line.slice(0, -1).trimEnd()} ${next}`;
+      if (next !== '' && !next.startsWith('#')) line = `${line.slice(0, -1).trimEnd()} ${next}`;
     }
     const [, word = '', rest = ''] = /^(\S+)\s*([\s\S]*)$/.exec(line) ?? [];
     const name = word.toUpperCase();
     if (!NAMES.has(name))
       throw new DockerfileError(`dockerfile parse error on line ${number}: unknown instruction: ${word}`);
     const flags = new Map<string, string>();
+    const mounts: ReadonlyMap<string, string>[] = [];
+    if (name === 'FROM') stage++;
     const plain = rest.replace(/^(?:--([\w-]+)(?:=(\S*))?\s+)+/, (all) => {
-      for (const [, flag = '', value = ''] of all.matchAll(/--([\w-]+)(?:=(\S*))?/g)) flags.set(flag, value);
+      for (const [, flag = '', value = ''] of all.matchAll(/--([\w-]+)(?:=(\S*))?/g))
+        if (flag === 'mount') mounts.push(new Map(value.split(',').flatMap(pairsOf)));
+        else flags.set(flag, value);
       return '';
     });
     const end = /<<-?["']?(\w+)["']?/.exec(plain)?.[1];
@@ -49,12 +58,43 @@ export function parseDockerfile(text: string): readonly Instruction[] {
     if (end !== undefined && (name === 'RUN' || name === 'COPY')) {
       const inside: string[] = [];
       while (++i < lines.length && (lines[i] ?? '').trim() !== end) inside.push(lines[i] ?? '');
-      document = `${inside.join('\n')}\n`;
+      // `RUN cat <<EOF > file` is one command of the shell.
+      const isInput = name === 'RUN' && !/^<<\S+$/.test(plain);
+      document = `${(isInput ? [plain.replace(/^(<<\S+) (.*)/, '$2 $1'), ...inside, end] : inside).join('\n')}\n`;
     }
-    instructions.push({ name, line: `${name} ${rest}`, flags, text: plain, words: wordsIn(plain), document });
+    instructions.push({
+      name,
+      line: `${name} ${rest}`,
+      flags,
+      mounts,
+      stage,
+      text: plain,
+      words: wordsIn(plain),
+      document,
+    });
   }
   if (!instructions.some(({ name }) => name === 'FROM')) throw new DockerfileError('file with no instructions');
   return instructions;
+}
+
+/** BuildKit skips the stages that the target does not need, such as one with tests. */
+export function neededFor(instructions: readonly Instruction[], target: string | undefined): readonly Instruction[] {
+  const names = instructions
+    .filter(({ name }) => name === 'FROM')
+    .map(({ text }) => /\sAS\s+(\S+)/i.exec(text)?.[1]?.toLowerCase());
+  const last = target === undefined ? names.length - 1 : names.indexOf(target.toLowerCase());
+  if (last < 0) throw new DockerfileError(`failed to solve: target stage "${target}" could not be found`);
+  const needed = new Set([-1, last]);
+  for (const { name, text, flags, mounts, stage } of instructions.toReversed()) {
+    if (!needed.has(stage)) continue;
+    const sources =
+      name === 'FROM' ? text.split(/\s/, 1) : [flags, ...mounts].flatMap((fields) => fields.get('from') ?? []);
+    // A variable may name any earlier stage.
+    for (const source of sources)
+      for (let i = 0; i < stage; i++)
+        if (/^[\w.-]*\$/.test(source) || [names[i], String(i)].includes(source.toLowerCase())) needed.add(i);
+  }
+  return instructions.filter(({ stage }) => needed.has(stage));
 }
 
 function wordsIn(text: string): readonly string[] | undefined {
@@ -78,7 +118,7 @@ export const expand = (text: string, vars: ReadonlyMap<string, string>): string 
 export function pairsOf(text: string): readonly (readonly [string, string])[] {
   if (!/^[\w.-]+=/.test(text)) {
     const [, name = '', value = ''] = /^(\S+)\s*([\s\S]*)$/.exec(text) ?? [];
-    return [[name, value]];
+    return [[name, value.replace(/^(["'])(.*)\1$/, '$2')]];
   }
   return [...text.matchAll(/([\w.-]+)=("(?:[^"\\]|\\.)*"|'[^']*'|(?:\\.|[^\s"'])*)/g)].map(
     ([, name = '', value = '']) => [name, value.replace(/^(["'])([\s\S]*)\1$/, '$2').replace(/\\(.)/g, '$1')] as const,
