@@ -7,7 +7,6 @@ import type { CommandTable } from '../../unix/task.ts';
 import { lateCommand } from '../../unix/late-command.ts';
 import { sh } from '../../unix/shell/late.ts';
 import type { ImageFamily } from '../../oci/image.ts';
-import type { Manager } from './packages.ts';
 
 const layers = [2_156_000];
 
@@ -54,6 +53,7 @@ export const BUSYBOX_COMMANDS: CommandTable = {
   ...ACCOUNT_COMMANDS,
   dos2unix: lateCommand(async () => (await import('./dos2unix.ts')).dos2unix),
 };
+export type Manager = 'apk' | 'apt' | 'apt-get' | 'dnf' | 'microdnf' | 'yum';
 const managers = (...names: readonly Manager[]): CommandTable =>
   Object.fromEntries(
     names.map((name) => [name, lateCommand(async () => (await import('./packages.ts')).MANAGERS[name])]),

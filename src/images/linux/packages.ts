@@ -7,7 +7,7 @@ import { sh } from '../../unix/shell/late.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { reach } from '../common/client.ts';
 import { STRESS_COMMANDS } from '../test-tools/stress.ts';
-import { DEBIAN_COMMANDS, SHADOW_COMMANDS } from './busybox.ts';
+import { DEBIAN_COMMANDS, SHADOW_COMMANDS, type Manager } from './busybox.ts';
 import { dos2unix } from './dos2unix.ts';
 import { init } from './init.ts';
 
@@ -277,5 +277,4 @@ const yum: Command = async (task) => {
   return 0;
 };
 
-export type Manager = keyof typeof MANAGERS;
-export const MANAGERS = { apk, apt, 'apt-get': apt, dnf: yum, microdnf: yum, yum } as const satisfies CommandTable;
+export const MANAGERS: Readonly<Record<Manager, Command>> = { apk, apt, 'apt-get': apt, dnf: yum, microdnf: yum, yum };

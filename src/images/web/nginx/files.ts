@@ -1,3 +1,4 @@
+import { DIRECTORY_MARK } from '../../../unix/attributes.ts';
 import { modelledScript } from '../../../unix/program-file.ts';
 import { defaultConf, ROOT } from './image.ts';
 import { TYPES } from '../../common/web-server.ts';
@@ -107,6 +108,8 @@ export const FILES: Readonly<Record<string, string>> = {
   [`${ROOT}/index.html`]: WELCOME,
   [`${ROOT}/50x.html`]: ERROR,
   '/docker-entrypoint.sh': modelledScript('nginx', '/docker-entrypoint.sh'),
+  [`/var/cache/nginx/${DIRECTORY_MARK}`]: '',
+  [`/var/log/nginx/${DIRECTORY_MARK}`]: '',
   [DEFAULT_CONF]: defaultConf(80),
   [MAIN_CONF]: MAIN,
   '/etc/nginx/fastcgi.conf': parameters('fastcgi', SCRIPT + PARAMETERS),
