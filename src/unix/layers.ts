@@ -129,6 +129,10 @@ export class Layers {
 
   clearWhiteout(path: string): void {
     const mark = this.whiteoutOf(path);
-    if (this.#disk.read(mark) !== undefined) this.#disk.remove(mark);
+    if (this.#disk.read(mark) === undefined) return;
+    this.#disk.remove(mark);
+    // A new directory does not get the image's files of the removed one.
+    for (const inner of this.names(path).map((name) => `${path}/${name}`))
+      if (this.inLower(inner)) this.#disk.write(this.whiteoutOf(inner), '');
   }
 }

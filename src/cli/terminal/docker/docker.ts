@@ -230,7 +230,9 @@ export const docker =
     const words = task.argv.slice(1);
     if (words[0] === '--version' || words[0] === '-v') return say(task, 'Docker version 29.1.2, build 890dcca\n');
     const both = words.slice(0, 2).join(' ');
-    const [name = 'help', ...rest] = Object.hasOwn(LONG_FORMS, both) ? [LONG_FORMS[both], ...words.slice(2)] : words;
+    const [name = 'help', ...rest] = Object.hasOwn(LONG_FORMS, both)
+      ? [LONG_FORMS[both] ?? '', ...words.slice(2)]
+      : words;
     if (name === 'help' || name === '-h' || words.includes('--help')) return say(task, USAGE);
     if (name === 'login') return login(task, rest);
     if (name === 'run') return refuse(task, NO_CONTAINERS);
