@@ -5,6 +5,11 @@ import { conntrack } from './conntrack.ts';
 import { ipRoute } from './ip-route.ts';
 import { iptables, iptablesRestore, iptablesSave } from './iptables.ts';
 import { checked, withCheckedOptions } from '../unix/commands/usage/checked.ts';
+import { refuse, warnOfMissing } from '../unix/commands/refuse.ts';
+
+/** Real values of options that the simulated kernel lacks. */
+const MISSING = /^(?:-p (?:ah|esp|icmp|udplite)|-t (?:raw|security))$/;
+const IDLE_TARGETS = /^-j (?:CONNMARK|CT|LOG|NFLOG|NFQUEUE|NOTRACK|REDIRECT|SNAT|TPROXY|TRACE)$/;
 
 /** Commands that show and change the network of a machine. */
 export const NETWORK_TOOLS: CommandTable = {
@@ -13,6 +18,10 @@ export const NETWORK_TOOLS: CommandTable = {
   ...withCheckedOptions({
     async iptables(task) {
       const { env, argv } = task;
+      for (const pair of argv.map((word, at) => `${word} ${argv[at + 1] ?? ''}`)) {
+        if (MISSING.test(pair)) return refuse(task, pair);
+        if (IDLE_TARGETS.test(pair)) await warnOfMissing(task, pair);
+      }
       const result = iptables(argv.slice(1), await tablesOf(env), await trafficOf(env));
       if (result.changes !== undefined) env.net.restore(result.changes);
       await task.print(result.stdout);

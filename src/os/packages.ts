@@ -61,6 +61,7 @@ const aptCache: Command = async (task) => {
 const aptMark: Command = async (task) => {
   const { disk } = task.env;
   const [verb, ...names] = task.argv.slice(1);
+  if (!/^(?:show|un)?hold$/.test(verb ?? '')) return fail(task, `Invalid operation ${verb ?? ''}`);
   const held = new Set((disk.read(HOLDS) ?? '').split('\n').filter((name) => name !== ''));
   if (verb === 'showhold') await task.print([...held].map((name) => `${name}\n`).join(''));
   for (const name of names) {
