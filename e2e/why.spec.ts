@@ -45,6 +45,13 @@ test('a pod that cannot start shows the reason first and its causes without scro
     await expect(causes.getByRole('listitem').last()).toContainText('you typed kubectl run wrong');
     expect(await causes.getByRole('listitem').count()).toBeLessThanOrEqual(7);
   }
+  const story = page.getByRole('region', { name: 'story' });
+  for (const place of [answer, story]) await expect(place).toContainText(/Kubarium cannot know.*Use a stand-in/);
+  await resumeRun(page);
+  await story.getByRole('button', { name: 'Use a stand-in' }).click();
+  await expect(page.locator('.xterm-rows:visible')).toContainText(/\$ stand-in nginxx.*serves a stand-in/);
+  await passTime(page, 45);
+  await expect(inspector).toContainText('Kubarium does not run this program.');
   await resumeRun(page);
 });
 

@@ -3,6 +3,7 @@ import { isObject } from '../lib/json.ts';
 import type { CatalogueEntry } from './releases.ts';
 import { formatReference, manifestOf, parseReference } from './image.ts';
 import { builtEntry, type BuiltImage } from './built-image.ts';
+import { STAND_IN, STAND_IN_ENTRYPOINT } from './stand-in-notice.ts';
 
 /** An image that a user describes in a short YAML file instead of building it. */
 export interface CustomImage {
@@ -19,6 +20,8 @@ export interface CustomImage {
   readonly calls: Readonly<Record<string, readonly string[]>>;
   /** Only clients with this login may pull the image. */
   readonly login?: { readonly username: string; readonly password: string };
+  /** A stand-in runs instead of the described server. */
+  readonly standIn?: true;
 }
 
 /** Media type of a custom image's manifest, whose body is the description. */
@@ -34,10 +37,12 @@ export const DEFINITION_FILE = '/etc/kubarium/image.json';
 /** Completes a description, or says what is wrong with it. */
 export function readCustomImage(value: unknown): CustomImage | { readonly problem: string } {
   if (!isObject(value)) return { problem: 'the file must have fields such as image and ports' };
-  const unknown = Object.keys(value).find((name) => !FIELDS.includes(name));
+  const unknown = Object.keys(value).find((name) => !FIELDS.includes(name) && name !== 'standIn');
   if (unknown !== undefined) return { problem: `unknown field "${unknown}". Fields: ${FIELDS.join(', ')}` };
   const reference = parseReference(String(value['image'] ?? ''));
-  if (reference?.tag === undefined) return { problem: 'image must be a name such as registry.example.com/shop:1.0' };
+  const standIn = value['standIn'] === true;
+  if (reference === undefined || (reference.tag === undefined && !standIn))
+    return { problem: 'image must be a name such as registry.example.com/shop:1.0' };
   const given = value['ports'] ?? value['port'] ?? 80;
   const ports = (Array.isArray(given) ? given : [given]).map(Number);
   if (ports.some((port) => !Number.isInteger(port) || port < 1 || port > 65535))
@@ -53,6 +58,7 @@ export function readCustomImage(value: unknown): CustomImage | { readonly proble
   if (login !== undefined && !isObject(login)) return { problem: 'login must have a username and a password' };
   return {
     image: formatReference(reference),
+    ...(standIn && { standIn }),
     ports,
     startup,
     cpu,
@@ -75,16 +81,21 @@ export function customEntry(image: CustomImage | BuiltImage): CatalogueEntry {
   const text = JSON.stringify(image);
   const known = entries.get(text);
   if (known !== undefined) return known;
-  const { host = '', path = '', tag = 'latest' } = parseReference(image.image) ?? {};
+  const { host = '', path = '', tag = 'latest', digest } = parseReference(image.image) ?? {};
   const release = { tags: [tag], layers: [3_640_000, 12_000_000], version: tag };
   const family = {
     repository: `${host}/${path}`,
-    program: 'custom',
+    program: image.standIn ? STAND_IN : 'custom',
     tags: { versions: tag, exact: true, variants: [{ layers: release.layers }] },
-    config: { cmd: ['/app'], files: { [DEFINITION_FILE]: text } },
+    config: {
+      ...(image.standIn ? { entrypoint: [STAND_IN_ENTRYPOINT] } : { cmd: ['/app'] }),
+      files: { [DEFINITION_FILE]: text },
+    },
     usage: { cpu: quantityMilliValue(image.cpu), memory: Math.ceil(quantityValue(image.memory) / MIB) },
   };
-  const entry = { family, release, manifest: manifestOf(family, release) };
+  // A stand-in answers to the digest that a manifest has pinned.
+  const pinned = image.standIn && digest !== undefined ? { digest } : {};
+  const entry = { family, release, manifest: { ...manifestOf(family, release), ...pinned } };
   entries.set(text, entry);
   return entry;
 }

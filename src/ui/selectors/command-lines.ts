@@ -45,6 +45,8 @@ export function visitCommand({ url, resolve }: Visit, every = 500): string {
   return `visit ${resolve === undefined ? '' : `--resolve ${quoted(resolve)} `}${quoted(url)} every ${every}ms`;
 }
 
+export const standInCommand = (image: string): string => `stand-in ${quoted(image)}`;
+
 export const stopVisitsCommand = ({ url }: Visit): string => `visit stop ${quoted(url)}`;
 
 const SCALABLE = new Set(['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']);

@@ -3,7 +3,7 @@ import type { Visit } from '../../api/visitors.ts';
 import type { InputAction, Session, Speed } from '../../sim/session.ts';
 import type { RunStores } from './run-state.ts';
 import { injectFault, tellFault } from './faults.ts';
-import { inputs, type ProvidedImage } from './inputs.ts';
+import { inputs } from './inputs.ts';
 import { messageOf, REPLAYING } from './messages.ts';
 
 /** Everything that the page can do to a run. Each promise resolves to false if the run did not take the request. */
@@ -20,7 +20,6 @@ export interface Control {
   /** Somebody on the internet opens an address, once or regularly. */
   visit(visit: Visit): Promise<boolean>;
   stopVisits(url: string): Promise<boolean>;
-  provide(image: ProvidedImage): Promise<boolean>;
   /** A request of the dashboard. */
   request(input: DoorInput): Promise<boolean>;
   file(path: string, text: string): Promise<boolean>;
@@ -50,7 +49,6 @@ export function createControl(run: RunStores, acting: (action: InputAction) => R
     endOfInput: (session) => change(inputs.eof(session)),
     visit: (visit) => change(inputs.visit(visit)),
     stopVisits: (url) => change(inputs.stopVisits(url)),
-    provide: (image) => change(inputs.image(image)),
     request: (input) => assist(inputs.request(input)),
     file: (path, text) => change(inputs.file(path, text)),
     answer: (session, text) => assist(inputs.answer(session, text)),

@@ -20,7 +20,7 @@ export const inputs = {
   visit: (visit: Visit): InputAction => text(Internet.process, visit),
   /** Ends the regular visits to an address. */
   stopVisits: (url: string): InputAction => text(Internet.process, { stop: url }),
-  /** The registry gets an image that nobody has published. */
+  /** The registry gets an image that nobody has published. Saved runs have this input; the page types `stand-in` instead. */
   image: (image: ProvidedImage): InputAction => text('registry/registry', image),
   line: (session: number, line: string): InputAction => terminal({ session, kind: 'line', text: line }),
   interrupt: (session: number): InputAction => terminal({ session, kind: 'interrupt' }),

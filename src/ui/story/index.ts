@@ -72,12 +72,13 @@ export function storyOfTarget({ world, history, epoch }: Moment, target: Target)
   if (path !== undefined) return { ...base, bad: path.bad, says: `${path.title}:`, more: path.says };
   const answer = answerOf(world, history, subject, epoch);
   if (answer === undefined) return { ...base, bad: false, says: `${subject.title}:`, more: subject.under };
-  const { bad, says, next, details = [] } = answer;
+  const { bad, says, next, image, details = [] } = answer;
   return {
     ...base,
     bad,
     says: `${subject.title}: ${says}`,
     next: next && { text: next.text.replace(/ in$/, ''), at: next.at, margin: 3 * SECOND },
-    more: next === undefined ? details[0] : undefined,
+    image,
+    more: next === undefined && image === undefined ? details[0] : undefined,
   };
 }

@@ -93,7 +93,11 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
   }
   const image = waitingFor(pod, 'ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull')?.image;
   if (image !== undefined)
-    return { topic: 'no-image', says: `${verb('cannot', 'cannot')} start: the image ${image} cannot be pulled.` };
+    return {
+      topic: 'no-image',
+      says: `${verb('cannot', 'cannot')} start: the image ${image} cannot be pulled.`,
+      image: answerOfPod(world, history, stored, epoch).image,
+    };
   if (view.shape === 'unready') return notReady(moment, pod, verb);
   const answer = answerOfPod(world, history, stored, epoch);
   if (pod.status?.phase === 'Failed')

@@ -76,6 +76,7 @@ function ofDeployment(moment: Moment, stored: StoredObject): Story | undefined {
       topic: 'rollout-stuck',
       bad: true,
       says: `The rollout of ${name} is stuck: ${cause}.`,
+      image: problem.image,
       more,
     };
   }

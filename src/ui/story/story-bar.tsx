@@ -6,6 +6,8 @@ import { restOf, sentences, type Story } from './story.ts';
 import { veiled } from './veiled.ts';
 import { ProofLayer } from '../proof/proof-layer.tsx';
 import { ProveButton } from '../proof/prove-button.tsx';
+import { standInCommand } from '../selectors/command-lines.ts';
+import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useGuide, useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
@@ -70,8 +72,9 @@ function useStory(): { readonly story: Story; readonly now: Micros } {
   }, [trace, tick, epoch, explained, veil]);
 }
 
-function Buttons({ story: { subject, next, waits, bad } }: { readonly story: Story }): ReactNode {
-  const { view, playhead } = useRun();
+function Buttons({ story: { subject, next, waits, bad, image } }: { readonly story: Story }): ReactNode {
+  const run = useRun();
+  const { view, playhead } = run;
   const skipping = useRunState((state) => state.skipping);
   const replaying = useRunState((state) => state.replaying);
   const why = (): void => {
@@ -87,6 +90,11 @@ function Buttons({ story: { subject, next, waits, bad } }: { readonly story: Sto
       {subject !== undefined && (
         <button type="button" onClick={why}>
           Why?
+        </button>
+      )}
+      {image !== undefined && (
+        <button type="button" onClick={() => runInTerminal(run, [standInCommand(image)])}>
+          Use a stand-in
         </button>
       )}
       {bad && subject !== undefined && <ProveButton target={subject} />}

@@ -1,6 +1,7 @@
 import type { Notice } from '../../cluster/notices/notice.ts';
 import { parseTime } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
+import { MAYBE_REAL } from '../explanations/answers/answer.ts';
 import type { History } from '../stores/history.ts';
 import type { Target } from '../stores/view-store.ts';
 import type { World } from '../stores/world.ts';
@@ -20,6 +21,8 @@ export interface Story {
   readonly subject?: Target | undefined;
   /** The cluster goes on by itself, at an unknown time. */
   readonly waits?: boolean;
+  /** An image that the simulated registry lacks. */
+  readonly image?: string | undefined;
 }
 
 export interface Countdown {
@@ -60,8 +63,8 @@ export interface Moment {
 export type Teller = (moment: Moment) => readonly Story[];
 
 /** All but the first sentence. */
-export function restOf({ next, more }: Story, now: Micros): string {
-  if (next === undefined) return more ?? '';
+export function restOf({ next, more, image }: Story, now: Micros): string {
+  if (next === undefined) return sentences(more, image !== undefined && MAYBE_REAL);
   const about = next.margin > 3_000_000 ? 'about ' : '';
   const left = next.at - now;
   return sentences(`${next.text} ${left > 0 ? `in ${about}${duration(left + 999_999)}` : 'any moment now'}.`, more);

@@ -1,13 +1,16 @@
 import { useState, type ReactNode } from 'react';
-import type { Answer } from '../explanations/answers/answer.ts';
+import { MAYBE_REAL, type Answer } from '../explanations/answers/answer.ts';
 import type { Missing } from '../explanations/answers/duties.ts';
 import { duration, instant, sinceText } from '../selectors/time-text.ts';
+import { standInCommand } from '../selectors/command-lines.ts';
+import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import css from '../widgets/details.module.css';
 
 export function AnswerBox({ answer, now }: { readonly answer: Answer; readonly now: number }): ReactNode {
   const { bad, says, details = [], log = [], next, missing = [], image } = answer;
+  const run = useRun();
   const predicts = useVeil() === undefined;
   return (
     <section className={`${css.now} ${bad ? '' : css.fine}`} aria-label="answer">
@@ -17,7 +20,14 @@ export function AnswerBox({ answer, now }: { readonly answer: Answer; readonly n
       {details.map((text) => (
         <Detail key={text} text={text} />
       ))}
-      {image !== undefined && <ProvideImage key={image.image} image={image} />}
+      {image !== undefined && (
+        <p>
+          {MAYBE_REAL}{' '}
+          <button type="button" className={css.link} onClick={() => runInTerminal(run, [standInCommand(image)])}>
+            Use a stand-in
+          </button>
+        </p>
+      )}
       {log.length > 0 && (
         <pre translate="no" className={css.lastLines}>
           {log.join('\n')}
@@ -53,21 +63,6 @@ function Detail({ text }: { readonly text: string }): ReactNode {
         </button>
       )}
     </p>
-  );
-}
-
-function ProvideImage({ image }: { readonly image: NonNullable<Answer['image']> }): ReactNode {
-  const run = useRun();
-  const [provided, setProvided] = useState(false);
-  if (provided) return <p>The registry has this image now. The kubelet soon tries again.</p>;
-  return (
-    <button
-      type="button"
-      className={css.link}
-      onClick={() => void run.control.provide(image).then((done) => setProvided(done))}
-    >
-      Provide this image: a web server on port {image.ports.join(', ')}
-    </button>
   );
 }
 

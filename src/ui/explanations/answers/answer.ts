@@ -12,9 +12,11 @@ export interface Answer {
   readonly next?: Coming;
   /** Work that is due and not done, with the first thing that prevents it. */
   readonly missing?: readonly Missing[];
-  /** An image that no registry has, and that the user can provide. */
-  readonly image?: { readonly image: string; readonly ports: readonly number[] };
+  /** An image that the simulated registry lacks. A stand-in can take its place. */
+  readonly image?: string | undefined;
 }
+
+export const MAYBE_REAL = 'Kubarium cannot know whether the name is wrong or a real registry has this image.';
 
 /** Something that happens at a known time unless the state changes. */
 export interface Coming {

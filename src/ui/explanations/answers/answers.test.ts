@@ -95,7 +95,7 @@ it('a bad state names its reason first', () => {
     details: [expect.stringMatching(/^QoS class BestEffort: It requests nothing/)],
   });
   expect(askPod('wrong')?.says).toBe('The image nginxx cannot be pulled.');
-  expect(askPod('wrong')?.image).toEqual({ image: 'nginxx', ports: [80] });
+  expect(askPod('wrong')?.image).toBe('nginxx');
   expect(askPod('wrong')?.details?.join()).toMatch(/nginxx.*not found|does not exist/);
   const crash = askPod('crash');
   expect(crash?.says).toMatch(/^Container crash ended with exit code 3, \d times so far\.$/);

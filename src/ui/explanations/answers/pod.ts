@@ -37,7 +37,7 @@ export function answerOfPod(world: World, history: History, stored: StoredObject
     };
   const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
   for (const status of statuses) {
-    const answer = containerAnswer(history, node, pod, status, epoch);
+    const answer = containerAnswer(history, node, status, epoch);
     if (answer !== undefined) return { ...answer, ...probeFailure(world, pod, status) };
   }
   const real = podsOn(world, node).find(({ uid }) => uid === pod.metadata?.uid);
@@ -111,13 +111,7 @@ function failureOf({ status }: Partial<Pod>): string {
 const memoryText = (reason: string | undefined): string =>
   reason === 'OOMKilled' ? ', because it used more memory than its limit' : '';
 
-function containerAnswer(
-  history: History,
-  node: string,
-  pod: Partial<Pod>,
-  status: ContainerStatus,
-  epoch: Micros,
-): Answer | undefined {
+function containerAnswer(history: History, node: string, status: ContainerStatus, epoch: Micros): Answer | undefined {
   const { reason = '', message = '' } = status.state?.waiting ?? {};
   switch (reason) {
     case 'ErrImagePull':
@@ -126,8 +120,7 @@ function containerAnswer(
         bad: true,
         says: `The image ${status.image} cannot be pulled.`,
         details: [message],
-        // Another registry problem would hide the provided image, too.
-        ...(/: not found|pull access denied|no such host/.test(message) ? { image: missingImage(pod, status) } : {}),
+        image: UNKNOWN_IMAGE.test(message) ? status.image : undefined,
       };
     case 'InvalidImageName':
       return { bad: true, says: `The image ${status.image} cannot be pulled.`, details: [message] };
@@ -145,12 +138,8 @@ function containerAnswer(
   }
 }
 
-/** A web server on the ports of the container. */
-function missingImage({ spec }: Partial<Pod>, { name, image }: ContainerStatus): NonNullable<Answer['image']> {
-  const container = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].find((one) => one.name === name);
-  const ports = (container?.ports ?? []).map(({ containerPort }) => containerPort);
-  return { image, ports: ports.length === 0 ? [80] : ports };
-}
+/** The registry answers so for a name that it lacks. It has an image whose login is missing, and a stand-in cannot cure its other problems. */
+const UNKNOWN_IMAGE = /: not found|insufficient_scope|no such host/;
 
 function crashAnswer(history: History, node: string, status: ContainerStatus, message: string, epoch: Micros): Answer {
   const ended = status.state?.terminated ?? status.lastState?.terminated;

@@ -49,7 +49,13 @@ export function answerOfWorkload(world: World, history: History, stored: StoredO
   const details = reasonsOfPods(world, history, stored.key, epoch);
   if (refused?.type === 'ReplicaFailure' || (details.length === 0 && refused?.status !== 'True'))
     details.push(...(refused?.message === undefined ? [] : [refused.message]));
-  return { bad: true, says: `${ready} of ${wanted} pods are Ready.`, details, missing: late };
+  return {
+    bad: true,
+    says: `${ready} of ${wanted} pods are Ready.`,
+    details,
+    image: unknownImage(world, history, stored.key, epoch),
+    missing: late,
+  };
 }
 
 /** Old pods can keep a workload's numbers fine while its new pods fail. */
@@ -69,7 +75,12 @@ function rolloutOf(
   const numbers = `${ready} of ${wanted} new pods ${ready === 1 ? 'is' : 'are'} Ready, and ${counted(old, 'old pod')} ${old === 1 ? 'remains' : 'remain'}`;
   if (spec?.paused === true) return { bad: false, says: `Its rollout is paused: ${numbers}.` };
   const details = reasonsOfPods(world, history, stored.key, epoch);
-  return { bad: details.length > 0, says: `Its rollout is not finished: ${numbers}.`, details };
+  return {
+    bad: details.length > 0,
+    says: `Its rollout is not finished: ${numbers}.`,
+    details,
+    image: unknownImage(world, history, stored.key, epoch),
+  };
 }
 
 /** The API's numbers are old while a machine is silent. */
@@ -87,6 +98,11 @@ function deadPodsOf(world: World, key: string, ready: number): Answer | undefine
   if (silences.length === 0) return undefined;
   const says = `The API still counts ${counted(ready, 'Ready pod')}, but ${silences.length} of them cannot answer.`;
   return { bad: true, says, details: silences.slice(0, MOST_REASONS) };
+}
+
+function unknownImage(world: World, history: History, key: string, epoch: number): string | undefined {
+  const stored = world.pods.get(membersOf(world, key).find(({ shape }) => shape === 'pull')?.key ?? '');
+  return stored && answerOfPod(world, history, stored, epoch).image;
 }
 
 const MOST_REASONS = 3;
