@@ -1,9 +1,9 @@
 import { sortBy } from '../lib/order.ts';
-import { STREAMS, UNMATCHED, valuesOf } from '../sim/choices.ts';
+import { ALIAS, SHORT_ID, STREAMS, UNMATCHED, valuesOf } from '../sim/choices.ts';
 import type { Choices, Input, Recording } from '../sim/session.ts';
 import type { Pod, Service } from '../api/types.gen.ts';
 import { Cluster, isReady } from './cluster.ts';
-import { textOf, wordsOf } from './mentions.ts';
+import { idsIn, textOf, wordsOf } from './mentions.ts';
 import { KEYS } from './stored.ts';
 import { parseTopology } from './topology.ts';
 
@@ -15,7 +15,7 @@ const NODE_PORT = /^3[0-2]\d{3}$/;
 const EXPLICIT = /(?:node-?port|cluster-?ip)\W{1,6}([\d.]{5,15})/gi;
 
 /** The kind of a chosen value, which starts its subjects. */
-type Kind = 'name' | 'uid' | 'address' | 'port';
+type Kind = 'name' | 'uid' | 'address' | 'port' | 'id';
 
 interface Mention {
   readonly kind: Kind;
@@ -28,18 +28,21 @@ interface Mention {
  * value. If the trial lacks that value, a corresponding object stands in, and the choices give it the mentioned value from its start.
  */
 export async function matchOldChoices({ seed, epoch, topology, inputs, choices = {} }: Recording): Promise<Choices> {
-  const streams = { [STREAMS]: valuesOf(choices, STREAMS).filter((value) => value !== UNMATCHED) };
+  const streams = { ...choices, [STREAMS]: valuesOf(choices, STREAMS).filter((value) => value !== UNMATCHED) };
   const mentions = firstMentions(inputs);
   if (mentions.size === 0) return streams;
   const trial = new Cluster({ seed, epoch, topology: parseTopology(topology), choices: streams });
   const claimed = new Set([...mentions.values()].flat().map(({ word }) => word));
   const standIns = new Map<string, string>();
+  const aliases: Record<string, readonly string[]> = {};
   for (const input of inputs) {
     const found = mentions.get(input) ?? [];
     if (found.length > 0) await trial.runUntilTime(input.at);
     for (const mention of found) {
-      const standIn = standInFor(mention, trial, claimed);
+      const standIn =
+        mention.kind === 'id' ? containerFor(mention.word, input, trial, claimed) : standInFor(mention, trial, claimed);
       if (standIn === undefined) continue;
+      if (mention.kind === 'id') Object.assign(aliases, swapped(mention.word, standIn));
       standIns.set(mention.word, standIn);
       claimed.add(standIn);
     }
@@ -47,7 +50,7 @@ export async function matchOldChoices({ seed, epoch, topology, inputs, choices =
     if (mentions.size === 0) break;
     trial.kernel.addInput(input.kind === 'text' ? { ...input, text: replaced(input.text, standIns) } : input);
   }
-  return standIns.size === 0 ? streams : withMentioned(trial.kernel.choices.all(), standIns);
+  return standIns.size === 0 ? streams : { ...withMentioned(trial.kernel.choices.all(), standIns), ...aliases };
 }
 
 /** The inputs that mention a chosen value for the first time. */
@@ -58,8 +61,9 @@ function firstMentions(inputs: readonly Input[]): Map<Input, Mention[]> {
     const text = textOf(input);
     for (const [, value = ''] of text.matchAll(EXPLICIT)) seen.add(value);
     const words = wordsOf(text);
+    const ids = idsIn(input);
     for (const [index, word] of words.entries()) {
-      const kind = kindOf(word, words[index - 1]);
+      const kind = ids.includes(word) ? 'id' : kindOf(word, words[index - 1]);
       if (kind === undefined || seen.has(word)) continue;
       seen.add(word);
       mentions.set(input, [...(mentions.get(input) ?? []), { kind, word }]);
@@ -86,6 +90,30 @@ function standInFor({ kind, word }: Mention, trial: Cluster, claimed: ReadonlySe
     return pod === undefined || !isReady(pod);
   };
   return sortBy(fitting.reverse(), (each) => (isWaiting(each) ? '1' : '0'))[0]?.word;
+}
+
+/**
+ * The id of the container that the user meant. Users copy an id from the terminal, so it is the youngest one that the trial has printed.
+ * Only a fault names one without that, together with its machine.
+ */
+function containerFor(word: string, input: Input, { view }: Cluster, claimed: ReadonlySet<string>): string | undefined {
+  const printed = [...view.sessions.values()].map(({ text }) => text).join('');
+  // The first characters also find a mistyped id, and those of sandboxes and images.
+  if (wordsOf(printed).some((one) => one.length >= SHORT_ID && one.startsWith(word.slice(0, 4)))) return undefined;
+  const text = textOf(input);
+  const fitting = [...view.containers.values()].filter(({ id, node }) =>
+    input.kind === 'text' ? printed.includes(id.slice(0, SHORT_ID)) : text.includes(`${node}/${word}`),
+  );
+  if (fitting.some(({ id }) => id.startsWith(word))) return undefined;
+  return fitting.findLast(({ id, state }) => state === 'running' && !claimed.has(id))?.id;
+}
+
+/** Aliases that give a container the mentioned id. A shifted stream may have given that id to another container or sandbox. */
+function swapped(word: string, id: string): Choices {
+  return {
+    [`${ALIAS} ${id.slice(0, SHORT_ID)}`]: [word + id.slice(word.length)],
+    [`${ALIAS} ${word.slice(0, SHORT_ID)}`]: [id],
+  };
 }
 
 /** A chosen value as inputs write it, and the key of its object. */

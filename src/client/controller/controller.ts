@@ -73,6 +73,8 @@ export interface Request<T, M> {
   readonly flags: Flags;
   /** The text of the file that a flag names. Undefined: the flag or the file is missing. */
   fileOf(flag: string): string | undefined;
+  /** The hash that a replayed recording had in the place of this one. Default: the same. */
+  readonly aliasOf?: (hash: string) => string;
 }
 
 export interface Plan<M = undefined> {

@@ -1,3 +1,4 @@
+import { aliasOf } from '../../sim/choices.ts';
 import type { KubeObject } from '../../api/types.gen.ts';
 import type { Informer, Key } from '../contract.ts';
 import { logError, logInfo } from '../klog.ts';
@@ -37,6 +38,7 @@ function start<T extends KubeObject, M>(spec: Controller<T, M>, context: Control
       uptime: env.uptime(),
       flags,
       fileOf: (flag) => env.disk.read(flags.get(flag) ?? ''),
+      aliasOf: (hash) => aliasOf(env.choices, hash),
     });
     if (plan.memory === undefined) memories.delete(key);
     else memories.set(key, plan.memory);

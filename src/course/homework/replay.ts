@@ -1,4 +1,5 @@
 // Replays one work and judges it again. It runs in a worker.
+import { choicesFor } from '../../cluster/choices.ts';
 import { Cluster } from '../../cluster/cluster.ts';
 import { createGuard } from '../../cluster/guard.ts';
 import { programs } from '../../cluster/programs.ts';
@@ -39,7 +40,8 @@ export async function gradeWork(task: Task, maxRun: Micros = MAX_RUN): Promise<G
   try {
     checkStart(lesson, seed, work.recording);
     const see = (event: TraceEvent): void => guard("The lesson's judge", () => judge.see(event));
-    const replay = replayOf(work.recording, judge, { see, placement, maxRun });
+    const choices = await choicesFor(work.recording);
+    const replay = replayOf({ ...work.recording, ...(choices && { choices }) }, judge, { see, placement, maxRun });
     const start = await followSetUp(judge, replay);
     const end = work.recording.until + GRACE;
     while (!isSolved(judge) && replay.cluster.now < end) await replay.runTo(Math.min(end, replay.cluster.now + SECOND));

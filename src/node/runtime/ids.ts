@@ -1,3 +1,4 @@
+import { aliasOf } from '../../sim/choices.ts';
 import type { Env } from '../../sim/env.ts';
 
 /** Makes the ids of sandboxes or containers. An id also decides the random numbers of the container's process. */
@@ -13,7 +14,8 @@ export class Ids {
 
   next(subject: string): string {
     for (let count = 0; ; count++) {
-      const id = this.#env.choices.random(`id ${this.#env.host} ${subject} ${count}`).hex(64);
+      const { choices, host } = this.#env;
+      const id = aliasOf(choices, choices.random(`id ${host} ${subject} ${count}`).hex(64));
       if (this.#given.has(id) || this.#exists(id)) continue;
       this.#given.add(id);
       return id;

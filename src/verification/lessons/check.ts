@@ -13,7 +13,7 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { checkPrediction } from './check-predictions.ts';
 import { Explainer } from './explainer.ts';
-import { LessonRun, type Mark } from './lesson-run.ts';
+import { LessonRun, withChoices, type Mark } from './lesson-run.ts';
 import { neededSuspects } from './needed.ts';
 import { narrate, stateOf } from './narrate.ts';
 
@@ -39,7 +39,7 @@ export async function checkLesson(
   const measured: string[] = [];
   for (let i = 0; i < Math.min(seeds, MAX_SEEDS) && mistakes.length === 0; i++) {
     const seed = lesson.seed + i;
-    const check = new Check(lesson, text, seed, READING[i % READING.length] ?? 0, listener);
+    const check = new Check(await withChoices(lesson), text, seed, READING[i % READING.length] ?? 0, listener);
     await check.play((doing) => onProgress?.(`Seed ${seed}: ${doing}`));
     measured.push(...check.measured.map((line) => `seed ${seed}: ${line}`));
     mistakes.push(

@@ -1,3 +1,4 @@
+import { choicesFor } from '../../cluster/choices.ts';
 import { Cluster } from '../../cluster/cluster.ts';
 import { UNGUARDED, type Guard } from '../../cluster/guard.ts';
 import { parseTopology } from '../../cluster/topology.ts';
@@ -81,4 +82,11 @@ export class LessonRun implements Driver {
   finishStep(index: number, at: Micros): Promise<boolean> {
     return this.cluster.runAnswering(() => this.judge.results[index]?.doneAt !== undefined, at - this.now());
   }
+}
+
+/** The lesson with the choices that its recording needs in this build. */
+export async function withChoices(lesson: Lesson): Promise<Lesson> {
+  const { recording } = lesson;
+  const choices = recording && (await choicesFor(recording));
+  return recording && choices ? { ...lesson, recording: { ...recording, choices } } : lesson;
 }

@@ -1,7 +1,7 @@
 import type { Lesson, Script } from '../../course/lesson.ts';
 import { parseLesson } from '../../course/parse.ts';
 import { neededClaim } from '../../course/verdict.ts';
-import { LessonRun } from './lesson-run.ts';
+import { LessonRun, withChoices } from './lesson-run.ts';
 
 /** The set-up without one suspect. The commands after it must go on, whatever the cluster does without it. */
 function setUpWithout(setup: Script, index: number): Script {
@@ -32,5 +32,5 @@ export async function neededSuspects(lesson: Lesson, seed: number): Promise<Reco
 
 export async function findNeeded(text: string, seed: number): Promise<Record<string, readonly string[]>> {
   const { lesson } = parseLesson(text);
-  return lesson === undefined ? {} : neededSuspects(lesson, seed);
+  return lesson === undefined ? {} : neededSuspects(await withChoices(lesson), seed);
 }

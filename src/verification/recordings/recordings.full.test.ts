@@ -85,3 +85,14 @@ it('gives no pod a name that the user has mistyped', async () => {
   const mistyped = parseRecording(textOf('a-delete-pod-power-off.json').replace('bbm4t', 'bbm4z'));
   expect(await choicesFor(mistyped)).toEqual({ streams: ['kubarium/1'] });
 });
+
+it('finds system pods whose templates have changed, and a container by its id', async () => {
+  // The runtime's stream still gives the recorded id, so the test names another one.
+  const text = textOf('e-system-pods-by-name.json').replace('9b9d43d926a44', '4fe01c77a2b35');
+  const { printed, view } = await replayed(parseRecording(text));
+  expect(printed.match(/pod "\S+" deleted/g)).toHaveLength(3);
+  expect(printed).not.toContain('NotFound');
+  expect([...view.containers.values()].filter(({ id }) => id.startsWith('4fe01c77a2b35'))).toMatchObject([
+    { container: 'nginx', node: 'worker-1', state: 'exited' },
+  ]);
+});

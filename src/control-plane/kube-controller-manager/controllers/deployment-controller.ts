@@ -79,7 +79,12 @@ function recreatesWithout(pod: Parameters<typeof controllerOf>[0] | undefined, c
  * Takes one step towards the desired state. A step with writes ends the plan, and the next one starts after the cache shows them. So each
  * step can rely on the cache.
  */
-export function reconcileDeployment({ object: d, cache, now }: Request<Deployment, undefined>): Plan {
+export function reconcileDeployment({
+  object: d,
+  cache,
+  now,
+  aliasOf = (own) => own,
+}: Request<Deployment, undefined>): Plan {
   if (d === undefined) return NOTHING;
   if (Object.keys(d.spec.selector).length === 0) {
     const message = 'This deployment is selecting all pods. A non-empty selector is required.';
@@ -93,7 +98,8 @@ export function reconcileDeployment({ object: d, cache, now }: Request<Deploymen
   const paused = pausedCondition(d, now);
   if (paused !== undefined) return paused;
   if (d.spec.paused === true || isScaling(d, claimed)) return sync(d, sets, now);
-  return isRolling(d) ? rollingUpdate(d, sets, now) : recreate(d, sets, cache, now);
+  const hash = (): string => aliasOf(podTemplateHash(d.spec.template, d.status?.collisionCount));
+  return isRolling(d) ? rollingUpdate(d, sets, hash, now) : recreate(d, sets, hash, cache, now);
 }
 
 function pausedCondition(d: Deployment, now: Micros): Plan | undefined {
@@ -122,8 +128,8 @@ function sync(d: Deployment, sets: Sets, now: Micros): Plan {
   return syncStatusOnly(d, sets, now);
 }
 
-function rollingUpdate(d: Deployment, sets: Sets, now: Micros): Plan {
-  const revision = syncRevision(d, sets, now) ?? createNew(d, sets, now);
+function rollingUpdate(d: Deployment, sets: Sets, hash: () => string, now: Micros): Plan {
+  const revision = syncRevision(d, sets, now) ?? createNew(d, sets, hash, now);
   if (revision !== undefined) return revision;
   const scaling = [...scaleNew(d, sets)];
   if (scaling.length === 0) scaling.push(...scaleOld(d, sets));
@@ -131,13 +137,13 @@ function rollingUpdate(d: Deployment, sets: Sets, now: Micros): Plan {
   return finish(d, sets, now);
 }
 
-function recreate(d: Deployment, sets: Sets, cache: Cache, now: Micros): Plan {
+function recreate(d: Deployment, sets: Sets, hash: () => string, cache: Cache, now: Micros): Plan {
   const revision = syncRevision(d, sets, now);
   if (revision !== undefined) return revision;
   const scaledDown = sets.old.filter((rs) => replicasOf(rs) > 0).map((rs) => scaleTo(d, rs, 0));
   if (scaledDown.length > 0) return first(scaledDown);
   if (oldPodsRunning(sets, cache)) return syncRolloutStatus(d, sets, now);
-  const created = createNew(d, sets, now);
+  const created = createNew(d, sets, hash, now);
   if (created !== undefined) return created;
   const scaledUp = scaleNew(d, sets);
   if (scaledUp.length > 0) return first(scaledUp);
@@ -204,10 +210,10 @@ function syncRevision(d: Deployment, { newRs, old }: Sets, now: Micros): Plan | 
   return stale ? first([updateStatus(Deployments, withRevision(d, revision))]) : undefined;
 }
 
-function createNew(d: Deployment, sets: Sets, now: Micros): Plan | undefined {
+function createNew(d: Deployment, sets: Sets, hash: () => string, now: Micros): Plan | undefined {
   if (sets.newRs !== undefined) return undefined;
   const revision = nextRevision(sets.old);
-  const rs = newReplicaSet(d, sets, revision);
+  const rs = newReplicaSet(d, sets, hash(), revision);
   const { name } = rs.metadata;
   const progressing = (status: string, reason: string, message: string): readonly Write[] =>
     hasDeadline(d)
@@ -231,7 +237,7 @@ function createNew(d: Deployment, sets: Sets, now: Micros): Plan | undefined {
         : [updateStatus(Deployments, withRevision(d, revision))]),
     ],
     refused(error) {
-      if (error.reason === 'AlreadyExists') return collision(d, sets);
+      if (error.reason === 'AlreadyExists') return collision(d, sets, name);
       const message = `Failed to create new replica set "${name}": ${error.message}`;
       return [
         { do: 'event', about: d, type: 'Warning', reason: 'ReplicaSetCreateError', message },
@@ -246,16 +252,14 @@ function createNew(d: Deployment, sets: Sets, now: Micros): Plan | undefined {
  * Another template has the same hash, so a higher collision count changes the hash. A ReplicaSet of ours that is missing in the cache is
  * not a collision.
  */
-function collision(d: Deployment, { all }: Sets): readonly Write[] {
-  const name = `${d.metadata.name}-${podTemplateHash(d.spec.template, d.status?.collisionCount)}`;
+function collision(d: Deployment, { all }: Sets, name: string): readonly Write[] {
   const known = all.find((rs) => rs.metadata.name === name);
   if (known !== undefined && isControlledBy(known, d) && sameTemplate(known.spec.template, d.spec.template)) return [];
   const collisionCount = (d.status?.collisionCount ?? 0) + 1;
   return [updateStatus(Deployments, { ...d, status: { ...d.status, collisionCount } })];
 }
 
-function newReplicaSet(d: Deployment, sets: Sets, revision: Int64): ReplicaSet {
-  const hash = podTemplateHash(d.spec.template, d.status?.collisionCount);
+function newReplicaSet(d: Deployment, sets: Sets, hash: string, revision: Int64): ReplicaSet {
   const { metadata, spec } = d.spec.template;
   const labels = { ...metadata?.labels, [POD_TEMPLATE_HASH]: hash };
   const { selector } = d.spec;
