@@ -133,7 +133,10 @@ test.describe.serial('a shared run', () => {
     };
     await page.goto(`./#run=${deflateRawSync(JSON.stringify(old)).toString('base64url')}`);
     await expect(cardOf(page)).toContainText('This run is 0:02 long.');
-    await said(page, 'All inputs were replayed.');
+    await expect(page.getByRole('alert', { name: 'A run of an older release' })).toContainText('may end differently');
+    await button(page, 'What has changed').click();
+    await expect(page.getByRole('article', { name: 'Changelog' })).toContainText('CoreDNS');
+    await page.keyboard.press('Escape');
     await expect(page.locator('.xterm-rows:visible')).toContainText('from-an-old-link');
     await button(page, 'Share').click();
     await button(page, 'Copy a link').click();

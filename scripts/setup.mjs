@@ -62,6 +62,7 @@ const sources = [
   'workers',
   'public',
   'docs',
+  'CHANGELOG.md',
   'class.html',
   'dashboard.html',
   'embed.html',

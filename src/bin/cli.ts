@@ -33,9 +33,9 @@ const COMMANDS: readonly Command[] = [
     name: 'replay',
     usage: 'FILE',
     summary: 'Replays a saved run and prints one JSON line. Exits with code 1 if the result differs.',
-    async run(words) {
+    async run(words, root) {
       const [file = ''] = parseWords(words, { operands: ['FILE'] }).operands;
-      if (!(await (await import('./commands/replay.ts')).replayFile(file))) process.exitCode = 1;
+      if (!(await (await import('./commands/replay.ts')).replayFile(file, undefined, root))) process.exitCode = 1;
     },
   },
   {

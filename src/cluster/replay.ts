@@ -37,7 +37,7 @@ export async function replayRecording(recording: Recording, placement: Placement
   const { now, hash, events, error } = await session.status();
   await session.stop();
   if (error !== undefined) throw new Error(error);
-  const { kind, text, difference } = judgeReplay(recording, { hash, story: observer.story() });
+  const { kind, text, difference, isOld } = judgeReplay(recording, { hash, story: observer.story() });
   return {
     seed,
     hash,
@@ -47,7 +47,7 @@ export async function replayRecording(recording: Recording, placement: Placement
     placement: placement.name,
     same: kind === 'unknown' ? null : kind === 'exact' || kind === 'same',
     verdict: kind,
-    message: text,
+    message: isOld ? `${text} CHANGELOG.md lists what has changed.` : text,
     ...(difference === undefined ? {} : { differsAtSeconds: difference.at / 1_000_000 }),
     build: BUILD,
   };

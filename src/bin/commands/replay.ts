@@ -1,4 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { programs } from '../../cluster/programs.ts';
 import { parseRecording } from '../../cluster/recording.ts';
 import { replayRecording } from '../../cluster/replay.ts';
@@ -6,11 +8,16 @@ import { decodeText } from '../../lib/decode-text.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
 import type { Placement } from '../../sim/placement/placement.ts';
 
-/** Replays a saved run and prints its report. Returns false if the result differs. */
-export async function replayFile(file: string, placement: Placement = createInThread(programs)): Promise<boolean> {
+/** Replays a saved run and prints its report. Returns false if the result differs. `root`: the package's folder. */
+export async function replayFile(
+  file: string,
+  placement: Placement = createInThread(programs),
+  root = '.',
+): Promise<boolean> {
   const recording = parseRecording(decodeText(readFileSync(file)));
   const report = await replayRecording(recording, placement);
   console.log(JSON.stringify(report));
   if (report.verdict !== 'exact') console.error(report.message);
+  if (recording.format === 'kubarium/1') console.error(pathToFileURL(join(root, 'CHANGELOG.md')).href);
   return report.same !== false;
 }

@@ -51,6 +51,8 @@ export interface Verdict {
   readonly kind: 'exact' | 'same' | 'different' | 'changed' | 'unknown';
   readonly text: string;
   readonly difference?: Difference;
+  /** An older release made the run, and nothing shows whether it still ends the same. */
+  readonly isOld?: true;
 }
 
 /** `replayed`: the results of a replay up to the recording's end. */
@@ -64,6 +66,12 @@ export function judgeReplay(recording: Timeline, replayed: { readonly hash: stri
     return { kind: 'different', text: `${origin}The replay differs. ${difference.text}`, difference };
   if (hasHash)
     return { kind: 'changed', text: 'The replay has other events than the recorded run. The recording was changed.' };
+  if (recording.format === 'kubarium/1' && recording.story === undefined)
+    return {
+      kind: 'unknown',
+      isOld: true,
+      text: 'All inputs were replayed. An older release of Kubarium made this run and saved no results. The run may end differently now.',
+    };
   if (recording.story === undefined)
     return {
       kind: 'unknown',

@@ -19,6 +19,7 @@ const DIALOGS: Readonly<Record<string, ComponentType>> = {
   door: DoorDialog,
   examples: ExamplesDialog,
   help: HelpDialog,
+  changes: HelpDialog,
   reset: ResetDialog,
   threads: ThreadsDialog,
 };

@@ -4,12 +4,12 @@ import { closeDialog, Modal } from '../widgets/modal.tsx';
 import { Markdown, type LinkAction } from '../widgets/markdown.tsx';
 import { useRun } from '../session/use-run.ts';
 import css from './help.module.css';
-import { PAGES, pictureOf, placeOf, type Place } from './pages.ts';
+import { CHANGELOG, PAGES, pictureOf, placeOf, type Place } from './pages.ts';
 
 /** Shows the pages of docs/. */
 export function HelpDialog(): ReactNode {
   const run = useRun();
-  const [places, setPlaces] = useState<readonly Place[]>([]);
+  const [places, setPlaces] = useState<readonly Place[]>(run.view.getState().dialog === 'changes' ? [CHANGELOG] : []);
   const place = places.at(-1);
   const page = PAGES.find(({ file }) => file === place?.file) ?? PAGES[0];
   const article = useRef<HTMLElement>(null);

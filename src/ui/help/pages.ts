@@ -1,3 +1,5 @@
+import changes from '../../../CHANGELOG.md?raw';
+
 const TEXTS = import.meta.glob<string>('../../../docs/*.md', { query: '?raw', import: 'default', eager: true });
 const PICTURES = import.meta.glob<string>('../../../docs/pictures/*.png', {
   query: '?url',
@@ -17,10 +19,18 @@ export interface HelpPage {
   readonly text: string;
 }
 
-export const PAGES: readonly HelpPage[] = ORDER.split(' ').map((name) => {
+const MANUAL: readonly HelpPage[] = ORDER.split(' ').map((name) => {
   const text = TEXTS[`../../../docs/${name}.md`] ?? '';
   return { file: `${name}.md`, title: /^# (.*)/.exec(text)?.[1] ?? name, text };
 });
+
+export const CHANGELOG: HelpPage = {
+  file: '../CHANGELOG.md',
+  title: 'Changelog',
+  text: changes.replaceAll('](docs/', ']('),
+};
+
+export const PAGES: readonly HelpPage[] = [...MANUAL, CHANGELOG];
 
 /** A page, or one of its headings. */
 export interface Place {

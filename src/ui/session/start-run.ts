@@ -129,8 +129,8 @@ async function afterReplay(run: Run, session: Session, verdict: Verdict | undefi
   run.terminals.playsRecording(false);
   if (verdict === undefined) tell(run, EARLY);
   else if (earlier?.note !== undefined) tell(run, earlier.note);
-  // A card names a difference.
-  else if (verdict.kind !== 'different' && verdict.kind !== 'changed')
+  // A card names a difference or an older release.
+  else if (verdict.kind !== 'different' && verdict.kind !== 'changed' && !verdict.isOld)
     tell(run, earlier === undefined ? verdict.text : CONTINUED);
   for (const [path, text] of lacking) await session.input(inputs.file(path, text));
   if (earlier !== undefined && earlier.isPaused !== true && verdict !== undefined) await session.resume();

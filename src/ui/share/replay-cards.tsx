@@ -50,14 +50,14 @@ export function DifferenceCard(): ReactNode {
   const run = useRun();
   const verdict = useRunState((state) => state.verdict);
   const [isClosed, setClosed] = useState(false);
-  if (isClosed || (verdict?.kind !== 'different' && verdict?.kind !== 'changed')) return null;
-  const { difference, text } = verdict;
+  if (isClosed || (verdict?.kind !== 'different' && verdict?.kind !== 'changed' && !verdict?.isOld)) return null;
+  const { difference, text, isOld } = verdict;
   const go = (at: number): void => {
     closeInvitation();
     goTo(run, at);
   };
   return (
-    <section className={css.card} role="alert" aria-label="The replay differs">
+    <section className={css.card} role="alert" aria-label={isOld ? 'A run of an older release' : 'The replay differs'}>
       <p>
         {text.split('`').map((part, index) =>
           index % 2 === 0 ? (
@@ -73,6 +73,11 @@ export function DifferenceCard(): ReactNode {
         {difference !== undefined && (
           <button type="button" className={app.button} onClick={() => go(difference.at)}>
             Go to {duration(difference.at)}
+          </button>
+        )}
+        {isOld && (
+          <button type="button" className={app.button} onClick={() => run.view.getState().set({ dialog: 'changes' })}>
+            What has changed
           </button>
         )}
         <button type="button" className={app.button} aria-label="Close the message" onClick={() => setClosed(true)}>

@@ -100,6 +100,7 @@ export interface ViewState {
     | 'commands'
     | 'examples'
     | 'help'
+    | 'changes'
     | 'reset'
     | 'share'
     | 'door'

@@ -219,7 +219,7 @@ describe('the manual', () => {
 
   it('has every page in Help and in the README', () => {
     const inReadme = matches(readPage('../README.md'), /^\| \[.*?\]\(docs\/(.*?)\)/gm);
-    expect(PAGES.map(({ file }) => file)).toEqual(inReadme);
+    expect(PAGES.map(({ file }) => file)).toEqual([...inReadme, '../CHANGELOG.md']);
     expect(inReadme.sort()).toEqual([...PAGE_FILES].sort());
   });
 
