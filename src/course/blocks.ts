@@ -34,7 +34,7 @@ export function blocksOf(lines: readonly string[], first: number, mistakes: Mist
   };
   for (let at = first; at < lines.length; at++) {
     const text = lines[at] ?? '';
-    if (text.startsWith('## ')) {
+    if (/^##\s/.test(text)) {
       endProse(at);
       blocks.push({ kind: 'heading', line: at + 1, words: text.slice(3).trim(), rows: [] });
       prose = at + 1;

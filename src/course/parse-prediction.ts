@@ -6,7 +6,7 @@ import { neededClaim, rangeOf } from './verdict.ts';
 
 const KINDS = ['when', 'which', 'number', 'choice'] as const;
 const MAX_OPTIONS = 8;
-const MARK = /^- +\[x\] /i;
+const MARK = /^-\s+\[x\]\s/i;
 type Kind = Prediction['kind'];
 
 const KEYS: Readonly<Record<Kind, readonly string[]>> = {
@@ -80,7 +80,7 @@ function sortRows(reader: Reader, block: Block, kind: Kind) {
     const owner = isOfOption ? entries.at(-1)?.fields : KEYS[kind].includes(field?.key ?? '') ? fields : undefined;
     const isMarked = kind === 'choice' && MARK.test(text);
     const label = { line, text: (isMarked ? text.replace(MARK, '') : text.slice(2)).trim() };
-    if (text.startsWith('- ')) entries.push({ label, isMarked, fields: new Map() });
+    if (/^-\s/.test(text)) entries.push({ label, isMarked, fields: new Map() });
     else if (field === undefined && fields.size + entries.length === 0) rows.push(row);
     else if (field !== undefined && owner?.has(field.key) === false) owner.set(field.key, field);
     else if (text.trim() !== '') {

@@ -74,6 +74,9 @@ describe('the parser of lessons', () => {
     ['CRLF', FIXTURE.replaceAll('\n', '\r\n')],
     ['CR', FIXTURE.replaceAll('\n', '\r')],
     ['a byte order mark', `\ufeff${FIXTURE}`],
+    ['no-break spaces after ##', FIXTURE.replace(/^## /gm, '##\u00a0')],
+    ['no-break spaces after a dash', FIXTURE.replace(/^- (?=[A-Z\d])/gm, '-\u00a0')],
+    ['tabs after ##', FIXTURE.replace(/^## /gm, '##\t')],
     ['no last line end', FIXTURE.trimEnd()],
     ['blanks after the fences', FIXTURE.replace(/^(```.*|---)$/gm, '$1 \t')],
   ])('reads a file with %s', (_, text) => expect(parseLesson(text)).toEqual(parseLesson(FIXTURE)));
