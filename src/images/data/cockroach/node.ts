@@ -28,7 +28,7 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'database exists': (name) => `database "${name}" already exists`,
   'division by zero': () => 'division by zero',
   'duplicate key': (key, place) =>
-    `duplicate key value violates unique constraint "${place.split('.')[0] ?? ''}_pkey"\nDETAIL: Key (${place.split('.')[1] ?? ''})=(${key}) already exists.`,
+    `duplicate key value violates unique constraint "${place.split('.')[2] ?? ''}"\nDETAIL: Key (${place.split('.')[1] ?? ''})=(${key}) already exists.`,
   'no column': (name) => `column "${name}" does not exist`,
   'no database': (name) => `database "${name}" does not exist`,
   'no database selected': () => 'no database specified',
@@ -37,6 +37,7 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'not simulated': (what) => `Kubarium does not simulate ${what}`,
   'null value': (name) => `null value in column "${name}" violates not-null constraint`,
   'read only': () => 'cannot execute statement in a read-only transaction',
+  refused: (text) => text,
   syntax: (_, word) => `at or near "${word === '' ? 'EOF' : word}": syntax error`,
   'table exists': (name) => `relation "${name}" already exists`,
   'too long': (_, type) => `value too long for type ${type.toUpperCase()}`,

@@ -8,7 +8,7 @@ import { ask, type NoAnswer } from '../../common/client.ts';
 import { html } from '../../apps/service.ts';
 import { execInPlace, flag, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { query, type Login } from '../sql/client.ts';
-import { statementsOf } from '../sql/cursor.ts';
+import { isComplete, statementsOf } from '../sql/script.ts';
 import { isDecimal } from '../sql/operators.ts';
 import type { Result } from '../sql/store.ts';
 import { Node, PORT, type Identity } from './node.ts';
@@ -81,10 +81,10 @@ function shown({ columns = [], rows = [] }: Result, isTable: boolean): string {
 }
 
 const sql: Command = async (task) => {
-  let login = loginOf(task);
+  let login: Login = { ...loginOf(task), link: {} };
   const isTable = flag(task, 'format', task.tty ? 'table' : 'tsv') === 'table';
   const run = async (text: string): Promise<number> => {
-    for (const statement of statementsOf(text)) {
+    for (const statement of statementsOf(text, true)) {
       const database = /^\s*(?:USE|SET\s+DATABASE\s*(?:=|TO))\s+"?(\w+)/i.exec(statement)?.[1];
       if (database !== undefined) {
         login = { ...login, database };
@@ -127,7 +127,7 @@ const sql: Command = async (task) => {
     const line = await task.wait(task.stdin.readLine());
     if (line === undefined || /^\s*(?:\\q|exit|quit)\s*$/.test(line)) break;
     pending += line;
-    if (!/;\s*$|^\s*$/.test(pending)) continue;
+    if (!isComplete(pending, true)) continue;
     await run(pending);
     pending = '';
   }

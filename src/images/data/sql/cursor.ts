@@ -12,6 +12,7 @@ export type SqlProblem =
   | 'not simulated'
   | 'null value'
   | 'read only'
+  | 'refused'
   | 'syntax'
   | 'table exists'
   | 'too long'
@@ -32,6 +33,9 @@ export class SqlError extends Error {
   }
 }
 
+/** A failure with a finished text. `code` is MySQL's number and state. */
+export const refused = (text: string, code = '1105 (HY000)'): SqlError => new SqlError('refused', text, code);
+
 export interface Token {
   readonly kind: 'word' | 'quoted' | 'text' | 'number' | 'sign' | 'end';
   readonly text: string;
@@ -41,6 +45,10 @@ export interface Token {
 
 const TOKEN =
   /(?<skip>\s+|--[^\n]*|#[^\n]*|\/\*[\s\S]*?\*\/)|'(?<text>(?:[^'\\]|\\[\s\S]|'')*)'|"(?<double>(?:[^"\\]|\\[\s\S]|"")*)"|`(?<quoted>[^`]+)`|(?<number>\d+(?:\.\d+)?)|(?<word>@{0,2}[\p{L}_][\p{L}\p{N}_$]*)|(?<sign><>|<=|>=|!=|\|\||::|[^\s])/guy;
+
+/** In PostgreSQL, a backslash has a meaning only in `E'…'`, and `$$` quotes a text. */
+const STANDARD_TOKEN =
+  /(?<skip>\s+|--[^\n]*|\/\*[\s\S]*?\*\/)|[eE]'(?<text>(?:[^'\\]|\\[\s\S]|'')*)'|'(?<plain>(?:[^']|'')*)'|(?<tag>\$\w*\$)(?<raw>[\s\S]*?)(?:\k<tag>|$)|"(?<double>(?:[^"]|"")*)"|(?<number>\d+(?:\.\d+)?)|(?<word>[\p{L}_][\p{L}\p{N}_$]*)|(?<sign><>|<=|>=|!=|\|\||::|[^\s])/guy;
 
 /** These words begin parts of SQL that Kubarium does not have. */
 const MISSING = new Set(
@@ -68,11 +76,13 @@ export class Cursor {
   constructor(text: string, identifiers: boolean) {
     this.text = text;
     const tokens: Token[] = [];
-    for (const match of text.matchAll(TOKEN)) {
-      const { skip, text: single, double, quoted, number, word, sign } = match.groups ?? {};
+    for (const match of text.matchAll(identifiers ? STANDARD_TOKEN : TOKEN)) {
+      const { skip, text: single, plain, raw, double, quoted, number, word, sign } = match.groups ?? {};
       const at = match.index;
       if (skip !== undefined) continue;
       if (single !== undefined) tokens.push({ kind: 'text', text: unescape(single, "'"), at });
+      else if (plain !== undefined) tokens.push({ kind: 'text', text: plain.replaceAll("''", "'"), at });
+      else if (raw !== undefined) tokens.push({ kind: 'text', text: raw, at });
       else if (double !== undefined)
         tokens.push({ kind: identifiers ? 'quoted' : 'text', text: unescape(double, '"'), at });
       else if (quoted !== undefined) tokens.push({ kind: 'quoted', text: quoted, at });
@@ -105,6 +115,42 @@ export class Cursor {
     const seen = this.sees(...words);
     if (seen) this.#next += words.length;
     return seen;
+  }
+
+  /** Accepts the first of these phrases that follows, and returns it. */
+  oneOf(...phrases: readonly string[]): string | undefined {
+    return phrases.find((phrase) => this.accepts(...phrase.split(' ')));
+  }
+
+  /** Whether an item of a list ends here. */
+  endsItem(): boolean {
+    return this.token.kind === 'end' || this.sees(',') || this.sees(')');
+  }
+
+  /** Skips to one of these words or to the end of the list's item. Returns the skipped text. */
+  until(...words: readonly string[]): string {
+    const { at } = this.token;
+    while (!this.endsItem() && !words.some((word) => this.sees(word))) this.skip();
+    return this.since(at);
+  }
+
+  since(at: number): string {
+    return this.text.slice(at, this.token.at).trim();
+  }
+
+  /** Skips the rest of the statement, and returns it. */
+  rest(): string {
+    const { at } = this.token;
+    this.#next = this.#tokens.length;
+    return this.since(at);
+  }
+
+  /** `(item, item, …)` */
+  group<T>(item: () => T): T[] {
+    this.expect('(');
+    const items = this.list(item);
+    this.expect(')');
+    return items;
   }
 
   expect(word: string): void {
@@ -171,16 +217,3 @@ function unescape(text: string, quote: string): string {
     .replaceAll(quote + quote, quote)
     .replace(/\\([\s\S])/g, (all, char: string) => (char === 'n' ? '\n' : '%_'.includes(char) ? all : char));
 }
-
-/** Splits a script at its semicolons. Returns the text after the last one too. */
-export function statementsOf(script: string): readonly string[] {
-  const parts = script.match(/(?:'(?:[^'\\]|\\[\s\S])*'|"(?:[^"\\]|\\[\s\S])*"|--[^\n]*|[^;'"-]|-)+/g) ?? [];
-  return parts.map((part) => part.trim().replace(/^(?:--[^\n]*(?:\n\s*|$))+/, '')).filter((part) => part !== '');
-}
-
-/** Locks change nothing while a client restores a dump. */
-export const isLock = (sql: string): boolean => /^(?:UN)?LOCK\s+TABLES\b/i.test(sql);
-
-/** The statements of a script for a new database. It has no other clients, and an error ends it, so transactions and locks change nothing. */
-export const initStatementsOf = (script: string): readonly string[] =>
-  statementsOf(script).filter((sql) => !isLock(sql) && !/^(?:BEGIN|START\s+TRANSACTION|COMMIT)$/i.test(sql));

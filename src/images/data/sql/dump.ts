@@ -10,6 +10,8 @@ interface Described {
   readonly name: string;
   /** Field, type, null, key, default, extra. */
   readonly columns: readonly Row[];
+  /** Table, name, kind, definition. */
+  readonly constraints: readonly Row[];
   readonly rows: readonly Row[];
 }
 
@@ -23,7 +25,12 @@ async function tablesOf(task: Task, login: Login, names: readonly string[]): Pro
   const all = (await ask('SHOW TABLES')).map(([name]) => String(name));
   const tables: Described[] = [];
   for (const name of names.length === 0 ? all : names)
-    tables.push({ name, columns: await ask(`DESCRIBE ${name}`), rows: await ask(`SELECT * FROM ${name}`) });
+    tables.push({
+      name,
+      columns: await ask(`DESCRIBE ${name}`),
+      constraints: await ask(`SHOW CONSTRAINTS FROM ${name}`),
+      rows: await ask(`SELECT * FROM ${name}`),
+    });
   return tables;
 }
 
@@ -38,18 +45,22 @@ const mysqlText = (cell: Cell): string =>
       ? String(cell)
       : `'${cell.replace(/[\\']/g, '\\$&').replaceAll('\n', '\\n')}'`;
 
+const isComputed = (initial: Cell): boolean =>
+  /^(?:CURRENT_(?:TIMESTAMP|DATE)|gen_random_uuid\(\))$/.test(String(initial));
+const isForeign = ([, , kind]: Row): boolean => kind === 'FOREIGN KEY';
+
 const heading = (text: string): string => `--\n-- ${text}\n--\n\n`;
 
 /** Models mysqldump's output without its settings for old clients. */
-function mysqlTable({ name, columns, rows }: Described): string {
-  const key = columns.find(([, , , kind]) => kind === 'PRI')?.[0];
+function mysqlTable({ name, columns, constraints, rows }: Described): string {
   const lines = columns.map(([field, type, optional, , initial = null, extra]) => {
-    const value = initial === 'CURRENT_TIMESTAMP' ? initial : mysqlText(initial);
+    const value = isComputed(initial) ? initial : mysqlText(initial);
     const counts = extra === 'auto_increment';
     return `  \`${field}\` ${type}${optional === 'NO' ? ' NOT NULL' : ''}${counts ? ' AUTO_INCREMENT' : optional === 'NO' && initial === null ? '' : ` DEFAULT ${value}`}`;
   });
-  if (key !== undefined) lines.push(`  PRIMARY KEY (\`${key}\`)`);
-  for (const [field, , , kind] of columns) if (kind === 'UNI') lines.push(`  UNIQUE KEY \`${field}\` (\`${field}\`)`);
+  for (const [, key, kind, text] of constraints)
+    if (kind === 'UNIQUE') lines.push(`  UNIQUE KEY \`${key}\`${String(text).slice(kind.length)}`);
+    else lines.push(kind === 'PRIMARY KEY' ? `  ${text}` : `  CONSTRAINT \`${key}\` ${text}`);
   const values = rows.map((row) => `(${row.map(mysqlText).join(',')})`).join(',');
   return `${heading(`Table structure for table \`${name}\``)}DROP TABLE IF EXISTS \`${name}\`;
 CREATE TABLE \`${name}\` (
@@ -83,9 +94,13 @@ export const mysqldump =
     for (const database of databases) {
       try {
         const tables = await tablesOf(task, { ...login, database }, whole ? [] : login.operands.slice(1));
+        const checks = (value: number): string =>
+          tables.some(({ constraints }) => constraints.some(isForeign))
+            ? `/*!40014 SET FOREIGN_KEY_CHECKS=${value} */;\n\n`
+            : '';
         const use = `CREATE DATABASE IF NOT EXISTS \`${database}\`;\n\nUSE \`${database}\`;\n\n`;
         await task.print(
-          `-- MySQL dump 10.13  Distrib ${version}, for Linux (x86_64)\n--\n-- Host: ${login.host}    Database: ${database}\n-- ------------------------------------------------------\n-- Server version\t${version}\n\n${whole ? use : ''}${tables.map(mysqlTable).join('')}`,
+          `-- MySQL dump 10.13  Distrib ${version}, for Linux (x86_64)\n--\n-- Host: ${login.host}    Database: ${database}\n-- ------------------------------------------------------\n-- Server version\t${version}\n\n${whole ? use : ''}${checks(0)}${tables.map(mysqlTable).join('')}${checks(1)}`,
         );
       } catch (error) {
         if (!(error instanceof DumpError)) throw error;
@@ -109,21 +124,26 @@ const copied = (cell: Cell): string =>
   cell === null ? '\\N' : String(cell).replaceAll('\\', '\\\\').replaceAll('\t', '\\t').replaceAll('\n', '\\n');
 
 /** Models pg_dump's plain format. */
-function postgresTable({ name, columns, rows }: Described, owner: string, typeName: (type: string) => string): string {
-  const lines = columns.map(([field, type, optional, kind, initial = null]) => {
-    const counts = String(type).includes('serial');
+function postgresTable(
+  { name, columns, constraints, rows }: Described,
+  owner: string,
+  typeName: (type: string) => string,
+): string {
+  const lines = columns.map(([field, type, optional, , initial = null, extra]) => {
+    const counts = extra === 'auto_increment';
     const value = counts
       ? ` DEFAULT nextval('public.${name}_${field}_seq'::regclass)`
       : initial === null
         ? ''
-        : ` DEFAULT ${typeof initial === 'number' || initial === 'CURRENT_TIMESTAMP' ? initial : `'${initial}'`}`;
-    return `    ${field} ${typeName(String(type))}${value}${optional === 'NO' ? ' NOT NULL' : ''}${kind === 'UNI' ? ' UNIQUE' : ''}`;
+        : ` DEFAULT ${typeof initial === 'number' || isComputed(initial) ? initial : `'${initial.replaceAll("'", "''")}'`}`;
+    return `    ${field} ${typeName(String(type))}${value}${optional === 'NO' ? ' NOT NULL' : ''}`;
   });
-  const key = columns.find(([, , , kind]) => kind === 'PRI')?.[0];
+  for (const [, key, , text] of constraints.filter((one) => !isForeign(one)))
+    lines.push(`    CONSTRAINT ${key} ${text}`);
   const about = (kind: string): string => heading(`Name: ${name}; Type: ${kind}; Schema: public; Owner: ${owner}`);
   const data = rows.map((row) => `${row.map(copied).join('\t')}\n`).join('');
   return `${about('TABLE')}CREATE TABLE public.${name} (
-${lines.join(',\n')}${key === undefined ? '' : `,\n    CONSTRAINT ${name}_pkey PRIMARY KEY (${key})`}
+${lines.join(',\n')}
 );
 
 
@@ -151,7 +171,10 @@ export const pgDump =
     try {
       const tables = await tablesOf(task, login, only === undefined ? [] : [only]);
       const version = task.context.version ?? '';
-      const text = `${heading('PostgreSQL database dump')}-- Dumped from database version ${version}\n-- Dumped by pg_dump version ${version}\n\nSET statement_timeout = 0;\nSET client_encoding = 'UTF8';\nSET standard_conforming_strings = on;\n\n${tables.map((table) => postgresTable(table, login.user, typeName)).join('')}${heading('PostgreSQL database dump complete')}`;
+      const keys = tables
+        .flatMap(({ constraints }) => constraints.filter(isForeign))
+        .map(([table, name, , key]) => `ALTER TABLE ONLY public.${table}\n    ADD CONSTRAINT ${name} ${key};\n\n\n`);
+      const text = `${heading('PostgreSQL database dump')}-- Dumped from database version ${version}\n-- Dumped by pg_dump version ${version}\n\nSET statement_timeout = 0;\nSET client_encoding = 'UTF8';\nSET standard_conforming_strings = on;\n\n${tables.map((table) => postgresTable(table, login.user, typeName)).join('')}${keys.join('')}${heading('PostgreSQL database dump complete')}`;
       if (file === undefined) await task.print(text);
       else task.fs.write(task.path(file), text);
       return 0;
@@ -171,7 +194,7 @@ export const withoutCopies = (script: string): string =>
       const value = (cell: string): string =>
         cell === '\\N'
           ? 'NULL'
-          : /^-?(?:0|[1-9]\d*)$/.test(cell)
+          : /^-?(?:0|[1-9]\d{0,14})$/.test(cell)
             ? cell
             : `'${cell.replaceAll("'", "''").replace(/\\([\\tn])/g, (_, char: string) => ({ t: '\t', n: '\n' })[char] ?? '\\')}'`;
       return rows.length === 0

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { initStatementsOf, SqlError, statementsOf } from './cursor.ts';
-import { execute } from './engine.ts';
+import { Connection } from './connection.ts';
+import { SqlError } from './cursor.ts';
+import { isComplete, statementsOf } from './script.ts';
 import type { Store } from './store.ts';
 
 const TABLE = "CREATE USER ann; CREATE TABLE t (id int PRIMARY KEY, name varchar(3)); INSERT INTO t VALUES (1, 'a')";
 
-/** The rows or the tag of the last statement, or the first error. */
+/** The warning, the rows or the tag of the last statement, or the first error. */
 function run(standard: boolean, script: string): string {
   const store: Store = {
     databases: new Map([['db', new Map()]]),
@@ -14,11 +15,12 @@ function run(standard: boolean, script: string): string {
     namesDatabases: !standard,
   };
   const session = { now: 0, version: '', user: 'ann', database: 'db' };
+  const connection = new Connection(store, () => {});
   try {
-    const last = statementsOf(`${TABLE}; ${script}`)
-      .map((sql) => execute(store, session, sql))
+    const last = statementsOf(`${TABLE}; ${script}`, standard)
+      .map((sql) => connection.run(session, sql))
       .at(-1);
-    return last?.rows === undefined ? (last?.tag ?? '') : JSON.stringify(last.rows);
+    return last?.rows === undefined ? (last?.warnings?.[0] ?? last?.tag ?? '') : JSON.stringify(last.rows);
   } catch (error) {
     if (error instanceof SqlError) return error.message;
     throw error;
@@ -30,38 +32,33 @@ describe.each([
   ['MySQL', false],
 ])('%s', (_, standard) => {
   it.each([
-    ['CREATE UNIQUE INDEX i ON t (name)', 'CREATE UNIQUE INDEX'],
-    ['CREATE VIEW v AS SELECT 1', 'CREATE VIEW'],
-    ['CREATE OR REPLACE FUNCTION f()', 'CREATE OR REPLACE FUNCTION'],
-    ['CREATE TRIGGER x', 'CREATE TRIGGER'],
-    ['CREATE SCHEMA s', 'CREATE SCHEMA'],
-    ['CREATE EXTENSION pgcrypto', 'CREATE EXTENSION'],
-    ['DROP INDEX i', 'DROP INDEX'],
-    ['ALTER TABLE t ADD COLUMN x int', 'ALTER TABLE'],
-    ['ALTER DATABASE db RENAME TO x', 'ALTER DATABASE'],
-    ['BEGIN', 'BEGIN'],
-    ['START TRANSACTION', 'START TRANSACTION'],
-    ['ROLLBACK', 'ROLLBACK'],
-    ['LOCK TABLES t WRITE', 'LOCK TABLES'],
-    ['REVOKE ALL ON t FROM ann', 'REVOKE'],
-    ['GRANT SELECT ON t TO ann', 'GRANT SELECT. Only GRANT ALL works'],
-    ['SET autocommit = 0', 'SET autocommit'],
-    ['SET statement_timeout = 5', 'SET statement_timeout'],
-    ['CREATE TABLE u (a int CHECK (a > 0))', 'CHECK'],
-    ['CREATE TABLE u (a int, CHECK (a > 0))', 'CHECK'],
-    ['CREATE TABLE u (a int REFERENCES t (id))', 'REFERENCES'],
-    ['CREATE TABLE u (a int, CONSTRAINT f FOREIGN KEY (a) REFERENCES t (id))', 'FOREIGN KEY'],
-    ['CREATE TABLE u (a int, b int, PRIMARY KEY (a, b))', 'keys with several columns'],
-    ['CREATE TABLE u (a timestamp ON UPDATE CURRENT_TIMESTAMP)', 'ON UPDATE'],
-    ["CREATE TABLE u (a enum('x'))", "the type enum('x')"],
-    ['CREATE TABLE u (a int) PARTITION BY HASH (a)', 'PARTITION'],
-    ['CREATE DATABASE copy TEMPLATE db', 'TEMPLATE'],
-    ['ALTER USER ann NOLOGIN', 'NOLOGIN'],
-    ["SHOW TABLES LIKE 'x'", 'LIKE'],
+    'CREATE UNIQUE INDEX i ON t ((lower(name)))',
+    'CREATE VIEW v AS SELECT 1',
+    'CREATE OR REPLACE FUNCTION f()',
+    'CREATE TRIGGER x',
+    'CREATE EXTENSION pgcrypto',
+    'ALTER DATABASE db RENAME TO x',
+    'LOCK TABLES t WRITE',
+    'REVOKE ALL ON t FROM ann',
+    'GRANT SELECT ON t TO ann',
+    'SET statement_timeout = 5',
+    'START TRANSACTION READ ONLY',
+    'CREATE TABLE u (a int CHECK (abs(a) > 0))',
+    'CREATE TABLE u (a int REFERENCES t (id) DEFERRABLE)',
+    'CREATE TABLE u (a timestamp ON UPDATE CURRENT_TIMESTAMP)',
+    "CREATE TABLE u (a enum('x'))",
+    'CREATE TABLE u (a int) PARTITION BY HASH (a)',
+    'ALTER USER ann NOLOGIN',
+    'CREATE TABLE u (a int, UNIQUE (id)) INHERITS (t)',
+    "CREATE TABLE u (a date CHECK (a > '1900-01-01')); INSERT INTO u VALUES ('01/02/2020')",
+  ])('warns of %s', (sql) => expect(run(standard, sql)).toMatch(/^Kubarium does not (?:enforce|simulate) /));
+
+  it.each([
+    ['CREATE VIEW v AS SELECT 1; SELECT * FROM v', 'views'],
     ['SELECT * FROM t JOIN t ON 1 = 1', 'JOIN'],
     ['SELECT (SELECT 1)', 'subqueries'],
     ['SELECT md5(name) FROM t', 'the function md5()'],
-    ["INSERT INTO t VALUES (1, 'b') ON CONFLICT DO NOTHING", 'ON CONFLICT DO'],
+    ["INSERT INTO t VALUES (1, 'b') ON DUPLICATE KEY UPDATE id = 2", 'ON DUPLICATE KEY UPDATE'],
   ])('refuses %s', (sql, what) => expect(run(standard, sql)).toBe(`not simulated: ${what}`));
 
   it.each([
@@ -71,6 +68,9 @@ describe.each([
     ["UPDATE t SET id = 'x'", 'wrong value: x'],
     ['CREATE TABLE u (a smallint); INSERT INTO u VALUES (40000)', 'wrong value: 40000'],
     ["CREATE TABLE u (a date); INSERT INTO u VALUES ('soon')", 'wrong value: soon'],
+    ['ALTER TABLE t OWNER TO bob', 'no user: bob'],
+    ['ALTER TABLE t ALTER name TYPE int USING length(name); SELECT name FROM t', '[[1]]'],
+    ["CREATE TABLE u (a numeric(4,2) CHECK (a > '5')); INSERT INTO u VALUES (10)", 'INSERT 0 1'],
     ['CREATE USER ann', 'user exists: ann'],
     ['CREATE INDEX i ON t (name)', 'CREATE INDEX'],
     ['CREATE INDEX i ON t (none)', 'no column: none'],
@@ -81,13 +81,15 @@ describe.each([
   ])('obeys %s', (sql, result) => expect(run(standard, sql)).toBe(result));
 });
 
-it('refuses other schemas of PostgreSQL', () => {
-  expect(run(true, 'SELECT * FROM other.t')).toBe('not simulated: the schema other');
+it('finds no table in an unknown schema of PostgreSQL', () => {
+  expect(run(true, 'SELECT * FROM other.t')).toBe('no table: t');
 });
 
-it('runs the script of a new database without its transactions and locks', () => {
-  const script = 'START TRANSACTION; LOCK TABLES t WRITE; DELETE FROM t; UNLOCK TABLES; COMMIT; ROLLBACK';
-  expect(initStatementsOf(script)).toEqual(['DELETE FROM t', 'ROLLBACK']);
+it('splits scripts with comments and procedures', () => {
+  const script = "# it's\n/* a; */ A;\nDELIMITER $$\nB; END$$\nDELIMITER ;\n/*!40101 C */; D (delimiter int)";
+  expect(statementsOf(script)).toEqual(['A', 'B; END', 'C', 'D (delimiter int)']);
+  expect(statementsOf('\\c db\nDO $x$ A; $x$; B', true)).toEqual(['\\c db', 'DO $x$ A; $x$', 'B']);
+  expect(["A ';", 'A; -- b'].map((text) => isComplete(text))).toEqual([false, true]);
 });
 
 it.each<[sql: string, postgres: string, mysql: string]>([

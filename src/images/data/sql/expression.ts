@@ -2,7 +2,19 @@ import { byteLength } from '../../../lib/byte-text.ts';
 import { checkDepth, deeper, limited } from '../../../lib/limits.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { SqlError, type Cursor } from './cursor.ts';
-import { booleanOf, calculate, compare, exactInteger, like, order, type Cell, type Dialect } from './operators.ts';
+import {
+  booleanOf,
+  calculate,
+  compare,
+  exactInteger,
+  isHuge,
+  like,
+  numberOf,
+  order,
+  type Cell,
+  type Dialect,
+} from './operators.ts';
+import { isKnownType, readType, stored } from './types.ts';
 
 export type { Cell };
 export type Row = readonly Cell[];
@@ -32,6 +44,8 @@ export interface Expression {
 /** Each operator of a chain is one level of recursion. */
 const MAX_OPERATORS = 1_000;
 
+const FLOAT = /^(?:float|double|real|(?:numeric|decimal)(?!.*, *[1-9]))/;
+
 type Value = Expression['value'];
 
 const constant =
@@ -53,6 +67,7 @@ function logic(decisive: boolean, cells: readonly Cell[]): boolean | null {
 
 /** Expressions whose numbers may have a fraction. The division of such numbers keeps it. */
 const floats = new WeakSet<Value>();
+const decimals = new WeakSet<Value>();
 const booleans = new WeakSet<Value>();
 
 function asFloat(isFloat: boolean, value: Value): Value {
@@ -84,6 +99,7 @@ const AGGREGATES: Readonly<Record<string, Aggregate>> = {
 };
 
 const FUNCTIONS: Readonly<Record<string, (scope: Scope, values: readonly Cell[]) => Cell>> = {
+  CHAR_LENGTH: (_, [text = null]) => (text === null ? null : [...String(text)].length),
   COALESCE: (_, values) => values.find((value) => value !== null) ?? null,
   CONCAT: ({ dialect }, values) => (dialect === 'mysql' && values.includes(null) ? null : limited(values.join(''))),
   CURRENT_DATABASE: (scope) => scope.database,
@@ -154,7 +170,7 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
     const token = cursor.take();
     if (token.kind === 'text') return constant(token.text);
     if (token.kind === 'number')
-      return constant(token.text.includes('.') ? token.text : exactInteger(Number(token.text)));
+      return constant(token.text.includes('.') || isHuge(token.text) ? token.text : exactInteger(Number(token.text)));
     if (token.text === '(') {
       const inner = either();
       cursor.expect(')');
@@ -170,19 +186,21 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
     if (word === 'NULL') return constant(null);
     if (word === 'TRUE' || word === 'FALSE') return constant(truth(word === 'TRUE'));
     if (word === 'CURRENT_TIMESTAMP' && !cursor.sees('(')) return constant(timestamp(scope.now));
+    if (word === 'CURRENT_DATE') return constant(timestamp(scope.now).slice(0, 10));
     if (word === '@@VERSION') return constant(scope.version);
     const variable = word.startsWith('@@') ? scope.variables?.[word.slice(2).toLowerCase()] : undefined;
     if (variable !== undefined) return constant(/^\d+$/.test(variable) ? Number(variable) : variable);
     if (word !== '' && cursor.accepts('(')) return call(word);
     if (token.kind !== 'word' && token.kind !== 'quoted') throw cursor.problem(token);
     const column = scope.column(cursor.accepts('.') ? cursor.name() : token.text);
-    const isFloat = /^(?:float|double|real|(?:numeric|decimal)(?!.*, *[1-9]))/.test(scope.typeOf(column));
+    const isFloat = FLOAT.test(scope.typeOf(column));
     const cell: Value = ([row]) => row?.[column] ?? null;
     if (dialect !== 'mysql' && scope.typeOf(column).startsWith('bool')) booleans.add(cell);
+    if (/^(?:numeric|decimal)/.test(scope.typeOf(column))) decimals.add(cell);
     return asFloat(isFloat, cell);
   };
   const product = binary(
-    () => deeper(primary),
+    () => readCasts(cursor, scope, () => deeper(primary)),
     ['*', '/', '%'],
     (...operation) => calculate(dialect, ...operation),
   );
@@ -207,6 +225,20 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
   };
 }
 
+/** Reads an operand and its casts: `(0)::numeric`. A literal may have a type of the user. */
+function readCasts(cursor: Cursor, { dialect }: Scope, operand: () => Value): Value {
+  const isLiteral = cursor.token.kind === 'text';
+  const value = operand();
+  const types: string[] = [];
+  while (dialect !== 'mysql' && cursor.accepts('::')) types.push(readType(cursor));
+  if (types.length === 0) return value;
+  const missing = types.find((type) => !isLiteral && (!isKnownType(type) || /^(?:date|time)\b/.test(type)));
+  if (missing !== undefined) throw new SqlError('not simulated', `casts to ${missing}`);
+  return asFloat(FLOAT.test(types.at(-1) ?? ''), (group) =>
+    types.reduce((cell, type) => stored({ name: 'value', type, standard: true }, cell), value(group)),
+  );
+}
+
 const negated =
   (scope: Scope, inner: Value): Value =>
   (group) => {
@@ -223,8 +255,9 @@ function readTest(cursor: Cursor, scope: Scope, operand: () => Value): Value {
       const [a, b] = [left(group), right(group)];
       return truthOf(scope, a === null || b === null ? null : holds(a, b));
     };
-  // A text beside a column of truth values is a truth value.
-  const typed = (cell: string | number) => (booleans.has(left) ? (booleanOf(String(cell)) ?? cell) : cell);
+  // A text beside a column of truth values or decimals gets that type.
+  const typed = (cell: string | number) =>
+    booleans.has(left) ? (booleanOf(String(cell)) ?? cell) : decimals.has(left) ? numberOf(scope.dialect, cell) : cell;
   const compared = (sign: string): Value =>
     against(operand(), (a, b) => COMPARISONS[sign]?.(compare(scope.dialect, a, typed(b))) === true);
   const joined =

@@ -1,7 +1,7 @@
 import { isDecimal } from './operators.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { query, type Answer, type Login } from './client.ts';
-import { isLock, statementsOf } from './cursor.ts';
+import { isComplete, statementsOf } from './script.ts';
 import { mysqldump } from './dump.ts';
 import type { Cell, Row } from './expression.ts';
 
@@ -96,7 +96,7 @@ function connectionError({ host, port }: Login, answer: Answer): string | undefi
 
 export const mysqlClient: Command = async (task) => {
   const options = await readOptions(task);
-  let login: Login = { ...options, database: options.operands[0] ?? options.database };
+  let login: Login = { ...options, link: {}, database: options.operands[0] ?? options.database };
   const plural = (count: number): string => `${count} row${count === 1 ? '' : 's'}`;
 
   /** Runs one statement. Returns whether it succeeded. */
@@ -149,9 +149,10 @@ export const mysqlClient: Command = async (task) => {
       return 0;
     }
     pending += line;
-    if (!/;\s*$|\\[Gg]\s*$|^\s*(?:use|\\u)\s/i.test(pending)) continue;
+    const ends = line.includes(';') && isComplete(pending);
+    if (!ends && !/\\g\s*$/i.test(line) && !/^\s*(?:use|\\u)\s/i.test(pending)) continue;
     for (const sql of statementsOf(pending.replace(/\\g\s*$/, '')))
-      if ((task.tty || !isLock(sql)) && !(await run(sql, task.tty)) && !task.tty) return 1;
+      if (!(await run(sql, task.tty)) && !task.tty) return 1;
     pending = '';
   }
 };

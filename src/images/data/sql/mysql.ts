@@ -4,10 +4,12 @@ import { SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../../common/server.ts';
+import { admits } from './accounts.ts';
 import type { Refusal } from './client.ts';
-import { initStatementsOf, SqlError } from './cursor.ts';
+import { SqlError } from './cursor.ts';
 import { mysqlClient, mysqladmin, mysqldumpClient } from './mysql-client.ts';
 import { Replication } from './replication.ts';
+import { statementsOf } from './script.ts';
 import { runInitFiles, setting, SqlServer } from './server.ts';
 import type { Result } from './store.ts';
 
@@ -60,8 +62,8 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'database exists': (name) => ['1007 (HY000)', `Can't create database '${name}'; database exists`],
   'division by zero': () => ['1365 (22012)', 'Division by 0'],
   'duplicate key': (key, place) => {
-    const [table = '', column = '', kind] = place.split('.');
-    return ['1062 (23000)', `Duplicate entry '${key}' for key '${table}.${kind === 'primary' ? 'PRIMARY' : column}'`];
+    const [table = '', , constraint = ''] = place.split('.');
+    return ['1062 (23000)', `Duplicate entry '${key}' for key '${table}.${constraint}'`];
   },
   'no column': (name) => ['1054 (42S22)', `Unknown column '${name}' in 'field list'`],
   'no database': (name) => ['1049 (42000)', `Unknown database '${name}'`],
@@ -74,6 +76,7 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'no user': () => ['1410 (42000)', 'You are not allowed to create a user with GRANT'],
   'not simulated': (what) => ['1235 (42000)', `Kubarium does not simulate ${what}`],
   'null value': (name) => ['1048 (23000)', `Column '${name}' cannot be null`],
+  refused: (text, code) => [code, text],
   syntax: (rest) => [
     '1064 (42000)',
     `You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${rest}' at line 1`,
@@ -127,7 +130,7 @@ function serverOf(task: Task, administer?: (sql: string) => Result | undefined):
       const account = store.users.get(user);
       const host = ip === '127.0.0.1' ? 'localhost' : ip;
       const name = `'${user}'@'${host}'`;
-      if (account?.password !== password || !account.hosts.some((one) => one === '%' || one === host))
+      if (account === undefined || !admits(account, ip, password))
         return {
           code: '1045 (28000)',
           text: `Access denied for user ${name} (using password: ${password === '' ? 'NO' : 'YES'})`,
@@ -173,7 +176,7 @@ const prepare =
       await log(`GENERATED ROOT PASSWORD: ${password}`);
     }
     const server = serverOf(task);
-    const run = (sql: string, database = ''): Promise<unknown> => server.run('root', database, sql);
+    const run = (sql: string): Promise<unknown> => server.run('root', '', sql);
     for (const name of ['information_schema', 'mysql', 'performance_schema', 'sys'])
       await run(`CREATE DATABASE ${name}`);
     await run(`CREATE USER 'root'@'%' IDENTIFIED BY ${quote(password)}`);
@@ -197,9 +200,10 @@ const prepare =
         (file) => log(`/usr/local/bin/docker-entrypoint.sh: running ${file}`),
         async (script) => {
           let used = database;
-          for (const sql of initStatementsOf(script)) {
+          const connection = server.connect();
+          for (const sql of statementsOf(script)) {
             const next = /^use\s+`?([\w-]+)`?$/i.exec(sql)?.[1];
-            if (next === undefined) await run(sql, used);
+            if (next === undefined) await server.run('root', used, sql, connection);
             else used = next;
           }
         },

@@ -13,6 +13,10 @@ const MAX_DIGITS = 1_000;
 /** Decimal numbers are texts, so that they keep their digits. */
 export const isDecimal = (cell: Cell): boolean => typeof cell === 'string' && /^-?\d+\.\d+$/.test(cell);
 
+/** Integers above 2^53 are texts for the same reason. */
+export const isHuge = (cell: Cell): boolean =>
+  typeof cell === 'string' && /^-?\d{16,20}$/.test(cell) && !Number.isSafeInteger(Number(cell));
+
 /** MySQL reads the start of a text as a number. The others refuse a text that is no number. */
 export function numberOf(dialect: Dialect, value: Value): number {
   if (typeof value === 'number') return value;
@@ -33,6 +37,7 @@ export function exactInteger(value: number): number {
 }
 
 export function compare(dialect: Dialect, left: Value, right: Value): number {
+  if (isHuge(left) && isHuge(right)) return Math.sign(Number(BigInt(left) - BigInt(right)));
   if (typeof left === 'number' || typeof right === 'number' || (isDecimal(left) && isDecimal(right)))
     return Math.sign(numberOf(dialect, left) - numberOf(dialect, right));
   if (dialect === 'cockroach') return compareStrings(left, right);
@@ -98,6 +103,7 @@ const isExact = (value: Value): boolean => isDecimal(value) || Number.isSafeInte
 /** `+ - * / %`. `type` says if an operand is of another type than its value shows. */
 export function calculate(dialect: Dialect, sign: string, left: Cell, right: Cell, type?: 'float' | 'decimal'): Cell {
   if (left === null || right === null) return null;
+  if (isHuge(left) || isHuge(right)) throw new SqlError('not simulated', 'arithmetic with integers above 2^53');
   const [x, y] = [numberOf(dialect, left), numberOf(dialect, right)];
   const [a, b] = [isDecimal(left) ? left : x, isDecimal(right) ? right : y];
   if (y === 0 && (sign === '/' || sign === '%')) {

@@ -5,8 +5,10 @@ import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../../common/server.ts';
 import type { Refusal } from './client.ts';
-import { initStatementsOf, SqlError } from './cursor.ts';
-import { changeDatabases, pgDumpClient, pgIsReady, psql, typeName } from './psql.ts';
+import { SqlError } from './cursor.ts';
+import { withoutCopies } from './dump.ts';
+import { changeDatabases, databaseOf, pgDumpClient, pgIsReady, psql, typeName } from './psql.ts';
+import { statementsOf } from './script.ts';
 import { runInitFiles, setting, SqlServer } from './server.ts';
 
 const NO_PASSWORD = `Error: Database is uninitialized and superuser password is not specified.
@@ -25,8 +27,8 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'database exists': (name) => `database "${name}" already exists`,
   'division by zero': () => 'division by zero',
   'duplicate key': (key, place) => {
-    const [table = '', name = '', kind] = place.split('.');
-    return `duplicate key value violates unique constraint "${table}_${kind === 'primary' ? 'pkey' : `${name}_key`}"\nDETAIL:  Key (${name})=(${key}) already exists.`;
+    const [, name = '', constraint = ''] = place.split('.');
+    return `duplicate key value violates unique constraint "${constraint}"\nDETAIL:  Key (${name})=(${key}) already exists.`;
   },
   'no column': (name) => `column "${name}" does not exist`,
   'no database': (name) => `database "${name}" does not exist`,
@@ -36,6 +38,7 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'not simulated': (what) => `Kubarium does not simulate ${what}`,
   'read only': () => 'cannot execute statement in a read-only transaction',
   'null value': (name, table) => `null value in column "${name}" of relation "${table}" violates not-null constraint`,
+  refused: (text) => text,
   syntax: (rest, word) => (rest === '' ? 'syntax error at end of input' : `syntax error at or near "${word}"`),
   'table exists': (name) => `relation "${name}" already exists`,
   'too long': (_, type) => `value too long for type ${type.replace('varchar', 'character varying')}`,
@@ -165,11 +168,7 @@ async function prepare(task: Task): Promise<number | undefined> {
     await runInitFiles(
       task,
       (file) => task.print(`/usr/local/bin/docker-entrypoint.sh: running ${file}\n`),
-      async (script) => {
-        for (const sql of initStatementsOf(script))
-          await task.print(`${(await server.run(user, database, sql)).tag}\n`);
-        await task.print('\n\n');
-      },
+      (script) => runScript(task, server, user, database, script),
       5432,
     );
   } catch (error) {
@@ -179,6 +178,21 @@ async function prepare(task: Task): Promise<number | undefined> {
   }
   await task.print('\nPostgreSQL init process complete; ready for start up.\n\n');
   return undefined;
+}
+
+/** Runs an init script as psql does. */
+async function runScript(task: Task, server: SqlServer, user: string, first: string, script: string): Promise<void> {
+  let [database, connection] = [first, server.connect()];
+  for (const sql of statementsOf(withoutCopies(script), true)) {
+    const [, command, argument = ''] = /^\\(\w*)\s*(.*)/.exec(sql) ?? [];
+    if (command === undefined) await task.print(`${(await server.run(user, database, sql, connection)).tag}\n`);
+    else if (command === 'c' || command === 'connect')
+      [database, connection] = [databaseOf(argument), server.connect()];
+    else if (command === 'echo') await task.print(`${argument}\n`);
+    else if (!/^\\(?:(?:un)?restrict|set ON_ERROR_STOP)\b/.test(sql))
+      throw new SqlError('not simulated', `\\${command}`);
+  }
+  await task.print('\n\n');
 }
 
 const serve: Command = async (task) => {

@@ -1,7 +1,7 @@
 import { isDecimal } from './operators.ts';
 import type { Command, Task } from '../../../unix/task.ts';
-import { query, type Login } from './client.ts';
-import { statementsOf } from './cursor.ts';
+import { BEGINS, query, type Login } from './client.ts';
+import { isComplete, statementsOf } from './script.ts';
 import { pgDump, withoutCopies } from './dump.ts';
 import type { Cell, Row } from './expression.ts';
 
@@ -10,6 +10,9 @@ interface Options extends Login {
   readonly file: string | undefined;
   readonly tuplesOnly: boolean;
   readonly aligned: boolean;
+  readonly singleTransaction: boolean;
+  /** `NAME=VALUE` */
+  readonly variables: readonly string[];
 }
 
 const LONG: Readonly<Record<string, string>> = {
@@ -20,13 +23,17 @@ const LONG: Readonly<Record<string, string>> = {
   '--no-align': '-A',
   '--port': '-p',
   '--quiet': '-q',
+  '--set': '-v',
+  '--single-transaction': '-1',
   '--tuples-only': '-t',
   '--username': '-U',
+  '--variable': '-v',
 };
 
 function readOptions(task: Task, argv: readonly string[] = task.argv): Options {
   const values = new Map<string, string>();
   const commands: string[] = [];
+  const variables: string[] = [];
   const operands: string[] = [];
   const words = argv.slice(1).flatMap((word) => {
     const [, name = '', value] = /^(--[\w-]+)(?:=([\s\S]*))?$/.exec(word) ?? [];
@@ -39,7 +46,8 @@ function readOptions(task: Task, argv: readonly string[] = task.argv): Options {
     else
       for (const letter of letters)
         if (letter === 'c') commands.push(words[++i] ?? '');
-        else values.set(letter, 'dfhpUvPF'.includes(letter) ? (words[++i] ?? '') : '');
+        else if (letter === 'v') variables.push(words[++i] ?? '');
+        else values.set(letter, 'dfhpUPF'.includes(letter) ? (words[++i] ?? '') : '');
   }
   // postgresql://user:password@host:port/database
   const target = values.get('d') ?? operands[0] ?? '';
@@ -61,6 +69,8 @@ function readOptions(task: Task, argv: readonly string[] = task.argv): Options {
     file: values.get('f'),
     tuplesOnly: values.has('t'),
     aligned: !values.has('A'),
+    singleTransaction: values.has('1'),
+    variables,
   };
 }
 
@@ -132,12 +142,42 @@ export const typeName = (type: string): string =>
 
 export const pgDumpClient = pgDump(readOptions, typeName);
 
+/** The database of `\c "shop";`. */
+export const databaseOf = (words: string): string => /[^\s"';]+/.exec(words)?.[0] ?? '';
+
+/** The statements of one `-c` form a transaction, unless they begin their own. An error ends them. */
+async function runTogether(
+  task: Task,
+  login: Login,
+  statements: readonly string[],
+  show: (sql: string) => Promise<number>,
+): Promise<number> {
+  const isOpen = (): boolean => login.link?.inTransaction === true;
+  const quietly = async (sql: string): Promise<number> => report(task, login, await query(task, login, sql));
+  let [code, isImplicit] = [0, false];
+  for (const sql of statements) {
+    isImplicit &&= isOpen();
+    if (!isOpen() && !BEGINS.test(sql)) [code, isImplicit] = [await quietly('BEGIN'), true];
+    if (isImplicit && BEGINS.test(sql)) {
+      isImplicit = false;
+      await task.print('BEGIN\n');
+    } else code ||= await show(sql);
+    if (code !== 0) break;
+  }
+  return (isImplicit && isOpen() ? await quietly('COMMIT') : 0) || code;
+}
+
 export const psql: Command = async (task) => {
   const options = readOptions(task);
-  let login: Login = options;
+  let login: Login = { ...options, link: {} };
   let left = false;
+  const variables = ['ON_ERROR_STOP=off', ...options.variables];
+  const isOn = (name: string): boolean =>
+    !/=(?:0|off|false|no)$/i.test(variables.findLast((one) => one.startsWith(`${name}=`)) ?? '');
 
   const show = async (sql: string, title = '', more: (row: Row) => Row = (row) => row, names?: readonly string[]) => {
+    if (!isOn('AUTOCOMMIT') && login.link?.inTransaction !== true && !BEGINS.test(sql))
+      await query(task, login, 'BEGIN');
     const answer = await query(task, login, sql);
     if (!('result' in answer)) return report(task, login, answer);
     const { columns, rows = [], tag } = answer.result;
@@ -167,10 +207,19 @@ export const psql: Command = async (task) => {
       ],
       ['Column', 'Type', 'Collation', 'Nullable', 'Default'],
     );
-  const meta = async ([command = '', argument = '']: readonly string[]): Promise<number> => {
+  const meta = async ([command = '', argument = '', ...more]: readonly string[]): Promise<number> => {
     switch (command) {
       case '\\q':
         left = true;
+        return 0;
+      case '\\set':
+        variables.push(`${argument}=${more.join('')}`);
+        return 0;
+      case '\\echo':
+        await task.print(`${[argument, ...more].join(' ')}\n`);
+        return 0;
+      case '\\restrict':
+      case '\\unrestrict':
         return 0;
       case '\\conninfo':
         await task.print(
@@ -207,11 +256,11 @@ export const psql: Command = async (task) => {
         );
       case '\\c':
       case '\\connect': {
-        const next = { ...login, database: argument };
+        const next = { ...login, link: {}, database: databaseOf(argument) };
         const code = await report(task, next, await query(task, next, ''));
         if (code !== 0) return code;
         login = next;
-        await task.print(`You are now connected to database "${argument}" as user "${login.user}".\n`);
+        await task.print(`You are now connected to database "${login.database}" as user "${login.user}".\n`);
         return 0;
       }
       default:
@@ -222,34 +271,46 @@ export const psql: Command = async (task) => {
   /** A script has statements, and lines with commands such as `\c shop`. */
   const run = async (text: string): Promise<number> => {
     let code = 0;
-    for (const part of withoutCopies(text).split(/^(\s*\\.*)$/m))
-      if (part.trim().startsWith('\\')) code = (await meta(part.trim().replace(/;$/, '').split(/\s+/))) || code;
-      else for (const sql of statementsOf(part)) code = (await show(sql)) || code;
+    for (const sql of statementsOf(withoutCopies(text), true)) {
+      code = (await (sql.startsWith('\\') ? meta(sql.replace(/;$/, '').split(/\s+/)) : show(sql))) || code;
+      if (code !== 0 && isOn('ON_ERROR_STOP')) return 3;
+      if (left) break;
+    }
     return code;
+  };
+  const runAll = async (script: string): Promise<number> => {
+    if (options.singleTransaction) await query(task, login, 'BEGIN');
+    let code = 0;
+    for (const command of options.commands) {
+      const statements = statementsOf(command, true);
+      const isGroup = statements.length > 1 && !statements.some((sql) => sql.startsWith('\\'));
+      code = (await (isGroup ? runTogether(task, login, statements, show) : run(command))) || code;
+      if (code !== 0 && isOn('ON_ERROR_STOP')) return 1;
+    }
+    code = (await run(script)) || code;
+    if (code === 3 || !options.singleTransaction) return code;
+    return (await report(task, login, await query(task, login, 'COMMIT'))) || code;
   };
 
   const first = await report(task, login, await query(task, login, ''));
   if (first !== 0) return first;
-  const scripts =
-    options.file === undefined ? options.commands : [...options.commands, task.fs.read(task.path(options.file))];
-  if (scripts.length > 0) {
-    let code = 0;
-    for (const script of scripts) code = (await run(script)) || code;
-    return code;
-  }
+  if (options.file !== undefined) return runAll(task.fs.read(task.path(options.file)));
+  if (options.commands.length > 0) return runAll('');
   if (task.tty) await task.print(`psql (${task.context.version ?? ''})\nType "help" for help.\n\n`);
   let pending = '';
   while (!left) {
-    if (task.tty) await task.print(`${login.database}${pending === '' ? '=' : '-'}# `);
+    if (task.tty)
+      await task.print(
+        `${login.database}${pending === '' ? '=' : '-'}${login.link?.inTransaction === true ? '*' : ''}# `,
+      );
     const line = await task.wait(task.stdin.readLine());
     if (line === undefined || /^\s*(?:exit|quit)\s*$/.test(line)) break;
     pending += line;
-    if (!task.tty || !/;\s*$|^\s*\\|^\s*$/.test(pending)) continue;
+    if (!task.tty || !isComplete(pending, true)) continue;
     await run(pending);
     pending = '';
   }
-  if (pending !== '') await run(pending);
-  return 0;
+  return (await runAll(pending)) === 3 ? 3 : 0;
 };
 
 /** `createdb NAME` and `dropdb NAME` */

@@ -5,10 +5,11 @@ import { runChild } from '../../../unix/commands/run-child.ts';
 import type { Task } from '../../../unix/task.ts';
 import { reach } from '../../common/client.ts';
 import { sync } from '../../common/server.ts';
-import type { Refusal } from './client.ts';
-import { SqlError } from './cursor.ts';
+import { printWarnings, type Link, type Refusal } from './client.ts';
+import { Connection, type Entry } from './connection.ts';
+import { refused, SqlError } from './cursor.ts';
 import { execute } from './engine.ts';
-import type { Result, Session, Store } from './store.ts';
+import type { Result, Store } from './store.ts';
 
 interface Settings {
   /** Keeps all statements that changed data. */
@@ -29,13 +30,20 @@ interface Settings {
   administer?(sql: string): Result | undefined;
 }
 
+/** The server does not learn that a client has left. It forgets the connection that was idle longest. */
+const MAX_CONNECTIONS = 100;
+
 /** A server whose data are the statements in its journal. */
 export class SqlServer {
   readonly store: Store;
   readonly #task: Task;
   readonly #settings: Settings;
   readonly #replicas = new Set<HttpStream>();
-  /** Number of statements in the journal. */
+  readonly #connections = new Map<string, Connection>();
+  #lastConnection = 0;
+  /** Lines of the journal that are not durable yet. */
+  readonly #unsynced: string[] = [];
+  /** Number of commits in the journal. */
   position = 0;
 
   constructor(task: Task, settings: Settings) {
@@ -69,12 +77,13 @@ export class SqlServer {
 
   /** A replica may already have the databases and users that an entry creates. */
   #redo(line: string): void {
-    const entry: { session: Session; sql: string } = JSON.parse(line);
-    try {
-      execute(this.store, entry.session, entry.sql);
-    } catch (error) {
-      if (!(error instanceof SqlError)) throw error;
-    }
+    const entries: Entry | Entry[] = JSON.parse(line);
+    for (const { session, sql } of [entries].flat())
+      try {
+        execute(this.store, session, sql);
+      } catch (error) {
+        if (!(error instanceof SqlError)) throw error;
+      }
   }
 
   /** Repeats a statement of another server. */
@@ -99,30 +108,62 @@ export class SqlServer {
     exchange.on({ closed: () => this.#replicas.delete(stream) });
   }
 
-  /** Runs a statement. Its changes are durable afterwards. */
-  async run(user: string, database: string, sql: string): Promise<Result> {
-    const { variables, version, administer } = this.#settings;
-    const session = { user, database, now: this.#task.env.now(), version };
-    const result = administer?.(sql) ?? execute(this.store, { ...session, ...(variables && { variables }) }, sql);
-    if (result.changed === undefined) return result;
-    const line = JSON.stringify({ session, sql });
-    this.#append(line);
-    await sync(this.#task);
-    await this.#settings.replicate?.(line);
+  /** A transaction is one line of the journal, so a crash or a replica never keeps a part of it. */
+  connect(): Connection {
+    return new Connection(this.store, (entries) => {
+      const line = JSON.stringify(entries);
+      this.#append(line);
+      this.#unsynced.push(line);
+    });
+  }
+
+  /** Runs a statement of the server's own setup. */
+  async run(user: string, database: string, sql: string, connection = this.connect()): Promise<Result> {
+    const result = await this.#run(user, database, sql, connection);
+    await printWarnings(this.#task, result);
     return result;
+  }
+
+  /** Committed changes are durable afterwards. In MySQL, even a statement that fails may commit. */
+  async #run(user: string, database: string, sql: string, connection: Connection): Promise<Result> {
+    const { variables, version, administer } = this.#settings;
+    const session = { user, database, now: this.#task.env.now(), version, ...(variables && { variables }) };
+    try {
+      return administer?.(sql) ?? connection.run(session, sql);
+    } finally {
+      for (const line of this.#unsynced.splice(0)) {
+        await sync(this.#task);
+        await this.#settings.replicate?.(line);
+      }
+    }
+  }
+
+  #keep(connection: Connection): Link {
+    if (!connection.hasState) return { id: '', inTransaction: false };
+    const id = `${this.#task.env.now()}-${++this.#lastConnection}`;
+    const [oldest = ''] = this.#connections.set(id, connection).keys();
+    if (this.#connections.size > MAX_CONNECTIONS) this.#connections.delete(oldest);
+    return { id, inTransaction: connection.inTransaction };
   }
 
   async answer(exchange: Exchange): Promise<void> {
     const { headers, path: database, body } = exchange.request;
+    const { user = '', password = '', connection: id = '' } = headers;
+    const connection = id === '' ? this.connect() : this.#connections.get(id);
+    this.#connections.delete(id);
     const reply = (answer: { result: Result } | { error: Refusal }): void =>
-      exchange.respond(200, JSON.stringify(answer));
-    const { user = '', password = '' } = headers;
+      exchange.respond(200, JSON.stringify({ ...answer, link: connection && this.#keep(connection) }));
     const ip = exchange.peer.replace(/:\d+$/, '');
     const error = this.#settings.refuse(this.store, { user, password, database, ip });
     if (error !== undefined) return reply({ error });
     if (exchange.request.method === 'BINLOG') return this.#feed(exchange);
     try {
-      reply({ result: body === '' ? { tag: '' } : await this.run(user, database, body) });
+      if (connection === undefined)
+        throw refused(
+          'connection to server was lost, with all uncommitted changes. Start the client again',
+          '2013 (HY000)',
+        );
+      reply({ result: body === '' ? { tag: '' } : await this.#run(user, database, body, connection) });
     } catch (failure) {
       if (failure instanceof LimitError) return reply({ error: { code: 'HY000', text: failure.message } });
       if (!(failure instanceof SqlError)) throw failure;

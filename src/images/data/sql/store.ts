@@ -4,9 +4,11 @@ import type { Table } from './table.ts';
 export interface User {
   password: string;
   /** Databases with all rights. `*` means every one. */
-  readonly granted: string[];
-  /** The clients that may log in to MySQL: `%` for all, `localhost`, or an address. */
+  granted: readonly string[];
+  /** The clients that may log in to MySQL: `%` for all, `localhost`, an address or a pattern. */
   hosts: readonly string[];
+  /** The hosts that have another password. */
+  passwords?: ReadonlyMap<string, string>;
 }
 
 export type Tables = Map<string, Table>;
@@ -19,6 +21,8 @@ export interface Store {
   readonly standard: boolean;
   /** `shop.items` names a database. In PostgreSQL it names a schema. */
   readonly namesDatabases: boolean;
+  /** Objects of which Kubarium keeps only kind and name: `VIEW totals`, `SCHEMA shop`. */
+  declared?: readonly string[];
 }
 
 export interface Session {
@@ -28,6 +32,10 @@ export interface Session {
   readonly database: string;
   /** The value of `@@name`. */
   readonly variables?: Readonly<Record<string, string>>;
+  /** The client has turned the checks of foreign keys off. */
+  readonly unchecked?: boolean;
+  /** A repeated INSERT uses the numbers of its first run. */
+  readonly firstNumber?: number | undefined;
 }
 
 export interface Result {
@@ -37,4 +45,6 @@ export interface Result {
   readonly changed?: number;
   readonly columns?: readonly string[];
   readonly rows?: readonly Row[];
+  readonly warnings?: readonly string[];
+  readonly firstNumber?: number;
 }

@@ -1,6 +1,6 @@
 import type { Row } from './expression.ts';
 import type { Session, Store } from './store.ts';
-import type { Table } from './table.ts';
+import { emptyTable, type Table } from './table.ts';
 
 /** Tables in which a server lists its databases, tables and users. */
 const TABLES: Readonly<
@@ -45,16 +45,14 @@ export function systemTable(store: Store, session: Session, name: string, qualif
   const [columns, rows] = find(`${place.toLowerCase()}.${plain}`) ?? (store.standard ? find(plain) : undefined) ?? [];
   if (columns === undefined || rows === undefined) return undefined;
   return {
+    ...emptyTable(name),
     columns: columns.map((column) => ({
       name: column,
       type: 'text',
       counts: false,
-      key: false,
-      unique: false,
       required: false,
       initial: null,
     })),
     rows: rows(store, session),
-    next: 1,
   };
 }

@@ -1,57 +1,69 @@
-import { stored, type Column } from './columns.ts';
 import { SqlError } from './cursor.ts';
-import { timestamp, type Cell, type Row } from './expression.ts';
+import type { Cell, Row } from './expression.ts';
+import type { Typed } from './types.ts';
+
+export interface Column extends Typed {
+  /** Takes the next number if a row has no value. */
+  readonly counts: boolean;
+  readonly required: boolean;
+  readonly initial: Cell;
+  /** A default that differs between rows. */
+  readonly computed?: 'CURRENT_TIMESTAMP' | 'CURRENT_DATE' | 'gen_random_uuid()' | undefined;
+}
+
+export interface ForeignKey {
+  readonly kind: 'FOREIGN KEY';
+  readonly name: string;
+  readonly columns: readonly string[];
+  readonly parent: string;
+  readonly targets: readonly string[];
+  readonly onDelete: string;
+  readonly onUpdate: string;
+}
+
+/** An `INDEX` has only a name. It changes no answer. */
+export type Constraint =
+  | { readonly kind: 'PRIMARY KEY' | 'UNIQUE' | 'INDEX'; readonly name: string; readonly columns: readonly string[] }
+  | { readonly kind: 'CHECK'; readonly name: string; readonly columns: readonly string[]; readonly text: string }
+  | ForeignKey;
 
 export interface Table {
-  readonly columns: readonly Column[];
+  name: string;
+  readonly schema?: string | undefined;
+  columns: readonly Column[];
+  constraints: readonly Constraint[];
   rows: readonly Row[];
-  next: number;
-  /** The names of its indexes. They change no answer. */
-  indexes?: readonly string[];
+  /** All transactions share this object, so a rollback gives no number back. */
+  counter: { next: number };
 }
 
-/** Adds rows: values by the position of their column. Adds none if one of them breaks a constraint. */
-export function insert(name: string, table: Table, added: readonly ReadonlyMap<number, Cell>[], now: number): void {
-  const rows = [...table.rows];
-  let { next } = table;
-  for (const values of added) {
-    const row = table.columns.map((column, i): Cell => {
-      const { counts, initial } = column;
-      const given = values.get(i);
-      if (counts && (given === undefined || given === null)) return next;
-      return stored(column, given === undefined ? (initial === 'now' ? timestamp(now) : initial) : given);
-    });
-    const counted = row[table.columns.findIndex((column) => column.counts)];
-    next = Math.max(next, Number(counted ?? 0) + 1);
-    check(name, table.columns, rows, row);
-    rows.push(row);
-  }
-  table.rows = rows;
-  table.next = next;
+export const emptyTable = (name: string): Table => ({
+  name,
+  columns: [],
+  constraints: [],
+  rows: [],
+  counter: { next: 1 },
+});
+
+export const isSame = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
+
+export function columnOf(table: Table | undefined, name: string): number {
+  const index = table?.columns.findIndex((column) => isSame(column.name, name)) ?? -1;
+  if (index < 0) throw new SqlError('no column', name);
+  return index;
 }
 
-/** Replaces the rows that match, or none if one of them breaks a constraint. Returns their number. */
-export function update(name: string, table: Table, matches: (row: Row) => boolean, change: (row: Row) => Row): number {
-  const rows = [...table.rows];
-  let changed = 0;
-  for (const [i, row] of table.rows.entries()) {
-    if (!matches(row)) continue;
-    const next = change(row).map((cell, at) => {
-      const column = table.columns[at];
-      return column === undefined ? cell : stored(column, cell);
-    });
-    check(name, table.columns, rows.toSpliced(i, 1), next);
-    rows[i] = next;
-    changed++;
-  }
-  table.rows = rows;
-  return changed;
-}
+export const primaryKeyOf = ({ constraints }: Table): readonly string[] =>
+  constraints.find(({ kind }) => kind === 'PRIMARY KEY')?.columns ?? [];
 
-function check(table: string, columns: readonly Column[], rows: readonly Row[], row: Row): void {
-  for (const [i, { name, required, key, unique }] of columns.entries()) {
-    if ((required || key) && row[i] === null) throw new SqlError('null value', name, table);
-    if ((key || unique) && row[i] !== null && rows.some((other) => String(other[i]) === String(row[i])))
-      throw new SqlError('duplicate key', String(row[i]), `${table}.${name}.${key ? 'primary' : 'unique'}`);
-  }
+/** A constraint as SQL. */
+export function definitionOf(constraint: Constraint, standard: boolean): string {
+  if (constraint.kind === 'CHECK') return `CHECK (${constraint.text})`;
+  const quoted = (name: string): string => (standard ? name : `\`${name}\``);
+  const listed = (names: readonly string[]): string => (names.length === 0 ? '' : ` (${names.map(quoted).join(', ')})`);
+  const start = constraint.kind + listed(constraint.columns);
+  if (constraint.kind !== 'FOREIGN KEY') return start;
+  const { parent, targets, onDelete, onUpdate } = constraint;
+  const actions = ` ON DELETE ${onDelete} ON UPDATE ${onUpdate}`.replace(/ ON \w+ NO ACTION/g, '');
+  return `${start} REFERENCES ${quoted(parent)}${listed(targets)}${actions}`;
 }

@@ -78,7 +78,7 @@ const throws = (task: Task): boolean => {
 
 export async function mysqli(task: Task, args: readonly Value[]): Promise<PhpObject> {
   const [host = '', user = '', password = '', database = '', port = ''] = args.map(toText);
-  const login: Login = { host: host || 'localhost', user, password, database, port: port || '3306' };
+  const login: Login = { link: {}, host: host || 'localhost', user, password, database, port: port || '3306' };
   const first = await run(task, login, '');
   const failed = isProblem(first) ? first.problem : null;
   if (failed !== null && throws(task)) throw new Thrown('mysqli_sql_exception', failed);
@@ -111,6 +111,7 @@ export async function pdo(task: Task, args: readonly Value[]): Promise<PhpObject
   const [, driver = '', rest = ''] = /^(\w+):(.*)$/.exec(source) ?? [];
   const parts = new Map(rest.split(';').map((part) => part.trim().split('=') as [string, string]));
   const login: Login = {
+    link: {},
     host: parts.get('host') ?? 'localhost',
     port: parts.get('port') ?? (driver === 'pgsql' ? '5432' : '3306'),
     database: parts.get('dbname') ?? '',
