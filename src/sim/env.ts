@@ -49,6 +49,9 @@ export type Program = (env: Env) => void;
 /** The programs of a worker by their name for `exec`. */
 export type ProgramTable = Readonly<Record<string, Program>>;
 
+/** A listener on this port of a pod gets the connections to every port that no process of the pod has opened. */
+export const ANY_PORT = -1;
+
 export type Cancel = () => void;
 
 /** The only interface between a process and its surroundings. Everything that a process does goes through it and is recorded. */

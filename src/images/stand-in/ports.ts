@@ -1,3 +1,4 @@
+import { ANY_PORT } from '../../sim/env.ts';
 import type { Task } from '../../unix/task.ts';
 
 /** Replaces `${NAME}` and `${NAME:-default}`. A default may contain variables itself. */
@@ -54,12 +55,14 @@ const DEFAULT_PORTS: ReadonlyMap<string, number> = new Map(
   }),
 );
 
-/** The stand-in's ports: those of the image, or else those that the pod declares. It never reads a program's source. */
+/** The stand-in's ports: those of the image, or else those that the pod declares, or else any. It never reads a program's source. */
 export function standInPorts(task: Task): readonly number[] {
-  const { imagePorts = '${PORT}', podPorts = [] } = task.context.workload ?? {};
+  const { imagePorts = '${PORT}', podPorts = [], hostNetwork } = task.context.workload ?? {};
   if (imagePorts === '-' || imagePorts === 'ends') return [];
   const known = portsOf(task, imagePorts);
   if (known.length > 0) return known;
   if (podPorts.length > 0) return [...new Set(podPorts)];
+  if (hostNetwork !== true) return [ANY_PORT];
+  // The other ports belong to the machine.
   return [task.argv.flatMap((word) => DEFAULT_PORTS.get(word) ?? [])[0] ?? 8080];
 }

@@ -1,6 +1,9 @@
 // The one program that replaces all programs that Kubarium does not run. It says so in its log and in every answer.
 import type { ImageContent } from '../../oci/catalogue.ts';
-import { SECOND } from '../../sim/env.ts';
+import { formatHttpDate } from '../../lib/time.ts';
+import { ANY_PORT, SECOND } from '../../sim/env.ts';
+import { serveHttp } from '../../sim/net/http-server.ts';
+import type { Handle } from '../../sim/net/http.ts';
 import { CURL_COMMANDS, getent } from '../../unix/commands/network.ts';
 import { sh } from '../../unix/shell/late.ts';
 import { lookUp, type Command, type CommandTable, type Task } from '../../unix/task.ts';
@@ -66,11 +69,36 @@ export const standIn: Command = async (task) => {
   await task.printError(`${notice}${ignored(task)}\n`);
   const [first, ...others] = ports;
   if (first === undefined) return untilSignalled(task);
+  if (first === ANY_PORT) return serveAnyPort(task, standInPage(task, notice));
   const listen = (port: number): Promise<number> =>
     webService({ port, routes: { '*': standInPage(task, notice) } })(task);
   for (const port of others) task.env.spawn(async () => void (await listen(port)));
   return listen(first);
 };
+
+/** One stand-in of a pod answers. The others wait for its end. */
+async function serveAnyPort(task: Task, page: string): Promise<number> {
+  const { env } = task;
+  const answer: Handle = ({ request, respond }) =>
+    respond(200, request.method === 'HEAD' ? '' : page, {
+      'content-type': 'text/plain; charset=utf-8',
+      date: formatHttpDate(env.now()),
+    });
+  let stop = (): void => {};
+  const listen = (): void => {
+    const server = serveHttp(env, `${env.ip}:${ANY_PORT}`, answer, {
+      protocol: 'pod',
+      error: () => (stop = env.after(5 * SECOND, listen)),
+    });
+    stop = () => server.close();
+  };
+  listen();
+  try {
+    return await untilSignalled(task);
+  } finally {
+    stop();
+  }
+}
 
 /** Words in the commands of exec probes, and the clients that such probes use. */
 const PROBE =
@@ -79,7 +107,7 @@ const PROBE =
 /** Exec probes of manifests pass while the stand-in listens. */
 async function probe(task: Task): Promise<number> {
   const [first] = task.context.tasks.values();
-  const [port] = first === undefined ? [] : standInPorts(first);
+  const [port] = first === undefined ? [] : standInPorts(first).filter((one) => one !== ANY_PORT);
   const failure = port === undefined ? undefined : await reach(task, 'localhost', port, 5 * SECOND);
   const result = port === undefined ? 'checks nothing' : `checks only port ${port}: ${failure?.text ?? 'open'}`;
   await task.printError(`${task.name}: ${NOT_RUN} A stand-in ${result}.\n`);

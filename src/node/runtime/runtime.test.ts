@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CriPaths, CriSocket, type ContainerConfig, type CriMethods } from '../../api/protocols/cri.ts';
-import { SECOND, type Env, type JsonObject, type Program } from '../../sim/env.ts';
+import { ANY_PORT, SECOND, type Env, type JsonObject, type Program } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import { createSim, type Sim } from '../../sim/testing.ts';
 import { registry } from '../../infrastructure/registry/registry.ts';
@@ -168,7 +168,7 @@ describe('containerd', () => {
     ['busybox', ['sleep', '999'], {}],
     ['nginx', [], { simulated: 'model' }],
     ['rancher/rancher', [], { simulated: 'stand-in', standInPorts: [80, 443] }],
-    ['golang', ['sh', '-c', 'sleep 1; go run .'], { simulated: 'stand-in', standInPorts: [8080] }],
+    ['golang', ['sh', '-c', 'sleep 1; go run .'], { simulated: 'stand-in', standInPorts: [ANY_PORT] }],
   ])('notes how it simulates %s', async (image, command, last) => {
     const sim = machine({ story: async (_env, call) => void (await start(call, image, command)) });
     await sim.runFor(SECOND);

@@ -1,4 +1,5 @@
 import { SECOND, type CloseReason, type Micros } from '../env.ts';
+import { splitAddress } from '../net/netfilter.ts';
 import { blockedAlong, listenKey, listenerAt, route, sendAlong, subjectOf, type Route } from './network.ts';
 import {
   certificateFor,
@@ -44,6 +45,8 @@ export function bind(world: World, process: Process, effect: Extract<Effect, { k
     };
     host.listeners.set(key, listener);
     process.listeners.set(id, listener);
+    if (host.podAddresses.has(process.ip))
+      host.podPorts.set(process.ip, (host.podPorts.get(process.ip) ?? new Set<number>()).add(splitAddress(key).port));
   }
 }
 

@@ -247,6 +247,7 @@ function setAddress(world: World, process: Process, { ip, owned, scope }: Extrac
   if (!host.podAddresses.delete(ip)) return;
   host.interfaces.delete(ip);
   host.interfaces.delete(`lo ${ip}`);
+  host.podPorts.delete(ip);
   if (world.addresses.get(ip) === host) world.addresses.delete(ip);
   for (const [key, listener] of [...host.listeners]) {
     if (!key.startsWith(`${ip}:`) && !key.startsWith(`${ip}|`)) continue;

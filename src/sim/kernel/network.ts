@@ -1,4 +1,4 @@
-import { LOOKAHEAD, MILLISECOND, NO_PACKETS, SECOND, type Micros } from '../env.ts';
+import { ANY_PORT, LOOKAHEAD, MILLISECOND, NO_PACKETS, SECOND, type Micros } from '../env.ts';
 import { isLoopback, isOwn, isRouted, nextHop } from './routes.ts';
 import type { Blocked, Hop, Host, LatencyTable, LinkFault, Listener, Process, World } from './world.ts';
 import { splitAddress, traverse, type NatContext, type NatPacket, type Verdict } from '../net/netfilter.ts';
@@ -238,8 +238,11 @@ export function listenKey(host: Host, processIp: string, address: string): strin
 
 /** The listener at the end of a route. */
 export function listenerAt(route: Extract<Route, { kind: 'path' }>, address: string): Listener | undefined {
-  const { listeners } = route.host;
-  return address.startsWith('unix:') ? listeners.get(address) : boundAt(listeners, route);
+  const { listeners, podPorts } = route.host;
+  if (address.startsWith('unix:')) return listeners.get(address);
+  const bound = boundAt(listeners, route);
+  if (bound !== undefined || podPorts.get(route.ip)?.has(route.port) !== false) return bound;
+  return listeners.get(`${route.ip}:${ANY_PORT}`);
 }
 
 /** What is bound at the end of a route. A loopback address reaches everything in its own namespace. */

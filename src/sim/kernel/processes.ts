@@ -52,6 +52,7 @@ export function createHost(spec: HostSpec, index: number): Host {
     processes: new Map(),
     podAddresses: new Set(),
     listeners: new Map(),
+    podPorts: new Map(),
     sockets: new Map(),
     orphans: new Map(),
     tables: {},
@@ -111,6 +112,7 @@ export function powerOff(world: World, host: Host): void {
   for (const ip of host.podAddresses) world.addresses.delete(ip);
   host.podAddresses.clear();
   host.listeners.clear();
+  host.podPorts.clear();
   host.sockets.clear();
   forgetFlows(world, host);
   host.orphans.clear();

@@ -111,6 +111,8 @@ export interface Host {
   readonly podAddresses: Set<string>;
   /** Listeners by `ip:port`, `0.0.0.0:port`, `ip|127.0.0.1:port` or `unix:path`. */
   readonly listeners: Map<string, Listener>;
+  /** The ports that each pod's address has ever had open. A stand-in must not answer for a container that has crashed. */
+  readonly podPorts: Map<string, Set<number>>;
   /** UDP sockets by the same keys. */
   readonly sockets: Map<string, DatagramSocket>;
   /** Children of ended processes, by the parent's name. */

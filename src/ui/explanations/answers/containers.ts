@@ -1,4 +1,5 @@
 import type { Pod } from '../../../api/types.gen.ts';
+import { ANY_PORT } from '../../../sim/env.ts';
 import type { ContainerState, World } from '../../stores/world.ts';
 import { listed } from '../../selectors/words.ts';
 
@@ -20,7 +21,9 @@ export function simulationOf({ sandboxes }: World, uid: string, pod?: Partial<Po
     const image = specs.find((spec) => spec.name === name)?.image ?? 'this program';
     if (simulated === 'model')
       return [`${which}Kubarium runs a model of ${image}. It imitates only a part of the real program.`];
-    const ports = `${standInPorts.length === 1 ? 'port' : 'ports'} ${listed(standInPorts.map(String))}`;
+    const ports = standInPorts.includes(ANY_PORT)
+      ? 'any port'
+      : `${standInPorts.length === 1 ? 'port' : 'ports'} ${listed(standInPorts.map(String))}`;
     const does = standInPorts.length === 0 ? 'takes its place and answers on no port' : `answers on ${ports}`;
     return [`${which}Kubarium does not run this program. A stand-in ${does}.`];
   });
