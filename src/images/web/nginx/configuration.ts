@@ -4,6 +4,7 @@ import { regexpOf, type Regexp } from '../../../lib/regexp.ts';
 import type { FileSystem } from '../../../unix/file-system.ts';
 import { ConfigurationError, readConfiguration, type Directive } from './directives.ts';
 import { resolverHosts } from './resolver.ts';
+import { warningsOf } from './warnings.ts';
 
 export interface Listener {
   /** Undefined: all addresses. */
@@ -35,6 +36,7 @@ export interface Configuration {
   readonly formats: ReadonlyMap<string, string>;
   /** Names of hosts, and where nginx needs them. It looks them up at its start only. */
   readonly hosts: ReadonlyMap<string, string>;
+  readonly warnings: readonly string[];
 }
 
 const COMBINED =
@@ -44,7 +46,8 @@ export const named = (directives: readonly Directive[], name: string): readonly 
   directives.filter((directive) => directive.name === name);
 
 export function load(fs: FileSystem, path: string): Configuration {
-  const http = named(readConfiguration(fs, path), 'http').flatMap(({ block = [] }) => block);
+  const all = readConfiguration(fs, path);
+  const http = named(all, 'http').flatMap(({ block = [] }) => block);
   const upstreams = new Map(
     named(http, 'upstream').map(({ words: [name = ''], block = [], place }) => {
       const servers = named(block, 'server').filter(({ words }) => !words.includes('down'));
@@ -66,6 +69,7 @@ export function load(fs: FileSystem, path: string): Configuration {
       }),
     ]),
     hosts: hostsOf(http, upstreams),
+    warnings: warningsOf(all),
   };
 }
 

@@ -3,6 +3,7 @@ import { deeper } from '../../../lib/limits.ts';
 import { Glob } from '../../../lib/glob.ts';
 import { memoize } from '../../../lib/memoize.ts';
 import { resolvePath, type FileSystem } from '../../../unix/file-system.ts';
+import { USAGES } from './directive-table.ts';
 
 export interface Directive {
   readonly name: string;
@@ -45,37 +46,15 @@ const tokensOf = memoize((text): readonly Token[] => {
   return found;
 }, 50);
 
-/** Blocks, and the blocks in which they may stand. */
-const BLOCKS: Readonly<Record<string, string>> = {
-  events: 'main',
-  http: 'main',
-  stream: 'main',
-  mail: 'main',
-  upstream: 'http stream',
-  server: 'http stream mail upstream',
-  location: 'server location',
-  if: 'server location',
-  limit_except: 'location',
-  map: 'http stream',
-  geo: 'http stream',
-  split_clients: 'http stream',
-  types: 'http server location',
-};
-const PLACES: Readonly<Record<string, string>> = {
-  ...BLOCKS,
-  listen: 'server',
-  server_name: 'server',
-  proxy_pass: 'server location if limit_except',
-  worker_connections: 'events',
-  root: 'http server location if',
-  return: 'server location if',
-};
 /** Their lines are values, not directives. */
-const TABLES = new Set(['types', 'map', 'geo', 'split_clients']);
+export const TABLES = new Set(['types', 'map', 'geo', 'split_clients', 'charset_map', 'acme_issuer', 'otel_exporter']);
 
-/** Families of directives of the usual modules. Others are unknown. */
-const KNOWN =
-  /^(?:(?:absolute|accept|access|add|addition|aio|allow|ancient|auth|auto|charset|chunked|client|connection|create|dav|debug|default|directio|empty|error|fastcgi|geoip|grpc|gunzip|gzip|hash|http2|http3|if|ignore|image|internal|ip|js|keepalive|large|least|limit|lingering|load|lock|log|master|max|memcached|merge|min|mirror|modern|msie|multi|open|output|override|pcre|perl|port|post|postpone|preread|proxy|quic|random|read|real|recursive|referer|request|reset|resolver|rewrite|satisfy|scgi|secure|send|sendfile|server|set|slice|source|ssi|ssl|stub|sub|subrequest|tcp|thread|timer|try|underscores|uninitialized|userid|uwsgi|valid|variables|worker|working|xslt|zone)_\w+|alias|allow|autoindex|break|charset|daemon|deny|env|etag|events|expires|flv|geo|http|http2|http3|if|include|index|internal|keepalive|listen|location|mail|map|mirror|mp4|ntlm|perl|pid|protocol|random|resolver|return|rewrite|root|satisfy|sendfile|server|set|slice|split_clients|ssi|state|sticky|stream|stub_status|types|upstream|user|zone)$/;
+/** The images have these modules from other projects. Kubarium knows only the prefixes of their directives. */
+const FOREIGN = /^(?:acme|js|otel)_/;
+
+/** The context inside a block, as the table names it. */
+const contextOf = (name: string, parent: string): string =>
+  name === 'if' || (!TABLES.has(name) && (parent === 'stream' || parent === 'mail')) ? `${parent}/${name}` : name;
 
 /** The directives of a file and of the files that it includes. */
 export function readConfiguration(fs: FileSystem, path: string): readonly Directive[] {
@@ -106,11 +85,11 @@ function readFile(fs: FileSystem, path: string, context: string, place?: string)
       if (text === '}' && name === undefined && !isOuter) return found;
       if (name === undefined || text === '}') throw new ConfigurationError(`unexpected "${text}" in ${at}`);
       const hasBlock = text === '{';
-      check(name, hasBlock, parent, at);
+      check(name, rest, hasBlock, parent, at);
       words = [];
       if (hasBlock) {
         index++;
-        found.push({ name, words: rest, place: at, block: deeper(() => readBlock(name, false)) });
+        found.push({ name, words: rest, place: at, block: deeper(() => readBlock(contextOf(name, parent), false)) });
       } else if (name === 'include' && !TABLES.has(parent))
         found.push(...deeper(() => included(fs, rest[0] ?? '', parent, at)));
       else found.push({ name, words: rest, place: at });
@@ -123,15 +102,21 @@ function readFile(fs: FileSystem, path: string, context: string, place?: string)
   return readBlock(context, true);
 }
 
-function check(name: string, hasBlock: boolean, parent: string, at: string): void {
-  if (TABLES.has(parent)) return;
-  if (!KNOWN.test(name)) throw new ConfigurationError(`unknown directive "${name}" in ${at}`);
-  const places = PLACES[name];
-  if (places !== undefined && !places.split(' ').includes(parent))
-    throw new ConfigurationError(`"${name}" directive is not allowed here in ${at}`);
-  const wantsBlock = BLOCKS[name] !== undefined && parent !== 'upstream';
+function check(name: string, words: readonly string[], hasBlock: boolean, parent: string, at: string): void {
+  if (TABLES.has(parent) || FOREIGN.test(name)) return;
+  const usages = USAGES.get(name);
+  if (usages === undefined) throw new ConfigurationError(`unknown directive "${name}" in ${at}`);
+  const usage = usages.find(({ contexts }) => contexts.includes(parent) || contexts.includes('any'));
+  if (usage === undefined) throw new ConfigurationError(`"${name}" directive is not allowed here in ${at}`);
+  const wantsBlock = usage.hasBlock;
   if (hasBlock && !wantsBlock) throw new ConfigurationError(`directive "${name}" is not terminated by ";" in ${at}`);
   if (!hasBlock && wantsBlock) throw new ConfigurationError(`directive "${name}" has no opening "{" in ${at}`);
+  if (words.length < usage.least || words.length > usage.most)
+    throw new ConfigurationError(`invalid number of arguments in "${name}" directive in ${at}`);
+  if (usage.isFlag && !/^(?:on|off)$/i.test(words[0] ?? ''))
+    throw new ConfigurationError(
+      `invalid value "${words[0]}" in "${name}" directive, it must be "on" or "off" in ${at}`,
+    );
 }
 
 /** `*` stands for any name in a folder. Without it, the file must exist. */

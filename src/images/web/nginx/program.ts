@@ -5,56 +5,15 @@ import type { Credentials } from '../../../sim/env.ts';
 import { serveHttp } from '../../../sim/net/http-server.ts';
 import type { HttpServer } from '../../../sim/net/http.ts';
 import { findHost } from '../../../unix/commands/find-host.ts';
-import { resolverOf } from '../../../unix/commands/name-lookup.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { answerSafely, execInPlace } from '../../common/server.ts';
 import { answer, nameOf, settings, type Server } from './answer.ts';
 import { load, named, type Configuration, type Listener } from './configuration.ts';
 import { ConfigurationError } from './directives.ts';
-import { DEFAULT_CONF, FILES, MAIN_CONF } from './files.ts';
+import { entrypoint, HOOK_COMMANDS, HOOK_FILES } from './entrypoint.ts';
+import { FILES, MAIN_CONF } from './files.ts';
 import { Visit } from './visit.ts';
-
-const TEMPLATES = '/etc/nginx/templates';
-
-const entrypoint: Command = async (task) => {
-  const { argv, fs } = task;
-  if (argv[1] !== 'nginx') return execInPlace(task, argv.slice(1));
-  const say = (text: string): Promise<void> => task.print(`/docker-entrypoint.sh: ${text}\n`);
-  const launch = (script: string): Promise<void> => say(`Launching /docker-entrypoint.d/${script}`);
-  await say('/docker-entrypoint.d/ is not empty, will attempt to perform configuration');
-  await say('Looking for shell scripts in /docker-entrypoint.d/');
-  const listen = '10-listen-on-ipv6-by-default.sh';
-  await launch(listen);
-  for (const text of aboutDefaultConf(task)) await task.print(`${listen}: info: ${text}\n`);
-  await say('Sourcing /docker-entrypoint.d/15-local-resolvers.envsh');
-  if (task.vars.get('NGINX_ENTRYPOINT_LOCAL_RESOLVERS'))
-    task.vars.set('NGINX_LOCAL_RESOLVERS', resolverOf(task).servers.join(' '));
-  const substitute = '20-envsubst-on-templates.sh';
-  await launch(substitute);
-  for (const name of fs.kind(TEMPLATES) === 'directory' ? fs.list(TEMPLATES) : []) {
-    if (!name.endsWith('.template')) continue;
-    const [from, to] = [`${TEMPLATES}/${name}`, `/etc/nginx/conf.d/${name.replace(/\.template$/, '')}`];
-    await task.print(`${substitute}: Running envsubst on ${from} to ${to}\n`);
-    const text = fs.read(from).replace(/\$\{(\w+)\}|\$(\w+)/g, (whole, braced?: string, bare?: string) => {
-      return task.vars.get(braced ?? bare ?? '') ?? whole;
-    });
-    fs.write(to, text);
-  }
-  await launch('30-tune-worker-processes.sh');
-  await say('Configuration complete; ready for start up');
-  return execInPlace(task, argv.slice(1));
-};
-
-/** The first script adds a line to the packaged file only. */
-function aboutDefaultConf({ fs }: Task): readonly string[] {
-  if (fs.kind(DEFAULT_CONF) !== 'file') return [`${DEFAULT_CONF} is not a file or does not exist`];
-  const isMounted = fs.mounts.some(({ containerPath, readonly }) => readonly && DEFAULT_CONF.startsWith(containerPath));
-  if (isMounted) return [`can not modify ${DEFAULT_CONF} (read-only file system?)`];
-  const checked = `Getting the checksum of ${DEFAULT_CONF}`;
-  if (fs.read(DEFAULT_CONF) === FILES[DEFAULT_CONF]) return [checked, `Enabled listen on IPv6 in ${DEFAULT_CONF}`];
-  return [checked, `${DEFAULT_CONF} differs from the packaged version`];
-}
 
 const two = (n: number): string => String(n).padStart(2, '0');
 
@@ -103,6 +62,11 @@ type Prepared = Pick<Server, 'configuration' | 'hosts'>;
 /** nginx starts only if it finds every host of its configuration. */
 async function prepare(task: Task, path: string): Promise<Prepared> {
   const configuration = load(task.fs, path);
+  const [ssl] = named([...configuration.http, ...configuration.servers.flatMap(({ directives }) => directives)], 'ssl');
+  // Version 1.25 removed this directive.
+  if (ssl !== undefined && Number((task.context.version ?? '').split('.')[1]) >= 25)
+    throw new ConfigurationError(`unknown directive "ssl" in ${ssl.place}`);
+  for (const warning of configuration.warnings) await task.printError(`nginx: [warn] ${warning}\n`);
   const hosts = new Map<string, string>();
   for (const [host, place] of configuration.hosts) {
     const ip = host === 'unix' ? '' : await findHost(task, host);
@@ -317,9 +281,11 @@ export const content: ImageContent = {
   account: 'nginx:101',
   commands: {
     ...DEBIAN_COMMANDS,
+    ...HOOK_COMMANDS,
     '/docker-entrypoint.sh': entrypoint,
     '/home/auto-reload-nginx.sh': (task) => execInPlace(task, ['nginx']),
     nginx,
+    'nginx-debug': nginx,
   },
-  files: FILES,
+  files: { ...FILES, ...HOOK_FILES },
 };
