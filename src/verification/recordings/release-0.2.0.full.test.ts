@@ -29,7 +29,7 @@ it('a recording tells its story, and its link and its autosave have the same inp
   expect(FILE.story?.commands.map(({ status }) => status)).toEqual(Array(9).fill(0));
   expect((await replay(FILE)).message).toMatch(/tells the same story\.$/);
   const autosave = parseSavedRun(JSON.parse(textOf('autosave.json')));
-  expect([LINK.inputs, autosave?.recording?.inputs]).toEqual([FILE.inputs, FILE.inputs]);
+  expect([LINK, autosave?.recording]).toMatchObject([{ inputs: FILE.inputs }, { inputs: FILE.inputs }]);
   expect(new Map(autosave?.files).get('note.txt')).toBe('Grüße\n');
 });
 
