@@ -142,7 +142,7 @@ class EventLoop implements NodeProcess, EngineUser {
     }
   }
 
-  async #handle({ turn, cause, due, spins }: Waiting): Promise<void> {
+  async #handle({ turn, cause, due, spins, onStart }: Waiting): Promise<void> {
     const { task } = this;
     const early = due - task.env.uptime() - this.#owed;
     if (early > 0) await task.sleep(Math.max(early, LOOKAHEAD));
@@ -150,6 +150,7 @@ class EventLoop implements NodeProcess, EngineUser {
     while (task.env.uptime() - Number(task.env.disk.read(LONG_TURN_FILE)) < LOOKAHEAD) await task.sleep(LOOKAHEAD);
     task.checkAlive();
     this.#unfinished--;
+    onStart?.();
     this.spins = spins;
     const { took, end } = task.env.because(cause, () => this.#turn(turn));
     // The container may be killed while the time passes.

@@ -7,6 +7,8 @@ export interface Timing {
   readonly due: Micros;
   /** The length of the chain of immediates and short timers that leads to the task. */
   readonly spins: number;
+  /** Runs when the task leaves the queue. */
+  readonly onStart?: () => void;
 }
 
 /** A running `node`, as the functions that its guest calls see it. */
@@ -23,6 +25,8 @@ export interface NodeProcess {
   defer(action: () => void): void;
   /** Counts work of the host as steps of the present turn. */
   charge(steps: number): void;
+  /** Ends the process if it has passed a limit. */
+  check(): void;
   onExit(cleanup: () => void): void;
   print(stream: 'stdout' | 'stderr', text: string): void;
   /** The time that the code has computed, but not waited for yet. */

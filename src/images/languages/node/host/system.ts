@@ -12,7 +12,8 @@ const TIMER_GRAIN = 20 * MILLISECOND;
 
 function timerCalls(process: NodeProcess): Pick<SystemCalls, 'startTimer' | 'stopTimer'> {
   const { env } = process.task;
-  const timers = new Map<number, () => void>();
+  /** A timer counts until its callback starts, also while it waits for a busy process. */
+  const timers = new Map<number, (() => void) | undefined>();
   const stopTimer = (handle: number): void => {
     timers.get(handle)?.();
     timers.delete(handle);
@@ -25,15 +26,18 @@ function timerCalls(process: NodeProcess): Pick<SystemCalls, 'startTimer' | 'sto
       const delay = Math.floor(Number(milliseconds) * MILLISECOND);
       const spins = delay > MILLISECOND ? 0 : process.spins + 1;
       if (spins > MAX_SPINS) throw new LimitError(`${MAX_SPINS} immediates or timers of 1 ms in a row`);
-      if (!(delay > 0)) return process.emit(handle, null, { due: 0, spins });
+      // Only a chain of immediates can multiply. The limit of waiting events bounds its first links.
+      if (!(delay > 0) && spins === 1) return process.emit(handle, null, { due: 0, spins });
       if (timers.size >= MAX_TIMERS) throw new LimitError(`${MAX_TIMERS} timers of a process`);
+      const fire = (due: number): void => {
+        timers.set(handle, undefined);
+        process.emit(handle, null, { due, spins, onStart: () => timers.delete(handle) });
+      };
+      if (!(delay > 0)) return fire(0);
       const ahead = process.ahead();
       const due = env.uptime() + ahead + delay;
-      const fire = (): void => {
-        timers.delete(handle);
-        process.emit(handle, null, { due, spins });
-      };
-      timers.set(handle, env.after(ahead - (ahead % TIMER_GRAIN) + delay, fire));
+      const cancel = env.after(ahead - (ahead % TIMER_GRAIN) + delay, () => fire(due));
+      timers.set(handle, cancel);
     },
   };
 }
