@@ -17,6 +17,9 @@ describe('a limit ends a program', () => {
     ['one call of a built-in function', 'Array.prototype.includes.call({ length: 2 ** 53 - 1 }, 1)'],
     ['copies of memory', 'const a = new Uint8Array(2 ** 16); for (;;) a.fill(1)'],
     ['a file that a program requires', 'try { require("./spin") } catch {} finally { console.log("never") }'],
+    ['PBKDF2', 'require("crypto").pbkdf2("a", "b", 2e9, 64, "sha512", () => {})'],
+    ['scrypt', 'require("crypto").scryptSync("a", "b", 64, { p: 9999 })'],
+    ['random bytes', 'require("crypto").randomBytes(2e9)'],
     ['writes', 'const { writeFileSync } = require("fs"); for (;;) writeFileSync("f", "x".repeat(1000))'],
     [
       'the size of a large file',
@@ -46,6 +49,12 @@ describe('a limit ends a program', () => {
   ])('%s', async (source, limit) => {
     expect(await runNode(source)).toMatchObject({ code: 1, stderr: expect.stringContaining(limit) });
   });
+});
+
+it.each(['setTimeout', 'setImmediate'])('%s counts as a timer until its callback starts', async (start) => {
+  const source = `let n = 0; function f() { console.log(++n); for (let i = 0; i < 4000; i++) ${start}(f) } setImmediate(f)`;
+  const stderr = "node: Kubarium's limit of 10000 timers of a process is exceeded\n";
+  expect(await runNode(source)).toEqual({ code: 1, stdout: '1\n2\n3\n', stderr });
 });
 
 it('many short chains of immediates pass no limit', async () => {
@@ -126,7 +135,7 @@ describe('the program sees only the simulation', () => {
     const first = await runNode(source).finally(() =>
       before === undefined ? delete process.env['TZ'] : (process.env['TZ'] = before),
     );
-    expect(first.stdout).toMatch(/^Thu Jan 01 1970 00:00:00 GMT\+0000 1593561600000 0\.\d+\n100 100\n$/);
+    expect(first.stdout).toMatch(/^Thu Jan 01 1970 00:00:00 GMT\+0000 \(.*\) 1593561600000 0\.\d+\n100 100\n$/);
     expect(await runNode(source)).toEqual(first);
     const [a, b] = await runContainers([nodeContainer(source), nodeContainer(source)]);
     expect(a?.stdout).not.toBe(b?.stdout);
@@ -159,7 +168,7 @@ describe('the program sees only the simulation', () => {
   });
 
   it('names its modules when a program asks for another', async () => {
-    for (const source of ['require("child_process")', 'import "node:crypto"']) {
+    for (const source of ['require("child_process")', 'import "node:zlib"']) {
       const { code, stderr } = await runNode(source);
       expect(code).toBe(1);
       expect(stderr).toMatch(/Cannot find module '[\w:]+'. Kubarium's node has these modules: buffer, .*fs\/promises/);

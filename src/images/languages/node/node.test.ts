@@ -1,6 +1,6 @@
 // The same programs run in QuickJS and in the Node that runs the tests.
 import { describe, expect, it } from 'vitest';
-import { realNode, runNode, type NodeRun } from './run-node.testing.ts';
+import { nodeContainer, realNode, runContainers, runNode, type NodeRun } from './run-node.testing.ts';
 
 type Case = readonly [title: string, source: string, run?: NodeRun];
 
@@ -171,6 +171,104 @@ const CASES: readonly Case[] = [
       writeSync(1, bytes, { offset: 3 })].join())`,
   ],
   [
+    'crypto hashes and derives keys',
+    `const c = require('crypto'); ${ATTEMPT}
+    for (const name of ['md5', 'SHA1', 'sha224', 'sha-256', 'sha384', 'RSA-SHA512'])
+      console.log(c.createHash(name).update('ä').copy().update('ff', 'hex').update(new Uint16Array([258])).digest('base64url'),
+        c.createHash(name).digest(), ['', 'k'.repeat(100)].map((key) => c.createHmac(name, key).update('a').digest('hex')));
+    const done = c.createHash('md5'); done.digest();
+    for (const f of [() => done.digest(), () => c.createHash('md5').update(1), () => c.pbkdf2Sync('p', '', 9, 70, 'sha512'),
+      () => c.pbkdf2Sync('p', 's', 0, 1, 'sha1'), () => c.scryptSync('p', 's', 8, { N: 3 }), () => c.randomInt(3, 3),
+      ...['a', 'b', 'ab'].map((text) => () => c.timingSafeEqual(Buffer.from('a'), Buffer.from(text)))]) attempt(f);
+    require('util').promisify(c.scrypt)('p', 's', 16, { N: 64 }).then(async (key) =>
+      console.log(key, Buffer.from(await crypto.subtle.digest('SHA-256', key))));`,
+  ],
+  [
+    'crypto gives random values',
+    `const c = require('node:crypto'), uuid = /^[0-9a-f]{8}-.{4}-4.{3}-[89ab].{3}-.{12}$/;
+    console.log(c.randomUUID().length, uuid.test(crypto.randomUUID()), c.randomBytes(0), c.webcrypto === crypto,
+      new Set(Array.from({ length: 99 }, () => c.randomInt(-1, 2)).sort()), crypto.getRandomValues(new Uint32Array(3)).map(Boolean),
+      c.randomFillSync(new Uint32Array(3), 1, 1).map(Boolean)); c.randomBytes(5, (e, bytes) => console.log(e, bytes.length));`,
+  ],
+  ['-p has the module crypto as a global', '', { argv: ['node', '-p', 'crypto.randomBytes(3).length'] }],
+  [
+    'crypto encrypts with AES',
+    `const c = require('crypto'), iv = Buffer.alloc(16, 7); ${ATTEMPT}
+    for (const mode of ['cbc', 'ctr', 'gcm']) for (const text of ['', 'sixteen letters!', 'aä€'.repeat(9)]) {
+      const name = 'aes-256-' + mode, cipher = c.createCipheriv(name, 'k'.repeat(32), iv);
+      if (mode === 'gcm') cipher.setAAD(iv);
+      const parts = [cipher.update(text, 'utf8', 'base64'), cipher.update(text, 'utf8', 'base64'), cipher.final('base64')];
+      console.log(parts.join(), mode === 'gcm' && cipher.getAuthTag());
+      for (const key of 'kx') attempt(() => { const d = c.createDecipheriv(name, key.repeat(32), iv);
+        if (mode === 'gcm') d.setAAD(iv).setAuthTag(cipher.getAuthTag());
+        return parts.map((part) => d.update(part, 'base64', 'utf8')).join('') + d.final('utf8') }) }
+    attempt(() => c.createCipheriv('aes128', 'k', iv)); attempt(() => c.createCipheriv('aes128', iv, 'i'));`,
+  ],
+  [
+    'readline asks and reads lines',
+    `const readline = require('readline'), out = process.stdout, rl = readline.createInterface(process.stdin, out); ${ATTEMPT}
+    rl.question('Name? ', (a) => rl.question('Age? ', (b) => console.log(a, b)));
+    rl.on('line', (line) => { console.log([line]); rl.prompt() }).on('close', () => attempt(() => rl.question('', () => {})));
+    readline.cursorTo(out, 0); readline.cursorTo(out, 1, 2); readline.clearLine(out, 0); readline.moveCursor(out, -1, 2);`,
+    { stdin: 'a\r\nb\n\nc\rd' },
+  ],
+  [
+    'readline/promises reads stdin and streams of files',
+    String.raw`import { createInterface } from 'node:readline/promises'; import fs from 'fs'; import { once } from 'events';
+    const rl = createInterface({ input: process.stdin, output: process.stdout });
+    await rl.question('', { signal: AbortSignal.abort() }).catch((e) => console.log(e.code));
+    console.log(await rl.question('? ')); rl.close();
+    const file = fs.createWriteStream('a'); file.write('ä€\r\n'); await once(file.end(Buffer.from('\nlast')), 'finish');
+    await once(fs.createReadStream('a', { start: 2, end: 4 }).pipe(fs.createWriteStream('a', { flags: 'a' })), 'close');
+    for await (const text of fs.createReadStream('a', 'utf8')) console.log([text]);
+    for (const name of ['a', 'no']) try {
+      for await (const line of createInterface({ input: fs.createReadStream(name, { highWaterMark: 1 }), crlfDelay: Infinity }))
+        console.log([line]) } catch (e) { console.log(e.message) }`,
+    { stdin: 'a\n', files: { 'package.json': '{"type": "module"}' } },
+  ],
+  [
+    'stdin loses nothing in a pause',
+    `process.stdin.resume().pause(); setTimeout(() => process.stdin.on('data', console.log).resume(), 20)`,
+    { stdin: 'a' },
+  ],
+  [
+    'dates and numbers follow their locale',
+    `const d = new Date('2026-07-05T03:04:05Z'), two = '2-digit'; ${ATTEMPT}
+    for (const l of [undefined, 'en-GB', 'de', 'fi-FI', 'fr-FR', ['sv-SE']]) {
+      console.log(d.toLocaleDateString(l), d.toLocaleString(l, { timeZone: 'America/New_York' }), [1e3, 10n ** 20n].toLocaleString(l),
+        d.toLocaleTimeString(l, { hour: two, minute: two }), (0.256).toLocaleString(l, { style: 'percent' }),
+        [1.005, -1234.5, 1e-7].map(Intl.NumberFormat(l, { style: 'currency', currency: 'EUR' }).format).join()) }
+    for (const options of [{ dateStyle: 'full', timeStyle: 'long' }, { month: 'short', day: two }, { weekday: 'long' }, { timeZone: 'Mars' }])
+      attempt(() => new Intl.DateTimeFormat('en-US', options).format(d));
+    console.log(new Date(0).toLocaleTimeString('en-GB', { timeZone: 'Asia/Tokyo' }), String(d), new Date(NaN).toLocaleString());`,
+  ],
+  [
+    'Date follows TZ and LANG',
+    `for (const d of [new Date(2026, 2, 29, 2, 30), new Date(2026, 2, 29, 3, 30), new Date(2026, 2, 29, 4), new Date(2026, 9, 25, 3, 30),
+      ...['2026-07-01', '2026-07-01T00:00', '2026-07-01T23:00Z', '2026-07-01 10:00:00-02:00', 'Jan 5 2026', 'no'].map((t) => new Date(t))])
+      console.log(d, d.getHours(), d.getDay(), d.getTimezoneOffset(), d.toLocaleString(), String(d).slice(0, 33), Date.parse(d), d.setMonth(5));
+    process.env.TZ = 'Asia/Tokyo'; class Mine extends Date {}
+    console.log(+new Mine(2026, 0), new Mine() instanceof Date, Intl.DateTimeFormat().resolvedOptions().timeZone);`,
+    { vars: { TZ: 'Europe/Helsinki', LANG: 'de_DE.UTF-8' } },
+  ],
+  [
+    'texts and careless comparisons sort as in V8',
+    `const words = 'b C a A ä á ab a-b a_b pod10 pod9 pod09 Z'.split(' ');
+    for (const options of [undefined, { numeric: true }, { sensitivity: 'base' }, { caseFirst: 'upper' }])
+      console.log(...words.toSorted((a, b) => a.localeCompare(b, undefined, options)));
+    for (const f of [Intl.Collator().compare, (a, b) => a > b, () => -1, (a, b) => a.length > b.length ? 1 : -1])
+      console.log(...[...words].sort(f), [].sort(f), ['a'].sort(f));`,
+  ],
+  [
+    'rare arguments and properties have their effect',
+    `const b = Buffer.from('abca'); ${ATTEMPT}
+    console.log(b.lastIndexOf('a'), b.includes('62', 'hex'), b.compare(b, 0, 1, 3), b.toLocaleString(), b.write('ä', 3), b.fill('61', 'hex'),
+      module.parent, require('./child') === module, structuredClone(new Error('', { cause: Object(1) })).cause);
+    attempt(() => b.writeUInt8(256)); attempt(() => new TextDecoder('utf8', { fatal: true }).decode(Buffer.from([255])));
+    process.on('warning', (w) => console.log(w.name, w.code)).emitWarning('x', 'Mine', 'C');`,
+    { files: { 'child.js': 'module.exports = module.parent' } },
+  ],
+  [
     'a top-level await that never ends',
     '',
     { argv: ['node', '--input-type=module', '-e', 'await new Promise(() => {})'] },
@@ -206,5 +304,34 @@ it('a missing function of Node names itself', async () => {
     "Kubarium's fs/promises has no open.",
     "Kubarium's fs.writeSync has only the descriptors 1 and 2.",
     '',
+  ]);
+});
+
+it('crypto gives the same values in each run, and other ones to each container', async () => {
+  const container = nodeContainer('console.log(crypto.randomUUID(), crypto.randomUUID())');
+  const results = await runContainers([container, container]);
+  expect(new Set(results.flatMap(({ stdout }) => stdout.trim().split(' '))).size).toBe(4);
+  expect(await runContainers([container, container])).toEqual(results);
+});
+
+it('a value that may differ from Node gives one warning', async () => {
+  const { stdout, stderr } = await runNode(`const d = new Date(2026, 0); d.toLocaleString(); 'a'.localeCompare('É');
+    for (const n of [1, 2]) { d.toLocaleString('ja'); d.toLocaleString('de', { month: 'long' }); 'a'.localeCompare('ß', 'sv');
+      n.toLocaleString('en', { notation: 'compact' }); 'i'.toLocaleUpperCase('tr'); RegExp.$1; require('fs').statSync('.').birthtime;
+      process.env.TZ = 'Mars'; d.getHours(); process.env.TZ = 'Asia/Tokyo'; String(new Date(0)); delete process.env.TZ }
+    try { new Intl.ListFormat() } catch (e) { console.log(e.message) }`);
+  expect(stdout).toContain("Kubarium's Intl has no ListFormat.");
+  expect(stderr.match(/(?<=^Warning: Kubarium's ).*(?=\. Real Node)/gm)).toEqual([
+    'Intl has no locale ja, and uses en-US',
+    'Intl has only an approximate layout for a date with this locale and these options',
+    'Intl sorts sv as English',
+    'Intl knows only the order of ASCII and of its letters with accents',
+    'Intl.NumberFormat ignores the option notation',
+    'Intl changes the case of tr as in English',
+    'JavaScript has no RegExp.$1',
+    'fs.Stats has no birthtime',
+    'node has no time zone Mars, and uses UTC',
+    'node uses the present rules of Asia/Tokyo for dates before 2025',
+    'node shows the offset of Asia/Tokyo in place of its name',
   ]);
 });

@@ -6,6 +6,8 @@ export const PACKAGES: readonly string[] = ['express'];
 /** Globals that load at their first use, by the guest file that exports them. */
 export const LAZY_GLOBALS: Readonly<Record<string, readonly string[]>> = {
   clone: ['structuredClone'],
+  'crypto/web': ['crypto'],
+  'locale/intl': ['Intl'],
   'net/abort': ['AbortController', 'AbortSignal', 'DOMException'],
   'net/fetch': ['fetch', 'Request', 'Response'],
   'net/headers': ['Headers'],
@@ -77,6 +79,13 @@ export interface SystemCalls {
   cwd(): string;
   usage(): ProcessUsage;
   system(): SystemFacts;
+}
+
+export interface ZoneCalls {
+  /** The tz database's spelling of a name. */
+  zoneName(name: string): string | undefined;
+  /** The offset from UTC at a time since the Unix epoch. Both are milliseconds. */
+  zoneOffset(name: string, time: number): number;
 }
 
 export interface FileFacts {

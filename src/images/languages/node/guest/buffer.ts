@@ -1,7 +1,7 @@
 import type { Encoding } from '../protocol.ts';
 import { engine, nodeError, parse, stringify } from './host.ts';
 import { INSPECT } from './inspect.ts';
-import { defineHidden, invalidType, isObject } from './values.ts';
+import { defineHidden, invalidType, isObject, outOfRange } from './values.ts';
 
 const ENCODINGS = new Map<string, Encoding>([
   ...(['utf8', 'bytes', 'latin1', 'ascii', 'utf16le', 'hex', 'base64', 'base64url'] as const).map(
@@ -21,6 +21,12 @@ function encodingOf(name: unknown): Encoding {
   if (found === undefined) throw nodeError(TypeError, 'ERR_UNKNOWN_ENCODING', `Unknown encoding: ${String(name)}`);
   return found;
 }
+
+/** Offsets, and then perhaps an encoding. */
+type Places = readonly (number | string | undefined)[];
+
+const encodingFirst = (places: Places) =>
+  [places.find((one) => typeof one === 'string'), ...places.filter((one) => typeof one !== 'string')] as const;
 
 class Bytes extends Uint8Array {
   constructor(value: number | string | ArrayLike<number> | ArrayBuffer, second?: number | string, length?: number) {
@@ -50,8 +56,9 @@ class Bytes extends Uint8Array {
     return new Bytes(this.buffer, byteOffset, length);
   }
 
-  override fill(value: number | string | Uint8Array, start = 0, end = this.length): this {
-    const pattern = typeof value === 'number' ? [value] : from(value);
+  override fill(value: number | string | Uint8Array, ...rest: Places): this {
+    const [encoding, start = 0, end = this.length] = encodingFirst(rest);
+    const pattern = typeof value === 'number' ? [value] : from(value, encoding);
     if (pattern.length <= 1) return super.fill(pattern[0] ?? 0, start, end);
     const part = this.subarray(start, end);
     part.set(pattern.slice(0, part.length));
@@ -60,16 +67,26 @@ class Bytes extends Uint8Array {
     return this;
   }
 
-  override indexOf(value: number | string | Uint8Array, start = 0): number {
+  override indexOf(value: number | string | Uint8Array, ...rest: Places): number {
+    const [encoding, start = 0] = encodingFirst(rest);
     if (typeof value === 'number') return super.indexOf(value, start);
-    return this.toString('latin1').indexOf(from(value).toString('latin1'), start < 0 ? this.length + start : start);
+    const wanted = from(value, encoding).toString('latin1');
+    return this.toString('latin1').indexOf(wanted, start < 0 ? this.length + start : start);
   }
 
-  override includes(value: number | string | Uint8Array, start = 0): boolean {
-    return this.indexOf(value, start) >= 0;
+  override lastIndexOf(value: number | string | Uint8Array, ...rest: Places): number {
+    const [encoding, start = this.length] = encodingFirst(rest);
+    if (typeof value === 'number') return super.lastIndexOf(value, start);
+    const wanted = from(value, encoding).toString('latin1');
+    return this.toString('latin1').lastIndexOf(wanted, start < 0 ? this.length + start : start);
   }
 
-  compare(other: Uint8Array): number {
+  override includes(value: number | string | Uint8Array, ...rest: Places): boolean {
+    return this.indexOf(value, ...rest) >= 0;
+  }
+
+  compare(other: Uint8Array, ...places: readonly number[]): number {
+    if (places.length > 0) return this.subarray(places[2], places[3]).compare(other.subarray(places[0], places[1]));
     const at = this.findIndex((byte, index) => byte !== other[index]);
     return Math.sign(at < 0 ? this.length - other.length : (this[at] ?? 0) - (other[at] ?? -1));
   }
@@ -84,10 +101,13 @@ class Bytes extends Uint8Array {
     return part.length;
   }
 
-  write(text: string, ...rest: readonly (number | string)[]): number {
-    const [at = 0, length] = rest.filter((value) => typeof value === 'number');
-    const encoding = rest.find((value) => typeof value === 'string');
-    return from(text, encoding).copy(this, at, 0, length);
+  write(text: string, ...rest: Places): number {
+    const [encoding, at = 0, length = this.length] = encodingFirst(rest);
+    const bytes = from(text, encoding);
+    let end = Math.min(length, this.length - at);
+    // Node writes no part of a character.
+    while (encodingOf(encoding) === 'utf8' && (bytes[end] ?? 0) >> 6 === 2) end--;
+    return bytes.copy(this, at, 0, end);
   }
 
   [INSPECT](): string {
@@ -101,12 +121,16 @@ class Bytes extends Uint8Array {
 function addNumberMethods(name: string, type: string, order: string): void {
   const view = (bytes: Bytes): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const [get, set] = [Reflect.get(DataView.prototype, `get${type}`), Reflect.get(DataView.prototype, `set${type}`)];
+  const bits = Number(type.replace(/\D/g, ''));
+  const min = type.startsWith('Int') ? -(2 ** (bits - 1)) : 0;
+  const [max, hasRange] = [min + 2 ** bits - 1, /^U?int/i.test(type)];
   defineHidden(Bytes.prototype, `read${name}${order}`, function (this: Bytes, at = 0) {
     return get.call(view(this), at, order === 'LE');
   });
-  defineHidden(Bytes.prototype, `write${name}${order}`, function (this: Bytes, value: unknown, at = 0) {
+  defineHidden(Bytes.prototype, `write${name}${order}`, function (this: Bytes, value: number, at = 0) {
+    if (hasRange && (value < min || value > max)) throw outOfRange('value', `>= ${min} and <= ${max}`, value);
     set.call(view(this), at, value, order === 'LE');
-    return at + Number(type.replace(/\D/g, '')) / 8;
+    return at + bits / 8;
   });
 }
 
@@ -146,6 +170,7 @@ function concat(parts: readonly Uint8Array[], length = parts.reduce((sum, part) 
 }
 
 Object.defineProperty(Bytes, 'name', { value: 'Buffer' });
+defineHidden(Bytes.prototype, 'toLocaleString', Bytes.prototype.toString);
 
 const statics = {
   from,

@@ -2,6 +2,7 @@
 import type { FileFacts } from '../protocol.ts';
 import { dataOf, storedText } from './buffer.ts';
 import { host } from './host.ts';
+import { defineLacking } from './missing.ts';
 import { api as paths } from './modules/path.ts';
 import { invalidType, isObject } from './values.ts';
 
@@ -28,9 +29,14 @@ class Entry {
   }
 }
 
+class Stats extends Entry {}
+
+for (const name of 'atime atimeMs birthtime birthtimeMs blksize blocks dev ino nlink'.split(' '))
+  defineLacking(Stats.prototype, name, `fs.Stats has no ${name}`);
+
 function statsOf({ kind, mode, uid, gid, size, modified }: FileFacts) {
-  const times = { mtimeMs: modified, mtime: new Date(modified), ctime: new Date(modified) };
-  return Object.assign(new Entry(kind), { mode: TYPE_BITS[kind] | mode, uid, gid, size }, times);
+  const times = { mtimeMs: modified, ctimeMs: modified, mtime: new Date(modified), ctime: new Date(modified) };
+  return Object.assign(new Stats(kind), { mode: TYPE_BITS[kind] | mode, uid, gid, size }, times);
 }
 
 function pathOf(given: unknown): string {
@@ -124,7 +130,8 @@ export const OPERATIONS = {
   access,
   appendFile: (path: unknown, data: unknown, options?: Options) => write(path, data, options, 'a'),
   chmod: (path: unknown, mode: Mode) => host.chmod(pathOf(path), bitsOf(mode)),
-  copyFile: (from: unknown, to: unknown) => host.writeFile(pathOf(to), host.readFile(pathOf(from)), 'w'),
+  copyFile: (from: unknown, to: unknown, mode = 0) =>
+    host.writeFile(pathOf(to), host.readFile(pathOf(from)), mode & 1 ? 'wx' : 'w'),
   lstat: (path: unknown) => statsOf(host.stat(pathOf(path), 'lstat')),
   mkdir,
   readdir,

@@ -11,6 +11,7 @@ interface Module {
   readonly id: string;
   readonly path: string;
   readonly filename: string;
+  readonly parent: Module | null | undefined;
   exports: unknown;
   loaded: boolean;
 }
@@ -76,11 +77,16 @@ function importFile(file: string): unknown {
 
 function requireFrom(file: string) {
   const resolve = (name: string): string => (checkString('id', name), resolveModule(name, file, 'require'));
-  return Object.assign((name: string): unknown => load(resolve(name)), { resolve, cache, main });
+  return Object.assign((name: string): unknown => load(resolve(name), cache[file] ?? moduleFor(file)), {
+    resolve,
+    cache,
+    main,
+  });
 }
 
-const moduleFor = (file: string, id = file): Module => ({
+const moduleFor = (file: string, id = file, parent?: Module | null): Module => ({
   id,
+  parent,
   path: path.dirname(file),
   exports: {},
   filename: file,
@@ -99,10 +105,10 @@ function run(module: Module, compiled: unknown): void {
 }
 
 /** `name`: a result of `resolveModule`. */
-function load(name: string): unknown {
+function load(name: string, parent?: Module): unknown {
   if (!name.startsWith('/')) return engine.require(`modules/${name.replace(':', '/')}`)['api'];
   if (cache[name] !== undefined) return cache[name].exports;
-  const module = (cache[name] = moduleFor(name));
+  const module = (cache[name] = moduleFor(name, name, parent));
   try {
     sources.delete(name);
     if (name.endsWith('.json')) module.exports = readJsonFile(name);
@@ -156,7 +162,8 @@ function runSource({ source, name, prints, isModule }: Extract<Program, { source
   sources.set(name, source);
   const asModule = (): unknown => engine.evaluate(withMeta(source, file), name, 'module');
   // A program on the command line has the built-in modules as globals.
-  for (const one of builtIns) if (/^\w+$/.test(one) && !(one in globalThis)) defineLazy(one, () => load(one));
+  for (const one of builtIns)
+    if (/^\w+$/.test(one) && (one === 'crypto' || !(one in globalThis))) defineLazy(one, () => load(one));
   if (isModule) return asModule();
   try {
     engine.evaluate(`(function () {${source.replace(/^#!/, '//')}\n})`, name, 'script');
@@ -179,7 +186,7 @@ export function runMain(program: Program): unknown {
   if (file.endsWith('.json')) return void load(file);
   const compiled = compile(file);
   if (compiled === undefined) return importFile(file);
-  main = cache[file] = moduleFor(file, '.');
+  main = cache[file] = moduleFor(file, '.', null);
   run(main, compiled);
   main.loaded = true;
   return undefined;

@@ -1,6 +1,7 @@
 // The guest's entry. It runs once for each engine, and every process starts from the resulting snapshot. The host calls the exports.
 import { LAZY_GLOBALS, type Start, type Turn } from '../protocol.ts';
 import { Buffer } from './buffer.ts';
+import { installBuiltIns } from './built-ins.ts';
 import { console } from './console.ts';
 import { installErrors } from './errors.ts';
 import { deliver, engine, hasOpenHandles, host, parse } from './host.ts';
@@ -23,6 +24,7 @@ const globals = { global: globalThis, Buffer, console, performance, process, que
 let isMainWaiting = false;
 
 installErrors();
+installBuiltIns();
 Object.assign(failures, { uncaught, unhandled });
 for (const [name, value] of Object.entries(globals)) defineHidden(globalThis, name, value);
 for (const [file, names] of Object.entries(LAZY_GLOBALS))

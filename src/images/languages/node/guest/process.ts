@@ -1,12 +1,15 @@
 import type { Start } from '../protocol.ts';
 import { EventEmitter } from './events.ts';
-import { Handle, host } from './host.ts';
+import { engine, Handle, host } from './host.ts';
 import { ReadStream, WriteStream } from './stdio.ts';
 import { nextTick } from './ticks.ts';
 import { checkString, invalidType } from './values.ts';
 
 const variables: Record<string, string> = {};
 let isExiting = false;
+
+/** The file replaces methods of Date when it loads. A process without TZ keeps the faster ones of the engine. */
+const useLocalTime = (): unknown => engine.require('locale/local-time');
 
 function hrtime([seconds = 0, nanoseconds = 0]: readonly number[] = []): [number, number] {
   const time = host.usage().uptime * 1_000 - seconds * 1e9 - nanoseconds;
@@ -30,6 +33,17 @@ function memoryUsage(): Readonly<Record<string, number>> {
   return { rss: resident, heapTotal: heap, heapUsed: heap, external: 0, arrayBuffers: 0 };
 }
 
+function emitWarning(
+  text: string | Error,
+  options?: string | { readonly type?: string; readonly code?: string },
+  id?: string,
+): void {
+  const { type: name = 'Warning', code } = typeof options === 'object' ? options : { type: options, code: id };
+  const warning = text instanceof Error ? text : Object.assign(new Error(text), { name, code });
+  host.print('stderr', `(node:${process.pid}) ${code === undefined ? '' : `[${code}] `}${String(warning)}\n`);
+  nextTick(() => process.emit('warning', warning));
+}
+
 const given: { argv: string[]; execArgv: string[]; exitCode: number | undefined } = {
   argv: [],
   execArgv: [],
@@ -38,6 +52,9 @@ const given: { argv: string[]; execArgv: string[]; exitCode: number | undefined 
 
 export const process = Object.assign(new EventEmitter(), given, {
   title: 'node',
+  argv0: 'node',
+  release: { name: 'node' },
+  [Symbol.toStringTag]: 'process',
   platform: 'linux',
   arch: 'x64',
   version: '',
@@ -46,7 +63,12 @@ export const process = Object.assign(new EventEmitter(), given, {
   pid: 0,
   ppid: 0,
   /** Variables are always strings. */
-  env: new Proxy(variables, { set: (target, name, value) => Reflect.set(target, name, String(value)) }),
+  env: new Proxy(variables, {
+    set(target, name, value) {
+      if (name === 'TZ') useLocalTime();
+      return Reflect.set(target, name, String(value));
+    },
+  }),
   stdin: new ReadStream(),
   stdout: new WriteStream(1),
   stderr: new WriteStream(2),
@@ -67,8 +89,7 @@ export const process = Object.assign(new EventEmitter(), given, {
     host.kill(Number(pid), String(signal));
     return true;
   },
-  emitWarning: (warning: unknown): void =>
-    host.print('stderr', `(node:${process.pid}) ${warning instanceof Error ? '' : 'Warning: '}${String(warning)}\n`),
+  emitWarning,
 });
 
 const signals = new Map<string, Handle>();
@@ -92,6 +113,7 @@ process.on('removeListener', (name: unknown) => {
 
 export function startProcess({ argv, execArgv, env, version, pid, ppid, tty }: Start): void {
   Object.assign(variables, env);
+  if (env['TZ'] !== undefined) useLocalTime();
   Object.assign(process, { argv, execArgv, pid, ppid, execPath: argv[0], version: `v${version}` });
   process.versions.node = version;
   if (tty) for (const stream of [process.stdin, process.stdout, process.stderr]) stream.isTTY = true;

@@ -1,6 +1,7 @@
 import { dataOf, storedText, type Buffer } from './buffer.ts';
 import { EventEmitter } from './events.ts';
 import { Handle, host } from './host.ts';
+import { warn } from './missing.ts';
 import { nextTick } from './ticks.ts';
 
 export class WriteStream extends EventEmitter {
@@ -33,12 +34,17 @@ export class ReadStream extends EventEmitter {
   #encoding: string | undefined;
   /** Set while a read of the host is open. */
   #handle: Handle<string | null> | undefined;
+  /** A piece that has arrived during a pause. */
+  #held: string | null | undefined;
   #isFlowing = false;
   #hasEnded = false;
 
   constructor() {
     super();
-    this.on('newListener', (name: unknown) => name === 'data' && this.resume());
+    this.on('newListener', (name: unknown) => {
+      if (name === 'readable') warn("streams have no event 'readable'");
+      if (name === 'data') this.resume();
+    });
   }
 
   setEncoding(encoding: string): this {
@@ -50,8 +56,9 @@ export class ReadStream extends EventEmitter {
     this.#isFlowing = true;
     this.#handle?.ref();
     if (this.#handle !== undefined || this.#hasEnded) return this;
-    this.#handle = new Handle((text) => this.#receive(text));
-    host.readInput(this.#handle.id);
+    this.#handle = new Handle((text) => this.#receive(this.#held ?? text));
+    if (this.#held === undefined) host.readInput(this.#handle.id);
+    else host.startTimer(this.#handle.id, 0);
     return this;
   }
 
@@ -82,6 +89,8 @@ export class ReadStream extends EventEmitter {
   #receive(text: string | null): void {
     this.#handle?.close();
     this.#handle = undefined;
+    this.#held = this.#isFlowing ? undefined : text;
+    if (!this.#isFlowing) return;
     this.#hasEnded = text === null;
     if (text === null) for (const name of ['end', 'close']) this.emit(name);
     else this.emit('data', dataOf(text, this.#encoding));

@@ -10,6 +10,7 @@ export function btoa(text: unknown): string {
 
 export function atob(text: unknown): string {
   if (!/^[a-z\d+/\s]*=?=?\s*$/i.test(String(text))) throw invalidCharacter();
+  if (String(text).replace(/[\s=]/g, '').length % 4 === 1) throw invalidCharacter();
   return Buffer.from(String(text), 'base64').toString('latin1');
 }
 
@@ -22,7 +23,7 @@ export class TextEncoder {
 }
 
 /** The number of bytes at the end that start a character without finishing it. */
-function unfinished(bytes: Uint8Array): number {
+export function unfinished(bytes: Uint8Array): number {
   for (let back = 1; back <= Math.min(3, bytes.length); back++) {
     const byte = bytes[bytes.length - back] ?? 0;
     if (byte < 0x80) return 0;
@@ -33,10 +34,14 @@ function unfinished(bytes: Uint8Array): number {
 
 export class TextDecoder {
   readonly encoding = 'utf-8';
+  readonly fatal: boolean;
+  readonly ignoreBOM: boolean;
   #held = Buffer.alloc(0);
   #isAtStart = true;
 
-  constructor(label = 'utf-8') {
+  constructor(label = 'utf-8', { fatal = false, ignoreBOM = false } = {}) {
+    this.fatal = fatal;
+    this.ignoreBOM = ignoreBOM;
     if (!/^utf-?8$/i.test(label))
       throw nodeError(RangeError, 'ERR_ENCODING_NOT_SUPPORTED', `The "${label}" encoding is not supported`);
   }
@@ -48,7 +53,13 @@ export class TextDecoder {
     const bytes = Buffer.concat([this.#held, given]);
     const end = bytes.length - (stream ? unfinished(bytes) : 0);
     const text = bytes.toString('utf8', 0, end);
-    const result = this.#isAtStart ? text.replace(/^\ufeff/, '') : text;
+    if (this.fatal && text.includes('\ufffd') && !Buffer.from(text).equals(bytes.subarray(0, end)))
+      throw nodeError(
+        TypeError,
+        'ERR_ENCODING_INVALID_ENCODED_DATA',
+        'The encoded data was not valid for encoding utf-8',
+      );
+    const result = this.#isAtStart && !this.ignoreBOM ? text.replace(/^\ufeff/, '') : text;
     this.#held = bytes.subarray(end);
     this.#isAtStart = !stream || (this.#isAtStart && text === '');
     return result;

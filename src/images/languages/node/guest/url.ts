@@ -1,6 +1,7 @@
 // WHATWG's URL. Host names stay as they are written, apart from their case: there is no Punycode and no short form of addresses.
 import { nodeError } from './host.ts';
 import { INSPECT, inspect } from './inspect.ts';
+import { warn } from './missing.ts';
 import { owners, percentEncoded, URLSearchParams } from './search-params.ts';
 
 const DEFAULT_PORTS = new Map(Object.entries({ http: '80', https: '443', ws: '80', wss: '443', ftp: '21', file: '' }));
@@ -33,6 +34,8 @@ function authorityOf(text: string, scheme: string): Authority | undefined {
   const [, name, digits = ''] = HOST.exec(text.slice(at + 1)) ?? [];
   if (name === undefined || Number(digits) > 65_535 || (name === '' && DEFAULT_PORTS.get(scheme))) return undefined;
   const port = digits === '' ? '' : String(Number(digits));
+  if (DEFAULT_PORTS.has(scheme) && /[^ -~]|%|^0[\dx]|^\d+(?:\.\d+){0,2}$/.test(name))
+    warn('URL has no Punycode and no short forms of addresses');
   return {
     username: percentEncoded(username, UNSAFE.user),
     password: percentEncoded(password.join(':'), UNSAFE.user),

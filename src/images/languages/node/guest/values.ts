@@ -31,3 +31,28 @@ export function checkFunction(name: string, value: unknown): void {
 export function checkString(name: string, value: unknown): void {
   if (typeof value !== 'string') throw invalidType(name, 'of type string', value);
 }
+
+export const outOfRange = (name: string, range: string, value: unknown): Error =>
+  nodeError(
+    RangeError,
+    'ERR_OUT_OF_RANGE',
+    `The value of "${name}" is out of range. It must be ${range}. Received ${String(value)}`,
+  );
+
+export function checkInteger(name: string, value: unknown, min: number, max = 0x7fffffff): void {
+  if (typeof value !== 'number') throw invalidType(name, 'of type number', value);
+  if (!Number.isInteger(value)) throw outOfRange(name, 'an integer', value);
+  if (value < min || value > max) throw outOfRange(name, `>= ${min} && <= ${max}`, value);
+}
+
+export interface Signal {
+  readonly aborted: boolean;
+  addEventListener(name: 'abort', listener: () => void): void;
+}
+
+export function onAbort(signal: Signal | undefined, fail: (error: Error) => void): void {
+  const abort = (): void =>
+    fail(Object.assign(new Error('The operation was aborted'), { name: 'AbortError', code: 'ABORT_ERR' }));
+  if (signal?.aborted === true) abort();
+  else signal?.addEventListener('abort', abort);
+}

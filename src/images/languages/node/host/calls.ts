@@ -1,18 +1,22 @@
 import type { Answer } from '../protocol.ts';
+import { cryptoCalls } from './crypto.ts';
 import { fileCalls } from './files.ts';
 import { httpClientCalls } from './http-requests.ts';
 import { httpServerCalls } from './http-servers.ts';
 import { kubernetesCalls } from './kubernetes.ts';
 import { GuestError, type NodeProcess } from './process.ts';
 import { systemCalls } from './system.ts';
+import { zoneCalls } from './time-zones.ts';
 
 /** All functions that the guest can call. */
 const FAMILIES: readonly ((process: NodeProcess) => object)[] = [
+  cryptoCalls,
   fileCalls,
   httpClientCalls,
   httpServerCalls,
   kubernetesCalls,
   systemCalls,
+  zoneCalls,
 ];
 
 /** Returns the function that answers the calls of one process. Requests and answers are JSON. */

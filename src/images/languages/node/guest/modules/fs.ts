@@ -1,4 +1,5 @@
 import { Buffer, storedText } from '../buffer.ts';
+import { FileReader, FileWriter, type StreamOptions } from '../file-streams.ts';
 import { exists, OPERATIONS } from '../files.ts';
 import { host } from '../host.ts';
 import { missing } from '../missing.ts';
@@ -40,7 +41,7 @@ function each<Result>(suffix: string, wrap: (operation: Operation) => unknown): 
   return result;
 }
 
-const constants = { F_OK: 0, X_OK: 1, W_OK: 2, R_OK: 4 };
+const constants = { F_OK: 0, X_OK: 1, W_OK: 2, R_OK: 4, COPYFILE_EXCL: 1 };
 
 /** The position has no meaning for stdout and stderr. */
 function writeSync(
@@ -66,11 +67,13 @@ const HINT = ` It has existsSync, ${Object.keys(OPERATIONS).join(', ')}.`;
 
 export const api = {
   ...missing('fs', `${MISSING} ${MISSING.replaceAll(' ', 'Sync ')}Sync`, HINT),
-  ...missing('fs', 'createReadStream createWriteStream exists unwatchFile watch watchFile', HINT),
+  ...missing('fs', 'exists unwatchFile watch watchFile', HINT),
   ...each<Synchronous>('Sync', (operation) => operation),
   ...each<Record<keyof Operations, ReturnType<typeof withCallback>>>('', withCallback),
   existsSync: exists,
   writeSync,
+  createReadStream: (path: unknown, options?: StreamOptions) => new FileReader(path, options),
+  createWriteStream: (path: unknown, options?: StreamOptions) => new FileWriter(path, options),
   constants,
   promises: {
     ...missing('fs/promises', `${MISSING_PATHS} watch`),

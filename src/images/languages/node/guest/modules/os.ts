@@ -19,6 +19,7 @@ function userInfo() {
 export const api = {
   ...missing('os', 'getPriority loadavg setPriority version'),
   EOL: '\n',
+  devNull: '/dev/null',
   arch: () => process.arch,
   platform: () => process.platform,
   type: () => 'Linux',

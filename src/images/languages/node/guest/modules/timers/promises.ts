@@ -1,20 +1,19 @@
 import { clearTimeout, setImmediate, setTimeout } from '../../timers.ts';
+import { onAbort, type Signal } from '../../values.ts';
 
 interface Options {
   readonly ref?: boolean;
-  readonly signal?: { readonly aborted: boolean; addEventListener(name: 'abort', listener: () => void): void };
+  readonly signal?: Signal;
 }
 
 function sleep<T>(delay?: number, value?: T, { ref = true, signal }: Options = {}): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => resolve(value), delay);
-    const abort = (): void => {
-      clearTimeout(timer);
-      reject(Object.assign(new Error('The operation was aborted'), { name: 'AbortError', code: 'ABORT_ERR' }));
-    };
     if (!ref) timer.unref();
-    if (signal?.aborted === true) abort();
-    signal?.addEventListener('abort', abort);
+    onAbort(signal, (error) => {
+      clearTimeout(timer);
+      reject(error);
+    });
   });
 }
 
