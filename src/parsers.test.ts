@@ -50,7 +50,6 @@ import { parseLinkText, recordingInLink } from './ui/share/run-link.ts';
 import { FileSystem } from './unix/file-system.ts';
 import { callbackSink, EMPTY_SOURCE } from './unix/pipe.ts';
 import { Task } from './unix/task.ts';
-import { YAMLParseError } from 'yaml';
 import { ParseError } from './images/monitoring/prometheus/promql/syntax-error.ts';
 
 await loadRegexps();
@@ -153,7 +152,7 @@ const LANGUAGES: readonly Language[] = [
   ['glob', (text) => new Glob(text, 'paths').test('aab/ab'), [], 'a·b·*·**/·?·[·]·!·-·\\·/'],
   ['YAML of kubectl', parseYaml, [YamlError], YAML],
   ['YAML of the API server', parseYamlBody, [], YAML],
-  ['YAML of components', readYaml, [YAMLParseError], YAML],
+  ['YAML of components', readYaml, [YamlError], YAML],
   ['JSON', parseGoJson, [GoJsonError], '[·]·{·}·"a"·"·:·,·1·-·e·\\·u·null· '],
   [
     'JSONPath',

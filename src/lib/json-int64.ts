@@ -57,14 +57,6 @@ export function isInt64(value: unknown): value is Int64 {
   return typeof value === 'number' || typeof value === 'bigint';
 }
 
-/** Converts the data of a parser that reads every integer as a bigint. */
-export function withInt64(value: unknown): unknown {
-  if (typeof value === 'bigint') return int64(value);
-  if (Array.isArray(value)) return value.map(withInt64);
-  if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, withInt64(member)]));
-}
-
 /** Returns a prefix that no string of the text has. */
 function unusedMark(text: string): string {
   const strings = (text.match(TOKENS) ?? [])

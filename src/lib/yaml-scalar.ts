@@ -39,7 +39,7 @@ export function resolvePlain(text: string): PlainValue {
   const special = Object.hasOwn(SPECIAL_FLOATS, text) ? SPECIAL_FLOATS[text] : undefined;
   if (special !== undefined) return { tag: 'float', value: special };
   const first = text[0] ?? '';
-  if (!/[-+.0-9]/.test(first)) return { tag: 'str', value: text };
+  if (!/[-+.0-9]/.test(first) || text.startsWith('._')) return { tag: 'str', value: text };
   if (first >= '0' && first <= '9' && isTimestamp(text)) return { tag: 'timestamp', value: text };
   return resolveNumber(text) ?? { tag: 'str', value: text };
 }

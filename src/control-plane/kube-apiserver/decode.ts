@@ -28,8 +28,9 @@ export function decodeRequestBody(ctx: RequestContext, kind: ExpectedKind, valid
   }
   if (mediaType !== 'application/yaml') throw unsupportedMediaType(MEDIA_TYPES);
   const yaml = must(ctx.yaml, 'YAML is not loaded');
+  const value = asObject(yaml.parseYaml(body), kind);
   const repeated = validation === 'Ignore' ? [] : yaml.repeatedYamlKeys(body);
-  const { object, warnings } = decodeValue(asObject(yaml.parseYaml(body), kind), kind, validation, (unknown) => {
+  const { object, warnings } = decodeValue(value, kind, validation, (unknown) => {
     const problems = strictPatchProblems([], unknown);
     if (repeated.length === 0) return problems;
     return validation === 'Strict' ? [asYamlError(repeated), ...problems] : [...repeated, ...problems];
@@ -49,9 +50,7 @@ export function mediaTypeOf(contentType: string | undefined): string {
 
 function asObject({ value, problem }: ParsedYaml, kind: ExpectedKind): Record<string, unknown> {
   if (problem !== undefined) {
-    // Only some problems have go-yaml's words.
-    const reason = problem.startsWith('yaml: ') ? problem : "couldn't get version/kind; yaml parse error";
-    throw badRequest(`the object provided is unrecognized (must be of type ${kind.kind}): ${reason}`);
+    throw badRequest(`the object provided is unrecognized (must be of type ${kind.kind}): ${problem}`);
   }
   if (!isObject(value)) {
     throw badRequest(

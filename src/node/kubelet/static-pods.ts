@@ -81,23 +81,12 @@ export class StaticPods {
     try {
       manifest = text.startsWith('{') ? parseJson(text) : readYaml(text);
     } catch (error) {
-      if (text.startsWith('{')) this.#refuse(path, messageOf(error), changed);
-      else this.#env.spawn(async () => this.#refuse(path, await this.#yamlProblem(text), changed));
+      this.#refuse(path, messageOf(error), changed);
       return undefined;
     }
     if (isPod(manifest)) return staticPod(manifest, text, this.#nodeName, this.#env.now());
     this.#refuse(path, 'no kind "Pod"', changed);
     return undefined;
-  }
-
-  async #yamlProblem(text: string): Promise<string> {
-    const { parseYaml } = await this.#env.load(() => import('../../lib/yaml-parse.ts'));
-    try {
-      parseYaml(text);
-    } catch (error) {
-      return messageOf(error);
-    }
-    return 'invalid YAML';
   }
 
   #refuse(path: string, problem: string, changed: boolean): void {

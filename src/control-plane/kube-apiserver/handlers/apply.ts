@@ -38,7 +38,7 @@ export function parseConfiguration(ctx: RequestContext, validation: FieldValidat
   const yaml = must(ctx.yaml, 'YAML is not loaded');
   const { value, problem } = yaml.parseYaml(body);
   if (problem !== undefined) {
-    throw badRequest(`error decoding YAML: error converting YAML to JSON: yaml: ${problem}`);
+    throw badRequest(`error decoding YAML: error converting YAML to JSON: ${problem}`);
   }
   if (!isObject(value)) throw badRequest('error decoding YAML: error unmarshaling JSON: not an object');
   if (validation === 'Ignore') return value;
