@@ -38,7 +38,7 @@ async function answer(visit: Visit): Promise<Page | string> {
       ? failure(503, 'XMinioServerNotInitialized', 'Server not initialized yet')
       : { status: reply.status, text: reply.body };
   }
-  const root = folder.replace(/\{\d+\.\.\.\d+\}/, '1').replace(/\/$/, '');
+  const root = task.path(folder.replace(/\{\d+\.\.\.\d+\}/, '1')).replace(/\/$/, '');
   const [, bucket = '', key = ''] = /^\/([^/]*)\/?(.*)$/.exec(path) ?? [];
   const policy = `${root}/.minio.sys/buckets/${bucket}/policy`;
   const isPublic = method === 'GET' && key !== '' && fs.kind(policy) === 'file';

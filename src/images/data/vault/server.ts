@@ -15,8 +15,9 @@ const PORT = 8200;
 const HEARTBEAT = 2 * SECOND;
 
 /** The text of the files that `-config` names, and of VAULT_LOCAL_CONFIG. */
-function configurationOf({ argv, fs, vars }: Task): string {
-  const paths = argv.flatMap((word) => /^-config=(.*)$/.exec(word)?.[1] ?? []);
+function configurationOf(task: Task): string {
+  const { argv, fs, vars } = task;
+  const paths = argv.flatMap((word) => /^-config=(.*)$/.exec(word)?.[1] ?? []).map((path) => task.path(path));
   const files = paths.flatMap((path) =>
     fs.kind(path) === 'directory' ? fs.list(path).map((name) => `${path}/${name}`) : [path],
   );

@@ -70,7 +70,7 @@ function sinkOf(task: Task, output: Section): Sink {
 
 const fluentBit: Command = async (task) => {
   const version = /\d+\.[\d.]+/.exec(task.context.version ?? '')?.[0] ?? '4.2.0';
-  const file = flag(task, 'c', flag(task, 'config', '/fluent-bit/etc/fluent-bit.conf'));
+  const file = task.path(flag(task, 'c', flag(task, 'config', '/fluent-bit/etc/fluent-bit.conf')));
   const sections = sectionsIn(task, file);
   const all = (kind: string): readonly Section[] =>
     sections.flatMap(([name, section]) => (name === kind ? [section] : []));

@@ -120,7 +120,7 @@ const fluentd: Command = async (task) => {
   const log = (text: string): Promise<void> => task.print(`${timeOf(task)} +0000 [info]: ${text}\n`);
   const usual = ['/fluentd/etc/fluent.conf', '/etc/fluent/fluent.conf'].find((path) => task.fs.kind(path) === 'file');
   const named = flag(task, 'c', task.vars.get('FLUENTD_CONF') ?? usual ?? '/fluentd/etc/fluent.conf');
-  const file = named.startsWith('/') ? named : `/fluentd/etc/${named}`;
+  const file = named.startsWith('/') || flag(task, 'c', '') !== '' ? task.path(named) : `/fluentd/etc/${named}`;
   if (task.fs.kind(file) !== 'file') {
     await task.printError(`${timeOf(task)} +0000 [error]: config file not found: ${file}\n`);
     return 1;

@@ -235,7 +235,7 @@ const command: Command = async (task) => {
   let rules: AdapterRules;
   try {
     if (task.fs.kind(file) !== 'file') throw new YamlError(`open ${file}: no such file or directory`);
-    rules = readRules(task.fs.read(file));
+    rules = readRules(task.fs.read(task.path(file)));
   } catch (error) {
     if (!(error instanceof YamlError) && !(error instanceof PatternError)) throw error;
     logError(env, 'adapter.go:279', 'unable to load metrics discovery config', error.message);

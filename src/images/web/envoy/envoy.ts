@@ -1,5 +1,5 @@
 // The proxy Envoy. A file or a control plane such as Contour configures it.
-import { readYaml } from '../../../lib/read-yaml.ts';
+import { parseNewerYaml } from '../../../lib/yaml-parse.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { uuidText } from '../../../lib/uuid.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
@@ -208,11 +208,11 @@ const envoy: Command = async (task) => {
     task.argv.find((_, index) => names.includes(task.argv[index - 1] ?? ''));
   const path = option('-c', '--config-path') ?? '/etc/envoy/envoy.yaml';
   const inline = option('--config-yaml');
-  if (inline === undefined && task.fs.kind(path) !== 'file') {
+  if (inline === undefined && task.fs.kind(task.path(path)) !== 'file') {
     await task.printError(`error initializing configuration '${path}': unable to read file: ${path}\n`);
     return 1;
   }
-  const file = readYaml(inline ?? task.fs.read(path));
+  const file = parseNewerYaml(inline ?? task.fs.read(task.path(path)));
   const proxy = new Envoy(task);
   const port = portAt(at(file, 'admin'));
   if (port > 0) serveBeside(task, port, (exchange) => proxy.admin(exchange));

@@ -43,10 +43,11 @@ const haproxy: Command = async (task) => {
     await task.print(`HAProxy version ${task.context.version ?? ''} - https://haproxy.org/\n`);
     return 0;
   }
-  const path = task.argv[task.argv.indexOf('-f') + 1] ?? '';
+  const given = task.argv[task.argv.indexOf('-f') + 1] ?? '';
+  const path = task.path(given);
   if (task.fs.kind(path) === undefined) {
     await task.printError(
-      `[ALERT]    (1) : Cannot open configuration file/directory ${path} : No such file or directory\n`,
+      `[ALERT]    (1) : Cannot open configuration file/directory ${given} : No such file or directory\n`,
     );
     return 1;
   }

@@ -2,7 +2,7 @@
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { isObject } from '../../../lib/json.ts';
 import { md5 } from '../../../lib/md5.ts';
-import { readYaml } from '../../../lib/read-yaml.ts';
+import { parseNewerYaml } from '../../../lib/yaml-parse.ts';
 import { formatHttpDate } from '../../../lib/time.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import { MILLISECOND, SECOND } from '../../../sim/env.ts';
@@ -139,7 +139,7 @@ class Kong {
     if (path === '/')
       return json({ version: this.#version, tagline: 'Welcome to kong', hostname: this.#task.context.hostname });
     if (path === '/config' && request.method === 'POST') {
-      const sent: unknown = readYaml(request.body);
+      const sent: unknown = parseNewerYaml(request.body);
       if (!isObject(sent)) return json({ message: 'expected a declarative configuration' }, 400);
       this.configure(sent as Configuration);
       return json(sent, 201);
@@ -209,8 +209,8 @@ const start: Command = async (task) => {
         ),
       ),
     );
-  const file = variable('DECLARATIVE_CONFIG');
-  if (task.fs.kind(file) === 'file') kong.configure((readYaml(task.fs.read(file)) ?? {}) as Configuration);
+  const file = task.path(variable('DECLARATIVE_CONFIG'));
+  if (task.fs.kind(file) === 'file') kong.configure((parseNewerYaml(task.fs.read(file)) ?? {}) as Configuration);
   return untilSignalled(task);
 };
 

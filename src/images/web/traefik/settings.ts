@@ -1,4 +1,4 @@
-import { readYaml } from '../../../lib/read-yaml.ts';
+import { parseNewerYaml } from '../../../lib/yaml-parse.ts';
 import type { Task } from '../../../unix/task.ts';
 
 /** Traefik's static configuration: `entrypoints.web.address` → `:80`. Names are in lower case. */
@@ -7,15 +7,16 @@ export type Settings = ReadonlyMap<string, string>;
 const FILES = ['/etc/traefik/traefik.yml', '/etc/traefik/traefik.yaml'];
 
 /** From its file, or else from its flags. Traefik never mixes them. */
-export function settingsOf({ argv, fs }: Task): Settings {
+export function settingsOf(task: Task): Settings {
+  const { argv, fs } = task;
   const flags = new Map(
     argv.flatMap((word) => {
       const [, name = '', value = 'true'] = /^--?([\w.[\]-]+)(?:=([\s\S]*))?$/.exec(word) ?? [];
       return name === '' ? [] : [[name.toLowerCase(), value] as const];
     }),
   );
-  const file = [flags.get('configfile') ?? '', ...FILES].find((path) => path !== '' && fs.kind(path) === 'file');
-  return file === undefined ? flags : new Map(flattened(readYaml(fs.read(file))));
+  const file = [task.path(flags.get('configfile') ?? ''), ...FILES].find((path) => fs.kind(path) === 'file');
+  return file === undefined ? flags : new Map(flattened(parseNewerYaml(fs.read(file))));
 }
 
 /** An empty object such as `kubernetesIngress: {}` switches a part on. */
