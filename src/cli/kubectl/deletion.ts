@@ -1,5 +1,7 @@
+import type { Context } from './command.ts';
 import type { DryRun } from './dry-run.ts';
 import { CliError } from './errors.ts';
+import { BOOLEANS, isTrue } from './flags.ts';
 import type { Obj } from './server.ts';
 
 /** The body of a DELETE. The server ignores query parameters if there is a body. A negative period means the object's own. */
@@ -13,14 +15,23 @@ export function deleteOptions(propagationPolicy: string, gracePeriodSeconds = -1
   };
 }
 
+/** Validates --cascade, and warns about a boolean value. Models parseCascadingFlag. */
+export function checkCascade(context: Context): void {
+  const value = context.flags.string('cascade');
+  const instead = propagationOf(value).toLowerCase();
+  if (BOOLEANS.has(value))
+    context.err(
+      `warning: --cascade=${value} is deprecated (boolean value) and can be replaced with --cascade=${instead}.\n`,
+    );
+}
+
 /** The propagation policy of --cascade. */
 export function propagationOf(cascade: string): string {
+  if (BOOLEANS.has(cascade)) return isTrue(cascade) ? 'Background' : 'Orphan';
   switch (cascade) {
     case 'background':
-    case 'true':
       return 'Background';
     case 'orphan':
-    case 'false':
       return 'Orphan';
     case 'foreground':
       return 'Foreground';

@@ -1,7 +1,7 @@
 import { klogLine } from '../../lib/klog.ts';
 import type { Context } from './command.ts';
 import { CliError } from './errors.ts';
-import type { FlagSpec } from './flags.ts';
+import { BOOLEANS, isTrue, type FlagSpec } from './flags.ts';
 
 export type DryRun = 'none' | 'client' | 'server';
 
@@ -20,16 +20,16 @@ const warned = new WeakSet<Context>();
 export function dryRunOf(context: Context): DryRun {
   const value = context.flags.has('dry-run') ? context.flags.string('dry-run') : 'none';
   if (value === 'client' || value === 'server' || value === 'none') return value;
-  if (value === 'unchanged') {
-    const text = '--dry-run is deprecated and can be replaced with --dry-run=client.';
-    if (!warned.has(context)) context.err(klogLine('W', context.io.now(), 1, 'helpers.go:719', text));
-    warned.add(context);
-    return 'client';
-  }
-  if (['true', 'false'].includes(value)) {
+  const isBare = value === 'unchanged';
+  if (!isBare && !BOOLEANS.has(value))
     throw new CliError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
-  }
-  throw new CliError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
+  const strategy = isBare || isTrue(value) ? 'client' : 'none';
+  const what = isBare ? '--dry-run is deprecated' : `--dry-run=${value} is deprecated (boolean value)`;
+  const place = `helpers.go:${isBare ? 719 : strategy === 'client' ? 733 : 736}`;
+  const text = `${what} and can be replaced with --dry-run=${strategy}.`;
+  if (!warned.has(context)) context.err(klogLine('W', context.io.now(), 1, place, text));
+  warned.add(context);
+  return strategy;
 }
 
 /** `created`, with a suffix in a dry run. */

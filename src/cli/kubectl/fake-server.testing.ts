@@ -208,6 +208,8 @@ export class FakeTerminal {
   readonly files = new Map<string, string>();
   readonly edited: string[] = [];
   edit: (text: string) => string | undefined = () => undefined;
+  download: KubectlIo['download'] = () => Promise.resolve(undefined);
+  workingDirectory = '/';
   namespace = 'default';
   /** Ctrl-C arrives this long after a command starts. */
   interruptAfter: number | undefined;
@@ -244,6 +246,7 @@ export class FakeTerminal {
       stderr: err,
       stdin: { readAll: () => Promise.resolve(stdin), listen: () => () => undefined, isTerminal: false },
       files: {
+        workingDirectory: this.workingDirectory,
         read: (path) => this.files.get(path),
         list: (directory) => {
           const inside = [...this.files.keys()]
@@ -279,7 +282,7 @@ export class FakeTerminal {
         listen: () => () => undefined,
         serve: () => ({ close: () => undefined, present: () => undefined, active: 0 }),
       },
-      download: () => Promise.resolve(undefined),
+      download: this.download,
       edit: (_name, text) => {
         this.edited.push(text);
         return Promise.resolve(this.edit(text));

@@ -16,6 +16,8 @@ export interface FlagSpec {
   readonly hidden?: boolean;
   /** The command still has the flag, but it warns the user with this text. */
   readonly deprecated?: string;
+  /** The flag has an effect in the real kubectl, but none here. The user gets a warning. */
+  readonly ignored?: boolean;
   /** The command fails without this flag. */
   readonly required?: boolean;
   /** The default in the help text, if the type does not imply it. */
@@ -143,7 +145,7 @@ function longFlag(word: string, next: string | undefined, byName: ReadonlyMap<st
   const equals = word.indexOf('=');
   const name = equals < 0 ? word.slice(2) : word.slice(2, equals);
   if (name === '' || name.startsWith('-') || name.startsWith('=')) throw new FlagError(`bad flag syntax: ${word}`);
-  const spec = byName.get(name);
+  const spec = byName.get(name.replaceAll('_', '-'));
   if (spec === undefined) {
     if (name === 'help') throw new HelpRequested();
     throw new FlagError(`unknown flag: --${name}`);
@@ -197,7 +199,7 @@ function bareValue(spec: FlagSpec): string | undefined {
   return spec.type === 'bool' ? 'true' : spec.bare;
 }
 
-const BOOLEANS = new Set(['1', 't', 'T', 'TRUE', 'true', 'True', '0', 'f', 'F', 'FALSE', 'false', 'False']);
+export const BOOLEANS = new Set(['1', 't', 'T', 'TRUE', 'true', 'True', '0', 'f', 'F', 'FALSE', 'false', 'False']);
 
 export function isTrue(text: string): boolean {
   return ['1', 't', 'T', 'TRUE', 'true', 'True'].includes(text);

@@ -59,7 +59,7 @@ export const goldenRunner: Program = (env) => {
         stdout: (part) => void (stdout += part),
         stderr: (part) => void (stderr += part),
         stdin: { readAll: () => Promise.resolve(stdin), listen: () => () => undefined, isTerminal: false },
-        files: { read: () => undefined, list: () => undefined, write: () => undefined },
+        files: { workingDirectory: '/home/user', read: () => undefined, list: () => undefined, write: () => undefined },
         config: () => ({ path: '/root/.kube/config', load: () => file, save: (next) => void (file = next) }),
         cache,
         now: () => env.now(),

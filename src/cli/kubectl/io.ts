@@ -71,6 +71,8 @@ export interface Stdin {
 }
 
 export interface Files {
+  /** Relative paths start here. */
+  readonly workingDirectory: string;
   read(path: string): string | undefined;
   /** File names in a directory, or undefined if there is no such directory. */
   list(directory: string): readonly string[] | undefined;
@@ -92,6 +94,7 @@ export interface KubeConfigFile {
 export interface KubeConfig {
   /** For messages. */
   readonly path: string;
-  load(): KubeConfigFile;
+  /** `resolved`: paths in the entries are absolute. A relative path starts in the folder of its kubeconfig. */
+  load(paths?: 'resolved'): KubeConfigFile;
   save(file: KubeConfigFile): void;
 }

@@ -134,6 +134,9 @@ async function runCommand(
     throw error;
   }
   for (const text of flags.deprecations()) io.stderr(text);
+  for (const { name, ignored } of specs)
+    if (ignored === true && flags.changed(name))
+      io.stderr(`Warning: Kubarium does not simulate --${name} and ignores it.\n`);
   if (command.run === undefined) return runWithoutAction(command, path, flags, io);
   const missing = flags.missing();
   if (missing.length > 0) throw new CliError(`required flag(s) "${missing.join('", "')}" not set`);
@@ -172,7 +175,7 @@ function createContext(io: KubectlIo, path: string, flags: ParsedFlags, command:
   const kubeconfig = flags.string('kubeconfig');
   if (kubeconfig !== '' && io.files.read(kubeconfig) === undefined && !path.startsWith(CONFIG))
     throw new CliError(`stat ${kubeconfig}: no such file or directory`);
-  const found = io.config(kubeconfig || undefined).load();
+  const found = io.config(kubeconfig || undefined).load('resolved');
   const isEmpty = Object.keys(found.clusters).length === 0 && flags.string('server') === '';
   // Models DeferredLoadingClientConfig of client-go.
   const file = (isEmpty && !path.startsWith(CONFIG) ? io.inCluster?.() : undefined) ?? found;

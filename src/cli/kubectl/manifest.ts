@@ -28,9 +28,12 @@ export async function readManifests(io: KubectlIo, paths: readonly string[], rec
   for (const path of paths) {
     if (path === '-') documents.push(...parseManifest('STDIN', await io.stdin.readAll()));
     else if (/^https?:\/\//.test(path)) documents.push(...parseManifest(path, await download(io, path)));
-    else
-      for (const file of filesAt(io, path, recursive))
-        documents.push(...parseManifest(file, io.files.read(file) ?? ''));
+    else {
+      const files = filesAt(io, path, recursive);
+      if (files.length === 0)
+        throw new CliError(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
+      for (const file of files) documents.push(...parseManifest(file, io.files.read(file) ?? ''));
+    }
   }
   return documents;
 }
@@ -56,13 +59,11 @@ function filesAt(io: KubectlIo, path: string, recursive: boolean, budget = walkB
   if (entries === undefined) throw new CliError(`the path ${goQuote(path)} does not exist`);
   const files: string[] = [];
   for (const entry of sortedStrings(entries)) {
-    const inside = `${directory === '/' ? '' : directory}/${entry}`;
+    const inside = `${directory === '/' ? '' : directory}/${entry}`.replace(/^(?:\.\/)+/, '');
     if (io.files.read(inside) !== undefined) {
       if (EXTENSIONS.some((extension) => entry.endsWith(extension))) files.push(inside);
     } else if (recursive) files.push(...filesAt(io, inside, true, budget));
   }
-  if (files.length === 0)
-    throw new CliError(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
   return files;
 }
 
@@ -75,16 +76,16 @@ function globbed(io: KubectlIo, pattern: string): string[] {
 }
 
 /** All documents of a text. Throws CliError with kubectl's text. */
-export function parseManifest(source: string, text: string): Document[] {
+export function parseManifest(source: string, text: string, parse = parseYaml): Document[] {
   const documents: Document[] = [];
-  for (const value of parseDocuments(source, decodeFileText(text))) {
+  for (const value of parseDocuments(source, decodeFileText(text), parse)) {
     if (value === null || value === undefined) continue;
     documents.push({ source, value });
   }
   return documents;
 }
 
-function parseDocuments(source: string, text: string): unknown[] {
+function parseDocuments(source: string, text: string, parse: typeof parseYaml): unknown[] {
   if (/^\s*\{/.test(text)) {
     try {
       return parseGoJsonStream(text);
@@ -93,9 +94,13 @@ function parseDocuments(source: string, text: string): unknown[] {
       if (!/^---/m.test(text) && !looksLikeYaml(text)) throw new CliError(`error parsing ${source}: ${error.message}`);
     }
   }
-  return splitYamlDocuments(text).map((part) => {
+  const afterSeparator = /^---[ \t]*([^\s#].*)/m.exec(text)?.[1];
+  if (afterSeparator !== undefined)
+    throw new CliError(`error parsing ${source}: invalid Yaml document separator: ${afterSeparator.trim()}`);
+  return splitYamlDocuments(text).map((part, index, parts) => {
     try {
-      return parseYaml(part);
+      // kubectl ends the last line. It keeps a separator that ends no document, so this line counts in messages.
+      return parse(`${parts[index - 1] === '' ? '\n' : ''}${part}${part.endsWith('\n') ? '' : '\n'}`);
     } catch (error) {
       if (error instanceof YamlError)
         throw new CliError(`error parsing ${source}: error converting YAML to JSON: ${error.message}`);

@@ -102,6 +102,7 @@ function kubectlIo(
       },
     },
     files: {
+      workingDirectory: task.cwd,
       read: (path) => (fs.kind(task.path(path)) === 'file' ? fs.read(task.path(path)) : undefined),
       list: (path) => (fs.kind(task.path(path)) === 'directory' ? fs.list(task.path(path)) : undefined),
       linkTarget: (path) => fs.linkTarget(task.path(path)),
@@ -112,8 +113,15 @@ function kubectlIo(
     },
     ...(/^(?:false|off)$/i.test(task.vars.get('KUBECTL_KUBERC') ?? task.vars.get('KUBERC') ?? '')
       ? {}
-      : { preferencesPath: `${task.vars.get('HOME') ?? ''}/.kube/kuberc` }),
-    config: (path) => kubeConfig(fs, task.path(path ?? task.vars.get('KUBECONFIG') ?? configPath)),
+      : { preferencesPath: task.vars.get('KUBERC') || `${task.vars.get('HOME') ?? ''}/.kube/kuberc` }),
+    config: (path) => {
+      const paths = path === undefined ? (task.vars.get('KUBECONFIG') || configPath).split(':') : [path];
+      return kubeConfig(
+        fs,
+        task.cwd,
+        paths.filter((each) => each !== ''),
+      );
+    },
     inCluster: () => inClusterConfig(task),
     connect(server, tls) {
       const client = connect(addressOf(task, server), tls);

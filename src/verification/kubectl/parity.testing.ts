@@ -13,6 +13,9 @@ const FROM_THE_FUTURE = '<invalid>';
 /** Each kubectl changes its own objects. */
 const TWINS = { real: { NS: 'twin-a', NODE: 'worker-1' }, ours: { NS: 'twin-b', NODE: 'worker-2' } };
 
+/** The lines run outside of the home directory, so a path that starts there fails. verbs.txt runs inside of it. */
+const ENTER = 'mkdir -p course/lab; cd course/lab';
+
 /** Lines that change nothing. They are repeated, because a pod's state can change between the two answers. */
 const READS = /^kubectl (?:get|describe|logs|events|top)\b/;
 /** Longer than the 20 s for which `kubectl logs` waits for a pod. */
@@ -26,6 +29,7 @@ export function describeParity(named: RegExp): void {
     beforeAll(async () => {
       bench = await Bench.start('--workers', '2', '--control-planes', '1');
       await bench.serving.session.setSpeed(SPEED);
+      await bench.type(ENTER);
     }, 120_000);
     afterAll(() => bench.stop());
 
@@ -36,7 +40,7 @@ export function describeParity(named: RegExp): void {
       it.each(linesOf(file))('%s', async (line) => {
         const alone = !/\b(?:NS|NODE)\b/.test(line);
         const compare = async (): Promise<void> => {
-          const theirs = bench.shell(filled(line, TWINS.real));
+          const theirs = bench.shell(`${ENTER}; ${filled(line, TWINS.real)}`);
           // Lines for the same objects run one after the other.
           if (alone) await theirs;
           const ours = await bench.laptop(filled(line, TWINS.ours));

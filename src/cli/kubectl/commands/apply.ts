@@ -9,7 +9,7 @@ import {
 } from '../apply-object.ts';
 import type { Command, Context } from '../command.ts';
 import { ALL_FLAG, CASCADE_FLAG, fieldManagerFlag, FILE_FLAGS, SELECTOR_FLAG } from '../common-flags.ts';
-import { deleteOptions, propagationOf } from '../deletion.ts';
+import { checkCascade, deleteOptions, propagationOf } from '../deletion.ts';
 import { pathTo } from '../discovery.ts';
 import { DRY_RUN_FLAG, dryRunOf, dryRunQuery, fieldValidationOf, operationText, VALIDATE_FLAG } from '../dry-run.ts';
 import type { DryRun } from '../dry-run.ts';
@@ -114,7 +114,7 @@ function checkFlags(context: Context, dryRun: DryRun): void {
     throw new CliError('--force-conflicts only works with --server-side');
   if (dryRun === 'client' && serverSide)
     throw new CliError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)");
-  propagationOf(flags.string('cascade'));
+  checkCascade(context);
   if (!filesGiven(context)) throw new CliError('must specify one of -f and -k');
   if (serverSide && force) throw new CliError('--force cannot be used with --server-side');
   if (dryRun === 'server' && force) throw new CliError('--dry-run=server cannot be used with --force');

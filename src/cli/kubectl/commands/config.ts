@@ -226,7 +226,7 @@ const view: Command = {
     const { flags } = context;
     if (!flags.bool('merge') && flags.string('kubeconfig') === '')
       throw new CliError('if merge==false a precise file must be specified');
-    const file = fileOf(context).load();
+    const file = fileOf(context).load(flags.bool('flatten') ? 'resolved' : undefined);
     const wanted = flags.string('context') || file.currentContext;
     const chosen = flags.bool('minify') ? minified(file, wanted) : file;
     const open = flags.bool('raw') || flags.bool('flatten');

@@ -1,6 +1,6 @@
 import type { Command, Context } from '../command.ts';
 import { ALL_FLAG, ALL_NAMESPACES_FLAG, CASCADE_FLAG, FILE_FLAGS, SELECTOR_FLAGS } from '../common-flags.ts';
-import { deleteOptions, propagationOf } from '../deletion.ts';
+import { checkCascade, deleteOptions, propagationOf } from '../deletion.ts';
 import { kindPrefix, pathTo } from '../discovery.ts';
 import { DRY_RUN_FLAG, dryRunOf, operationText } from '../dry-run.ts';
 import type { DryRun } from '../dry-run.ts';
@@ -62,6 +62,7 @@ interface Settings {
 }
 
 async function runDelete(context: Context): Promise<void> {
+  checkCascade(context);
   const raw = context.flags.string('raw');
   if (raw !== '') return context.out((await context.server.call('DELETE', raw)).body);
   const selector = context.flags.string('selector');

@@ -35,6 +35,7 @@ export const drain: Command = {
     { name: 'pod-selector', type: 'string', usage: 'Only pods with these labels.' },
     {
       name: 'skip-wait-for-delete-timeout',
+      ignored: true,
       type: 'int',
       fallback: '0',
       usage: 'Do not wait for pods that have been ending for longer than this many seconds.',

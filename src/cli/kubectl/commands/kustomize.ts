@@ -1,6 +1,9 @@
 import type { Command } from '../command.ts';
 import { CliError } from '../errors.ts';
 import { buildKustomization } from '../kustomize/build.ts';
+import type { Files } from '../io.ts';
+import { nameOf, namespaceOf, str } from '../object.ts';
+import type { Obj } from '../server.ts';
 import { emitYaml } from '../../text/yaml-emit.ts';
 
 /** Models kustomize/kubectl.go without plugins, helm and containers. */
@@ -28,14 +31,43 @@ export const kustomize: Command = {
     { name: 'mount', type: 'array', usage: 'Storage for functions.' },
     { name: 'env', short: 'e', type: 'array', usage: 'Environment of functions.' },
     { name: 'as-current-user', type: 'bool', fallback: 'false', usage: 'Run functions as oneself.' },
+    {
+      name: 'reorder',
+      type: 'string',
+      ignored: true,
+      deprecated: "use the new 'sortOptions' field in kustomization.yaml instead.",
+    },
+    {
+      name: 'enable-managedby-label',
+      type: 'bool',
+      ignored: true,
+      deprecated:
+        'The flag `enable-managedby-label` has been deprecated. Use the `managedByLabel` option in the `buildMetadata` field instead.',
+    },
   ],
   async run(context) {
     const [directory = '.', ...more] = context.args;
     if (more.length > 0) throw new CliError('specify one path to kustomization.yaml');
     const restricted = context.flags.string('load-restrictor') !== 'LoadRestrictionsNone';
-    const text = (await buildKustomization(context.io, directory, restricted)).map(emitYaml).join('---\n');
+    const objects = await buildKustomization(context.io, directory, restricted);
+    const text = objects.map(emitYaml).join('---\n');
     const output = context.flags.string('output');
     if (output === '') context.out(text);
-    else context.io.files.write(output, text);
+    else if (context.io.files.list(output) === undefined) context.io.files.write(output, text);
+    else writeEach(context.io.files, output, objects);
   },
 };
+
+/** File names have the namespace only if the objects have several. */
+function writeEach(files: Files, folder: string, objects: readonly Obj[]): void {
+  const several = new Set(objects.map(namespaceOf).filter(Boolean)).size > 1;
+  for (const object of objects) {
+    const parts = [
+      several ? namespaceOf(object) : '',
+      ...str(object, 'apiVersion').split('/'),
+      str(object, 'kind'),
+      nameOf(object),
+    ];
+    files.write(`${folder}/${parts.filter(Boolean).join('_').toLowerCase()}.yaml`, emitYaml(object));
+  }
+}

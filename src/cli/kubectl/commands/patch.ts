@@ -95,7 +95,7 @@ function patchedLocally(object: Obj, body: string, type: string, resource: ApiRe
   return applyStrategicPatch(object, patch as Obj, resource.kind) as Obj;
 }
 
-/** Sends JSON unchanged, so that the server validates it, and converts YAML to JSON. */
+/** Sends a JSON object unchanged, so that the server validates it. All other texts are YAML, also lists. */
 function patchText(context: Context): string {
   const file = context.flags.string('patch-file');
   const given = context.flags.string('patch');
@@ -105,7 +105,7 @@ function patchText(context: Context): string {
   const content = file === '' ? given : context.io.files.read(file);
   if (content === undefined) throw new CliError(`unable to read patch file: open ${file}: no such file or directory`);
   const text = decodeFileText(content);
-  if (/^\s*[{[]/.test(text)) return text;
+  if (/^\s*\{/.test(text)) return text;
   try {
     return stringifyJson(parseYaml(text));
   } catch (error) {

@@ -24,6 +24,7 @@ export const proxy: Command = {
     { name: 'api-prefix', type: 'string', fallback: '/', usage: 'Where the API is served.' },
     {
       name: 'append-server-path',
+      ignored: true,
       type: 'bool',
       fallback: 'false',
       usage: 'Put the path of the server in front of each request.',

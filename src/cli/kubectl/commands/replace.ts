@@ -1,5 +1,6 @@
 import type { Command, Context } from '../command.ts';
 import { fieldManagerFlag, FILE_FLAGS } from '../common-flags.ts';
+import { checkCascade, propagationOf } from '../deletion.ts';
 import { kindPrefix, pathTo } from '../discovery.ts';
 import { DRY_RUN_FLAG, dryRunOf, dryRunQuery, fieldValidationOf, operationText, VALIDATE_FLAG } from '../dry-run.ts';
 import { addSource, AggregateCliError, asError, CliError, hasReason, usageError } from '../errors.ts';
@@ -49,6 +50,7 @@ export const replace: Command = {
 
 async function runReplace(context: Context): Promise<void> {
   if (context.args.length > 0) throw usageError(context.path, `Unexpected args: [${context.args.join(' ')}]`);
+  checkCascade(context);
   if (!filesGiven(context)) throw new CliError('must specify one of -f and -k');
   if (context.flags.string('raw') !== '') return sendRaw(context, 'PUT');
   const force = context.flags.bool('force');
@@ -92,18 +94,12 @@ async function send(context: Context, target: Target, method: 'PUT' | 'POST'): P
   return context.server.json(method, path, { query, body: object });
 }
 
-const POLICIES: Readonly<Record<string, string>> = {
-  background: 'Background',
-  foreground: 'Foreground',
-  orphan: 'Orphan',
-};
-
 async function removeFirst(context: Context, target: Target): Promise<void> {
   const grace = Math.max(context.flags.int('grace-period'), 0);
   const body = {
     kind: 'DeleteOptions',
     apiVersion: 'v1',
-    propagationPolicy: POLICIES[context.flags.string('cascade')] ?? 'Background',
+    propagationPolicy: propagationOf(context.flags.string('cascade')),
     gracePeriodSeconds: grace,
   };
   let uid: string;

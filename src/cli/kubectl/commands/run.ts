@@ -6,7 +6,7 @@ import { streamLog } from '../log-stream.ts';
 import { FOREVER, waitFor } from '../wait-for.ts';
 import type { ApiResource } from '../discovery.ts';
 import { CASCADE_FLAG, fieldManagerFlag, FILE_FLAGS } from '../common-flags.ts';
-import { deleteOptions, propagationOf } from '../deletion.ts';
+import { checkCascade, deleteOptions, propagationOf } from '../deletion.ts';
 import { attachTo, waitRunning } from '../attach-stream.ts';
 import { withLastAppliedAsMade } from '../apply-object.ts';
 import { OUTPUT_FLAGS, reporter } from '../output.ts';
@@ -112,7 +112,7 @@ function checkFlags(context: Context): void {
   const policy = context.flags.string('image-pull-policy');
   if (!['', 'Always', 'IfNotPresent', 'Never'].includes(policy))
     throw usageError(context.path, `invalid image pull policy: ${policy}`);
-  propagationOf(context.flags.string('cascade'));
+  checkCascade(context);
   const port = context.flags.string('port');
   if (port !== '' && !/^\d+$/.test(port)) throw new CliError(`strconv.Atoi: parsing ${goQuote(port)}: invalid syntax`);
 }

@@ -2,7 +2,7 @@ import { loadRegexps } from '../../../lib/late-regexp.ts';
 import { isObject } from '../../../lib/json.ts';
 import { compareStrings } from '../../../lib/order.ts';
 import { emitYaml } from '../../text/yaml-emit.ts';
-import { parseYaml, YamlError } from '../../../lib/yaml-parse.ts';
+import { parseNewerYaml } from '../../../lib/yaml-parse.ts';
 import { hashed } from '../append-hash.ts';
 import { CliError } from '../errors.ts';
 import type { KubectlIo } from '../io.ts';
@@ -11,6 +11,7 @@ import { list, nameOf, namespaceOf, record, splitApiVersion, str, strings, withV
 import type { Obj } from '../server.ts';
 import { fieldSpecsOf, kindSelectorOf, type FieldSpec } from './field-spec.ts';
 import { generate } from './generators.ts';
+import { KUSTOMIZATIONS, parsed, parseKustomization } from './kustomization.ts';
 import { NAMESPACE_FIELDS } from './namespace.ts';
 import { patchResources } from './patches.ts';
 import { runPlugin } from './plugins.ts';
@@ -18,13 +19,11 @@ import { REFERENCE_FIELDS, type ReferenceFields } from './reference-fields.ts';
 import { updateReferences } from './references.ts';
 import { replaceValues } from './replacements.ts';
 import { append, idOf, kindOf, rememberId, resourceOf, withCurrentId, within, type Resource } from './resource.ts';
+import { Sources } from './sources.ts';
 import { setCountsAndImages, transform } from './transformers.ts';
 
-const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 /** Marks an object that only serves the build. */
 const LOCAL_CONFIG = 'config.kubernetes.io/local-config';
-/** Working directory of the laptop's shell. */
-const HOME = '/home/user';
 
 /** The resources of a kustomization, and the fields that its `configurations` add to the built-in ones. */
 interface Built {
@@ -38,11 +37,17 @@ const nothingBuilt = (): Built => ({ resources: [], namespaceFields: [], referen
 /** Returns the objects of a kustomization in output order. Models api/krusty. */
 export async function buildKustomization(io: KubectlIo, directory: string, restricted = true): Promise<Obj[]> {
   await loadRegexps(io);
-  const root = absolute(HOME, directory);
-  if (io.files.list(root) === undefined) throw notDirectory(directory, root);
-  const built = nothingBuilt();
-  new Builder(io, restricted).build(root, built);
-  const { resources, references } = built;
+  const sources = new Sources(io);
+  const { resources, references } = await sources.whenDownloaded(() => {
+    const root = sources.locate(io.files.workingDirectory, directory);
+    if (sources.list(root) === undefined)
+      throw sources.read(root) === undefined
+        ? notDirectory(directory, root)
+        : new CliError(`must build at directory: '${directory}': file is not directory`);
+    const built = nothingBuilt();
+    new Builder(sources, restricted).build(root, built);
+    return built;
+  });
   for (const resource of resources.filter(({ needsHash }) => needsHash)) {
     rememberId(resource);
     resource.object = hashed(resource.object, true);
@@ -60,16 +65,6 @@ function withTextAnnotations(object: Obj): Obj {
   if (annotations.length === 0) return object;
   const texts = Object.fromEntries(annotations.map(([key, value]) => [key, String(value)]));
   return withValue(object, ['metadata', 'annotations'], texts);
-}
-
-/** Models filepath.Join and Clean. */
-function absolute(from: string, path: string): string {
-  const parts: string[] = [];
-  for (const part of (path.startsWith('/') ? path : `${from}/${path}`).split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `/${parts.join('/')}`;
 }
 
 function notDirectory(given: string, full: string): CliError {
@@ -111,14 +106,6 @@ const DEPRECATED: readonly (readonly [string, string])[] = [
   ['vars', 'replacements'],
 ];
 
-const FIELDS = [
-  ...['apiVersion', 'kind', 'metadata', 'openapi', 'namePrefix', 'nameSuffix', 'namespace', 'commonLabels', 'labels'],
-  ...['commonAnnotations', 'patchesStrategicMerge', 'patchesJson6902', 'patches', 'images', 'imageTags', 'replicas'],
-  ...['replacements', 'vars', 'sortOptions', 'resources', 'components', 'crds', 'bases', 'configMapGenerator'],
-  ...['secretGenerator', 'helmGlobals', 'helmCharts', 'helmChartInflationGenerator', 'generatorOptions'],
-  ...['configurations', 'generators', 'transformers', 'validators', 'buildMetadata'],
-];
-
 const NOT_SIMULATED = [
   ...['openapi', 'vars', 'sortOptions', 'crds', 'helmGlobals', 'helmCharts', 'helmChartInflationGenerator'],
   ...['validators', 'buildMetadata'],
@@ -127,11 +114,11 @@ const NOT_SIMULATED = [
 class Builder {
   /** The directories whose builds have not ended. */
   private readonly open: string[] = [];
-  private readonly io: KubectlIo;
+  private readonly sources: Sources;
   private readonly restricted: boolean;
 
-  constructor(io: KubectlIo, restricted: boolean) {
-    this.io = io;
+  constructor(sources: Sources, restricted: boolean) {
+    this.sources = sources;
     this.restricted = restricted;
   }
 
@@ -150,7 +137,7 @@ class Builder {
     for (const each of list(kustomization, 'configMapGenerator')) generate(resources, 'ConfigMap', each, options, read);
     for (const each of list(kustomization, 'secretGenerator')) generate(resources, 'Secret', each, options, read);
     for (const each of this.plugins(directory, strings(kustomization, 'generators'))) runPlugin(resources, each, read);
-    for (const path of strings(kustomization, 'components')) this.build(absolute(directory, path), built);
+    for (const path of strings(kustomization, 'components')) this.build(this.sources.locate(directory, path), built);
     for (const each of strings(kustomization, 'patchesStrategicMerge'))
       patchResources(resources, each.includes('\n') ? each : read(each));
     this.patch(directory, list(kustomization, 'patches'), resources);
@@ -173,7 +160,7 @@ class Builder {
   }
 
   private warnIgnored(field: string, file: string): void {
-    this.io.stderr(`# Warning: Kubarium does not simulate '${field}' and ignores it in ${file}.\n`);
+    this.sources.warn(`# Warning: Kubarium does not simulate '${field}' and ignores it in ${file}.\n`);
   }
 
   /** The configurations of plugins. An entry is a file, a directory or the configuration itself. */
@@ -202,34 +189,28 @@ class Builder {
   }
 
   private load(directory: string): Obj {
-    const entries = this.io.files.list(directory) ?? [];
+    const entries = this.sources.list(directory) ?? [];
     const name = KUSTOMIZATIONS.find((each) => entries.includes(each));
     if (name === undefined)
       throw new CliError(
         `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${directory}'`,
       );
-    const text = this.io.files.read(`${directory}/${name}`) ?? '';
-    if (text.trim() === '') throw new CliError(`${name} is empty`);
-    const given = parsed(text);
-    if (!isObject(given)) throw new CliError('invalid Kustomization: json: cannot unmarshal');
-    // Go ignores the case of field names.
-    const spelled = (key: string): string => FIELDS.find((each) => each.toLowerCase() === key.toLowerCase()) ?? key;
-    const value = Object.fromEntries(Object.entries(given).map(([key, each]) => [spelled(key), each]));
-    const unknown = Object.keys(value).find((key) => !FIELDS.includes(key));
-    if (unknown !== undefined) throw new CliError(`invalid Kustomization: json: unknown field "${unknown}"`);
+    const text = this.sources.read(`${directory}/${name}`) ?? '';
+    const value = parseKustomization(text);
+    if (Object.keys(value).length === 0) throw new CliError(`${name} is empty`);
     for (const [field, instead] of DEPRECATED)
       if (value[field] !== undefined)
-        this.io.stderr(
+        this.sources.warn(
           `# Warning: '${field}' is deprecated. Please use '${instead}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.\n`,
         );
     for (const field of NOT_SIMULATED) if (value[field] !== undefined) this.warnIgnored(field, name);
-    return value as Obj;
+    return value;
   }
 
   /** A file of objects, or a directory with a kustomization. */
   private accumulate(directory: string, path: string, built: Built): void {
-    const full = absolute(directory, path);
-    if (this.io.files.list(full) !== undefined) {
+    const full = this.sources.locate(directory, path);
+    if (this.sources.list(full) !== undefined) {
       const own = nothingBuilt();
       const where = `accumulating resources: accumulation err='accumulating resources from '${path}': '${full}' must resolve to a file'`;
       within(`${where}: recursed accumulation of path '${full}'`, () => this.build(full, own));
@@ -243,14 +224,14 @@ class Builder {
       new CliError(
         `accumulating resources: accumulation err='accumulating resources from '${path}': ${why}': must build at directory: ${then}`,
       );
-    const text = this.io.files.read(full);
+    const text = this.sources.read(full);
     if (text === undefined) {
       const link = `evalsymlink failure on '${full}' : lstat ${full}: no such file or directory`;
       throw missing(link, `not a valid directory: ${link}`);
     }
-    if (this.restricted && !full.startsWith(`${directory}/`))
+    if (this.isOutside(directory, full))
       throw missing(`security; file '${full}' is not in or below '${directory}'`, `'${full}': file is not directory`);
-    for (const { value } of parseManifest(full, text))
+    for (const { value } of parseManifest(full, text, parseNewerYaml))
       for (const object of flatten(value as Obj)) {
         if (withCurrentId(built.resources, object).length > 0)
           throw new CliError(
@@ -260,23 +241,18 @@ class Builder {
       }
   }
 
+  /** The restriction does not apply to addresses. */
+  private isOutside(directory: string, full: string): boolean {
+    return this.restricted && full.startsWith('/') && directory !== '/' && !full.startsWith(`${directory}/`);
+  }
+
   private file(directory: string, path: string): string {
-    const full = absolute(directory, path);
-    const text = this.io.files.read(full);
+    const full = this.sources.locate(directory, path);
+    const text = this.sources.read(full);
     if (text === undefined)
       throw new CliError(`evalsymlink failure on '${full}' : lstat ${full}: no such file or directory`);
-    if (this.restricted && !full.startsWith(`${directory}/`))
+    if (this.isOutside(directory, full))
       throw new CliError(`security; file '${full}' is not in or below '${directory}'`);
     return text;
-  }
-}
-
-function parsed(text: string): unknown {
-  try {
-    return parseYaml(text);
-  } catch (error) {
-    if (error instanceof YamlError)
-      throw new CliError(`invalid Kustomization: ${error.message.replace(/^yaml: line \d+: /, 'yaml: ')}`);
-    throw error;
   }
 }

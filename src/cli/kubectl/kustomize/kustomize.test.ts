@@ -67,3 +67,48 @@ describe('namespaces in kustomize', () => {
     expect(await built({ resources: ['.'] })).toEqual([expect.stringContaining('cycle detected')]);
   });
 });
+
+describe('addresses in kustomize', () => {
+  const SITE = 'https://raw.githubusercontent.com/example/site/v1';
+  const FILES: Readonly<Record<string, string>> = {
+    [`${SITE}/deploy/kustomization.yml`]: 'bases: [../base]\nnamePrefix: x-',
+    [`${SITE}/base/kustomization.yaml`]: 'resources: [pod.yaml]',
+    [`${SITE}/base/pod.yaml`]: JSON.stringify(pod('a', 'shop')),
+    [`${SITE}/outside/kustomization.yaml`]: 'resources: [/k]',
+  };
+  const terminal = new FakeTerminal();
+  terminal.workingDirectory = '/k';
+  terminal.download = async (url) => {
+    if (url.includes('/private/')) return { failure: 'refused', text: 'you did not allow this download' };
+    const body = url.includes('/endless/') ? 'resources: [more]' : FILES[url];
+    return { status: body === undefined ? 404 : 200, statusText: '', body: body ?? '' };
+  };
+
+  it.each([
+    'github.com/example/site/deploy?ref=v1',
+    'https://github.com/example/site//deploy/?timeout=120&ref=v1',
+    'git@github.com:example/site.git/deploy?version=v1',
+  ])('builds %s and warns once', async (address) => {
+    const { stdout, stderr } = await terminal.run(['kustomize', address]);
+    expect(stdout).toContain('name: x-a');
+    expect(stderr).toMatch(/^# Warning: 'bases'.*\n$/);
+  });
+
+  it.each(['github.com/example/site/base?ref=v1', `${SITE}/base/pod.yaml`])(
+    'reads the resource %s',
+    async (address) => {
+      terminal.files.set('/k/kustomization.yaml', `namePrefix: my-\nresources:\n- ${address}`);
+      expect((await terminal.run(['kustomize'])).stdout).toContain('name: my-a');
+    },
+  );
+
+  it.each([
+    ['github.com/example/site/nope', "site/HEAD/nope': it is no public file"],
+    ['github.com/example/site/outside?ref=v1', "security; file '/k'"],
+    ['github.com/example/private', 'you did not allow this download'],
+    ['github.com/example/endless', '200 downloads'],
+    ['https://gitlab.com/example/site', 'Kubarium does not simulate repositories outside of github.com'],
+  ])('explains why it cannot apply %s', async (address, text) => {
+    expect((await terminal.run(['apply', '-k', address])).stderr).toContain(text);
+  });
+});

@@ -5,7 +5,7 @@ import { applyStrategicPatch } from '../../../api/patch/strategic.ts';
 import { gvkOf } from '../../../api/scheme.ts';
 import { isBuiltIn } from '../built-in.ts';
 import { matchesLabels, parseSelector } from '../../../api/selector.ts';
-import { parseYaml, splitYamlDocuments } from '../../../lib/yaml-parse.ts';
+import { parseNewerYaml, parseYaml, splitYamlDocuments } from '../../../lib/yaml-parse.ts';
 import { CliError } from '../errors.ts';
 import { annotationsOf, bool, labelsOf, nameOf, namespaceOf, str, withValue } from '../object.ts';
 import type { Obj } from '../server.ts';
@@ -14,7 +14,8 @@ import { currentId, idOf, kindOf, originalId, rememberId, withAnyId, type Resour
 /** Applies a patch: a list of operations or parts of objects. Models builtins.PatchTransformer. */
 export function patchResources(resources: Resource[], text: string, target?: Obj, options: Obj = {}): void {
   const documents = splitYamlDocuments(text)
-    .map((part) => parseYaml(part))
+    // kustomize reads a list of operations with an older library than objects.
+    .map((part) => (Array.isArray(parseYaml(part)) ? parseYaml(part) : parseNewerYaml(part)))
     .filter((each) => each !== null && each !== undefined);
   for (const patch of documents) {
     const operations = Array.isArray(patch);

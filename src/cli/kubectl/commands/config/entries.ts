@@ -1,4 +1,5 @@
 import { textToBase64 } from '../../../../lib/base64.ts';
+import { resolvePath } from '../../../../unix/file-system.ts';
 import type { Command, Context } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import type { FlagSpec } from '../../flags.ts';
@@ -44,7 +45,7 @@ function embedded(context: Context, entry: Obj, names: readonly string[]): Obj {
     const path = context.flags.string(name);
     if (!context.flags.changed(name) || path === '') continue;
     if (!context.flags.bool('embed-certs')) {
-      result = without(result, `${name}-data`);
+      result = { ...without(result, `${name}-data`), [name]: resolvePath(context.io.files.workingDirectory, path) };
       continue;
     }
     const content = context.io.files.read(path);
