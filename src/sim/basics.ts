@@ -29,6 +29,8 @@ export type Signal = 'SIGTERM' | 'SIGKILL' | 'SIGINT' | 'SIGHUP' | 'SIGPWR';
 export interface Credentials {
   readonly certificate: string;
   readonly key: string;
+  /** The versions that a server accepts. Default: `TLSv1.2` and `TLSv1.3`. */
+  readonly tlsVersions?: readonly string[];
 }
 
 /**

@@ -205,6 +205,8 @@ export interface ConnectOptions {
   readonly serverName?: string;
   /** The client uses OpenSSL, whose rules and error texts differ from Go's. */
   readonly openssl?: boolean;
+  /** The versions that the client offers. Default: any. */
+  readonly tlsVersions?: readonly string[];
   /** Id of a connection that this process accepted and joins to the new one. TLS runs through a TCP proxy, so the server sees that client's certificate. */
   readonly relays?: string;
 }

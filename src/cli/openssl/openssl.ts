@@ -20,6 +20,7 @@ import { readAll } from '../../unix/pipe.ts';
 import type { Command, Task } from '../../unix/task.ts';
 import { certificateText, hexOf, nameText, parseSubject, requestText, serialOf, timeText } from './describe.ts';
 import { checked } from '../../unix/commands/usage/checked.ts';
+import { cipherOf } from '../../unix/commands/fetch.ts';
 
 const NO_RSA = 'This openssl has no RSA. The key is an elliptic one (P-256).\n';
 
@@ -217,18 +218,31 @@ const ENDING = 'Compression: NONE\nExpansion: NONE\nNo ALPN negotiated\nEarly da
 const client: Run = async (task, options) => {
   const [, host = '', port = '443'] = /^(?:\[?([^\]]*?)\]?)(?::(\d+))?$/.exec(options.value('connect') ?? '') ?? [];
   const ip = await findHost(task, host);
+  const only = options.words
+    .find((word) => /^-tls1(?:_\d)?$/.test(word))
+    ?.replace('-tls', 'TLSv')
+    .replace('_', '.');
+  const protocol = only ?? 'TLSv1.3';
   const opened = task.env.deferred<string>();
   const connection =
     ip === undefined
       ? undefined
       : task.env.connect(
           `${ip}:${port}`,
-          { open: () => opened.resolve(''), close: (reason) => opened.resolve(reason) },
-          { protocol: 'pod', serverName: options.value('servername') ?? host },
+          { open: () => opened.resolve(''), close: (reason, tls) => opened.resolve(tls ?? reason) },
+          {
+            protocol: 'pod',
+            serverName: options.value('servername') ?? host,
+            ...(only === undefined ? {} : { tlsVersions: [only] }),
+          },
         );
   const failure = connection === undefined ? 'unknown host' : await task.wait(opened.promise);
   const shown = connection?.certificate;
   connection?.close();
+  if (failure.includes('protocol version')) {
+    await task.printError('error:0A00042E:SSL routines:ssl3_read_bytes:tlsv1 alert protocol version\n');
+    return 1;
+  }
   if (failure !== '') {
     await task.printError(
       failure === 'unknown host'
@@ -294,8 +308,8 @@ Peer Temp Key: X25519, 253 bits
 SSL handshake has read ${shown.length + 200} bytes and written 1615 bytes
 ${code === 0 ? 'Verification: OK' : `Verification error: ${problem}`}
 ---
-New, TLSv1.3, Cipher is TLS_AES_128_GCM_SHA256
-Protocol: TLSv1.3
+New, ${protocol}, Cipher is ${cipherOf(protocol)}
+Protocol: ${protocol}
 Server public key is 256 bit
 This TLS version forbids renegotiation.
 ${ENDING}

@@ -6,6 +6,7 @@ import {
   certificateOf,
   distrustOfClient,
   distrustOfServer,
+  NO_COMMON_VERSION,
   provenCertificate,
   remoteError,
 } from './tls.ts';
@@ -41,6 +42,7 @@ export function bind(world: World, process: Process, effect: Extract<Effect, { k
       certificate,
       certificates: new Map(named),
       clientAuthorities,
+      tlsVersions: credentials?.tlsVersions,
       isProxy,
     };
     host.listeners.set(key, listener);
@@ -81,6 +83,7 @@ export function connect(
     toProxy: false,
     serverName: options.serverName,
     openssl: options.openssl === true,
+    tlsVersions: options.tlsVersions,
     authorities: options.authorities,
     cause: effect.cause,
     path: [process.host],
@@ -236,7 +239,10 @@ function establish(world: World, connection: Connection, server: End | undefined
   }
   const { relayed } = connection;
   if (relayed !== undefined) relayed.serverCertificate = connection.serverCertificate;
-  const distrust = distrustOfServer(world, connection);
+  const distrust =
+    server.alert === remoteError(NO_COMMON_VERSION)
+      ? { ...NO_COMMON_VERSION, error: server.alert }
+      : distrustOfServer(world, connection);
   if (distrust !== undefined) {
     client.alert = remoteError(distrust);
     const proxy = relayed?.server;

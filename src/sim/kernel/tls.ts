@@ -55,10 +55,19 @@ export function distrustOfServer(world: World, connection: Connection): Distrust
   });
 }
 
+/** It ends the handshake before the client sees a certificate. */
+export const NO_COMMON_VERSION: Distrust = {
+  error: 'tls: client offered only unsupported versions',
+  alert: 'tls: protocol version not supported',
+};
+
 /** Why the server rejects the client. */
 export function distrustOfClient(world: World, connection: Connection, listener: Listener): Distrust | undefined {
-  const { clientAuthorities: authorities, process } = listener;
-  const { clientCertificate } = connection;
+  const { clientAuthorities: authorities, process, tlsVersions: accepted = ['TLSv1.2', 'TLSv1.3'] } = listener;
+  const { clientCertificate, serverCertificate } = connection;
+  const { tlsVersions: offered } = connection.relayed ?? connection;
+  if (serverCertificate !== undefined && offered?.some((version) => accepted.includes(version)) === false)
+    return NO_COMMON_VERSION;
   if (authorities === undefined) return undefined;
   if (clientCertificate === undefined)
     return { error: "tls: client didn't provide a certificate", alert: 'tls: certificate required' };

@@ -210,6 +210,7 @@ export interface Listener {
   /** By the name that the client asks for. */
   readonly certificates: ReadonlyMap<string, string>;
   readonly clientAuthorities: string | undefined;
+  readonly tlsVersions: readonly string[] | undefined;
   readonly isProxy: boolean;
 }
 
@@ -275,6 +276,7 @@ export interface Connection {
   toProxy: boolean;
   readonly serverName: string | undefined;
   readonly openssl: boolean;
+  readonly tlsVersions: readonly string[] | undefined;
   /** The authorities that the client trusts. */
   readonly authorities: string | undefined;
   readonly cause: string | undefined;

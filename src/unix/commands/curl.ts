@@ -4,56 +4,22 @@ import { SECOND, SYSTEM_AUTHORITIES, type Micros } from '../../sim/env.ts';
 import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
 import { readAll, Pipe } from '../pipe.ts';
 import type { Command, Task } from '../task.ts';
-import { fetchUrl, headerLines, headText, redirectOf, type Fetch } from './fetch.ts';
+import { cipherOf, fetchUrl, headerLines, headText, redirectOf, type Fetch } from './fetch.ts';
 import { findHost } from './find-host.ts';
 import { parseOptions, withLetters, type Options } from './options.ts';
 import { givenHeaders } from './wget.ts';
+import { checked } from './usage/checked.ts';
 
 /** Long options without a letter in curl get a sign. */
 const LETTERS: Readonly<Record<string, string>> = {
-  silent: 's',
-  'show-error': 'S',
-  fail: 'f',
   'fail-with-body': 'f',
-  include: 'i',
-  head: 'I',
-  insecure: 'k',
-  location: 'L',
-  verbose: 'v',
-  version: 'V',
-  get: 'G',
-  globoff: 'g',
-  'remote-name': 'O',
-  'no-buffer': 'N',
-  'progress-bar': '#',
   'no-progress-meter': '#',
-  ipv4: '4',
-  compressed: '1',
-  http2: '1',
-  'http1.1': '1',
-  'tlsv1.2': '1',
-  'tlsv1.3': '1',
-  'no-keepalive': '1',
-  'path-as-is': '1',
-  'max-time': 'm',
-  output: 'o',
-  request: 'X',
-  header: 'H',
-  data: 'd',
   'data-ascii': 'd',
-  form: 'F',
-  'upload-file': 'T',
-  user: 'u',
-  'user-agent': 'A',
-  referer: 'e',
-  cookie: 'b',
-  'cookie-jar': 'c',
-  'dump-header': 'D',
-  'write-out': 'w',
-  cert: 'E',
-  proxy: 'x',
-  noproxy: 'x',
-  range: 'r',
+  'tlsv1.0': '0',
+  'tlsv1.1': '1',
+  'tlsv1.2': '2',
+  'tlsv1.3': '3',
+  'tls-max': '_',
   'connect-timeout': '5',
   'data-raw': '7',
   'data-binary': '8',
@@ -64,14 +30,14 @@ const LETTERS: Readonly<Record<string, string>> = {
   interface: ',',
   retry: '=',
   'retry-delay': '+',
-  'retry-max-time': '_',
-  'max-redirs': '_',
   'retry-connrefused': '^',
   'retry-all-errors': '!',
   url: '~',
 };
-const FLAGS = 'sSfiIkLvVGgON#4120aBjlnpqRMJ^!';
-const WITH_VALUE = 'moXHdFTuAebcDwEKPQrtUxYyzC5789@%&,=+_~';
+const FLAGS = 'sSfiIkLvVGO#0123^!';
+const WITH_VALUE = 'moXHdFTuAebcDwE5789@%&,=+_~';
+/** By their minor numbers. */
+const TLS_VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'];
 
 /** Linux gives up a connection after six more SYN packets. */
 const SYN_TIMEOUT: Micros = 127 * SECOND;
@@ -90,14 +56,12 @@ class CurlError extends Error {
 /** The lines of `curl -v` about a certificate. */
 type Describe = (certificate: string) => Promise<readonly string[]>;
 
-export const curlWith =
-  (describe?: Describe): Command =>
-  async (task) => {
+export const curlWith = (describe?: Describe): Command =>
+  checked('curl', async (task) => {
     const options = parseOptions(withLetters(task.argv.slice(1), LETTERS), FLAGS, WITH_VALUE);
-    const unknown = options.operands.find((word) => word.startsWith('--')) ?? options.unknown?.replace(/^/, '-');
-    if (unknown !== undefined) {
+    if (!/^(?:1\.[0-3]|default)$/.test(options.values.get('_') ?? 'default') || offeredVersions(options).length === 0) {
       await task.printError(
-        `curl: option ${unknown}: is unknown\ncurl: try 'curl --help' or 'curl --manual' for more information\n`,
+        `curl: option --tls-max: is badly used here\ncurl: try 'curl --help' or 'curl --manual' for more information\n`,
       );
       return 2;
     }
@@ -116,9 +80,15 @@ export const curlWith =
     for (const [index, address] of addresses.entries())
       code = await new Transfer(task, options, index, describe).run(address);
     return code;
-  };
+  });
 
 export const curl = curlWith();
+
+/** `--tlsv1.2` names the oldest version, and `--tls-max` the newest. */
+function offeredVersions({ flags, values }: Options): readonly string[] {
+  const oldest = [...flags].findLast((flag) => '0123'.includes(flag)) ?? 0;
+  return TLS_VERSIONS.slice(Number(oldest), Number(values.get('_')?.split('.')[1] ?? 3) + 1);
+}
 
 /** One address with its redirections and repetitions. */
 class Transfer {
@@ -388,7 +358,9 @@ class Transfer {
       );
     };
     const [certificate, authorities] = [pem('E'), pem('@') ?? SYSTEM_AUTHORITIES];
+    const tlsVersions = offeredVersions(this.#options);
     return {
+      ...(tlsVersions.length === TLS_VERSIONS.length ? {} : { tlsVersions }),
       ...(this.#has('k') ? {} : { authorities, openssl: true }),
       ...(certificate === undefined ? {} : { credentials: { certificate, key: pem('%') ?? certificate } }),
     };
@@ -400,10 +372,11 @@ class Transfer {
 
   async #describeTls(certificate: string | undefined): Promise<void> {
     const lines = certificate === undefined ? undefined : await this.#certificateLines?.(certificate);
+    const version = offeredVersions(this.#options).at(-1) ?? '';
     const result = this.#has('k') ? `result: ${lines?.at(-1) ?? ''}, continuing anyway` : 'ok';
     await this.#say(
       [
-        '* SSL connection using TLSv1.3 / TLS_AES_128_GCM_SHA256 / x25519 / id-ecPublicKey',
+        `* SSL connection using ${version} / ${cipherOf(version)} / x25519 / id-ecPublicKey`,
         '* ALPN: server accepted http/1.1',
         ...(lines === undefined
           ? []
@@ -527,6 +500,8 @@ establish a secure connection to it. To learn more about this situation and
 how to fix it, please visit the webpage mentioned above.`;
 
 function handshakeFailure(tls: string): CurlError {
+  if (tls.includes('protocol version'))
+    return new CurlError(35, 'TLS connect error: error:0A00042E:SSL routines::tlsv1 alert protocol version');
   if (tls.startsWith('remote error:')) {
     const [number, alert] = /certificate required/.test(tls)
       ? ['0A00045C', 'tlsv13 alert certificate required']

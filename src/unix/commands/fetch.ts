@@ -17,7 +17,7 @@ export interface Fetch {
   readonly from?: string | undefined;
   /** Gets the server's certificate. */
   readonly seen?: (certificate: string | undefined) => void;
-  readonly tls?: Pick<ConnectOptions, 'authorities' | 'credentials' | 'openssl'>;
+  readonly tls?: Pick<ConnectOptions, 'authorities' | 'credentials' | 'openssl' | 'tlsVersions'>;
 }
 
 /** Sends one request over a connection of its own. */
@@ -39,6 +39,9 @@ export async function fetchUrl(task: Task, fetch: Fetch): Promise<HttpResponse> 
     client.close();
   }
 }
+
+export const cipherOf = (tlsVersion: string): string =>
+  tlsVersion === 'TLSv1.3' ? 'TLS_AES_128_GCM_SHA256' : 'ECDHE-ECDSA-AES128-GCM-SHA256';
 
 /** The first lines of an answer, as they are on the wire. */
 export function headText({ status, headers }: HttpResponse): string {

@@ -274,7 +274,12 @@ function credentialsOf(
       `cannot load ${what} "${path}": BIO_new_file() failed (SSL: error:80000002:system library::No such file or directory:calling fopen(${path}, r) error:10000080:BIO routines::no such file)`,
     );
   };
-  return { certificate: read('ssl_certificate', 'certificate'), key: read('ssl_certificate_key', 'certificate key') };
+  const [protocols] = [...named(directives, 'ssl_protocols'), ...named(http, 'ssl_protocols')];
+  return {
+    certificate: read('ssl_certificate', 'certificate'),
+    key: read('ssl_certificate_key', 'certificate key'),
+    ...(protocols === undefined ? {} : { tlsVersions: protocols.words }),
+  };
 }
 
 export const content: ImageContent = {
