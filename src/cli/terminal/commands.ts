@@ -12,6 +12,7 @@ import { visit } from './visit.ts';
 import { scp, ssh } from './ssh.ts';
 import { LAPTOP_CONFIG } from './home.ts';
 import type { Session } from './laptop.ts';
+import { checked } from '../../unix/commands/usage/checked.ts';
 
 /** The commands that only the laptop has. */
 export function sessionCommands(session: Session): CommandTable {
@@ -88,8 +89,9 @@ export function sessionCommands(session: Session): CommandTable {
     openssl: lateCommand(async () => (await import('../openssl/openssl.ts')).openssl),
     python: tool('python3'),
     python3: tool('python3'),
-    scp: (task) => scp(session, task),
-    ssh: (task) => ssh(session, task),
+    scp: checked('scp', (task) => scp(session, task)),
+    ssh: checked('ssh', (task) => ssh(session, task)),
+    'stand-in': lateCommand(async () => (await import('./stand-in.ts')).standIn),
     sudo: tool('sudo'),
     tree: tool('tree'),
     visit,

@@ -3,11 +3,14 @@ import { compareStrings } from '../../lib/order.ts';
 import { readOperands } from '../../unix/commands/files.ts';
 import { parseOptions } from '../../unix/commands/options.ts';
 import { sudo } from '../../unix/commands/sudo.ts';
+import { lateCommand } from '../../unix/late-command.ts';
 import { readAll } from '../../unix/pipe.ts';
 import type { Command, Task } from '../../unix/task.ts';
+import { checked } from '../../unix/commands/usage/checked.ts';
+import { refuse } from '../../unix/commands/refuse.ts';
 
 /** `column -t` aligns the words of all lines. */
-const column: Command = async (task) => {
+const column: Command = checked('column', async (task) => {
   const { values, operands } = parseOptions(task.argv.slice(1), 't', 'sNo');
   let all = '';
   const code = await readOperands(task, operands, async (text) => void (all += text));
@@ -26,7 +29,7 @@ const column: Command = async (task) => {
   );
   await task.print(lines.map((line) => `${line}\n`).join(''));
   return code;
-};
+});
 
 /** Replaces `$NAME` and `${NAME}`. An argument such as `'$HOST $PORT'` limits the names. */
 const envsubst: Command = async (task) => {
@@ -76,14 +79,7 @@ const file: Command = async (task) => {
   return 0;
 };
 
-/** Only `kustomize build`. */
-const kustomize: Command = async (task) => {
-  const [verb, ...rest] = task.argv.slice(1);
-  if (verb === 'build')
-    return (await runChild(task, ['kubectl', 'kustomize', ...(rest.length === 0 ? ['.'] : rest)])) ?? 1;
-  await task.printError(`Error: unknown command "${verb ?? ''}" for "kustomize"\n`);
-  return 1;
-};
+const kustomize = lateCommand(async () => (await import('./kustomize/kustomize.ts')).kustomize);
 
 /** A program that is a shell script. */
 const script =
@@ -91,21 +87,30 @@ const script =
   async (task) =>
     (await runChild(task, ['sh', '-c', text, ...task.argv])) ?? 1;
 
-const kubectx = script(`case "$1" in
+/** Both programs keep the previous name in ~/.kube, for `-`. */
+const kubectx = script(`state=$HOME/.kube/kubectx; new=$1
+case "$1" in
 '') kubectl config get-contexts -o name;;
 -c|--current) kubectl config current-context;;
 *=*) kubectl config rename-context "\${1#*=}" "\${1%%=*}";;
 -d) kubectl config delete-context "$2";;
-*) kubectl config use-context "$1" > /dev/null 2>&1 || { echo "error: no context exists with the name: \\"$1\\"" >&2; exit 1; }
-echo "✔ Switched to context \\"$1\\"." >&2;;
+*) [ "$1" != - ] || new=$(cat "$state" 2> /dev/null) || { echo "error: no previous context found" >&2; exit 1; }
+old=$(kubectl config current-context 2> /dev/null)
+kubectl config use-context "$new" > /dev/null 2>&1 || { echo "error: no context exists with the name: \\"$new\\"" >&2; exit 1; }
+[ "\${old:-$new}" = "$new" ] || { mkdir -p "$HOME/.kube"; printf %s "$old" > "$state"; }
+echo "✔ Switched to context \\"$new\\"." >&2;;
 esac`);
 
-const kubens = script(`case "$1" in
+const kubens = script(`old=$(kubectl config view --minify -o 'jsonpath={..namespace}'); old=\${old:-default}; new=$1
+case "$1" in
 '') kubectl get namespaces -o 'jsonpath={range .items[*]}{.metadata.name}{"\\n"}{end}';;
--c|--current) n=$(kubectl config view --minify -o 'jsonpath={..namespace}'); echo "\${n:-default}";;
-*) kubectl get namespace "$1" > /dev/null 2>&1 || { echo "error: no namespace exists with name \\"$1\\"" >&2; exit 1; }
-kubectl config set-context --current --namespace="$1" > /dev/null
-echo "✔ Active namespace is \\"$1\\"" >&2;;
+-c|--current) echo "$old";;
+*) context=$(kubectl config current-context); state=$HOME/.kube/kubens/$context
+[ "$1" != - ] || new=$(cat "$state" 2> /dev/null) || { echo "error: No previous namespace found for current context ($context)" >&2; exit 1; }
+kubectl get namespace "$new" > /dev/null 2>&1 || { echo "error: no namespace exists with name \\"$new\\"" >&2; exit 1; }
+kubectl config set-context --current --namespace="$new" > /dev/null
+[ "$old" = "$new" ] || { mkdir -p "\${state%/*}"; printf %s "$old" > "$state"; }
+echo "✔ Active namespace is \\"$new\\"" >&2;;
 esac`);
 
 /** This laptop has Python only for `python3 -m json.tool`. */
@@ -116,8 +121,7 @@ const python3: Command = async (task) => {
     return 0;
   }
   if (option !== '-m' || module !== 'json.tool') {
-    await task.printError('python3: this laptop only has python3 -m json.tool\n');
-    return 1;
+    return refuse(task, 'Python, except python3 -m json.tool');
   }
   let text = '';
   const code = await readOperands(task, files, async (part) => void (text += part));
@@ -173,8 +177,8 @@ export const TOOLS = {
   column,
   envsubst,
   file,
-  kubectx,
-  kubens,
+  kubectx: checked('kubectx', kubectx),
+  kubens: checked('kubens', kubens),
   kustomize,
   python3,
   sudo,
