@@ -1,6 +1,8 @@
-import changes from '../../../CHANGELOG.md?raw';
-
-const TEXTS = import.meta.glob<string>('../../../docs/*.md', { query: '?raw', import: 'default', eager: true });
+const TEXTS = import.meta.glob<string>(['../../../docs/*.md', '../../../CHANGELOG.md'], {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
 const PICTURES = import.meta.glob<string>('../../../docs/pictures/*.png', {
   query: '?url',
   import: 'default',
@@ -27,7 +29,7 @@ const MANUAL: readonly HelpPage[] = ORDER.split(' ').map((name) => {
 export const CHANGELOG: HelpPage = {
   file: '../CHANGELOG.md',
   title: 'Changelog',
-  text: changes.replaceAll('](docs/', ']('),
+  text: (TEXTS['../../../CHANGELOG.md'] ?? '').replaceAll('](docs/', ']('),
 };
 
 export const PAGES: readonly HelpPage[] = [...MANUAL, CHANGELOG];
