@@ -4,7 +4,7 @@ import { readOperands } from '../../unix/commands/files.ts';
 import { parseOptions } from '../../unix/commands/options.ts';
 import { sudo } from '../../unix/commands/sudo.ts';
 import { lateCommand } from '../../unix/late-command.ts';
-import { readAll } from '../../unix/pipe.ts';
+import { envsubst } from '../../unix/commands/envsubst.ts';
 import type { Command, Task } from '../../unix/task.ts';
 import { checked } from '../../unix/commands/usage/checked.ts';
 import { refuse } from '../../unix/commands/refuse.ts';
@@ -30,20 +30,6 @@ const column: Command = checked('column', async (task) => {
   await task.print(lines.map((line) => `${line}\n`).join(''));
   return code;
 });
-
-/** Replaces `$NAME` and `${NAME}`. An argument such as `'$HOST $PORT'` limits the names. */
-const envsubst: Command = async (task) => {
-  const [only] = task.argv.slice(1);
-  const names = only === undefined ? undefined : new Set([...only.matchAll(/\$\{?(\w+)/g)].map(([, name]) => name));
-  const text = await task.wait(readAll(task.stdin));
-  await task.print(
-    text.replace(/\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g, (all, braced?: string, plain?: string) => {
-      const name = braced ?? plain ?? '';
-      return names?.has(name) === false ? all : (task.vars.get(name) ?? '');
-    }),
-  );
-  return 0;
-};
 
 /** The first match describes the text. */
 const KINDS: readonly (readonly [RegExp, string])[] = [

@@ -1,5 +1,6 @@
 import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
+import { envsubst } from '../../unix/commands/envsubst.ts';
 import { jq } from '../../unix/commands/jq/late.ts';
 import { ab } from '../../unix/commands/http-load.ts';
 import { CURL_COMMANDS, DNS_COMMANDS, LINUX_NETWORK_COMMANDS, NETWORK_COMMANDS } from '../../unix/commands/network.ts';
@@ -44,7 +45,7 @@ async function languages(name: string): Promise<ImageContent> {
 
 /** Packages without a command that Kubarium has. */
 const OTHERS =
-  'bsdmainutils libc6-compat libffi-dev libssl-dev libstdc++ linux-headers build-essential build-base cifs-utils cron dialog file findutils g++ gawk gcc gettext gettext-base git-lfs gpg groff iperf iperf3 kmod lib32gcc-s1 libpq-dev locales lsb-release lsof ltrace make man-db mtr musl-dev nfs-common nfs-utils nmap openssh openssh-client openssh-server openssl psmisc python3-dev python3-venv rsync screen socat software-properties-common strace sysstat tar tcpdump tmux traceroute tzdata unzip util-linux xz-utils zip zsh';
+  'bsdmainutils libc6-compat libffi-dev libssl-dev libstdc++ linux-headers build-essential build-base cifs-utils cron dialog file findutils g++ gawk gcc git-lfs gpg groff iperf iperf3 kmod lib32gcc-s1 libpq-dev locales lsb-release lsof ltrace make man-db mtr musl-dev nfs-common nfs-utils nmap openssh openssh-client openssh-server openssl psmisc python3-dev python3-venv rsync screen socat software-properties-common strace sysstat tar tcpdump tmux traceroute tzdata unzip util-linux xz-utils zip zsh';
 
 const PACKAGES: Readonly<Record<string, Package>> = {
   ...Object.fromEntries(OTHERS.split(' ').map((name) => [name, ['stand-in'] as const])),
@@ -71,6 +72,8 @@ const PACKAGES: Readonly<Record<string, Package>> = {
   'default-mysql-client': ['1.1.0', mysql],
   dnsutils: ['9.18.33', DNS_COMMANDS],
   dos2unix: ['7.4.3', { dos2unix }],
+  gettext: ['0.21', { envsubst }],
+  'gettext-base': ['0.21', { envsubst }],
   gnupg: ['2.2.40'],
   htop: ['3.2.2'],
   'inetutils-ping': ['2.4', only('ping')],

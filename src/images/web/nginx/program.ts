@@ -4,6 +4,7 @@ import type { ImageContent } from '../../../oci/catalogue.ts';
 import type { Credentials } from '../../../sim/env.ts';
 import { serveHttp } from '../../../sim/net/http-server.ts';
 import type { HttpServer } from '../../../sim/net/http.ts';
+import { envsubst } from '../../../unix/commands/envsubst.ts';
 import { findHost } from '../../../unix/commands/find-host.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
@@ -287,6 +288,7 @@ export const content: ImageContent = {
   commands: {
     ...DEBIAN_COMMANDS,
     ...HOOK_COMMANDS,
+    envsubst,
     '/docker-entrypoint.sh': entrypoint,
     '/home/auto-reload-nginx.sh': (task) => execInPlace(task, ['nginx']),
     nginx,
