@@ -29,6 +29,7 @@ function isExact(locale: Locale, options: Options): boolean {
     return false;
   if (options.hourCycle === 'h11' || options.hourCycle === 'h24') return false;
   if (locale === US) return true;
+  if (timeZoneName?.endsWith('Offset') && hour === 'numeric' && second === '2-digit') return false;
   if ((weekday && hour && !day) || (timeZoneName && !minute)) return false;
   const isWhole = (year && day && month === day) || !(year || month || day);
   if (locale === GB) return Boolean(hasName || isWhole) && !(weekday && hasName && !year);
