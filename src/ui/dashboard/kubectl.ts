@@ -61,7 +61,7 @@ export function ioOf(
     stdout: print,
     stderr: print,
     stdin: { isTerminal: false, readAll: () => Promise.resolve(''), listen: () => () => undefined },
-    files: { read: () => undefined, list: () => undefined, write: () => undefined },
+    files: { workingDirectory: '/', read: () => undefined, list: () => undefined, write: () => undefined },
     config: () => ({ path: '', load: () => config, save: () => undefined }),
     cache: cacheOf(cluster),
     now: () => cluster.now(),
