@@ -389,6 +389,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
       return 2;
     }
     if (args[0] === '-v') shell.set(args[1] ?? '', formatPrintf(args[2] ?? '', args.slice(3)));
+    else if (args[0] === '--') await streams.stdout.write(formatPrintf(args[1] ?? '', args.slice(2)));
     else await streams.stdout.write(formatPrintf(args[0] ?? '', args.slice(1)));
     return 0;
   },
