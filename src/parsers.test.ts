@@ -34,6 +34,7 @@ import { evaluate as evaluateJq } from './unix/commands/jq/evaluate.ts';
 import { parse as parseJq, SyntaxProblem } from './unix/commands/jq/parser.ts';
 import { JqError } from './unix/commands/jq/values.ts';
 import { parse as parseSed, ScriptError } from './unix/commands/sed-script.ts';
+import { readCommandLine } from './unix/commands/usage/command-line.ts';
 import { formatPrintf } from './unix/commands/text.ts';
 import { ArithmeticError, evaluate as evaluateArithmetic } from './unix/shell/arithmetic.ts';
 import { SyntaxError as ShellSyntaxError } from './unix/shell/ast.ts';
@@ -131,6 +132,7 @@ const LANGUAGES: readonly Language[] = [
   ],
   ['printf', (text) => formatPrintf(text, ['1', 'a']), [], '%·s·d·f·z·.·0·9·999·-·\\·x'],
   ['sed', (text) => parseSed(text, true), [ScriptError], 's·y·/·a·[·]·\\·(·)·{·}·;·1·,·$·!·b·:·\n·g·*'],
+  ['options', (text) => readCommandLine('crictl', text.split(' ')), [], '-·--· ·=·ps·exec·a·q·o·name·no-·1'],
   [
     'awk',
     parseAwk,
