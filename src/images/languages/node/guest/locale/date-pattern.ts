@@ -28,8 +28,8 @@ function isExact(locale: Locale, options: Options): boolean {
   if (hasGap || ((minute || timeZoneName) && !hour) || (weekday && (year || month || day) && !(month && day)))
     return false;
   if (options.hourCycle === 'h11' || options.hourCycle === 'h24') return false;
-  if (locale === US) return true;
-  if (timeZoneName?.endsWith('Offset') && hour === 'numeric' && second === '2-digit') return false;
+  if (locale === US) return !(weekday && timeZoneName && !day);
+  if (timeZoneName?.endsWith('Offset') && hour === 'numeric' && second) return false;
   if ((weekday && hour && !day) || (timeZoneName && !minute)) return false;
   const isWhole = (year && day && month === day) || !(year || month || day);
   if (locale === GB) return Boolean(hasName || isWhole) && !(weekday && hasName && !year);
@@ -54,9 +54,7 @@ function timePattern(locale: Locale, options: Options): string {
   const { hour, minute, second, fractionalSecondDigits = 0 } = options;
   const hasPeriod = hour !== undefined && hourCycleOf(locale, options) < 'h2';
   // With these options, ICU drops the second digit that a locale has for the hour.
-  const isShort = options.timeZoneName
-    ? second && !options.timeZoneName.endsWith('Offset')
-    : minute === '2-digit' && second !== 'numeric';
+  const isShort = options.timeZoneName ? second : minute === '2-digit' && second !== 'numeric';
   const isPadded = locale === US ? !hasPeriod : locale !== FI && (options.timeStyle || !(hasPeriod || isShort));
   const hours = hour && isPadded ? 'hh' : field('h', hour);
   const clock = joined(locale.inTime, hours, minute ? 'mm' : '', second ? 'ss' : '');
