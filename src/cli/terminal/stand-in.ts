@@ -1,18 +1,15 @@
-import { parseReference } from '../../oci/image.ts';
 import type { Command } from '../../unix/task.ts';
 import { upload } from './docker/registry.ts';
 
 /** Gives the registry a stand-in for each named image. */
 export const standIn: Command = async (task) => {
   const images = task.argv.slice(1);
-  const wrong = images.find((image) => parseReference(image) === undefined);
-  if (images.length === 0 || wrong !== undefined) {
-    const cause = wrong === undefined || wrong.startsWith('-') ? '' : `stand-in: "${wrong}" is no name of an image\n`;
-    await task.printError(`${cause}Usage: stand-in IMAGE ...\n`);
+  if (images.length === 0 || images.some((image) => image.startsWith('-'))) {
+    await task.printError('Usage: stand-in IMAGE ...\n');
     return 2;
   }
   for (const image of images) {
-    if ((await upload(task, { image, standIn: true })) === undefined) return 1;
+    if ((await upload(task, { image, standIn: true }, undefined, image)) === undefined) return 1;
     await task.print(`The registry serves a stand-in for ${image}. It does not run the real program.\n`);
   }
   await task.print('A waiting pod gets it at its next pull, in five minutes at most.\n');

@@ -21,7 +21,7 @@ export async function askRegistry(task: Task, request: Request): Promise<HttpRes
     return await task.wait(client.request(request));
   } catch (error) {
     if (!(error instanceof RpcFailure)) throw error;
-    await task.printError(`docker: the registry does not answer: ${error.message}\n`);
+    await task.printError(`${task.name}: the registry does not answer: ${error.message}\n`);
     return undefined;
   } finally {
     client.close();
@@ -45,7 +45,7 @@ export async function upload(
   if (answer === undefined) return undefined;
   if (answer.status === 201) return answer.headers['docker-content-digest'] ?? '';
   const refusal: { errors: { message: string }[] } = JSON.parse(answer.body);
-  await task.printError(`docker: ${file === '' ? '' : `${file}: `}${refusal.errors[0]?.message ?? ''}\n`);
+  await task.printError(`${task.name}: ${file === '' ? '' : `${file}: `}${refusal.errors[0]?.message ?? ''}\n`);
   return undefined;
 }
 
