@@ -105,7 +105,7 @@ export const TOOLS: Usages = {
   jq: {
     reads: 'c e f j n r R s S arg argjson indent tab version',
     skips: 'b C M unbuffered',
-    warns: 'a',
+    warns: 'a L args jsonargs',
     syntax: 'exact',
     mistake: (option) =>
       `jq: Unknown option ${option}\nUse jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://jqlang.github.io/jq`,
@@ -199,5 +199,5 @@ export const TOOLS: Usages = {
     refuses: 'i',
     syntax: 'exact',
   },
-  yq: { ...GO, reads: 'i j n o p V', skips: 'C M P r', warns: 'e I N v' },
+  yq: { ...GO, reads: 'i j n o p V', skips: 'C M P r', warns: 'c e I N v' },
 };
