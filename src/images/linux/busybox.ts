@@ -51,7 +51,6 @@ export const BUSYBOX_COMMANDS: CommandTable = {
   ...SHELL_COMMANDS,
   ...NETWORK_COMMANDS,
   ...ACCOUNT_COMMANDS,
-  dos2unix: lateCommand(async () => (await import('./dos2unix.ts')).dos2unix),
 };
 export type Manager = 'apk' | 'apt' | 'apt-get' | 'dnf' | 'microdnf' | 'yum';
 const managers = (...names: readonly Manager[]): CommandTable =>

@@ -9,7 +9,6 @@ import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { reach } from '../common/client.ts';
 import { STRESS_COMMANDS } from '../test-tools/stress.ts';
 import { DEBIAN_COMMANDS, SHADOW_COMMANDS, type Manager } from './busybox.ts';
-import { dos2unix } from './dos2unix.ts';
 import { init } from './init.ts';
 
 /** Packages that people install in a container, and their commands. */
@@ -71,7 +70,6 @@ const PACKAGES: Readonly<Record<string, Package>> = {
   'dumb-init': ['1.2.5', { 'dumb-init': init }],
   'default-mysql-client': ['1.1.0', mysql],
   dnsutils: ['9.18.33', DNS_COMMANDS],
-  dos2unix: ['7.4.3', { dos2unix }],
   gettext: ['0.21', { envsubst }],
   'gettext-base': ['0.21', { envsubst }],
   gnupg: ['2.2.40'],

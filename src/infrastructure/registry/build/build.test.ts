@@ -67,7 +67,7 @@ describe('an ordinary Dockerfile', () => {
     ['FROM node ;; SHELL ["bash", "-c"] ;; RUN a=b b=c; echo ${!a:-x} ${!b:-x}', 'c x'],
     ['FROM nginx ;; RUN rm -r /etc/nginx ;; COPY ok.sh /etc/nginx/ ;; RUN ls /etc/nginx', 'ok.sh'],
     ["FROM nginx ;; RUN chown nginx /var/cache/nginx && echo '$HOME' | envsubst", '/root'],
-    ['RUN dos2unix crlf.sh && ./crlf.sh', 'ready'],
+    ["RUN sed -i 's/\\r$//' crlf.sh && ./crlf.sh", 'ready'],
     ['RUN chmod -R g=u . && chgrp -R 0 . && ./ok.sh', 'mine'],
     ['ENV PATH /w:$PATH ;; RUN cd / && ok.sh', 'mine'],
     ['COPY ok.sh /usr/local/bin ;; RUN ok.sh', 'mine'],
