@@ -18,7 +18,7 @@ const OPTIONS: Readonly<
       'add-host= allow= annotation= attest= build-context= cache-to= cgroup-parent= memory|m= metadata-file= output|o= policy= resource= secret= shm-size= squash ssh= ulimit=',
     refused: 'call= check',
   },
-  images: { known: 'quiet|q all|a', ignored: 'digests no-trunc tree', refused: 'filter|f= format=' },
+  images: { known: 'quiet|q all|a', ignored: 'digests no-trunc tree filter|f= format=' },
   ps: { known: 'quiet|q all|a filter|f= last|n= latest|l no-trunc', ignored: 'format= size|s' },
   pull: { known: 'platform=', ignored: 'quiet|q disable-content-trust', refused: 'all-tags|a' },
   push: { known: 'platform=', ignored: 'all-tags|a quiet|q disable-content-trust' },
