@@ -31,7 +31,8 @@ const CONTAINERS = '/var/log/containers/*.log';
 
 const filebeat: Command = async (task) => {
   const version = /\d+\.[\d.]+/.exec(task.context.version ?? '')?.[0] ?? '9.2.0';
-  const file = flag(task, 'c', '/usr/share/filebeat/filebeat.yml');
+  const given = flag(task, 'c', 'filebeat.yml');
+  const file = given.startsWith('/') ? given : task.path(`/usr/share/filebeat/${given}`);
   const log = (level: string, message: string): string =>
     `${JSON.stringify({ 'log.level': level, '@timestamp': formatNanoTime(task.env.now()), message, 'service.name': 'filebeat' })}\n`;
   let config: Config;

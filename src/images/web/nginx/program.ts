@@ -25,7 +25,9 @@ const nginx: Command = async (task) => {
     const at = args.indexOf(flag);
     return at < 0 ? undefined : args[at + 1];
   };
-  const path = after('-c') ?? MAIN_CONF;
+  const given = after('-c') ?? MAIN_CONF;
+  // A relative path starts in the prefix, and not in the working directory.
+  const path = given.startsWith('/') ? given : task.path(`${after('-p') ?? '/etc/nginx'}/${given}`);
   if (args.includes('-v') || args.includes('-V')) {
     await task.printError(`nginx version: nginx/${version}\n`);
     return 0;
