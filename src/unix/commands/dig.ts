@@ -5,6 +5,7 @@ import { candidatesOf } from '../../sim/net/resolver.ts';
 import { formatRfc1123z } from '../../lib/time.ts';
 import type { Command, Task } from '../task.ts';
 import { isAddress, resolverOf, reverseName, withoutDot } from './name-lookup.ts';
+import { warnOfOtherOptions } from './refuse.ts';
 
 const VERSION = '9.18.33';
 const TYPES = /^(A|AAAA|CNAME|MX|NS|PTR|SOA|SRV|TXT)$/i;
@@ -70,6 +71,10 @@ function dateText(now: number): string {
 
 /** `dig +search +short web SRV` */
 export const dig: Command = async (task) => {
+  await warnOfOtherOptions(
+    task,
+    /^(?:-[4ptx]|\+(?:no)?(?:all|answer|comments|cookie|question|search|short|stats|tcp|vc))$/,
+  );
   const words = task.argv.slice(1);
   const on = (name: string): boolean => words.lastIndexOf(`+${name}`) > words.lastIndexOf(`+no${name}`);
   const config = resolverOf(task);

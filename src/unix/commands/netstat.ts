@@ -2,6 +2,7 @@ import { compareStrings } from '../../lib/order.ts';
 import type { MachineState } from '../../sim/services.ts';
 import type { Command, Task } from '../task.ts';
 import { withLetters } from './options.ts';
+import { warnOfOtherOptions } from './refuse.ts';
 
 interface Socket {
   readonly state: string;
@@ -65,6 +66,7 @@ const cut = (address: string): readonly [string, string] => {
 
 /** The columns are as wide as their longest text. Addresses end at their colon. */
 export const ss: Command = async (task) => {
+  await warnOfOtherOptions(task, /^(?:-[4alnptu]+|--(?:all|listening|numeric|processes|tcp))$/);
   const options = optionsOf(task);
   const sockets = await socketsOf(task, options);
   const rows = [

@@ -8,11 +8,13 @@ import { signalOf, type Command, type CommandTable, type SignalName, type Task }
 import { machineMemory } from '../virtual-files.ts';
 import { parseOptions } from './options.ts';
 import { userName } from './owner.ts';
+import { warnOfOtherOptions } from './refuse.ts';
 
 export const tasksOf = ({ context }: Task): readonly Task[] =>
   [...context.tasks.values()].sort((a, b) => a.pid - b.pid);
 
 const ps: Command = async (task) => {
+  await warnOfOtherOptions(task, /^-[aAefuwx]+$/);
   await task.print('PID   USER     TIME  COMMAND\n');
   const user = userName(task, task.fs.user.uid).slice(0, 8).padEnd(8);
   const row = (pid: number, owner: string, command: string): string =>

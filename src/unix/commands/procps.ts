@@ -3,6 +3,7 @@ import { CORES, MEMORY_SIZE } from '../../sim/hardware.ts';
 import type { Command, Task } from '../task.ts';
 import { userName } from './owner.ts';
 import { othersOf, tasksOf } from './processes.ts';
+import { warnOfOtherOptions } from './refuse.ts';
 
 interface Row {
   readonly pid: number;
@@ -24,6 +25,7 @@ const SMALL = 3_456;
 
 /** Larger distributions have the ps of procps: `ps aux`, `ps -ef` and `ps`. */
 export const ps: Command = async (task) => {
+  await warnOfOtherOptions(task, /^-[aAefuwx]+$/);
   const words = task.argv.slice(1).filter((word) => !word.startsWith('--'));
   const options = words.join('').replace(/[-\s]/g, '');
   const all = options === '' ? [] : await rowsOf(task);

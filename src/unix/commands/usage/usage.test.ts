@@ -88,6 +88,7 @@ it.each([
 
 it.each([
   ['ls -S /etc/motd', '/etc/motd\n', 'ls: Kubarium does not simulate the option -S. It has no effect.\n', 0],
+  ['ps -ef --forest >/dev/null', '', 'ps: Kubarium does not simulate the option --forest. It has no effect.\n', 0],
   ['wc -L /etc/motd', '', 'wc: Kubarium does not simulate the option -L\n', 2],
   ['find . -perm 600', '', 'find: Kubarium does not simulate the option -perm\n', 2],
   ['find . -prem 600', '', 'find: unrecognized: -prem\n', 1],
