@@ -18,7 +18,7 @@ export function AnswerBox({ answer, now }: { readonly answer: Answer; readonly n
         <b>{says}</b>
       </p>
       {details.map((text) => (
-        <Detail key={text} text={text} />
+        <Detail key={text} text={text} longest={image === undefined ? LONGEST : LONGEST / 3} />
       ))}
       {image !== undefined && (
         <p>
@@ -51,12 +51,12 @@ export function AnswerBox({ answer, now }: { readonly answer: Answer; readonly n
 /** A longer text would push the causes out of sight. */
 const LONGEST = 300;
 
-function Detail({ text }: { readonly text: string }): ReactNode {
+function Detail({ text, longest }: { readonly text: string; readonly longest: number }): ReactNode {
   const [whole, setWhole] = useState(false);
-  const cut = text.length > LONGEST && !whole;
+  const cut = text.length > longest && !whole;
   return (
     <p className={css.asideText}>
-      {cut ? `${text.slice(0, LONGEST)}… ` : text}
+      {cut ? `${text.slice(0, longest)}… ` : text}
       {cut && (
         <button type="button" className={css.link} onClick={() => setWhole(true)}>
           more
