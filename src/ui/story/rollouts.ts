@@ -38,7 +38,7 @@ export function newestRevision(world: World, stored: StoredObject): Revision | u
 }
 
 const CAUSES: Readonly<Record<string, (revision: string) => string>> = {
-  'no-image': (revision) => `the image of its new pods cannot be pulled (${revision})`,
+  'no-image': (revision) => `an image cannot be pulled (${revision})`,
   crash: () => 'its new pods crash',
   'not-ready': () => 'its new pods do not become Ready',
   pending: () => 'its new pods fit on no node',
