@@ -18,6 +18,8 @@ const ENTER = 'mkdir -p course/lab; cd course/lab';
 
 /** Lines that change nothing. They are repeated, because a pod's state can change between the two answers. */
 const READS = /^kubectl (?:get|describe|logs|events|top)\b/;
+/** Lines with a deadline of a few seconds. They are repeated, because the real client runs against the wall clock. */
+const HURRIED = /^timeout \d |^kubectl (?:wait|scale) .*--timeout=[1-9]s| & sleep \d;/;
 /** Longer than the 20 s for which `kubectl logs` waits for a pod. */
 const READ_TIMEOUT_MS = 40_000;
 
@@ -47,7 +49,8 @@ export function describeParity(named: RegExp): void {
           const same = (text: string): string => comparable(text, bench, alone);
           expect(same(ours)).toBe(same((await theirs).replaceAll(FROM_THE_FUTURE, '0s')));
         };
-        await (READS.test(line) ? vi.waitFor(compare, { timeout: READ_TIMEOUT_MS, interval: 500 }) : compare());
+        const repeats = READS.test(line) || HURRIED.test(line);
+        await (repeats ? vi.waitFor(compare, { timeout: READ_TIMEOUT_MS, interval: 500 }) : compare());
       });
     });
   });
