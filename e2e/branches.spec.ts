@@ -1,7 +1,7 @@
 // Undo, branches and their comparison, on one page that stays open from test to test.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { instant } from '../src/ui/selectors/time-text.ts';
+import { instant } from '../src/observe/selectors/time-text.ts';
 import { boxOf, choose, dropFault, openCluster, run, showPanel, SMALL, type ClusterPage } from './cluster-page.ts';
 import { autosavesOf, passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
 

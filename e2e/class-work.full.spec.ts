@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import config from '../playwright.config.ts';
-import { parseRecording } from '../src/cluster/recording.ts';
+import { parseRecording } from '../src/recording/recording.ts';
 import { booted, run } from './cluster-page.ts';
 import { waitForOutput } from './processes.ts';
 import { autosavesOf, pauseRun } from './session.ts';

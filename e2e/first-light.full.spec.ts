@@ -1,7 +1,7 @@
 // The first steps of a user. All tests share one page, and each one repairs its faults.
 import { readFile, writeFile } from 'node:fs/promises';
 import { expect, test, type Page } from '@playwright/test';
-import { parseRecording } from '../src/cluster/recording.ts';
+import { parseRecording } from '../src/recording/recording.ts';
 import {
   boxOf,
   choose,

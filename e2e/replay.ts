@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { PlacementName, Recording } from '../src/sim/session.ts';
 
-/** The report of src/cluster/replay.ts. */
+/** The report of src/recording/replay.ts. */
 interface Replayed {
   readonly hash: string;
   readonly same: boolean;

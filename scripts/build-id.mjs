@@ -4,7 +4,8 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './setup.mjs';
 
-const NOT_ENGINE = /^(?:bin|gateway|lessons|ui|verification)\/|\.test(?:ing)?\.|(?:^|\/)(?:testdata\/|\.)|\.md$/;
+const NOT_ENGINE =
+  /^(?:bin|class|explain|gateway|lessons|library|ui|verification)\/|\.test(?:ing)?\.|(?:^|\/)(?:testdata\/|\.)|\.md$/;
 
 export function buildId() {
   return {

@@ -6,7 +6,7 @@ import { buildForNode } from './bundle.mjs';
 import { ensureBuild, ensurePackages, fail, root } from './setup.mjs';
 
 const outDir = join(root, 'dist-node');
-const input = { cli: join(root, 'src/bin/cli.ts'), index: join(root, 'src/gateway/library/index.ts') };
+const input = { cli: join(root, 'src/bin/cli.ts'), index: join(root, 'src/library/index.ts') };
 
 /** npm also runs this script after it has installed the checkout's own packages. That needs no build. */
 function installsOwnPackages() {

@@ -7,6 +7,7 @@ const BASE = ['lib', 'sim', 'api', 'client', 'unix'];
 /** Commands are no programs: they run in the process of a shell, on the laptop, on a machine or in a container. */
 const COMMANDS = ['cli/crictl', 'cli/etcdctl', 'cli/kubectl', 'cli/openssl', 'cli/text'];
 const PROGRAMS = ['control-plane/*', 'node/*', 'addons/*', 'infrastructure/*', 'cli/*', 'os', 'images'];
+const READERS = ['observe', 'recording', 'proof', 'explain'];
 
 /** Allowed imports between folders. A folder may always import itself. */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
@@ -26,19 +27,38 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   'cli/*': ['lib', 'sim', 'api', 'client', 'unix', 'cli/text'],
   os: [...BASE, ...COMMANDS],
   images: [...BASE, ...COMMANDS, 'oci', 'os'],
-  cluster: [...BASE, ...PROGRAMS, 'oci'],
-  gateway: ['lib', 'sim', 'api', 'client', 'cluster'],
-  course: ['lib', 'sim', 'api', 'cluster', 'cli/terminal'],
-  verification: [...BASE, ...PROGRAMS, 'cluster', 'course', 'gateway'],
-  bin: ['verification', 'course', 'lib', 'sim', 'api', 'client', 'control-plane/*', 'cli/*', 'cluster', 'gateway'],
+  observe: ['lib', 'sim', 'api', 'cli/terminal'],
+  cluster: [...BASE, ...PROGRAMS, 'oci', 'observe'],
+  recording: ['lib', 'sim', 'api', 'observe', 'cluster'],
+  proof: ['lib', 'sim', 'api', 'observe', 'cluster', 'cli/terminal'],
+  explain: ['lib', 'sim', 'api', 'observe', 'proof'],
+  course: ['lib', 'sim', 'api', 'cluster', ...READERS, 'cli/terminal'],
+  gateway: ['lib', 'sim', 'api', 'client', 'observe', 'cluster', 'recording'],
+  class: ['lib', 'sim', 'api', 'cluster', 'recording', 'gateway'],
+  library: ['lib', 'sim', 'api', 'observe', 'cluster', 'recording', 'gateway'],
+  verification: [...BASE, ...PROGRAMS, 'cluster', ...READERS, 'course', 'gateway'],
+  bin: [
+    'lib',
+    'sim',
+    'api',
+    'client',
+    'control-plane/*',
+    'cli/*',
+    'cluster',
+    ...READERS,
+    'course',
+    'gateway',
+    'class',
+    'verification',
+  ],
   // The page reads the terminal's messages and sample manifests, which are data.
-  ui: ['lib', 'sim', 'api', 'client', 'cluster', 'course', 'cli/kubectl', 'cli/terminal'],
+  ui: ['lib', 'sim', 'api', 'client', 'cluster', ...READERS, 'course', 'class', 'cli/kubectl', 'cli/terminal'],
 };
 
 /** The folders of `ui/`, from the lowest to the highest. `ui/README.md` explains them. */
-const PAGE_FOLDERS = `base stores selectors explanations session widgets commands
+const PAGE_FOLDERS = `base stores selectors session widgets commands
   share saved-work files help editor terminal examples palette follow machines apps dashboard space-time records timeline etcd-log
-  proof branches story why inspector lessons homework class frame embed`.split(/\s+/);
+  proof branches headline why inspector lessons homework class frame embed`.split(/\s+/);
 
 const banned: readonly (readonly [RegExp, string])[] = [
   [/\bMath\.random\b|\bcrypto\.(randomUUID|getRandomValues|subtle)\b/, 'env.random'],
@@ -81,8 +101,8 @@ function importErrors(path: string, text: string): string[] {
     const to = layer(relative(src, normalize(join(dirname(path), match[1] ?? ''))));
     const allowed = mayImport[from] ?? mayImport[rule(from)] ?? [];
     if (to === from || allowed.includes(to) || allowed.includes(rule(to))) continue;
-    // The checker of lessons asks the page's Why?.
-    if (to === 'ui' && relative(src, path) === join('verification', 'lessons', 'explainer.ts')) continue;
+    // Helpers of tests may boot a cluster and build the page's model, as tests may.
+    if (path.endsWith('.testing.ts') && READERS.includes(from)) continue;
     errors.push(`${relative(src, path)}: ${from} must not import ${to} (${match[1] ?? ''})`);
   }
   return errors;
@@ -126,7 +146,12 @@ const withoutComments = (text: string) => text.replace(/\/\*[\s\S]*?\*\//g, '').
 
 function bannedErrors(path: string, text: string): string[] {
   const place = relative(src, path);
-  if (/^(ui|gateway|bin)\//.test(place) || wallClock.test(place) || place === 'lib/stopped-clock.ts') return [];
+  if (
+    /^(ui|gateway|class\/relay|library|bin)\//.test(place) ||
+    wallClock.test(place) ||
+    place === 'lib/stopped-clock.ts'
+  )
+    return [];
   if (guest.test(place)) return [];
   return withoutComments(text)
     .split('\n')

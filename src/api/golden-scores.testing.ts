@@ -9,7 +9,7 @@ const FILE = new URL('golden-scores.json', import.meta.url);
 
 const DEFAULT_GOAL = 0.8;
 
-export interface Answer {
+export interface GoldenReply {
   /** The whole answer matches. */
   readonly exact: boolean;
   /** The part about served kinds matches. */
@@ -30,7 +30,7 @@ interface Committed {
 type Scores = Record<string, Record<string, Committed>>;
 
 /** Prints one line for each recording and the kinds that cost most. Fails below the committed score. UPDATE=1 commits a better score. */
-export function judge(recording: string, who: string, answers: readonly Answer[]): void {
+export function judge(recording: string, who: string, answers: readonly GoldenReply[]): void {
   const exact = answers.filter((each) => each.exact).length;
   const built = answers.filter(({ missing }) => missing === undefined);
   const right = built.filter((each) => each.exactOnBuilt).length;
@@ -63,7 +63,7 @@ export function checkScore(
 
 const percent = (part: number, whole: number): string => (whole === 0 ? '-' : `${((part / whole) * 100).toFixed(1)} %`);
 
-function missingKinds(answers: readonly Answer[]): string {
+function missingKinds(answers: readonly GoldenReply[]): string {
   const kinds = new Map<string, number>();
   for (const { missing } of answers) if (missing !== undefined) kinds.set(missing, (kinds.get(missing) ?? 0) + 1);
   if (kinds.size === 0) return '';

@@ -22,7 +22,7 @@ import { tapNotes, type NoteTap } from '../sim/placement/tap.ts';
 import { createChoices } from '../sim/choices.ts';
 import { areNodesReady, Cluster, DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { programs } from '../cluster/programs.ts';
-import { prove } from '../cluster/proof/prove.ts';
+import { prove } from '../proof/prove.ts';
 import { provision } from '../cluster/provision.ts';
 import { defaultTopology, Endpoint, topologyJson } from '../cluster/topology.ts';
 import type { HostSpec } from '../sim/host-spec.ts';

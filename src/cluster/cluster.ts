@@ -10,10 +10,10 @@ import { createInThread } from '../sim/placement/in-thread.ts';
 import type { Placement } from '../sim/placement/placement.ts';
 import type { Choices, Input, InputAction } from '../sim/session.ts';
 import type { TraceEvent } from '../sim/trace.ts';
-import { GodView } from './god-view.ts';
+import { GodView } from '../observe/god-view.ts';
 import { programs } from './programs.ts';
 import { provision } from './provision.ts';
-import { checkShapes } from './shapes.ts';
+import { checkShapes } from '../observe/store/shapes.ts';
 import { defaultTopology, type Topology } from './topology.ts';
 
 /** 2026-01-01T00:00:00Z: the default start of virtual time. */

@@ -1,8 +1,8 @@
 // Words for what the cluster has, where a goal wants something else.
-import { waitingFor } from '../cluster/notices/pods.ts';
-import { from, type Facts } from '../cluster/queries/facts.ts';
-import { textOf, type Value } from '../cluster/queries/value.ts';
-import { KEYS, nameIn, read } from '../cluster/stored.ts';
+import { waitingFor } from '../observe/notices/pods.ts';
+import { from, type Facts } from '../observe/queries/facts.ts';
+import { textOf, type Value } from '../observe/queries/value.ts';
+import { KEYS, nameIn, read } from '../observe/store/stored.ts';
 import type { Micros } from '../sim/env.ts';
 import type { Caption } from './lesson.ts';
 import { FOUND } from './parse-goal.ts';

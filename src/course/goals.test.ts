@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { write } from '../cluster/queries/trace.testing.ts';
+import { write } from '../observe/queries/trace.testing.ts';
 import { SECOND } from '../sim/env.ts';
 import { goalsOf } from './goals.ts';
 import { Judge } from './judge.ts';

@@ -1,5 +1,5 @@
 // The list of goals that a learner sees.
-import { spanText } from '../cluster/queries/value.ts';
+import { spanText } from '../observe/queries/value.ts';
 import { SECOND } from '../sim/env.ts';
 import { answerText, asCode, clausesOf, stuckPodOf, subjectOf } from './findings.ts';
 import type { Judge } from './judge.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { power, visit, write } from '../cluster/queries/trace.testing.ts';
+import { power, visit, write } from '../observe/queries/trace.testing.ts';
 import { SECOND } from '../sim/env.ts';
 import type { TraceEvent } from '../sim/trace.ts';
 import { Judge } from './judge.ts';

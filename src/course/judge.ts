@@ -1,8 +1,8 @@
-import type { Guard } from '../cluster/guard.ts';
-import { parseClaim, parseQuery } from '../cluster/queries/expression.ts';
-import { Facts, isReadByFacts } from '../cluster/queries/facts.ts';
-import type { Query } from '../cluster/queries/query.ts';
-import { fillPlaceholders, itemsOf, placeholdersIn, textOf, wordOf, type Value } from '../cluster/queries/value.ts';
+import type { Guard } from '../observe/guard.ts';
+import { parseClaim, parseQuery } from '../observe/queries/expression.ts';
+import { Facts, isReadByFacts } from '../observe/queries/facts.ts';
+import type { Query } from '../observe/queries/query.ts';
+import { fillPlaceholders, itemsOf, placeholdersIn, textOf, wordOf, type Value } from '../observe/queries/value.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { TraceEvent } from '../sim/trace.ts';
 import { sayOf } from './findings.ts';

@@ -118,7 +118,7 @@ export interface Why {
   readonly from: 'do' | 'setup' | 'any';
 }
 
-/** A query or a condition of `cluster/queries`. */
+/** A query or a condition of `observe/queries`. */
 export interface Expression {
   readonly line: number;
   readonly text: string;

@@ -1,4 +1,4 @@
-import { placeholdersIn } from '../cluster/queries/value.ts';
+import { placeholdersIn } from '../observe/queries/value.ts';
 import { fieldOf, textOfRows, type Block, type Row } from './blocks.ts';
 import type { Expression, Option, Prediction } from './lesson.ts';
 import type { Reader } from './reader.ts';

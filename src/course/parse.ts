@@ -1,6 +1,6 @@
 // Reads a lesson that may come from anywhere. docs/lesson-format.md describes the text.
 import { parseInput, SETUP_SESSION } from '../cli/terminal/messages.ts';
-import { parseRecording, RecordingError } from '../cluster/recording.ts';
+import { parseRecording, RecordingError } from '../recording/recording.ts';
 import { parseTopology } from '../cluster/topology.ts';
 import { normalText } from '../lib/decode-text.ts';
 import { MINUTE } from '../sim/env.ts';

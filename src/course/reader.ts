@@ -1,6 +1,6 @@
 import type { MarkedToken } from 'marked';
-import { parseClaim, parseQuery } from '../cluster/queries/expression.ts';
-import { placeholdersIn, QueryError } from '../cluster/queries/value.ts';
+import { parseClaim, parseQuery } from '../observe/queries/expression.ts';
+import { placeholdersIn, QueryError } from '../observe/queries/value.ts';
 import { DurationError, parseDuration } from '../lib/duration.ts';
 import { externalUrl, known, parseMarkdown } from '../lib/markdown.ts';
 import { MINUTE, type Micros } from '../sim/env.ts';

@@ -1,6 +1,6 @@
 // Runs the commands of a lesson. The page and the checker use this one interpreter.
 import { SETUP_SESSION, type TerminalInput } from '../cli/terminal/messages.ts';
-import { spanText } from '../cluster/queries/value.ts';
+import { spanText } from '../observe/queries/value.ts';
 import { parseTopology } from '../cluster/topology.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../sim/env.ts';
 import type { InputAction } from '../sim/session.ts';

@@ -1,4 +1,4 @@
-import { itemsOf, wordOf, type Value } from '../cluster/queries/value.ts';
+import { itemsOf, wordOf, type Value } from '../observe/queries/value.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { Caption, Expression, Goal, Guess, Prediction, Step } from './lesson.ts';
 import { needsProof } from './verdict.ts';

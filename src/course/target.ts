@@ -1,6 +1,6 @@
-import type { Facts } from '../cluster/queries/facts.ts';
-import { kindNamed, parseSelection, selectFrom } from '../cluster/queries/objects.ts';
-import { read } from '../cluster/stored.ts';
+import type { Facts } from '../observe/queries/facts.ts';
+import { kindNamed, parseSelection, selectFrom } from '../observe/queries/objects.ts';
+import { read } from '../observe/store/stored.ts';
 
 /** A part of the map that a lesson can select. */
 export type LessonTarget =

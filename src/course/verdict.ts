@@ -1,9 +1,9 @@
 // Compares a guess with the fact.
-import { spanText } from '../cluster/queries/value.ts';
+import { spanText } from '../observe/queries/value.ts';
 import { parseDuration } from '../lib/duration.ts';
 import type { Guess, Option, Prediction } from './lesson.ts';
 
-export interface Verdict {
+export interface GuessResult {
   readonly isRight: boolean;
   /** `5 s`, `worker-1, worker-2`, or the text of a choice. */
   readonly guessed: string;
@@ -17,7 +17,7 @@ type Fill = (text: string) => string;
 const WITHOUT = /^without /;
 
 /** `fact` is undefined if the learner's run did not decide the question. */
-export function verdictOf(prediction: Prediction, guess: Guess, fact: Guess | undefined, fill: Fill): Verdict {
+export function verdictOf(prediction: Prediction, guess: Guess, fact: Guess | undefined, fill: Fill): GuessResult {
   const isRight = fact !== undefined && isRightGuess(prediction, guess, fact);
   const option = prediction.options.find((one, i) =>
     prediction.kind === 'choice' ? i === guess : !isRight && describes(prediction, one, guess, fill),

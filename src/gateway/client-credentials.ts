@@ -42,3 +42,6 @@ export function protocolsOf(headers: IncomingHttpHeaders): readonly string[] {
   const names = (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim());
   return names.filter((name) => name !== '');
 }
+
+/** Says whether students may have the keys of the run with this authority (PEM). */
+export type IsShared = (authority: string) => boolean;

@@ -14,10 +14,10 @@ import {
   type V1ConfigMap,
 } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { replayRecording } from '../cluster/replay.ts';
+import { replayRecording } from '../recording/replay.ts';
 import { programs } from '../cluster/programs.ts';
 import { doorPki } from '../cluster/provision.ts';
-import { parseRecording } from '../cluster/recording.ts';
+import { parseRecording } from '../recording/recording.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import { Bench, realKubectl } from './clients.testing.ts';
 import { HttpsClient } from './https-client.testing.ts';

@@ -2,7 +2,7 @@ import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { GodView } from '../cluster/god-view.ts';
+import { GodView } from '../observe/god-view.ts';
 import { HttpsClient } from './https-client.testing.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
 import { parseServeOptions } from './serve-options.ts';

@@ -1,5 +1,5 @@
 import { Door } from '../api/protocols/door.ts';
-import { GodView } from '../cluster/god-view.ts';
+import { GodView } from '../observe/god-view.ts';
 import { areNodesReady } from '../cluster/cluster.ts';
 import { programs as everyProgram } from '../cluster/programs.ts';
 import { provision } from '../cluster/provision.ts';

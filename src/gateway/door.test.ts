@@ -1,9 +1,9 @@
 import { connect, type TLSSocket } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { replayRecording } from '../cluster/replay.ts';
+import { replayRecording } from '../recording/replay.ts';
 import { programs } from '../cluster/programs.ts';
-import { parseRecording } from '../cluster/recording.ts';
+import { parseRecording } from '../recording/recording.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import { Bench, realKubectl } from './clients.testing.ts';
 import { BODY_LIMIT } from './request-body.ts';

@@ -11,7 +11,7 @@ import { Upgrades } from './upgrade.ts';
 
 const pki = doorPki({ secret: newSecret() }, 0, Date.now() * 1_000);
 
-export interface Answer {
+export interface RawReply {
   readonly status: number;
   readonly body: string;
 }
@@ -67,7 +67,7 @@ export class BareDoor {
   }
 
   /** A whole exchange, on a connection of its own. */
-  async ask(path: string, options?: AskOptions): Promise<Answer> {
+  async ask(path: string, options?: AskOptions): Promise<RawReply> {
     const response = await this.client.fetch(path, options);
     return { status: response.status, body: await response.text() };
   }

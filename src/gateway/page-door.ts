@@ -11,7 +11,7 @@ import {
   type ToPage,
 } from '../api/protocols/page-door.ts';
 import { doorPki } from '../cluster/provision.ts';
-import type { IsShared } from './class/shared-runs.ts';
+import type { IsShared } from './client-credentials.ts';
 import { DoorServer, type DoorLimits } from './door-server.ts';
 import { isPage, mayBePage, newSecret } from './guard.ts';
 import { kubeconfigOf, writeKubeconfig } from './kubeconfig.ts';

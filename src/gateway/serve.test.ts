@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { parseRecording } from '../cluster/recording.ts';
+import { parseRecording } from '../recording/recording.ts';
 import { HttpsClient } from './https-client.testing.ts';
 import { listenLocally } from './listen.ts';
 import { parseServeOptions } from './serve-options.ts';

@@ -74,7 +74,7 @@ export interface Timeline {
   /** End of the recording and its trace hash (hexadecimal). A replay in the same build must reach the same hash. */
   readonly until: Micros;
   readonly hash: string;
-  /** An observer of the run adds it (src/cluster/story). A replay in another build must tell the same story. */
+  /** An observer of the run adds it (src/observe/story). A replay in another build must tell the same story. */
   readonly story?: Story;
 }
 

@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { decodeAnswer, decodeRequest, encodeAnswer, encodeRequest, type Answer, type Request } from './wire-format.ts';
+import {
+  decodeAnswer,
+  decodeRequest,
+  encodeAnswer,
+  encodeRequest,
+  type WorkerReply,
+  type Request,
+} from './wire-format.ts';
 
 const body = '{"kind":"Pod","text":"line\\n"}\n';
 
@@ -19,7 +26,7 @@ const request: Request = {
   ],
 };
 
-const answer: Answer = [
+const answer: WorkerReply = [
   {
     process: 2,
     at: 1,

@@ -15,7 +15,7 @@ export interface Request {
   readonly windows: readonly (readonly Arrival[])[];
 }
 
-export type Answer = readonly EventResult[] | { readonly lost: string };
+export type WorkerReply = readonly EventResult[] | { readonly lost: string };
 
 /** The most frequent events and effects are short lists. A number is a timer's id, and the payload of a message is the next text. */
 type PackedEvent = number | readonly [end: string, cause?: string] | ProcessEvent;
@@ -48,7 +48,7 @@ export function decodeRequest(texts: Texts): Request {
   return { observed, ended, windows };
 }
 
-export function encodeAnswer(answer: Answer): Texts {
+export function encodeAnswer(answer: WorkerReply): Texts {
   if ('lost' in answer) return [JSON.stringify(answer)];
   const texts = [''];
   const head: PackedResult[] = answer.map(({ process, at, digest, effects }) => [
@@ -61,7 +61,7 @@ export function encodeAnswer(answer: Answer): Texts {
   return texts;
 }
 
-export function decodeAnswer(texts: Texts): Answer {
+export function decodeAnswer(texts: Texts): WorkerReply {
   // encodeAnswer has written the head.
   const head = JSON.parse(texts[0] ?? '') as readonly PackedResult[] | { readonly lost: string };
   if ('lost' in head) return head;

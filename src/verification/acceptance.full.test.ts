@@ -3,7 +3,7 @@ import type { Deployment, EndpointSlice, Node, Pod } from '../api/types.gen.ts';
 import { conditionOf } from '../api/conditions.ts';
 import { MINUTE, SECOND } from '../sim/env.ts';
 import { Cluster, holderOf, isReady, podsOf, readyNodes } from '../cluster/cluster.ts';
-import { InvariantChecks } from '../cluster/invariants/index.ts';
+import { InvariantChecks } from '../observe/invariants/index.ts';
 
 /** The main paths of a user on one cluster in this thread. The invariants check every record. */
 const web = `apiVersion: apps/v1

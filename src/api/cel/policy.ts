@@ -44,19 +44,19 @@ export interface Failure {
   readonly reason?: string | undefined;
 }
 
-export interface Verdict {
+export interface PolicyResult {
   readonly failures: readonly Failure[];
   readonly annotations: readonly (readonly [key: string, value: string])[];
   /** Errors of annotations. They deny the request, whatever the binding's actions are. */
   readonly errors: readonly string[];
 }
 
-const PASSED: Verdict = { failures: [], annotations: [], errors: [] };
+const PASSED: PolicyResult = { failures: [], annotations: [], errors: [] };
 /** Stored objects never change. */
 const known = new WeakMap<ValidatingAdmissionPolicySpec, CompiledPolicy>();
 
 /** The verdict for one request and one parameter. With the failure policy `Ignore`, it has no errors. */
-export function judge(spec: ValidatingAdmissionPolicySpec, input: AdmissionInput): Verdict {
+export function judge(spec: ValidatingAdmissionPolicySpec, input: AdmissionInput): PolicyResult {
   const policy = known.get(spec) ?? compilePolicy(spec);
   known.set(spec, policy);
   const ignoresErrors = spec.failurePolicy === 'Ignore';

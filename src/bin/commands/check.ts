@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { MAX_LESSON } from '../../course/parse.ts';
 import { decodeText } from '../../lib/decode-text.ts';
-import { checkLesson, MAX_SEEDS } from '../../verification/lessons/check.ts';
+import { checkLesson, MAX_SEEDS } from '../../course/check/check.ts';
 import { parseWords, UsageError } from '../command.ts';
 
 /** A character takes up to four bytes. */

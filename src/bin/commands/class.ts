@@ -1,7 +1,7 @@
 import { networkInterfaces } from 'node:os';
 import { renderUnicodeCompact } from 'uqr';
-import { candidatesOf, chooseAddress, type Interfaces } from '../../gateway/class/address.ts';
-import { openClass, type ClassServer } from '../../gateway/class/class-server.ts';
+import { candidatesOf, chooseAddress, type Interfaces } from '../../class/relay/address.ts';
+import { openClass, type ClassServer } from '../../class/relay/class-server.ts';
 import { parsePort } from '../command.ts';
 
 const DEFAULT_PORT = 4180;

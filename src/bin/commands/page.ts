@@ -1,6 +1,6 @@
 import type { Server } from 'node:http';
 import { dirname, join, resolve } from 'node:path';
-import { sharedRuns } from '../../gateway/class/shared-runs.ts';
+import { sharedRuns } from '../../class/relay/shared-runs.ts';
 import { kubeconfigCommand } from '../../gateway/kubeconfig.ts';
 import { listenLocally } from '../../gateway/listen.ts';
 import { openPageDoor, type PageDoor } from '../../gateway/page-door.ts';

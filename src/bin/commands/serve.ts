@@ -1,7 +1,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { StoryObserver } from '../../cluster/story/observer.ts';
+import { StoryObserver } from '../../observe/story/observer.ts';
 import { quotePath, writeKubeconfig } from '../../gateway/kubeconfig.ts';
 import type { ServeOptions } from '../../gateway/serve-options.ts';
 import { startServing, type Serving } from '../../gateway/serving.ts';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Answer } from '../../api/golden-scores.testing.ts';
+import type { GoldenReply } from '../../api/golden-scores.testing.ts';
 import type { ServedKinds } from '../../api/golden-kinds.testing.ts';
 import { normalise } from './golden-normal.testing.ts';
 import type { GoldenResult } from './golden-runner.testing.ts';
@@ -51,7 +51,7 @@ export function setupParts(line: string): readonly SetupPart[] {
 /** Prints a manifest several times for one command. */
 const LOOP = /^for i in ([\w ]+); do printf '(.*)'(?: \$i)+; done \| (kubectl .*)$/;
 
-export interface Scored extends Answer {
+export interface Scored extends GoldenReply {
   readonly command: string;
   readonly expected: string;
   readonly actual: string;

@@ -11,7 +11,7 @@ import type { RequestLog } from './request-log.ts';
 /** Any object of the API as data. */
 export type Obj = JsonObject;
 
-export interface Answer {
+export interface ServerReply {
   readonly status: number;
   readonly body: string;
 }
@@ -61,7 +61,7 @@ export class Server {
     this.warningsAsErrors = warningsAsErrors;
   }
 
-  async call(method: string, path: string, options: CallOptions = {}): Promise<Answer> {
+  async call(method: string, path: string, options: CallOptions = {}): Promise<ServerReply> {
     const timeout = options.timeout ?? this.timeout;
     const request = this.request(method, path, options);
     const answered = this.log.asked(request);

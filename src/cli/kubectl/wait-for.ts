@@ -18,7 +18,7 @@ export interface OneObject {
 /** A time-out of zero means a week. */
 export const FOREVER: Micros = 168 * 3600 * 1_000_000;
 
-export type Verdict = 'met' | 'not yet';
+export type WaitState = 'met' | 'not yet';
 
 /**
  * Watches an object until `check` returns true. `undefined` means that it is absent. Rejects with kubectl's text after the time-out. With
@@ -28,7 +28,7 @@ export async function waitFor(
   context: Context,
   target: OneObject,
   timeout: Micros,
-  check: (object: Obj | undefined) => Verdict,
+  check: (object: Obj | undefined) => WaitState,
 ): Promise<Obj | undefined> {
   const deadline = context.io.now() + timeout;
   for (;;) {
@@ -63,7 +63,7 @@ async function watchOnce(
   target: OneObject,
   found: Obj | undefined,
   left: Micros,
-  check: (object: Obj | undefined) => Verdict,
+  check: (object: Obj | undefined) => WaitState,
 ): Promise<{ met: boolean; object?: Obj }> {
   let met: { object?: Obj } | undefined;
   const query = {

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Answer, Harness } from './harness.testing.ts';
+import type { ApiReply, Harness } from './harness.testing.ts';
 import { createHarness } from './harness.testing.ts';
 
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
@@ -26,9 +26,9 @@ describe('server-side apply', () => {
   beforeAll(async () => {
     harness = await createHarness();
   });
-  const apply = (name: string, manager: string, object: unknown, more = ''): Promise<Answer> =>
+  const apply = (name: string, manager: string, object: unknown, more = ''): Promise<ApiReply> =>
     harness.call('PATCH', `${DEPLOYMENTS}/${name}?fieldManager=${manager}${more}`, object, APPLY);
-  const merge = (name: string, patch: object, agent: string): Promise<Answer> =>
+  const merge = (name: string, patch: object, agent: string): Promise<ApiReply> =>
     harness.call('PATCH', `${DEPLOYMENTS}/${name}`, patch, {
       'content-type': 'application/merge-patch+json',
       'user-agent': `${agent}/v1.35.0`,

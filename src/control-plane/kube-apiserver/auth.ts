@@ -21,14 +21,14 @@ export interface Attributes {
   readonly name: string;
 }
 
-export interface Verdict {
+export interface AccessDecision {
   readonly allowed: boolean;
   /** Part of the answer. */
   readonly reason?: string;
 }
 
 export interface Authorizer {
-  authorize(user: User, attributes: Attributes): Verdict;
+  authorize(user: User, attributes: Attributes): AccessDecision;
 }
 
 export const MASTERS = 'system:masters';

@@ -3,7 +3,7 @@ import { createHash, X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { testAuthority } from '../../lib/x509/authority.testing.ts';
 import { parseTime } from '../../lib/time.ts';
-import { CLIENT_AUTHORITY, createHarness, type Answer, type Harness } from './harness.testing.ts';
+import { CLIENT_AUTHORITY, createHarness, type ApiReply, type Harness } from './harness.testing.ts';
 
 const WHO_AM_I = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
 
@@ -12,9 +12,9 @@ describe('the user of a request', async () => {
   const alice = CLIENT_AUTHORITY.certify('alice', ['dev']);
   const token = await tokenOf(harness, 'app');
 
-  const ask = (headers: Readonly<Record<string, string>>, certificate?: string): Promise<Answer> =>
+  const ask = (headers: Readonly<Record<string, string>>, certificate?: string): Promise<ApiReply> =>
     harness.call('POST', WHO_AM_I, {}, { 'x-remote-user': '', 'x-remote-group': '', ...headers }, certificate);
-  const nameOf = (answer: Answer): unknown => answer.body.status?.userInfo?.username ?? answer.status;
+  const nameOf = (answer: ApiReply): unknown => answer.body.status?.userInfo?.username ?? answer.status;
 
   it('is the subject of the certificate, and whoami shows its digest', async () => {
     const { body } = await ask({}, alice);

@@ -5,7 +5,7 @@ import { der, partsOf, readDer, Tag } from '../../lib/x509/der.ts';
 import { readPem, writePem } from '../../lib/x509/pem.ts';
 import { REQUESTS } from '../../lib/x509/requests.testing.ts';
 import { must } from '../../lib/assert.ts';
-import type { Answer, Harness } from './harness.testing.ts';
+import type { ApiReply, Harness } from './harness.testing.ts';
 import { createHarness } from './harness.testing.ts';
 
 const CSRS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
@@ -14,7 +14,7 @@ const NAME = 'c';
 
 const textOf = (text: string): string => encodeBase64(new TextEncoder().encode(text));
 
-async function withRequest(request: keyof typeof REQUESTS = 'alice'): Promise<{ harness: Harness; created: Answer }> {
+async function withRequest(request: keyof typeof REQUESTS = 'alice'): Promise<{ harness: Harness; created: ApiReply }> {
   const harness = await createHarness({ flags: ['--authorization-mode=RBAC'] });
   await harness.advance(5_000_000);
   const spec = {
@@ -29,7 +29,7 @@ async function withRequest(request: keyof typeof REQUESTS = 'alice'): Promise<{ 
 
 const verdict = (type: string): object => ({ type, status: 'True', reason: 'Because' });
 
-async function put(harness: Harness, subresource: string, change: object, user?: string): Promise<Answer> {
+async function put(harness: Harness, subresource: string, change: object, user?: string): Promise<ApiReply> {
   const { body } = await harness.call('GET', `${CSRS}/${NAME}`);
   const headers: Record<string, string> = user === undefined ? {} : { 'x-remote-user': user, 'x-remote-group': '' };
   const status = { ...body.status, ...change };

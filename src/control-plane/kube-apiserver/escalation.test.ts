@@ -1,6 +1,6 @@
 // Users cannot grant permissions that they lack.
 import { describe, expect, it } from 'vitest';
-import type { Answer, Harness } from './harness.testing.ts';
+import type { ApiReply, Harness } from './harness.testing.ts';
 import { createHarness } from './harness.testing.ts';
 import { SECOND } from '../../lib/time.ts';
 
@@ -49,7 +49,7 @@ const refusal = (what: string, missing: string): string =>
 describe('a role', () => {
   it("contains only its creator's permissions, unless the creator may escalate", async () => {
     const { alice, give } = await withAlice([MANAGE, rule(['get', 'list'], ['pods', '*/status'])]);
-    const make = (name: string, ...rules: object[]): Promise<Answer> =>
+    const make = (name: string, ...rules: object[]): Promise<ApiReply> =>
       alice('POST', ROLES, { metadata: { name }, rules });
     expect((await make('fits', rule(['get'], ['pods', 'nodes/status']))).status).toBe(201);
     const more = await make(
@@ -89,7 +89,7 @@ describe('a role', () => {
 describe('a binding', () => {
   it("grants only its creator's permissions, unless the creator may bind the role", async () => {
     const { alice, give } = await withAlice([MANAGE, rule(['get'], ['pods'])]);
-    const bind = (name: string, kind: string, to: string): Promise<Answer> =>
+    const bind = (name: string, kind: string, to: string): Promise<ApiReply> =>
       alice('POST', BINDINGS, {
         metadata: { name },
         roleRef: { apiGroup: GROUP, kind, name: to },

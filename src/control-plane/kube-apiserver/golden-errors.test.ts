@@ -1,7 +1,7 @@
 // Replays recorded errors through the whole request path.
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'vitest';
-import { GOLDEN, judge, report, type Answer } from '../../api/golden-scores.testing.ts';
+import { GOLDEN, judge, report, type GoldenReply } from '../../api/golden-scores.testing.ts';
 import type { Harness, Parsed } from './harness.testing.ts';
 import { createHarness, servedByHarness } from './harness.testing.ts';
 
@@ -83,7 +83,7 @@ describe('recorded errors', () => {
       .map((line) => JSON.parse(line) as Row);
     const kinds = await servedByHarness(await createHarness());
     const missed: string[] = [];
-    const answers: Answer[] = [];
+    const answers: GoldenReply[] = [];
     for (const row of rows) {
       const paths = [row.path, ...(row.before ?? []).map(({ path }) => path)];
       const missing = paths.map((path) => kinds.missingInPath(path)).find((kind) => kind !== undefined);

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { describe, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import type { ServedKinds } from '../../api/golden-kinds.testing.ts';
-import { judge, report, type Answer } from '../../api/golden-scores.testing.ts';
+import { judge, report, type GoldenReply } from '../../api/golden-scores.testing.ts';
 import type { KubeObject } from '../../api/types.gen.ts';
 import { kindOf, pathOf } from '../../api/scheme.ts';
 import { deepEqual, isObject, stableStringify } from '../../lib/json.ts';
@@ -106,13 +106,13 @@ describe.skipIf(THIRD_PARTY === undefined)('recorded manifests', () => {
       .map((line) => JSON.parse(line) as Row)
       .filter(({ path }) => existsSync(thirdParty(`manifests/${path}`)));
     const kinds = await servedByHarness(await createHarness());
-    const [verdicts, objects]: [Answer[], Answer[]] = [[], []];
+    const [verdicts, objects]: [GoldenReply[], GoldenReply[]] = [[], []];
     const wrong: string[] = [];
     for (const { path, docs, create, withNamespaces } of rows) {
       const verdict = withNamespaces?.create ?? create;
       const ofDocuments = docs.map(([apiVersion, kind]) => kinds.missing(apiVersion, kind));
       const missing = ofDocuments.find((kind) => kind !== undefined) ?? missingInCluster(verdict, kinds);
-      const add = (to: Answer[], exact: boolean): void => void to.push({ exact, exactOnBuilt: exact, missing });
+      const add = (to: GoldenReply[], exact: boolean): void => void to.push({ exact, exactOnBuilt: exact, missing });
       if (missing !== undefined) {
         add(verdicts, false);
         for (const _ of verdict.objects) add(objects, false);

@@ -42,7 +42,7 @@ export function peerOf(headers: Readonly<Record<string, string>>): Pick<Exchange
 /** JSON with a known shape. */
 export type Parsed = ReturnType<typeof JSON.parse>;
 
-export interface Answer {
+export interface ApiReply {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly text: string;
@@ -68,7 +68,7 @@ export interface Harness {
     body?: unknown,
     headers?: Readonly<Record<string, string>>,
     certificate?: string,
-  ): Promise<Answer>;
+  ): Promise<ApiReply>;
   watch(path: string, headers?: Readonly<Record<string, string>>): Promise<WatchRun>;
   advance(time: number): Promise<void>;
 }
@@ -106,7 +106,7 @@ export async function createHarness(
     server,
     advance: (time) => clock.advance(time),
     async call(method, path, body, headers = {}, certificate = peerOf(headers).certificate) {
-      let answer: Answer | undefined;
+      let answer: ApiReply | undefined;
       const text = body === undefined ? '' : typeof body === 'string' ? body : JSON.stringify(body);
       handleExchange(server, {
         request: {

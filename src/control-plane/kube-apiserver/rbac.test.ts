@@ -2,7 +2,7 @@
 import { createPublicKey, verify } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Answer, Harness, Parsed } from './harness.testing.ts';
+import type { ApiReply, Harness, Parsed } from './harness.testing.ts';
 import { createHarness } from './harness.testing.ts';
 import { stableStringify } from '../../lib/json.ts';
 
@@ -15,7 +15,7 @@ function as(
   harness: Harness,
   user: string,
   groups = '',
-): (method: string, path: string, body?: unknown) => Promise<Answer> {
+): (method: string, path: string, body?: unknown) => Promise<ApiReply> {
   return (method, path, body) => harness.call(method, path, body, { 'x-remote-user': user, 'x-remote-group': groups });
 }
 
@@ -156,7 +156,7 @@ describe('a kubelet', () => {
 describe('impersonation', () => {
   it('needs a permission and changes the user of the request', async () => {
     const harness = await withRbac();
-    const ask = async (headers: Record<string, string>, path = '/api/v1/pods'): Promise<Answer> =>
+    const ask = async (headers: Record<string, string>, path = '/api/v1/pods'): Promise<ApiReply> =>
       harness.call('GET', path, undefined, headers);
     const masters = await ask({ 'impersonate-user': 'alice', 'impersonate-group': 'system:masters' });
     expect(masters.status).toBe(200);
@@ -195,7 +195,7 @@ describe('tokens', () => {
     await harness.call('POST', accounts, { metadata: { name: 'app' } });
     const { body } = await harness.call('POST', `${accounts}/app/token`, { spec: { expirationSeconds: 600 } });
     const headers = { authorization: `Bearer ${body.status.token}`, 'x-remote-user': '' };
-    const whoAmI = (): Promise<Answer> =>
+    const whoAmI = (): Promise<ApiReply> =>
       harness.call('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', {}, headers);
     expect((await whoAmI()).body.status.userInfo.username).toBe('system:serviceaccount:default:app');
     const forged = `${body.status.token.slice(0, -2)}xx`;

@@ -1,6 +1,6 @@
 // Errors about unknown and repeated fields. The cases are those of upstream's test of field validation.
 import { describe, expect, it } from 'vitest';
-import type { Answer, Harness } from './harness.testing.ts';
+import type { ApiReply, Harness } from './harness.testing.ts';
 import { createHarness } from './harness.testing.ts';
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
@@ -67,12 +67,18 @@ const SORTED = [
   'unknown field "spec.unknownDupe"',
 ];
 
-const warningsOf = ({ headers }: Answer): string[] =>
+const warningsOf = ({ headers }: ApiReply): string[] =>
   [...(headers['warning'] ?? '').matchAll(/299 - "((?:[^"\\]|\\.)*)"/g)].map(
     (match) => JSON.parse(`"${match[1] ?? ''}"`) as string,
   );
 
-async function send(harness: Harness, method: string, validation: string, body: string, type: string): Promise<Answer> {
+async function send(
+  harness: Harness,
+  method: string,
+  validation: string,
+  body: string,
+  type: string,
+): Promise<ApiReply> {
   const path = method === 'POST' ? deployments : `${deployments}/live`;
   const query = `fieldValidation=${validation}&fieldManager=me&force=${type.includes('apply')}`;
   return harness.call(method, `${path}?${type.includes('apply') ? query : query.replace(/&force=.*/, '')}`, body, {

@@ -16,7 +16,7 @@ export interface Task {
   readonly work: Work;
 }
 
-export interface Answer {
+export interface GradedGuess {
   /** The name of the prediction. */
   readonly name: string;
   readonly question: string;
@@ -36,7 +36,7 @@ export interface Grade {
   readonly kind: keyof typeof RESULTS;
   /** `2 hints`, `1 of 4 steps`, or the reason why the work is not checkable. May be empty. */
   readonly detail: string;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly GradedGuess[];
   /** Two runs with a common mark are equal. */
   readonly marks: readonly string[];
 }

@@ -1,5 +1,5 @@
 // The file that a student gives to the teacher. fixtures/hand-in-1.json is an example.
-import { parseRecording, RecordingError } from '../../cluster/recording.ts';
+import { parseRecording, RecordingError } from '../../recording/recording.ts';
 import { normalText } from '../../lib/decode-text.ts';
 import { isObject } from '../../lib/json.ts';
 import type { Recording } from '../../sim/session.ts';

@@ -1,11 +1,11 @@
 // Replays one work and judges it again. It runs in a worker.
-import { choicesFor } from '../../cluster/choices.ts';
+import { choicesFor } from '../../recording/choices.ts';
 import { Cluster } from '../../cluster/cluster.ts';
-import { createGuard } from '../../cluster/guard.ts';
+import { createGuard } from '../../observe/guard.ts';
 import { programs } from '../../cluster/programs.ts';
-import { actionsOf } from '../../cluster/proof/actions.ts';
-import { READ } from '../../cluster/queries/facts.ts';
-import { fillPlaceholders } from '../../cluster/queries/value.ts';
+import { actionsOf } from '../../proof/actions.ts';
+import { READ } from '../../observe/queries/facts.ts';
+import { fillPlaceholders } from '../../observe/queries/value.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { stableStringify } from '../../lib/json.ts';
 import { BUILD } from '../../sim/build.ts';
@@ -20,7 +20,7 @@ import { parseLesson } from '../parse.ts';
 import { isRightGuess } from '../verdict.ts';
 import { hashOf, seedOf } from './assignment.ts';
 import { HomeworkError, plainLine } from './fields.ts';
-import { MAX_RUN, uncheckable, type Answer, type Grade, type Task } from './grade.ts';
+import { MAX_RUN, uncheckable, type GradedGuess, type Grade, type Task } from './grade.ts';
 import { lessonHash, type Work } from './hand-in.ts';
 import { checkStart, followSetUp, type Replay } from './set-up.ts';
 
@@ -110,10 +110,10 @@ function gradeOf(judge: Judge, { text, work }: Task, start: Micros): Grade {
 const count = (number: number, thing: string): string => `${number} ${thing}${number === 1 ? '' : 's'}`;
 
 /** The facts come from the replay. A `needed` prediction has none, because it takes further runs. */
-function answersOf({ lesson, results }: Judge, work: Work): Answer[] {
+function answersOf({ lesson, results }: Judge, work: Work): GradedGuess[] {
   const guesses = new Map(work.guesses);
   return lesson.steps.flatMap(({ predictions }, i) =>
-    predictions.flatMap((prediction): Answer[] => {
+    predictions.flatMap((prediction): GradedGuess[] => {
       const { name } = prediction;
       const [guess, fact] = [guesses.get(name) ?? undefined, results[i]?.facts[name]];
       if (guess === undefined || fact === undefined) return [];

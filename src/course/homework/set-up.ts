@@ -2,7 +2,7 @@
 // It replays the student's inputs instead, and the lesson's interpreter follows them.
 import { SETUP_SESSION } from '../../cli/terminal/messages.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { actionsOf, messageOf } from '../../cluster/proof/actions.ts';
+import { actionsOf, messageOf } from '../../proof/actions.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { stableStringify } from '../../lib/json.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../sim/env.ts';

@@ -1,10 +1,10 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
-import { colourOf } from '../stores/colours.ts';
-import type { PodShape, PodView } from '../stores/pods.ts';
-import type { World } from '../stores/world.ts';
-import type { PodMarkText } from '../selectors/pod-marks.ts';
-import { otherScheduler } from '../selectors/other-scheduler.ts';
+import { colourOf } from '../../observe/model/colours.ts';
+import type { PodShape, PodView } from '../../observe/model/pods.ts';
+import type { World } from '../../observe/model/world.ts';
+import type { PodMarkText } from '../../observe/selectors/pod-marks.ts';
+import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';
 import type { AppPod } from './model.ts';
 import { groupBy, type Entry, type Objects } from './objects.ts';
 

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
-import { NO_COLOUR } from '../stores/colours.ts';
+import { NO_COLOUR } from '../../observe/model/colours.ts';
 import { useGuide } from '../stores/guide.ts';
 import type { Size } from '../widgets/panes/frame.ts';
 import type { Apps } from './apps.ts';

@@ -1,10 +1,10 @@
-import type { History } from '../stores/history.ts';
-import { byAge, podsOf, readinessOf, viewInApi, type PodView } from '../stores/pods.ts';
-import { versionsOf } from '../stores/versions.ts';
-import type { World } from '../stores/world.ts';
+import type { History } from '../../observe/model/history.ts';
+import { byAge, podsOf, readinessOf, viewInApi, type PodView } from '../../observe/model/pods.ts';
+import { versionsOf } from '../../observe/model/versions.ts';
+import type { World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
-import { API_MARKS, REAL_MARKS } from '../selectors/pod-marks.ts';
-import type { Believer } from '../selectors/beliefs.ts';
+import { API_MARKS, REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
+import type { Believer } from '../../observe/selectors/beliefs.ts';
 import { appPodsOf } from './app-pods.ts';
 import { silentMachines } from './columns.ts';
 import { withCustomResources } from './custom-rows.ts';

@@ -1,11 +1,11 @@
 import { Internet } from '../../api/visitors.ts';
 import { MINUTE, type Micros } from '../../sim/env.ts';
-import { podOfProcess } from '../stores/fold-traffic.ts';
-import type { History } from '../stores/history.ts';
-import { PREFIX } from '../stores/parse.ts';
-import { hostOf, type Dial, type World } from '../stores/world.ts';
-import { routingOf } from '../explanations/request-routing.ts';
-import { ROUTES } from '../selectors/gateways.ts';
+import { podOfProcess } from '../../observe/model/fold-traffic.ts';
+import type { History } from '../../observe/model/history.ts';
+import { PREFIX } from '../../observe/model/parse.ts';
+import { hostOf, type Dial, type World } from '../../observe/model/world.ts';
+import { routingOf } from '../../explain/request-routing.ts';
+import { ROUTES } from '../../observe/selectors/gateways.ts';
 import type { Apps } from './apps.ts';
 import { podsOfRow, type Row } from './model.ts';
 

@@ -3,7 +3,7 @@ import { SECOND } from '../../sim/env.ts';
 import { visitCommand } from '../selectors/command-lines.ts';
 import type { Lane } from './arrangement.ts';
 import type { Card } from './model.ts';
-import { thousands } from '../selectors/time-text.ts';
+import { thousands } from '../../observe/selectors/time-text.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';

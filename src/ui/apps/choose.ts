@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react';
 import { useRun, useView } from '../session/use-run.ts';
-import { sameTarget, type Target } from '../stores/view-store.ts';
+import type { Target } from '../../observe/model/target.ts';
+import { sameTarget } from '../stores/view-store.ts';
 
 interface ButtonProps {
   readonly type: 'button';

@@ -5,11 +5,11 @@ import { formatTaint } from '../../api/taints.ts';
 import type { PodSpec } from '../../api/types.gen.ts';
 import { compareStrings } from '../../lib/order.ts';
 import type { Micros } from '../../sim/env.ts';
-import { NO_COLOUR } from '../stores/colours.ts';
-import type { World } from '../stores/world.ts';
-import { cutsOf } from '../explanations/faults/fault-kinds.ts';
+import { NO_COLOUR } from '../../observe/model/colours.ts';
+import type { World } from '../../observe/model/world.ts';
+import { cutsOf } from '../../observe/selectors/links.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
-import { duration } from '../selectors/time-text.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
 import type { AppPod, Column, Load } from './model.ts';
 import { groupBy, type Entry, type Objects } from './objects.ts';
 

@@ -1,9 +1,9 @@
-import { quorumOf } from '../explanations/quorum.ts';
-import { etcdLeader, leaseHolder, processOf } from '../stores/leaders.ts';
-import { PREFIX, readAs } from '../stores/parse.ts';
-import { podsOf } from '../stores/pods.ts';
-import type { Target } from '../stores/view-store.ts';
-import type { World } from '../stores/world.ts';
+import { quorumOf } from '../../explain/quorum.ts';
+import { etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
+import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { podsOf } from '../../observe/model/pods.ts';
+import type { Target } from '../../observe/model/target.ts';
+import type { World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 
 /** One part of the control plane in a few words. */

@@ -1,10 +1,10 @@
 // Custom resources in the Apps view. One that owns a workload stands above that row. Any other has a row of its own.
-import { NO_COLOUR } from '../stores/colours.ts';
-import { kindText, objectOf, partsOfKey } from '../stores/parse.ts';
-import type { StoredObject, World } from '../stores/world.ts';
-import { customOwner, definitionsIn, prefixOf, statusOf } from '../selectors/custom-resources.ts';
-import { storedUnder } from '../selectors/stored-under.ts';
-import { counted } from '../selectors/words.ts';
+import { NO_COLOUR } from '../../observe/model/colours.ts';
+import { kindText, objectOf, partsOfKey } from '../../observe/model/parse.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
+import { customOwner, definitionsIn, prefixOf, statusOf } from '../../observe/selectors/custom-resources.ts';
+import { storedUnder } from '../../observe/selectors/stored-under.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import type { Note, Parent, Row } from './model.ts';
 import { byCreation, groupBy, ownerOf, type Objects } from './objects.ts';
 

@@ -1,7 +1,7 @@
 import type { IngressBackend } from '../../api/types.gen.ts';
 import type { Visit } from '../../api/visitors.ts';
 import { parseUrl, resolvedBy } from '../../lib/url.ts';
-import type { World } from '../stores/world.ts';
+import type { World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { addressesOfObject } from '../selectors/addresses.ts';
 import { gatewayCards } from './gateways.ts';

@@ -4,10 +4,10 @@ import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { createModel, foldEvent } from '../stores/trace-store.ts';
-import { explain } from '../explanations/questions/index.ts';
-import { pathOf } from '../explanations/request-path.ts';
-import { GATEWAYS, ROUTES } from '../selectors/gateways.ts';
-import { freshAt, storyOf } from '../story/index.ts';
+import { explain } from '../../explain/questions/index.ts';
+import { pathOf } from '../../explain/request-path.ts';
+import { GATEWAYS, ROUTES } from '../../observe/selectors/gateways.ts';
+import { freshAt, headlineOf } from '../../explain/headline/index.ts';
 import { actionsOf } from '../selectors/command-lines.ts';
 import { appsOf } from './apps.ts';
 import { travelsOf } from './calls.ts';
@@ -26,7 +26,7 @@ const problemsOf = (key: string) =>
 const lastVisit = (status: number) =>
   pathOf(world, history, history.answers.items.findLast((one) => one.status === status)?.cause ?? '');
 const stateOf = (key: string) => explain({ world, history, epoch: DEFAULT_EPOCH }, { kind: 'object', key }, 'state');
-const story = () => storyOf({ world, history, now: cluster.now, epoch: DEFAULT_EPOCH, fresh: freshAt(1) });
+const story = () => headlineOf({ world, history, now: cluster.now, epoch: DEFAULT_EPOCH, fresh: freshAt(1) });
 
 async function type(seconds: number, ...lines: readonly string[]): Promise<void> {
   for (const line of lines) expect(await cluster.type(line, 2 * MINUTE)).not.toMatch(/error/i);

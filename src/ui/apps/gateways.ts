@@ -1,9 +1,9 @@
 // The cards of Gateways and HTTPRoutes, and the requests that each backend of a route gets.
 import type { HTTPRoute, RouteRule } from '../../api/gateway-api/types.ts';
 import { sortBy } from '../../lib/order.ts';
-import type { History } from '../stores/history.ts';
-import { readAs } from '../stores/parse.ts';
-import type { World } from '../stores/world.ts';
+import type { History } from '../../observe/model/history.ts';
+import { readAs } from '../../observe/model/parse.ts';
+import type { World } from '../../observe/model/world.ts';
 import {
   conditionText,
   serviceKey,
@@ -11,7 +11,7 @@ import {
   stateOfRoute,
   targetText,
   troubleOfGateway,
-} from '../explanations/gateway-state.ts';
+} from '../../explain/gateway-state.ts';
 import {
   gatewayAt,
   GATEWAYS,
@@ -19,8 +19,8 @@ import {
   serviceOfGateway,
   visitsOfGateway,
   visitsOfRoute,
-} from '../selectors/gateways.ts';
-import { storedUnder } from '../selectors/stored-under.ts';
+} from '../../observe/selectors/gateways.ts';
+import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import type { Card, ServiceCard, Share } from './model.ts';
 
 export interface GatewayCard extends Card {

@@ -1,7 +1,7 @@
 // Leader elections among the pods of an application.
-import { PREFIX, readAs } from '../stores/parse.ts';
-import type { World } from '../stores/world.ts';
-import { storedUnder } from '../selectors/stored-under.ts';
+import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import type { World } from '../../observe/model/world.ts';
+import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import type { AppPod, Note } from './model.ts';
 
 export interface HeldLease {

@@ -6,7 +6,7 @@ import { podsOfRow } from './model.ts';
 import { along, landing, linkBetween, pathText, type Point } from './paths.ts';
 import { useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
-import type { Target } from '../stores/view-store.ts';
+import type { Target } from '../../observe/model/target.ts';
 import { tint } from './choose.ts';
 import css from './links.module.css';
 import { callWay, createRuler, type Ruler } from './measure.ts';

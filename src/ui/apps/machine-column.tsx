@@ -1,8 +1,9 @@
 import { memo, type ReactNode } from 'react';
 import { Icon } from '../base/icons.tsx';
 import type { Column, Load as Shares } from './model.ts';
-import { WAITING_PODS } from '../explanations/subject.ts';
-import { targetId, type Target } from '../stores/view-store.ts';
+import { WAITING_PODS } from '../../explain/subject.ts';
+import type { Target } from '../../observe/model/target.ts';
+import { targetId } from '../stores/view-store.ts';
 import { objectAt, tint, useChoose } from './choose.ts';
 import { Chips, labelTexts, useDetails } from './details.tsx';
 import css from './columns.module.css';

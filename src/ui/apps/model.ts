@@ -1,9 +1,9 @@
 // The picture of the Apps view as plain data: rows are owners, columns are machines, and traffic enters from the left.
 import type { Visit } from '../../api/visitors.ts';
 import type { PodSpec } from '../../api/types.gen.ts';
-import type { OwnerName } from '../stores/parse.ts';
-import type { PodView } from '../stores/pods.ts';
-import type { StoredObject } from '../stores/world.ts';
+import type { OwnerName } from '../../observe/model/parse.ts';
+import type { PodView } from '../../observe/model/pods.ts';
+import type { StoredObject } from '../../observe/model/world.ts';
 
 export interface AppPod extends PodView {
   /** The end of its name, which tells it from the others in its row. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { isSystem, showsNamespace } from './apps.ts';
-import { counted } from '../selectors/words.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { compareStrings } from '../../lib/order.ts';
 import { useView } from '../session/use-run.ts';
 import css from './apps.module.css';

@@ -1,9 +1,9 @@
-import type { History } from '../stores/history.ts';
-import { objectOf, PREFIX, readAs, type OwnerName, type Parsed } from '../stores/parse.ts';
-import type { StoredObject, World } from '../stores/world.ts';
+import type { History } from '../../observe/model/history.ts';
+import { objectOf, PREFIX, readAs, type OwnerName, type Parsed } from '../../observe/model/parse.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
 import { lateObjects } from '../machines/believed-map.ts';
-import { beliefRows, prefixOfResource, type Believer } from '../selectors/beliefs.ts';
-import { storedUnder } from '../selectors/stored-under.ts';
+import { beliefRows, prefixOfResource, type Believer } from '../../observe/selectors/beliefs.ts';
+import { storedUnder } from '../../observe/selectors/stored-under.ts';
 
 export type Kind = keyof Parsed;
 

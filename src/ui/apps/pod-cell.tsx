@@ -2,7 +2,7 @@ import { memo, type ReactNode } from 'react';
 import { fitName, type Density } from './arrangement.ts';
 import type { AppPod } from './model.ts';
 import { groupBy } from './objects.ts';
-import { counted } from '../selectors/words.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
 import { tint, useChoose } from './choose.ts';

@@ -1,8 +1,8 @@
 import { conditionOf, isConditionTrue } from '../../api/conditions.ts';
 import type { PodSpec, PodTemplateSpec } from '../../api/types.gen.ts';
-import { colourOf, NO_COLOUR } from '../stores/colours.ts';
-import type { World } from '../stores/world.ts';
-import { counted } from '../selectors/words.ts';
+import { colourOf, NO_COLOUR } from '../../observe/model/colours.ts';
+import type { World } from '../../observe/model/world.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import type { AppPod, Line, Row } from './model.ts';
 import { byCreation, groupBy, type Entry, type Objects } from './objects.ts';
 

@@ -1,5 +1,5 @@
 import { formatSelector, includesLabels, setSelector } from '../../api/selector.ts';
-import { counted } from '../selectors/words.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { readyEndpoints } from './app-pods.ts';
 import { podsOfRow, type Card, type Row, type ServiceCard } from './model.ts';
 import { labelsOf } from './notes.ts';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { countsOf } from './gateways.ts';
 import type { Share } from './model.ts';
-import { percentText } from '../explanations/gateway-state.ts';
+import { percentText } from '../../explain/gateway-state.ts';
 import { useTrace } from '../session/use-run.ts';
 import { useTick } from '../session/use-world.ts';
 import css from './cards.module.css';

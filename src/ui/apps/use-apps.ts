@@ -2,10 +2,10 @@ import { useMemo } from 'react';
 import { NEW_FOR } from './app-pods.ts';
 import { appsOf, type Apps } from './apps.ts';
 import { heldLeases } from './leases.ts';
-import { DEFINITIONS, definitionsIn, prefixOf } from '../selectors/custom-resources.ts';
+import { DEFINITIONS, definitionsIn, prefixOf } from '../../observe/selectors/custom-resources.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
-import { PREFIX } from '../stores/parse.ts';
-import { podsOf } from '../stores/pods.ts';
+import { PREFIX } from '../../observe/model/parse.ts';
+import { podsOf } from '../../observe/model/pods.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
 
 /** Leases and events change all the time, and the view shows only the holder of a Lease. */

@@ -1,6 +1,6 @@
-import type { UserAction } from '../../cluster/proof/actions.ts';
+import type { UserAction } from '../../proof/actions.ts';
 import type { Micros } from '../../sim/env.ts';
-import type { History } from '../stores/history.ts';
+import type { History } from '../../observe/model/history.ts';
 
 /** A place on the timeline that offers "Without it?" for the actions there. */
 export interface ActionMark {

@@ -1,6 +1,6 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import app from '../widgets/app.module.css';
-import { duration, thousands } from '../selectors/time-text.ts';
+import { duration, thousands } from '../../observe/selectors/time-text.ts';
 import { useRunState } from '../session/use-run.ts';
 import css from './branches.module.css';
 import { useBranches, useBranchesState } from './use-branches.ts';

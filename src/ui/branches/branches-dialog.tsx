@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
-import { BRANCH_IDS, MAX_BRANCH_NAME_LENGTH } from '../../cluster/stored-branches.ts';
+import { BRANCH_IDS, MAX_BRANCH_NAME_LENGTH } from '../../recording/stored-branches.ts';
 import app from '../widgets/app.module.css';
 import { closeDialog, Modal } from '../widgets/modal.tsx';
-import { duration, instant } from '../selectors/time-text.ts';
+import { duration, instant } from '../../observe/selectors/time-text.ts';
 import type { Branch } from '../session/branches/branch.ts';
 import { useRun } from '../session/use-run.ts';
 import css from './branches.module.css';

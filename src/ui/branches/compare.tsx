@@ -6,7 +6,7 @@ import app from '../widgets/app.module.css';
 import parts from '../widgets/parts.module.css';
 import { differences } from './differences.ts';
 import { spanOf, type Span } from '../session/branches/measures.ts';
-import { duration, instant } from '../selectors/time-text.ts';
+import { duration, instant } from '../../observe/selectors/time-text.ts';
 import { scaleOf } from '../timeline/timeline-lanes.ts';
 import type { Branch } from '../session/branches/branch.ts';
 import type { Run } from '../session/run.ts';

@@ -1,7 +1,7 @@
-import { nodeReady, podsOf, type PodView } from '../stores/pods.ts';
-import { residentsOf } from '../stores/residents.ts';
-import type { Target } from '../stores/view-store.ts';
-import type { World } from '../stores/world.ts';
+import { nodeReady, podsOf, type PodView } from '../../observe/model/pods.ts';
+import { residentsOf } from '../../observe/model/residents.ts';
+import type { Target } from '../../observe/model/target.ts';
+import type { World } from '../../observe/model/world.ts';
 
 /** The machines, components and pods of one world that are not the same in another. Uids, versions and times do not count. */
 export function differences(shown: World, other: World): Target[] {

@@ -1,9 +1,9 @@
 import { memo, type ReactNode } from 'react';
-import type { Notice } from '../../cluster/notices/notice.ts';
-import { effectOfNotice } from '../../cluster/proof/effect.ts';
+import type { Notice } from '../../observe/notices/notice.ts';
+import { effectOfNotice } from '../../proof/effect.ts';
 import type { Micros } from '../../sim/env.ts';
 import app from '../widgets/app.module.css';
-import { instant } from '../selectors/time-text.ts';
+import { instant } from '../../observe/selectors/time-text.ts';
 import { flagsOf, placeFlags } from '../timeline/timeline-flags.ts';
 import marks from './branches.module.css';
 import { TimelineMark } from './timeline-mark.tsx';

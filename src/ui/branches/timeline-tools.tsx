@@ -2,7 +2,7 @@ import { memo, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import app from '../widgets/app.module.css';
 import { actionMarks, type ActionMark } from './action-marks.ts';
-import { instant } from '../selectors/time-text.ts';
+import { instant } from '../../observe/selectors/time-text.ts';
 import { scaleOf } from '../timeline/timeline-lanes.ts';
 import { NoticeMarks } from './notice-marks.tsx';
 import { actionsIn, titleOf } from '../session/branches/actions.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClassQuestion } from '../../cluster/class-protocol.ts';
+import type { ClassQuestion } from '../../class/protocol.ts';
 import type { Input, Recording } from '../../sim/session.ts';
 import { canContinue, type ClassRun } from './class-run.ts';
 import { rowsOf } from './count-rows.ts';

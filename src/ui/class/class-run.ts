@@ -1,4 +1,4 @@
-import type { Clock, ToStudent } from '../../cluster/class-protocol.ts';
+import type { Clock, ToStudent } from '../../class/protocol.ts';
 import { stableStringify } from '../../lib/json.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Input, Recording } from '../../sim/session.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../../cluster/class-protocol.ts';
+import type { Clock } from '../../class/protocol.ts';
 import { must } from '../../lib/assert.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Session } from '../../sim/session.ts';

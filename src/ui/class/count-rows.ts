@@ -1,4 +1,4 @@
-import type { Answer, Poll } from '../../cluster/class-protocol.ts';
+import type { Vote, Poll } from '../../class/protocol.ts';
 import { guessText } from '../lessons/question.ts';
 
 export const MAX_ROWS = 8;
@@ -12,10 +12,10 @@ export interface CountRow {
 
 /** The revealed counts in few rows: every option of a single choice, ranges of numbers, or the most frequent answers. */
 export function rowsOf({ question, counts = [], fact }: Poll): readonly CountRow[] {
-  const text = (answer: Answer): string => guessText(question, answer);
-  const keyOf = (answer: Answer): string =>
+  const text = (answer: Vote): string => guessText(question, answer);
+  const keyOf = (answer: Vote): string =>
     JSON.stringify(typeof answer === 'number' || question.ordered ? answer : answer.toSorted());
-  const row = (answer: Answer, count: number): CountRow => ({
+  const row = (answer: Vote, count: number): CountRow => ({
     label: text(answer),
     count,
     isFact: fact !== undefined && keyOf(fact) === keyOf(answer),

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Answer, Poll } from '../../cluster/class-protocol.ts';
+import type { Vote, Poll } from '../../class/protocol.ts';
 import { guessText } from '../lessons/question.ts';
 import { Markdown } from '../widgets/markdown.tsx';
 import css from './class.module.css';
@@ -15,8 +15,7 @@ export function QuestionText({ poll }: { readonly poll: Poll }): ReactNode {
   );
 }
 
-export const answerText = ({ question }: Poll, answer: Answer): string =>
-  guessText(question, answer).replaceAll('`', '');
+export const answerText = ({ question }: Poll, answer: Vote): string => guessText(question, answer).replaceAll('`', '');
 
 /** The revealed counts as bars, and the run's answer if it is known. */
 export function Counts({ poll }: { readonly poll: Poll }): ReactNode {

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Clock, FromStudent, Look, ToStudent } from '../../cluster/class-protocol.ts';
+import type { Clock, FromStudent, Look, ToStudent } from '../../class/protocol.ts';
 import { SECOND } from '../../sim/env.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import type { Page } from '../session/page.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../../cluster/class-protocol.ts';
+import type { Clock } from '../../class/protocol.ts';
 import type { Session, SessionStatus } from '../../sim/session.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';

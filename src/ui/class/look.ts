@@ -1,4 +1,4 @@
-import type { Look } from '../../cluster/class-protocol.ts';
+import type { Look } from '../../class/protocol.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Run } from '../session/run.ts';
 import { useGuide, type Guide } from '../stores/guide.ts';

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import type { Poll } from '../../cluster/class-protocol.ts';
+import type { Poll } from '../../class/protocol.ts';
 import css from './class.module.css';
 
 /** The open question. It takes room from the page, so a button hides it until the next question or the counts come. */

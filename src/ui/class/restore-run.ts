@@ -1,4 +1,4 @@
-import type { HeldState } from '../../cluster/class-protocol.ts';
+import type { HeldState } from '../../class/protocol.ts';
 import { optionsOfRecording } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import { listSavedRuns } from '../session/saved-runs.ts';

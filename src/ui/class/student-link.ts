@@ -7,7 +7,7 @@ import {
   type Refusal,
   type StudentState,
   type ToStudent,
-} from '../../cluster/class-protocol.ts';
+} from '../../class/protocol.ts';
 import { recall, remember } from '../base/remembered.ts';
 
 const TICKET = 'class-ticket';

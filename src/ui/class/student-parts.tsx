@@ -1,6 +1,6 @@
 // The parts that the light page and the page with the cluster share.
 import { useState, type ReactNode } from 'react';
-import { MAX_NAME_LENGTH, type Poll } from '../../cluster/class-protocol.ts';
+import { MAX_NAME_LENGTH, type Poll } from '../../class/protocol.ts';
 import { recall, remember } from '../base/remembered.ts';
 import { PredictionInput } from '../lessons/prediction-input.tsx';
 import css from './class.module.css';

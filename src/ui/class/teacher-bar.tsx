@@ -1,5 +1,5 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import type { ClassQuestion, Poll, Roster } from '../../cluster/class-protocol.ts';
+import type { ClassQuestion, Poll, Roster } from '../../class/protocol.ts';
 import { recall, remember } from '../base/remembered.ts';
 import { usePresentQuestion } from '../lessons/present-question.ts';
 import css from './class.module.css';

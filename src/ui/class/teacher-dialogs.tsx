@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { encode } from 'uqr';
-import { MAX_QUESTION_LENGTH, type ClassQuestion, type Invitation } from '../../cluster/class-protocol.ts';
+import { MAX_QUESTION_LENGTH, type ClassQuestion, type Invitation } from '../../class/protocol.ts';
 import css from './class.module.css';
 import { MAX_ROWS } from './count-rows.ts';
 import { useTeacher } from './teacher-link.ts';

@@ -8,7 +8,7 @@ import {
   type Poll,
   type Roster,
   type ToTeacher,
-} from '../../cluster/class-protocol.ts';
+} from '../../class/protocol.ts';
 
 /** This key in sessionStorage says that the tab has led the class before a reload. */
 const HAS_LED = 'kubarium.leads';

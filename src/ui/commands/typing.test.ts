@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { FAULTS } from '../explanations/faults/fault-kinds.ts';
+import { FAULTS } from '../selectors/fault-kinds.ts';
 import { Typing, WORD_GAP, type Meaning } from './typing.ts';
 
 beforeEach(() => void vi.useFakeTimers());

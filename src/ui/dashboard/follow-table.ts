@@ -1,4 +1,4 @@
-import { fitMetadata } from '../../cluster/shapes.ts';
+import { fitMetadata } from '../../observe/store/shapes.ts';
 import { parseJson } from '../../lib/json-int64.ts';
 import type { HttpStream } from '../../sim/net/http.ts';
 import { asError, describeFailure, StatusError } from '../../cli/kubectl/errors.ts';

@@ -2,7 +2,7 @@ import { addQuantities, quantityMilliValue, quantityValue } from '../../api/quan
 import { sinceText } from '../../api/table.ts';
 import type { ApiResource } from '../../cli/kubectl/discovery.ts';
 import { compareStrings } from '../../lib/order.ts';
-import type { PodShape } from '../stores/pods.ts';
+import type { PodShape } from '../../observe/model/pods.ts';
 import type { Reference } from './cluster.ts';
 import { idOf, type Owner, type Row, type TableState } from './follow-table.ts';
 

@@ -1,5 +1,5 @@
-import { objectOf } from '../stores/parse.ts';
-import type { StoredObject, World } from '../stores/world.ts';
+import { objectOf } from '../../observe/model/parse.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
 
 /** The fields that tell whether an object has changed. `generation` counts changes of the wish, without reports about the state. */
 export interface Version {

@@ -1,7 +1,7 @@
 // Reads the address of embed.html.
 import type { Recording } from '../../sim/session.ts';
 import { exampleNamed, EXAMPLES, type Example } from '../examples/examples.ts';
-import { duration } from '../selectors/time-text.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
 import { recordingInLink } from '../share/run-link.ts';
 import { EMBED_VIEWS, isEmbedView, type EmbedView } from '../share/embed-views.ts';
 

@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import app from '../widgets/app.module.css';
-import { explain, explainWords, type Facts } from '../explanations/questions/index.ts';
-import { subjectOf } from '../explanations/subject.ts';
+import { explain, explainWords, type Facts } from '../../explain/questions/index.ts';
+import { subjectOf } from '../../explain/subject.ts';
 import { Unveiled } from '../inspector/unveiled.tsx';
 import { SpaceTimeDiagram } from '../space-time/diagram.tsx';
 import { ExplanationOf } from '../why/explanation.tsx';
@@ -9,7 +9,8 @@ import { useFacts } from '../why/use-facts.ts';
 import { WhyTab } from '../inspector/why-tab.tsx';
 import { messageOf } from '../session/messages.ts';
 import { useRun, useView } from '../session/use-run.ts';
-import type { DiagramOf, ViewState } from '../stores/view-store.ts';
+import type { DiagramOf } from '../../observe/model/target.ts';
+import type { ViewState } from '../stores/view-store.ts';
 import css from './embed.module.css';
 
 interface Props {

@@ -5,7 +5,7 @@ import keeping from '../widgets/keeping.module.css';
 import { Toast } from '../frame/notices.tsx';
 import { Transport } from '../frame/bar/transport.tsx';
 import { Stage } from '../frame/stage.tsx';
-import { StoryBar } from '../story/story-bar.tsx';
+import { HeadlineBar } from '../headline/headline-bar.tsx';
 import { Timeline } from '../timeline/timeline.tsx';
 import { tell } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
@@ -61,7 +61,7 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
       {inspector}
       {(showsMap || view === 'lanes') && (
         <Boundary part="The story" area="story">
-          <StoryBar />
+          <HeadlineBar />
         </Boundary>
       )}
       <Boundary part="The timeline" area="timeline">

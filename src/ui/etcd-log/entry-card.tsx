@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../base/icons.tsx';
-import { watchersOf } from '../selectors/beliefs.ts';
+import { watchersOf } from '../../observe/selectors/beliefs.ts';
 import { diffObjects } from './diff.ts';
-import { cellOf, lastWriteOf, shorten } from '../selectors/log-rows.ts';
-import { instant } from '../selectors/time-text.ts';
+import { cellOf, lastWriteOf, shorten } from '../../observe/selectors/log-rows.ts';
+import { instant } from '../../observe/selectors/time-text.ts';
 import { commandText } from '../timeline/timeline-flags.ts';
-import { describeCause } from '../explanations/why.ts';
-import type { History } from '../stores/history.ts';
-import { nameOfProcess } from '../stores/leaders.ts';
+import { describeCause } from '../../explain/why.ts';
+import type { History } from '../../observe/model/history.ts';
+import { nameOfProcess } from '../../observe/model/leaders.ts';
 import { useRun } from '../session/use-run.ts';
-import type { Revision, World } from '../stores/world.ts';
-import { uidOf } from '../stores/writes.ts';
+import type { Revision, World } from '../../observe/model/world.ts';
+import { uidOf } from '../../observe/model/writes.ts';
 import { DiagramButton } from '../space-time/diagram-button.tsx';
 import css from './etcd-log.module.css';
 

@@ -12,9 +12,9 @@ import {
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { remNow } from '../widgets/panes/frame-store.ts';
 import { Crown } from '../base/icons.tsx';
-import { logRows, ownLastWrite, type LogRow } from '../selectors/log-rows.ts';
-import { memberRows } from '../selectors/etcd-members.ts';
-import { writeText } from '../selectors/write-text.ts';
+import { logRows, ownLastWrite, type LogRow } from '../../observe/selectors/log-rows.ts';
+import { memberRows } from '../../observe/selectors/etcd-members.ts';
+import { writeText } from '../../observe/selectors/write-text.ts';
 import { useIsUntouched, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
 import css from './etcd-log.module.css';

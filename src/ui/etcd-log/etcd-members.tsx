@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { MemberRow } from '../selectors/etcd-members.ts';
+import type { MemberRow } from '../../observe/selectors/etcd-members.ts';
 import { useRun } from '../session/use-run.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 

@@ -1,11 +1,11 @@
-import { etcdLeader } from '../stores/leaders.ts';
-import { PREFIX } from '../stores/parse.ts';
-import { podsInApi, type PodView } from '../stores/pods.ts';
+import { etcdLeader } from '../../observe/model/leaders.ts';
+import { PREFIX } from '../../observe/model/parse.ts';
+import { podsInApi, type PodView } from '../../observe/model/pods.ts';
 import type { Mode } from '../stores/view-store.ts';
-import type { World } from '../stores/world.ts';
+import type { World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { addressesOfObject } from '../selectors/addresses.ts';
-import { ROUTES } from '../selectors/gateways.ts';
+import { ROUTES } from '../../observe/selectors/gateways.ts';
 import { deletePodCommand, visitCommand } from '../selectors/command-lines.ts';
 
 /** The cluster at the moment of a click. */

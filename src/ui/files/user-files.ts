@@ -1,5 +1,5 @@
 // Files between the user's computer and the laptop of the cluster.
-import { parseRecording } from '../../cluster/recording.ts';
+import { parseRecording } from '../../recording/recording.ts';
 import { textToBytes } from '../../lib/byte-text.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import { isProgressFile, MAX_PROGRESS_BYTES, openProgress } from '../saved-work/progress.ts';

@@ -1,11 +1,11 @@
 // The decisions of controllers that followed from a command.
 import { isPodActor } from '../../sim/action.ts';
-import { MAX_RECORDS, type CommandChain, type Write } from '../stores/command-chains.ts';
-import { parseObject } from '../stores/parse.ts';
-import { uidOf } from '../stores/writes.ts';
-import { changeText } from '../selectors/change-text.ts';
-import { isDecision } from '../explanations/why.ts';
-import { objectText, type FollowStep } from '../stores/follow-step.ts';
+import { MAX_RECORDS, type CommandChain, type Write } from '../../observe/model/command-chains.ts';
+import { parseObject } from '../../observe/model/parse.ts';
+import { uidOf } from '../../observe/model/writes.ts';
+import { changeText } from '../../observe/selectors/change-text.ts';
+import { isDecision } from '../../explain/why.ts';
+import { objectText, type FollowStep } from '../../observe/model/follow-step.ts';
 
 /** The older format repeats the EndpointSlices, and a revision repeats its template. */
 const REPEATS = ['Endpoints', 'ControllerRevision'];

@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useMemo, useRef, type ReactNode } from 'react';
 import { isIn, keyOf, takeKeys, TEXT_FIELDS } from '../commands/keyboard.ts';
 import { chainOfCommand, commandText } from './follow.ts';
-import type { FollowStep } from '../stores/follow-step.ts';
-import { span } from '../selectors/time-text.ts';
+import type { FollowStep } from '../../observe/model/follow-step.ts';
+import { span } from '../../observe/selectors/time-text.ts';
 import type { Run } from '../session/run.ts';
 import { useRun, useTrace, useView } from '../session/use-run.ts';
 import { isPast } from '../stores/trace-store.ts';

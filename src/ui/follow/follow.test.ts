@@ -3,7 +3,7 @@ import { Cluster } from '../../cluster/cluster.ts';
 import { SECOND } from '../../sim/env.ts';
 import { createModel, foldEvent } from '../stores/trace-store.ts';
 import { chainOfCommand } from './follow.ts';
-import type { FollowStep } from '../stores/follow-step.ts';
+import type { FollowStep } from '../../observe/model/follow-step.ts';
 
 const model = createModel();
 const cluster = new Cluster({

@@ -1,11 +1,11 @@
 import { sentenceOf } from '../../sim/action.ts';
-import type { CommandChain } from '../stores/command-chains.ts';
+import type { CommandChain } from '../../observe/model/command-chains.ts';
 import { oldest } from '../stores/journal.ts';
 import type { Model } from '../stores/trace-store.ts';
 import { controllerSteps } from './controller-steps.ts';
 import { proxySteps, startedPod, startSteps, stoppedPod, stopSteps } from './pod-steps.ts';
-import { requestSteps } from '../explanations/request-steps.ts';
-import type { FollowStep } from '../stores/follow-step.ts';
+import { requestSteps } from '../../explain/request-steps.ts';
+import type { FollowStep } from '../../observe/model/follow-step.ts';
 
 /** The steps of a command, or the reason why there are none. */
 export type Chain =

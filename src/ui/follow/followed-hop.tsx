@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
-import type { FollowStep } from '../stores/follow-step.ts';
+import type { FollowStep } from '../../observe/model/follow-step.ts';
 import { roundedPath, routeAlong } from '../selectors/map-routes.ts';
 import { useRunState } from '../session/use-run.ts';
 import { useTick } from '../session/use-world.ts';

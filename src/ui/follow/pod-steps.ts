@@ -1,11 +1,11 @@
 // The way of one pod that a command started, and of one that it stopped.
 import type { TraceNote } from '../../sim/trace.ts';
-import type { CommandChain, Note } from '../stores/command-chains.ts';
-import { hostOf } from '../stores/world.ts';
-import { uidOf } from '../stores/writes.ts';
-import { changeText } from '../selectors/change-text.ts';
+import type { CommandChain, Note } from '../../observe/model/command-chains.ts';
+import { hostOf } from '../../observe/model/world.ts';
+import { uidOf } from '../../observe/model/writes.ts';
+import { changeText } from '../../observe/selectors/change-text.ts';
 import { wayOfWrite } from './controller-steps.ts';
-import type { FollowStep } from '../stores/follow-step.ts';
+import type { FollowStep } from '../../observe/model/follow-step.ts';
 
 type NoteOf<T extends TraceNote['type']> = Note & { readonly note: Extract<TraceNote, { type: T }> };
 

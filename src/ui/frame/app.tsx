@@ -8,7 +8,7 @@ import { Timeline, TimelineButton } from '../timeline/timeline.tsx';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
 import { isPast } from '../stores/trace-store.ts';
-import { targetName } from '../stores/view-store.ts';
+import { targetName } from '../../observe/model/target.ts';
 import css from '../widgets/app.module.css';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { CloseInspector } from '../widgets/panes/close-inspector.tsx';
@@ -24,7 +24,7 @@ import { Toolbar } from './toolbar.tsx';
 
 // Both need the explanations, which are large. The first picture does not wait for them.
 const Inspector = late(async () => (await import('../inspector/inspector.tsx')).Inspector);
-const StoryBar = late(async () => (await import('../story/story-bar.tsx')).StoryBar);
+const HeadlineBar = late(async () => (await import('../headline/headline-bar.tsx')).HeadlineBar);
 const LessonPanel = late(async () => (await import('../lessons/lesson-panel.tsx')).LessonPanel);
 const Keeping = late(async () => (await import('./keeping.tsx')).Keeping);
 
@@ -66,11 +66,11 @@ export function App(): ReactNode {
         </PanelBox>
       )}
       <Boundary part="The story" area="story">
-        <StoryBar
+        <HeadlineBar
           tools={(isPhone ? showsPicture : layout !== 'explore') && <TimelineButton isOpen={frame.timeline.open} />}
         >
           <FollowSteps />
-        </StoryBar>
+        </HeadlineBar>
       </Boundary>
       <PanelBox panel="timeline" frame={frame.timeline} label={past ? 'Timeline: the page shows the past' : undefined}>
         <Boundary part="The timeline" area="timeline">

@@ -3,7 +3,7 @@ import { Suspense, useEffect, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { parseInput } from '../../cli/terminal/messages.ts';
 import type { Input } from '../../sim/session.ts';
-import { duration } from '../selectors/time-text.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
 import { BranchCard } from '../branches/branch-card.tsx';
 import { BranchLayer } from '../branches/branch-layer.tsx';
 import { useBranches } from '../branches/use-branches.ts';

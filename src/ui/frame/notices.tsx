@@ -3,7 +3,7 @@ import { nodeMachines } from '../session/node-machines.ts';
 import { optionsOf } from '../session/options.ts';
 import { usePage, useRun, useRunState, useView } from '../session/use-run.ts';
 import type { Failure } from '../session/hub.ts';
-import { nodeReady } from '../stores/pods.ts';
+import { nodeReady } from '../../observe/model/pods.ts';
 import { useSlowTick } from '../session/use-world.ts';
 import css from '../widgets/app.module.css';
 

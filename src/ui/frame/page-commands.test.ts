@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { BRANCH_COMMANDS } from '../branches/branch-commands.ts';
 import { keyOf } from '../commands/keyboard.ts';
-import { FAULTS } from '../explanations/faults/fault-kinds.ts';
+import { FAULTS } from '../selectors/fault-kinds.ts';
 import { PAGE_COMMANDS } from './page-commands.ts';
 
 const ALL = [...PAGE_COMMANDS, ...BRANCH_COMMANDS];

@@ -6,7 +6,7 @@ import { COURSE } from '../lessons/catalogue.ts';
 import { readDraft } from '../lessons/draft.ts';
 import { FileButton } from '../lessons/file-button.tsx';
 import { load } from '../lessons/open-lesson.ts';
-import { counted } from '../selectors/words.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { useRun } from '../session/use-run.ts';
 import { CopiedText } from '../share/copied-text.tsx';
 import app from '../widgets/app.module.css';

@@ -6,7 +6,7 @@ import { isHandIn } from '../../course/homework/gradebook.ts';
 import { FileButton } from '../lessons/file-button.tsx';
 import { usePlayer } from '../lessons/player.ts';
 import { DELETION, usePersistence } from '../saved-work/persistence.tsx';
-import { counted } from '../selectors/words.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
 import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';

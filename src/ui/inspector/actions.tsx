@@ -3,7 +3,8 @@ import { actionsOf, imageCommand, type Actions as ActionsOfObject } from '../sel
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun, useRunState } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
-import { targetId, type Target } from '../stores/view-store.ts';
+import type { Target } from '../../observe/model/target.ts';
+import { targetId } from '../stores/view-store.ts';
 import css from './actions.module.css';
 
 /** Buttons that change the selection. Each types its command into the terminal, so that students learn it. */

@@ -1,23 +1,23 @@
-import { ownedBy } from '../selectors/custom-resources.ts';
-import type { History } from '../stores/history.ts';
-import { lastIndex } from '../stores/fold-raft.ts';
-import { COMPONENTS, processOf } from '../stores/leaders.ts';
-import { kindText, objectOf, partsOfKey, PREFIX, readAs } from '../stores/parse.ts';
-import { nodeReady, podsInApi, podsOf, type PodView } from '../stores/pods.ts';
-import type { Target } from '../stores/view-store.ts';
-import type { StoredObject, World } from '../stores/world.ts';
-import { memberRows } from '../selectors/etcd-members.ts';
-import { faultsOnLink } from '../explanations/faults/fault-kinds.ts';
+import { ownedBy } from '../../observe/selectors/custom-resources.ts';
+import type { History } from '../../observe/model/history.ts';
+import { lastIndex } from '../../observe/model/fold-raft.ts';
+import { COMPONENTS, processOf } from '../../observe/model/leaders.ts';
+import { kindText, objectOf, partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import { nodeReady, podsInApi, podsOf, type PodView } from '../../observe/model/pods.ts';
+import type { Target } from '../../observe/model/target.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
+import { memberRows } from '../../observe/selectors/etcd-members.ts';
+import { faultsOnLink } from '../../observe/selectors/links.ts';
 import type { Layout } from '../stores/map-layout.ts';
 import { loadBalancersOf } from '../selectors/load-balancers.ts';
 import { disksOn } from '../machines/map-view.ts';
-import { countStates, isSelected, membersOf } from '../selectors/members.ts';
-import { API_MARKS, REAL_MARKS } from '../selectors/pod-marks.ts';
+import { countStates, isSelected, membersOf } from '../../observe/selectors/members.ts';
+import { API_MARKS, REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
 import { wiresOf } from '../selectors/map-routes.ts';
-import { controllerOf, WAITING_PODS, type Subject } from '../explanations/subject.ts';
-import { duration, span } from '../selectors/time-text.ts';
+import { controllerOf, WAITING_PODS, type Subject } from '../../explain/subject.ts';
+import { duration, span } from '../../observe/selectors/time-text.ts';
 import { correspondentsOf, trafficOn, TRAFFIC_WINDOW } from './traffic.ts';
-import { shownNames } from '../stores/shown-names.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 
 /** A line of facts about the selected part: words, or other parts that a click leads to. */
 export interface Fact {

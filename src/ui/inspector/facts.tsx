@@ -1,8 +1,8 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { factsOf, type Peer } from './facts.ts';
 import { shorten } from '../machines/pod-grid.ts';
-import type { Subject } from '../explanations/subject.ts';
-import { instant } from '../selectors/time-text.ts';
+import type { Subject } from '../../explain/subject.ts';
+import { instant } from '../../observe/selectors/time-text.ts';
 import { useRun, useRunState, useTrace } from '../session/use-run.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useSlowTick, useWorld } from '../session/use-world.ts';

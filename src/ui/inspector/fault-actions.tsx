@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import { FAULTS } from '../explanations/faults/fault-kinds.ts';
+import { FAULTS } from '../selectors/fault-kinds.ts';
 import { applyFault, affects } from '../palette/fault-drag.ts';
 import { useRun } from '../session/use-run.ts';
 import { useTick } from '../session/use-world.ts';
-import type { Target } from '../stores/view-store.ts';
+import type { Target } from '../../observe/model/target.ts';
 import css from './actions.module.css';
 
 /** On a touch screen, users tap a target and then its fault. */

@@ -1,8 +1,8 @@
-import { isCustomKey, partsOfKey } from '../stores/parse.ts';
-import type { Target } from '../stores/view-store.ts';
+import { isCustomKey, partsOfKey } from '../../observe/model/parse.ts';
+import type { Target } from '../../observe/model/target.ts';
 import type { MachineInfo, Role } from '../stores/map-layout.ts';
-import { WAITING_PODS } from '../explanations/subject.ts';
-import { GATEWAY_API } from '../selectors/gateways.ts';
+import { WAITING_PODS } from '../../explain/subject.ts';
+import { GATEWAY_API } from '../../observe/selectors/gateways.ts';
 
 /** One sentence for a student: the work that a part of the cluster does. */
 export function purposeOf(target: Target, machines: readonly MachineInfo[], kind?: string): string | undefined {

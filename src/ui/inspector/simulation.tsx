@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { simulationOf } from '../explanations/answers/containers.ts';
-import type { Subject } from '../explanations/subject.ts';
-import { readAs } from '../stores/parse.ts';
+import { simulationOf } from '../../explain/answers/containers.ts';
+import type { Subject } from '../../explain/subject.ts';
+import { readAs } from '../../observe/model/parse.ts';
 import { useWorld } from '../session/use-world.ts';
 import css from '../widgets/details.module.css';
 

@@ -1,10 +1,10 @@
 import { useMemo, type ReactNode } from 'react';
-import { beliefRows, watchersOf } from '../selectors/beliefs.ts';
+import { beliefRows, watchersOf } from '../../observe/selectors/beliefs.ts';
 import { printTables } from './iptables-text.ts';
 import { isError } from './log-severity.ts';
-import type { Subject } from '../explanations/subject.ts';
-import { instant, span } from '../selectors/time-text.ts';
-import { nameOfProcess } from '../stores/leaders.ts';
+import type { Subject } from '../../explain/subject.ts';
+import { instant, span } from '../../observe/selectors/time-text.ts';
+import { nameOfProcess } from '../../observe/model/leaders.ts';
 import { useSlowTick, useTick, useWorld } from '../session/use-world.ts';
 import { useRun } from '../session/use-run.ts';
 import { EventTable, eventsOf } from '../records/event-list.tsx';

@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/env.ts';
-import type { History, Message } from '../stores/history.ts';
+import type { History, Message } from '../../observe/model/history.ts';
 import { HUE_WORDS, hueOf } from '../stores/flights.ts';
-import { hostOf } from '../stores/world.ts';
+import { hostOf } from '../../observe/model/world.ts';
 
 /** The packets of the last seconds on one link, both ways. */
 export interface Traffic {

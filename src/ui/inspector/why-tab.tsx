@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
-import { answerTo, offersOf, questionsAbout, type Question } from '../explanations/questions/index.ts';
-import { subjectOf, type Subject } from '../explanations/subject.ts';
+import { answerTo, offersOf, questionsAbout, type Question } from '../../explain/questions/index.ts';
+import { subjectOf, type Subject } from '../../explain/subject.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';

@@ -2,8 +2,8 @@ import { useMemo, type ReactNode } from 'react';
 import { stringify } from 'yaml';
 import { parseJson } from '../../lib/json-int64.ts';
 import { isObject, isTooDeep, readJson } from '../../lib/json.ts';
-import type { Subject } from '../explanations/subject.ts';
-import type { StoredObject } from '../stores/world.ts';
+import type { Subject } from '../../explain/subject.ts';
+import type { StoredObject } from '../../observe/model/world.ts';
 import css from '../widgets/details.module.css';
 
 /** The object as it is stored, without the bookkeeping of field managers. */

@@ -2,7 +2,7 @@ import { useEffect, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { CommandMenu } from '../commands/command-menu.tsx';
 import { opens, useCommands, type Command } from '../commands/registry.ts';
-import { counted } from '../selectors/words.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import type { Page } from '../session/page.ts';
 import { usePage, useRun, useView } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';

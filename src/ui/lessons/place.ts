@@ -1,5 +1,5 @@
 // The learner's place in the open lesson. It outlasts a reload of its tab. fixtures/place-1.json is an example.
-import { parseRecording } from '../../cluster/recording.ts';
+import { parseRecording } from '../../recording/recording.ts';
 import type { Work } from '../../course/homework/hand-in.ts';
 import type { Start } from '../../course/judge.ts';
 import type { Guess } from '../../course/lesson.ts';

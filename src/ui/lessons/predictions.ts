@@ -2,7 +2,7 @@
 import type { Judge } from '../../course/judge.ts';
 import type { Guess as Value, Prediction } from '../../course/lesson.ts';
 import { SECOND } from '../../sim/env.ts';
-import { targetName, type Target } from '../stores/view-store.ts';
+import { targetName, type Target } from '../../observe/model/target.ts';
 import type { Guess, Option, Question } from './question.ts';
 
 /** `lesson`: the start of the question's id. `index`: its step. */

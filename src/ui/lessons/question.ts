@@ -1,9 +1,9 @@
 // A prediction as plain data. Its input and its result need no run.
-import type { Answer, ClassQuestion } from '../../cluster/class-protocol.ts';
+import type { Vote, ClassQuestion } from '../../class/protocol.ts';
 
 export type Question = ClassQuestion;
 export type Option = Question['options'][number];
-export type Guess = Answer;
+export type Guess = Vote;
 
 /** `300 ms`, `1.5 s`, `47 s`, `5 min 40 s` */
 export function secondsText(seconds: number): string {

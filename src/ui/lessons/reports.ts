@@ -6,7 +6,7 @@ import type { Place } from './place.ts';
 import type { Position } from './position.ts';
 import { guessOf, questionOf } from './predictions.ts';
 import { usePresentQuestion } from './present-question.ts';
-import { addProgress, type Answer } from '../saved-work/progress.ts';
+import { addProgress, type SavedGuess } from '../saved-work/progress.ts';
 
 export const idOf = ({ name, lesson }: Opening): string => name ?? `file:${lesson.title}`;
 
@@ -32,7 +32,7 @@ export function reportProgress(
   { guesses, help }: Pick<Place, 'guesses' | 'help'>,
 ): void {
   if (opening.isDraft) return;
-  const answers = step.predictions.flatMap((prediction): Answer[] => {
+  const answers = step.predictions.flatMap((prediction): SavedGuess[] => {
     const { name, question } = prediction;
     const [guess, fact] = [guesses.get(name) ?? undefined, judge.results[index]?.facts[name]];
     if (guess === undefined || fact === undefined) return [];

@@ -1,6 +1,6 @@
 import { useEffect, type RefObject } from 'react';
 import { takeEscape } from '../commands/keyboard.ts';
-import { faultKind } from '../explanations/faults/fault-kinds.ts';
+import { faultKind } from '../selectors/fault-kinds.ts';
 import { useTick } from '../session/use-world.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import { applyFault, befalls, disarm, dragOnto, dragTo, readTarget } from '../palette/fault-drag.ts';

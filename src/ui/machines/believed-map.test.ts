@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
-import { podsInApi, type PodView } from '../stores/pods.ts';
+import { podsInApi, type PodView } from '../../observe/model/pods.ts';
 import { createModel, foldEvent, type Model } from '../stores/trace-store.ts';
 import { createBeliefViewer } from './believed-map.ts';
 import { createMapViewer } from './map-view.ts';

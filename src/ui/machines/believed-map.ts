@@ -1,12 +1,20 @@
-import type { History } from '../stores/history.ts';
-import { PREFIX } from '../stores/parse.ts';
-import { byAge, nodeReady, podsInApiOn, readinessOf, samePods, viewInApi, type PodView } from '../stores/pods.ts';
-import { versionsOf } from '../stores/versions.ts';
-import type { Revision, StoredObject, World } from '../stores/world.ts';
-import { beliefRows, prefixOfResource, type BeliefRow, type Believer } from '../selectors/beliefs.ts';
+import type { History } from '../../observe/model/history.ts';
+import { PREFIX } from '../../observe/model/parse.ts';
+import {
+  byAge,
+  nodeReady,
+  podsInApiOn,
+  readinessOf,
+  samePods,
+  viewInApi,
+  type PodView,
+} from '../../observe/model/pods.ts';
+import { versionsOf } from '../../observe/model/versions.ts';
+import type { Revision, StoredObject, World } from '../../observe/model/world.ts';
+import { beliefRows, prefixOfResource, type BeliefRow, type Believer } from '../../observe/selectors/beliefs.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import type { MachineView, MapView } from './map-view.ts';
-import { span } from '../selectors/time-text.ts';
+import { span } from '../../observe/selectors/time-text.ts';
 
 export interface BelievedMap {
   readonly view: MapView;

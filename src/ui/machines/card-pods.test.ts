@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { PodView } from '../stores/pods.ts';
+import type { PodView } from '../../observe/model/pods.ts';
 import { cardPods, type CardKind } from './card-pods.ts';
 import { CARD } from '../stores/map-layout.ts';
 import { podGrid, type PodGrid } from './pod-grid.ts';
 import { widthOf } from './pod-groups.ts';
-import { API_MARKS, REAL_MARKS, SHAPES } from '../selectors/pod-marks.ts';
+import { API_MARKS, REAL_MARKS, SHAPES } from '../../observe/selectors/pod-marks.ts';
 import { partsOf } from './pod-parts.ts';
 
 const pods = (count: number, owners: number, more: Partial<PodView> = {}): PodView[] =>

@@ -1,8 +1,8 @@
-import type { PodView } from '../stores/pods.ts';
+import type { PodView } from '../../observe/model/pods.ts';
 import { CARD, LOW_CARD, RING_LEFT, type Box } from '../stores/map-layout.ts';
 import { flow, podGrid, type PodGrid, type PodLabel, type PodSquare } from './pod-grid.ts';
 import { CORE_DNS, groupsOf, isMinor, isSystem, widthOf, type Group } from './pod-groups.ts';
-import { wordsOf, type PodMarks } from '../selectors/pod-marks.ts';
+import { wordsOf, type PodMarks } from '../../observe/selectors/pod-marks.ts';
 
 /** `ringless`: a control plane whose etcd has its own machine. `waiting`: the area of pods without a machine. */
 export type CardKind = 'worker' | 'small' | 'control' | 'ringless' | 'waiting';

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import { membersOf } from '../selectors/members.ts';
+import { membersOf } from '../../observe/selectors/members.ts';
 import { useSlowTick, useWorld } from '../session/use-world.ts';
 import { useView } from '../session/use-run.ts';
-import type { Target } from '../stores/view-store.ts';
-import type { World } from '../stores/world.ts';
+import type { Target } from '../../observe/model/target.ts';
+import type { World } from '../../observe/model/world.ts';
 
 /** Uids of the selected pod, or of all pods of the selected workload or Service. The set stays the same while its content does. */
 export function useChosenPods(): ReadonlySet<string> {

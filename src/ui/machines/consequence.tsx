@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode, RefObject } from 'react';
 import { createPortal } from 'react-dom';
-import { consequenceOf, pullConsequence, type Consequences } from '../explanations/faults/consequence.ts';
-import { faultKind, type FaultKind } from '../explanations/faults/fault-kinds.ts';
+import { consequenceOf, pullConsequence, type Consequences } from '../selectors/consequence.ts';
+import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { Drag, Pull } from '../stores/view-store.ts';

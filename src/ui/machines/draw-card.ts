@@ -4,7 +4,7 @@ import { drawPod, type Colours, type Context } from './draw-pod.ts';
 import { CARD, type Place } from '../stores/map-layout.ts';
 import type { ChipView, MachineView } from './map-view.ts';
 import type { PodGrid } from './pod-grid.ts';
-import { API_MARKS, REAL_MARKS } from '../selectors/pod-marks.ts';
+import { API_MARKS, REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
 
 /** The parts of a worker's card and their places: those of `MachineCard`, which takes over under the pointer. */
 const CHIPS = { x: 9, y: 21.5, height: 21, gap: 3, padding: 7 };

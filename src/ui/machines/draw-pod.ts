@@ -1,6 +1,6 @@
-import { colourOf, COLOURS } from '../stores/colours.ts';
-import type { PodShape, PodView } from '../stores/pods.ts';
-import type { World } from '../stores/world.ts';
+import { colourOf, COLOURS } from '../../observe/model/colours.ts';
+import type { PodShape, PodView } from '../../observe/model/pods.ts';
+import type { World } from '../../observe/model/world.ts';
 import type { PodSquare } from './pod-grid.ts';
 import { partsOf, type Paint } from './pod-parts.ts';
 

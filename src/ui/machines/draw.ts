@@ -1,5 +1,5 @@
 import type { Picture } from '../stores/trace-store.ts';
-import { timerShare } from '../stores/leaders.ts';
+import { timerShare } from '../../observe/model/leaders.ts';
 import { HUES, type Flight, type Flights, type Hue } from '../stores/flights.ts';
 import { RING_LEFT, type Layout, type Point } from '../stores/map-layout.ts';
 import { alongPath, cutPoint, routeAlong, routeOf, shareNear } from '../selectors/map-routes.ts';

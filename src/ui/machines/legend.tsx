@@ -1,6 +1,6 @@
 import { memo, useMemo, type ReactNode } from 'react';
 import { HUE_WORDS, recentHues, type Hue } from '../stores/flights.ts';
-import { API_MARKS, REAL_MARKS, SHAPES } from '../selectors/pod-marks.ts';
+import { API_MARKS, REAL_MARKS, SHAPES } from '../../observe/selectors/pod-marks.ts';
 import type { ShownMap } from './map-view.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import { useSlowTick } from '../session/use-world.ts';

@@ -5,11 +5,11 @@ import { LOW_CARD } from '../stores/map-layout.ts';
 import type { ChipView, MachineView, RingView } from './map-view.ts';
 import type { Run } from '../session/run.ts';
 import { useRun } from '../session/use-run.ts';
-import type { Target } from '../stores/view-store.ts';
+import type { Target } from '../../observe/model/target.ts';
 import css from './map.module.css';
 import { PodSquares } from './pod-squares.tsx';
 import { VisitCounts } from './visit-counts.tsx';
-import { shownNames } from '../stores/shown-names.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 
 interface Props {
   readonly view: MachineView;

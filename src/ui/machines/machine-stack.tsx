@@ -1,9 +1,9 @@
 import { useRef, type ReactNode } from 'react';
 import { compareStrings } from '../../lib/order.ts';
-import type { CutLink } from '../explanations/faults/fault-kinds.ts';
+import type { CutLink } from '../../observe/selectors/links.ts';
 import { useRunState, useView } from '../session/use-run.ts';
 import { LOW_CARD, type Role } from '../stores/map-layout.ts';
-import { shownNames } from '../stores/shown-names.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 import type { BelievedMap } from './believed-map.ts';
 import { useChosenPods } from './chosen-pods.ts';
 import { Consequence } from './consequence.tsx';

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
-import { podsOf } from '../stores/pods.ts';
+import { podsOf } from '../../observe/model/pods.ts';
 import { createModel, foldEvent } from '../stores/trace-store.ts';
-import { copyWorld, type World } from '../stores/world.ts';
+import { copyWorld, type World } from '../../observe/model/world.ts';
 import { createMapViewer } from './map-view.ts';
 
 /** Pods that come, run, fail, move to another machine's list and go, in an order from a small generator. */

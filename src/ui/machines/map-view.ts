@@ -1,11 +1,11 @@
 import type { Micros } from '../../sim/env.ts';
-import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../stores/leaders.ts';
-import { podsOn, samePods, type PodView } from '../stores/pods.ts';
-import { residentsOf } from '../stores/residents.ts';
-import { hostOf, type MachineState, type ProcessState, type World } from '../stores/world.ts';
-import { duration } from '../selectors/time-text.ts';
+import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
+import { podsOn, samePods, type PodView } from '../../observe/model/pods.ts';
+import { residentsOf } from '../../observe/model/residents.ts';
+import { hostOf, type MachineState, type ProcessState, type World } from '../../observe/model/world.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
 import type { IconName } from '../base/icons.tsx';
-import { faultKind } from '../explanations/faults/fault-kinds.ts';
+import { faultKind } from '../selectors/fault-kinds.ts';
 import type { MachineInfo, Role } from '../stores/map-layout.ts';
 import { loadBalancersOf } from '../selectors/load-balancers.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
-import { createWorld } from '../stores/world.ts';
-import { cutsIn, faultsOnLink } from '../explanations/faults/fault-kinds.ts';
+import { createWorld } from '../../observe/model/world.ts';
+import { cutsIn, faultsOnLink } from '../../observe/selectors/links.ts';
 import { layoutOf, machinesAfter, lifted, type MachineInfo } from '../stores/map-layout.ts';
 import { alongPath, cutPoint, roundedPath, routeAlong, routeOf, shareNear, wiresOf } from '../selectors/map-routes.ts';
 

@@ -13,9 +13,9 @@ import {
 } from './crowd.ts';
 import type { Layout, Place } from '../stores/map-layout.ts';
 import type { MachineView, MapView } from './map-view.ts';
-import { REAL_MARKS } from '../selectors/pod-marks.ts';
+import { REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
 import { wiresOf } from '../selectors/map-routes.ts';
-import type { PodShape } from '../stores/pods.ts';
+import type { PodShape } from '../../observe/model/pods.ts';
 import { useSlowTick } from '../session/use-world.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import { machineProps } from './machine-card.tsx';

@@ -1,7 +1,7 @@
-import type { PodView } from '../stores/pods.ts';
+import type { PodView } from '../../observe/model/pods.ts';
 import type { Box } from '../stores/map-layout.ts';
 import { CHARACTER, CORE_DNS, groupsOf, isMinor, widthOf, type Group } from './pod-groups.ts';
-import { REAL_MARKS, STAND_IN, wordsOf, type PodMarks } from '../selectors/pod-marks.ts';
+import { REAL_MARKS, STAND_IN, wordsOf, type PodMarks } from '../../observe/selectors/pod-marks.ts';
 import { hasSign, SIGN } from './pod-parts.ts';
 
 export interface PodSquare extends Box {

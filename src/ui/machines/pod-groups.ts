@@ -1,4 +1,4 @@
-import type { PodView } from '../stores/pods.ts';
+import type { PodView } from '../../observe/model/pods.ts';
 
 /** The pods of one revision of one workload. */
 export interface Group {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { partsOf, type Paint } from './pod-parts.ts';
-import { NO_COLOUR } from '../stores/colours.ts';
-import type { PodShape } from '../stores/pods.ts';
+import { NO_COLOUR } from '../../observe/model/colours.ts';
+import type { PodShape } from '../../observe/model/pods.ts';
 
 interface Props {
   readonly shape: PodShape;

@@ -1,4 +1,4 @@
-import type { PodShape } from '../stores/pods.ts';
+import type { PodShape } from '../../observe/model/pods.ts';
 
 /** `app`: the colour of the pod's revision. */
 export type Paint = 'app' | 'fault' | 'faint';

@@ -2,7 +2,7 @@ import { useReactFlow } from '@xyflow/react';
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import { takeKeys } from '../commands/keyboard.ts';
 import { useRun } from '../session/use-run.ts';
-import { partitionCommand } from '../explanations/faults/consequence.ts';
+import { partitionCommand } from '../selectors/consequence.ts';
 import type { Pull } from '../stores/view-store.ts';
 
 const LIFTS_AFTER = 6;

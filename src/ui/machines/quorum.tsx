@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { quorumOf } from '../explanations/quorum.ts';
+import { quorumOf } from '../../explain/quorum.ts';
 import { useRunState } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
 import css from './map.module.css';

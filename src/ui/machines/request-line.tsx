@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Layout } from '../stores/map-layout.ts';
-import { pathOf } from '../explanations/request-path.ts';
+import { pathOf } from '../../explain/request-path.ts';
 import { roundedPath, routeAlong } from '../selectors/map-routes.ts';
 import { useSlowTick } from '../session/use-world.ts';
 import { useRun } from '../session/use-run.ts';

@@ -1,5 +1,5 @@
-import { beliefRows, believers, type Believer } from '../selectors/beliefs.ts';
-import { leaseHolder } from '../stores/leaders.ts';
+import { beliefRows, believers, type Believer } from '../../observe/selectors/beliefs.ts';
+import { leaseHolder } from '../../observe/model/leaders.ts';
 import type { Run } from '../session/run.ts';
 
 /** Belief starts with the selected component, then the one chosen before, the leading scheduler, or the component that watches most kinds. */

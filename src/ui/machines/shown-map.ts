@@ -1,10 +1,11 @@
 import { useMemo, useState } from 'react';
-import { cutsIn, type CutLink } from '../explanations/faults/fault-kinds.ts';
+import { cutsIn, type CutLink } from '../../observe/selectors/links.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useOutageNow, useTick, useWorld } from '../session/use-world.ts';
 import { useVeil } from '../stores/guide.ts';
-import { targetId, type Target } from '../stores/view-store.ts';
-import type { World } from '../stores/world.ts';
+import type { Target } from '../../observe/model/target.ts';
+import { targetId } from '../stores/view-store.ts';
+import type { World } from '../../observe/model/world.ts';
 import { createBeliefViewer, type BelievedMap } from './believed-map.ts';
 import { createMapViewer, type MapView, type ShownMap } from './map-view.ts';
 

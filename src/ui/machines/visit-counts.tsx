@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { thousands } from '../selectors/time-text.ts';
+import { thousands } from '../../observe/selectors/time-text.ts';
 import { useWorld } from '../session/use-world.ts';
 import css from './map.module.css';
 

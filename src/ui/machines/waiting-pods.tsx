@@ -1,7 +1,7 @@
 import { memo, type ReactNode } from 'react';
 import type { Box } from '../stores/map-layout.ts';
-import { WAITING_PODS } from '../explanations/subject.ts';
-import type { PodView } from '../stores/pods.ts';
+import { WAITING_PODS } from '../../explain/subject.ts';
+import type { PodView } from '../../observe/model/pods.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import css from './map.module.css';
 import { PodSquares } from './pod-squares.tsx';

@@ -1,11 +1,11 @@
 import { memo, useMemo, type ReactNode } from 'react';
 import { alongPath, cutPoint, roundedPath, wiresOf, type Wire } from '../selectors/map-routes.ts';
-import type { CutLink } from '../explanations/faults/fault-kinds.ts';
+import type { CutLink } from '../../observe/selectors/links.ts';
 import type { Detail } from './crowd.ts';
 import type { Layout } from '../stores/map-layout.ts';
 import { useRun } from '../session/use-run.ts';
 import css from './map.module.css';
-import { shownNames } from '../stores/shown-names.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 
 interface Props {
   readonly layout: Layout;

@@ -1,9 +1,11 @@
 import type { PointerEvent as ReactPointerEvent } from 'react';
 import { takeEscape } from '../commands/keyboard.ts';
-import { aimAt, faultKind, type FaultKind } from '../explanations/faults/fault-kinds.ts';
+import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
+import { aimAt } from '../../explain/faults/aim.ts';
 import type { Run } from '../session/run.ts';
-import { targetId, type Drag, type Target } from '../stores/view-store.ts';
-import { shownNames } from '../stores/shown-names.ts';
+import type { Target } from '../../observe/model/target.ts';
+import { targetId, type Drag } from '../stores/view-store.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 
 const STARTS_AFTER = 5;
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { Icon } from '../base/icons.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { CommandMenu } from '../commands/command-menu.tsx';
-import { FAULTS, type FaultKind } from '../explanations/faults/fault-kinds.ts';
+import { FAULTS, type FaultKind } from '../selectors/fault-kinds.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import { ActiveFaults } from './active-faults.tsx';

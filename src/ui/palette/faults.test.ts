@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { faults } from '../../sim/faults/index.ts';
-import { FAULTS } from '../explanations/faults/fault-kinds.ts';
-import { createWorld } from '../stores/world.ts';
+import { FAULTS } from '../selectors/fault-kinds.ts';
+import { createWorld } from '../../observe/model/world.ts';
 import { completeLine } from '../terminal/complete.ts';
 
 describe('the faults', () => {

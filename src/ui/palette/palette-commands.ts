@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import { recall, remember } from '../base/remembered.ts';
 import type { Command } from '../commands/registry.ts';
-import { FAULTS, type FaultKind } from '../explanations/faults/fault-kinds.ts';
+import { FAULTS, type FaultKind } from '../selectors/fault-kinds.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { applyFault, armFault, disarm, keyboardTarget, startFaultDrag } from './fault-drag.ts';
 import { commandsOf, WORKLOADS } from './workloads.ts';

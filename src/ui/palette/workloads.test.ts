@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { PREFIX } from '../stores/parse.ts';
-import type { StoredObject } from '../stores/world.ts';
+import { PREFIX } from '../../observe/model/parse.ts';
+import type { StoredObject } from '../../observe/model/world.ts';
 import { commandsOf, WORKLOADS } from './workloads.ts';
 
 const having = (...keys: readonly string[]) => ({

@@ -1,6 +1,6 @@
 import type { IconName } from '../base/icons.tsx';
-import { PREFIX } from '../stores/parse.ts';
-import type { World } from '../stores/world.ts';
+import { PREFIX } from '../../observe/model/parse.ts';
+import type { World } from '../../observe/model/world.ts';
 
 /** A sample workload with the commands that start it. */
 export interface Workload {

@@ -1,14 +1,14 @@
-import type { UserAction } from '../../cluster/proof/actions.ts';
-import type { Proof } from '../../cluster/proof/proof.ts';
+import type { UserAction } from '../../proof/actions.ts';
+import type { Proof } from '../../proof/proof.ts';
 import { copyText } from '../base/copy-text.ts';
-import type { Step } from '../explanations/why.ts';
+import type { Step } from '../../explain/why.ts';
 import { actionsIn, titleOf } from '../session/branches/actions.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import { tell } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
 import { linkTo } from '../share/run-link.ts';
 import { useProof, type ProofRequest } from './proof-store.ts';
-import { reportOf } from './report.ts';
+import { reportOf } from '../../explain/proof/report.ts';
 
 /** Opens a branch of the proved run without the action, and compares the two. */
 export async function showWithout(page: Page, { run }: ProofRequest, action: UserAction): Promise<void> {

@@ -1,16 +1,16 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import type { UserAction } from '../../cluster/proof/actions.ts';
-import type { Progress, Proof } from '../../cluster/proof/proof.ts';
+import type { UserAction } from '../../proof/actions.ts';
+import type { Progress, Proof } from '../../proof/proof.ts';
 import { onEscape } from '../commands/keyboard.ts';
-import type { Step } from '../explanations/why.ts';
-import { duration } from '../selectors/time-text.ts';
-import { counted } from '../selectors/words.ts';
+import type { Step } from '../../explain/why.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import { copyReport, showWithout } from './proof-actions.ts';
 import { openProof, useProof, type ProofRequest } from './proof-store.ts';
 import { followProof } from './proof-worker.ts';
 import css from './proof.module.css';
-import { oneLine, verdictOf } from './words.ts';
+import { oneLine, verdictOf } from '../../explain/proof/words.ts';
 
 useProof.subscribe(followProof);
 

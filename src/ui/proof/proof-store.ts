@@ -1,10 +1,10 @@
 import { create } from 'zustand';
-import type { Named } from '../../cluster/proof/actions.ts';
-import type { Effect } from '../../cluster/proof/effect.ts';
-import type { Progress, Proof } from '../../cluster/proof/proof.ts';
-import type { Step } from '../explanations/why.ts';
+import type { Named } from '../../proof/actions.ts';
+import type { Effect } from '../../proof/effect.ts';
+import type { Progress, Proof } from '../../proof/proof.ts';
+import type { Step } from '../../explain/why.ts';
 import type { Run } from '../session/run.ts';
-import type { Target } from '../stores/view-store.ts';
+import type { Target } from '../../observe/model/target.ts';
 
 export interface ProofRequest {
   readonly run: Run;

@@ -1,7 +1,7 @@
 import { proxy } from 'comlink';
-import type { Progress } from '../../cluster/proof/proof.ts';
-import { explain } from '../explanations/questions/index.ts';
-import type { Step } from '../explanations/why.ts';
+import type { Progress } from '../../proof/proof.ts';
+import { explain } from '../../explain/questions/index.ts';
+import type { Step } from '../../explain/why.ts';
 import { messageOf } from '../session/messages.ts';
 import { replayPool } from '../session/replay-pool.ts';
 import { useProof, type ProofRequest, type ProofStatus } from './proof-store.ts';

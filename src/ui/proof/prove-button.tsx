@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useRun } from '../session/use-run.ts';
-import type { Target } from '../stores/view-store.ts';
-import { effectOf } from './effect-of.ts';
+import type { Target } from '../../observe/model/target.ts';
+import { effectOf } from '../../explain/proof/effect-of.ts';
 import { useCanProve } from './proof-layer.tsx';
 import { openProof } from './proof-store.ts';
 

@@ -1,8 +1,8 @@
-import { choicesFor } from '../../cluster/choices.ts';
-import type { Named } from '../../cluster/proof/actions.ts';
-import type { Effect } from '../../cluster/proof/effect.ts';
-import type { Progress, Proof } from '../../cluster/proof/proof.ts';
-import { prove } from '../../cluster/proof/prove.ts';
+import { choicesFor } from '../../recording/choices.ts';
+import type { Named } from '../../proof/actions.ts';
+import type { Effect } from '../../proof/effect.ts';
+import type { Progress, Proof } from '../../proof/proof.ts';
+import { prove } from '../../proof/prove.ts';
 import type { Recording } from '../../sim/session.ts';
 
 /** Milliseconds between two reports. Each one draws the card again. */

@@ -1,9 +1,9 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import type { Event } from '../../api/types.gen.ts';
-import { instant } from '../selectors/time-text.ts';
-import { PREFIX, readAs } from '../stores/parse.ts';
+import { instant } from '../../observe/selectors/time-text.ts';
+import { PREFIX, readAs } from '../../observe/model/parse.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
-import type { World } from '../stores/world.ts';
+import type { World } from '../../observe/model/world.ts';
 import css from '../widgets/panes/dock.module.css';
 
 export interface EventRow {

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { addressesOf, visitOf, type Address } from '../selectors/addresses.ts';
-import { instant, span } from '../selectors/time-text.ts';
+import { instant, span } from '../../observe/selectors/time-text.ts';
 import { useRun, useRunState } from '../session/use-run.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import { useSlowTick } from '../session/use-world.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { instant, thousands } from '../selectors/time-text.ts';
-import { invariants } from '../../cluster/invariants/index.ts';
+import { instant, thousands } from '../../observe/selectors/time-text.ts';
+import { invariants } from '../../observe/invariants/index.ts';
 import { useSlowTick } from '../session/use-world.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import css from '../widgets/panes/dock.module.css';

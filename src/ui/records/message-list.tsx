@@ -1,11 +1,11 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { hueOf } from '../stores/flights.ts';
-import { instant, span } from '../selectors/time-text.ts';
-import type { Message } from '../stores/history.ts';
-import { nameOfProcess } from '../stores/leaders.ts';
+import { instant, span } from '../../observe/selectors/time-text.ts';
+import type { Message } from '../../observe/model/history.ts';
+import { nameOfProcess } from '../../observe/model/leaders.ts';
 import { useSlowTick } from '../session/use-world.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
-import { hostOf } from '../stores/world.ts';
+import { hostOf } from '../../observe/model/world.ts';
 import css from '../widgets/panes/dock.module.css';
 
 const SHOWN = 120;

@@ -2,7 +2,7 @@ import { useMemo, type ReactNode } from 'react';
 import { choicesOf } from '../space-time/choices.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import { useSlowTick } from '../session/use-world.ts';
-import type { DiagramOf } from '../stores/view-store.ts';
+import type { DiagramOf } from '../../observe/model/target.ts';
 import css from '../space-time/diagram.module.css';
 import { SpaceTimeDiagram } from '../space-time/diagram.tsx';
 import { MessageList } from './message-list.tsx';

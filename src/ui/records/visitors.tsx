@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import { isAnswered } from '../../api/visitors.ts';
 import { useRun } from '../session/use-run.ts';
-import type { Answer } from '../stores/history.ts';
-import type { RegularVisit } from '../stores/world.ts';
+import type { Visit } from '../../observe/model/history.ts';
+import type { RegularVisit } from '../../observe/model/world.ts';
 import css from '../widgets/panes/dock.module.css';
 
 interface Props {
   readonly visitors: readonly RegularVisit[];
-  readonly answers: readonly Answer[];
+  readonly answers: readonly Visit[];
   readonly now: number;
 }
 

@@ -9,7 +9,7 @@ const KEY = 'progress-1';
 /** The whole course needs a small part of this. */
 export const MAX_PROGRESS_BYTES = 1_000_000;
 
-export interface Answer {
+export interface SavedGuess {
   /** The prediction's name in its lesson. */
   readonly name: string;
   readonly question: string;
@@ -24,7 +24,7 @@ export interface LessonProgress {
   readonly isDone: boolean;
   /** The learner has reached the end with "Show me", which does not count as done. */
   readonly isShown?: boolean;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly SavedGuess[];
 }
 
 /** Ignores invalid parts. */
@@ -49,7 +49,7 @@ export function parseProgress(text: string | undefined): LessonProgress[] {
 
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-const isAnswer = (value: unknown): value is Answer =>
+const isAnswer = (value: unknown): value is SavedGuess =>
   isObject(value) && ['name', 'question', 'guess', 'fact'].every((field) => typeof value[field] === 'string');
 
 function parsed(text: string | undefined): unknown {

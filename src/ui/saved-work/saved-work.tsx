@@ -3,7 +3,7 @@ import { zipSync } from 'fflate';
 import { useEffect, useState, type ReactNode } from 'react';
 import { parseInput } from '../../cli/terminal/messages.ts';
 import { textToBytes } from '../../lib/byte-text.ts';
-import { duration } from '../selectors/time-text.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
 import { visibleFiles, type Files } from '../session/laptop-files.ts';
 import { messageOf } from '../session/messages.ts';
 import { parseSavedRun, type SavedRun } from '../session/saved-run.ts';

@@ -1,9 +1,9 @@
 import type { Visit } from '../../api/visitors.ts';
 import { parseUrl, resolvedBy } from '../../lib/url.ts';
-import { partsOfKey, PREFIX, readAs } from '../stores/parse.ts';
-import type { StoredObject, World } from '../stores/world.ts';
+import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
-import { GATEWAYS, routeAt, visitsOfGateway, visitsOfRoute } from './gateways.ts';
+import { GATEWAYS, routeAt, visitsOfGateway, visitsOfRoute } from '../../observe/selectors/gateways.ts';
 
 /** An address of the cluster that people on the internet can open. */
 export interface Address extends Visit {

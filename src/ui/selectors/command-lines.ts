@@ -1,12 +1,12 @@
 // The commands behind the buttons of the page. The terminal shows them, so they are as a teacher would type them.
 import type { Visit } from '../../api/visitors.ts';
 import type { PodSpec } from '../../api/types.gen.ts';
-import { isCustomKey, objectOf, partsOfKey, PREFIX, readAs } from '../stores/parse.ts';
-import type { Target } from '../stores/view-store.ts';
-import type { StoredObject, World } from '../stores/world.ts';
+import { isCustomKey, objectOf, partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import type { Target } from '../../observe/model/target.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { addressesOfObject } from './addresses.ts';
-import { GATEWAY_API } from './gateways.ts';
+import { GATEWAY_API } from '../../observe/selectors/gateways.ts';
 
 export interface Action {
   readonly label: string;

@@ -1,5 +1,5 @@
-import { partsOfKey, PREFIX, readAs } from '../stores/parse.ts';
-import type { World } from '../stores/world.ts';
+import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import type { World } from '../../observe/model/world.ts';
 
 /** A Service to which the cloud has given an address. */
 export interface Balanced {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { createModel, foldEvent, type Model } from '../stores/trace-store.ts';
-import { beliefRows, watchersOf } from './beliefs.ts';
-import { lastWriteOf, logRows, ownLastWrite } from './log-rows.ts';
+import { beliefRows, watchersOf } from '../../observe/selectors/beliefs.ts';
+import { lastWriteOf, logRows, ownLastWrite } from '../../observe/selectors/log-rows.ts';
 import { flagsOf, placeFlags, type Flag } from '../timeline/timeline-flags.ts';
-import { writeText } from './write-text.ts';
+import { writeText } from '../../observe/selectors/write-text.ts';
 
 interface Write {
   readonly key: string;

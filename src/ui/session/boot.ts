@@ -1,11 +1,11 @@
-import type { Verdict } from '../../cluster/story/compare.ts';
+import type { ReplayMatch } from '../../observe/story/compare.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Recording, Session } from '../../sim/session.ts';
-import { PREFIX, readAs } from '../stores/parse.ts';
-import { nodeReady } from '../stores/pods.ts';
+import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { nodeReady } from '../../observe/model/pods.ts';
 import type { RunStores } from './run-state.ts';
 import type { TraceState, TraceStore } from '../stores/trace-store.ts';
-import type { World } from '../stores/world.ts';
+import type { World } from '../../observe/model/world.ts';
 import type { HubRun } from './hub.ts';
 import { nodeMachines } from './node-machines.ts';
 
@@ -53,10 +53,10 @@ export async function replay(
   { state, trace }: RunStores,
   opened: HubRun,
   recording: Recording,
-): Promise<Verdict | undefined> {
+): Promise<ReplayMatch | undefined> {
   const { session } = opened;
   const { until } = recording;
-  const { judgeReplay } = await import('../../cluster/story/compare.ts');
+  const { judgeReplay } = await import('../../observe/story/compare.ts');
   await session.resume();
   await new Promise<void>((resolve) => {
     const endReplay = (): void => {

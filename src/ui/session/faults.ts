@@ -1,10 +1,10 @@
 import { LOOKAHEAD, type Micros } from '../../sim/env.ts';
-import { newsAt } from '../explanations/faults/fault-news.ts';
+import { newsAt } from '../../explain/faults/fault-news.ts';
 import type { RunStores } from './run-state.ts';
 import type { TraceStore } from '../stores/trace-store.ts';
 import { inputs } from './inputs.ts';
 import { messageOf, REPLAYING } from './messages.ts';
-import { shownNames } from '../stores/shown-names.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 
 /** The state of the cluster after a fault, or the reason why nothing happened. */
 export interface FaultResult {

@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/env.ts';
 import type { SessionStatus, Speed } from '../../sim/session.ts';
-import { duration } from '../selectors/time-text.ts';
-import type { Slice } from '../stores/fold-world.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
+import type { Slice } from '../../observe/model/fold-world.ts';
 import { oldest } from '../stores/journal.ts';
 import { foldPicture, neighbour, pictureAt, recordsBetween, withRecordOf } from '../stores/past.ts';
 import type { RunStores } from './run-state.ts';

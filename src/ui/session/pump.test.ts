@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import type { Slice } from '../stores/fold-world.ts';
+import type { Slice } from '../../observe/model/fold-world.ts';
 import { createModel, foldEvent, NO_STATUS } from '../stores/trace-store.ts';
 import { BREAK, createPump, REDRAW } from './pump.ts';
 

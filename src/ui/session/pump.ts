@@ -1,7 +1,7 @@
 import type { SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { passTime } from '../stores/flights.ts';
-import type { Slice } from '../stores/fold-world.ts';
+import type { Slice } from '../../observe/model/fold-world.ts';
 import type { Picture } from '../stores/trace-store.ts';
 
 /** Milliseconds of processing without a break. The rest of a large batch waits, so that the page stays responsive. */

@@ -1,9 +1,9 @@
 // The page's workers for runs that nobody watches. Proofs and the grading of homework share them.
 import { wrap, type Remote } from 'comlink';
 import type { Grade, Task } from '../../course/homework/grade.ts';
-import type { Named } from '../../cluster/proof/actions.ts';
-import type { Effect } from '../../cluster/proof/effect.ts';
-import type { Progress, Proof } from '../../cluster/proof/proof.ts';
+import type { Named } from '../../proof/actions.ts';
+import type { Effect } from '../../proof/effect.ts';
+import type { Progress, Proof } from '../../proof/proof.ts';
 import { JobPool, type PoolThread } from '../../sim/placement/job-pool.ts';
 import type { Recording } from '../../sim/session.ts';
 import { isSmallDevice } from './device.ts';

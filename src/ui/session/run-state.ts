@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand';
 import { machinesOf } from '../../cluster/machines.ts';
-import type { Verdict } from '../../cluster/story/compare.ts';
+import type { ReplayMatch } from '../../observe/story/compare.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { WorkersState } from '../../sim/placement/relay.ts';
@@ -25,7 +25,7 @@ export interface RunState {
   /** A recording is playing. Users can act after its end. */
   readonly replaying: boolean;
   /** The result of a replay that has reached its end. */
-  readonly verdict?: Verdict;
+  readonly verdict?: ReplayMatch;
   /** The run goes at full speed to the next notice. */
   readonly skipping: boolean;
   /** Ends the replay at the present moment. */

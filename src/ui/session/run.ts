@@ -1,4 +1,4 @@
-import { createGuard } from '../../cluster/guard.ts';
+import { createGuard } from '../../observe/guard.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { InputAction } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';

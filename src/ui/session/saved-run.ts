@@ -1,4 +1,4 @@
-import { parseRecording } from '../../cluster/recording.ts';
+import { parseRecording } from '../../recording/recording.ts';
 import { isObject } from '../../lib/json.ts';
 import type { Recording } from '../../sim/session.ts';
 import type { Files } from './laptop-files.ts';

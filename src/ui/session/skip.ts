@@ -1,4 +1,4 @@
-import type { Notice } from '../../cluster/notices/notice.ts';
+import type { Notice } from '../../observe/notices/notice.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import type { Session } from '../../sim/session.ts';
 import type { RunStores } from './run-state.ts';

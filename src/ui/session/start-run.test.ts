@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { electionSafety } from '../../cluster/invariants/election-safety.ts';
-import { NOTICE_RULES } from '../../cluster/notices/index.ts';
-import { StoryObserver } from '../../cluster/story/observer.ts';
+import { electionSafety } from '../../observe/invariants/election-safety.ts';
+import { NOTICE_RULES } from '../../observe/notices/index.ts';
+import { StoryObserver } from '../../observe/story/observer.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { NO_STATUS, TERMINAL } from '../stores/trace-store.ts';
 import type { Hub, Watch } from './hub.ts';

@@ -1,9 +1,9 @@
 import { Dashboard } from '../../api/protocols/door.ts';
-import type { Verdict } from '../../cluster/story/compare.ts';
+import type { ReplayMatch } from '../../observe/story/compare.ts';
 import { createCollector } from '../../sim/placement/collector.ts';
 import type { Session } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import type { Slice } from '../stores/fold-world.ts';
+import type { Slice } from '../../observe/model/fold-world.ts';
 import { followMachine } from './run-state.ts';
 import { foldEvent, TERMINAL } from '../stores/trace-store.ts';
 import { bootCluster, replay } from './boot.ts';
@@ -50,7 +50,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined, launc
   };
   const pump = createPump(live.model, fold, (...changes) => guard(A_PART, () => folded(...changes)), browser);
   // It loads while the hub starts, and is much smaller.
-  const shapes = import('../../cluster/shapes.ts').then(({ checkShapes }) => checkShapes(), reportUnexpected);
+  const shapes = import('../../observe/store/shapes.ts').then(({ checkShapes }) => checkShapes(), reportUnexpected);
   if (offer !== undefined) run.state.setState({ door: { kind: 'connecting' } });
   let stopped = false;
   let stopWatching: (() => void) | undefined;
@@ -122,7 +122,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined, launc
 }
 
 /** Hands a replayed run over to the user. A run that continues earlier work gets all its files, whatever the replay did. */
-async function afterReplay(run: Run, session: Session, verdict: Verdict | undefined): Promise<void> {
+async function afterReplay(run: Run, session: Session, verdict: ReplayMatch | undefined): Promise<void> {
   const { earlier } = run.work;
   const lacking = run.work.handOver(verdict?.kind);
   run.state.setState({ replaying: false, ...(verdict && { verdict }) });

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { useRun, useTrace } from './use-run.ts';
-import type { Slice } from '../stores/fold-world.ts';
+import type { Slice } from '../../observe/model/fold-world.ts';
 import type { TraceState } from '../stores/trace-store.ts';
-import type { World } from '../stores/world.ts';
+import type { World } from '../../observe/model/world.ts';
 
 /** The world at the displayed moment. Renders again after a change of one of the slices. */
 export function useWorld(...slices: readonly Slice[]): World {

@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand';
 import { Dashboard } from '../../api/protocols/door.ts';
-import type { Verdict } from '../../cluster/story/compare.ts';
+import type { ReplayMatch } from '../../observe/story/compare.ts';
 import { ChoiceLog } from '../../sim/choices.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Choices, Input, InputAction, Recording, SessionStatus, Story } from '../../sim/session.ts';
@@ -116,7 +116,7 @@ export class Work {
   }
 
   /** The run has booted, or its replay has ended. Returns the earlier files that its laptop lacks. */
-  handOver(verdict?: Verdict['kind']): Files {
+  handOver(verdict?: ReplayMatch['kind']): Files {
     const isExact = verdict === 'exact';
     this.#replayed = undefined;
     this.#isRestoring = false;

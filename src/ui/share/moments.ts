@@ -1,7 +1,7 @@
 // Moves the playhead of a run whose replay has ended.
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Recording } from '../../sim/session.ts';
-import { duration } from '../selectors/time-text.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
 import { tell } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
 import { oldest } from '../stores/journal.ts';

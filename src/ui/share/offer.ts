@@ -1,7 +1,7 @@
 // Turns the shown run into what the user gives away.
 import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
 import type { Recording } from '../../sim/session.ts';
-import { thousands } from '../selectors/time-text.ts';
+import { thousands } from '../../observe/selectors/time-text.ts';
 import type { Run } from '../session/run.ts';
 import { isPast } from '../stores/trace-store.ts';
 import { linkTo } from './run-link.ts';

@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import app from '../widgets/app.module.css';
 import css from '../widgets/keeping.module.css';
-import { duration } from '../selectors/time-text.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
 import { useRun, useRunState } from '../session/use-run.ts';
 import { goTo } from './moments.ts';
 import { closeInvitation, grant, useInvitation } from './open-shared.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { parseRecording } from '../../cluster/recording.ts';
+import { parseRecording } from '../../recording/recording.ts';
 import { seal, unseal } from '../../lib/sealed-text.ts';
 import type { Input, Recording } from '../../sim/session.ts';
 import { inputs } from '../session/inputs.ts';

@@ -1,8 +1,8 @@
 // Recordings in links. docs/saved-runs.md describes the text inside `#r=`.
 import { parseInput } from '../../cli/terminal/messages.ts';
-import { neededChoices } from '../../cluster/choices.ts';
-import { parseRecording, RecordingError } from '../../cluster/recording.ts';
-import { STORY_NOTICES } from '../../cluster/story/compare.ts';
+import { neededChoices } from '../../recording/choices.ts';
+import { parseRecording, RecordingError } from '../../recording/recording.ts';
+import { STORY_NOTICES } from '../../observe/story/compare.ts';
 import { decodeBytesBase64Url } from '../../lib/base64.ts';
 import { isObject } from '../../lib/json.ts';
 import { inflate, LinkError, seal, unseal } from '../../lib/sealed-text.ts';

@@ -1,15 +1,15 @@
 import { useState, type ReactNode } from 'react';
-import { MAX_TITLE_LENGTH, parseRecording } from '../../cluster/recording.ts';
+import { MAX_TITLE_LENGTH, parseRecording } from '../../recording/recording.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import type { Recording } from '../../sim/session.ts';
 import app from '../widgets/app.module.css';
 import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
-import { duration } from '../selectors/time-text.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
 import { recordingOfAll } from '../session/branches/branch.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import { usePage, useRun, useTrace, useView } from '../session/use-run.ts';
 import { isPast } from '../stores/trace-store.ts';
-import { targetName } from '../stores/view-store.ts';
+import { targetName } from '../../observe/model/target.ts';
 import { CopiedText } from './copied-text.tsx';
 import { offerLink, sharedRecording } from './offer.ts';
 import { MAX_RECORDING_MB, openShared } from './open-shared.ts';

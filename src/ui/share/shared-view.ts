@@ -1,7 +1,8 @@
 // The part of the view that links and files carry.
 import { isObject } from '../../lib/json.ts';
 import type { JsonObject } from '../../sim/env.ts';
-import type { DiagramOf, InspectorTab, Mode, RightTab, Target, ViewState } from '../stores/view-store.ts';
+import type { DiagramOf, Target } from '../../observe/model/target.ts';
+import type { InspectorTab, Mode, RightTab, ViewState } from '../stores/view-store.ts';
 
 const MODES: readonly Mode[] = ['machines', 'apps'];
 const TABS: readonly InspectorTab[] = ['why', 'yaml', 'events', 'logs', 'belief', 'rules'];

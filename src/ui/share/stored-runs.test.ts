@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { programs } from '../../cluster/programs.ts';
-import { parseRecording } from '../../cluster/recording.ts';
-import { replayRecording } from '../../cluster/replay.ts';
-import { branchesOf } from '../../cluster/stored-branches.ts';
+import { parseRecording } from '../../recording/recording.ts';
+import { replayRecording } from '../../recording/replay.ts';
+import { branchesOf } from '../../recording/stored-branches.ts';
 import { must } from '../../lib/assert.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
 import type { Recording } from '../../sim/session.ts';

@@ -1,8 +1,8 @@
 import { isAnswered } from '../../api/visitors.ts';
-import type { History } from '../stores/history.ts';
-import type { DiagramOf } from '../stores/view-store.ts';
-import { shorten } from '../selectors/log-rows.ts';
-import { instant } from '../selectors/time-text.ts';
+import type { History } from '../../observe/model/history.ts';
+import type { DiagramOf } from '../../observe/model/target.ts';
+import { shorten } from '../../observe/selectors/log-rows.ts';
+import { instant } from '../../observe/selectors/time-text.ts';
 
 export interface Choice {
   readonly of: DiagramOf;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { openPanel } from '../widgets/panes/frame-store.ts';
 import { useRun } from '../session/use-run.ts';
-import type { DiagramOf } from '../stores/view-store.ts';
+import type { DiagramOf } from '../../observe/model/target.ts';
 import css from '../widgets/panes/dock.module.css';
 
 /** Opens the diagram so that it fills the page. */

@@ -8,7 +8,7 @@ import { layoutOf, type Size } from './layout.ts';
 import { stepAfter } from './walk.ts';
 import { offsetText } from './time-axis.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
-import type { DiagramOf } from '../stores/view-store.ts';
+import type { DiagramOf } from '../../observe/model/target.ts';
 import css from './diagram.module.css';
 import { Drawing } from './drawing.tsx';
 import { svgOf } from './svg-file.tsx';

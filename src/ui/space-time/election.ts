@@ -1,7 +1,7 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { oldest } from '../stores/journal.ts';
-import { hostOf } from '../stores/world.ts';
-import { campaignOf } from '../explanations/questions/leader.ts';
+import { hostOf } from '../../observe/model/world.ts';
+import { campaignOf } from '../../explain/questions/leader.ts';
 import type { Episode, Mark, NoEpisode } from './episode.ts';
 import {
   arrowOf,

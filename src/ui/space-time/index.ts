@@ -1,4 +1,4 @@
-import type { DiagramOf } from '../stores/view-store.ts';
+import type { DiagramOf } from '../../observe/model/target.ts';
 import { electionEpisode } from './election.ts';
 import type { Episode, NoEpisode } from './episode.ts';
 import type { Source } from './records.ts';

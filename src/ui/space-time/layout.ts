@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/env.ts';
-import { instant, span } from '../selectors/time-text.ts';
+import { instant, span } from '../../observe/selectors/time-text.ts';
 import type { Arrow, Episode, Item, Lane, Term } from './episode.ts';
 import { offsetText, timeAxisOf, type TimeAxis } from './time-axis.ts';
 

@@ -2,13 +2,13 @@
 import { textOf } from '../../sim/action.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import type { Packet } from '../stores/command-chains.ts';
+import type { Packet } from '../../observe/model/command-chains.ts';
 import { worldAt } from '../stores/journal.ts';
-import { COMPONENTS, nameOfProcess, processOf } from '../stores/leaders.ts';
-import { countUntil } from '../stores/ring.ts';
-import { shownNames } from '../stores/shown-names.ts';
+import { COMPONENTS, nameOfProcess, processOf } from '../../observe/model/leaders.ts';
+import { countUntil } from '../../observe/model/ring.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 import type { Model } from '../stores/trace-store.ts';
-import { hostOf, type World } from '../stores/world.ts';
+import { hostOf, type World } from '../../observe/model/world.ts';
 import { hueOf } from '../stores/flights.ts';
 import type { Arrow, Episode, Item, Lane, Mark, Term } from './episode.ts';
 

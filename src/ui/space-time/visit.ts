@@ -1,8 +1,8 @@
 import type { Micros } from '../../sim/env.ts';
 import type { RuleHit, TraceEvent } from '../../sim/trace.ts';
 import { oldest } from '../stores/journal.ts';
-import { hostOf } from '../stores/world.ts';
-import { span } from '../selectors/time-text.ts';
+import { hostOf } from '../../observe/model/world.ts';
+import { span } from '../../observe/selectors/time-text.ts';
 import type { Arrow, Episode, Item, NoEpisode } from './episode.ts';
 import {
   addLane,

@@ -1,9 +1,9 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { RaftEntryNote, TraceNote } from '../../sim/trace.ts';
-import type { Packet } from '../stores/command-chains.ts';
+import type { Packet } from '../../observe/model/command-chains.ts';
 import { oldest } from '../stores/journal.ts';
-import { hostOf } from '../stores/world.ts';
-import { shorten } from '../selectors/log-rows.ts';
+import { hostOf } from '../../observe/model/world.ts';
+import { shorten } from '../../observe/selectors/log-rows.ts';
 import type { Episode, Item, Mark, NoEpisode } from './episode.ts';
 import {
   arrowOf,

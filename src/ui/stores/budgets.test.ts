@@ -4,7 +4,7 @@ import { MINUTE, SECOND } from '../../sim/env.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { Work } from '../session/work.ts';
 import { BUDGETS, SWEEP_BYTES } from './budgets.ts';
-import { MAX_BUCKETS, WRITE_BUCKET } from './history.ts';
+import { MAX_BUCKETS, WRITE_BUCKET } from '../../observe/model/history.ts';
 import { oldest, worldAt } from './journal.ts';
 import { createModel, foldEvent, NO_STATUS, type Model } from './trace-store.ts';
 

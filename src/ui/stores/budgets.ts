@@ -1,9 +1,9 @@
 // Each store of history has a limit of records. Records can be large, so a store also has a budget of bytes.
 import type { Json } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import { forgetVersions, type History, type OutputLine } from './history.ts';
-import type { Ring } from './ring.ts';
-import type { Schedule, World } from './world.ts';
+import { forgetVersions, type History, type OutputLine } from '../../observe/model/history.ts';
+import type { Ring } from '../../observe/model/ring.ts';
+import type { Schedule, World } from '../../observe/model/world.ts';
 
 const MB = 1_000_000;
 

@@ -1,9 +1,9 @@
 import { isPerson } from '../../sim/action.ts';
 import type { Protocol } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import { heardLeader } from './fold-raft.ts';
-import { chainOf } from './history.ts';
-import { hostOf, type World } from './world.ts';
+import { heardLeader } from '../../observe/model/fold-raft.ts';
+import { chainOf } from '../../observe/model/history.ts';
+import { hostOf, type World } from '../../observe/model/world.ts';
 import { isRoutine, type Causes } from './routine.ts';
 
 /** A packet on its way over the map. Times are milliseconds of drawing (`Flights.shown`), not virtual time. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
-import { chainOf } from './history.ts';
+import { chainOf } from '../../observe/model/history.ts';
 import { worldAt } from './journal.ts';
-import { leaseHolder } from './leaders.ts';
-import { podsInApi, podsOf } from './pods.ts';
+import { leaseHolder } from '../../observe/model/leaders.ts';
+import { podsInApi, podsOf } from '../../observe/model/pods.ts';
 import { createModel, foldEvent, type Model } from './trace-store.ts';
-import { writesOf } from './writes.ts';
+import { writesOf } from '../../observe/model/writes.ts';
 
 let seq = 0;
 type Body<E> = E extends unknown ? Omit<E, 'at' | 'source' | 'seq'> : never;

@@ -1,8 +1,8 @@
 import type { Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { beyond, BUDGETS, bytesOf } from './budgets.ts';
-import { foldWorld } from './fold-world.ts';
-import { copyWorld, createWorld, type World } from './world.ts';
+import { foldWorld } from '../../observe/model/fold-world.ts';
+import { copyWorld, createWorld, type World } from '../../observe/model/world.ts';
 
 /** Fewest records between two checkpoints. Processing this many takes less than a frame. */
 const STRIDE = 3_000;

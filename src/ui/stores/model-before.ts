@@ -1,20 +1,20 @@
 // The model of a new branch. Up to a moment it is its parent's, so the hub need not send that part of the trace again.
 import { isAnswered } from '../../api/visitors.ts';
-import { InvariantChecks } from '../../cluster/invariants/index.ts';
-import { NoticeFinder } from '../../cluster/notices/finder.ts';
-import { NOTICE_RULES } from '../../cluster/notices/index.ts';
-import { storyUntil, StoryWriter } from '../../cluster/story/writer.ts';
+import { InvariantChecks } from '../../observe/invariants/index.ts';
+import { NoticeFinder } from '../../observe/notices/finder.ts';
+import { NOTICE_RULES } from '../../observe/notices/index.ts';
+import { storyUntil, StoryWriter } from '../../observe/story/writer.ts';
 import { LOOKAHEAD, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { createFlights } from './flights.ts';
-import type { CommandChain, CommandChains } from './command-chains.ts';
-import { WRITE_BUCKET, type History, type VisitCount } from './history.ts';
+import type { CommandChain, CommandChains } from '../../observe/model/command-chains.ts';
+import { WRITE_BUCKET, type History, type VisitCount } from '../../observe/model/history.ts';
 import { oldest, worldAt, type Journal } from './journal.ts';
 import { historyAt } from './past.ts';
-import { countUntil, push, type Ring } from './ring.ts';
+import { countUntil, push, type Ring } from '../../observe/model/ring.ts';
 import type { Model } from './trace-store.ts';
-import { foldConnection, foldLostDial, type Trip } from './trips.ts';
-import type { World } from './world.ts';
+import { foldConnection, foldLostDial, type Trip } from '../../observe/model/trips.ts';
+import type { World } from '../../observe/model/world.ts';
 
 /**
  * The last moment before `at` at which the model can be cut. 0: the journal is too short. A pause moves records by up to `LOOKAHEAD`, so no

@@ -1,12 +1,12 @@
 import type { Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { createFlights, foldFlights } from './flights.ts';
-import { foldWorld, type Slice } from './fold-world.ts';
-import { WRITE_BUCKET, type History } from './history.ts';
+import { foldWorld, type Slice } from '../../observe/model/fold-world.ts';
+import { WRITE_BUCKET, type History } from '../../observe/model/history.ts';
 import { worldAt } from './journal.ts';
-import { countUntil, type Ring } from './ring.ts';
+import { countUntil, type Ring } from '../../observe/model/ring.ts';
 import type { Model, Picture } from './trace-store.ts';
-import type { World } from './world.ts';
+import type { World } from '../../observe/model/world.ts';
 
 /** For how long before the moment packets are folded: followers have heard their leader, and dots are on their way. */
 const LEAD_IN: Micros = 2_000_000;

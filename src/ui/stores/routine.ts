@@ -1,9 +1,9 @@
 import type { Action } from '../../sim/action.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { PacketRecord, TraceHead } from '../../sim/trace.ts';
-import type { History } from './history.ts';
-import { COMPONENTS, leaseHolder } from './leaders.ts';
-import { hostOf, type World } from './world.ts';
+import type { History } from '../../observe/model/history.ts';
+import { COMPONENTS, leaseHolder } from '../../observe/model/leaders.ts';
+import { hostOf, type World } from '../../observe/model/world.ts';
 
 export type Causes = Pick<History, 'causes' | 'joins'>;
 

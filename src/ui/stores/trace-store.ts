@@ -1,21 +1,21 @@
 import { createStore, type StoreApi } from 'zustand';
-import { UNGUARDED, type Guard } from '../../cluster/guard.ts';
-import { InvariantChecks } from '../../cluster/invariants/index.ts';
-import { NoticeFinder } from '../../cluster/notices/finder.ts';
-import { NOTICE_RULES } from '../../cluster/notices/index.ts';
-import { StoryWriter } from '../../cluster/story/writer.ts';
+import { UNGUARDED, type Guard } from '../../observe/guard.ts';
+import { InvariantChecks } from '../../observe/invariants/index.ts';
+import { NoticeFinder } from '../../observe/notices/finder.ts';
+import { NOTICE_RULES } from '../../observe/notices/index.ts';
+import { StoryWriter } from '../../observe/story/writer.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { createFlights, foldFlights, type Flights } from './flights.ts';
 import { bytesOf, sweep, SWEEP_BYTES } from './budgets.ts';
-import { belongsInJournal, foldWorld, type Slice } from './fold-world.ts';
-import { createHistory, foldHistory, type History } from './history.ts';
+import { belongsInJournal, foldWorld, type Slice } from '../../observe/model/fold-world.ts';
+import { createHistory, foldHistory, type History } from '../../observe/model/history.ts';
 import { createJournal, record, type Journal } from './journal.ts';
 import { createPhaseLane, samplePhases, type PhaseLane } from './phase-lane.ts';
-import { push } from './ring.ts';
-import { createWorld, type World } from './world.ts';
-import { withShownNames } from './shown-names.ts';
+import { push } from '../../observe/model/ring.ts';
+import { createWorld, type World } from '../../observe/model/world.ts';
+import { withShownNames } from '../../observe/model/shown-names.ts';
 
 /** One moment of the run, as the panels draw it. Mutable: `ticks` say when a part of it is worth looking at again. */
 export interface Picture {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import { KINDS } from '../../api/kinds/index.ts';
 import { Cluster, DEFAULT_EPOCH } from '../../cluster/cluster.ts';
-import { parseCondition } from '../../cluster/conditions/index.ts';
+import { parseCondition } from '../../observe/conditions/index.ts';
 import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { isObject } from '../../lib/json.ts';
@@ -14,20 +14,20 @@ import { custom, DEFINE } from '../selectors/custom-kinds.testing.ts';
 import { completeLine } from '../terminal/complete.ts';
 import { manifestSchema } from '../editor/yaml-schema.ts';
 import { factsOf } from '../inspector/facts.ts';
-import { explain, offersOf, QUESTIONS } from '../explanations/questions/index.ts';
-import { subjectOf } from '../explanations/subject.ts';
+import { explain, offersOf, QUESTIONS } from '../../explain/questions/index.ts';
+import { subjectOf } from '../../explain/subject.ts';
 import { layoutOf } from './map-layout.ts';
 import { createMapViewer } from '../machines/map-view.ts';
 import { addressesOf } from '../selectors/addresses.ts';
-import { definitionsIn } from '../selectors/custom-resources.ts';
-import { writeText } from '../selectors/write-text.ts';
-import { freshAt, storyOf, storyOfTarget } from '../story/index.ts';
-import { podSpec, workload } from '../story/watched.testing.ts';
-import { kindPrefix, objectOf, PREFIX } from './parse.ts';
+import { definitionsIn } from '../../observe/selectors/custom-resources.ts';
+import { writeText } from '../../observe/selectors/write-text.ts';
+import { freshAt, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
+import { podSpec, workload } from '../../explain/headline/watched.testing.ts';
+import { kindPrefix, objectOf, PREFIX } from '../../observe/model/parse.ts';
 import { pictureAt } from './past.ts';
-import { podsInApi, podsOf } from './pods.ts';
+import { podsInApi, podsOf } from '../../observe/model/pods.ts';
 import { createModel, foldEvent, type Picture } from './trace-store.ts';
-import type { Target } from './view-store.ts';
+import type { Target } from '../../observe/model/target.ts';
 
 const topology = parseTopology({ controlPlanes: 1, workers: 1, cloud: true });
 const machines = machinesOf(topology).hosts;
@@ -162,14 +162,14 @@ function look({ world, history }: Picture, key: string): void {
     ),
   ];
   const texts = [
-    storyOf(moment).says,
+    headlineOf(moment).says,
     ...appsOf(world, history, machines, { namespaces: { 'kube-system': true }, believer: undefined }).rows.map(
       ({ name }) => name,
     ),
     ...(history.byKey.get(key) ?? []).slice(-2).flatMap((revision) => Object.values(writeText(history, revision))),
     ...targets.flatMap((target) => [
       subjectOf(world, target, history).title,
-      storyOfTarget(moment, target).says,
+      headlineOfTarget(moment, target).says,
       ...factsOf(moment, subjectOf(world, target, history)).map(({ text = '' }) => text),
       ...QUESTIONS.map(({ name }) => explain(moment, target, name)?.says ?? ''),
       ...(actionsOf(world, machines, target)?.buttons ?? []).map(({ label }) => label),

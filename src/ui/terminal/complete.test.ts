@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createWorld } from '../stores/world.ts';
+import { createWorld } from '../../observe/model/world.ts';
 import { completeLine } from './complete.ts';
 
 describe('completion', () => {

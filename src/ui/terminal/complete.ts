@@ -1,8 +1,8 @@
 import { KINDS } from '../../api/scheme.ts';
 import { faults } from '../../sim/faults/index.ts';
-import { partsOfKey } from '../stores/parse.ts';
-import type { World } from '../stores/world.ts';
-import { definitionsIn, prefixOf } from '../selectors/custom-resources.ts';
+import { partsOfKey } from '../../observe/model/parse.ts';
+import type { World } from '../../observe/model/world.ts';
+import { definitionsIn, prefixOf } from '../../observe/selectors/custom-resources.ts';
 
 export interface Completion {
   /** The unambiguous addition. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { duration } from '../selectors/time-text.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
 import { isOlderThanPackets } from '../stores/past.ts';
 import { isPast } from '../stores/trace-store.ts';

@@ -1,8 +1,8 @@
-import { labelOf } from '../../cluster/notices/index.ts';
+import { labelOf } from '../../observe/notices/index.ts';
 import { sentenceOf } from '../../sim/action.ts';
 import type { Micros } from '../../sim/env.ts';
-import type { Command } from '../stores/commands.ts';
-import type { History } from '../stores/history.ts';
+import type { Command } from '../../observe/model/commands.ts';
+import type { History } from '../../observe/model/history.ts';
 import { shortText } from './timeline-lanes.ts';
 
 /** A moment that the timeline marks. */

@@ -1,8 +1,8 @@
 import type { Micros } from '../../sim/env.ts';
-import { addVisits, WRITE_BUCKET, type History, type VisitCount } from '../stores/history.ts';
+import { addVisits, WRITE_BUCKET, type History, type VisitCount } from '../../observe/model/history.ts';
 import type { PhaseLane } from '../stores/phase-lane.ts';
-import type { PodShape } from '../stores/pods.ts';
-import { shownNames } from '../stores/shown-names.ts';
+import type { PodShape } from '../../observe/model/pods.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 
 export interface Scale {
   /** The virtual time at the right edge. */

@@ -2,8 +2,8 @@ import { memo, useMemo, type KeyboardEvent, type PointerEvent, type ReactNode } 
 import { TIMELINE } from '../widgets/panes/frame.ts';
 import { openPanel, resizePanel } from '../widgets/panes/frame-store.ts';
 import { Icon } from '../base/icons.tsx';
-import { FAULTS } from '../explanations/faults/fault-kinds.ts';
-import { instant, mark } from '../selectors/time-text.ts';
+import { FAULTS } from '../selectors/fault-kinds.ts';
+import { instant, mark } from '../../observe/selectors/time-text.ts';
 import { lanesOf, phaseAreas, scaleOf, visitsNear, type Scale } from './timeline-lanes.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';

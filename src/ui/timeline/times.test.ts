@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { duration, instant, thousands } from '../selectors/time-text.ts';
+import { duration, instant, thousands } from '../../observe/selectors/time-text.ts';
 import { scaleOf } from './timeline-lanes.ts';
 
 describe('times', () => {

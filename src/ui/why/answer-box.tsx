@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
-import { MAYBE_REAL, type Answer } from '../explanations/answers/answer.ts';
-import type { Missing } from '../explanations/answers/duties.ts';
-import { duration, instant, sinceText } from '../selectors/time-text.ts';
+import { MAYBE_REAL, type Answer } from '../../explain/answers/answer.ts';
+import type { Missing } from '../../explain/answers/duties.ts';
+import { duration, instant, sinceText } from '../../observe/selectors/time-text.ts';
 import { standInCommand } from '../selectors/command-lines.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun } from '../session/use-run.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Named } from '../../cluster/proof/actions.ts';
+import type { Named } from '../../proof/actions.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import css from './why.module.css';
 

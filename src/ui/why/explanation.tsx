@@ -1,9 +1,9 @@
 import { useMemo, type ReactNode } from 'react';
-import { explainWords, type Explanation } from '../explanations/questions/index.ts';
-import type { Step } from '../explanations/why.ts';
+import { explainWords, type Explanation } from '../../explain/questions/index.ts';
+import type { Step } from '../../explain/why.ts';
 import { messageOf } from '../session/messages.ts';
 import { useVeil } from '../stores/guide.ts';
-import type { Target } from '../stores/view-store.ts';
+import type { Target } from '../../observe/model/target.ts';
 import inspector from '../widgets/details.module.css';
 import { DiagramButton } from '../space-time/diagram-button.tsx';
 import { AnswerBox } from './answer-box.tsx';

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
-import type { Explanation } from '../explanations/questions/index.ts';
-import { effectOf } from '../proof/effect-of.ts';
+import type { Explanation } from '../../explain/questions/index.ts';
+import { effectOf } from '../../explain/proof/effect-of.ts';
 import { useCanProve } from '../proof/proof-layer.tsx';
 import { openProof } from '../proof/proof-store.ts';
 import proof from '../proof/proof.module.css';
 import { useRun } from '../session/use-run.ts';
-import type { Target } from '../stores/view-store.ts';
+import type { Target } from '../../observe/model/target.ts';
 import css from './why.module.css';
-import { shownNames } from '../stores/shown-names.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 
 interface Props {
   readonly explanation: Explanation;

@@ -1,8 +1,8 @@
 import { useState, type ReactNode } from 'react';
-import type { Explanation } from '../explanations/questions/index.ts';
-import { shownRows } from '../explanations/questions/rows.ts';
-import type { Step } from '../explanations/why.ts';
-import { instant, span } from '../selectors/time-text.ts';
+import type { Explanation } from '../../explain/questions/index.ts';
+import { shownRows } from '../../explain/questions/rows.ts';
+import type { Step } from '../../explain/why.ts';
+import { instant, span } from '../../observe/selectors/time-text.ts';
 import chain from '../widgets/details.module.css';
 import { Verdicts } from './verdicts.tsx';
 import type { Held } from './use-facts.ts';

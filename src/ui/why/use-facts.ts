@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
-import { placeOf } from '../explanations/questions/place.ts';
-import type { Facts } from '../explanations/questions/index.ts';
-import type { Step } from '../explanations/why.ts';
+import { placeOf } from '../../explain/questions/place.ts';
+import type { Facts } from '../../explain/questions/index.ts';
+import type { Step } from '../../explain/why.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
 
 /** The shown moment. It is a new object after every so many ticks, of which there are about ten per second. */

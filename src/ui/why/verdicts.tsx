@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { SchedulerVerdict } from '../../sim/trace.ts';
-import type { Schedule } from '../stores/world.ts';
+import type { Schedule } from '../../observe/model/world.ts';
 import css from '../widgets/details.module.css';
 
 /** Short names for the columns. The title shows the plugin's full name. */

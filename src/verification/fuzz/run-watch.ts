@@ -1,4 +1,4 @@
-import { isCollection } from '../../cluster/invariants/collected-have-no-owner.ts';
+import { isCollection } from '../../observe/invariants/collected-have-no-owner.ts';
 import { isObject } from '../../lib/json.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';

@@ -13,7 +13,7 @@ import type {
   StatefulSet,
 } from '../../api/types.gen.ts';
 import type { Micros } from '../../sim/env.ts';
-import type { GodView } from '../../cluster/god-view.ts';
+import type { GodView } from '../../observe/god-view.ts';
 import { controlPlaneMachines, etcdMachines, namesOf, workerMachines, type Topology } from '../../cluster/topology.ts';
 import type { RunWatch } from './run-watch.ts';
 

@@ -1,6 +1,6 @@
 // Types the manual's `sh` blocks into one cluster. Commands for the user's own computer are in blocks without a language.
 import { expect, it } from 'vitest';
-import { createCluster } from '../../gateway/library/index.ts';
+import { createCluster } from '../../library/index.ts';
 import { PAGE_FILES, readPage } from './pages.testing.ts';
 
 it('every terminal command of the manual succeeds', async ({ onTestFinished }) => {

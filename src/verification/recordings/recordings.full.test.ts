@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { choicesFor, neededChoices } from '../../cluster/choices.ts';
+import { choicesFor, neededChoices } from '../../recording/choices.ts';
 import { Cluster, isReady, podsOf, readyNodes } from '../../cluster/cluster.ts';
-import { NoticeFinder } from '../../cluster/notices/finder.ts';
-import { parseRecording } from '../../cluster/recording.ts';
+import { NoticeFinder } from '../../observe/notices/finder.ts';
+import { parseRecording } from '../../recording/recording.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { Recording } from '../../sim/session.ts';
 

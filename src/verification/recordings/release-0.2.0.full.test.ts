@@ -1,10 +1,10 @@
 // The page of version 0.2.0 saved these files. The run names a pod of each of two revisions, a container and a pod of CoreDNS.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { choicesFor, neededChoices } from '../../cluster/choices.ts';
+import { choicesFor, neededChoices } from '../../recording/choices.ts';
 import { programs } from '../../cluster/programs.ts';
-import { parseRecording } from '../../cluster/recording.ts';
-import { replayRecording } from '../../cluster/replay.ts';
+import { parseRecording } from '../../recording/recording.ts';
+import { replayRecording } from '../../recording/replay.ts';
 import { must } from '../../lib/assert.ts';
 import { BUILD } from '../../sim/build.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
@@ -12,7 +12,7 @@ import type { Recording } from '../../sim/session.ts';
 import { parseProgress } from '../../ui/saved-work/progress.ts';
 import { parseSavedRun } from '../../ui/session/saved-run.ts';
 import { recordingInLink } from '../../ui/share/run-link.ts';
-import { checkLesson } from '../lessons/check.ts';
+import { checkLesson } from '../../course/check/check.ts';
 
 const textOf = (file: string): string => readFileSync(`src/verification/recordings/0.2.0/${file}`, 'utf8');
 const FILE = parseRecording(textOf('run.kubarium.json'));

@@ -6,10 +6,10 @@ import type { JsonObject } from '../../lib/json.ts';
 import { parseTime } from '../../lib/time.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { Cluster, DEFAULT_EPOCH, readyNodes } from '../../cluster/cluster.ts';
-import type { GodView } from '../../cluster/god-view.ts';
-import { InvariantChecks } from '../../cluster/invariants/index.ts';
-import { parseClaim } from '../../cluster/queries/expression.ts';
-import { Facts } from '../../cluster/queries/facts.ts';
+import type { GodView } from '../../observe/god-view.ts';
+import { InvariantChecks } from '../../observe/invariants/index.ts';
+import { parseClaim } from '../../observe/queries/expression.ts';
+import { Facts } from '../../observe/queries/facts.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 
 /**

@@ -50,7 +50,7 @@ interface Order {
   readonly body: string;
 }
 
-export interface Answer {
+export interface EtcdReply {
   readonly status: number;
   readonly body: string;
 }
@@ -126,7 +126,7 @@ export class TestCluster {
   }
 
   /** Sends a request. The answer arrives while the simulation runs. */
-  ask(member: string, path: string, body: object = {}, method = 'POST'): () => Answer | undefined {
+  ask(member: string, path: string, body: object = {}, method = 'POST'): () => EtcdReply | undefined {
     const tag = `#${++this.tags}`;
     this.order({
       tag,
@@ -138,7 +138,7 @@ export class TestCluster {
     return () => this.answers(tag)[0];
   }
 
-  async call(member: string, path: string, body: object = {}, method = 'POST'): Promise<Answer> {
+  async call(member: string, path: string, body: object = {}, method = 'POST'): Promise<EtcdReply> {
     const answer = this.ask(member, path, body, method);
     await this.sim.runUntilTrue(() => answer() !== undefined, 30 * SECOND);
     return answer() ?? { status: -1, body: 'no answer' };
@@ -150,7 +150,7 @@ export class TestCluster {
     return JSON.parse(text) as Record<string, unknown>;
   }
 
-  put(member: string, key: string, value: string): Promise<Answer> {
+  put(member: string, key: string, value: string): Promise<EtcdReply> {
     return this.call(member, EtcdPaths.put, { key, value });
   }
 
@@ -161,16 +161,16 @@ export class TestCluster {
     return kvs[0]?.value;
   }
 
-  txn(member: string, ...success: RequestOp[]): Promise<Answer> {
+  txn(member: string, ...success: RequestOp[]): Promise<EtcdReply> {
     return this.call(member, EtcdPaths.txn, { compare: [], success, failure: [] });
   }
 
   /** Sends requests on a watch stream. The returned function reads all answers so far. */
-  watch(member: string, ...requests: object[]): () => Answer[] {
+  watch(member: string, ...requests: object[]): () => EtcdReply[] {
     return this.watchWith(member, {}, ...requests);
   }
 
-  watchWith(member: string, headers: Readonly<Record<string, string>>, ...requests: object[]): () => Answer[] {
+  watchWith(member: string, headers: Readonly<Record<string, string>>, ...requests: object[]): () => EtcdReply[] {
     const tag = `#${++this.tags}`;
     const body = requests.map((request) => JSON.stringify(request)).join('\n');
     this.order({
@@ -188,7 +188,7 @@ export class TestCluster {
     this.sim.input(CLIENT, JSON.stringify(order));
   }
 
-  private answers(tag: string): Answer[] {
+  private answers(tag: string): EtcdReply[] {
     return this.sim
       .output(CLIENT)
       .split('\n')

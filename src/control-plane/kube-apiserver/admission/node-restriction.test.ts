@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Answer } from '../harness.testing.ts';
+import type { ApiReply } from '../harness.testing.ts';
 import { createHarness } from '../harness.testing.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
@@ -10,7 +10,7 @@ describe('a kubelet', async () => {
   const kubelet = { 'x-remote-user': 'system:node:mine', 'x-remote-group': 'system:nodes' };
   const messageOf = async (...request: Parameters<typeof call>): Promise<string> => {
     const [method, path, body] = request;
-    const { status, body: answer }: Answer = await call(method, path, body, kubelet);
+    const { status, body: answer }: ApiReply = await call(method, path, body, kubelet);
     return status < 300 ? 'allowed' : (answer.message as string);
   };
   const podOn = (name: string, nodeName: string): object => ({

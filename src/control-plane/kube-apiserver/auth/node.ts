@@ -2,7 +2,7 @@
 import type { Kind } from '../../../api/kind.ts';
 import { claimsOfPod } from '../../../api/storage.ts';
 import type { PersistentVolume, Pod } from '../../../api/types.gen.ts';
-import type { Attributes, Authorizer, User, Verdict } from '../auth.ts';
+import type { Attributes, Authorizer, User, AccessDecision } from '../auth.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
 import { CLUSTER_ROLE, PERSISTENT_VOLUME, POD } from '../../../api/kinds/index.ts';
 import { asPod } from '../resources/pod.ts';
@@ -23,7 +23,7 @@ export class NodeAuthorizer implements Authorizer {
     this.#cacheOf = cacheOf;
   }
 
-  authorize(user: User, attributes: Attributes): Verdict {
+  authorize(user: User, attributes: Attributes): AccessDecision {
     if (!user.name.startsWith(NODE_USER) || !user.groups.includes('system:nodes')) return DENIED;
     const node = user.name.slice(NODE_USER.length);
     if (attributes.isResourceRequest) {
@@ -42,7 +42,7 @@ export class NodeAuthorizer implements Authorizer {
     return allowed ? { allowed } : DENIED;
   }
 
-  #related(node: string, { verb, name, namespace }: Attributes, resource: 'secrets' | 'configmaps'): Verdict {
+  #related(node: string, { verb, name, namespace }: Attributes, resource: 'secrets' | 'configmaps'): AccessDecision {
     if (!['get', 'list', 'watch'].includes(verb))
       return { allowed: false, reason: 'can only read resources of this type' };
     if (name === '') return { allowed: false, reason: 'can only read namespaced object of this type' };
@@ -50,13 +50,13 @@ export class NodeAuthorizer implements Authorizer {
     return found ? { allowed: true } : { allowed: false, reason: noRelation(node) };
   }
 
-  #claim(node: string, { verb, name, namespace }: Attributes): Verdict {
+  #claim(node: string, { verb, name, namespace }: Attributes): AccessDecision {
     if (verb !== 'get' || name === '') return ONLY_GET;
     const found = this.#podsOf(node, namespace).some((pod) => claimsOfPod(pod).includes(name));
     return found ? { allowed: true } : { allowed: false, reason: noRelation(node) };
   }
 
-  #volume(node: string, { verb, name }: Attributes): Verdict {
+  #volume(node: string, { verb, name }: Attributes): AccessDecision {
     if (verb !== 'get' || name === '') return ONLY_GET;
     const volume = this.#cacheOf(PERSISTENT_VOLUME).get(PERSISTENT_VOLUME.storagePrefix + name);
     const { claimRef } = (volume as PersistentVolume | undefined)?.spec ?? {};
@@ -65,7 +65,7 @@ export class NodeAuthorizer implements Authorizer {
     return { allowed: false, reason: noRelation(node) };
   }
 
-  #token(node: string, { verb, name, namespace, subresource }: Attributes): Verdict {
+  #token(node: string, { verb, name, namespace, subresource }: Attributes): AccessDecision {
     if (verb === 'get' && subresource === '') return { allowed: true };
     if (verb !== 'create' || subresource !== 'token')
       return { allowed: false, reason: 'can only create tokens for individual service accounts' };
@@ -83,7 +83,7 @@ function noRelation(node: string): string {
   return `no relationship found between node '${node}' and this object`;
 }
 
-function leases(node: string, { verb, namespace, name }: Attributes): Verdict {
+function leases(node: string, { verb, namespace, name }: Attributes): AccessDecision {
   if (!['get', 'create', 'update', 'patch', 'delete'].includes(verb))
     return { allowed: false, reason: 'can only get, create, update, patch, or delete a node lease' };
   if (namespace !== LEASES)

@@ -1,7 +1,7 @@
 // Models plugin/pkg/auth/authorizer/rbac and pkg/registry/rbac/validation/rule.go.
 import type { ClusterRoleBinding, KubeObject, PolicyRule, RoleBinding, Subject } from '../../../api/types.gen.ts';
 import type { Kind } from '../../../api/kind.ts';
-import type { Attributes, Authorizer, User, Verdict } from '../auth.ts';
+import type { Attributes, Authorizer, User, AccessDecision } from '../auth.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
 import { CLUSTER_ROLE, CLUSTER_ROLE_BINDING, ROLE, ROLE_BINDING } from '../../../api/kinds/index.ts';
 import { keyOf, prefixOf } from '../../../api/scheme.ts';
@@ -31,7 +31,7 @@ export class Rbac implements Authorizer {
     this.#cacheOf = cacheOf;
   }
 
-  authorize(user: User, attributes: Attributes): Verdict {
+  authorize(user: User, attributes: Attributes): AccessDecision {
     const { cluster, local } = this.#rulesOf(user, attributes.namespace);
     for (const rule of cluster.rules) if (allows(rule, attributes)) return { allowed: true };
     for (const rule of local.rules) if (allows(rule, attributes)) return { allowed: true };

@@ -1,5 +1,5 @@
 // The admission plugin ValidatingAdmissionPolicy. Models admission/plugin/policy/validating/dispatcher.go.
-import { judge, type Failure, type Verdict } from '../../../api/cel/policy.ts';
+import { judge, type Failure, type PolicyResult } from '../../../api/cel/policy.ts';
 import type { Kind } from '../../../api/kind.ts';
 import { VALIDATING_ADMISSION_POLICY, VALIDATING_ADMISSION_POLICY_BINDING } from '../../../api/kinds/index.ts';
 import { ApiError, forbidden } from '../../../api/status.ts';
@@ -109,7 +109,7 @@ function act(
   { server, attributes, denials, annotations }: Review,
   policy: Policy,
   binding: Binding,
-  verdict: Verdict,
+  verdict: PolicyResult,
 ): void {
   const { validationActions } = binding.spec;
   const [name, configuration] = [policy.metadata.name, binding.metadata.name];

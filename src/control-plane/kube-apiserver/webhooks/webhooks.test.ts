@@ -5,15 +5,15 @@ import { checkAdmission } from '../admission/admission.ts';
 import { ANONYMOUS } from '../auth.ts';
 import { createServer } from '../create-server.ts';
 import type { Parsed } from '../harness.testing.ts';
-import { CONFIGURATIONS, createWebhookHarness, patchOf, rule, type Answer } from './webhooks.testing.ts';
+import { CONFIGURATIONS, createWebhookHarness, patchOf, rule, type WebhookHandler } from './webhooks.testing.ts';
 
 const HOME = '/api/v1/namespaces/default';
 const MAPS = `${HOME}/configmaps`;
 const MERGE = { 'content-type': 'application/merge-patch+json' };
 const map = (name: string, labels?: object) => ({ metadata: { name, labels }, data: { a: '1' } });
 const POD = { metadata: { name: 'web' }, spec: { containers: [{ name: 'web', image: 'nginx' }] } };
-const allow: Answer = () => ({});
-const deny: Answer = () => ({ allowed: false, status: { message: 'no' } });
+const allow: WebhookHandler = () => ({});
+const deny: WebhookHandler = () => ({ allowed: false, status: { message: 'no' } });
 
 describe('webhook configurations', () => {
   it('get defaults, and each mistake is named', async () => {
@@ -141,7 +141,7 @@ describe('a validating webhook', () => {
   });
 
   it('runs beside the others, warns, and fails as its policy says', async () => {
-    const slow: Answer = () => ({ delay: 5 * SECOND, warnings: ['slow', 'two\nlines'] });
+    const slow: WebhookHandler = () => ({ delay: 5 * SECOND, warnings: ['slow', 'two\nlines'] });
     const { install, call, clock } = await createWebhookHarness({ one: slow, two: slow, late: slow, strict: slow });
     const maps = rule('configmaps');
     await install('validating', {
@@ -158,7 +158,7 @@ describe('a validating webhook', () => {
     );
   });
 
-  it.each<[string, ReturnType<Answer>, string]>([
+  it.each<[string, ReturnType<WebhookHandler>, string]>([
     ['v1', { uid: 'other' }, 'received invalid webhook response: expected response.uid='],
     ['v1', { review: {} }, 'webhook response was absent'],
     ['v1', patchOf({}), 'validating webhook may not return response.patch'],

@@ -4,7 +4,7 @@ import { RpcFailure, type CreateHttpClient } from '../../../sim/net/http.ts';
 import { createHarness, type Harness, type Parsed } from '../harness.testing.ts';
 
 /** Returns members of the response, which allows the request by default. `delay`: microseconds. `review` replaces the whole answer. */
-export type Answer = (request: Parsed) => { delay?: number; review?: object; [member: string]: unknown };
+export type WebhookHandler = (request: Parsed) => { delay?: number; review?: object; [member: string]: unknown };
 
 export interface WebhookHarness extends Harness {
   /** The paths and requests of all calls. */
@@ -24,7 +24,7 @@ export const patchOf = (...operations: readonly object[]): { patchType: string; 
   patch: textToBase64(JSON.stringify(operations)),
 });
 
-export async function createWebhookHarness(answers: Readonly<Record<string, Answer>>): Promise<WebhookHarness> {
+export async function createWebhookHarness(answers: Readonly<Record<string, WebhookHandler>>): Promise<WebhookHarness> {
   const calls: WebhookHarness['calls'] = [];
   const createHttpClient: CreateHttpClient = (env, address) => ({
     address,

@@ -23,7 +23,7 @@ export interface Refusal {
   readonly text: string;
 }
 
-export type Answer = { readonly result: Result } | { readonly error: Refusal } | NoAnswer;
+export type QueryReply = { readonly result: Result } | { readonly error: Refusal } | NoAnswer;
 
 export const BEGINS = /^(?:BEGIN|START\s+TRANSACTION)\b/i;
 
@@ -32,8 +32,8 @@ export async function query(
   task: Task,
   { host, port, user, password, database, link }: Login,
   sql: string,
-): Promise<Answer> {
-  const answer = await askJson<Answer & { readonly link?: Link }>(task, host, port, {
+): Promise<QueryReply> {
+  const answer = await askJson<QueryReply & { readonly link?: Link }>(task, host, port, {
     method: /^\s*(\w+)/.exec(sql)?.[1]?.toUpperCase() ?? 'PING',
     path: database,
     headers: { user, password, ...(link?.id ? { connection: link.id } : {}) },

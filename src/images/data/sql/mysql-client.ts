@@ -1,6 +1,6 @@
 import { isDecimal } from './operators.ts';
 import type { Command, Task } from '../../../unix/task.ts';
-import { query, type Answer, type Login } from './client.ts';
+import { query, type QueryReply, type Login } from './client.ts';
 import { isComplete, statementsOf } from './script.ts';
 import { mysqldump } from './dump.ts';
 import type { Cell, Row } from './expression.ts';
@@ -86,7 +86,7 @@ function vertical(columns: readonly string[], rows: readonly Row[]): string {
 }
 
 /** Why there is no connection, as both clients say it. */
-function connectionError({ host, port }: Login, answer: Answer): string | undefined {
+function connectionError({ host, port }: Login, answer: QueryReply): string | undefined {
   if (!('failure' in answer)) return undefined;
   if (answer.failure === 'unknown host') return `2005 (HY000): Unknown MySQL server host '${host}' (${answer.errno})`;
   if (host === 'localhost')

@@ -42,7 +42,7 @@ export interface Start {
 /** One task of the event loop. */
 export type Turn = { readonly start: Start } | { readonly handle: number; readonly event: unknown };
 
-export type Answer =
+export type CallReply =
   { readonly value?: unknown } | { readonly error: string; readonly fields: Readonly<Record<string, unknown>> };
 
 export interface SystemFacts {

@@ -13,7 +13,7 @@ import { access } from './access.ts';
 import { preferred, sessionCookie, sessionOf } from './affinity.ts';
 import { clientHeaders, refuseClient } from './clients.ts';
 import { find, rewritten, type Backend, type Canary, type Location, type Servers } from './configuration.ts';
-import { errorPage, type Answer } from './pages.ts';
+import { errorPage, type HttpReply } from './pages.ts';
 import { corsHeaders, redirect, toOtherHost } from './redirects.ts';
 import {
   bytesOf,
@@ -96,7 +96,7 @@ export class Proxy {
   }
 
   /** `limit-connections`: requests of a client that may wait for an answer at once. */
-  async #limited(visit: Visit): Promise<Answer> {
+  async #limited(visit: Visit): Promise<HttpReply> {
     const { location, client } = visit;
     const limit = location === undefined ? 0 : (numberOf(location.settings, 'limit-connections') ?? 0);
     if (location === undefined || limit === 0 || isTrusted(location.settings, client)) return this.#answer(visit);
@@ -111,7 +111,7 @@ export class Proxy {
     }
   }
 
-  async #answer(visit: Visit): Promise<Answer> {
+  async #answer(visit: Visit): Promise<HttpReply> {
     const { server, location, request } = visit;
     const settings = location?.settings ?? this.configuration.settings;
     const { env } = this.#task;
@@ -152,13 +152,13 @@ export class Proxy {
     });
   }
 
-  #error(status: number, headers: Answer['headers'] = {}): Answer {
+  #error(status: number, headers: HttpReply['headers'] = {}): HttpReply {
     const page = errorPage(status, isOn(this.configuration.settings, 'server-tokens'));
     return { ...page, headers: { ...page.headers, ...headers } };
   }
 
   /** The custom default backend answers, or nginx itself with 404. */
-  async #default(visit: Visit, status: number, headers: Settings = {}): Promise<Answer> {
+  async #default(visit: Visit, status: number, headers: Settings = {}): Promise<HttpReply> {
     const { defaultBackend } = this.configuration;
     visit.backend = 'upstream-default-backend';
     if (defaultBackend !== undefined && defaultBackend.endpoints.length > 0)
@@ -169,7 +169,7 @@ export class Proxy {
   }
 
   /** The backend for errors answers instead, if `custom-http-errors` names the status. */
-  async #intercepted(visit: Visit, location: Location, answer: Answer): Promise<Answer> {
+  async #intercepted(visit: Visit, location: Location, answer: HttpReply): Promise<HttpReply> {
     if (!listOf(location.settings['custom-http-errors']).includes(String(answer.status))) return answer;
     const { fallback } = location;
     const about = aboutError(visit, location, answer.status);
@@ -177,7 +177,7 @@ export class Proxy {
     return this.#try(visit, fallback, visit.request.path, { ...visit.request.headers, ...about });
   }
 
-  async #pass(visit: Visit, location: Location): Promise<Answer> {
+  async #pass(visit: Visit, location: Location): Promise<HttpReply> {
     const { settings, fallback } = location;
     const { request } = visit;
     const chosen = this.#choose(location, request.headers);
@@ -224,7 +224,7 @@ export class Proxy {
   }
 
   /** Tries one endpoint after another, as `proxy_next_upstream error timeout` does. */
-  async #try(visit: Visit, backend: Backend, path: string, headers: Settings, sticky?: string): Promise<Answer> {
+  async #try(visit: Visit, backend: Backend, path: string, headers: Settings, sticky?: string): Promise<HttpReply> {
     const { env } = this.#task;
     const { method, body } = visit.request;
     const settings = visit.location?.settings ?? this.configuration.settings;
@@ -350,7 +350,7 @@ function splitHeader(text: string): readonly [string, string] {
 }
 
 /** `return 302 /login`, `return 200 "text"` */
-function returnedAnswer([code = '', text = '']: readonly string[], visit: Visit): Answer {
+function returnedAnswer([code = '', text = '']: readonly string[], visit: Visit): HttpReply {
   const status = Number(code);
   const value = expand(text, visit);
   if (status < 300 || status >= 400) return { status, headers: { 'content-type': 'text/plain' }, body: value };

@@ -7,12 +7,12 @@ import type { Task } from '../../../unix/task.ts';
 import { userOf } from '../../common/basic-auth.ts';
 import { findLocation, findServer, named, patternOf, type Configuration, type Location } from './configuration.ts';
 import type { Directive } from './directives.ts';
-import { errorPage, type Answer } from './pages.ts';
+import { errorPage, type HttpReply } from './pages.ts';
 import { resolveAtRuntime, resolverHosts } from './resolver.ts';
 import type { Visit } from './visit.ts';
 
 /** `to`: the search for a location begins again with another path or name. */
-type Outcome = Answer | { readonly to: string };
+type Outcome = HttpReply | { readonly to: string };
 
 const MOST_JUMPS = 10;
 const NOTHING: readonly Directive[] = [];
@@ -29,7 +29,7 @@ export interface Server {
   readonly complain: (visit: Visit, text: string) => void;
 }
 
-export async function answer(server: Server, visit: Visit): Promise<Answer> {
+export async function answer(server: Server, visit: Visit): Promise<HttpReply> {
   visit.server = findServer(server.configuration.servers, visit.port, visit.host);
   const first = refuseClient(server, visit) ?? rewrite(server, visit, visit.server?.directives ?? []);
   const found = isAnswer(first) ? first : await locate(server, visit);
@@ -37,7 +37,7 @@ export async function answer(server: Server, visit: Visit): Promise<Answer> {
   return { ...own, headers: { ...own.headers, ...addedHeaders(server, visit, own.status) } };
 }
 
-const isAnswer = (outcome: Outcome | undefined): outcome is Answer => outcome !== undefined && 'status' in outcome;
+const isAnswer = (outcome: Outcome | undefined): outcome is HttpReply => outcome !== undefined && 'status' in outcome;
 
 /** The innermost block that has the directive decides. */
 export function settings({ configuration }: Server, visit: Visit, name: string): readonly Directive[] {
@@ -54,12 +54,12 @@ const setting = (server: Server, visit: Visit, name: string): string | undefined
 export const nameOf = (server: Server, visit: Visit): string =>
   setting(server, visit, 'server_tokens') === 'off' ? 'nginx' : `nginx/${server.version}`;
 
-function fail(server: Server, visit: Visit, status: number, headers?: Answer['headers']): Answer {
+function fail(server: Server, visit: Visit, status: number, headers?: HttpReply['headers']): HttpReply {
   return errorPage(status, nameOf(server, visit), headers);
 }
 
 /** `ssl_verify_client`: the client must show a certificate of an authority. */
-function refuseClient(server: Server, visit: Visit): Answer | undefined {
+function refuseClient(server: Server, visit: Visit): HttpReply | undefined {
   const verify = setting(server, visit, 'ssl_verify_client') ?? 'off';
   if (!visit.secure || verify === 'off') return undefined;
   const { fs } = server.task;
@@ -69,7 +69,7 @@ function refuseClient(server: Server, visit: Visit): Answer | undefined {
   return visit.verified === 'SUCCESS' || verify === 'optional_no_ca' ? undefined : fail(server, visit, 495);
 }
 
-async function locate(server: Server, visit: Visit): Promise<Answer> {
+async function locate(server: Server, visit: Visit): Promise<HttpReply> {
   for (let i = 0; i < MOST_JUMPS && visit.server !== undefined; i++) {
     visit.location = findLocation(visit.server, visit.uri);
     const outcome = await serve(server, visit);
@@ -116,7 +116,7 @@ async function serve(server: Server, visit: Visit): Promise<Outcome> {
   return tries === undefined ? file(server, visit) : tryFiles(server, visit, tries.words);
 }
 
-const text = (status: number, body: string, type = 'text/plain'): Answer => ({
+const text = (status: number, body: string, type = 'text/plain'): HttpReply => ({
   status,
   headers: { 'content-type': type, 'content-length': String(body.length), connection: 'keep-alive' },
   body,
@@ -174,7 +174,7 @@ function holds({ task }: Server, visit: Visit, words: readonly string[]): boolea
 }
 
 /** `return 200 "text"`, `return 404`, `return 301 /new` and `return https://…` */
-function returned(server: Server, visit: Visit, [first = '', second]: readonly string[]): Answer {
+function returned(server: Server, visit: Visit, [first = '', second]: readonly string[]): HttpReply {
   if (!/^\d+$/.test(first)) return fail(server, visit, 302, { location: visit.expand(first) });
   const status = Number(first);
   const value = visit.expand(second ?? '');
@@ -192,7 +192,7 @@ function absolute({ exchange, secure, host }: Visit, location: string): string {
 }
 
 /** `allow`, `deny` and `auth_basic`. */
-function refuse(server: Server, visit: Visit): Answer | undefined {
+function refuse(server: Server, visit: Visit): HttpReply | undefined {
   const rules = [visit.location?.directives, visit.server?.directives, server.configuration.http]
     .map((directives = []) => directives.filter(({ name }) => name === 'allow' || name === 'deny'))
     .find((found) => found.length > 0);
@@ -240,7 +240,12 @@ async function addressOf(
   );
 }
 
-async function proxy(server: Server, visit: Visit, pass: Directive, location: Location | undefined): Promise<Answer> {
+async function proxy(
+  server: Server,
+  visit: Visit,
+  pass: Directive,
+  location: Location | undefined,
+): Promise<HttpReply> {
   const { task, configuration, turns } = server;
   const template = pass.words[0] ?? '';
   const [, scheme = 'http', authority = '', uri] = /^(?:(\w+):\/\/)?([^/]*)(\/.*)?$/.exec(visit.expand(template)) ?? [];
@@ -302,7 +307,7 @@ async function proxy(server: Server, visit: Visit, pass: Directive, location: Lo
   return fail(server, visit, 502);
 }
 
-function passed(server: Server, visit: Visit, { status, headers, body }: Answer): Answer {
+function passed(server: Server, visit: Visit, { status, headers, body }: HttpReply): HttpReply {
   if (status >= 400 && setting(server, visit, 'proxy_intercept_errors') === 'on') return fail(server, visit, status);
   const hidden = new Set(['server', 'date', 'connection']);
   for (const { words } of settings(server, visit, 'proxy_hide_header')) hidden.add((words[0] ?? '').toLowerCase());
@@ -311,7 +316,12 @@ function passed(server: Server, visit: Visit, { status, headers, body }: Answer)
 }
 
 /** An empty value removes a header. */
-function proxyHeaders(server: Server, visit: Visit, authority: string, headers: Answer['headers']): Answer['headers'] {
+function proxyHeaders(
+  server: Server,
+  visit: Visit,
+  authority: string,
+  headers: HttpReply['headers'],
+): HttpReply['headers'] {
   const own = settings(server, visit, 'proxy_set_header').map(
     ({ words: [name = '', value = ''] }) => [name.toLowerCase(), visit.expand(value)] as const,
   );
@@ -405,7 +415,7 @@ function typeOf(server: Server, visit: Visit, path: string): string {
 }
 
 /** `error_page` replaces the page of an error, and may change its status. */
-async function ownPage(server: Server, visit: Visit, found: Answer): Promise<Answer> {
+async function ownPage(server: Server, visit: Visit, found: HttpReply): Promise<HttpReply> {
   const isOwn =
     visit.upstream === undefined || visit.upstream.status >= 502 || found.headers['content-type'] === 'text/html';
   if (found.status < 300 || !isOwn || named(visit.location?.directives ?? [], 'return').length > 0) return found;
@@ -426,7 +436,7 @@ async function ownPage(server: Server, visit: Visit, found: Answer): Promise<Ans
 
 const ALWAYS: readonly number[] = [200, 201, 204, 206, 301, 302, 303, 304, 307, 308];
 
-function addedHeaders(server: Server, visit: Visit, status: number): Answer['headers'] {
+function addedHeaders(server: Server, visit: Visit, status: number): HttpReply['headers'] {
   const own = settings(server, visit, 'add_header').filter(
     ({ words }) => ALWAYS.includes(status) || words[2] === 'always',
   );

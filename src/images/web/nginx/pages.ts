@@ -1,4 +1,4 @@
-export interface Answer {
+export interface HttpReply {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
@@ -32,7 +32,7 @@ const EXPLANATIONS: Readonly<Record<number, string>> = {
 };
 
 /** `server`: nginx's name, with or without its version. */
-export function errorPage(code: number, server: string, more: Answer['headers'] = {}): Answer {
+export function errorPage(code: number, server: string, more: HttpReply['headers'] = {}): HttpReply {
   const explanation = EXPLANATIONS[code];
   const status = explanation === undefined ? code : 400;
   const heading = `${status} ${TITLES[status] ?? ''}`.trimEnd();

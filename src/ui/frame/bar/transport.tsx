@@ -2,7 +2,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { CommandButton } from '../../commands/command-button.tsx';
 import { CommandMenu } from '../../commands/command-menu.tsx';
 import type { Command } from '../../commands/registry.ts';
-import { duration, instant } from '../../selectors/time-text.ts';
+import { duration, instant } from '../../../observe/selectors/time-text.ts';
 import { useRun, useRunState, useTrace } from '../../session/use-run.ts';
 import { isPast } from '../../stores/trace-store.ts';
 import { useTick } from '../../session/use-world.ts';

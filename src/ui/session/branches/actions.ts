@@ -2,10 +2,10 @@
 import { Dashboard, Door, parseDoorInput } from '../../../api/protocols/door.ts';
 import { Internet, parseVisitorsInput } from '../../../api/visitors.ts';
 import { parseInput } from '../../../cli/terminal/messages.ts';
-import { actionsOf, type UserAction } from '../../../cluster/proof/actions.ts';
+import { actionsOf, type UserAction } from '../../../proof/actions.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { Input, InputAction } from '../../../sim/session.ts';
-import { shownNames } from '../../stores/shown-names.ts';
+import { shownNames } from '../../../observe/model/shown-names.ts';
 import { TERMINAL } from '../../stores/trace-store.ts';
 import type { Run } from '../run.ts';
 

@@ -1,8 +1,8 @@
 import { parseInput } from '../../../cli/terminal/messages.ts';
-import { judgeReplay } from '../../../cluster/story/compare.ts';
+import { judgeReplay } from '../../../observe/story/compare.ts';
 import { LOOKAHEAD, type Micros } from '../../../sim/env.ts';
 import type { Session } from '../../../sim/session.ts';
-import { instant } from '../../selectors/time-text.ts';
+import { instant } from '../../../observe/selectors/time-text.ts';
 import { TERMINAL } from '../../stores/trace-store.ts';
 import { shown } from '../boot.ts';
 import type { HubRun, Listener } from '../hub.ts';

@@ -1,4 +1,4 @@
-import { withBranches } from '../../../cluster/stored-branches.ts';
+import { withBranches } from '../../../recording/stored-branches.ts';
 import { must } from '../../../lib/assert.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { BranchId, BranchLabel, Recording, Speed } from '../../../sim/session.ts';

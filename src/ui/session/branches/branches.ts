@@ -1,11 +1,11 @@
 import { createStore } from 'zustand';
-import { positionOf, type Named, type UserAction } from '../../../cluster/proof/actions.ts';
-import * as stored from '../../../cluster/stored-branches.ts';
+import { positionOf, type Named, type UserAction } from '../../../proof/actions.ts';
+import * as stored from '../../../recording/stored-branches.ts';
 import { parseTopology } from '../../../cluster/topology.ts';
 import { must } from '../../../lib/assert.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { BranchId, InputAction } from '../../../sim/session.ts';
-import { instant } from '../../selectors/time-text.ts';
+import { instant } from '../../../observe/selectors/time-text.ts';
 import { isPast } from '../../stores/trace-store.ts';
 import { REPLAYING, tell } from '../messages.ts';
 import type { Page } from '../page.ts';

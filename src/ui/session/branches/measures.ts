@@ -2,7 +2,7 @@
 import { isAnswered } from '../../../api/visitors.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { Input } from '../../../sim/session.ts';
-import { WRITE_BUCKET, type History } from '../../stores/history.ts';
+import { WRITE_BUCKET, type History } from '../../../observe/model/history.ts';
 import type { PhaseLane, PhaseSample } from '../../stores/phase-lane.ts';
 
 export interface Span {

@@ -1,4 +1,4 @@
-import { inputsWithout } from '../../../cluster/proof/actions.ts';
+import { inputsWithout } from '../../../proof/actions.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { BranchId, Input, Recording } from '../../../sim/session.ts';
 

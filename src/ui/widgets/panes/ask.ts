@@ -1,7 +1,8 @@
 import { openPanel } from './frame-store.ts';
 import type { Run } from '../../session/run.ts';
 import { useGuide } from '../../stores/guide.ts';
-import { sameTarget, targetId, type Target } from '../../stores/view-store.ts';
+import type { Target } from '../../../observe/model/target.ts';
+import { sameTarget, targetId } from '../../stores/view-store.ts';
 
 /** Opens the Why tab of a target. Without a name, it answers the most likely question. */
 export function ask({ view }: Run, target: Target, name = ''): void {

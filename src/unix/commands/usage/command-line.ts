@@ -1,7 +1,7 @@
 // Tells a subcommand or option that Kubarium lacks from one that does not exist.
 import { programScope, scopeOf, type RealOption, type Scope } from './scope.ts';
 
-export type Verdict =
+export type UsageCheck =
   | { readonly kind: 'runs'; readonly args: readonly string[]; readonly ignored: readonly string[] }
   | { readonly kind: 'missing'; readonly feature: string }
   | { readonly kind: 'mistake'; readonly text: string; readonly code: number };
@@ -15,7 +15,7 @@ interface Given {
   readonly real: RealOption | undefined;
 }
 
-export function readCommandLine(program: string, words: readonly string[]): Verdict {
+export function readCommandLine(program: string, words: readonly string[]): UsageCheck {
   let scope = programScope(program);
   const args: (readonly string[])[] = [];
   const ignored = new Set<string>();

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { runScript } from '../../shell/run-script.testing.ts';
-import { readCommandLine, type Verdict } from './command-line.ts';
+import { readCommandLine, type UsageCheck } from './command-line.ts';
 import { scopeOf, wordsIn, type Scope } from './scope.ts';
 import { TOOLS } from './tools.ts';
 import { UTILITIES } from './utilities.ts';
 
-function read(line: string): Verdict {
+function read(line: string): UsageCheck {
   const [program = '', ...words] = line.split(' ');
   return readCommandLine(program, words);
 }

@@ -10,10 +10,14 @@ import type {
 import { sortedKeys } from '../../../../lib/order.ts';
 import { externalValue, objectValue, podValues } from './adapter-client.ts';
 import { dividedProposal, MetricError, proposal, sharedProposal, type Calculation } from './calculator.ts';
-import { milliText, type Answer, type Failure, type Target } from './answer.ts';
+import { milliText, type MetricProposal, type Failure, type Target } from './answer.ts';
 
 /** Another program, an adapter, knows these metrics. */
-export async function adapterAnswer(metric: MetricSpec, namespace: string, target: Target): Promise<Answer | Failure> {
+export async function adapterAnswer(
+  metric: MetricSpec,
+  namespace: string,
+  target: Target,
+): Promise<MetricProposal | Failure> {
   const { pods, object, external } = metric;
   if (pods !== undefined) return ofPods(pods, namespace, target);
   if (object !== undefined) return ofObject(object, namespace, target);
@@ -26,7 +30,7 @@ async function ofPods(
   source: NonNullable<MetricSpec['pods']>,
   namespace: string,
   target: Target,
-): Promise<Answer | Failure> {
+): Promise<MetricProposal | Failure> {
   const { metric } = source;
   const { client, pods, selector, current, now, settings } = target;
   try {
@@ -46,7 +50,7 @@ async function ofObject(
   source: NonNullable<MetricSpec['object']>,
   namespace: string,
   target: Target,
-): Promise<Answer | Failure> {
+): Promise<MetricProposal | Failure> {
   const { metric, describedObject } = source;
   const { kind, name } = describedObject;
   try {
@@ -73,7 +77,7 @@ async function ofExternal(
   source: NonNullable<MetricSpec['external']>,
   namespace: string,
   target: Target,
-): Promise<Answer | Failure> {
+): Promise<MetricProposal | Failure> {
   const { metric } = source;
   try {
     const found = shared(await externalValue(target.client, namespace, metric), source.target, target);

@@ -22,7 +22,7 @@ export interface Failure {
   readonly error: string;
 }
 
-export interface Answer extends Calculation {
+export interface MetricProposal extends Calculation {
   readonly metric: string;
   readonly status: MetricStatus;
 }

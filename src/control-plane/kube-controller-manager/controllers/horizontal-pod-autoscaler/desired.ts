@@ -2,7 +2,7 @@
 import { quantityMilliValue } from '../../../../api/quantity.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget } from '../../../../api/types.gen.ts';
 import { adapterAnswer } from './adapter-metrics.ts';
-import { milliText, type Answer, type Failure, type Target } from './answer.ts';
+import { milliText, type MetricProposal, type Failure, type Target } from './answer.ts';
 import { MetricError, proposal, type Calculation } from './calculator.ts';
 import { usagesOf } from './metrics.ts';
 
@@ -18,7 +18,7 @@ export async function desiredReplicas(autoscaler: HorizontalPodAutoscaler, targe
   const { spec, metadata } = autoscaler;
   const statuses: MetricStatus[] = [];
   const failures: Failure[] = [];
-  let best: Answer | undefined;
+  let best: MetricProposal | undefined;
   for (const metric of spec.metrics ?? []) {
     const answer = await answerOf(metric, metadata.namespace ?? '', target);
     if ('reason' in answer) {
@@ -38,7 +38,7 @@ export async function desiredReplicas(autoscaler: HorizontalPodAutoscaler, targe
   };
 }
 
-async function answerOf(metric: MetricSpec, namespace: string, target: Target): Promise<Answer | Failure> {
+async function answerOf(metric: MetricSpec, namespace: string, target: Target): Promise<MetricProposal | Failure> {
   const { resource, containerResource } = metric;
   const source = metric.type === 'ContainerResource' ? containerResource : resource;
   if (source === undefined || !metric.type.endsWith('Resource')) return adapterAnswer(metric, namespace, target);

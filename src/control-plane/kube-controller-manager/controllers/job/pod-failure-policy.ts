@@ -1,7 +1,7 @@
 // Models pkg/controller/job/pod_failure_policy.go.
 import type { ContainerStatus, Job, Pod, PodFailurePolicyRule } from '../../../../api/types.gen.ts';
 
-export interface Verdict {
+export interface FailureMatch {
   /** The failure counts towards the back-off limit. */
   readonly counts: boolean;
   readonly action?: string;
@@ -10,7 +10,7 @@ export interface Verdict {
 }
 
 /** Applies the first rule that matches a failed pod. */
-export function judgeFailure(job: Job, pod: Pod): Verdict {
+export function judgeFailure(job: Job, pod: Pod): FailureMatch {
   for (const [place, rule] of (job.spec.podFailurePolicy?.rules ?? []).entries()) {
     const match = matchOf(rule, pod);
     if (match === undefined) continue;

@@ -1,5 +1,5 @@
 // The guest's only way out of QuickJS.
-import type { Answer, Encoding, FileCalls, SystemCalls } from '../protocol.ts';
+import type { CallReply, Encoding, FileCalls, SystemCalls } from '../protocol.ts';
 
 /** host/engine.ts defines these functions. */
 interface Native {
@@ -31,7 +31,7 @@ export function hostCalls<Calls extends object>(): Calls {
   const call =
     (name: string) =>
     (...args: readonly unknown[]): unknown => {
-      const answer: Answer = parse(native.call(stringify([name, ...args])));
+      const answer: CallReply = parse(native.call(stringify([name, ...args])));
       if ('error' in answer) throw Object.assign(new Error(answer.error), answer.fields);
       return answer.value;
     };

@@ -1,4 +1,4 @@
-import type { Answer } from '../protocol.ts';
+import type { CallReply } from '../protocol.ts';
 import { cryptoCalls } from './crypto.ts';
 import { fileCalls } from './files.ts';
 import { httpClientCalls } from './http-requests.ts';
@@ -22,7 +22,7 @@ const FAMILIES: readonly ((process: NodeProcess) => object)[] = [
 /** Returns the function that answers the calls of one process. Requests and answers are JSON. */
 export function callsOf(process: NodeProcess): (request: string) => string {
   const calls = new Map<unknown, unknown>(FAMILIES.flatMap((family) => Object.entries(family(process))));
-  const answer = (request: string): Answer => {
+  const answer = (request: string): CallReply => {
     try {
       const [name, ...args]: readonly unknown[] = JSON.parse(request);
       const call = calls.get(name);

@@ -1,0 +1,125 @@
+import type { WebSocket } from 'ws';
+import {
+  isAnswer,
+  parseClock,
+  parseObject,
+  parseQuestion,
+  type Invitation,
+  type ToStudent,
+  type ToTeacher,
+} from '../protocol.ts';
+import { isObject } from '../../lib/json.ts';
+import { Ballot } from './ballot.ts';
+import { HeldRun } from './held-run.ts';
+import { Students, type Lecture } from './students.ts';
+
+/** Milliseconds between two updates of the teacher's figures, and of students whose network was full. */
+const UPDATE_INTERVAL = 100;
+const MAX_LOOK_LENGTH = 8 * 1024;
+
+const lookText = (look: unknown): string =>
+  JSON.stringify({ t: 'look', look: isObject(look) ? look : undefined } satisfies ToStudent);
+
+/** Passes the teacher's run and questions on to the students. It keeps both, so the class outlasts the teacher's page. */
+export class Relay {
+  readonly students: Students;
+  readonly invitation: Invitation;
+  readonly #lecture: Lecture = { run: undefined, ballot: undefined, look: lookText(undefined), hasTeacher: false };
+  readonly #timer = setInterval(() => this.#update(), UPDATE_INTERVAL).unref();
+  #teacher: WebSocket | undefined;
+  /** The teacher's steps continue the held run. After a refused message, they would leave a gap. */
+  #takesSteps = false;
+  #runs = 0;
+  #polls = 0;
+  #told = '';
+
+  /** `address`: the class's page. */
+  constructor(address: string) {
+    this.students = new Students(this.#lecture);
+    const { code, key } = this.students.admission;
+    this.invitation = { address, code, link: `${address}/#key=${key}` };
+  }
+
+  /** A page of the teacher. The caller has checked its secret. */
+  addTeacher(socket: WebSocket): void {
+    socket.on('error', () => socket.terminate());
+    socket.on('close', () => {
+      if (socket === this.#teacher) this.#setTeacher(undefined);
+    });
+    socket.on('message', (data) => {
+      const message = parseObject(String(data)) ?? {};
+      try {
+        if (message['t'] === 'lead') this.#setTeacher(socket);
+        else if (socket === this.#teacher) this.#obey(message);
+      } catch (error) {
+        tell(socket, { t: 'problem', text: error instanceof Error ? error.message : String(error) });
+      }
+      this.students.update();
+    });
+    tell(socket, { t: 'class', invitation: this.invitation, isLed: this.#teacher !== undefined });
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+  }
+
+  #setTeacher(socket: WebSocket | undefined): void {
+    if (this.#teacher !== undefined && this.#teacher !== socket) tell(this.#teacher, { t: 'replaced' });
+    this.#teacher = socket;
+    this.#lecture.hasTeacher = socket !== undefined;
+    this.#takesSteps = false;
+    this.#told = '';
+    if (socket !== undefined) tell(socket, { t: 'leading', held: this.#lecture.run?.state() });
+  }
+
+  #obey({ t, recording, inputs, clock, look, question, fact }: Readonly<Record<string, unknown>>): void {
+    const lecture = this.#lecture;
+    switch (t) {
+      case 'run':
+        this.#takesSteps = false;
+        lecture.run = new HeldRun(++this.#runs, recording, performance.now());
+        this.#takesSteps = true;
+        return;
+      case 'step':
+        if (!this.#takesSteps) return;
+        this.#takesSteps = false;
+        lecture.run?.extend(inputs, valid(parseClock(clock), 'The time of the run is invalid.'), performance.now());
+        this.#takesSteps = true;
+        return;
+      case 'look':
+        lecture.look = lookText(lookText(look).length > MAX_LOOK_LENGTH ? undefined : look);
+        return;
+      case 'ask':
+        lecture.ballot =
+          question === undefined
+            ? undefined
+            : new Ballot(++this.#polls, valid(parseQuestion(question), 'The question is too long for a class.'));
+        return;
+      case 'reveal':
+        return lecture.ballot?.reveal(isAnswer(fact) ? fact : undefined);
+      case 'lower-hands':
+        return this.students.lowerHands();
+      default:
+        throw new Error('The server does not know this message. Reload the page.');
+    }
+  }
+
+  #update(): void {
+    this.students.update();
+    const teacher = this.#teacher;
+    if (teacher === undefined || teacher.bufferedAmount > 0) return;
+    const state: ToTeacher = { t: 'state', roster: this.students.roster(), poll: this.#lecture.ballot?.poll };
+    const text = JSON.stringify(state);
+    if (text !== this.#told) teacher.send(text);
+    this.#told = text;
+  }
+}
+
+function valid<T>(value: T | undefined, problem: string): T {
+  if (value === undefined) throw new Error(problem);
+  return value;
+}
+
+function tell(socket: WebSocket, message: ToTeacher): void {
+  if (socket.readyState === socket.OPEN) socket.send(JSON.stringify(message));
+}

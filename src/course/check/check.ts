@@ -1,0 +1,238 @@
+// Plays a lesson as a learner would, and reports where it does not keep its word. It runs in Node and in a worker.
+import { createGuard } from '../../observe/guard.ts';
+import { InvariantChecks } from '../../observe/invariants/index.ts';
+import { spanText, textOf } from '../../observe/queries/value.ts';
+import { goalsOf } from '../goals.ts';
+import type { Expression, Goal, Lesson, Mistake, Otherwise, Part, Script, Step } from '../lesson.ts';
+import { parseLesson } from '../parse.ts';
+import type { CheckOptions, Report } from '../report.ts';
+import { runScript, ScriptError } from '../script.ts';
+import { allowanceOf } from '../step-watch.ts';
+import { neededClaim } from '../verdict.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
+import { checkPrediction } from './check-predictions.ts';
+import { Explainer } from './explainer.ts';
+import { LessonRun, withChoices, type Mark } from './lesson-run.ts';
+import { neededSuspects } from './needed.ts';
+import { narrate, stateOf } from './narrate.ts';
+
+/** The time that the learner reads before each action, for one seed after another. */
+const READING: readonly Micros[] = [20 * SECOND, 61 * SECOND, SECOND];
+/** A cheat gets at least this long to show its effect. */
+const MIN_CHEAT = 30 * SECOND;
+export const MAX_SEEDS = 20;
+
+export interface Options extends CheckOptions {
+  /** Hears the commands with their output, the notices, and the texts with their values. */
+  readonly listener?: (text: string) => void;
+}
+
+export async function checkLesson(
+  text: string,
+  { seeds = 1, listener }: Options = {},
+  onProgress?: (doing: string) => void,
+): Promise<Report> {
+  const { lesson, mistakes: unread } = parseLesson(text);
+  if (lesson === undefined) return { mistakes: unread, measured: [] };
+  const mistakes: Mistake[] = [];
+  const measured: string[] = [];
+  for (let i = 0; i < Math.min(seeds, MAX_SEEDS) && mistakes.length === 0; i++) {
+    const seed = lesson.seed + i;
+    const check = new Check(await withChoices(lesson), text, seed, READING[i % READING.length] ?? 0, listener);
+    await check.play((doing) => onProgress?.(`Seed ${seed}: ${doing}`));
+    measured.push(...check.measured.map((line) => `seed ${seed}: ${line}`));
+    mistakes.push(
+      ...check.mistakes.map((one) => (i === 0 ? one : { ...one, message: `seed ${seed}: ${one.message}` })),
+    );
+  }
+  return { mistakes, measured };
+}
+
+/** One lesson with one seed. A ScriptError ends it. */
+class Check {
+  readonly mistakes: Mistake[] = [];
+  readonly measured: string[] = [];
+  readonly #lesson: Lesson;
+  readonly #lines: readonly string[];
+  readonly #seed: number;
+  readonly #reading: Micros;
+  readonly #listener: Options['listener'];
+  readonly #guard = createGuard((text, error) => this.#fail(1, `${text} ${String(error)}`));
+  readonly #invariants = new InvariantChecks(this.#guard);
+  readonly #explainer: Explainer | undefined;
+  readonly #run: LessonRun;
+  readonly #told = new Set<string>();
+
+  constructor(lesson: Lesson, text: string, seed: number, reading: Micros, listener: Options['listener']) {
+    this.#lines = text.split('\n');
+    [this.#lesson, this.#seed, this.#reading, this.#listener] = [lesson, seed, reading, listener];
+    const parts = lesson.steps.flatMap(({ intro, task, reveal }) => [...intro, ...task, ...reveal]);
+    this.#explainer = parts.some(({ kind }) => kind === 'why') ? new Explainer() : undefined;
+    const see = (event: TraceEvent): void => {
+      this.#guard('The list of checks', () => this.#invariants.seeOne(event));
+      this.#guard('The history', () => this.#explainer?.see(event));
+      this.#narrate(this.#run, event);
+    };
+    this.#run = new LessonRun(lesson, seed, see, undefined, this.#guard);
+  }
+
+  async play(onProgress: (doing: string) => void): Promise<void> {
+    try {
+      onProgress('the set-up');
+      await this.#run.prepare();
+      this.measured.push(`the set-up ends after ${spanText(this.#run.now())}`);
+      await this.#prove();
+      this.#checkInvariants(1);
+      for (const [index, step] of this.#lesson.steps.entries()) {
+        onProgress(`step ${index + 1} of ${this.#lesson.steps.length}`);
+        await this.#step(step, index);
+      }
+    } catch (error) {
+      if (!(error instanceof ScriptError)) throw error;
+      this.#fail(error.line, error.message);
+    }
+    this.#checkErrors(this.#run);
+    const { values } = this.#run.judge;
+    this.measured.push(...[...values].map(([name, value]) => `${name} = ${textOf(value).slice(0, 200)}`));
+  }
+
+  #fail(line: number, message: string): void {
+    this.mistakes.push({ line, message });
+  }
+
+  #narrate(run: LessonRun | undefined, event: TraceEvent): void {
+    if (this.#listener !== undefined && run !== undefined) narrate(run.judge.facts, event, this.#listener);
+  }
+
+  async #prove(): Promise<void> {
+    const { judge } = this.#run;
+    for (const prediction of this.#lesson.steps.flatMap(({ predictions }) => predictions)) {
+      const claim = neededClaim(prediction);
+      if (claim !== undefined && !judge.holds(claim, 0))
+        throw new ScriptError(prediction.line, `"${claim}" is false at the end of the set-up`);
+    }
+    const found = await neededSuspects(this.#lesson, this.#seed);
+    for (const [name, needed] of Object.entries(found)) judge.provide(name, needed);
+  }
+
+  async #step(step: Step, index: number): Promise<void> {
+    const run = this.#run;
+    const { goal, solution, otherwise } = step;
+    this.#listener?.(`== step ${index + 1} ${step.title}`);
+    this.#checkParts([...step.intro, ...step.task], 0);
+    if (goal === undefined) return;
+    if (solution.length > 0) await this.#read(goal, index);
+    for (const { mark, words, note } of goalsOf(run.judge)) this.#listener?.(`goal (${mark}): ${words} ${note}`);
+    const mark = run.mark();
+    await this.#solve(run, solution, goal, index);
+    const { results } = run.judge;
+    const result = results[index];
+    if (result === undefined) return;
+    this.measured.push(`step ${index + 1} ends ${spanText((result.doneAt ?? 0) - result.origin)} after its origin`);
+    for (const one of step.predictions) this.mistakes.push(...checkPrediction(run.judge, step, one, result));
+    this.#checkExpects(step.expects, result.origin);
+    this.#checkParts(step.reveal, mark.at);
+    this.#checkInvariants(goal.line);
+    for (const cheat of step.cheats) await this.#cheat(cheat, goal, index, mark);
+    if (otherwise !== undefined) await this.#otherwise(otherwise, goal, index, mark);
+  }
+
+  /** The learner reads while the cluster runs. */
+  async #read(goal: Goal, index: number): Promise<void> {
+    await this.#run.runTo(this.#run.now() + this.#reading);
+    const { actedAt, doneAt } = this.#run.judge.results[index] ?? {};
+    if (actedAt !== undefined)
+      throw new ScriptError(goal.acted?.line ?? goal.line, '"acted" is true before the learner acts');
+    if (doneAt !== undefined) throw new ScriptError(goal.line, '"until" is true before the learner acts');
+  }
+
+  async #solve(run: LessonRun, script: Script, goal: Goal, index: number): Promise<void> {
+    await runScript(script, run.judge, run);
+    // The learner's action may show a moment after the last command.
+    const isDone = await run.finishStep(index, run.now() + allowanceOf(goal) + 2 * SECOND);
+    const result = run.judge.results[index];
+    if (isDone && result?.isLate === false) return;
+    if (isDone) throw new ScriptError(goal.line, `the goal takes longer than ${spanText(allowanceOf(goal))}`);
+    const { line = goal.line, text = '' } = run.judge.awaited ?? {};
+    const state = stateOf(run.judge, text, result?.origin ?? 0);
+    const where = run === this.#run ? '' : ' in the branch';
+    throw new ScriptError(line, `"${run.judge.command(text)}" did not come true in time${where}${state}`);
+  }
+
+  async #branch(mark: Mark, title: string): Promise<LessonRun> {
+    let run: LessonRun | undefined = undefined;
+    this.#listener?.(`-- ${title}`);
+    run = await this.#run.branch(mark, (event) => this.#narrate(run, event));
+    return run;
+  }
+
+  async #cheat(script: Script, goal: Goal, index: number, mark: Mark): Promise<void> {
+    const line = script[0]?.line ?? goal.line;
+    const run = await this.#branch(mark, `the cheat in line ${line}`);
+    await runScript(script, run.judge, run);
+    const isDone = await run.finishStep(index, run.now() + Math.max(MIN_CHEAT, allowanceOf(goal)));
+    this.#checkErrors(run);
+    if (isDone) return this.#fail(line, 'this cheat reaches the goal. Add a "require" to "until"');
+    this.measured.push(
+      `the cheat in line ${line} fails: ${run.judge.results[index]?.blocked ?? (goalsOf(run.judge).find(({ note }) => note)?.note || 'no message')}`,
+    );
+  }
+
+  async #otherwise(
+    { label, script, reveal, expects }: Otherwise,
+    goal: Goal,
+    index: number,
+    mark: Mark,
+  ): Promise<void> {
+    const run = await this.#branch(mark, label);
+    await this.#solve(run, script, goal, index);
+    this.#checkExpects(expects, run.judge.results[index]?.origin ?? 0, run);
+    for (const part of reveal)
+      if (part.kind === 'text') this.#listener?.(this.#run.judge.fill(part.markdown, run.judge));
+    for (const [name, value] of run.judge.values)
+      if (textOf(value) !== textOf(this.#run.judge.values.get(name) ?? ''))
+        this.measured.push(`other.${name} = ${textOf(value)}`);
+  }
+
+  #checkExpects(expects: readonly Expression[], since: Micros, branch?: LessonRun): void {
+    const { judge } = this.#run;
+    for (const { line, text } of expects)
+      if (!judge.holds(text, since, branch?.judge))
+        this.#fail(line, `"${text}" is false at the goal${stateOf(judge, text, since, branch?.judge)}`);
+  }
+
+  /** `actedAt`: the time of the solution's first command. */
+  #checkParts(parts: readonly Part[], actedAt: Micros): void {
+    const { judge, cluster } = this.#run;
+    for (const part of parts) {
+      if (part.kind === 'text') this.#listener?.(judge.fill(part.markdown));
+      if (part.kind === 'show') {
+        const believer = part.belief === 'on' || part.belief === 'off' ? undefined : part.belief;
+        for (const words of [part.select, believer])
+          if (words !== undefined && judge.target(words) === undefined)
+            this.#fail(part.line, `"${judge.command(words)}" names nothing on the map at this moment`);
+      }
+      if (part.kind !== 'why' || this.#explainer === undefined) continue;
+      const times = { epoch: cluster.kernel.world.epoch, startedAt: judge.results[0]?.since ?? 0, actedAt };
+      const { says, problem } = this.#explainer.check(judge.command(part.target), part.from, times);
+      if (problem === undefined) this.measured.push(`why ${part.target}: ${says}`);
+      else this.#fail(part.line, problem);
+    }
+  }
+
+  #checkErrors({ judge }: LessonRun): void {
+    for (const [text, message] of judge.errors) {
+      const line = this.#lines.findIndex((one) => one.includes(text)) + 1 || 1;
+      if (!this.#told.has(text)) this.#fail(line, `"${text}" fails with an error: ${message}`);
+      this.#told.add(text);
+    }
+  }
+
+  #checkInvariants(line: number): void {
+    for (const [name, { text }] of this.#invariants.broken) {
+      if (!this.#told.has(name)) this.#fail(line, `the invariant ${name} breaks: ${text}`);
+      this.#told.add(name);
+    }
+  }
+}

@@ -1,0 +1,29 @@
+import type { Why } from '../lesson.ts';
+import type { Micros } from '../../sim/env.ts';
+import { explainWords } from '../../explain/questions/index.ts';
+import { RunObserver } from '../../observe/model/observer.ts';
+
+interface Times {
+  readonly epoch: Micros;
+  /** The end of the set-up. */
+  readonly startedAt: Micros;
+  /** The first command of the step's solution. */
+  readonly actedAt: Micros;
+}
+
+/** Asks Why? about a run. */
+export class Explainer extends RunObserver {
+  /** `problem`: there is no answer, or its chain does not start where the lesson says. */
+  check(words: string, from: Why['from'], { epoch, startedAt, actedAt }: Times): { says: string; problem?: string } {
+    try {
+      const { says, origin } = explainWords({ world: this.world, history: this.history, epoch }, words);
+      const at = origin?.at ?? NaN;
+      if (from === 'any' || (from === 'do' ? at >= actedAt : at < startedAt))
+        return { says: origin === undefined ? says : `${says} (${origin.text})` };
+      const found = origin === undefined ? "nobody's action" : `"${origin.text}"`;
+      return { says, problem: `Why? starts at ${found} and not in "${from}". It says: ${says}` };
+    } catch (error) {
+      return { says: '', problem: `Why? has no answer: ${error instanceof Error ? error.message : ''}` };
+    }
+  }
+}

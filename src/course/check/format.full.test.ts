@@ -1,0 +1,42 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { Cluster, DEFAULT_EPOCH } from '../../cluster/cluster.ts';
+import { draftOf } from '../draft.ts';
+import { checkLesson } from './check.ts';
+
+it('plays every block of the format kubarium-lesson/1', async () => {
+  const text = readFileSync(new URL('../fixtures/kubarium-lesson-1.md', import.meta.url), 'utf8');
+  const { mistakes, measured } = await checkLesson(text);
+  expect(mistakes).toEqual([]);
+  for (const line of [
+    'order = kube-apiserver, etcd',
+    'culprit = kubectl create configmap first --from-file=note.txt',
+    'other.ready = 3',
+  ])
+    expect(measured).toContain(`seed 4: ${line}`);
+});
+
+it('plays the format kubarium-lesson/2, and notices when the marked option is false', async () => {
+  const text = readFileSync(new URL('../fixtures/kubarium-lesson-2.md', import.meta.url), 'utf8');
+  const { mistakes, measured } = await checkLesson(text.replace('- Nichts', '- [x] Nichts').replace('[x] Die', 'Die'));
+  expect(mistakes).toEqual([{ line: 24, message: 'the option of line 28 is true, and the marked one is not' }]);
+  expect(measured).toContain('seed 1: art = `kind`');
+  expect(measured).toContainEqual(expect.stringMatching(/the cheat .* fails: Er ist falsch\.$/));
+});
+
+it("plays the draft of a teacher's run from the state of that run", async () => {
+  const topology = { controlPlanes: 1, workers: 1, secret: 'ab'.repeat(32) };
+  const cluster = new Cluster({ topology, seed: 3 });
+  await cluster.boot();
+  await cluster.type('kubectl create deployment web --image=nginx');
+  await cluster.type('sleep 10');
+  const pod = (await cluster.type('kubectl get pods -o name')).trim();
+  await cluster.type('fault power-off worker-1');
+  await cluster.type('sleep 1');
+  const [inputs, choices] = [cluster.kernel.inputs, cluster.kernel.choices.all()];
+  const recording = { seed: 3, epoch: DEFAULT_EPOCH, topology, inputs, choices, until: cluster.now, hash: '' };
+  const claims = `\`\`\`expect\n${pod} --on worker-1\ncount injected = 0 and machines-off = worker-1\n\`\`\``;
+  const text = draftOf({ format: 'kubarium/2', ...recording }).replace('Explain what happened.', claims);
+  expect(text).toContain(claims);
+  expect((await checkLesson(text)).mistakes).toEqual([]);
+});

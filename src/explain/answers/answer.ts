@@ -1,0 +1,27 @@
+import type { Micros } from '../../sim/env.ts';
+import type { Missing } from './duties.ts';
+
+/** The reason for the present state of something. It stands above the chain of causes. */
+export interface Answer {
+  /** Bad states are coloured. */
+  readonly bad: boolean;
+  readonly says: string;
+  readonly details?: readonly string[];
+  /** The last lines that a container printed. */
+  readonly log?: readonly string[];
+  readonly next?: Coming;
+  /** Work that is due and not done, with the first thing that prevents it. */
+  readonly missing?: readonly Missing[];
+  /** An image that the simulated registry lacks. A stand-in can take its place. */
+  readonly image?: string | undefined;
+}
+
+export const MAYBE_REAL = 'Kubarium cannot know if a real registry has this image.';
+
+/** Something that happens at a known time unless the state changes. */
+export interface Coming {
+  readonly text: string;
+  readonly at: Micros;
+  /** The time since which it is awaited. */
+  readonly since: Micros;
+}

@@ -1,0 +1,37 @@
+import { readAs } from '../../observe/model/parse.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
+import { listed } from '../../observe/selectors/words.ts';
+import type { Answer } from './answer.ts';
+import { claimsOf, namesOf, podsIn } from './users.ts';
+import { newestEvent } from './warnings.ts';
+
+const FAILURES = ['ProvisioningFailed', 'FailedBinding', 'VolumeMismatch'];
+
+/** The volume of a PersistentVolumeClaim, or the reason why it has none. */
+export function answerOfClaim(world: World, stored: StoredObject): Answer {
+  const claim = readAs('persistentvolumeclaims', stored);
+  const { metadata, spec, status } = claim;
+  const pods = podsIn(world, metadata?.namespace ?? '').filter((pod) => claimsOf(pod).includes(metadata?.name ?? ''));
+  const users = listed(namesOf(pods));
+  if (metadata?.deletionTimestamp !== undefined && pods.length > 0)
+    return { bad: true, says: `It is being deleted, but it stays as long as a pod uses it: ${users}.` };
+  const volume = spec?.volumeName ?? '';
+  if (status?.phase === 'Lost') return { bad: true, says: `It has lost its volume ${volume}.` };
+  if (status?.phase === 'Bound') {
+    const machine = world.disks.get(volume);
+    const size = status.capacity?.['storage'] ?? '';
+    const used = pods.length === 0 ? 'no pod uses it' : `${users} ${pods.length === 1 ? 'uses' : 'use'} it`;
+    const attached = machine === undefined ? '' : ` Its disk is attached to ${machine}.`;
+    return {
+      bad: false,
+      says: `It is bound to a volume of ${size}, and ${used}.`,
+      details: [`The volume is ${volume}.${attached}`],
+    };
+  }
+  const failure = newestEvent(world, claim, FAILURES);
+  if (failure !== undefined) return { bad: true, says: 'It has no volume.', details: [failure] };
+  if (pods.length === 0 && newestEvent(world, claim, ['WaitForFirstConsumer']) !== undefined)
+    return { bad: false, says: 'It has no volume yet: its StorageClass waits until a pod uses the claim.' };
+  const news = newestEvent(world, claim, ['WaitForPodScheduled', 'ExternalProvisioning', 'Provisioning']);
+  return { bad: false, says: 'It waits for a volume.', details: news === undefined ? [] : [news] };
+}

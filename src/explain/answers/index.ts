@@ -1,0 +1,133 @@
+import type { Micros } from '../../sim/env.ts';
+import type { History } from '../../observe/model/history.ts';
+import { isCustomKey, partsOfKey } from '../../observe/model/parse.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
+import { sentence } from '../../observe/selectors/words.ts';
+import { cutsIn, faultsOnLink } from '../../observe/selectors/links.ts';
+import { WAITING_PODS, type Subject } from '../subject.ts';
+import type { Answer } from './answer.ts';
+import { answerOfAutoscaler } from './autoscaler.ts';
+import { answerOfBudget } from './budget.ts';
+import { answerOfClaim } from './claim.ts';
+import { answerOfComponent } from './component.ts';
+import { answerOfConfiguration } from './configuration.ts';
+import { answerOfCustomResource, answerOfDefinition } from './custom-resource.ts';
+import { answerOfAbsent } from './deletion.ts';
+import { withDeadEndpoint } from './endpoint.ts';
+import { answerOfGatewayApi } from './gateway.ts';
+import { answerOfIngress } from './ingress.ts';
+import { answerOfCronJob, answerOfJob } from './job.ts';
+import { answerOfNode } from './node.ts';
+import { answerOfPod } from './pod.ts';
+import { answerOfPolicy } from './policy.ts';
+import { answerOfService } from './service.ts';
+import { answerOfWaitingPods } from './waiting.ts';
+import { answerOfWorkload } from './workload.ts';
+
+/** The answer to "Why is it in this state?", from the present state alone. `epoch`: the wall clock at the start of the run. */
+export function answerOf(world: World, history: History, subject: Subject, epoch: Micros): Answer | undefined {
+  const { target, stored } = subject;
+  switch (target.kind) {
+    case 'pod':
+      return stored === undefined
+        ? answerOfAbsent(world, history, subject)
+        : withDeadEndpoint(world, stored, answerOfPod(world, history, stored, epoch));
+    case 'machine':
+      return (
+        answerOfChange(world, target.host) ?? answerOfNode(world, target.host) ?? answerOfMachine(world, target.host)
+      );
+    case 'component':
+      return answerOfComponent(world, history, target.host, target.program);
+    case 'link':
+      return answerOfLink(world, target.a, target.b);
+    case 'request':
+    case 'command':
+    case 'run':
+      return undefined;
+    case 'object': {
+      if (target.key === WAITING_PODS) return answerOfWaitingPods(world, history);
+      if (stored === undefined) return answerOfAbsent(world, history, subject);
+      return answerOfObject(world, history, stored, epoch);
+    }
+  }
+}
+
+function answerOfObject(world: World, history: History, stored: StoredObject, epoch: Micros): Answer | undefined {
+  const { resource, name } = partsOfKey(stored.key);
+  switch (resource) {
+    case 'pods':
+      return withDeadEndpoint(world, stored, answerOfPod(world, history, stored, epoch));
+    case 'nodes':
+      return answerOfNode(world, name);
+    case 'services':
+      return answerOfService(world, history, stored, epoch);
+    case 'ingress':
+      return answerOfIngress(world, stored);
+    case 'jobs':
+      return answerOfJob(world, history, stored, epoch);
+    case 'cronjobs':
+      return answerOfCronJob(world, stored, epoch);
+    case 'horizontalpodautoscalers':
+      return answerOfAutoscaler(world, history, stored);
+    case 'poddisruptionbudgets':
+      return answerOfBudget(world, stored);
+    case 'networkpolicies':
+      return answerOfPolicy(world, stored);
+    case 'configmaps':
+      return answerOfConfiguration(world, stored, 'ConfigMap');
+    case 'secrets':
+      return answerOfConfiguration(world, stored, 'Secret');
+    case 'persistentvolumeclaims':
+      return answerOfClaim(world, stored);
+    case 'deployments':
+    case 'replicasets':
+    case 'statefulsets':
+    case 'daemonsets':
+    case 'controllers':
+      return answerOfWorkload(world, history, stored, epoch);
+    case 'customresourcedefinitions':
+      return answerOfDefinition(world, stored);
+    default:
+      if (!isCustomKey(stored.key)) return undefined;
+      return answerOfGatewayApi(world, stored.key) ?? answerOfCustomResource(world, stored);
+  }
+}
+
+/** The cloud needs time for its machines. */
+function answerOfChange({ changing }: World, host: string): Answer | undefined {
+  const state = changing.get(host);
+  if (state === undefined) return undefined;
+  const says =
+    state === 'starting'
+      ? 'The cloud starts this machine. Then its kubelet joins the cluster.'
+      : 'The cloud shuts this machine down. Its pods have up to 30 s to end.';
+  return { bad: false, says };
+}
+
+/** A machine that is no node of the cluster: the laptop, the load balancer, the registry. */
+function answerOfMachine(world: World, host: string): Answer | undefined {
+  const state = world.machines.get(host)?.state;
+  if (state === 'off') return { bad: true, says: 'It does nothing: it has no power.' };
+  return state === 'paused' ? { bad: true, says: 'It does nothing: it is paused.' } : undefined;
+}
+
+function answerOfLink(world: World, a: string, b: string): Answer {
+  const isCut = cutsIn(world, [...world.machines.keys()]).some(
+    (cut) => (cut.a === a && cut.b === b) || (cut.a === b && cut.b === a),
+  );
+  if (!isCut) {
+    const faults = faultsOnLink(world.faults.values(), a, b);
+    return faults.length === 0
+      ? { bad: false, says: 'It carries packets in both directions.' }
+      : {
+          bad: true,
+          says: 'It carries packets, but not as it should.',
+          details: faults.map(({ text }) => sentence(text)),
+        };
+  }
+  const off = [a, b].find((host) => world.machines.get(host)?.state === 'off');
+  return {
+    bad: true,
+    says: off === undefined ? 'Packets are lost here: you cut this link.' : `No packets pass: ${off} has no power.`,
+  };
+}

@@ -1,0 +1,106 @@
+import { formatSelector, includesLabels, setSelector } from '../../api/selector.ts';
+import type { Pod, Service } from '../../api/types.gen.ts';
+import type { History } from '../../observe/model/history.ts';
+import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
+import { counted, listed } from '../../observe/selectors/words.ts';
+import type { Answer } from './answer.ts';
+import { endpointsOf, silenceOf, whyStillListed, type ReadyEndpoint } from './endpoint.ts';
+import { podsIn } from './users.ts';
+import { reasonsOfPods } from './workload.ts';
+
+/** Where a request to a Service goes, and why it goes nowhere. */
+export function answerOfService(world: World, history: History, stored: StoredObject, epoch: number): Answer {
+  const service = readAs('services', stored);
+  const { spec, status, metadata } = service;
+  if (spec?.type === 'ExternalName') return { bad: false, says: `Its name is an alias of ${spec.externalName ?? ''}.` };
+  const pending = spec?.type === 'LoadBalancer' && (status?.loadBalancer?.ingress ?? []).length === 0;
+  const details = [...addressesOf(service), ...(pending ? [whyPending(world, spec.ports?.[0]?.nodePort)] : [])];
+  const selector = selectorText(service);
+  const ready = endpointsOfService(world, stored.key);
+  const chosen =
+    selector === '' ? 'It has no selector, so no controller chooses its endpoints.' : `Its selector is ${selector}.`;
+  if (ready.length > 0) {
+    const dead = deadAmong(world, ready);
+    const says = `Requests go to ${counted(ready.length, 'ready endpoint')}`;
+    if (dead === undefined) return { bad: false, says: `${says}.`, details: [chosen, ...details] };
+    return { bad: true, says: `${says}, but ${dead.says}`, details: [dead.why, chosen, ...details] };
+  }
+  const pods = podsIn(world, metadata?.namespace ?? '');
+  if (selector !== '' && !pods.some((pod) => includesLabels(spec?.selector ?? {}, pod.metadata?.labels)))
+    return {
+      bad: true,
+      says: `Requests fail: its selector ${selector} matches no pod.`,
+      details: [...otherValues(service, pods), ...details],
+    };
+  return {
+    bad: true,
+    says: 'Requests fail: it has no ready endpoint.',
+    details: [...reasonsOfPods(world, history, stored.key, epoch), chosen, ...details],
+  };
+}
+
+export function selectorText({ spec }: Partial<Service>): string {
+  return formatSelector(setSelector(spec?.selector ?? {}));
+}
+
+function addressesOf({ metadata, spec, status }: Partial<Service>): string[] {
+  const { clusterIP = '', ports = [] } = spec ?? {};
+  const name = `${metadata?.name ?? ''}.${metadata?.namespace ?? ''}`;
+  if (clusterIP === 'None') return [`It has no address of its own: the name ${name} gives the addresses of its pods.`];
+  const own = ports.map(({ port, targetPort = port }) => `${clusterIP}:${port} (port ${targetPort} of the pods)`);
+  const nodePorts = ports.flatMap(({ nodePort }) => (nodePort === undefined ? [] : [String(nodePort)]));
+  const outside = [
+    ...(status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname ?? ''),
+    ...(nodePorts.length === 0 ? [] : [`port ${listed(nodePorts)} of each node`]),
+  ];
+  return [
+    `Its address is ${listed(own)}, and its name is ${name}.`,
+    ...(outside.length === 0 ? [] : [`Visitors reach it at ${outside.join(' or at ')}.`]),
+  ];
+}
+
+/** The values that the pods have for the selector's labels. They show a typing mistake. */
+function otherValues({ spec }: Partial<Service>, pods: readonly Partial<Pod>[]): string[] {
+  const labels = Object.keys(spec?.selector ?? {}).flatMap((name) =>
+    pods.flatMap(({ metadata }) =>
+      metadata?.labels?.[name] === undefined ? [] : [`${name}=${metadata.labels[name]}`],
+    ),
+  );
+  return labels.length === 0 ? [] : [`The pods of its namespace have ${listed([...new Set(labels)])}.`];
+}
+
+function deadAmong(world: World, ready: readonly ReadyEndpoint[]): { says: string; why: string } | undefined {
+  const dead = ready.flatMap(({ targetRef, nodeName, service }) => {
+    const { uid, namespace = '', name = '' } = targetRef ?? {};
+    const silence = uid === undefined || nodeName === undefined ? undefined : silenceOf(world, uid, nodeName);
+    return silence === undefined ? [] : [{ silence, service, uid, name, key: `${PREFIX.pods}${namespace}/${name}` }];
+  });
+  const [first] = dead;
+  if (first === undefined) return undefined;
+  const stored = world.pods.get(first.key);
+  const pod = stored === undefined ? undefined : readAs('pods', stored);
+  const why = whyStillListed(world, pod?.metadata?.uid === first.uid ? pod : undefined, first.service);
+  return { says: `${dead.length} of them cannot answer.`, why: `${first.name}: ${first.silence}. ${why}` };
+}
+
+/** Without a cloud, nobody gives load balancers an address, as on bare metal. */
+export function whyPending(world: World, port = 0): string {
+  const hasCloud = [...world.processes.values()].some(({ program }) => program === 'cloud-controller-manager');
+  if (hasCloud) return 'It has no external address yet: the cloud must give it one.';
+  const way = port === 0 ? '' : ` People reach it through port ${port} of each node.`;
+  return `Its external address stays pending, because this cluster has no cloud.${way}`;
+}
+
+/** The ready endpoints of a Service that cannot answer. */
+export const deadEndpointsOf = (world: World, key: string) => deadAmong(world, endpointsOfService(world, key));
+
+/** Number of ready addresses in the slices of a Service. */
+export function readyEndpoints(world: World, key: string): number {
+  return endpointsOfService(world, key).length;
+}
+
+function endpointsOfService(world: World, key: string): ReadyEndpoint[] {
+  const { namespace = '', name } = partsOfKey(key);
+  return endpointsOf(world, namespace).filter(({ service }) => service === name);
+}

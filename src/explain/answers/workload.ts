@@ -1,0 +1,119 @@
+import { conditionOf, type Condition } from '../../api/conditions.ts';
+import type { History } from '../../observe/model/history.ts';
+import { objectOf, partsOfKey, readAs } from '../../observe/model/parse.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
+import { membersOf } from '../../observe/selectors/members.ts';
+import { counted } from '../../observe/selectors/words.ts';
+import type { Answer } from './answer.ts';
+import { missing } from './duties.ts';
+import { silenceOf } from './endpoint.ts';
+import { answerOfPod } from './pod.ts';
+
+interface Counted {
+  readonly metadata?: { readonly generation?: unknown };
+  readonly spec?: { readonly replicas?: number; readonly paused?: boolean };
+  readonly status?: {
+    readonly observedGeneration?: unknown;
+    readonly readyReplicas?: number;
+    readonly desiredNumberScheduled?: number;
+    readonly numberReady?: number;
+    readonly conditions?: readonly Condition[];
+  };
+}
+
+/** Why a Deployment, ReplicaSet, StatefulSet, DaemonSet or ReplicationController has the pods that it has. */
+export function answerOfWorkload(world: World, history: History, stored: StoredObject, epoch: number): Answer {
+  const { metadata, spec, status } = objectOf(stored) as Counted;
+  const late = missing(world, '', 'reconcile');
+  if (metadata?.generation !== status?.observedGeneration)
+    return { bad: late.length > 0, says: 'Its controller has not yet acted on the last change.', missing: late };
+  const perNode = partsOfKey(stored.key).resource === 'daemonsets';
+  const wanted = (perNode ? status?.desiredNumberScheduled : spec?.replicas) ?? 0;
+  const ready = (perNode ? status?.numberReady : status?.readyReplicas) ?? 0;
+  const surprise =
+    rolloutOf(world, history, stored, wanted, epoch) ??
+    (ready >= wanted ? deadPodsOf(world, stored.key, ready) : undefined);
+  if (surprise !== undefined) return { ...surprise, missing: late };
+  if (ready >= wanted)
+    return {
+      bad: false,
+      says: perNode
+        ? `Its pods are Ready on all ${wanted} nodes that fit.`
+        : wanted > 1
+          ? `All ${wanted} pods that it asks for are Ready.`
+          : wanted === 1
+            ? 'Its pod is Ready.'
+            : 'It asks for no pods.',
+    };
+  const refused = conditionOf(status?.conditions, 'ReplicaFailure') ?? conditionOf(status?.conditions, 'Progressing');
+  const details = reasonsOfPods(world, history, stored.key, epoch);
+  if (refused?.type === 'ReplicaFailure' || (details.length === 0 && refused?.status !== 'True'))
+    details.push(...(refused?.message === undefined ? [] : [refused.message]));
+  return {
+    bad: true,
+    says: `${ready} of ${wanted} pods are Ready.`,
+    details,
+    image: unknownImage(world, history, stored.key, epoch),
+    missing: late,
+  };
+}
+
+/** Old pods can keep a workload's numbers fine while its new pods fail. */
+function rolloutOf(
+  world: World,
+  history: History,
+  stored: StoredObject,
+  wanted: number,
+  epoch: number,
+): Answer | undefined {
+  if (partsOfKey(stored.key).resource === 'replicasets') return undefined;
+  const pods = membersOf(world, stored.key).filter(({ shape }) => shape !== 'done');
+  const old = pods.filter((pod) => pod.old).length;
+  if (old === 0) return undefined;
+  const { spec } = objectOf(stored) as Counted;
+  const ready = pods.filter((pod) => !pod.old && pod.shape === 'running').length;
+  const numbers = `${ready} of ${wanted} new pods ${ready === 1 ? 'is' : 'are'} Ready, and ${counted(old, 'old pod')} ${old === 1 ? 'remains' : 'remain'}`;
+  if (spec?.paused === true) return { bad: false, says: `Its rollout is paused: ${numbers}.` };
+  const details = reasonsOfPods(world, history, stored.key, epoch);
+  return {
+    bad: details.length > 0,
+    says: `Its rollout is not finished: ${numbers}.`,
+    details,
+    image: unknownImage(world, history, stored.key, epoch),
+  };
+}
+
+/** The API's numbers are old while a machine is silent. */
+function deadPodsOf(world: World, key: string, ready: number): Answer | undefined {
+  const silences = membersOf(world, key).flatMap((pod) => {
+    const stored = world.pods.get(pod.key);
+    const isReady =
+      stored !== undefined && conditionOf(readAs('pods', stored).status?.conditions, 'Ready')?.status === 'True';
+    const silence =
+      isReady && objectOf(stored).metadata?.deletionTimestamp === undefined
+        ? silenceOf(world, pod.uid, pod.node)
+        : undefined;
+    return silence === undefined ? [] : [`${pod.name}: ${silence}.`];
+  });
+  if (silences.length === 0) return undefined;
+  const says = `The API still counts ${counted(ready, 'Ready pod')}, but ${silences.length} of them cannot answer.`;
+  return { bad: true, says, details: silences.slice(0, MOST_REASONS) };
+}
+
+function unknownImage(world: World, history: History, key: string, epoch: number): string | undefined {
+  const stored = world.pods.get(membersOf(world, key).find(({ shape }) => shape === 'pull')?.key ?? '');
+  return stored && answerOfPod(world, history, stored, epoch).image;
+}
+
+const MOST_REASONS = 3;
+
+/** The bad states of the pods that belong to an object. */
+export function reasonsOfPods(world: World, history: History, key: string, epoch: number): string[] {
+  const reasons = membersOf(world, key).flatMap((pod) => {
+    const stored = world.pods.get(pod.key);
+    if (stored === undefined) return [];
+    const { bad, says } = answerOfPod(world, history, stored, epoch);
+    return bad ? [`${pod.name}: ${says}`] : [];
+  });
+  return [...new Set(reasons)].slice(0, MOST_REASONS);
+}

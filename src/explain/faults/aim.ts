@@ -1,0 +1,75 @@
+import { targetName, type Target } from '../../observe/model/target.ts';
+import type { World } from '../../observe/model/world.ts';
+import type { Micros } from '../../sim/env.ts';
+import { commandOn, parseFault, UsageError } from '../../sim/faults/index.ts';
+import type {
+  OfferedFault,
+  ParsedFault,
+  Scene,
+  SceneProcess,
+  Target as PhysicalTarget,
+} from '../../sim/faults/index.ts';
+
+/** The effect of a fault on a target: the command and its meaning, or the reason why it is impossible. */
+export type Aim =
+  | { readonly command: string; readonly meaning: ParsedFault; readonly scene: Scene }
+  | { readonly command?: undefined; readonly reason: string };
+
+export function aimAt(world: World, { described }: { readonly described: OfferedFault }, target: Target): Aim {
+  const physical = physicalTarget(world, target);
+  if (physical === undefined)
+    return { reason: `${described.label} needs something that runs: ${targetName(target)} does not.` };
+  return aimWith(world, (scene) => commandOn(described, physical, scene));
+}
+
+export function aimWith(world: World, commandIn: (scene: Scene) => string): Aim {
+  const scene = sceneOf(world);
+  try {
+    const command = commandIn(scene);
+    return { command, meaning: parseFault(command, scene), scene };
+  } catch (error) {
+    if (error instanceof UsageError) return { reason: error.message };
+    throw error;
+  }
+}
+
+/** Faults affect machines, processes and links. A component stands for its process, a pod for its first running container. */
+function physicalTarget(world: World, target: Target): PhysicalTarget | undefined {
+  switch (target.kind) {
+    case 'machine':
+    case 'link':
+      return target;
+    case 'component':
+      return { kind: 'process', host: target.host, name: target.program };
+    case 'pod': {
+      const containers = [...(world.sandboxes.get(target.uid)?.containers.values() ?? [])];
+      const running = containers.find((container) => container.state === 'running');
+      return running === undefined ? undefined : { kind: 'process', host: target.host, name: running.id };
+    }
+    default:
+      return undefined;
+  }
+}
+
+let known: { readonly world: World; readonly now: Micros; readonly scene: Scene } | undefined;
+
+/** The machines and living processes, as the page has recorded them. Many targets are tried against one scene. */
+function sceneOf(world: World): Scene {
+  if (known?.world !== world || known.now !== world.now) known = { world, now: world.now, scene: readScene(world) };
+  return known.scene;
+}
+
+function readScene(world: World): Scene {
+  const hosts = new Map(
+    [...world.machines.values()].map(({ name, state, zone }) => [
+      name,
+      { name, on: state !== 'off', paused: state === 'paused', zone, processes: new Map<string, SceneProcess>() },
+    ]),
+  );
+  for (const { id, host, program, state } of world.processes.values()) {
+    if (state === 'exited') continue;
+    const name = id.slice(host.length + 1);
+    hosts.get(host)?.processes.set(name, { id, name, program, paused: state === 'paused' });
+  }
+  return { hosts };
+}

@@ -1,0 +1,26 @@
+import type { Micros } from '../../sim/env.ts';
+import type { History } from '../../observe/model/history.ts';
+import type { World } from '../../observe/model/world.ts';
+import { sentence } from '../../observe/selectors/words.ts';
+
+const NAMED = 2;
+
+/** The results of an instant's faults and heals. Empty: there are none. */
+export function newsAt(history: History, world: World, at: Micros): string {
+  const healed = history.faults.items.flatMap((span) => (span.until === at && span.healed ? [span.healed] : []));
+  const begun = history.faults.items.filter((span) => span.at === at && span.healed === undefined);
+  if (begun.length > 0) return begun.map(({ text }) => sentence(text)).join('. ');
+  if (healed.length === 0) return '';
+  const done = healed.length > NAMED ? `${healed.length} faults are healed` : healed.map(sentence).join('. ');
+  const left = brokenNow(world);
+  return left.length === 0 ? `${done}. Everything is healed.` : `${done}. Still broken: ${left.join('; ')}.`;
+}
+
+/** Active faults, and machines that are off for another reason. */
+function brokenNow(world: World): string[] {
+  const faults = [...world.faults.values()];
+  const off = [...world.machines.values()].filter(
+    ({ name, state }) => state === 'off' && !faults.some(({ targets }) => targets.includes(name)),
+  );
+  return [...faults.map(({ text }) => text), ...off.map(({ name }) => `${name} is off`)];
+}

@@ -1,0 +1,19 @@
+import { shownNames } from '../../observe/model/shown-names.ts';
+import type { World } from '../../observe/model/world.ts';
+import { sentence } from '../../observe/selectors/words.ts';
+import type { Aim } from './aim.ts';
+import { reactionsTo, restartOf, textOf } from './reactions.ts';
+
+/** The sentences that say what a fault will do, or why it is impossible. */
+export function forecastOf(world: World, aim: Aim): string[] {
+  if (aim.command === undefined) return [shownNames(aim.reason)];
+  const { meaning, scene } = aim;
+  const { fault, args } = meaning;
+  const outage = fault.outage?.(args, scene);
+  return [
+    `${sentence(fault.describe(args, scene))}.`,
+    ...(fault.follows?.(args, scene) ?? []),
+    ...(outage?.ended ?? []).map((process) => restartOf(world, process)),
+    ...(outage === undefined ? [] : reactionsTo(world, outage).map(textOf)),
+  ].map(shownNames);
+}

@@ -1,0 +1,111 @@
+import { TAINT_UNREACHABLE, tolerates } from '../../api/taints.ts';
+import type { Pod, Taint } from '../../api/types.gen.ts';
+import { controllerOf, hasEnded } from '../../observe/notices/pods.ts';
+import { DurationError, parseDuration } from '../../lib/duration.ts';
+import { secondsOf } from '../../lib/json-int64.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
+import { leaseHolder } from '../../observe/model/leaders.ts';
+import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { podsInApiOn } from '../../observe/model/pods.ts';
+import type { World } from '../../observe/model/world.ts';
+import { storedUnder } from '../../observe/selectors/stored-under.ts';
+
+export const MANAGER = 'kube-controller-manager';
+
+/**
+ * The future of a pod on a silent node. `held`: its owner waits until the old pod is gone. `lost`: it has no owner. `unknown`: its owner
+ * is of another kind. `stays`: it is never evicted.
+ */
+export type Fate = 'replaced' | 'retried' | 'held' | 'lost' | 'unknown' | 'stays';
+
+export interface PodGroup {
+  readonly fate: Fate;
+  /** The time from the node's taint to the eviction. */
+  readonly tolerates: Micros;
+  readonly pods: readonly Partial<Pod>[];
+}
+
+const UNREACHABLE: Taint = { key: TAINT_UNREACHABLE, effect: 'NoExecute' };
+
+/** The pods of these nodes that have not ended, without the cluster's own ones. */
+export function userPodsOn(world: World, nodes: readonly string[]): Partial<Pod>[] {
+  return nodes
+    .flatMap((node) => podsInApiOn(world, node))
+    .flatMap(({ key, namespace }) => (namespace === 'kube-system' ? [] : (world.pods.get(key) ?? [])))
+    .map((stored) => readAs('pods', stored))
+    .filter((pod) => !hasEnded(pod));
+}
+
+/** The pods that these nodes still have to lose, the earliest eviction first. */
+export function fatesOf(world: World, nodes: readonly string[], taints: readonly Taint[] = [UNREACHABLE]): PodGroup[] {
+  const groups = new Map<string, PodGroup & { pods: Partial<Pod>[] }>();
+  for (const pod of userPodsOn(world, nodes)) {
+    if (pod.metadata?.deletionTimestamp !== undefined) continue;
+    const tolerates = tolerationOf(pod, taints);
+    const fate = tolerates === Infinity ? 'stays' : fateOf(world, pod);
+    const group = groups.get(`${fate} ${tolerates}`) ?? { fate, tolerates, pods: [] };
+    group.pods.push(pod);
+    groups.set(`${fate} ${tolerates}`, group);
+  }
+  return [...groups.values()].sort((a, b) => Math.sign(a.tolerates - b.tolerates) || 0);
+}
+
+export function tolerationOf(pod: Partial<Pod>, taints: readonly Taint[] = [UNREACHABLE]): Micros {
+  if (controllerOf(pod)?.kind === 'Node') return Infinity;
+  const limits = taints.flatMap((taint) => {
+    const fitting = (pod.spec?.tolerations ?? []).filter((one) => tolerates(one, taint));
+    if (fitting.length === 0) return [0];
+    return fitting.map(({ tolerationSeconds: limit }) => (limit === undefined ? Infinity : secondsOf(limit)));
+  });
+  return Math.max(0, Math.min(...limits)) * SECOND;
+}
+
+/** The result of a pod's eviction from a silent node. */
+export function fateOf(world: World, pod: Partial<Pod>): Fate {
+  const owner = controllerOf(pod);
+  switch (owner?.kind) {
+    case undefined:
+      return 'lost';
+    case 'ReplicaSet':
+    case 'ReplicationController':
+      return 'replaced';
+    case 'StatefulSet':
+      return 'held';
+    case 'Job': {
+      const job = world.objects.get(`${PREFIX.jobs}${pod.metadata?.namespace ?? ''}/${owner.name}`);
+      return job !== undefined && readAs('jobs', job).spec?.podReplacementPolicy === 'Failed' ? 'held' : 'retried';
+    }
+    default:
+      return 'unknown';
+  }
+}
+
+/** Whether the node lifecycle controller taints a silent node while only these nodes are Ready. Models its zone states. */
+export function evictsFrom(world: World, node: string, ready: readonly string[]): boolean {
+  const zones = new Map(
+    storedUnder(world, PREFIX.nodes).map((stored) => {
+      const { name = '', labels } = readAs('nodes', stored).metadata ?? {};
+      return [name, labels?.['topology.kubernetes.io/zone']];
+    }),
+  );
+  const size = [...zones.values()].filter((zone) => zone === zones.get(node)).length;
+  const silent = size - ready.filter((name) => zones.get(name) === zones.get(node)).length;
+  const isPartlyDown = silent < size && silent > 2 && silent >= 0.55 * size;
+  return ready.length > 0 && !(isPartlyDown && size <= 50);
+}
+
+const GRACE_FLAG = '--node-monitor-grace-period=';
+const GRACE_PERIOD = 50 * SECOND;
+
+/** The leading controller manager waits this long for a node's lease. */
+export function gracePeriodOf(world: World): Micros {
+  const stored = world.pods.get(`${PREFIX.pods}kube-system/${MANAGER}-${leaseHolder(world, MANAGER) ?? ''}`);
+  const { command = [], args = [] } = (stored && readAs('pods', stored).spec?.containers[0]) ?? {};
+  const flag = [...command, ...args].findLast((word) => word.startsWith(GRACE_FLAG));
+  try {
+    return flag === undefined ? GRACE_PERIOD : parseDuration(flag.slice(GRACE_FLAG.length));
+  } catch (error) {
+    if (error instanceof DurationError) return GRACE_PERIOD;
+    throw error;
+  }
+}

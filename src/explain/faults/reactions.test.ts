@@ -1,0 +1,229 @@
+import { describe, expect, it } from 'vitest';
+import { conditionOf } from '../../api/conditions.ts';
+import type { Node, Pod } from '../../api/types.gen.ts';
+import { holderOf, isReady, podsOf } from '../../cluster/cluster.ts';
+import type { GodView } from '../../observe/god-view.ts';
+import { applicationOf } from '../../observe/notices/pods.ts';
+import { must } from '../../lib/assert.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
+import { podSpec, Watched, workload } from '../headline/watched.testing.ts';
+import { aimWith } from './aim.ts';
+import type { PodGroup } from './node-loss.ts';
+import { reactionsTo, restartOf, textOf, type Reaction } from './reactions.ts';
+
+/** Predictions of the cards and of the headline, held against what the cluster then does. */
+
+function predicted({ model: { world } }: Watched, command: string): Reaction[] {
+  const aim = aimWith(world, () => command);
+  if (aim.command === undefined) throw new Error(aim.reason);
+  const { fault, args } = aim.meaning;
+  const outage = fault.outage?.(args, aim.scene);
+  return outage === undefined ? [] : reactionsTo(world, outage);
+}
+
+const nodeOf = (view: GodView, name: string): Node => must(view.get<Node>(`/registry/minions/${name}`));
+const isSilent = (view: GodView, name: string): boolean =>
+  conditionOf(nodeOf(view, name).status?.conditions, 'Ready')?.status === 'Unknown';
+const isEvicted = (view: GodView, { metadata }: Partial<Pod>): boolean =>
+  podsOf(view, 'default').every((pod) => pod.metadata.uid !== metadata?.uid || pod.metadata.deletionTimestamp);
+
+/** How a reaction shows in the cluster; `before`: the revision when the fault began. */
+function hasHappened(view: GodView, reaction: Reaction, before: number): boolean {
+  const nodes = view.list<Node>('/registry/minions/');
+  switch (reaction.kind) {
+    case 'quorum':
+      return view.revision > before === reaction.holds;
+    case 'etcd-election':
+      return view.leader !== undefined && view.leader !== reaction.from;
+    case 'lease-passes':
+      return holderOf(view, reaction.component) !== reaction.from;
+    case 'node-silent':
+      return reaction.nodes.every((node) => isSilent(view, node));
+    case 'api-lost':
+      // API servers still write their own leases.
+      return (view.objects.get('/registry/leases/kube-node-lease/worker-1')?.revision ?? Infinity) <= before;
+    case 'no-leader':
+      return (view.objects.get(`/registry/leases/kube-system/${reaction.component}`)?.revision ?? Infinity) <= before;
+    case 'unnoticed':
+      return nodes.every(({ metadata }) => !isSilent(view, metadata.name));
+    case 'no-eviction':
+      return nodes.every(({ spec }) => (spec.taints ?? []).every(({ effect }) => effect !== 'NoExecute'));
+    case 'pods':
+      return hasFate(view, reaction);
+    case 'no-room':
+      return podsOf(view, 'default').some(({ spec }) => spec.nodeName === undefined);
+  }
+}
+
+function hasFate(view: GodView, { fate, pods }: PodGroup): boolean {
+  return pods.every((pod) => {
+    const isReplaced = podsOf(view, 'default').some(
+      (other) =>
+        applicationOf(other) === applicationOf(pod) &&
+        (other.metadata.creationTimestamp ?? '') > (pod.metadata?.creationTimestamp ?? ''),
+    );
+    return isEvicted(view, pod) === (fate !== 'stays') && isReplaced === (fate === 'replaced' || fate === 'retried');
+  });
+}
+
+/** The card says "about": the last renewal of a lease is up to 10 s old, and the controller looks every 5 s. */
+const ABOUT = 12 * SECOND;
+
+/** Injects a fault and checks each prediction. `meanwhile` looks at the headline. */
+async function follow(
+  run: Watched,
+  command: string,
+  kinds: readonly string[],
+  wait: Micros,
+  meanwhile?: () => Promise<unknown>,
+): Promise<void> {
+  const { cluster } = run;
+  const reactions = predicted(run, command);
+  expect([...new Set(reactions.map(({ kind }) => kind))], command).toEqual(kinds);
+  const start = cluster.now;
+  cluster.fault(command);
+  // Writes that were on their way still arrive.
+  await cluster.runFor(SECOND / 2);
+  const before = cluster.view.revision;
+  await meanwhile?.();
+  await cluster.runUntilTime(Math.max(cluster.now, start + wait));
+  for (const reaction of reactions) {
+    expect(hasHappened(cluster.view, reaction, before), textOf(reaction)).toBe(true);
+    if (reaction.kind !== 'node-silent') continue;
+    const notice = run.model.history.notices.items.findLast(({ kind }) => kind === 'node-not-ready');
+    expect(Math.abs(must(notice).at - start - reaction.after), textOf(reaction)).toBeLessThanOrEqual(ABOUT);
+  }
+}
+
+async function heal(run: Watched): Promise<void> {
+  run.cluster.fault('heal all');
+  await run.until(/^All is well/, 120);
+}
+
+async function becomesNotReady(run: Watched, node: string): Promise<void> {
+  const { next } = await run.until(/, and the cluster does not know yet\. It marks .* NotReady in about \d:\d\d\./);
+  await run.comes(must(next), () => isSilent(run.cluster.view, node));
+}
+
+describe('the cluster reacts as predicted', () => {
+  it('to a lost leader, a lost balancer, a cut between members and a lost quorum', async () => {
+    const run = await Watched.boot({ workers: 1 });
+    const { view } = run.cluster;
+    const manager = must(holderOf(view, 'kube-controller-manager'));
+    const id = must(run.model.world.members.get(manager)?.id);
+    if (view.leader !== manager) await run.type(`etcdctl move-leader ${id}`, 'sleep 1');
+    await follow(
+      run,
+      `power-off ${manager}`,
+      ['quorum', 'etcd-election', 'lease-passes', 'node-silent'],
+      0,
+      async () => {
+        await run.until(/^etcd has no leader\. 2 of 3 members elect one\./);
+        await run.until(/^etcd has elected a new leader: cp-\d takes over from cp-\d.* 2 of 3 members are a majority/);
+        await becomesNotReady(run, manager);
+      },
+    );
+    await follow(run, `power-off ${must(view.leader)}`, ['quorum'], 10 * SECOND);
+    await run.until(/^etcd has no quorum: nothing can be changed\. It needs 2 of 3 members and has 1\./, 1);
+    await heal(run);
+    await follow(run, 'power-off balancer', ['api-lost'], 11 * SECOND);
+    await run.until(/^The API cannot be reached/, 1);
+    await heal(run);
+    await run.type('ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/');
+    await run.until(/^etcd works with 2 of 3 members\. If one more fails, nothing can be changed\./, 90);
+    await run.type('ssh cp-2 mv /root/etcd.yaml /etc/kubernetes/manifests/');
+    await run.until(/^All is well/, 90);
+    await follow(
+      run,
+      'partition cp-1 | cp-2 cp-3',
+      ['quorum', ...(view.leader === 'cp-1' ? ['etcd-election'] : [])],
+      10 * SECOND,
+    );
+  });
+
+  it('to a lost worker with pods of every kind', async () => {
+    const run = await Watched.boot({ controlPlanes: 1, workers: 2, cloud: true });
+    const { view } = run.cluster;
+    const sleeper = podSpec({ image: 'busybox', command: ['sleep', '3600'] }, { restartPolicy: 'Never' }, 20);
+    const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    await run.type('kubectl cordon worker-1');
+    await run.apply(
+      workload('Deployment', 'shop', podSpec({}, {}, 20), { replicas: 2 }),
+      workload('StatefulSet', 'db', podSpec({ volumeMounts: [{ name: 'data', mountPath: '/data' }] }, {}, 20), {
+        volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+      }),
+      workload('DaemonSet', 'agent', podSpec({})),
+      workload('Job', 'eager', sleeper),
+      workload('Job', 'patient', sleeper, { podReplacementPolicy: 'Failed' }),
+      { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'bare' }, spec: podSpec({}, {}, 10) },
+    );
+    expect(await run.cluster.runUntil(() => podsOf(view, 'default').filter(isReady).length === 8, 60 * SECOND)).toBe(
+      true,
+    );
+    expect(predicted(run, 'power-off worker-2').at(-1)).toEqual({ kind: 'no-room' });
+    await run.type('kubectl uncordon worker-1', 'sleep 1');
+    expect(predicted(run, 'power-off worker-2').map(textOf).sort()).toEqual([
+      '1 pod of agent is neither evicted nor replaced.',
+      '10 s later the cluster evicts bare. No controller replaces it.',
+      '20 s later the cluster evicts 1 pod of eager. A Job counts that as a failure, and tries again within its backoff limit.',
+      '20 s later the cluster evicts 1 pod of patient and db-0, but does not replace them while the node is silent: a second copy might run.',
+      '20 s later the cluster evicts 2 pods of shop and replaces them.',
+      'The node worker-2 becomes NotReady after about 50 s. Services then stop using the pods there.',
+    ]);
+    await follow(run, 'power-off worker-2', ['node-silent', 'pods'], 90 * SECOND, async () => {
+      await becomesNotReady(run, 'worker-2');
+      const isGone = (name: string): boolean =>
+        view.get<Pod>(`/registry/pods/default/${name}`)?.metadata.deletionTimestamp !== undefined;
+      const first = await run.until(/^worker-2 is off and NotReady\. bare is evicted in 0:\d\d\./);
+      expect(podsOf(view, 'default').filter((pod) => pod.spec.nodeName === 'worker-2' && isReady(pod))).toEqual([]);
+      await run.comes(must(first.next), () => isGone('bare'));
+      await run.comes(must((await run.until(/ 5 pods are evicted in 0:\d\d\./)).next), () => isGone('db-0'));
+    });
+    await run.type('kubectl delete job --all --wait=false');
+    await run.until(
+      /^db-0 is not replaced: the silent worker-2 cannot confirm .* Its StatefulSet never runs two copies\./,
+    );
+    await run.type('kubectl delete pod db-0 --force');
+    await run.until(/has evicted 2 pods of shop and replaced them on other nodes\. No controller replaces bare\./, 1);
+    await run.until(/^The pod db-0 waits for its disk on worker-1\./);
+    await run.cluster.runFor(350 * SECOND);
+    await run.until(/^The pod db-0 waits for its disk on worker-1\./, 1);
+    await run.until(/^A disk has followed db-0 from worker-2 to worker-1\./, 30);
+  });
+
+  it('without room, without a controller manager, and with too many silent nodes', async () => {
+    const run = await Watched.boot({ controlPlanes: 1, workers: 3 });
+    const cpu = must(nodeOf(run.cluster.view, 'worker-1').status?.allocatable?.['cpu']);
+    const requests = { cpu: `${(cpu.endsWith('m') ? parseInt(cpu) : Number(cpu) * 1_000) * 0.6}m` };
+    await run.apply(workload('Deployment', 'big', podSpec({ resources: { requests } }, {}, 0), { replicas: 3 }));
+    await run.until(/^All is well.* 3 Ready pods/);
+    await follow(run, 'pause worker-2', ['node-silent', 'pods', 'no-room'], 65 * SECOND);
+    await run.until(/^The pod big-\S+ is Pending\. No node fits\./);
+    await heal(run);
+    // The nodes must fall silent between the same two looks of the controller, or it taints the first one.
+    for (const worker of [1, 2, 3]) run.cluster.fault(`kill worker-${worker}/kubelet`);
+    await run.cluster.runFor(13 * SECOND);
+    await follow(run, 'partition worker-1 worker-2 worker-3', ['node-silent', 'no-eviction'], 70 * SECOND);
+    await run.until(/Too many nodes are silent/, 1);
+    await heal(run);
+    await follow(run, 'pause cp-1/kube-controller-manager', ['no-leader'], 5 * SECOND);
+    await run.until(/^No controller-manager works/, 1);
+    await follow(run, 'power-off worker-1', ['unnoticed'], 65 * SECOND);
+  });
+
+  it.each(['Always', 'Never'])('to a killed container of a pod with the restart policy %s', async (restartPolicy) => {
+    const run = await Watched.boot({ controlPlanes: 1, workers: 1 });
+    const { view } = run.cluster;
+    await run.apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'one' }, spec: podSpec({}, { restartPolicy }) });
+    await run.until(/1 Ready pod/);
+    const running = (): string[] =>
+      [...view.containers.values()].flatMap(({ pod, state, id }) =>
+        pod === 'default/one' && state === 'running' ? [id] : [],
+      );
+    const process = `worker-1/${must(running()[0])}`;
+    const restarts = restartOf(run.model.world, process).startsWith('The kubelet starts it again');
+    run.cluster.fault(`kill ${process}`);
+    await run.cluster.runFor(15 * SECOND);
+    expect([restarts, running().length === 1]).toEqual([restartPolicy === 'Always', restartPolicy === 'Always']);
+  });
+});

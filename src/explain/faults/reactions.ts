@@ -1,0 +1,140 @@
+import type { Outage } from '../../sim/faults/index.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
+import type { Pod } from '../../api/types.gen.ts';
+import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
+import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { nodeReady } from '../../observe/model/pods.ts';
+import type { World } from '../../observe/model/world.ts';
+import { counted, listed, podsText } from '../../observe/selectors/words.ts';
+import { evictsFrom, fatesOf, gracePeriodOf, MANAGER, type PodGroup } from './node-loss.ts';
+import { reachOf, type Reach } from './reach.ts';
+import { lacksRoom } from './room.ts';
+
+/** A reaction of the cluster to an outage. The page predicts only certain ones. */
+export type Reaction =
+  | { readonly kind: 'quorum'; readonly together: number; readonly members: number; readonly holds: boolean }
+  | { readonly kind: 'etcd-election'; readonly from: string }
+  | { readonly kind: 'api-lost' }
+  | { readonly kind: 'lease-passes'; readonly component: string; readonly from: string }
+  | { readonly kind: 'no-leader'; readonly component: string }
+  | { readonly kind: 'unnoticed' }
+  | { readonly kind: 'node-silent'; readonly nodes: readonly string[]; readonly after: Micros }
+  | { readonly kind: 'no-eviction' }
+  | ({ readonly kind: 'pods' } & PodGroup)
+  | { readonly kind: 'no-room' };
+
+export function textOf(reaction: Reaction): string {
+  switch (reaction.kind) {
+    case 'quorum': {
+      const { together, members, holds } = reaction;
+      if (members === 1) return 'etcd has no other member: every write fails, and no pod is replaced.';
+      return holds
+        ? `${together} of ${members} etcd members stay together: writes go on.`
+        : `Only ${together} of ${members} etcd members stay together: every write fails, and no pod is replaced.`;
+    }
+    case 'etcd-election':
+      return `${reaction.from} leads etcd: the others elect a new leader.`;
+    case 'api-lost':
+      return 'The API cannot be reached: kubectl fails and controllers stand still. Running pods go on.';
+    case 'lease-passes':
+      return `The ${COMPONENTS[reaction.component] ?? reaction.component} on ${reaction.from} leads: its lease expires after 15 s, and another one takes over.`;
+    case 'no-leader':
+      return `No other ${COMPONENTS[reaction.component] ?? reaction.component} can take over.`;
+    case 'unnoticed':
+      return 'No controller manager works, so no node becomes NotReady and no pod is replaced.';
+    case 'node-silent': {
+      const { nodes, after } = reaction;
+      const who = nodes.length === 1 ? `The node ${listed(nodes)} becomes` : `The nodes ${listed(nodes)} become`;
+      return `${who} NotReady after about ${after / SECOND} s. Services then stop using the pods there.`;
+    }
+    case 'no-eviction':
+      return 'Too many nodes are silent: the cluster suspects its network and evicts nothing.';
+    case 'pods':
+      return fateText(reaction);
+    case 'no-room':
+      return 'The other nodes cannot take all of the new pods: some stay Pending.';
+  }
+}
+
+function fateText({ fate, pods, tolerates }: PodGroup): string {
+  const names = podsText(pods);
+  const seconds = tolerates / SECOND;
+  const wait = seconds % 60 === 0 ? counted(seconds / 60, 'minute') : `${seconds} s`;
+  const evicts = `${seconds === 0 ? 'At once' : `${wait} later`} the cluster evicts ${names}`;
+  const [it, is] = pods.length === 1 ? ['it', 'is'] : ['them', 'are'];
+  switch (fate) {
+    case 'replaced':
+      return `${evicts} and replaces ${it}.`;
+    case 'retried':
+      return `${evicts}. A Job counts that as a failure, and tries again within its backoff limit.`;
+    case 'held':
+      return `${evicts}, but does not replace ${it} while the node is silent: a second copy might run.`;
+    case 'lost':
+      return `${evicts}. No controller replaces ${it}.`;
+    case 'unknown':
+      return `${evicts}. The owner decides whether to replace ${it}.`;
+    case 'stays':
+      return `${names} ${is} neither evicted nor replaced.`;
+  }
+}
+
+/** A lease of 15 s expires, and the next leader starts its controllers. */
+const TAKEOVER = 20 * SECOND;
+const ELECTED = ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'];
+
+export function reactionsTo(world: World, outage: Outage): Reaction[] {
+  const before = reachOf(world);
+  const after = reachOf(world, outage);
+  const reactions: Reaction[] = [];
+  if (before.quorum.together > 0 && before.quorum.together !== after.quorum.together)
+    reactions.push({ kind: 'quorum', ...after.quorum });
+  if (!after.quorum.holds) return reactions;
+  const leader = etcdLeader(world)?.host;
+  if (leader !== undefined && before.canLead(leader) && !after.canLead(leader))
+    reactions.push({ kind: 'etcd-election', from: leader });
+  if (!after.api) return before.api ? [...reactions, { kind: 'api-lost' }] : reactions;
+  for (const component of ELECTED) {
+    const from = leaseHolder(world, component);
+    if (from === undefined || !before.serves(from, component) || after.serves(from, component)) continue;
+    const others = [...world.machines.keys()].some((host) => after.serves(host, component));
+    reactions.push(others ? { kind: 'lease-passes', component, from } : { kind: 'no-leader', component });
+  }
+  return [...reactions, ...nodeReactions(world, before, after)];
+}
+
+/** Only a controller manager notices a silent node and evicts its pods. */
+function nodeReactions(world: World, before: Reach, after: Reach): Reaction[] {
+  const ready = [...world.machines.keys()].filter((host) => nodeReady(world, host) === 'True');
+  const silent = ready.filter((node) => before.serves(node, 'kubelet') && !after.serves(node, 'kubelet'));
+  if (silent.length === 0) return [];
+  if (![...world.machines.keys()].some((host) => after.serves(host, MANAGER))) return [{ kind: 'unnoticed' }];
+  const takeover = after.serves(leaseHolder(world, MANAGER) ?? '', MANAGER) ? 0 : TAKEOVER;
+  const reactions: Reaction[] = [{ kind: 'node-silent', nodes: silent, after: gracePeriodOf(world) + takeover }];
+  const left = ready.filter((node) => after.serves(node, 'kubelet'));
+  const evicting = silent.filter((node) => evictsFrom(world, node, left));
+  if (evicting.length < silent.length) reactions.push({ kind: 'no-eviction' });
+  const groups = fatesOf(world, evicting);
+  reactions.push(...groups.map((group): Reaction => ({ kind: 'pods', ...group })));
+  const moving = groups.flatMap(({ fate, pods }) => (fate === 'replaced' ? pods : []));
+  return lacksRoom(world, moving, left) ? [...reactions, { kind: 'no-room' }] : reactions;
+}
+
+/** Describes what restarts a killed process. */
+export function restartOf(world: World, id: string): string {
+  const process = world.processes.get(id);
+  if (process?.parent === undefined) return 'Its machine starts it again within seconds.';
+  const { host } = process;
+  if (processOf(world, host, 'kubelet')?.state !== 'running') return `No kubelet runs on ${host} to start it again.`;
+  const name = id.slice(host.length + 1);
+  const sandbox = [...world.sandboxes.values()].find(({ containers }) =>
+    [...containers.values()].some((container) => container.id === name),
+  );
+  const stored = sandbox === undefined ? undefined : world.pods.get(`${PREFIX.pods}${sandbox.pod}`);
+  const pod: Partial<Pod> | undefined = stored === undefined ? undefined : readAs('pods', stored);
+  if (pod?.metadata?.deletionTimestamp !== undefined) return 'Its pod is being deleted, so it does not start again.';
+  const { containers = [], initContainers = [], restartPolicy } = pod?.spec ?? {};
+  const own = [...containers, ...initContainers].find((one) => sandbox?.containers.get(one.name)?.id === name);
+  return (own?.restartPolicy ?? restartPolicy) === 'Never'
+    ? 'Its pod asks for no restart, so it does not start again.'
+    : 'The kubelet starts it again, later each time.';
+}

@@ -1,0 +1,48 @@
+import { podRequests } from '../../api/pods.ts';
+import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
+import { includesLabels } from '../../api/selector.ts';
+import { untoleratedTaint } from '../../api/taints.ts';
+import type { Node, Pod } from '../../api/types.gen.ts';
+import { controllerOf, hasEnded } from '../../observe/notices/pods.ts';
+import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { podsInApiOn } from '../../observe/model/pods.ts';
+import type { World } from '../../observe/model/world.ts';
+
+/**
+ * Whether these nodes certainly cannot take copies of all these pods. It knows taints, node selectors, CPU, memory and the number of pods.
+ * Other rules of the scheduler can only leave less room.
+ */
+export function lacksRoom(world: World, pods: readonly Partial<Pod>[], nodes: readonly string[]): boolean {
+  const owners = new Map<string | undefined, Partial<Pod>[]>();
+  for (const pod of pods) owners.set(controllerOf(pod)?.uid, [...(owners.get(controllerOf(pod)?.uid) ?? []), pod]);
+  return [...owners.values()].some((alike) => {
+    let missing = alike.length;
+    for (const node of nodes) if ((missing -= placesOn(world, node, alike[0] ?? {})) <= 0) return false;
+    return true;
+  });
+}
+
+function placesOn(world: World, name: string, { spec }: Partial<Pod>): number {
+  const stored = world.objects.get(`${PREFIX.nodes}${name}`);
+  if (stored === undefined || spec === undefined) return 0;
+  const node: Partial<Node> = readAs('nodes', stored);
+  const taint = untoleratedTaint(node.spec?.taints, spec.tolerations, ({ effect }) => effect !== 'PreferNoSchedule');
+  if (taint !== undefined || !includesLabels(spec.nodeSelector ?? {}, node.metadata?.labels)) return 0;
+  // The scheduler can preempt less important pods.
+  const taken = podsInApiOn(world, name)
+    .flatMap(({ key }) => world.pods.get(key) ?? [])
+    .map((one) => readAs('pods', one))
+    .flatMap((pod) =>
+      pod.spec === undefined || hasEnded(pod) || (pod.spec.priority ?? 0) < (spec.priority ?? 0)
+        ? []
+        : [podRequests(pod.spec)],
+    );
+  const { cpu = '0', memory = '0', pods = '0' } = node.status?.allocatable ?? {};
+  const wanted = podRequests(spec);
+  const places = (resource: string, all: number): number => {
+    const each = wanted[resource] ?? 0;
+    return each === 0 ? Infinity : Math.floor(taken.reduce((free, one) => free - (one[resource] ?? 0), all) / each);
+  };
+  const limits = [places('cpu', quantityMilliValue(cpu)), places('memory', quantityValue(memory))];
+  return Math.max(0, Math.min(quantityValue(pods) - taken.length, ...limits));
+}

@@ -1,0 +1,65 @@
+import { conditionOf } from '../../api/conditions.ts';
+import type { HorizontalPodAutoscaler } from '../../api/types.gen.ts';
+import { KEYS, read } from '../../observe/store/stored.ts';
+import { storedUnder } from '../../observe/selectors/stored-under.ts';
+import { counted } from '../../observe/selectors/words.ts';
+import { object, Rank, sentences, type Headline, type Teller } from './headline.ts';
+
+/** Autoscalers between their changes. `news` tells of a change. */
+export const autoscalers: Teller = ({ world, history }) =>
+  storedUnder(world, KEYS.autoscalers).map((stored): Headline => {
+    const autoscaler = read('autoscalers', stored);
+    const { spec, status } = autoscaler;
+    const name = spec?.scaleTargetRef.name ?? '';
+    const base = { rank: Rank.routine, bad: false, subject: object(stored.key) };
+    const active = conditionOf(status?.conditions, 'ScalingActive');
+    const use = usageText(autoscaler);
+    if (active?.status !== 'True') {
+      const lacksRequest = active?.message?.includes('missing request') === true;
+      const says = `The autoscaler of ${name} has no measurement${lacksRequest ? '' : ' yet'}.`;
+      return lacksRequest
+        ? {
+            ...base,
+            topic: 'no-request',
+            rank: Rank.lasting,
+            bad: true,
+            says,
+            more: 'A target in percent needs pods with requests.',
+          }
+        : { ...base, topic: 'no-metrics', says, waits: true };
+    }
+    const pods = counted(status?.desiredReplicas ?? 0, 'pod');
+    if (conditionOf(status?.conditions, 'AbleToScale')?.reason === 'ScaleDownStabilized') {
+      const seconds = spec?.behavior?.scaleDown?.stabilizationWindowSeconds ?? 300;
+      const more = sentences(use, `It scales down when the use has been low for ${seconds} s.`);
+      return {
+        ...base,
+        topic: 'stabilized',
+        says: `The autoscaler still keeps ${name} at ${pods}.`,
+        more,
+        waits: true,
+      };
+    }
+    const limit = conditionOf(status?.conditions, 'ScalingLimited')?.reason;
+    const { guessed = 0 } = history.autoscalings.get(autoscaler.metadata?.uid ?? '')?.at(-1)?.metric?.arithmetic ?? {};
+    const end = limit === 'TooManyReplicas' ? ', its maximum' : limit === 'TooFewReplicas' ? ', its minimum' : '';
+    return {
+      ...base,
+      topic: 'autoscaler',
+      says: `The autoscaler keeps ${name} at ${pods}${end}.`,
+      more: sentences(use, guessed > 0 ? 'It waits for measurements of the new pods.' : undefined),
+      waits: true,
+    };
+  });
+
+/** The first metric of a resource against its target. */
+export function usageText({ spec, status }: Partial<HorizontalPodAutoscaler>): string | undefined {
+  const { name, current } = status?.currentMetrics?.find(({ resource }) => resource !== undefined)?.resource ?? {};
+  const target = spec?.metrics?.find(({ resource }) => resource !== undefined && resource.name === name)?.resource
+    ?.target;
+  if (target === undefined || current === undefined) return undefined;
+  const what = name === 'cpu' ? 'CPU' : name;
+  return target.averageUtilization === undefined
+    ? `Each pod uses ${current.averageValue ?? 0} of ${what}, and the target is ${target.averageValue ?? 0}.`
+    : `The pods use ${current.averageUtilization ?? 0} % of their requested ${what}, and the target is ${target.averageUtilization} %.`;
+}

@@ -1,0 +1,83 @@
+import { labelSelector, matchesLabels } from '../../api/selector.ts';
+import type { Pod } from '../../api/types.gen.ts';
+import { applicationOf } from '../../observe/notices/pods.ts';
+import { nameIn, read } from '../../observe/store/stored.ts';
+import { SECOND } from '../../sim/env.ts';
+import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { podsOf } from '../../observe/model/pods.ts';
+import { hostOf, type World } from '../../observe/model/world.ts';
+import { storedUnder } from '../../observe/selectors/stored-under.ts';
+import { listed } from '../../observe/selectors/words.ts';
+import { object, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { failedVisits } from './visits.ts';
+
+/** Calls between pods: their names, and the policies that drop them. */
+export const calls: Teller = (moment) => [ofDns(moment) ?? [], ofPolicies(moment) ?? []].flat();
+
+const DNS = `${PREFIX.deployments}kube-system/coredns`;
+
+function ofDns(moment: Moment): Headline | undefined {
+  const { world } = moment;
+  const works = podsOf(world).some(
+    ({ namespace, name, shape }) => shape === 'running' && namespace === 'kube-system' && name.startsWith('coredns-'),
+  );
+  // Users may have another name server behind the Service.
+  const hasOther = storedUnder(world, PREFIX.endpointslices).some(
+    (stored) =>
+      stored.key.startsWith(`${PREFIX.endpointslices}kube-system/kube-dns-`) &&
+      readAs('endpointslices', stored).endpoints?.some(
+        ({ conditions, targetRef }) => conditions?.ready === true && targetRef?.name?.startsWith('coredns-') !== true,
+      ),
+  );
+  if (works || hasOther) return undefined;
+  return {
+    topic: 'no-dns',
+    rank: Rank.traffic,
+    bad: true,
+    says: 'DNS is down: no pod of CoreDNS is Ready.',
+    more: sentences('Pods cannot find Services by name. Calls to an IP address still work.', failedVisits(moment)),
+    subject: object(world.objects.has(DNS) ? DNS : `${PREFIX.services}kube-system/kube-dns`),
+  };
+}
+
+const POLICIES = '/registry/networkpolicies/';
+/** A dropped call matters for this time. */
+const RECENT = 60 * SECOND;
+
+function ofPolicies({ world, history, now }: Moment): Headline | undefined {
+  const policies = storedUnder(world, POLICIES);
+  if (policies.length === 0) return undefined;
+  // Calls from before the last change say nothing about the present policies.
+  const changedAt = history.byRevision.get(world.changed.get(POLICIES) ?? 0)?.[0]?.at ?? 0;
+  const since = Math.max(now - RECENT, changedAt);
+  const dial = [...world.dials, ...world.calls.values()].findLast(
+    ({ result, at }) => result === 'barred' && at >= since,
+  );
+  if (dial === undefined) return undefined;
+  const [caller, callee] = [podOf(world, dial.caller), podOf(world, dial.callee)];
+  const guarded = dial.barrier === 'egress' ? caller : callee;
+  const deciding = policies.filter((stored) => {
+    const { metadata, spec } = read('networkpolicies', stored);
+    const applies = spec?.policyTypes?.some((type) => type.toLowerCase() === dial.barrier) === true;
+    const selects = matchesLabels(labelSelector(spec?.podSelector ?? {}), guarded?.metadata?.labels);
+    return applies && selects && metadata?.namespace === guarded?.metadata?.namespace;
+  });
+  const [first] = deciding;
+  if (first === undefined) return undefined;
+  const outside = dial.from.startsWith('internet/') ? 'visitors' : hostOf(dial.from);
+  const from = caller === undefined ? outside : applicationOf(caller);
+  const to = callee === undefined ? dial.dialled : applicationOf(callee);
+  return {
+    topic: 'dropped',
+    rank: Rank.traffic,
+    bad: true,
+    says: `A NetworkPolicy drops calls from ${from} to ${to}.`,
+    more: `No rule of the policy ${listed(deciding.map(({ key }) => nameIn(key)))} allows them, so they time out.`,
+    subject: object(first.key),
+  };
+}
+
+function podOf({ pods, sandboxes }: World, uid = ''): Partial<Pod> | undefined {
+  const stored = pods.get(`${PREFIX.pods}${sandboxes.get(uid)?.pod ?? ''}`);
+  return stored && readAs('pods', stored);
+}

@@ -1,0 +1,52 @@
+import { isConditionTrue } from '../../api/conditions.ts';
+import { controllerOf } from '../../observe/notices/pods.ts';
+import { nameIn } from '../../observe/store/stored.ts';
+import { SECOND } from '../../sim/env.ts';
+import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { userPodsOn } from '../faults/node-loss.ts';
+import { storedUnder } from '../../observe/selectors/stored-under.ts';
+import { podsText } from '../../observe/selectors/words.ts';
+import { Rank, type Moment, type Headline, type Teller } from './headline.ts';
+
+/** kubectl repeats a refused eviction every five seconds. */
+const RETRY = 7 * SECOND;
+
+/** Cordoned nodes, and drains. */
+export const drains: Teller = (moment) =>
+  storedUnder(moment.world, PREFIX.nodes)
+    .filter((stored) => readAs('nodes', stored).spec?.unschedulable === true)
+    .slice(0, 5)
+    .map(({ key }) => ofCordoned(moment, nameIn(key)));
+
+function ofCordoned({ world, history, now, fresh }: Moment, node: string): Headline {
+  const base = { bad: false, subject: { kind: 'machine', host: node } } as const;
+  const pods = userPodsOn(world, [node]).filter(
+    (pod) => !['DaemonSet', 'Node'].includes(controllerOf(pod)?.kind ?? ''),
+  );
+  const evictions = history.requests.items.filter(({ at, path }) => at > now - fresh && path.includes('/eviction'));
+  const refused = pods.filter(({ metadata }) => {
+    const last = evictions.findLast(({ path }) => path.includes(`/pods/${metadata?.name ?? ''}/`));
+    return last?.code === 429 && last.at > now - RETRY;
+  });
+  if (refused.length > 0) {
+    const more = `A disruption budget protects ${podsText(refused)} until enough others are Ready.`;
+    return {
+      ...base,
+      topic: 'drain-waits',
+      rank: Rank.traffic,
+      says: `The drain of ${node} waits.`,
+      more,
+      waits: true,
+    };
+  }
+  if (pods.length === 0) {
+    const says = `${node} is drained: it has no pods of applications and gets no new ones.`;
+    return { ...base, topic: 'drained', rank: evictions.length > 0 ? Rank.progress : Rank.routine, says };
+  }
+  if (evictions.length > 0 || pods.some(({ status }) => isConditionTrue(status?.conditions, 'DisruptionTarget'))) {
+    const more = `${podsText(pods)} still ${pods.length === 1 ? 'has' : 'have'} to leave.`;
+    return { ...base, topic: 'draining', rank: Rank.progress, says: `${node} is being drained.`, more, waits: true };
+  }
+  const says = `${node} is cordoned: it gets no new pods.`;
+  return { ...base, topic: 'cordoned', rank: Rank.routine, says, more: 'Its present pods stay.' };
+}

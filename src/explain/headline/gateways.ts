@@ -1,0 +1,65 @@
+import type { HTTPRoute } from '../../api/gateway-api/types.ts';
+import { answerOfRoute } from '../answers/gateway.ts';
+import { conditionText, stateOfRoute, targetText, troubleOfGateway } from '../gateway-state.ts';
+import { gatewayAt, GATEWAYS, ROUTES, routesIn } from '../../observe/selectors/gateways.ts';
+import { storedUnder } from '../../observe/selectors/stored-under.ts';
+import { object, Rank, type Moment, type Headline, type Teller } from './headline.ts';
+import { failedVisits, recentVisits, visitsText } from './visits.ts';
+
+/** Gateways and HTTPRoutes: where requests go, and why some fail. */
+export const gateways: Teller = (moment) => [
+  ...storedUnder(moment.world, GATEWAYS).flatMap(({ key }) => ofGateway(moment, key) ?? []),
+  ...routesIn(moment.world)
+    .reverse()
+    .map(([key, route]) => ofRoute(moment, key, route)),
+];
+
+function problem(moment: Moment, key: string, says: string, why: string, waits: boolean): Headline {
+  const failed = failedVisits(moment);
+  const rank = failed === '' || waits ? Rank.lasting : Rank.traffic;
+  return { topic: 'gateway-fails', rank, bad: !waits, says, more: `${why} ${failed}`.trim(), subject: object(key) };
+}
+
+function ofGateway(moment: Moment, key: string): Headline | undefined {
+  const gateway = gatewayAt(moment.world, key);
+  const trouble = gateway && troubleOfGateway(moment.world, gateway);
+  if (gateway === undefined || trouble === undefined) return undefined;
+  const waits = trouble.waits === true;
+  const says = `The Gateway ${gateway.metadata.name} ${waits ? 'is not ready' : 'has a problem'}.`;
+  return problem(moment, key, says, `${trouble.text}.`, waits);
+}
+
+function ofRoute(moment: Moment, key: string, route: HTTPRoute): Headline {
+  const { world, history } = moment;
+  const name = `The HTTPRoute ${route.metadata.name}`;
+  const { bad, says: why } = answerOfRoute(world, route);
+  if (bad) return problem(moment, key, `${name} has a problem.`, why, false);
+  if (stateOfRoute(world, route).gateways.length === 0) return problem(moment, key, `${name} is not ready.`, why, true);
+  // After a change of the route, the failures of its older version say nothing about it.
+  const recent = new Set(recentVisits(moment).map(({ cause }) => cause));
+  const error = history.routings.items.findLast(
+    ({ cause, rule, result, status }) =>
+      status >= 500 &&
+      (result === 'forwarded' || result === 'no-answer') &&
+      ROUTES + (rule?.route ?? '') === key &&
+      rule?.generation === route.metadata.generation &&
+      recent.has(cause),
+  );
+  const subject = object(key);
+  if (error?.backend !== undefined) {
+    const does = error.result === 'forwarded' ? `answers ${error.status}` : 'gives no answer';
+    const says = `${name} sends visitors to the Service ${error.backend.service.replace(/.*\//, '')}, which ${does}.`;
+    return { topic: 'backend-fails', rank: Rank.traffic, bad: true, says, more: failedVisits(moment), subject };
+  }
+  const { rules = [] } = route.spec;
+  const main = rules.find((rule) => conditionText(rule) === '') ?? rules[0] ?? {};
+  const says = `${name} sends ${conditionText(main) || 'requests'} to ${targetText(main)}.`;
+  return {
+    topic: 'route',
+    rank: Rank.routine,
+    bad: false,
+    says,
+    more: visitsText(moment, 'Visitors are served.'),
+    subject,
+  };
+}

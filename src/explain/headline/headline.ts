@@ -1,0 +1,96 @@
+import type { Notice } from '../../observe/notices/notice.ts';
+import { parseTime } from '../../lib/time.ts';
+import type { Micros } from '../../sim/env.ts';
+import { MAYBE_REAL } from '../answers/answer.ts';
+import type { History } from '../../observe/model/history.ts';
+import type { Target } from '../../observe/model/target.ts';
+import type { World } from '../../observe/model/world.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
+
+/** The large sentence under the map: what matters now, and what comes next. */
+export interface Headline {
+  /** A word for its kind. Screen readers hear a headline again only when this word or the subject changes. */
+  readonly topic: string;
+  readonly rank: number;
+  readonly bad: boolean;
+  readonly says: string;
+  readonly next?: Countdown | undefined;
+  /** Further sentences. */
+  readonly more?: string | undefined;
+  /** "Why?" selects it. */
+  readonly subject?: Target | undefined;
+  /** The cluster goes on by itself, at an unknown time. */
+  readonly waits?: boolean;
+  /** An image that the simulated registry lacks. */
+  readonly image?: string | undefined;
+}
+
+export interface Countdown {
+  /** The sentence before the remaining time: `The next Job starts`. */
+  readonly text: string;
+  readonly at: Micros;
+  /** It happens at most this much earlier or later, if the user changes nothing. */
+  readonly margin: Micros;
+}
+
+/** The headline with the highest rank is told. */
+export const Rank = {
+  controlPlane: 9,
+  news: 8,
+  machine: 7,
+  traffic: 6,
+  rollout: 5,
+  pods: 4,
+  progress: 3,
+  /** A problem whose consequences are over, or are unknown. */
+  lasting: 2,
+  routine: 1,
+  calm: 0,
+} as const;
+
+/** The moment that a headline is about. */
+export interface Moment {
+  readonly world: World;
+  readonly history: History;
+  readonly now: Micros;
+  /** The wall clock at the start of the run. */
+  readonly epoch: Micros;
+  /** News stays for this virtual time. */
+  readonly fresh: Micros;
+}
+
+/** Returns its headlines, the most important first. */
+export type Teller = (moment: Moment) => readonly Headline[];
+
+/** All but the first sentence. */
+export function restOf({ next, more, image }: Headline, now: Micros): string {
+  if (next === undefined) return sentences(more, image !== undefined && MAYBE_REAL);
+  const about = next.margin > 3_000_000 ? 'about ' : '';
+  const left = next.at - now;
+  return sentences(`${next.text} ${left > 0 ? `in ${about}${duration(left + 999_999)}` : 'any moment now'}.`, more);
+}
+
+export function sentences(...parts: readonly (string | false | undefined)[]): string {
+  return parts.filter(Boolean).join(' ');
+}
+
+/** Names keep their small letters. */
+export function capital(text: string): string {
+  return /^(a|an|the|no|its|it|each|some|packets) /.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+}
+
+/** A time of the API as a time of the run. */
+export function timeOf({ epoch }: Moment, text: string | undefined): Micros | undefined {
+  const time = parseTime(text ?? '');
+  return time === undefined ? undefined : time - epoch;
+}
+
+/** The notices since a time, newest first. */
+export function noticesSince({ history }: Moment, since: Micros): Notice[] {
+  const { items } = history.notices;
+  return items.slice(items.findLastIndex(({ at }) => at < since) + 1).reverse();
+}
+
+export function object(key: string): Target {
+  return { kind: 'object', key };
+}

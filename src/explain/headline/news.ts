@@ -1,0 +1,123 @@
+import { isRolledOut } from '../../observe/notices/deployments.ts';
+import type { Notice } from '../../observe/notices/notice.ts';
+import { applicationOf, controllerOf } from '../../observe/notices/pods.ts';
+import { nameIn, read } from '../../observe/store/stored.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
+import { readAs } from '../../observe/model/parse.ts';
+import { podsOf } from '../../observe/model/pods.ts';
+import type { StoredObject } from '../../observe/model/world.ts';
+import { reachOf } from '../faults/reach.ts';
+import { counted } from '../../observe/selectors/words.ts';
+import { usageText } from './autoscalers.ts';
+import { nextRunAfter } from './jobs.ts';
+import { headlineOfPod } from './pods.ts';
+import { newestRevision } from './rollouts.ts';
+import { noticesSince, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { failedVisits, visitsText } from './visits.ts';
+
+/** Notices that leave no state behind to tell about. They stay until they are old, or until the next problem or action. */
+export const news: Teller = (moment) => {
+  const { now, fresh } = moment;
+  // The headlines of nodes and drains tell about evicted pods.
+  const evictions = noticesSince(moment, now - fresh - 2 * SECOND).filter(({ kind }) => kind === 'pod-evicted');
+  const headlines: Headline[] = [];
+  for (const notice of noticesSince(moment, Math.max(now - fresh, lastAction(moment))).slice(0, MAX_NEWS)) {
+    const { at, kind, severity, subject, text } = notice;
+    const tell = NEWS[kind];
+    const bad = severity === 'warning' || severity === 'error';
+    if (tell === undefined && bad && !SIDE_EFFECTS.includes(kind)) break;
+    if (kind.startsWith('pod-') && evictions.some((one) => Math.abs(at - one.at) < 2 * SECOND)) continue;
+    const told = tell?.(moment, notice, subject.kind === 'object' ? moment.world.objects.get(subject.key) : undefined);
+    if (told !== undefined) headlines.push({ topic: kind, rank: Rank.news, bad, says: text, subject, ...told });
+  }
+  return headlines;
+};
+
+const MAX_NEWS = 10;
+/** These problems also follow from the loss of a single pod, so they do not end the news of it. */
+const SIDE_EFFECTS = ['visits-fail', 'no-endpoints', 'endpoint-left'];
+
+/** The start of the user's last fault or write. */
+function lastAction({ history }: Moment): Micros {
+  const write = history.requests.items.findLast(({ user, code }) => code < 300 && !user.startsWith('system:'));
+  // A command can write several times.
+  return Math.max(history.faults.items.at(-1)?.at ?? 0, write === undefined ? 0 : write.at - write.took - SECOND / 10);
+}
+
+/** Adds the present state to a notice. Undefined: the notice is outdated. `stored`: its subject. */
+type Tell = (moment: Moment, notice: Notice, stored: StoredObject | undefined) => Partial<Headline> | undefined;
+
+const asItIs: Tell = () => ({});
+
+const NEWS: Readonly<Record<string, Tell>> = {
+  'address-assigned': (_, __, stored) =>
+    stored && { more: 'A load balancer of the cloud leads visitors from there to its pods.' },
+  autoscaled: ({ history }, { at }, stored) => {
+    // The measurement that led to the change.
+    const value = history.byKey.get(stored?.key ?? '')?.findLast((revision) => revision.at <= at)?.value;
+    return value === undefined ? undefined : { more: usageText(read('autoscalers', { key: '', value })), waits: true };
+  },
+  'disk-moved': ({ world }, { subject, text }) => {
+    const pod = podsOf(world).findLast(({ node, key }) => {
+      const stored = subject.kind === 'machine' && node === subject.host ? world.pods.get(key) : undefined;
+      return stored !== undefined && readAs('pods', stored).spec?.volumes?.some((one) => one.persistentVolumeClaim);
+    });
+    return {
+      says: pod === undefined ? text : text.replace('its pod', pod.name),
+      more: 'The pod keeps its name and its data.',
+    };
+  },
+  'endpoints-back': (moment, _, stored) => {
+    const more = failedVisits(moment) === '' ? visitsText(moment, 'Visitors are served.') : undefined;
+    if (stored?.key.endsWith('/kube-system/kube-dns')) return { rank: Rank.lasting, says: 'DNS works again.', more };
+    return stored === undefined || stored.key.includes('/kube-system/') ? undefined : { rank: Rank.lasting, more };
+  },
+  'job-complete': (moment, _, stored) =>
+    stored && {
+      says: `The Job ${nameIn(stored.key)} is complete: ${counted(readAs('jobs', stored).status?.succeeded ?? 0, 'pod')} succeeded.`,
+      next: nextRunAfter(moment, stored),
+      rank: Rank.progress,
+    },
+  'job-failed': asItIs,
+  'leader-elected': ({ world }) => {
+    const { together, members } = reachOf(world).quorum;
+    return {
+      more: members === 1 ? 'Writes go on.' : `${together} of ${members} members are a majority, so writes go on.`,
+    };
+  },
+  'node-ready': asItIs,
+  'pod-lost': asItIs,
+  'pod-replaced': replacement,
+  'rollout-done': (moment, _, stored) => {
+    const revision = stored && newestRevision(moment.world, stored);
+    if (stored === undefined || revision === undefined || !isRolledOut(readAs('deployments', stored))) return undefined;
+    const count = revision.set.status?.readyReplicas ?? 0;
+    return {
+      says: `${nameIn(stored.key)} has rolled ${revision.isRollback ? 'back to' : 'out'} ${revision.name}.`,
+      more: sentences(
+        count === 1 ? 'Its pod is Ready.' : `All ${count} pods are Ready.`,
+        visitsText(moment, 'Visitors are served.'),
+      ),
+    };
+  },
+  'setting-ignored': asItIs,
+};
+
+function replacement(moment: Moment, { at }: Notice, stored: StoredObject | undefined): Partial<Headline> | undefined {
+  const all = podsOf(moment.world);
+  const pod = all.findLast(({ key }) => key === stored?.key);
+  if (stored === undefined || pod === undefined || pod.old) return undefined;
+  if (pod.shape !== 'running' && headlineOfPod(moment, pod, 1)?.bad !== false) return undefined;
+  // One notice stands for all pods that are replaced together.
+  const together = all.filter(
+    (one) => one.controller === pod.controller && one.createdAt >= at && one.createdAt < at + 2 * SECOND,
+  );
+  const ready = together.filter(({ shape }) => shape === 'running').length;
+  if (together.length > 1) {
+    const object = readAs('pods', stored);
+    const says = `${together.length} pods of ${applicationOf(object)} were deleted, and their ${controllerOf(object)?.kind ?? ''} has replaced them.`;
+    return { says, more: `${ready} of the ${together.length} new pods are Ready.`, waits: ready < together.length };
+  }
+  if (pod.shape === 'running') return { more: `The new pod ${pod.name} runs on ${pod.node} and is Ready.` };
+  return { more: `The new pod ${pod.name} is starting${pod.node === '' ? '' : ` on ${pod.node}`}.`, waits: true };
+}

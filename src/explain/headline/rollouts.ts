@@ -1,0 +1,96 @@
+import { conditionOf } from '../../api/conditions.ts';
+import type { ReplicaSet } from '../../api/types.gen.ts';
+import { isRolledOut, REVISION } from '../../observe/notices/deployments.ts';
+import { nameIn } from '../../observe/store/stored.ts';
+import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { podsOf } from '../../observe/model/pods.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
+import { storedUnder } from '../../observe/selectors/stored-under.ts';
+import { counted } from '../../observe/selectors/words.ts';
+import { isWaiting, headlineOfPod } from './pods.ts';
+import { object, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { failedVisits } from './visits.ts';
+
+/** Deployments that change their pods for those of another template, or cannot create them. */
+export const rollouts: Teller = (moment) =>
+  storedUnder(moment.world, PREFIX.deployments).flatMap((stored) => ofDeployment(moment, stored) ?? []);
+
+export interface Revision {
+  readonly set: Partial<ReplicaSet>;
+  /** Its image, if an earlier revision has another one. Otherwise its number. */
+  readonly name: string;
+  /** It has been the newest before. */
+  readonly isRollback: boolean;
+}
+
+export function newestRevision(world: World, stored: StoredObject): Revision | undefined {
+  const { metadata } = readAs('deployments', stored);
+  const numberOf = (set: Partial<ReplicaSet>): number => Number(set.metadata?.annotations?.[REVISION] ?? 0);
+  const [set, before] = storedUnder(world, PREFIX.replicasets)
+    .map((one) => readAs('replicasets', one))
+    .filter((one) => one.metadata?.ownerReferences?.some(({ uid }) => uid === metadata?.uid))
+    .sort((a, b) => numberOf(b) - numberOf(a));
+  if (set === undefined || before === undefined) return undefined;
+  const images = (one: Partial<ReplicaSet>): string[] =>
+    (one.spec?.template?.spec?.containers ?? []).map(({ image = '' }) => image);
+  const name = images(set).find((image) => !images(before).includes(image)) ?? `revision ${numberOf(set)}`;
+  return { set, name, isRollback: set.metadata?.annotations?.[`${REVISION}-history`] !== undefined };
+}
+
+const CAUSES: Readonly<Record<string, (revision: string) => string>> = {
+  'no-image': (revision) => `an image cannot be pulled (${revision})`,
+  crash: () => 'its new pods crash',
+  'not-ready': () => 'its new pods do not become Ready',
+  pending: () => 'its new pods fit on no node',
+};
+
+function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefined {
+  const { world } = moment;
+  const deployment = readAs('deployments', stored);
+  if (isRolledOut(deployment)) return undefined;
+  const { spec, status } = deployment;
+  const name = nameIn(stored.key);
+  const base = { rank: Rank.rollout, subject: object(stored.key) };
+  const refusal = conditionOf(status?.conditions, 'ReplicaFailure');
+  if (refusal?.status === 'True')
+    return { ...base, topic: 'refused', bad: true, says: `${name} cannot create its pods.`, more: refusal.message };
+  const isOver = conditionOf(status?.conditions, 'Progressing')?.reason === 'NewReplicaSetAvailable';
+  const revision = isOver && status?.replicas === status?.updatedReplicas ? undefined : newestRevision(world, stored);
+  if (revision === undefined) return undefined;
+  const ready = revision.set.status?.readyReplicas ?? 0;
+  const old = Math.max(0, (status?.readyReplicas ?? 0) - ready);
+  const serve =
+    old === 0 ? 'No old pod is Ready.' : `${counted(old, 'old pod')} still ${old === 1 ? 'serves' : 'serve'}.`;
+  const problem = podsOf(world)
+    .filter((pod) => pod.controller === revision.set.metadata?.uid && isWaiting(pod))
+    .slice(0, 5)
+    .map((pod) => headlineOfPod(moment, pod, 1))
+    .find((headline) => headline?.bad);
+  if (problem !== undefined) {
+    const cause = CAUSES[problem.topic]?.(revision.name) ?? 'its new pods cannot start';
+    const more = sentences(serve, failedVisits(moment) || 'Nothing rolls it back by itself.');
+    const rank = problem.rank === Rank.lasting ? Rank.lasting : Rank.rollout;
+    return {
+      ...base,
+      rank,
+      topic: 'rollout-stuck',
+      bad: true,
+      says: `The rollout of ${name} is stuck: ${cause}.`,
+      image: problem.image,
+      more,
+    };
+  }
+  const more = `${ready} of ${spec?.replicas ?? 0} pods are Ready with it. ${serve}`;
+  if (spec?.paused === true)
+    return { ...base, topic: 'paused', rank: Rank.routine, bad: false, says: `The rollout of ${name} is paused.` };
+  const says = `${name} ${revision.isRollback ? 'rolls back to' : 'rolls out'} ${revision.name}, a few pods at a time.`;
+  const recreates = spec?.strategy?.type === 'Recreate';
+  return {
+    ...base,
+    topic: 'rollout',
+    bad: false,
+    says: recreates ? says.replace('a few pods at a time', 'all pods at once') : says,
+    more,
+    waits: true,
+  };
+}

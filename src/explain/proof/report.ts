@@ -1,0 +1,119 @@
+import type { Notice } from '../../observe/notices/notice.ts';
+import { causesOf, type Proof } from '../../proof/proof.ts';
+import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
+import type { Micros } from '../../sim/env.ts';
+import type { Step } from '../why.ts';
+import { duration } from '../../observe/selectors/time-text.ts';
+import { counted } from '../../observe/selectors/words.ts';
+import { WRITE_BUCKET, type History } from '../../observe/model/history.ts';
+import { oneLine, otherwiseOf, verdictOf } from './words.ts';
+
+export interface ReportFacts {
+  readonly proof: Proof;
+  readonly steps: readonly Step[];
+  readonly notices: readonly Notice[];
+  readonly visits: History['visits'];
+  readonly link: string;
+}
+
+const MAX_ROWS = 30;
+/** Longer commands, such as a manifest in a here-document, are cut. */
+const MAX_CODE = 300;
+
+/** A proof as Markdown. */
+export function reportOf({ proof, steps, notices, visits, link }: ReportFacts): string {
+  const { kind, effect, says, notes, groups } = verdictOf(proof);
+  const since = proof.actions[causesOf(proof)[0] ?? -1]?.at ?? proof.reference?.from ?? 0;
+  const sections: readonly (readonly [string, readonly string[]])[] = [
+    [
+      'Summary',
+      [
+        escaped([says, ...notes].join(' ')),
+        `${kind === 'proved' ? 'Proved' : 'Checked'} with ${counted(proof.trials.length + 1, 'run')} of the same cluster.`,
+      ],
+    ],
+    ['Impact', [impactOf(visits, since)]],
+    [
+      'Actions',
+      groups.flatMap(({ title, actions }) => [`${title}:`, rows(actions.map((one) => actionRow(proof, one)))]),
+    ],
+    ['Chain of causes', [rows(steps.map(stepRow))]],
+    [
+      'Notices',
+      [
+        rows(
+          notices
+            .filter(({ at, severity }) => at >= since && severity !== 'chat')
+            .map(({ at, text }) => `${duration(at)} ${escaped(text)}`),
+        ),
+      ],
+    ],
+    ['What would have helped', [rows(cures(proof))]],
+    [
+      'The run',
+      [
+        link.length <= MAX_LINK_LENGTH
+          ? `[Open this run](<${link}>)`
+          : 'The run is too long for a link. Save it as a file with Share, and attach the file.',
+      ],
+    ],
+  ];
+  const parts = sections
+    .filter(([, texts]) => texts.some(Boolean))
+    .flatMap(([title, texts]) => [`## ${title}`, ...texts]);
+  return `${[`# ${escaped(effect || 'An effect that the run does not show')}`, ...parts].join('\n\n')}\n`;
+}
+
+function impactOf(visits: History['visits'], since: Micros): string {
+  const buckets = [...visits].filter(([bucket]) => (bucket + 1) * WRITE_BUCKET > since);
+  const failing = buckets.filter(([, { failed }]) => failed > 0).map(([bucket]) => bucket * WRITE_BUCKET);
+  const failed = buckets.reduce((sum, [, count]) => sum + count.failed, 0);
+  const all = buckets.reduce((sum, [, count]) => sum + count.answered, failed);
+  if (all === 0) return `The cluster had no visitors after ${duration(since)}.`;
+  const head = `After ${duration(since)}, ${failed} of ${counted(all, 'visit')} failed.`;
+  if (failed === 0) return head;
+  return `${head} The first one failed at ${duration(failing[0] ?? 0)}, and the last one at ${duration(failing.at(-1) ?? 0)}.`;
+}
+
+function actionRow({ actions }: Proof, position: number): string {
+  const { at = 0, text = '', healedAt } = actions[position] ?? {};
+  return `${duration(at)} ${code(text)}${healedAt === undefined ? '' : ` (healed at ${duration(healedAt)})`}`;
+}
+
+function stepRow({ at, by, says, isUntimed }: Step): string {
+  const parts = [
+    isUntimed === true ? '' : duration(at),
+    by === 'missing' ? 'Did not happen:' : '',
+    escaped(`${says.who} ${says.does}`.trim()),
+    says.code === undefined ? '' : code(says.code),
+  ];
+  return parts.filter(Boolean).join(' ');
+}
+
+/** The runs that left out only causes, and in which the effect was gone. */
+function cures(proof: Proof): string[] {
+  const causes = causesOf(proof);
+  return proof.trials
+    .filter(({ outcome, without }) => outcome === 'absent' && without.every((one) => causes.includes(one)))
+    .map((trial) => {
+      const texts = trial.without.map((one) => code(proof.actions[one]?.text ?? ''));
+      return `Without ${texts.join(' and ')}, ${escaped(otherwiseOf(proof, trial))}.`;
+    });
+}
+
+function rows(texts: readonly string[]): string {
+  const more = texts.length > MAX_ROWS ? [`… and ${texts.length - MAX_ROWS} more`] : [];
+  return [...texts.slice(0, MAX_ROWS), ...more].map((text) => `- ${text}`).join('\n');
+}
+
+/** The escapes also keep an address from becoming a link. */
+function escaped(text: string): string {
+  return oneLine(text).replace(/[\\`*_[\]<>|#&~@$]|:(?=\/\/)|(?<=www)\./gi, '\\$&');
+}
+
+function code(whole: string): string {
+  const text = oneLine(whole.length > MAX_CODE ? `${whole.slice(0, MAX_CODE)}…` : whole).trim();
+  const longest = Math.max(0, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
+  const [fence, space] = ['`'.repeat(longest + 1), longest === 0 ? '' : ' '];
+  return `${fence}${space}${text}${space}${fence}`;
+}

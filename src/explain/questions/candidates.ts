@@ -1,0 +1,67 @@
+// Subjects for the list of all questions, the most interesting first.
+import { isAnswered } from '../../api/visitors.ts';
+import { etcdLeader, leaseHolder } from '../../observe/model/leaders.ts';
+import { PREFIX } from '../../observe/model/parse.ts';
+import type { Target } from '../../observe/model/target.ts';
+import type { Revision } from '../../observe/model/world.ts';
+import { uidOf } from '../../observe/model/writes.ts';
+import { believers } from '../../observe/selectors/beliefs.ts';
+import type { Facts } from './question.ts';
+import { podIn } from './chain.ts';
+
+/** The list looks at no more subjects of one kind. */
+const MAX_CANDIDATES = 20;
+
+export function podTarget(write: Revision): Target {
+  return { kind: 'pod', uid: uidOf(write), key: write.key, host: podIn(write).spec?.nodeName ?? '' };
+}
+
+/** The last write of each pod, also of deleted ones: the user's pods first, and among them the newest. */
+export function lastPodWrites({ history }: Facts): Revision[] {
+  const isSystem = ({ key }: Revision): number => Number(key.startsWith(`${PREFIX.pods}kube-system/`));
+  return [...history.byKey]
+    .flatMap(([key, writes]) => (key.startsWith(PREFIX.pods) ? writes.slice(-1) : []))
+    .sort((a, b) => isSystem(a) - isSystem(b) || b.at - a.at);
+}
+
+/** `has`: a quick test of the pod's text, which is undefined after its deletion. */
+export function pods(facts: Facts, has: (value: string | undefined) => boolean): Target[] {
+  return lastPodWrites(facts)
+    .filter(({ value }) => has(value))
+    .slice(0, MAX_CANDIDATES)
+    .map(podTarget);
+}
+
+export const isLeaving = (value: string | undefined): boolean => value?.includes('"deletionTimestamp":') !== false;
+
+/** Nodes that a fault has hit come first, then workers. */
+export function nodes({ world }: Facts): Target[] {
+  const hit = new Set([...world.faults.values()].flatMap(({ targets }) => targets));
+  const weight = (host: string): number => 2 * Number(hit.has(host)) + Number(!world.members.has(host));
+  return [...world.machines.keys()]
+    .filter((host) => world.objects.has(PREFIX.nodes + host))
+    .sort((a, b) => weight(b) - weight(a))
+    .slice(0, MAX_CANDIDATES)
+    .map((host) => ({ kind: 'machine', host }));
+}
+
+export function etcdMembers({ world }: Facts): Target[] {
+  const hosts = [etcdLeader(world)?.host, ...world.members.keys()].filter((host) => host !== undefined);
+  return hosts.map((host) => ({ kind: 'component', host, program: 'etcd' }));
+}
+
+export function visits({ history }: Facts, only?: 'failed'): Target[] {
+  return history.answers.items
+    .filter((answer) => only === undefined || !isAnswered(answer))
+    .slice(-MAX_CANDIDATES)
+    .reverse()
+    .map(({ cause = '' }) => ({ kind: 'request', id: cause }));
+}
+
+export function schedulers({ world }: Facts): Target[] {
+  const program = 'kube-scheduler';
+  const hosts = believers(world).flatMap((one) => (one.program === program ? [one.host] : []));
+  return [leaseHolder(world, program), ...hosts]
+    .filter((host) => host !== undefined)
+    .map((host) => ({ kind: 'component', host, program }));
+}

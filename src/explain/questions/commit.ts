@@ -1,0 +1,195 @@
+import type { CommandChain } from '../../observe/model/command-chains.ts';
+import { MAX_WRITES, type Command } from '../../observe/model/commands.ts';
+import { termAt } from '../../observe/model/fold-raft.ts';
+import type { History } from '../../observe/model/history.ts';
+import { partsOfKey, PREFIX } from '../../observe/model/parse.ts';
+import type { Target } from '../../observe/model/target.ts';
+import type { Revision, World } from '../../observe/model/world.ts';
+import { counted, listed } from '../../observe/selectors/words.ts';
+import { BOOKKEEPING, errorOf, requestSteps } from '../request-steps.ts';
+import type { Step } from '../why.ts';
+import { blamedForWrite } from './blame.ts';
+import { Likely, type Facts, type Finding, type Question } from './question.ts';
+import { merged, stepOfCause, stepsFor, told } from './steps.ts';
+
+type Proposal = History['proposals']['items'][number];
+
+const isOwn = (key: string): boolean =>
+  !BOOKKEEPING.includes(partsOfKey(key).resource) && !key.startsWith(PREFIX.events);
+
+/** The commands that have tried to change something, the newest first. */
+export function changingCommands({ history }: Facts): Command[] {
+  const proposed = new Set(history.proposals.items.map(({ cause }) => cause));
+  const sends = (id: string): boolean =>
+    history.chains.list
+      .find((chain) => chain.id === id)
+      ?.packets.some(
+        ({ label, protocol }) => protocol === 'api' && /^(POST|PUT|PATCH|DELETE) /.test(label?.text ?? ''),
+      ) === true;
+  return history.commands.items
+    .filter(({ id, writes }) => writes.length > 0 || proposed.has(id) || sends(id))
+    .reverse();
+}
+
+export const commit: Question = {
+  name: 'commit',
+  text: 'Did my write commit?',
+  label: 'Did it commit?',
+  rank: (_, { target }) => (target.kind === 'command' ? Likely.first : undefined),
+  offer: {
+    needs: 'Change something with kubectl first.',
+    candidates: (facts) =>
+      changingCommands(facts)
+        .slice(0, 1)
+        .map(({ id }): Target => ({ kind: 'command', id })),
+  },
+  answer(facts, { target }) {
+    const command = facts.history.commands.items.findLast(({ id }) => target.kind === 'command' && id === target.id);
+    if (command === undefined)
+      return { bad: false, says: 'At this moment, the page has no record of this command.', steps: [] };
+    return outcomeOf(facts, command);
+  },
+};
+
+/** The records of a command up to the shown moment. The page keeps them for the newest commands. */
+function chainOf({ world, history }: Facts, id: string): CommandChain | undefined {
+  const chain = history.chains.list.find((one) => one.id === id);
+  if (chain === undefined) return undefined;
+  const { ended, ...rest } = chain;
+  const isPast = ({ at }: { readonly at: number }): boolean => at <= world.now;
+  const end = ended === undefined || ended <= world.now ? chain : { ...rest, printed: '' };
+  return { ...end, packets: chain.packets.filter(isPast), writes: chain.writes.filter(isPast) };
+}
+
+/** A committed entry may have changed nothing, for example after a conflict. */
+function fateOf({ members, entries }: World, { index, term }: Proposal): 'committed' | 'replaced' | 'open' {
+  const member = [...members.values()].find(({ commit: committed }) => committed >= index);
+  if (member === undefined) return 'open';
+  return (termAt(member, index) ?? entries.get(index)?.term ?? term) === term ? 'committed' : 'replaced';
+}
+
+function outcomeOf(facts: Facts, command: Command): Finding {
+  const { world, history } = facts;
+  const { id, at, action } = command;
+  const chain = chainOf(facts, id);
+  const error = chain && errorOf(chain);
+  const own = command.writes.filter(({ key }) => isOwn(key));
+  // A command can also be about the bookkeeping itself, such as a quota.
+  const writes = own.length > 0 || error !== undefined ? own : command.writes;
+  const proposals = history.proposals.items.filter(
+    ({ cause, text = '' }) => cause === id && isOwn(text.replace(/^\S+ /, '')),
+  );
+  const stuck = proposals.findLast(
+    (one) => fateOf(world, one) !== 'committed' && !writes.some((write) => write.index >= one.index),
+  );
+  const write = writes[0];
+  const hops = chain === undefined ? [] : requestSteps(chain);
+  const isUnsure =
+    hops.some(
+      ({ bad, part, says }) => bad === true && part !== 'laptop' && part !== 'kubectl' && !/answers [45]/.test(says),
+    ) ||
+    (hops[0]?.part === 'kubectl' && hops[0].bad === true);
+  const bad = stuck !== undefined || error !== undefined || isUnsure;
+  const isHindered = stuck !== undefined || isUnsure || /refused|timeout|timed out|EOF|connection/i.test(error ?? '');
+  const fault = isHindered
+    ? blamedForWrite(facts, 'laptop', '', at, Math.min(world.now, chain?.ended ?? stuck?.at ?? world.now))
+    : undefined;
+  const entry = stuck ?? proposals.find(({ index }) => index === write?.index);
+  const steps = merged(
+    stepsFor(history, fault),
+    [stepOfCause(history, command)],
+    hops.map(({ key, at: when, says, actors, lines, bad: fails = false }) =>
+      told('program', when, '', says, {
+        key,
+        bad: fails,
+        isKey: true,
+        place: { actors, lines },
+        ...(key === 'etcd' && write ? { index: write.index } : {}),
+      }),
+    ),
+    entry === undefined ? [] : [appendStep(entry)],
+  );
+  const [says, ...details] = verdictOf(world, {
+    writes,
+    isCut: command.writes.length >= MAX_WRITES,
+    stuck,
+    chain,
+    isUnsure,
+  });
+  return {
+    bad,
+    says,
+    details: [
+      ...details,
+      ...(error !== undefined && write !== undefined ? [`The command printed an error all the same.`] : []),
+    ],
+    steps:
+      stuck === undefined
+        ? steps
+        : [...steps, told('missing', world.now, 'a majority', `stores entry ${stuck.index}`, { isUntimed: true })],
+    effect:
+      bad && action.by === 'terminal'
+        ? { kind: 'command', line: action.line, at: chain?.ended ?? world.now }
+        : undefined,
+    diagram: entry || write || isUnsure ? { kind: 'write', index: (entry ?? write)?.index, cause: id } : undefined,
+  };
+}
+
+function appendStep({ at, member, index, term }: Proposal): Step {
+  const place = { actors: [{ host: member, program: 'etcd' }], lines: [] };
+  return told('program', at, member, `leads term ${term} and appends entry ${index} to its log`, {
+    index,
+    place,
+    isKey: true,
+  });
+}
+
+interface Outcome {
+  readonly writes: readonly Revision[];
+  /** The history has kept only the newest writes. */
+  readonly isCut: boolean;
+  readonly stuck: Proposal | undefined;
+  readonly chain: CommandChain | undefined;
+  /** The request got no answer that says what became of it. */
+  readonly isUnsure: boolean;
+}
+
+function verdictOf(world: World, { writes, isCut, stuck, chain, isUnsure }: Outcome): [string, ...string[]] {
+  const earlier =
+    writes.length === 0 ? [] : [`etcd has committed ${counted(writes.length, 'earlier write')} of this command.`];
+  if (stuck !== undefined) {
+    const { index, term, member } = stuck;
+    if (fateOf(world, stuck) === 'replaced')
+      return [
+        `No: ${member} appended it as entry ${index}, but a later leader gave this place to another entry.`,
+        ...earlier,
+      ];
+    const holders = [...world.members.values()].filter((one) => termAt(one, index) === term).map(({ host }) => host);
+    return [
+      `Not yet: entry ${index} is in the log of ${listed(holders) || 'no member'}, and no leader has counted a majority for it.`,
+      'It may still be committed, also after the command has failed.',
+      ...earlier,
+    ];
+  }
+  const [write] = writes;
+  if (write === undefined)
+    return isUnsure
+      ? [
+          'Not so far: no leader of etcd has put it into its log.',
+          'A request that is still on its way can arrive later.',
+        ]
+      : [
+          chain !== undefined && chain.ended === undefined && chain.action.by === 'terminal'
+            ? 'Not so far: the command still runs, and has changed nothing in etcd.'
+            : 'No: the command changed nothing in etcd.',
+        ];
+  const count = isCut ? `at least ${writes.length}` : writes.length;
+  if (writes.length > 1)
+    return [`Yes: etcd committed ${count} writes of it, the last as entry ${writes.at(-1)?.index ?? 0}.`];
+  const { durableOn, voters } = chain?.writes.find(({ index }) => index === write.index) ?? {};
+  const when =
+    durableOn === undefined || voters === 1
+      ? ''
+      : `, when ${durableOn.length} of ${voters ?? 0} members had it on disk`;
+  return [`Yes: etcd committed it as entry ${write.index} (rv ${write.revision})${when}.`];
+}

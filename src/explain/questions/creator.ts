@@ -1,0 +1,41 @@
+import { sentenceOf } from '../../sim/action.ts';
+import { parseObject } from '../../observe/model/parse.ts';
+import { writesOf } from '../../observe/model/writes.ts';
+import { instant } from '../../observe/selectors/time-text.ts';
+import { isLeaving, pods } from './candidates.ts';
+import { Likely, type Question } from './question.ts';
+import { brief, causesOf, originOf, told } from './steps.ts';
+import { stepsToWrite } from './chain.ts';
+
+export const creator: Question = {
+  name: 'creator',
+  text: 'Who created this object?',
+  label: 'Who made it?',
+  rank: ({ history }, { key = '', uid, target }) =>
+    target.kind !== 'component' && writesOf(history, key, uid)[0]?.created === true ? Likely.rare : undefined,
+  offer: { needs: 'Wait for the first pod.', candidates: (facts) => pods(facts, (value) => !isLeaving(value)) },
+  answer(facts, { key = '', uid }) {
+    const { history } = facts;
+    const [write] = writesOf(history, key, uid);
+    const at = write?.at ?? 0;
+    const steps = stepsToWrite(facts, write);
+    const action = causesOf(history, write?.cause).at(-1)?.action;
+    const diagram = write && ({ kind: 'write', index: write.index } as const);
+    const owner = parseObject(write?.value, write?.key ?? '').metadata?.ownerReferences?.find(
+      ({ controller }) => controller,
+    );
+    const details = owner === undefined ? [] : [`It belongs to the ${owner.kind} ${owner.name}.`];
+    if (action === undefined) {
+      const created = told('program', at, 'etcd', 'stores it', write && { revision: write.revision });
+      const says = `It was created at ${instant(at)}, and the page has no record of an action behind that.`;
+      return { bad: false, says, details, steps: [created], diagram };
+    }
+    const { who, does, code } = sentenceOf(action);
+    const origin = originOf(history, steps);
+    const says =
+      action.by === 'component'
+        ? `The ${who} created it at ${instant(at)}${origin === undefined ? '' : `, after ${brief(origin.text)}`}.`
+        : `You created it at ${instant(at)}: ${brief(code ?? `you ${does}`)}.`;
+    return { bad: false, says, details, steps, diagram };
+  },
+};

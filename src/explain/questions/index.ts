@@ -1,0 +1,110 @@
+import type { Target } from '../../observe/model/target.ts';
+import { subjectOf, type Subject } from '../subject.ts';
+import { admission } from './admission.ts';
+import { belief } from './belief.ts';
+import { commit } from './commit.ts';
+import { creator } from './creator.ts';
+import { deadEndpoint } from './dead-endpoint.ts';
+import { delays } from './delays.ts';
+import { deleted } from './deleted.ts';
+import { leader } from './leader.ts';
+import { log } from './log.ts';
+import type { Explanation, Facts, Question } from './question.ts';
+import { pending, placement } from './scheduling.ts';
+import { state } from './state.ts';
+import { originOf } from './steps.ts';
+import { failure, rule } from './visit.ts';
+import { kill, otherwise } from './what-if.ts';
+import { targetOfWords } from './words.ts';
+
+export type { Explanation, Facts, Origin, Question } from './question.ts';
+
+/** In the order of the list of all questions. */
+export const QUESTIONS: readonly Question[] = [
+  state,
+  admission,
+  leader,
+  commit,
+  log,
+  creator,
+  placement,
+  pending,
+  deleted,
+  belief,
+  delays,
+  deadEndpoint,
+  failure,
+  rule,
+  kill,
+  otherwise,
+];
+
+const MAX_QUESTIONS = 5;
+
+function fitting(facts: Facts, subject: Subject): Question[] {
+  return QUESTIONS.flatMap((question) => {
+    const rank = question.rank(facts, subject);
+    return rank === undefined ? [] : [{ question, rank }];
+  })
+    .sort((a, b) => b.rank - a.rank)
+    .map(({ question }) => question);
+}
+
+/** The questions that fit a subject now, the most likely first. `asked` stays among them while it fits. */
+export function questionsAbout(facts: Facts, subject: Subject, asked?: string): Question[] {
+  // Answers about a bad state offer "Without it?" themselves, so a long list needs no `otherwise`.
+  const all = fitting(facts, subject).filter((one, i) => one !== otherwise || i < 2 || asked === one.name);
+  const place = all.findIndex(({ name }) => name === asked);
+  return all.filter((_, i) => i === place || i < (place < MAX_QUESTIONS ? MAX_QUESTIONS : MAX_QUESTIONS - 1));
+}
+
+/** The end of a first sentence. */
+const FULL_STOP = /(?<=\w\.) (?=[A-Z])/;
+
+/** The answer begins with one sentence. Further ones become details. */
+export function answerTo(facts: Facts, subject: Subject, question: Question): Explanation {
+  const finding = question.answer(facts, subject);
+  const [says = '', ...more] = finding.says.split(FULL_STOP);
+  const details = [...new Set([...(more.length === 0 ? [] : [more.join(' ')]), ...(finding.details ?? [])])];
+  return { origin: originOf(facts.history, finding.steps), ...finding, question: question.text, says, details };
+}
+
+/** Without a name, it answers the most likely question. Undefined: the question does not fit. */
+export function explain(facts: Facts, target: Target, name?: string): Explanation | undefined {
+  const subject = subjectOf(facts.world, target, facts.history);
+  const question = fitting(facts, subject).find((one) => name === undefined || one.name === name);
+  return question && answerTo(facts, subject, question);
+}
+
+/** Answers `node worker-2` or `pod web deleted`: a subject, and the name of a question if it is not the most likely one. */
+export function explainWords(facts: Facts, text: string): Explanation {
+  const { targets, rest } = targetOfWords(facts, text.trim().split(/\s+/));
+  const [name, ...extra] = rest;
+  const question = QUESTIONS.find((one) => one.name === name);
+  if ((name !== undefined && question === undefined) || extra.length > 0)
+    throw new Error(`unknown question "${rest.join(' ')}"; there are: ${QUESTIONS.map((one) => one.name).join(', ')}`);
+  const answers = targets.flatMap((target) => explain(facts, target, name) ?? []);
+  const answer = answers.find(({ bad }) => bad) ?? answers[0];
+  if (answer !== undefined) return answer;
+  throw new Error(
+    targets.length === 0 ? `the run has no subject for "${text}"` : `the question "${text}" does not fit the run now`,
+  );
+}
+
+/** A question of the list, with a subject that it fits now. */
+export interface Offer {
+  readonly question: Question;
+  readonly subject: Subject | undefined;
+}
+
+/** The fourteen questions of a student. */
+export function offersOf(facts: Facts): Offer[] {
+  return QUESTIONS.flatMap((question): Offer[] => {
+    if (question.offer === undefined) return [];
+    for (const target of question.offer.candidates(facts)) {
+      const subject = subjectOf(facts.world, target, facts.history);
+      if (question.rank(facts, subject) !== undefined) return [{ question, subject }];
+    }
+    return [{ question, subject: undefined }];
+  });
+}

@@ -1,0 +1,99 @@
+import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import { processOf } from '../../observe/model/leaders.ts';
+import type { Cause } from '../../observe/model/world.ts';
+import { writesOf } from '../../observe/model/writes.ts';
+import { instant } from '../../observe/selectors/time-text.ts';
+import type { Answer } from '../answers/answer.ts';
+import { endpointsOf } from '../answers/endpoint.ts';
+import { answerOf } from '../answers/index.ts';
+import { readyEndpoints } from '../answers/service.ts';
+import { podsIn } from '../answers/users.ts';
+import { controllerOf, type Subject } from '../subject.ts';
+import { stepsOf, type Step } from '../why.ts';
+import { blamed, blamedForWrite, enderOf } from './blame.ts';
+import { Likely, type Facts, type Question } from './question.ts';
+import { silenceAt } from './silence.ts';
+import { merged, originOf, stepsFor } from './steps.ts';
+import { lastDecision, stepsToWrite, stepsToNoEndpoints } from './chain.ts';
+
+export const state: Question = {
+  name: 'state',
+  text: 'Why is it in this state?',
+  label: 'Why this state?',
+  rank: (_, { target }) => (['request', 'command', 'run'].includes(target.kind) ? undefined : Likely.usual),
+  answer(facts, subject) {
+    const { world, history, epoch } = facts;
+    const { key, uid } = subject;
+    const answer = answerOf(world, history, subject, epoch) ?? plainAnswer(facts, subject);
+    const trail = (answer.bad ? troubleOf(facts, subject) : undefined) ?? decisionOf(facts, subject);
+    const own = key === undefined ? [] : stepsOf(history, key, uid, world.now);
+    // The box names the missing work already.
+    const steps = merged(
+      trail.filter(({ by }) => by !== 'missing' && by !== 'wait'),
+      own,
+    );
+    return { ...answer, steps, list: 'history', origin: originOf(history, trail) };
+  },
+};
+
+function plainAnswer({ history }: Facts, { key = '', uid, target }: Subject): Answer {
+  const last = writesOf(history, key, uid).at(-1);
+  if (target.kind === 'machine' || last === undefined) return { bad: false, says: 'It runs.' };
+  return { bad: false, says: `It is as the write at ${instant(last.at)} left it.` };
+}
+
+function decisionOf(facts: Facts, { key, uid }: Subject): Step[] {
+  return key === undefined ? [] : stepsToWrite(facts, lastDecision(facts, key, uid));
+}
+
+/** The steps behind a bad state, if they are not among the subject's own writes. */
+function troubleOf(facts: Facts, subject: Subject): Step[] | undefined {
+  const { world, history } = facts;
+  const { namespace = '', name } = partsOfKey(subject.key ?? '');
+  if (subject.key?.startsWith(PREFIX.services) === true && readyEndpoints(world, subject.key) === 0)
+    return stepsToNoEndpoints(facts, namespace, name, world.now);
+  const cause = faultOf(facts, subject);
+  return cause === undefined ? undefined : stepsFor(history, cause);
+}
+
+/** Of a large workload's nodes, only the most suspect ones are examined. */
+const MAX_NODES = 5;
+
+function faultOf(facts: Facts, subject: Subject): Cause | undefined {
+  const { world } = facts;
+  const { now } = world;
+  const { target } = subject;
+  if (target.kind === 'link')
+    return (
+      blamed(facts, { hosts: [target.a], programs: [], peers: [target.b] }, now, now) ??
+      blamed(facts, { hosts: [target.b], programs: [], peers: [] }, now, now)
+    );
+  if (target.kind === 'component')
+    return (
+      enderOf(facts, processOf(world, target.host, target.program)) ??
+      blamedForWrite(facts, target.host, target.program, now, now)
+    );
+  if (target.kind === 'machine' && subject.stored === undefined)
+    return blamed(facts, { hosts: [target.host], programs: [], peers: [] }, now, now);
+  const renewed = (node: string): number => world.objects.get(`${PREFIX.leases}kube-node-lease/${node}`)?.at ?? now;
+  const isOn = (node: string): number => Number(world.machines.get(node)?.state === 'on');
+  const nodes = [...new Set(nodesOf(facts, subject))].sort((a, b) => isOn(a) - isOn(b) || renewed(a) - renewed(b));
+  for (const node of nodes.slice(0, MAX_NODES)) {
+    const cause = silenceAt(facts, node, now)?.cause;
+    if (cause !== undefined) return cause;
+  }
+  return undefined;
+}
+
+/** The nodes that the subject depends on. */
+function nodesOf({ world }: Facts, { key = '', host, stored }: Subject): string[] {
+  const { resource, namespace = '', name } = partsOfKey(key);
+  if (host !== undefined) return [host];
+  if (resource === 'nodes') return [name];
+  if (resource === 'pods') return stored === undefined ? [] : [readAs('pods', stored).spec?.nodeName ?? ''];
+  if (resource === 'services')
+    return endpointsOf(world, namespace).flatMap(({ service, nodeName = '' }) => (service === name ? [nodeName] : []));
+  return podsIn(world, namespace)
+    .filter(({ metadata }) => controllerOf(world, `${PREFIX.pods}${namespace}/${metadata?.name ?? ''}`) === key)
+    .map(({ spec }) => spec?.nodeName ?? '');
+}

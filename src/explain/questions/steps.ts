@@ -1,0 +1,73 @@
+// Steps and origins from recorded causes.
+import { isPerson, sentenceOf, textOf } from '../../sim/action.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
+import { chainOf, type History } from '../../observe/model/history.ts';
+import { PREFIX } from '../../observe/model/parse.ts';
+import { countUntil } from '../../observe/model/ring.ts';
+import type { Cause, Revision } from '../../observe/model/world.ts';
+import { changeText } from '../../observe/selectors/change-text.ts';
+import { isEcho, nameOf, stepOf, type Step } from '../why.ts';
+import type { Origin } from './question.ts';
+
+/** An API server gives up on a write long before this. */
+const MAX_WRITE_TIME: Micros = 15 * SECOND;
+
+/** The write that an action made. */
+function writeOf({ revisions: { items } }: History, { id, at }: Cause): Revision | undefined {
+  for (let i = countUntil(items, at); (items[i]?.at ?? Infinity) < at + MAX_WRITE_TIME; i++) {
+    const write = items[i];
+    if (write?.cause === id && !write.key.startsWith(PREFIX.events)) return write;
+  }
+  return undefined;
+}
+
+/** `about`: a write of the object that the steps call "this Pod". */
+export function stepOfCause(history: History, cause: Cause, about?: Revision): Step {
+  const step = stepOf(history, cause, { ...nameOf(about), origin: about?.created === true ? about : undefined });
+  const write = writeOf(history, cause);
+  if (write === undefined) return step;
+  const isChange = cause.action.by === 'component' && !write.created && write.value !== undefined;
+  const change = isChange && cause.action.verb !== 'delete' ? changeText(write) : undefined;
+  const does = change === undefined ? step.says.does : `${step.says.does}: ${change}`;
+  return { ...step, says: { ...step.says, does }, revision: write.revision };
+}
+
+/** The recorded causes up to this one, oldest first. */
+export function causesOf(history: History, id: string | undefined): Cause[] {
+  return chainOf(history, id)
+    .filter((cause, i, all) => !isEcho(cause, all[i - 1]))
+    .reverse();
+}
+
+/** The step for a cause that may be unknown. */
+export function stepsFor(history: History, cause: Cause | undefined): Step[] {
+  return cause === undefined ? [] : [stepOfCause(history, cause)];
+}
+
+export function told(by: Step['by'], at: Micros, who: string, does: string, more: Partial<Step> = {}): Step {
+  return { key: `${by} ${at} ${who} ${does}`, by, at, says: { who, does }, ...more };
+}
+
+const MAX_QUOTE = 70;
+
+/** A typed line in a sentence. The steps have all of it. */
+export const brief = (text: string): string => (text.length > MAX_QUOTE ? `${text.slice(0, MAX_QUOTE)} […]` : text);
+
+export function waited(from: Micros, to: Micros, reason: string): Step {
+  return told('wait', from, '', reason, { lasts: to - from });
+}
+
+/** The first action of a person among the steps. */
+export function originOf(history: History, steps: readonly Step[]): Origin | undefined {
+  const cause = steps.map(({ key }) => history.causes.get(key)).find((one) => one && isPerson(one.action));
+  if (cause === undefined) return undefined;
+  const { id, at, action } = cause;
+  const { does, code = does } = sentenceOf(action);
+  const fault = history.faults.items.findLast((span) => span.cause === id);
+  return { at, text: textOf(action), command: action.by === 'fault' ? (fault?.command ?? 'heal') : code };
+}
+
+/** Several lists as one in the order of time, with each step once. */
+export function merged(...lists: readonly (readonly Step[])[]): Step[] {
+  return [...new Map(lists.flat().map((step) => [step.key, step])).values()].sort((a, b) => a.at - b.at);
+}

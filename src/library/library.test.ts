@@ -1,0 +1,83 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { HttpsClient } from '../gateway/https-client.testing.ts';
+import { createCluster, replay, type Cluster } from './index.ts';
+
+const SMALL = { controlPlanes: 1, workers: 1 };
+const POD = 'apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: nginx}]}\n';
+
+async function startPod(cluster: Cluster): Promise<readonly unknown[]> {
+  await cluster.writeFile('pod.yaml', POD);
+  expect(await cluster.type('kubectl apply -f pod.yaml')).toBe('pod/web created\n');
+  return [await cluster.runUntil('ready-pods 1'), await cluster.type('kubectl get pods -A -o wide')];
+}
+
+describe('createCluster', () => {
+  let cluster: Cluster;
+  beforeAll(async () => void (cluster = await createCluster(SMALL)));
+  afterAll(() => cluster.stop());
+
+  it('gives the same results for the same seed and calls', async () => {
+    const other = await createCluster(SMALL);
+    expect(await startPod(cluster)).toEqual(await startPod(other));
+    await other.stop();
+  });
+
+  it('runs calls in their order, and lets the given time pass', async () => {
+    const [before, , after] = await Promise.all([
+      cluster.type('date +%s'),
+      cluster.runFor('3s'),
+      cluster.type('date +%s'),
+    ]);
+    expect(Math.abs(Number(after) - Number(before) - 3.5)).toBe(0.5);
+  });
+
+  it('names the cause of a failed call, and stays usable', async () => {
+    await expect(cluster.fault('power-off worker-9')).rejects.toThrow('worker-9');
+    await expect(cluster.runFor('soon')).rejects.toThrow('invalid duration "soon"');
+    await expect(cluster.runFor(-1)).rejects.toThrow('not negative: got -1');
+    await expect(cluster.runUntil('happy')).rejects.toThrow('unknown condition "happy"');
+    await expect(cluster.runUntil('pods 7', { timeout: '1s' })).rejects.toThrow('"pods 7" did not hold within 1s');
+    await expect(cluster.runUntil(() => false, { timeout: 1500 })).rejects.toThrow('did not hold within 1500ms');
+    await expect(cluster.type('sleep 60', { timeout: '1s' })).rejects.toThrow('"sleep 60" did not end within 1s');
+    await expect(createCluster({ controlPlanes: 2 })).rejects.toThrow('controlPlanes must be one of 1, 3, 5, 7');
+    await expect(createCluster({ seed: 0.5 })).rejects.toThrow('seed must be a whole number');
+    await expect(createCluster({ ...SMALL, ...{ nodes: 2 } })).rejects.toThrow('unknown option nodes');
+    expect(await cluster.type('echo ok')).toBe('ok\n');
+  });
+
+  it('saves a run, whose replay compares the hash in this build and the story in another one', async () => {
+    const short = await createCluster({ controlPlanes: 1, workers: 0 });
+    await short.type('kubectl delete pod x');
+    const saved = await short.save();
+    await short.stop();
+    expect(await replay(saved)).toMatchObject({ same: true, verdict: 'exact' });
+    const other = saved.replace(/"build":"\w+"/, '"build":"ffffffff"').replace('"status":1', '"status":0');
+    expect(await replay(other)).toMatchObject({
+      same: false,
+      message: expect.stringMatching(/At 0:\d\d, `kubectl delete pod x` ended with 1; the recording has 0\.$/),
+    });
+    await expect(replay('{}')).rejects.toThrow('not a recording');
+  });
+
+  it('answers real clients between calls and during them, until it stops', async () => {
+    const kubeconfig = await cluster.serve();
+    expect(await cluster.serve()).toEqual(kubeconfig);
+    expect(readFileSync(kubeconfig.path, 'utf8')).toBe(kubeconfig.text);
+    const client = new HttpsClient(kubeconfig.text);
+    expect((await client.json('/api/v1/nodes')).items).toHaveLength(2);
+    await Promise.all([
+      cluster.runUntil('pods 0'),
+      client.json('/api/v1/namespaces/default/pods/web', { method: 'DELETE' }),
+    ]);
+    await cluster.fault('power-off worker-1');
+    const isDown = async () => (await cluster.type('kubectl get node worker-1')).includes('NotReady');
+    expect(await cluster.runUntil(isDown)).toBeGreaterThan(30_000);
+    const unfinished = expect(cluster.runFor('1000h')).rejects.toThrow('the cluster was stopped');
+    await client.json('/version');
+    await cluster.stop();
+    await unfinished;
+    expect(existsSync(kubeconfig.path)).toBe(false);
+    await expect(client.json('/version')).rejects.toThrow();
+  });
+});

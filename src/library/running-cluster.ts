@@ -1,0 +1,231 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Door, doorInputText } from '../api/protocols/door.ts';
+import type { DoorPki } from '../api/protocols/page-door.ts';
+import { Cluster as Simulation, DEFAULT_EPOCH } from '../cluster/cluster.ts';
+import { parseCondition } from '../observe/conditions/index.ts';
+import { programs } from '../cluster/programs.ts';
+import { doorPki } from '../cluster/provision.ts';
+import { StoryObserver } from '../observe/story/observer.ts';
+import { parseTopology, topologyJson } from '../cluster/topology.ts';
+import { parseDuration } from '../lib/duration.ts';
+import { MILLISECOND } from '../lib/time.ts';
+import { BUILD } from '../sim/build.ts';
+import { SECOND, type Micros } from '../sim/env.ts';
+import { checkFault } from '../sim/kernel/inputs.ts';
+import { createInThread } from '../sim/placement/in-thread.ts';
+import { tapOutput } from '../sim/placement/tap.ts';
+import type { Recording } from '../sim/session.ts';
+import type { TraceEvent } from '../sim/trace.ts';
+import { DoorServer } from '../gateway/door-server.ts';
+import { newSecret } from '../gateway/guard.ts';
+import { kubeconfigOf, writeKubeconfig } from '../gateway/kubeconfig.ts';
+import { listenLocally } from '../gateway/listen.ts';
+import { Upgrades } from '../gateway/upgrade.ts';
+import type { Cluster, ClusterOptions, Duration, Kubeconfig, TimeoutOptions } from './types.ts';
+
+const DEFAULT_TIMEOUT = '10m';
+const MAX_SEED = 0xffffffff;
+/** After the boot, the load balancer needs this time for its first health checks. */
+const SETTLE_TIME = 5 * SECOND;
+/** A served cluster follows real time in steps. It does not catch up with more than MAX_STEP_MS. */
+const STEP_INTERVAL_MS = 2;
+const MAX_STEP_MS = 100;
+const STOPPED = 'the cluster was stopped';
+
+export class RunningCluster implements Cluster {
+  readonly #simulation: Simulation;
+  readonly #pki: DoorPki;
+  readonly #start: Pick<Recording, 'seed' | 'topology' | 'epoch'>;
+  readonly #observer = new StoryObserver();
+  /** The end of the last call. */
+  #queue: Promise<unknown> = Promise.resolve();
+  #door: DoorServer | undefined;
+  #kubeconfig: Kubeconfig | undefined;
+  /** The temporary folder of the kubeconfig. */
+  #folder: string | undefined;
+  /** The reason why the cluster takes no more calls. */
+  #ended: unknown;
+
+  static async boot(options: ClusterOptions): Promise<RunningCluster> {
+    const cluster = new RunningCluster(options);
+    if (!(await cluster.#simulation.boot())) throw new Error('not every node became Ready');
+    await cluster.#simulation.runFor(SETTLE_TIME);
+    return cluster;
+  }
+
+  private constructor({
+    seed = 1,
+    startTime,
+    controlPlanes = 3,
+    workers = 3,
+    zones = 1,
+    cloud = false,
+    ...rest
+  }: ClusterOptions) {
+    const [unknown] = Object.keys(rest);
+    if (unknown !== undefined) throw new Error(`unknown option ${unknown}`);
+    if (!Number.isInteger(seed) || seed < 0 || seed > MAX_SEED)
+      throw new Error(`seed must be a whole number up to ${MAX_SEED}: got ${seed}`);
+    if (startTime !== undefined && !(startTime instanceof Date && startTime.getTime() >= 0))
+      throw new Error('startTime must be a valid Date since 1970');
+    const epoch = startTime === undefined ? DEFAULT_EPOCH : startTime.getTime() * MILLISECOND;
+    const topology = parseTopology({ controlPlanes, workers, zones, cloud, door: true, secret: newSecret() });
+    const placement = tapOutput(createInThread(programs), Door.program, (text) => this.#door?.hear(text));
+    const onTrace = (events: readonly TraceEvent[]): void => {
+      this.#observer.see(events);
+      // This check also ends a call that is under way.
+      this.#checkRunning();
+    };
+    this.#simulation = new Simulation({ topology, seed, epoch, placement, onTrace });
+    this.#start = { seed, topology: topologyJson(topology), epoch };
+    this.#pki = doorPki(topology, seed, epoch);
+  }
+
+  type(line: string, { timeout = DEFAULT_TIMEOUT }: TimeoutOptions = {}): Promise<string> {
+    return this.#inTurn(async (simulation) => {
+      const limit = microsOf(timeout);
+      const end = simulation.now + limit;
+      const output = await simulation.type(line, limit);
+      if (simulation.now > end) throw new Error(`"${line}" did not end within ${textOf(timeout)}:\n${output}`);
+      return output;
+    });
+  }
+
+  writeFile(path: string, text: string): Promise<void> {
+    return this.#inTurn(async (simulation) => {
+      if (typeof path !== 'string' || typeof text !== 'string')
+        throw new TypeError('writeFile needs a path and a text, both as strings');
+      await simulation.save(path, text);
+    });
+  }
+
+  fault(command: string): Promise<void> {
+    return this.#inTurn(async (simulation) => {
+      checkFault(simulation.kernel.world, simulation.kernel.faults, command);
+      simulation.fault(command);
+      await simulation.runFor(1);
+    });
+  }
+
+  runFor(duration: Duration): Promise<void> {
+    return this.#inTurn((simulation) => simulation.runFor(microsOf(duration)));
+  }
+
+  async runUntil(
+    condition: string | (() => boolean | Promise<boolean>),
+    { timeout = DEFAULT_TIMEOUT }: TimeoutOptions = {},
+  ): Promise<number> {
+    const limit = microsOf(timeout);
+    const start = await this.#inTurn(async ({ now }) => now);
+    const isText = typeof condition === 'string';
+    const holds = await (isText ? this.#untilText(condition, limit) : this.#untilTrue(condition, start + limit));
+    if (!holds)
+      throw new Error(`${isText ? `"${condition}"` : 'the condition'} did not hold within ${textOf(timeout)}`);
+    return (this.#simulation.now - start) / MILLISECOND;
+  }
+
+  #untilText(condition: string, limit: Micros): Promise<boolean> {
+    const holds = parseCondition(condition);
+    let checked = -1;
+    return this.#inTurn((simulation) =>
+      simulation.runUntil((view) => {
+        if (view.revision === checked) return false;
+        checked = view.revision;
+        return holds(view);
+      }, limit),
+    );
+  }
+
+  /** The function may call the cluster, so it runs between turns. */
+  async #untilTrue(holds: () => boolean | Promise<boolean>, end: Micros): Promise<boolean> {
+    while (!(await holds())) {
+      if (this.#simulation.now >= end) return false;
+      await this.#inTurn((simulation) => simulation.runUntilTime(Math.min(simulation.now + SECOND, end)));
+    }
+    return true;
+  }
+
+  serve({ port = 0 }: { readonly port?: number } = {}): Promise<Kubeconfig> {
+    return this.#inTurn(async () => (this.#kubeconfig ??= await this.#openDoor(port)));
+  }
+
+  async #openDoor(port: number): Promise<Kubeconfig> {
+    const door = new DoorServer({
+      send: (input) => void this.#simulation.input({ kind: 'text', process: Door.process, text: doorInputText(input) }),
+      closed: () => (this.#ended === undefined ? undefined : STOPPED),
+    });
+    new Upgrades(door);
+    door.serve(this.#pki);
+    const server = `https://127.0.0.1:${await listenLocally(door.server, port)}`;
+    this.#door = door;
+    this.#folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
+    const kubeconfig = { server, path: join(this.#folder, 'kubeconfig'), text: kubeconfigOf(server, this.#pki) };
+    writeKubeconfig(kubeconfig.path, kubeconfig.text);
+    // The next call reports an error of the run.
+    this.#followRealTime().catch((error: unknown) => (this.#ended ??= error));
+    return kubeconfig;
+  }
+
+  async #followRealTime(): Promise<void> {
+    for (let last = performance.now(); this.#ended === undefined;) {
+      await sleep(STEP_INTERVAL_MS);
+      const now = performance.now();
+      await this.runFor(Math.min(now - last, MAX_STEP_MS));
+      last = now;
+    }
+  }
+
+  save(): Promise<string> {
+    return this.#inTurn(async ({ kernel, now }) => {
+      const results = { until: now, hash: kernel.hash(), choices: kernel.choices.all(), story: this.#observer.story() };
+      const recording: Recording = {
+        format: 'kubarium/2',
+        build: BUILD,
+        ...this.#start,
+        inputs: kernel.inputs,
+        ...results,
+      };
+      return JSON.stringify(recording);
+    });
+  }
+
+  async stop(): Promise<void> {
+    this.#ended = new Error(STOPPED);
+    await this.#queue;
+    const door = this.#door;
+    this.#door = undefined;
+    await door?.close();
+    if (this.#folder !== undefined) rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  /** Only one call at a time may run the simulation. */
+  #inTurn<T>(call: (simulation: Simulation) => Promise<T>): Promise<T> {
+    const result = this.#queue.then(() => {
+      this.#checkRunning();
+      return call(this.#simulation);
+    });
+    // The caller gets the error. The next call must still run.
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  #checkRunning(): void {
+    if (this.#ended !== undefined) throw this.#ended;
+  }
+}
+
+function microsOf(duration: Duration): Micros {
+  const micros = typeof duration === 'string' ? parseDuration(duration) : Math.round(duration * MILLISECOND);
+  if (!Number.isSafeInteger(micros) || micros < 0)
+    throw new Error(
+      `a duration must be a text such as "90s" or a number of milliseconds, and not negative: got ${duration}`,
+    );
+  return micros;
+}
+
+function textOf(duration: Duration): string {
+  return typeof duration === 'string' ? duration : `${duration}ms`;
+}

@@ -1,0 +1,293 @@
+import { kindPrefix, PREFIX } from './parse.ts';
+import { followRestore } from '../store/restore.ts';
+import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
+import { assignColour } from './colours.ts';
+import { foldRaft } from './fold-raft.ts';
+import { foldDial, foldVisit } from './fold-traffic.ts';
+import { putProcess, putSandbox, residentsOf } from './residents.ts';
+import {
+  hostOf,
+  type ContainerState,
+  type FaultState,
+  type ProcessState,
+  type SandboxState,
+  type World,
+} from './world.ts';
+
+/** Parts of the world that panels watch for changes. */
+export type Slice = 'machines' | 'raft' | 'objects' | 'pods' | 'faults' | 'beliefs' | 'tables' | 'traffic';
+
+const KEPT_ENTRIES = 2_000;
+
+/** Whether the journal keeps a record: it changes the world, or the map draws it. History keeps the packets. */
+export function belongsInJournal(event: TraceEvent): boolean {
+  switch (event.kind) {
+    case 'host':
+    case 'machine':
+    case 'process':
+    case 'fault':
+    case 'tables':
+    case 'connection':
+    case 'drop':
+      return true;
+    case 'note':
+      return NOTES[event.note.type] === true;
+    default:
+      return false;
+  }
+}
+
+const NOTES: { readonly [type in TraceNote['type']]?: true } = {
+  'raft.role': true,
+  'raft.timer': true,
+  'raft.append': true,
+  'raft.durable': true,
+  'raft.commit': true,
+  'raft.compact': true,
+  'raft.snapshot': true,
+  'raft.configuration': true,
+  'etcd.start': true,
+  'etcd.apply': true,
+  'etcd.restored': true,
+  belief: true,
+  'pod.sandbox': true,
+  container: true,
+  'balancer.backend': true,
+  disk: true,
+  instance: true,
+  visitors: true,
+  internet: true,
+  usage: true,
+};
+
+/** Applies one record to the world and returns the changed part. */
+export function foldWorld(world: World, event: TraceEvent): Slice | undefined {
+  if (event.at > world.now) world.now = event.at;
+  return changed(world, event);
+}
+
+function changed(world: World, event: TraceEvent): Slice | undefined {
+  switch (event.kind) {
+    case 'host':
+      return foldHost(world, event);
+    case 'machine':
+      if (event.state === 'deleted') world.machines.delete(event.host);
+      return 'machines';
+    case 'process':
+      putProcess(world, processAfter(world.processes.get(event.process), event));
+      return 'machines';
+    case 'fault':
+      if (event.state === 'healed') world.faults.delete(event.id);
+      else if (event.lasts === true) world.faults.set(event.id, faultOf(event));
+      return 'faults';
+    case 'tables':
+      world.tables.set(event.host, event.tables);
+      return 'tables';
+    case 'connection':
+      world.connections += event.state === 'open' ? 1 : -1;
+      return foldDial(world, event) ? 'traffic' : undefined;
+    case 'drop':
+      return foldDial(world, event) ? 'traffic' : undefined;
+    case 'note':
+      if (event.note.type === 'route') return 'traffic';
+      if (event.note.type !== 'internet') return foldNote(world, event.at, event.source, event.note);
+      foldVisit(world, event, event.note);
+      return 'traffic';
+    default:
+      return undefined;
+  }
+}
+
+type Of<K extends TraceEvent['kind']> = Extract<TraceEvent, { readonly kind: K }>;
+
+function faultOf({ id, command, text, targets, at, outage }: Of<'fault'>): FaultState {
+  return { id, command, text, targets, at, ...(outage === undefined ? {} : { outage }) };
+}
+
+function foldHost(world: World, event: Of<'host'>): Slice {
+  const state = event.state === 'off' ? 'off' : event.state === 'paused' ? 'paused' : 'on';
+  const zone = event.zone ?? world.machines.get(event.host)?.zone;
+  world.machines.set(event.host, { name: event.host, state, since: event.at, zone });
+  world.touched.add(event.host);
+  if (state === 'off') {
+    const { processes, sandboxes } = residentsOf(world, event.host);
+    for (const process of processes)
+      if (process.state !== 'exited')
+        putProcess(world, { ...process, state: 'exited', since: event.at, reason: 'the machine lost power' });
+    for (const sandbox of sandboxes) putSandbox(world, powerless(sandbox, event.at));
+  }
+  return 'machines';
+}
+
+function powerless(sandbox: SandboxState, at: number): SandboxState {
+  const containers = new Map<string, ContainerState>();
+  for (const [name, container] of sandbox.containers) containers.set(name, { ...container, state: 'exited', at });
+  return { ...sandbox, state: 'gone', containers };
+}
+
+function processAfter(before: ProcessState | undefined, event: Of<'process'>): ProcessState {
+  const host = hostOf(event.process);
+  const { process: id, program, pid } = event;
+  if (event.state === 'exited') {
+    const reason = event.reason === undefined ? {} : { reason: event.reason };
+    const base = before ?? { ip: '', ownWorker: false };
+    const cause = event.cause === undefined ? {} : { cause: event.cause };
+    return { ...base, id, host, program, pid, state: 'exited', since: event.at, code: event.code, ...reason, ...cause };
+  }
+  const parent = event.parent === undefined ? {} : { parent: event.parent };
+  const state = event.state === 'paused' ? 'paused' : 'running';
+  return { id, host, program, pid, ip: event.ip, ownWorker: event.ownWorker, state, since: event.at, ...parent };
+}
+
+function foldNote(world: World, at: number, source: string, note: TraceNote): Slice | undefined {
+  switch (note.type) {
+    case 'etcd.apply':
+      return foldApply(world, at, hostOf(source), note);
+    case 'etcd.restored':
+      return foldRestored(world, at, hostOf(source), note);
+    case 'belief':
+      return foldBelief(world, at, note);
+    case 'pod.sandbox':
+      foldSandbox(world, at, note);
+      return 'pods';
+    case 'container':
+      foldContainer(world, at, note);
+      return 'pods';
+    case 'disk':
+      if (note.state === 'attached') world.disks.set(note.disk, note.machine);
+      else world.disks.delete(note.disk);
+      return 'machines';
+    case 'instance': {
+      const { machine, state } = note;
+      if (state === 'starting') world.changing.set(machine, state);
+      else if (state === 'stopping' || state === 'deleting') world.changing.set(machine, 'stopping');
+      else world.changing.delete(machine);
+      return 'machines';
+    }
+    case 'balancer.backend':
+      world.backends.set(note.backend, note.healthy);
+      return 'machines';
+    case 'visitors':
+      world.visitors = note.visitors;
+      return 'machines';
+    case 'usage':
+      world.usage = { nodes: note.nodes, until: at + 2 * note.every };
+      return 'traffic';
+    case 'raft.append':
+      for (const entry of note.entries)
+        if (entry.text !== undefined || !world.entries.has(entry.index)) world.entries.set(entry.index, entry);
+      if (world.entries.size > KEPT_ENTRIES * 2) forgetEntries(world);
+      return foldRaft(world.members, at, hostOf(source), note) ? 'raft' : undefined;
+    default:
+      return foldRaft(world.members, at, hostOf(source), note) ? 'raft' : undefined;
+  }
+}
+
+function forgetEntries(world: World): void {
+  let excess = world.entries.size - KEPT_ENTRIES;
+  for (const index of world.entries.keys()) {
+    if (excess-- <= 0) return;
+    world.entries.delete(index);
+  }
+}
+
+/** A backup takes the objects back, and without `--bump-revision` the revision, too. */
+function foldRestored(
+  world: World,
+  at: number,
+  host: string,
+  note: Extract<TraceNote, { type: 'etcd.restored' }>,
+): Slice | undefined {
+  const { restore, changes } = followRestore(world.restore, note, world.objects);
+  world.restore = restore;
+  if (changes === undefined) return undefined;
+  world.revision = 0;
+  return foldApply(world, at, host, { ...note, type: 'etcd.apply', index: 0, changes });
+}
+
+/** Every member applies every entry. Only the first one changes the world. */
+function foldApply(
+  world: World,
+  at: number,
+  host: string,
+  note: Extract<TraceNote, { type: 'etcd.apply' }>,
+): Slice | undefined {
+  world.applied.set(host, note.revision);
+  if (note.revision <= world.revision) return undefined;
+  world.revision = note.revision;
+  for (const change of note.changes) {
+    if (change.key.startsWith(PREFIX.pods)) world.touched.add(change.key);
+    if (change.key.startsWith(PREFIX.nodes)) world.touched.add(change.key.slice(PREFIX.nodes.length));
+    world.changed.set(kindPrefix(change.key), note.revision);
+    if (change.value === undefined) {
+      world.objects.delete(change.key);
+      world.pods.delete(change.key);
+      continue;
+    }
+    const before = change.version > 1 ? world.objects.get(change.key) : undefined;
+    const { key, value, createRevision, version } = change;
+    const stored = {
+      key,
+      value,
+      revision: note.revision,
+      createRevision,
+      version,
+      at,
+      createdAt: before?.createdAt ?? at,
+    };
+    world.objects.set(key, stored);
+    if (!key.startsWith(PREFIX.pods)) continue;
+    world.pods.set(key, stored);
+    if (version === 1) assignColour(world, stored);
+  }
+  return 'objects';
+}
+
+function foldBelief(world: World, at: number, note: Extract<TraceNote, { type: 'belief' }>): Slice {
+  const seen = new Map(world.beliefs.get(note.component));
+  seen.set(note.resource, { resourceVersion: Number(note.resourceVersion), at });
+  world.beliefs.set(note.component, seen);
+  return 'beliefs';
+}
+
+function foldSandbox(world: World, at: number, note: Extract<TraceNote, { type: 'pod.sandbox' }>): void {
+  const { uid, pod, node, state } = note;
+  const before = world.sandboxes.get(uid);
+  const ip = note.ip ?? before?.ip;
+  // A new sandbox starts without the containers of the one that it replaces.
+  const replaced = state === 'ready' && before?.state === 'gone';
+  putSandbox(world, {
+    uid,
+    pod,
+    node,
+    state,
+    createdAt: before?.createdAt ?? createdAt(world, pod, at),
+    containers: before === undefined || replaced ? new Map<string, ContainerState>() : before.containers,
+    ...(ip === undefined ? {} : { ip }),
+  });
+}
+
+/** The pod's own time, so that its square keeps its place when the API forgets it. */
+function createdAt(world: World, pod: string, at: number): number {
+  return world.pods.get(`${PREFIX.pods}${pod}`)?.createdAt ?? at;
+}
+
+function foldContainer(world: World, at: number, note: Extract<TraceNote, { type: 'container' }>): void {
+  const { uid, pod, node, container: name, id } = note;
+  const before = world.sandboxes.get(uid) ?? {
+    uid,
+    pod,
+    node,
+    state: 'ready' as const,
+    createdAt: createdAt(world, pod, at),
+    containers: new Map<string, ContainerState>(),
+  };
+  const old = before.containers.get(name);
+  const stopping = note.state === 'stopping' || (old?.id === id && old.stopping === true) ? { stopping: true } : {};
+  const state = note.state === 'stopping' ? 'running' : note.state;
+  const code = note.code === undefined ? {} : { code: note.code };
+  const { simulated, standInPorts } = note.simulated === undefined && old?.id === id ? old : note;
+  const simulation = simulated === undefined ? {} : { simulated, standInPorts };
+  const containers = new Map(before.containers).set(name, { id, state, at, ...stopping, ...code, ...simulation });
+  putSandbox(world, { ...before, containers });
+}

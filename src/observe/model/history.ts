@@ -1,0 +1,359 @@
+import { Dashboard } from '../../api/protocols/door.ts';
+import { isAnswered } from '../../api/visitors.ts';
+import type { Notice } from '../notices/notice.ts';
+import { followRestore } from '../store/restore.ts';
+import { dropOldest } from '../../lib/recent-map.ts';
+import type { Micros, ProcessId } from '../../sim/env.ts';
+import type { AdmissionNote, PacketRecord, RouteNote, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
+import { isCommand, noteWrite, type Command } from './commands.ts';
+import { createChains, foldChains, foldWrite, type CommandChains } from './command-chains.ts';
+import { createKeptRecords, keepNote, keepPacket, type KeptRecords } from './kept-records.ts';
+import { createRing, push, type Ring } from './ring.ts';
+import { endElection, foldElection, foldFault, type ElectionSpan, type FaultSpan } from './spans.ts';
+import { foldConnection, foldLostDial, type Trip } from './trips.ts';
+import { hostOf, type Cause, type Revision, type Schedule, type World } from './world.ts';
+
+/** The recorded past, one list for each kind of record. Old records are dropped. */
+export interface History extends KeptRecords {
+  readonly revisions: Ring<Revision>;
+  /** Several objects can have a key, one after another. `writesOf` tells them apart. */
+  readonly byKey: Map<string, Revision[]>;
+  readonly byRevision: Map<number, Revision[]>;
+  readonly causes: Map<string, Cause>;
+  /** Causes that were answered by the same piece of work, by the id that stands for all of them. */
+  readonly joins: Map<string, readonly string[]>;
+  /** By the pod's uid. */
+  readonly schedules: Map<string, Schedule[]>;
+  /** By the autoscaler's uid. */
+  readonly autoscalings: Map<string, Autoscaling[]>;
+  readonly chains: CommandChains;
+  readonly outputs: Map<ProcessId, Ring<OutputLine>>;
+  readonly messages: Ring<Message>;
+  readonly answers: Ring<Visit>;
+  /** The answers of Gateways. */
+  readonly routings: Ring<Routing>;
+  /** Connections between pods and people, also failed ones. */
+  readonly trips: Ring<Trip>;
+  readonly losses: Ring<Loss>;
+  readonly faults: Ring<FaultSpan>;
+  readonly elections: Ring<ElectionSpan>;
+  readonly notices: Ring<Notice>;
+  readonly requests: Ring<ApiRequest>;
+  /** Writes that an API server has refused. */
+  readonly refusals: Ring<{ readonly at: Micros }>;
+  /** The verdicts of webhooks and policies. A plain consent is kept only after a failure. */
+  readonly admissions: Ring<Admission>;
+  readonly commands: Ring<Command>;
+  /** Writes per bucket of virtual time. */
+  readonly writes: Map<number, number>;
+  /** Visits from the internet per bucket. */
+  readonly visits: Map<number, VisitCount>;
+}
+
+export type Autoscaling = Extract<TraceNote, { type: 'autoscale' }> & { readonly at: Micros };
+
+export type Admission = AdmissionNote & Pick<TraceHead, 'at' | 'source' | 'cause'>;
+
+export type Routing = RouteNote & Pick<TraceHead, 'at' | 'source' | 'cause'>;
+
+export interface OutputLine {
+  readonly at: Micros;
+  readonly stream: 'stdout' | 'stderr';
+  readonly text: string;
+}
+
+export type Message = TraceHead &
+  PacketRecord & {
+    dropped?: { readonly where: readonly [string, string]; readonly why: string };
+  };
+
+/** The result of a visit from the internet. */
+export interface Visit {
+  readonly at: Micros;
+  readonly url: string;
+  readonly regular?: true;
+  readonly status?: number;
+  readonly body?: string;
+  readonly error?: string;
+  readonly took: Micros;
+  readonly certificate?: string;
+  /** The visit's action: all packets that it led to have this cause. */
+  readonly cause?: string;
+}
+
+/** A packet that did not get through. */
+export interface Loss {
+  readonly at: Micros;
+  readonly connection: string;
+  readonly where: readonly [string, string];
+  readonly why: string;
+}
+
+export interface VisitCount {
+  readonly answered: number;
+  readonly failed: number;
+}
+
+export interface ApiRequest {
+  readonly at: Micros;
+  readonly source: string;
+  readonly verb: string;
+  readonly path: string;
+  readonly user: string;
+  readonly code: number;
+  readonly took: Micros;
+  readonly cause?: string;
+}
+
+export const WRITE_BUCKET: Micros = 500_000;
+const KEPT_CAUSES = 40_000;
+const KEPT_SCHEDULES = 5_000;
+const KEPT_PER_KEY = 60;
+/** One hour of one autoscaler. */
+const KEPT_AUTOSCALINGS = 240;
+const KEPT_OUTPUTS = 2_000;
+/** Almost three hours. Then old buckets merge. */
+export const MAX_BUCKETS = 20_000;
+
+export function createHistory(): History {
+  return {
+    ...createKeptRecords(),
+    revisions: createRing(12_000),
+    byKey: new Map(),
+    byRevision: new Map(),
+    causes: new Map(),
+    joins: new Map(),
+    schedules: new Map(),
+    autoscalings: new Map(),
+    chains: createChains(),
+    outputs: new Map(),
+    messages: createRing(30_000),
+    answers: createRing(1_000),
+    routings: createRing(2_000),
+    trips: createRing(3_000),
+    losses: createRing(3_000),
+    faults: createRing(500),
+    elections: createRing(500),
+    notices: createRing(1_000),
+    requests: createRing(2_000),
+    refusals: createRing(20_000),
+    admissions: createRing(2_000),
+    commands: createRing(1_000),
+    writes: new Map(),
+    visits: new Map(),
+  };
+}
+
+/** Adds a record to the history. `world`: the world before it. */
+export function foldHistory(history: History, world: World, event: TraceEvent): void {
+  foldChains(history.chains, event);
+  switch (event.kind) {
+    case 'cause':
+      remember(history.causes, event.id, causeOf(event), KEPT_CAUSES);
+      if (isCommand(event.action)) push(history.commands, { ...causeOf(event), writes: [] });
+      return;
+    case 'output':
+      // Its answers are long, and nobody reads them here.
+      if (event.process === Dashboard.process) return;
+      foldOutput(history, event.process, { at: event.at, stream: event.stream, text: event.text });
+      return;
+    case 'packet':
+      push(history.messages, event);
+      keepPacket(history, event);
+      return;
+    case 'drop':
+      markDropped(history, event.connection, event.packet, event.where, event.why);
+      push(history.losses, { at: event.at, connection: event.connection, where: event.where, why: event.why });
+      foldLostDial(history.trips, event);
+      return;
+    case 'connection':
+      foldConnection(history.trips, event);
+      return;
+    case 'fault':
+      foldFault(history, event);
+      return;
+    case 'join':
+      remember(history.joins, event.id, event.causes, KEPT_CAUSES);
+      return;
+    case 'process':
+      if (event.state === 'exited' && event.program === 'etcd') endElection(history, hostOf(event.process), event.at);
+      return;
+    case 'host':
+      if (event.state === 'off') endElection(history, event.host, event.at);
+      return;
+    case 'note':
+      keepNote(history, event, event.note);
+      foldNote(history, world, event, event.note);
+      return;
+    default:
+      return;
+  }
+}
+
+function causeOf({ at, id, source, action, parent }: Extract<TraceEvent, { kind: 'cause' }>): Cause {
+  return parent === undefined ? { at, id, source, action } : { at, id, source, action, parent };
+}
+
+function foldNote(history: History, world: World, event: TraceEvent, note: TraceNote): void {
+  const cause = event.cause === undefined ? {} : { cause: event.cause };
+  switch (note.type) {
+    case 'etcd.apply':
+      if (note.revision > world.revision) foldApply(history, world, event, note);
+      return;
+    case 'etcd.restored': {
+      const { changes } = followRestore(world.restore, note, world.objects);
+      if (changes !== undefined) foldApply(history, world, event, { ...note, type: 'etcd.apply', index: 0, changes });
+      return;
+    }
+    case 'schedule': {
+      const { pod, uid, verdicts } = note;
+      const node = note.node === undefined ? {} : { node: note.node };
+      const message = note.message === undefined ? {} : { message: note.message };
+      const before = history.schedules.get(uid) ?? [];
+      const all = [
+        ...before.slice(-19),
+        { at: event.at, source: event.source, pod, uid, verdicts, ...node, ...message, ...cause },
+      ];
+      remember(history.schedules, uid, all, KEPT_SCHEDULES);
+      return;
+    }
+    case 'autoscale': {
+      const before = history.autoscalings.get(note.uid)?.slice(-KEPT_AUTOSCALINGS) ?? [];
+      remember(history.autoscalings, note.uid, [...before, { ...note, at: event.at }], KEPT_SCHEDULES);
+      return;
+    }
+    case 'admission':
+      foldAdmission(history.admissions, { ...note, at: event.at, source: event.source, ...cause });
+      return;
+    case 'raft.role':
+      foldElection(history, event.at, hostOf(event.source), note);
+      return;
+    case 'internet': {
+      const { type: _, ...rest } = note;
+      push(history.answers, { at: event.at, ...rest, ...cause });
+      const answered = isAnswered(note) ? 1 : 0;
+      addToBucket(history.visits, event.at, { answered, failed: 1 - answered }, addVisits);
+      return;
+    }
+    case 'route':
+      push(history.routings, { at: event.at, source: event.source, ...note, ...cause });
+      return;
+    case 'api.request': {
+      const { type: _, object: _object, ...rest } = note;
+      push(history.requests, { at: event.at, source: event.source, ...rest, ...cause });
+      // Controllers meet conflicts and missing objects in their usual work.
+      if (note.code >= 400 && note.code !== 404 && note.code !== 409) push(history.refusals, { at: event.at });
+      return;
+    }
+    default:
+      return;
+  }
+}
+
+function foldAdmission(admissions: Ring<Admission>, admission: Admission): void {
+  const before = (): string => admissions.items.findLast(({ name }) => name === admission.name)?.verdict ?? '';
+  if (admission.verdict !== 'allowed' || ['failed', 'ignored'].includes(before())) push(admissions, admission);
+}
+
+export function addVisits(a: VisitCount, b: VisitCount): VisitCount {
+  return { answered: a.answered + b.answered, failed: a.failed + b.failed };
+}
+
+function addToBucket<T>(buckets: Map<number, T>, at: Micros, count: T, add: (a: T, b: T) => T): void {
+  const put = (bucket: number, more: T): void => {
+    const before = buckets.get(bucket);
+    buckets.set(bucket, before === undefined ? more : add(before, more));
+  };
+  const newest = Math.floor(at / WRITE_BUCKET);
+  put(newest, count);
+  if (buckets.size <= MAX_BUCKETS) return;
+  const all = [...buckets];
+  const width = Math.ceil(newest / (MAX_BUCKETS / 4));
+  buckets.clear();
+  for (const [bucket, more] of all) put(bucket > newest - MAX_BUCKETS / 2 ? bucket : bucket - (bucket % width), more);
+}
+
+function foldApply(
+  history: History,
+  world: World,
+  { at, source, cause: fallback }: TraceHead,
+  note: Extract<TraceNote, { type: 'etcd.apply' }>,
+): void {
+  const entry = world.entries.get(note.index);
+  const why = entry?.cause ?? fallback;
+  addToBucket(history.writes, at, note.changes.length, (a, b) => a + b);
+  const together: Revision[] = [];
+  for (const change of note.changes) {
+    const before = world.objects.get(change.key)?.value;
+    const revision: Revision = {
+      at,
+      revision: note.revision,
+      index: note.index,
+      key: change.key,
+      created: change.version === 1,
+      ...(change.value === undefined ? {} : { value: change.value }),
+      ...(before === undefined ? {} : { before }),
+      ...(why === undefined ? {} : { cause: why }),
+      ...(entry?.by === undefined ? {} : { by: entry.by }),
+    };
+    together.push(revision);
+    push(history.revisions, revision);
+    noteWrite(history, revision);
+    foldWrite(history.chains, world, revision, source);
+    const ofKey = history.byKey.get(change.key);
+    if (ofKey === undefined) history.byKey.set(change.key, [revision]);
+    else if (ofKey.push(revision) > KEPT_PER_KEY) forgetVersions(ofKey, KEPT_PER_KEY / 4);
+  }
+  remember(history.byRevision, note.revision, together, history.revisions.limit);
+}
+
+/** Drops a key's oldest writes. The first write of its newest object stays, because it shows the object's origin. */
+export function forgetVersions(writes: Revision[], count: number): void {
+  const origin = writes.findLast(({ created }) => created);
+  if (writes.splice(0, count).some((one) => one === origin) && origin !== undefined) writes.unshift(origin);
+}
+
+function foldOutput(history: History, process: ProcessId, line: OutputLine): void {
+  let ring = history.outputs.get(process);
+  if (ring === undefined) {
+    ring = createRing(KEPT_OUTPUTS);
+    remember(history.outputs, process, ring, 3_000);
+  }
+  push(ring, line);
+}
+
+function markDropped(
+  history: History,
+  connection: string,
+  packet: number,
+  where: readonly [string, string],
+  why: string,
+): void {
+  const { items } = history.messages;
+  for (let i = items.length - 1, tried = 0; i >= 0 && tried < 200; i--, tried++) {
+    const message = items[i];
+    if (message?.connection !== connection || message.packet !== packet) continue;
+    items[i] = { ...message, dropped: { where, why } };
+    return;
+  }
+}
+
+/** Sets a key in a map with a limited size and drops the oldest keys. */
+function remember<K, V>(map: Map<K, V>, key: K, value: V, limit: number): void {
+  map.set(key, value);
+  dropOldest(map, limit);
+}
+
+/** Causes from the nearest to the first one. */
+export function chainOf(history: Pick<History, 'causes' | 'joins'>, cause: string | undefined): Cause[] {
+  const chain: Cause[] = [];
+  const seen = new Set<string>();
+  for (let id = cause; id !== undefined && !seen.has(id) && chain.length < 40;) {
+    seen.add(id);
+    const found = history.causes.get(history.joins.get(id)?.[0] ?? id);
+    if (found === undefined) break;
+    chain.push(found);
+    id = found.parent;
+  }
+  return chain;
+}

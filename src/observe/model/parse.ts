@@ -1,0 +1,168 @@
+import type {
+  ConfigMap,
+  ControllerRevision,
+  CronJob,
+  DaemonSet,
+  Deployment,
+  EndpointSlice,
+  Endpoints,
+  Event,
+  HorizontalPodAutoscaler,
+  Ingress,
+  Job,
+  Lease,
+  NetworkPolicy,
+  Node,
+  PersistentVolumeClaim,
+  Pod,
+  PodDisruptionBudget,
+  ReplicaSet,
+  ReplicationController,
+  Secret,
+  Service,
+  StatefulSet,
+} from '../../api/types.gen.ts';
+import { parseStored } from '../store/stored.ts';
+import type { StoredObject } from './world.ts';
+
+/** Fields of every stored object. */
+export interface ApiObject {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly metadata?: {
+    readonly name?: string;
+    readonly namespace?: string;
+    readonly uid?: string;
+    readonly generation?: number;
+    readonly creationTimestamp?: string;
+    readonly deletionTimestamp?: string;
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly finalizers?: readonly string[];
+    readonly ownerReferences?: readonly OwnerName[];
+  };
+}
+
+export interface OwnerName {
+  readonly apiVersion?: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly controller?: boolean;
+}
+
+export interface Parsed {
+  readonly pods: Pod;
+  readonly nodes: Node;
+  readonly leases: Lease;
+  readonly events: Event;
+  readonly services: Service;
+  readonly ingresses: Ingress;
+  readonly endpoints: Endpoints;
+  readonly endpointslices: EndpointSlice;
+  readonly replicasets: ReplicaSet;
+  readonly deployments: Deployment;
+  readonly statefulsets: StatefulSet;
+  readonly daemonsets: DaemonSet;
+  readonly controllers: ReplicationController;
+  readonly controllerrevisions: ControllerRevision;
+  readonly jobs: Job;
+  readonly cronjobs: CronJob;
+  readonly persistentvolumeclaims: PersistentVolumeClaim;
+  readonly configmaps: ConfigMap;
+  readonly secrets: Secret;
+  readonly horizontalpodautoscalers: HorizontalPodAutoscaler;
+  readonly poddisruptionbudgets: PodDisruptionBudget;
+  readonly networkpolicies: NetworkPolicy;
+}
+
+/** Key prefixes of the API server by kind. */
+export const PREFIX: { readonly [kind in keyof Parsed]: string } = {
+  pods: '/registry/pods/',
+  nodes: '/registry/minions/',
+  leases: '/registry/leases/',
+  events: '/registry/events/',
+  services: '/registry/services/specs/',
+  ingresses: '/registry/ingress/',
+  endpoints: '/registry/services/endpoints/',
+  endpointslices: '/registry/endpointslices/',
+  replicasets: '/registry/replicasets/',
+  deployments: '/registry/deployments/',
+  statefulsets: '/registry/statefulsets/',
+  daemonsets: '/registry/daemonsets/',
+  controllers: '/registry/controllers/',
+  controllerrevisions: '/registry/controllerrevisions/',
+  jobs: '/registry/jobs/',
+  cronjobs: '/registry/cronjobs/',
+  persistentvolumeclaims: '/registry/persistentvolumeclaims/',
+  configmaps: '/registry/configmaps/',
+  secrets: '/registry/secrets/',
+  horizontalpodautoscalers: '/registry/horizontalpodautoscalers/',
+  poddisruptionbudgets: '/registry/poddisruptionbudgets/',
+  networkpolicies: '/registry/networkpolicies/',
+};
+
+/** `/registry/pods/` of `/registry/pods/default/web`. Some keys have the group before the resource. */
+export function kindPrefix(key: string): string {
+  return /^\/registry\/(?:services\/|[^/.]*\.[^/]*\/)?[^/]+\//.exec(key)?.[0] ?? key;
+}
+
+/** The key of a custom resource has its group, which contains a dot. So do the keys of two built-in kinds. */
+export function isCustomKey(key: string): boolean {
+  return /^\/registry\/(?!api(?:extensions|registration)\.k8s\.io\/)[^/.]*\.[^/]*\//.test(key);
+}
+
+/** The kind for a text. A custom kind gets its group if the page knows another kind by this name. */
+export function kindText(key: string, { kind }: ApiObject): string {
+  const { resource } = partsOfKey(key);
+  const [plural = '', ...group] = resource.split('.');
+  const twin = Object.entries(PREFIX).find(([name]) => name === plural || name === `${kind?.toLowerCase() ?? ''}s`);
+  const isTwin = isCustomKey(key) && twin !== undefined && !key.startsWith(twin[1]);
+  return kind === undefined ? resource : isTwin ? `${kind} (${group.join('.')})` : kind;
+}
+
+const cache = new WeakMap<StoredObject, object>();
+
+/** The object of a key, parsed once for each revision. Other data reads as an empty object. */
+export function objectOf(stored: StoredObject): ApiObject {
+  const known = cache.get(stored);
+  if (known !== undefined) return known;
+  const parsed = parseObject(stored.value, stored.key);
+  cache.set(stored, parsed);
+  return parsed;
+}
+
+export function parseObject(value: string | undefined, key: string): ApiObject {
+  return value === undefined ? {} : parseStored(key, value);
+}
+
+/** The object with the type that its key implies. A custom resource of another kind reads as empty, whatever its fields are called. */
+export function readAs<K extends keyof Parsed>(kind: K, stored: StoredObject): Partial<Parsed[K]> {
+  const isForeign = !stored.key.startsWith(PREFIX[kind]) && isCustomKey(stored.key);
+  return (isForeign ? {} : objectOf(stored)) as Partial<Parsed[K]>;
+}
+
+export interface KeyParts {
+  readonly resource: string;
+  readonly namespace?: string;
+  readonly name: string;
+}
+
+const RENAMED: Readonly<Record<string, string>> = {
+  minions: 'nodes',
+  'services/specs': 'services',
+  'services/endpoints': 'endpoints',
+};
+
+/** `/registry/pods/default/web-0` → pods, default, web-0. A custom resource has its group, as in kubectl: `trees.example.org`. */
+export function partsOfKey(key: string): KeyParts {
+  const parts = key.replace(/^\/registry\//, '').split('/');
+  const [first = '', second = ''] = parts;
+  const hasGroup = first.includes('.') && key.startsWith('/registry/');
+  const deep = hasGroup ? (isCustomKey(key) ? `${second}.${first}` : second) : RENAMED[`${first}/${second}`];
+  const skip = deep === undefined ? 1 : 2;
+  const resource = deep ?? RENAMED[first] ?? first;
+  const rest = parts.slice(skip);
+  return rest.length > 1
+    ? { resource, namespace: rest[0] ?? '', name: rest.slice(1).join('/') }
+    : { resource, name: rest[0] ?? '' };
+}

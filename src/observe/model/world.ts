@@ -1,0 +1,283 @@
+import type { Restore } from '../store/restore.ts';
+import type { Action } from '../../sim/action.ts';
+import type { Json, Micros, ProcessId } from '../../sim/env.ts';
+import type { Outage } from '../../sim/faults/outage.ts';
+import type { EtcdMemberNote, NodeUsage, RaftEntryNote, SchedulerVerdict, TraceNote } from '../../sim/trace.ts';
+
+/**
+ * The cluster at one instant according to the trace. Entries are replaced and never changed, so a copy of the maps is a copy of the world.
+ * This makes checkpoints cheap.
+ */
+export interface World {
+  now: Micros;
+  machines: Map<string, MachineState>;
+  processes: Map<ProcessId, ProcessState>;
+  members: Map<string, MemberState>;
+  /** The newest note of an entry's own leader, by log index. */
+  entries: Map<number, RaftEntryNote>;
+  objects: Map<string, StoredObject>;
+  /** The pods among them. */
+  pods: Map<string, StoredObject>;
+  /** The colour of each revision of an application (`stores/colours`). */
+  colours: Map<string, number>;
+  revision: number;
+  restore?: Restore;
+  /** The revision of each kind's last change, deletions included, by the prefix of its keys. */
+  changed: Map<string, number>;
+  /** The last applied revision of each member. */
+  applied: Map<string, number>;
+  /** Pods on the machines by uid, regardless of the API. */
+  sandboxes: Map<string, SandboxState>;
+  /** `processes` and `sandboxes` by machine. */
+  residents: Map<string, Residents>;
+  /** Machines and keys of pods that have changed since `stores/pods` looked at them. */
+  touched: Set<string>;
+  faults: Map<string, FaultState>;
+  /** `component` → resource → resourceVersion. */
+  beliefs: Map<string, ReadonlyMap<string, BeliefState>>;
+  tables: Map<string, Json>;
+  backends: Map<string, boolean>;
+  /** The machine to which the cloud has connected each disk. */
+  disks: Map<string, string>;
+  /** Machines that the cloud starts or takes away at this moment. */
+  changing: Map<string, 'starting' | 'stopping'>;
+  connections: number;
+  /** Everybody who visits the cluster regularly. */
+  visitors: readonly RegularVisit[];
+  /** The results of all visits so far, by URL. */
+  visits: Map<string, VisitTotal>;
+  /** The newest connections of pods and visitors. */
+  dials: readonly Dial[];
+  /** The last connection from each revision of an application to each address. */
+  calls: Map<string, Dial>;
+  /** The last measurement of metrics-server, and the time at which it is out of date. */
+  usage?: { readonly nodes: Readonly<Record<string, NodeUsage>>; readonly until: Micros };
+}
+
+export interface VisitTotal {
+  readonly served: number;
+  readonly failed: number;
+  /** The last visit that failed. `result`: its status, or 0 if it got no answer. */
+  readonly lastFailure?: { readonly at: Micros; readonly cause: string; readonly status: number };
+}
+
+/** An attempt to open a connection. */
+export interface Dial {
+  readonly at: Micros;
+  readonly connection: string;
+  readonly cause: string | undefined;
+  readonly from: ProcessId;
+  /** Uids of the pod that dials, and of the pod to which the packet rules lead. */
+  readonly caller: string | undefined;
+  readonly callee: string | undefined;
+  /** The caller's revision (`stores/colours`), which outlives the pod. */
+  readonly revision: string;
+  readonly dialled: string;
+  /** 'barred': a NetworkPolicy drops it. 'lost': nothing answers. */
+  readonly result: 'open' | 'refused' | 'barred' | 'lost';
+  /** The side whose policy drops it. */
+  readonly barrier?: 'ingress' | 'egress';
+}
+
+export type RegularVisit = Extract<TraceNote, { readonly type: 'visitors' }>['visitors'][number];
+
+export interface MachineState {
+  readonly name: string;
+  readonly state: 'on' | 'off' | 'paused';
+  readonly since: Micros;
+  /** Undefined: the machine is in no zone of the cloud. */
+  readonly zone: string | undefined;
+}
+
+export interface ProcessState {
+  readonly id: ProcessId;
+  readonly host: string;
+  readonly program: string;
+  readonly pid: number;
+  readonly ip: string;
+  readonly parent?: ProcessId;
+  readonly ownWorker: boolean;
+  readonly state: 'running' | 'paused' | 'exited';
+  readonly since: Micros;
+  readonly code?: number;
+  readonly reason?: string;
+  /** Id of the action that ended it. */
+  readonly cause?: string;
+}
+
+export interface MemberState {
+  readonly host: string;
+  readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'learner';
+  readonly term: number;
+  readonly leader?: string;
+  readonly vote?: string;
+  readonly electionTimeout: Micros;
+  /** Last restart of its election timer. */
+  readonly heardAt: Micros;
+  /** Index of `terms[0]`. */
+  readonly first: number;
+  readonly terms: readonly number[];
+  readonly commit: number;
+  readonly durable: number;
+  readonly compacted: number;
+  /** Id of the member. A machine without its old data gets a new member. */
+  readonly id?: string;
+  /** The cluster's members according to the entries that this member has applied. */
+  readonly configuration?: EtcdConfiguration;
+}
+
+export interface EtcdConfiguration {
+  readonly members: readonly EtcdMemberNote[];
+  readonly joint: boolean;
+}
+
+export interface StoredObject {
+  readonly key: string;
+  readonly value: string;
+  /** The revision of this value: the object's resourceVersion. */
+  readonly revision: number;
+  readonly createRevision: number;
+  readonly version: number;
+  readonly at: Micros;
+  readonly createdAt: Micros;
+}
+
+export interface SandboxState {
+  readonly uid: string;
+  /** `namespace/name` */
+  readonly pod: string;
+  readonly node: string;
+  readonly state: 'ready' | 'gone';
+  readonly createdAt: Micros;
+  readonly ip?: string;
+  readonly containers: ReadonlyMap<string, ContainerState>;
+}
+
+export interface ContainerState {
+  readonly id: string;
+  readonly state: 'created' | 'running' | 'exited';
+  /** The runtime has asked it to end. */
+  readonly stopping?: boolean;
+  readonly code?: number;
+  readonly at: Micros;
+  /** See the trace note 'container'. */
+  readonly simulated?: 'stand-in' | 'model' | undefined;
+  readonly standInPorts?: readonly number[] | undefined;
+}
+
+export interface FaultState {
+  readonly id: string;
+  readonly command: string;
+  readonly text: string;
+  readonly targets: readonly string[];
+  readonly at: Micros;
+  readonly outage?: Outage;
+}
+
+export interface BeliefState {
+  readonly resourceVersion: number;
+  readonly at: Micros;
+}
+
+/** A recorded write. */
+export interface Revision {
+  readonly at: Micros;
+  readonly revision: number;
+  readonly index: number;
+  readonly key: string;
+  /** undefined: deleted */
+  readonly value?: string;
+  readonly before?: string;
+  readonly created: boolean;
+  readonly cause?: string;
+  readonly by?: ProcessId;
+}
+
+export interface Cause {
+  readonly at: Micros;
+  readonly id: string;
+  readonly parent?: string;
+  readonly action: Action;
+  readonly source: string;
+}
+
+export interface Schedule {
+  readonly at: Micros;
+  readonly source: string;
+  readonly pod: string;
+  readonly uid: string;
+  readonly node?: string;
+  readonly verdicts: readonly SchedulerVerdict[];
+  readonly message?: string;
+  readonly cause?: string;
+}
+
+export function createWorld(): World {
+  return {
+    now: 0,
+    machines: new Map(),
+    processes: new Map(),
+    members: new Map(),
+    entries: new Map(),
+    objects: new Map(),
+    pods: new Map(),
+    colours: new Map(),
+    revision: 0,
+    changed: new Map(),
+    applied: new Map(),
+    sandboxes: new Map(),
+    residents: new Map(),
+    touched: new Set(),
+    faults: new Map(),
+    beliefs: new Map(),
+    tables: new Map(),
+    backends: new Map(),
+    disks: new Map(),
+    changing: new Map(),
+    connections: 0,
+    visitors: [],
+    visits: new Map(),
+    dials: [],
+    calls: new Map(),
+  };
+}
+
+export function copyWorld(world: World): World {
+  return {
+    ...world,
+    machines: new Map(world.machines),
+    processes: new Map(world.processes),
+    members: new Map([...world.members].map(([host, member]) => [host, { ...member, terms: [...member.terms] }])),
+    entries: new Map(world.entries),
+    objects: new Map(world.objects),
+    pods: new Map(world.pods),
+    colours: new Map(world.colours),
+    changed: new Map(world.changed),
+    applied: new Map(world.applied),
+    sandboxes: new Map(world.sandboxes),
+    residents: new Map(world.residents),
+    touched: new Set(),
+    faults: new Map(world.faults),
+    beliefs: new Map(world.beliefs),
+    tables: new Map(world.tables),
+    backends: new Map(world.backends),
+    disks: new Map(world.disks),
+    changing: new Map(world.changing),
+    visits: new Map(world.visits),
+    calls: new Map(world.calls),
+  };
+}
+
+export function hostOf(source: string): string {
+  const slash = source.indexOf('/');
+  return slash < 0 ? source : source.slice(0, slash);
+}
+
+/**
+ * The processes and pods of one machine, so that a view of one machine costs the same in a cluster of any size. The lists are
+ * replaced and never changed: the same list means that nothing has changed.
+ */
+export interface Residents {
+  readonly processes: readonly ProcessState[];
+  readonly sandboxes: readonly SandboxState[];
+}

@@ -1,0 +1,19 @@
+import { MINUTE } from '../../sim/env.ts';
+import { KEYS, read } from '../store/stored.ts';
+import { aboutObject, gains, type NoticeRule } from './notice.ts';
+import { applicationOf } from './pods.ts';
+
+export const crashLoop: NoticeRule = {
+  kind: 'crash-loop',
+  severity: 'warning',
+  label: 'crash loop',
+  // The kubelet waits five minutes at most.
+  quiet: 10 * MINUTE,
+  prefix: KEYS.pods,
+  watch: () => ({
+    change: (change) =>
+      gains(change, '"reason":"CrashLoopBackOff"')
+        ? aboutObject(change.key, `${applicationOf(read('pods', change.after))} crashes again and again.`)
+        : undefined,
+  }),
+};

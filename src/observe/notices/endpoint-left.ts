@@ -1,0 +1,26 @@
+import { KEYS, nameIn, read } from '../store/stored.ts';
+import { readyIn, serviceOf } from './endpoints.ts';
+import { aboutObject, type NoticeRule } from './notice.ts';
+
+/** A pod stays, but it is no longer Ready. */
+export const endpointLeft: NoticeRule = {
+  kind: 'endpoint-left',
+  severity: 'warning',
+  label: 'not Ready',
+  prefix: KEYS.endpointslices,
+  watch: (cluster) => ({
+    change({ before, after }) {
+      if (readyIn(after) >= readyIn(before)) return undefined;
+      const service = serviceOf(cluster, after);
+      const were = (read('endpointslices', before).endpoints ?? []).filter(({ conditions }) => conditions?.ready);
+      const uids = new Set(were.map(({ targetRef }) => targetRef?.uid));
+      const pod = read('endpointslices', after).endpoints?.find(
+        ({ conditions, targetRef }) =>
+          conditions?.ready === false && !conditions.terminating && uids.has(targetRef?.uid),
+      )?.targetRef?.name;
+      if (service === undefined || pod === undefined) return undefined;
+      const text = `The pod ${pod} is not Ready and leaves the endpoints of ${nameIn(service)}.`;
+      return { ...aboutObject(service, text), topic: service };
+    },
+  }),
+};

@@ -1,0 +1,15 @@
+import { KEYS, nameIn } from '../store/stored.ts';
+import { aboutObject, gains, type NoticeRule } from './notice.ts';
+
+export const jobComplete: NoticeRule = {
+  kind: 'job-complete',
+  severity: 'note',
+  label: 'Job done',
+  prefix: KEYS.jobs,
+  watch: () => ({
+    change: (change) =>
+      gains(change, '"completionTime":')
+        ? aboutObject(change.key, `The Job ${nameIn(change.key)} is complete.`)
+        : undefined,
+  }),
+};

@@ -1,0 +1,21 @@
+import { MINUTE } from '../../sim/env.ts';
+import { KEYS, read } from '../store/stored.ts';
+import { aboutObject, gains, type NoticeRule } from './notice.ts';
+import { applicationOf, controllerOf, waitingFor } from './pods.ts';
+
+export const pullFailed: NoticeRule = {
+  kind: 'pull-failed',
+  severity: 'warning',
+  label: 'no image',
+  quiet: 10 * MINUTE,
+  prefix: KEYS.pods,
+  watch: () => ({
+    change(change) {
+      if (!gains(change, '"reason":"ErrImagePull"')) return undefined;
+      const pod = read('pods', change.after);
+      const image = waitingFor(pod, 'ErrImagePull')?.image ?? '';
+      const topic = `${controllerOf(pod)?.uid ?? pod.metadata?.uid ?? ''} ${image}`;
+      return { ...aboutObject(change.key, `The image ${image} of ${applicationOf(pod)} cannot be pulled.`), topic };
+    },
+  }),
+};

@@ -1,0 +1,225 @@
+import type { Micros, ProcessId } from '../../sim/env.ts';
+import type { EtcdChange, TraceEvent, TraceNote } from '../../sim/trace.ts';
+import { UNGUARDED } from '../guard.ts';
+import { NoticeFinder } from '../notices/finder.ts';
+import { NOTICE_RULES } from '../notices/index.ts';
+import type { Notice } from '../notices/notice.ts';
+import { followRestore, type Restore } from '../store/restore.ts';
+import type { Objects, Stored } from '../store/stored.ts';
+import { Chains } from './chains.ts';
+
+type Note<T extends TraceNote['type']> = Extract<TraceNote, { type: T }>;
+type Timed<T> = T & { readonly at: Micros };
+
+export interface Write {
+  readonly at: Micros;
+  readonly revision: number;
+  /** An object counts as deleted from the start of its grace period. */
+  readonly change: 'created' | 'changed' | 'deleted';
+  /** The new value, or the last one of an object that is gone. */
+  readonly stored: Stored;
+}
+
+export interface Member {
+  role: string;
+  term: number;
+  leader: string | undefined;
+  commit: number;
+  /** The members according to the entries that it has applied. */
+  members: readonly string[];
+}
+
+/** Each list keeps at least this many of its newest records. */
+const KEPT = 20_000;
+const MAX_OUTPUT = 20_000;
+const TERMINAL = 'laptop/terminal';
+const GRACE = '"deletionTimestamp"';
+
+/** The part of a run that queries read. It is built from the trace alone, so the page and the tests get the same answers. */
+export class Facts implements Objects {
+  now: Micros = 0;
+  /** Grows with each record that can change an answer. */
+  version = 0;
+  /** Grows with each change of `objects`. */
+  objectsVersion = 0;
+  readonly objects = new Map<string, Stored>();
+  readonly machines = new Map<string, string>();
+  readonly addresses = new Map<string, string>();
+  /** The programs of the processes that have not ended. */
+  readonly processes = new Map<ProcessId, string>();
+  readonly members = new Map<string, Member>();
+  /** Running containers by id. */
+  readonly containers = new Map<string, Note<'container'>>();
+  readonly faults = new Map<string, Extract<TraceEvent, { kind: 'fault' }>>();
+  /** The last revision that a process has seen, by `process resource`. */
+  readonly beliefs = new Map<string, number>();
+  readonly chains = new Chains();
+  readonly writes: Write[] = [];
+  readonly injections: Timed<{ readonly command: string }>[] = [];
+  readonly exits: Timed<{ readonly process: ProcessId; readonly program: string }>[] = [];
+  readonly visits: Timed<Note<'internet'>>[] = [];
+  readonly requests: Timed<Note<'api.request'>>[] = [];
+  readonly schedules: Timed<Note<'schedule'>>[] = [];
+  readonly commands: Timed<Note<'command.end'> & { readonly output: string }>[] = [];
+  readonly logs: Timed<{ readonly pod: string; readonly text: string }>[] = [];
+  readonly notices: Notice[] = [];
+  /** The output of each terminal's present command. */
+  readonly outputs = new Map<number, string>();
+  readonly #finder: NoticeFinder;
+  #revision = 0;
+  #restore: Restore | undefined;
+
+  constructor(guard = UNGUARDED) {
+    this.#finder = new NoticeFinder((notice) => this.#keep(this.notices, notice), NOTICE_RULES, guard);
+  }
+
+  see(event: TraceEvent): void {
+    this.now = event.at;
+    this.#finder.see(event);
+    if (this.chains.see(event, event.kind === 'packet' ? this.processes.get(event.from) : undefined)) this.version++;
+    switch (event.kind) {
+      case 'note':
+        return this.#note(event, event.note);
+      case 'output':
+        return this.#output(event);
+      case 'host':
+        return this.#machine(event.host, event.state);
+      case 'machine':
+        if (event.state === 'deleted') this.#machine(event.host, 'deleted');
+        return;
+      case 'process':
+        return this.#process(event);
+      case 'fault':
+        if (event.state === 'healed') this.faults.delete(event.id);
+        else this.#keep(this.injections, event);
+        if (event.state === 'injected' && event.lasts === true) this.faults.set(event.id, event);
+        this.version++;
+        return;
+      default:
+        return;
+    }
+  }
+
+  #keep<T>(list: T[], record: T): void {
+    if (list.push(record) > 2 * KEPT) list.splice(0, KEPT);
+    this.version++;
+  }
+
+  #machine(host: string, state: string): void {
+    this.machines.set(host, state === 'resumed' ? 'on' : state);
+    this.version++;
+    if (state !== 'off' && state !== 'deleted') return;
+    for (const [id, { node }] of this.containers) if (node === host) this.containers.delete(id);
+    for (const process of this.processes.keys()) if (hostOf(process) === host) this.processes.delete(process);
+    this.members.delete(host);
+  }
+
+  #process(event: Extract<TraceEvent, { kind: 'process' }>): void {
+    const { at, process, program } = event;
+    if (event.state === 'exited') {
+      this.processes.delete(process);
+      if (program === 'etcd') this.members.delete(hostOf(process));
+      return this.#keep(this.exits, { at, process, program });
+    }
+    this.processes.set(process, program);
+    if (!this.addresses.has(hostOf(process))) this.addresses.set(hostOf(process), event.ip);
+    this.version++;
+  }
+
+  #output({ at, process, text }: Extract<TraceEvent, { kind: 'output' }>): void {
+    const pod = this.containers.get(process.slice(process.indexOf('/') + 1))?.pod;
+    if (pod !== undefined && !pod.startsWith('kube-system/')) return this.#keep(this.logs, { at, pod, text });
+    if (process !== TERMINAL) return;
+    for (const line of text.split('\n').filter(Boolean)) {
+      const { session, kind, text: said = '' }: { session: number; kind: string; text?: string } = JSON.parse(line);
+      if (kind === 'output') this.outputs.set(session, `${this.outputs.get(session) ?? ''}${said}`.slice(-MAX_OUTPUT));
+    }
+  }
+
+  #note({ at, source }: TraceEvent, note: TraceNote): void {
+    switch (note.type) {
+      case 'etcd.apply':
+        // Every member applies every entry. Only the first one counts.
+        if (note.revision <= this.#revision) return;
+        this.#revision = note.revision;
+        for (const change of note.changes) this.#write(change);
+        return;
+      case 'etcd.restored':
+        return this.#restored(note);
+      case 'raft.role':
+        return this.#member(source, { role: note.role, term: note.term, leader: note.leader });
+      case 'raft.commit':
+        // A new member hears its leader before it knows that leader's name.
+        return this.#member(source, { commit: note.index, leader: this.members.get(hostOf(source))?.leader ?? '' });
+      case 'raft.configuration':
+        return this.#member(source, { members: note.members.map(({ name, address }) => name || address) });
+      case 'container':
+        if (note.state === 'running') this.containers.set(note.id, note);
+        if (note.state === 'exited') this.containers.delete(note.id);
+        this.version++;
+        return;
+      case 'belief':
+        this.beliefs.set(`${note.component} ${note.resource}`, Number(note.resourceVersion));
+        return;
+      case 'internet':
+        return this.#keep(this.visits, { ...note, at });
+      case 'api.request':
+        return this.#keep(this.requests, { ...note, at });
+      case 'schedule':
+        return this.#keep(this.schedules, { ...note, at });
+      case 'command.end':
+        this.#keep(this.commands, { ...note, at, output: this.outputs.get(note.session) ?? '' });
+        this.outputs.delete(note.session);
+        return;
+      default:
+        return;
+    }
+  }
+
+  #restored(note: Note<'etcd.restored'>): void {
+    const { restore, changes } = followRestore(this.#restore, note, this.objects);
+    this.#restore = restore;
+    if (changes !== undefined) this.#revision = note.revision;
+    for (const change of changes ?? []) this.#write(change);
+  }
+
+  #member(source: string, change: Partial<Member>): void {
+    const host = hostOf(source);
+    const before = this.members.get(host) ?? { role: 'follower', term: 0, leader: undefined, commit: 0, members: [] };
+    this.members.set(host, Object.assign(before, change));
+    this.version++;
+  }
+
+  #write({ key, value }: Pick<EtcdChange, 'key' | 'value'>): void {
+    const before = this.objects.get(key);
+    const stored = value === undefined ? before : { key, value };
+    if (stored === undefined) return;
+    this.objectsVersion++;
+    if (value === undefined) this.objects.delete(key);
+    else this.objects.set(key, stored);
+    const isDeleted = before?.value.includes(GRACE) === false && (value === undefined || value.includes(GRACE));
+    const change = before === undefined ? 'created' : isDeleted ? 'deleted' : 'changed';
+    this.#keep(this.writes, { at: this.now, revision: this.#revision, change, stored });
+  }
+}
+
+export function hostOf(process: ProcessId): string {
+  return process.split('/')[0] ?? '';
+}
+
+/** The records of a list from this time on. */
+export function from<T extends { readonly at: Micros }>(list: readonly T[], since: Micros): T[] {
+  return list.slice(list.findLastIndex(({ at }) => at < since) + 1);
+}
+
+export const READ: ReadonlySet<string> = new Set([
+  ...['host', 'machine', 'process', 'fault', 'output', 'cause', 'join', 'etcd.apply', 'etcd.restored', 'raft.role'],
+  ...['raft.commit', 'raft.configuration', 'container', 'belief', 'internet', 'api.request', 'schedule', 'command.end'],
+  ...NOTICE_RULES.flatMap(({ reads = [] }) => reads),
+]);
+
+/** Most records of a trace change no fact. */
+export function isReadByFacts(event: TraceEvent): boolean {
+  if (event.kind === 'packet') return event.cause !== undefined && event.protocol !== 'raft';
+  return READ.has(event.kind === 'note' ? event.note.type : event.kind);
+}

@@ -1,0 +1,27 @@
+import type { Micros } from '../sim/env.ts';
+import type { Notice } from '../observe/notices/notice.ts';
+
+/** Something that a run shows at the time `at`, and that a proof explains. It is plain data. */
+export type Effect = { readonly at: Micros } & (
+  | /** The object with this etcd key has a symptom (`symptoms.ts`). Any pod of the same workload can stand for a pod. */
+    { readonly kind: 'symptom'; readonly key: string }
+    /** The object with this etcd key is gone, or is being deleted. */
+  | { readonly kind: 'deleted'; readonly key: string }
+  /** The machine is off or paused, or this program does not run on it. */
+  | { readonly kind: 'down'; readonly host: string; readonly program?: string }
+  /** etcd has no leader. */
+  | { readonly kind: 'no-leader' }
+  /** A text that `parseClaim` reads: `not-ready worker-2`, `count pods --ready < 3`. */
+  | { readonly kind: 'condition'; readonly condition: string }
+  | { readonly kind: 'notice'; readonly notice: Notice }
+  /** Visits fail. The proof takes the last series of failures that begins at or before `at`. Without `url`, all visits count. */
+  | { readonly kind: 'visits'; readonly url?: string }
+  /** The last command with this text has failed, or still hangs. */
+  | { readonly kind: 'command'; readonly line: string }
+);
+
+export function effectOfNotice(notice: Notice): Effect {
+  const { kind, text, at } = notice;
+  const url = kind === 'visits-fail' ? /^Visitors of (\S+) /.exec(text)?.[1] : undefined;
+  return url === undefined ? { kind: 'notice', notice, at } : { kind: 'visits', url, at };
+}

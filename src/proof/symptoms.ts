@@ -1,0 +1,108 @@
+import { isConditionTrue } from '../api/conditions.ts';
+import { withoutGeneratedEnds } from '../observe/generated-names.ts';
+import { readyOf } from '../observe/notices/endpoints.ts';
+import { waitingFor } from '../observe/notices/pods.ts';
+import { KEYS, nameIn, read, type Objects, type Stored } from '../observe/store/stored.ts';
+
+/** A bad state in words, without a full stop. */
+export interface Symptom {
+  /** `worker-2 is NotReady`. Equal texts mean the same symptom. */
+  readonly says: string;
+  /** `worker-2 would be Ready` */
+  readonly otherwise: string;
+}
+
+const GENERATING = [KEYS.pods, KEYS.replicasets, KEYS.jobs];
+
+/** The key without generated suffixes. All pods of a workload have the same one, in every run. */
+export function familyOf(key: string): string {
+  return GENERATING.some((prefix) => key.startsWith(prefix)) ? withoutGeneratedEnds(key) : key;
+}
+
+/** Undefined: the object is well. */
+export function symptomOf(cluster: Objects, stored: Stored): Symptom | undefined {
+  try {
+    return symptomByKind(cluster, stored);
+  } catch (error) {
+    // With etcdctl, users can store JSON of any shape under an object's key.
+    if (error instanceof TypeError) return undefined;
+    throw error;
+  }
+}
+
+function symptomByKind(cluster: Objects, stored: Stored): Symptom | undefined {
+  const name = nameIn(familyOf(stored.key));
+  const { metadata, spec, status = {} } = read('reporting', stored);
+  const when = (isBad: boolean, subject: string, is: string, otherwise: string): Symptom | undefined =>
+    isBad ? { says: `${subject} ${is}`, otherwise: `${subject} would ${otherwise}` } : undefined;
+  const lacksPods = (kind: string, ready = 0, wanted = spec?.replicas ?? 1): Symptom | undefined =>
+    when(ready < wanted, `the ${kind} ${name}`, 'lacks Ready pods', 'have its Ready pods') ??
+    when((status.replicas ?? 0) > wanted, `the ${kind} ${name}`, 'has not replaced its old pods', 'be up to date');
+  const resource = stored.key.split('/')[2];
+  if (resource === 'pods') return symptomOfPod(stored, name);
+  if (metadata?.deletionTimestamp !== undefined) return when(true, name, 'is Terminating', 'not be Terminating');
+  switch (resource) {
+    case 'minions':
+      return when(!isConditionTrue(status.conditions, 'Ready'), name, 'is NotReady', 'be Ready');
+    case 'services':
+      return symptomOfService(cluster, stored, name);
+    case 'deployments':
+      return lacksPods('Deployment', status.readyReplicas);
+    case 'replicasets':
+      return lacksPods('ReplicaSet', status.readyReplicas);
+    case 'statefulsets':
+      return lacksPods('StatefulSet', status.readyReplicas);
+    case 'controllers':
+      return lacksPods('ReplicationController', status.readyReplicas);
+    case 'daemonsets':
+      return lacksPods('DaemonSet', status.numberReady, status.desiredNumberScheduled ?? 0);
+    case 'jobs': {
+      const fails = (status.failed ?? 0) > 0 || isConditionTrue(status.conditions, 'Failed');
+      return when(fails && !isConditionTrue(status.conditions, 'Complete'), `the Job ${name}`, 'fails', 'not fail');
+    }
+    case 'persistentvolumeclaims':
+      return when(status.phase !== 'Bound', `the claim ${name}`, 'is not bound', 'be bound');
+    case 'ingress':
+      return when(!status.loadBalancer?.ingress?.length, `the Ingress ${name}`, 'has no address', 'have an address');
+    case 'poddisruptionbudgets':
+      return when(!status.disruptionsAllowed, `the budget ${name}`, 'allows no eviction', 'allow an eviction');
+    case 'horizontalpodautoscalers':
+      return when(!isConditionTrue(status.conditions, 'ScalingActive'), `the autoscaler ${name}`, 'is idle', 'work');
+    default:
+      return undefined;
+  }
+}
+
+function symptomOfPod(stored: Stored, name: string): Symptom | undefined {
+  const pod = read('pods', stored);
+  const { metadata, spec, status } = pod;
+  const isOne = name === nameIn(stored.key);
+  const told = (is: string, would: string): Symptom => ({
+    says: `${isOne ? 'the pod' : 'a pod of'} ${name} ${is}`,
+    otherwise: isOne ? `the pod ${name} would not ${would}` : `no pod of ${name} would ${would}`,
+  });
+  if (metadata?.deletionTimestamp !== undefined) return told('is Terminating', 'be Terminating');
+  if (status?.phase === 'Succeeded') return undefined;
+  if (status?.phase === 'Failed') return told('has failed', 'have failed');
+  if (spec?.nodeName === undefined) return told('waits for a node', 'wait for a node');
+  if (waitingFor(pod, 'ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull') !== undefined)
+    return told('cannot pull its image', 'fail to pull its image');
+  if (isConditionTrue(status?.conditions, 'Ready')) return undefined;
+  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  if (containers.some(({ restartCount }) => restartCount > 0)) return told('restarts', 'restart');
+  return told('is not Ready', 'fail to be Ready');
+}
+
+function symptomOfService(cluster: Objects, stored: Stored, name: string): Symptom | undefined {
+  const { spec, status } = read('services', stored);
+  const { selector = {}, type } = spec ?? {};
+  const told = (is: string, would: string): Symptom => ({
+    says: `the Service ${name} ${is}`,
+    otherwise: `the Service ${name} would ${would}`,
+  });
+  if (Object.keys(selector).length > 0 && type !== 'ExternalName' && readyOf(cluster, stored.key) === 0)
+    return told('has no endpoints', 'have endpoints');
+  if (type === 'LoadBalancer' && !status?.loadBalancer?.ingress?.length)
+    return told('has no external address', 'have an external address');
+  return undefined;
+}

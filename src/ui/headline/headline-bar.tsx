@@ -1,0 +1,140 @@
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import type { Micros } from '../../sim/env.ts';
+import { openPanel, useFrame } from '../widgets/panes/frame-store.ts';
+import { freshAt, isCalm, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
+import { restOf, sentences, type Headline } from '../../explain/headline/headline.ts';
+import { veiled } from './veiled.ts';
+import { ProofLayer } from '../proof/proof-layer.tsx';
+import { ProveButton } from '../proof/prove-button.tsx';
+import { standInCommand } from '../selectors/command-lines.ts';
+import { runInTerminal } from '../session/terminal-lines.ts';
+import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useGuide, useVeil } from '../stores/guide.ts';
+import { targetId } from '../stores/view-store.ts';
+import css from './headline-bar.module.css';
+
+interface Props {
+  /** It takes the bar while it renders something. */
+  readonly children?: ReactNode;
+  /** The same, but only while all is well. */
+  readonly calm?: ReactNode;
+  /** They stand behind its own buttons. */
+  readonly tools?: ReactNode;
+}
+
+/** The large sentence under the map. */
+export function HeadlineBar({ children, calm, tools }: Props): ReactNode {
+  const { headline, now } = useHeadline();
+  const rest = restOf(headline, now);
+  const text = sentences(headline.says, rest);
+  return (
+    <>
+      <section className={css.bar} data-story={headline.topic} aria-label="story">
+        <div className={css.slot}>{children}</div>
+        <div className={css.slot}>{isCalm(headline) && calm}</div>
+        <div className={`${css.headline} ${headline.bad ? css.bad : ''}`}>
+          <p title={text}>
+            <strong>{headline.says}</strong> {rest}
+          </p>
+          <Buttons headline={headline} />
+          {tools}
+        </div>
+      </section>
+      <ProofLayer />
+      <Announcer
+        id={`${headline.topic} ${headline.subject?.kind === 'request' ? '' : headline.subject && targetId(headline.subject)}`}
+        text={text}
+      />
+    </>
+  );
+}
+
+/** Ticks between two looks at a running cluster. There are about ten ticks per second. */
+const TICKS = 3;
+
+function useHeadline(): { readonly headline: Headline; readonly now: Micros } {
+  const { trace, options } = useRun();
+  const tick = useTrace(({ ticks, status }) =>
+    status.running ? Math.floor(ticks.any / TICKS) : `${ticks.any} ${status.now}`,
+  );
+  const selected = useView((view) => view.selected);
+  const hasLesson = useGuide((guide) => guide.isOpen);
+  const explained = useFrame().inspector.open || hasLesson ? undefined : selected;
+  const veil = useVeil();
+  const epoch = options.recording?.epoch ?? options.epoch;
+  return useMemo(() => {
+    void tick;
+    const { model, status } = trace.getState();
+    const { world, history } = model;
+    const moment = { world, history, now: status.now, epoch, fresh: freshAt(status.running ? status.speed : 1) };
+    const headline = explained === undefined ? headlineOf(moment) : headlineOfTarget(moment, explained);
+    return { headline: veiled(headline, moment, veil), now: status.now };
+  }, [trace, tick, epoch, explained, veil]);
+}
+
+function Buttons({ headline: { subject, next, waits, bad, image } }: { readonly headline: Headline }): ReactNode {
+  const run = useRun();
+  const { view, playhead } = run;
+  const skipping = useRunState((state) => state.skipping);
+  const replaying = useRunState((state) => state.replaying);
+  const why = (): void => {
+    view.getState().set({ selected: subject, tab: 'why' });
+    useGuide.setState({ inspects: true });
+    openPanel('inspector', true);
+  };
+  // The button stays while it has the focus, so that the keyboard keeps its place.
+  const [focused, setFocused] = useState(false);
+  const canSkip = !replaying && (next !== undefined || waits === true);
+  return (
+    <>
+      {subject !== undefined && (
+        <button type="button" onClick={why}>
+          Why?
+        </button>
+      )}
+      {image !== undefined && (
+        <button type="button" onClick={() => runInTerminal(run, [standInCommand(image)])}>
+          Use a stand-in
+        </button>
+      )}
+      {bad && subject !== undefined && <ProveButton target={subject} />}
+      {(canSkip || skipping || focused) && (
+        <button
+          type="button"
+          className={css.skip}
+          title="Runs at full speed until something happens, for 10 minutes of the cluster's time at most"
+          aria-disabled={!canSkip && !skipping}
+          onFocus={({ target }) => setFocused(target.matches(':focus-visible'))}
+          onBlur={() => setFocused(false)}
+          onClick={() => {
+            if (skipping) void playhead.stopSkip();
+            else if (canSkip) void playhead.skip(next && next.at + next.margin);
+          }}
+        >
+          {skipping ? 'Stop skipping' : 'Skip the wait'}
+        </button>
+      )}
+    </>
+  );
+}
+
+/** Milliseconds for which a headline must stay before screen readers hear it. */
+const SETTLE = 1_000;
+
+/** Speaks once for each `id`, so a countdown does not interrupt every second. */
+function Announcer({ id, text }: { readonly id: string; readonly text: string }): ReactNode {
+  const [spoken, setSpoken] = useState('');
+  const newest = useRef(text);
+  useEffect(() => {
+    newest.current = text;
+  }, [text]);
+  useEffect(() => {
+    const timer = setTimeout(() => setSpoken(newest.current), SETTLE);
+    return () => clearTimeout(timer);
+  }, [id]);
+  return (
+    <div className="visually-hidden" aria-live="polite" aria-atomic="true" data-story-spoken>
+      {spoken}
+    </div>
+  );
+}

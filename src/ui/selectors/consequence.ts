@@ -1,0 +1,46 @@
+import type { Pull } from '../stores/view-store.ts';
+import { targetName, type Target } from '../../observe/model/target.ts';
+import type { World } from '../../observe/model/world.ts';
+import type { FaultKind } from './fault-kinds.ts';
+import { aimAt, aimWith } from '../../explain/faults/aim.ts';
+import type { Layout } from '../stores/map-layout.ts';
+import { forecastOf } from '../../explain/faults/forecast.ts';
+import { wiresOf } from './map-routes.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
+
+/** The card that says what will follow. */
+export interface Consequences {
+  readonly title: string;
+  readonly lines: readonly string[];
+}
+
+/** Letting go of a machine that was pulled away from the others. */
+export function pullConsequence(world: World, layout: Layout, pull: Pull, machines: readonly string[]): Consequences {
+  const links = wiresOf(layout).filter((wire) => wire.a === pull.host || wire.b === pull.host).length;
+  const ways = { both: '', out: `, only ${pull.host} → others`, in: `, only others → ${pull.host}` };
+  const aim = aimWith(world, () => partitionCommand(pull, machines));
+  return {
+    title: shownNames(`Cut ${pull.host} off: ${links} links${ways[pull.direction]}`),
+    lines: forecastOf(world, aim),
+  };
+}
+
+/** The command for a pulled machine. One direction needs all others by name. */
+export function partitionCommand({ host, direction }: Pull, machines: readonly string[]): string {
+  const others = machines.filter((machine) => machine !== host).join(' ');
+  switch (direction) {
+    case 'both':
+      return `partition ${host}`;
+    case 'out':
+      return `partition ${host} -> ${others}`;
+    case 'in':
+      return `partition ${others} -> ${host}`;
+  }
+}
+
+export function consequenceOf(world: World, fault: FaultKind, target: Target): Consequences {
+  const aim = aimAt(world, fault, target);
+  const name = targetName(target);
+  const title = aim.command === undefined ? `${fault.label}: not possible on ${name}` : `${fault.label}: ${name}`;
+  return { title, lines: forecastOf(world, aim) };
+}
