@@ -2,7 +2,7 @@
 import { waitingFor } from '../observe/notices/pods.ts';
 import { from, type Facts } from '../observe/queries/facts.ts';
 import { textOf, type Value } from '../observe/queries/value.ts';
-import { KEYS, nameIn, read } from '../observe/store/stored.ts';
+import { nameIn, PREFIX, readAs } from '../observe/store/stored.ts';
 import type { Micros } from '../sim/env.ts';
 import type { Caption } from './lesson.ts';
 import { FOUND } from './parse-goal.ts';
@@ -65,8 +65,8 @@ export function sayOf(judge: Asker, { of, say, found }: Caption, since: Micros):
 /** Markdown about the first Pod that was created since this time and cannot start. */
 export function stuckPodOf({ writes, objects }: Facts, since: Micros): string | undefined {
   for (const { change, stored } of from(writes, since)) {
-    const present = change === 'created' && stored.key.startsWith(KEYS.pods) ? objects.get(stored.key) : undefined;
-    const pod = present && read('pods', present);
+    const present = change === 'created' && stored.key.startsWith(PREFIX.pods) ? objects.get(stored.key) : undefined;
+    const pod = present && readAs('pods', present);
     if (pod === undefined || pod.metadata?.deletionTimestamp !== undefined) continue;
     const subject = `The Pod \`${nameIn(stored.key)}\``;
     const image = waitingFor(pod, ...NO_IMAGE)?.image;

@@ -1,6 +1,6 @@
 import type { Facts } from '../observe/queries/facts.ts';
 import { kindNamed, parseSelection, selectFrom } from '../observe/queries/objects.ts';
-import { read } from '../observe/store/stored.ts';
+import { readAs } from '../observe/store/stored.ts';
 
 /** A part of the map that a lesson can select. */
 export type LessonTarget =
@@ -19,7 +19,7 @@ export function findTarget(facts: Facts, text: string): LessonTarget | undefined
     const [stored] = selectFrom(facts.objects.values(), parseSelection(words));
     if (stored === undefined) return undefined;
     if (kindNamed(host)?.plural !== 'pods') return { kind: 'object', key: stored.key };
-    const { metadata, spec } = read('pods', stored);
+    const { metadata, spec } = readAs('pods', stored);
     return { kind: 'pod', uid: metadata?.uid ?? '', key: stored.key, host: spec?.nodeName ?? '' };
   } catch {
     // Words that are no query name nothing. The checker reports them.

@@ -1,6 +1,6 @@
 import type { TraceEvent, TraceNote } from '../sim/trace.ts';
 import { followRestore, type Restore } from './store/restore.ts';
-import { parseStored } from './store/stored.ts';
+import { parseObject } from './store/stored.ts';
 
 export interface StoredObject {
   readonly key: string;
@@ -230,7 +230,7 @@ export class GodView {
 
   #decode<T>(stored: StoredObject): T {
     const known = this.#parsed.get(stored);
-    const object = (known ?? parseStored(stored.key, stored.value)) as T;
+    const object = (known ?? parseObject(stored.value, stored.key)) as T;
     if (known === undefined) this.#parsed.set(stored, object);
     return object;
   }

@@ -9,7 +9,7 @@ import type { Notice } from '../observe/notices/notice.ts';
 import { parseClaim } from '../observe/queries/expression.ts';
 import { Facts, READ } from '../observe/queries/facts.ts';
 import { followRestore, type Restore } from '../observe/store/restore.ts';
-import { KEYS, nameIn, type Objects } from '../observe/store/stored.ts';
+import { nameIn, PREFIX, type Objects } from '../observe/store/stored.ts';
 import { messageOf } from './actions.ts';
 import type { Effect } from './effect.ts';
 import type { Marks } from './marks.ts';
@@ -82,15 +82,15 @@ function probeObjects(subject: string, cluster: Objects, marks: Marks): Probe {
     if (stored === undefined) marks.end(at, key);
     else marks.set(at, symptomOf(cluster, stored), key);
   };
-  const isService = subject.startsWith(KEYS.services);
+  const isService = subject.startsWith(PREFIX.services);
   return probeWrites((at, key) => {
     if (key.startsWith(family) && familyOf(key) === family) look(at, key);
-    else if (isService && key.startsWith(KEYS.endpointslices)) look(at, subject);
+    else if (isService && key.startsWith(PREFIX.endpointslices)) look(at, subject);
   });
 }
 
 function probeDeletion(subject: string, marks: Marks): Probe {
-  const name = `${subject.startsWith(KEYS.pods) ? 'the pod ' : ''}${nameIn(subject)}`;
+  const name = `${subject.startsWith(PREFIX.pods) ? 'the pod ' : ''}${nameIn(subject)}`;
   const deleted = { says: `${name} is deleted`, otherwise: `${name} would still be there` };
   let hasExisted = false;
   return probeWrites((at, key, value) => {

@@ -1,15 +1,15 @@
 import type { Micros } from '../sim/env.ts';
 import type { Input } from '../sim/session.ts';
 import type { TraceEvent } from '../sim/trace.ts';
-import { KEYS, nameIn } from '../observe/store/stored.ts';
+import { nameIn, PREFIX } from '../observe/store/stored.ts';
 import type { Started, UserAction } from './actions.ts';
 import type { Effect } from './effect.ts';
 import type { Hints } from './search.ts';
 import { familyOf } from './symptoms.ts';
 
 const TRAFFIC = [
-  KEYS.services,
-  KEYS.endpointslices,
+  PREFIX.services,
+  PREFIX.endpointslices,
   '/registry/ingress/',
   '/registry/networkpolicies/',
   '/registry/gateway.networking.k8s.io/',
@@ -65,11 +65,11 @@ export class Suspects {
 
 function isNear(effect: Effect, key: string): boolean {
   const subject = effect.kind === 'notice' ? effect.notice.subject : effect;
-  if (effect.kind === 'condition') return key.startsWith(KEYS.pods) || key.startsWith(KEYS.nodes);
+  if (effect.kind === 'condition') return key.startsWith(PREFIX.pods) || key.startsWith(PREFIX.nodes);
   if (effect.kind === 'visits') return TRAFFIC.some((prefix) => key.startsWith(prefix));
   if (!('key' in subject) || key.startsWith('/registry/events/')) return false;
   return (
     nameIn(familyOf(key)) === nameIn(familyOf(subject.key)) ||
-    (subject.key.startsWith(KEYS.pods) && key.startsWith(KEYS.nodes))
+    (subject.key.startsWith(PREFIX.pods) && key.startsWith(PREFIX.nodes))
   );
 }

@@ -1,8 +1,9 @@
 import { isConditionTrue } from '../api/conditions.ts';
+import type { DaemonSetStatus, DeploymentStatus, IngressStatus, JobStatus, ObjectMeta } from '../api/types.gen.ts';
 import { withoutGeneratedEnds } from '../observe/generated-names.ts';
 import { readyOf } from '../observe/notices/endpoints.ts';
 import { waitingFor } from '../observe/notices/pods.ts';
-import { KEYS, nameIn, read, type Objects, type Stored } from '../observe/store/stored.ts';
+import { nameIn, objectOf, PREFIX, readAs, type Objects, type Stored } from '../observe/store/stored.ts';
 
 /** A bad state in words, without a full stop. */
 export interface Symptom {
@@ -12,7 +13,15 @@ export interface Symptom {
   readonly otherwise: string;
 }
 
-const GENERATING = [KEYS.pods, KEYS.replicasets, KEYS.jobs];
+/** The fields in which workloads, claims and some other kinds report their state. */
+interface Reporting {
+  readonly metadata: ObjectMeta;
+  readonly spec: { readonly replicas?: number };
+  readonly status: Partial<DaemonSetStatus & DeploymentStatus & IngressStatus> &
+    Pick<JobStatus, 'failed'> & { readonly phase?: string; readonly disruptionsAllowed?: number };
+}
+
+const GENERATING = [PREFIX.pods, PREFIX.replicasets, PREFIX.jobs];
 
 /** The key without generated suffixes. All pods of a workload have the same one, in every run. */
 export function familyOf(key: string): string {
@@ -32,7 +41,7 @@ export function symptomOf(cluster: Objects, stored: Stored): Symptom | undefined
 
 function symptomByKind(cluster: Objects, stored: Stored): Symptom | undefined {
   const name = nameIn(familyOf(stored.key));
-  const { metadata, spec, status = {} } = read('reporting', stored);
+  const { metadata, spec, status = {} } = objectOf(stored) as Partial<Reporting>;
   const when = (isBad: boolean, subject: string, is: string, otherwise: string): Symptom | undefined =>
     isBad ? { says: `${subject} ${is}`, otherwise: `${subject} would ${otherwise}` } : undefined;
   const lacksPods = (kind: string, ready = 0, wanted = spec?.replicas ?? 1): Symptom | undefined =>
@@ -74,7 +83,7 @@ function symptomByKind(cluster: Objects, stored: Stored): Symptom | undefined {
 }
 
 function symptomOfPod(stored: Stored, name: string): Symptom | undefined {
-  const pod = read('pods', stored);
+  const pod = readAs('pods', stored);
   const { metadata, spec, status } = pod;
   const isOne = name === nameIn(stored.key);
   const told = (is: string, would: string): Symptom => ({
@@ -94,7 +103,7 @@ function symptomOfPod(stored: Stored, name: string): Symptom | undefined {
 }
 
 function symptomOfService(cluster: Objects, stored: Stored, name: string): Symptom | undefined {
-  const { spec, status } = read('services', stored);
+  const { spec, status } = readAs('services', stored);
   const { selector = {}, type } = spec ?? {};
   const told = (is: string, would: string): Symptom => ({
     says: `the Service ${name} ${is}`,

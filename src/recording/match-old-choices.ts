@@ -4,7 +4,7 @@ import type { Choices, Input, Recording } from '../sim/session.ts';
 import type { Pod, Service } from '../api/types.gen.ts';
 import { Cluster, isReady } from '../cluster/cluster.ts';
 import { idsIn, textOf, wordsOf } from './mentions.ts';
-import { KEYS } from '../observe/store/stored.ts';
+import { PREFIX } from '../observe/store/stored.ts';
 import { parseTopology } from '../cluster/topology.ts';
 
 const GENERATED_NAME = /.-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
@@ -86,7 +86,7 @@ function standInFor({ kind, word }: Mention, trial: Cluster, claimed: ReadonlySe
   const fitting = made.filter((each) => !claimed.has(each.word) && isPresent(kind, each, trial));
   // The streams differ from some moment on, so the youngest object is the likeliest. A ready pod comes before others.
   const isWaiting = ({ key }: Made): boolean => {
-    const pod = key.startsWith(KEYS.pods) ? trial.view.get<Pod>(key) : undefined;
+    const pod = key.startsWith(PREFIX.pods) ? trial.view.get<Pod>(key) : undefined;
     return pod === undefined || !isReady(pod);
   };
   return sortBy(fitting.reverse(), (each) => (isWaiting(each) ? '1' : '0'))[0]?.word;

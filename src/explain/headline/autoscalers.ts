@@ -1,14 +1,14 @@
 import { conditionOf } from '../../api/conditions.ts';
 import type { HorizontalPodAutoscaler } from '../../api/types.gen.ts';
-import { KEYS, read } from '../../observe/store/stored.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { object, Rank, sentences, type Headline, type Teller } from './headline.ts';
 
 /** Autoscalers between their changes. `news` tells of a change. */
 export const autoscalers: Teller = ({ world, history }) =>
-  storedUnder(world, KEYS.autoscalers).map((stored): Headline => {
-    const autoscaler = read('autoscalers', stored);
+  storedUnder(world, PREFIX.horizontalpodautoscalers).map((stored): Headline => {
+    const autoscaler = readAs('horizontalpodautoscalers', stored);
     const { spec, status } = autoscaler;
     const name = spec?.scaleTargetRef.name ?? '';
     const base = { rank: Rank.routine, bad: false, subject: object(stored.key) };

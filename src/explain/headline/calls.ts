@@ -1,9 +1,8 @@
 import { labelSelector, matchesLabels } from '../../api/selector.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { applicationOf } from '../../observe/notices/pods.ts';
-import { nameIn, read } from '../../observe/store/stored.ts';
+import { nameIn, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { SECOND } from '../../sim/env.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import { hostOf, type World } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
@@ -57,7 +56,7 @@ function ofPolicies({ world, history, now }: Moment): Headline | undefined {
   const [caller, callee] = [podOf(world, dial.caller), podOf(world, dial.callee)];
   const guarded = dial.barrier === 'egress' ? caller : callee;
   const deciding = policies.filter((stored) => {
-    const { metadata, spec } = read('networkpolicies', stored);
+    const { metadata, spec } = readAs('networkpolicies', stored);
     const applies = spec?.policyTypes?.some((type) => type.toLowerCase() === dial.barrier) === true;
     const selects = matchesLabels(labelSelector(spec?.podSelector ?? {}), guarded?.metadata?.labels);
     return applies && selects && metadata?.namespace === guarded?.metadata?.namespace;

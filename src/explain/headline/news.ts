@@ -1,9 +1,8 @@
 import { isRolledOut } from '../../observe/notices/deployments.ts';
 import type { Notice } from '../../observe/notices/notice.ts';
 import { applicationOf, controllerOf } from '../../observe/notices/pods.ts';
-import { nameIn, read } from '../../observe/store/stored.ts';
+import { nameIn, readAs } from '../../observe/store/stored.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { readAs } from '../../observe/model/parse.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import { reachOf } from '../faults/reach.ts';
@@ -55,7 +54,9 @@ const NEWS: Readonly<Record<string, Tell>> = {
   autoscaled: ({ history }, { at }, stored) => {
     // The measurement that led to the change.
     const value = history.byKey.get(stored?.key ?? '')?.findLast((revision) => revision.at <= at)?.value;
-    return value === undefined ? undefined : { more: usageText(read('autoscalers', { key: '', value })), waits: true };
+    return value === undefined
+      ? undefined
+      : { more: usageText(readAs('horizontalpodautoscalers', { key: '', value })), waits: true };
   },
   'disk-moved': ({ world }, { subject, text }) => {
     const pod = podsOf(world).findLast(({ node, key }) => {

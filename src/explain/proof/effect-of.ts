@@ -3,12 +3,11 @@ import type { Notice } from '../../observe/notices/notice.ts';
 import { RECOVERY } from '../../observe/notices/visits-fail.ts';
 import { effectOfNotice, type Effect } from '../../proof/effect.ts';
 import { symptomOf } from '../../proof/symptoms.ts';
-import { KEYS } from '../../observe/store/stored.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { WAITING_PODS } from '../subject.ts';
 import { reachOf } from '../faults/reach.ts';
 import type { Visit, History } from '../../observe/model/history.ts';
 import { etcdLeader, processOf } from '../../observe/model/leaders.ts';
-import { readAs } from '../../observe/model/parse.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
 
@@ -50,7 +49,7 @@ function ownEffect(world: World, history: History, target: Target): Effect | und
 }
 
 function keyOf(world: World, target: Target): string | undefined {
-  if (target.kind === 'machine') return `${KEYS.nodes}${target.host}`;
+  if (target.kind === 'machine') return `${PREFIX.nodes}${target.host}`;
   if (target.kind !== 'pod' && target.kind !== 'object') return undefined;
   if (target.key !== WAITING_PODS) return target.key;
   return [...world.pods.values()].find((pod) => readAs('pods', pod).spec?.nodeName === undefined)?.key;

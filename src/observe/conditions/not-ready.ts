@@ -1,5 +1,5 @@
 import { isConditionTrue } from '../../api/conditions.ts';
-import { KEYS, read } from '../store/stored.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import type { Condition } from './condition.ts';
 
 /** The API has no Ready node of this name. */
@@ -7,5 +7,5 @@ export const notReady: Condition = {
   name: 'not-ready',
   takes: 'NODE',
   holds: ({ objects }, node) =>
-    !isConditionTrue(read('nodes', objects.get(`${KEYS.nodes}${node}`)).status?.conditions, 'Ready'),
+    !isConditionTrue(readAs('nodes', objects.get(`${PREFIX.nodes}${node}`)).status?.conditions, 'Ready'),
 };

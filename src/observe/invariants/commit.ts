@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/types.gen.ts';
 import type { EtcdChange, TraceEvent } from '../../sim/trace.ts';
-import { parseStored } from '../store/stored.ts';
+import { parseObject } from '../store/stored.ts';
 
 /** One changed key of a revision. */
 export class CommittedChange {
@@ -96,6 +96,6 @@ export function prefixOf(key: string): string {
 }
 
 function parse(key: string, value: string | undefined): KubeObject | undefined {
-  const object = value?.startsWith('{') === true ? parseStored(key, value) : {};
+  const object = value?.startsWith('{') === true ? parseObject(value, key) : {};
   return 'metadata' in object ? (object as KubeObject) : undefined;
 }

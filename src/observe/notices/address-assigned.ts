@@ -1,14 +1,14 @@
-import { KEYS, nameIn, read } from '../store/stored.ts';
+import { nameIn, PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, type NoticeRule } from './notice.ts';
 
 export const addressAssigned: NoticeRule = {
   kind: 'address-assigned',
   severity: 'note',
   label: 'address',
-  prefix: KEYS.services,
+  prefix: PREFIX.services,
   watch: () => ({
     change({ key, before, after }) {
-      const [was, is] = [before, after].map((one) => read('services', one).status?.loadBalancer?.ingress?.[0]);
+      const [was, is] = [before, after].map((one) => readAs('services', one).status?.loadBalancer?.ingress?.[0]);
       if (is === undefined || was !== undefined) return undefined;
       return aboutObject(key, `The Service ${nameIn(key)} has got the external address ${is.ip ?? is.hostname ?? ''}.`);
     },

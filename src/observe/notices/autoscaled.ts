@@ -1,16 +1,16 @@
-import { KEYS, read } from '../store/stored.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, type NoticeRule } from './notice.ts';
 
 export const autoscaled: NoticeRule = {
   kind: 'autoscaled',
   severity: 'note',
   label: 'scaled',
-  prefix: KEYS.autoscalers,
+  prefix: PREFIX.horizontalpodautoscalers,
   watch: () => ({
     change({ key, before, after }) {
-      const { spec, status } = read('autoscalers', after);
+      const { spec, status } = readAs('horizontalpodautoscalers', after);
       if (status?.lastScaleTime === undefined) return undefined;
-      if (status.lastScaleTime === read('autoscalers', before).status?.lastScaleTime) return undefined;
+      if (status.lastScaleTime === readAs('horizontalpodautoscalers', before).status?.lastScaleTime) return undefined;
       const { currentReplicas: from = 0, desiredReplicas: to = 0 } = status;
       const name = spec?.scaleTargetRef.name ?? '';
       const pods = to === 1 ? '1 pod' : `${to} pods`;

@@ -1,5 +1,5 @@
 import { MINUTE } from '../../sim/env.ts';
-import { KEYS, read } from '../store/stored.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, gains, type NoticeRule } from './notice.ts';
 import { applicationOf } from './pods.ts';
 
@@ -9,11 +9,11 @@ export const crashLoop: NoticeRule = {
   label: 'crash loop',
   // The kubelet waits five minutes at most.
   quiet: 10 * MINUTE,
-  prefix: KEYS.pods,
+  prefix: PREFIX.pods,
   watch: () => ({
     change: (change) =>
       gains(change, '"reason":"CrashLoopBackOff"')
-        ? aboutObject(change.key, `${applicationOf(read('pods', change.after))} crashes again and again.`)
+        ? aboutObject(change.key, `${applicationOf(readAs('pods', change.after))} crashes again and again.`)
         : undefined,
   }),
 };

@@ -1,4 +1,4 @@
-import { KEYS, nameIn, read } from '../store/stored.ts';
+import { nameIn, PREFIX, readAs } from '../store/stored.ts';
 import { readyIn, serviceOf } from './endpoints.ts';
 import { aboutObject, type NoticeRule } from './notice.ts';
 
@@ -7,14 +7,14 @@ export const endpointLeft: NoticeRule = {
   kind: 'endpoint-left',
   severity: 'warning',
   label: 'not Ready',
-  prefix: KEYS.endpointslices,
+  prefix: PREFIX.endpointslices,
   watch: (cluster) => ({
     change({ before, after }) {
       if (readyIn(after) >= readyIn(before)) return undefined;
       const service = serviceOf(cluster, after);
-      const were = (read('endpointslices', before).endpoints ?? []).filter(({ conditions }) => conditions?.ready);
+      const were = (readAs('endpointslices', before).endpoints ?? []).filter(({ conditions }) => conditions?.ready);
       const uids = new Set(were.map(({ targetRef }) => targetRef?.uid));
-      const pod = read('endpointslices', after).endpoints?.find(
+      const pod = readAs('endpointslices', after).endpoints?.find(
         ({ conditions, targetRef }) =>
           conditions?.ready === false && !conditions.terminating && uids.has(targetRef?.uid),
       )?.targetRef?.name;

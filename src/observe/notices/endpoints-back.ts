@@ -1,4 +1,4 @@
-import { KEYS, nameIn, read } from '../store/stored.ts';
+import { nameIn, PREFIX, readAs } from '../store/stored.ts';
 import { readyIn, readyOf, serviceOf } from './endpoints.ts';
 import { aboutObject, type NoticeRule } from './notice.ts';
 
@@ -6,7 +6,7 @@ export const endpointsBack: NoticeRule = {
   kind: 'endpoints-back',
   severity: 'note',
   label: 'endpoints',
-  prefix: KEYS.endpointslices,
+  prefix: PREFIX.endpointslices,
   watch(cluster) {
     /** The uids of Services that have had an endpoint. */
     const served = new Set<string>();
@@ -15,7 +15,7 @@ export const endpointsBack: NoticeRule = {
         if (readyIn(before) > 0 || readyIn(after) === 0) return undefined;
         const service = serviceOf(cluster, after);
         if (service === undefined || readyOf(cluster, service) > readyIn(after)) return undefined;
-        const uid = read('services', cluster.objects.get(service)).metadata?.uid ?? '';
+        const uid = readAs('services', cluster.objects.get(service)).metadata?.uid ?? '';
         if (served.has(uid)) return aboutObject(service, `The Service ${nameIn(service)} has endpoints again.`);
         served.add(uid);
         return undefined;

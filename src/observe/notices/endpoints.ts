@@ -1,4 +1,4 @@
-import { KEYS, read, type Objects, type Stored } from '../store/stored.ts';
+import { PREFIX, readAs, type Objects, type Stored } from '../store/stored.ts';
 
 const READY = '"ready":true';
 
@@ -12,8 +12,8 @@ export function readyIn(slice: Stored | undefined): number {
 
 /** The key of a slice's Service, if it exists. */
 export function serviceOf({ objects }: Objects, slice: Stored | undefined): string | undefined {
-  const { namespace = '', labels } = read('endpointslices', slice).metadata ?? {};
-  const key = `${KEYS.services}${namespace}/${labels?.['kubernetes.io/service-name'] ?? ''}`;
+  const { namespace = '', labels } = readAs('endpointslices', slice).metadata ?? {};
+  const key = `${PREFIX.services}${namespace}/${labels?.['kubernetes.io/service-name'] ?? ''}`;
   return objects.has(key) ? key : undefined;
 }
 
@@ -21,6 +21,7 @@ export function serviceOf({ objects }: Objects, slice: Stored | undefined): stri
 export function readyOf(cluster: Objects, service: string): number {
   let count = 0;
   for (const stored of cluster.objects.values())
-    if (stored.key.startsWith(KEYS.endpointslices) && serviceOf(cluster, stored) === service) count += readyIn(stored);
+    if (stored.key.startsWith(PREFIX.endpointslices) && serviceOf(cluster, stored) === service)
+      count += readyIn(stored);
   return count;
 }

@@ -2,13 +2,13 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import type { EtcdChange, TraceEvent } from '../../sim/trace.ts';
 import { UNGUARDED, type Guard } from '../guard.ts';
 import { followRestore, type Restore } from '../store/restore.ts';
-import { KEYS, type Stored } from '../store/stored.ts';
+import { PREFIX, type Stored } from '../store/stored.ts';
 import { NOTICE_RULES } from './index.ts';
 import type { Finding, Notice, NoticeRule, Watcher } from './notice.ts';
 
 const QUIET = 2 * SECOND;
 const MAX_TOPICS = 2_000;
-const PREFIXES: readonly string[] = Object.values(KEYS);
+const PREFIXES: readonly string[] = Object.values(PREFIX);
 
 interface Watch {
   readonly rule: NoticeRule;

@@ -1,11 +1,11 @@
-import { KEYS, nameIn } from '../store/stored.ts';
+import { nameIn, PREFIX } from '../store/stored.ts';
 import { aboutObject, gains, type NoticeRule } from './notice.ts';
 
 export const jobComplete: NoticeRule = {
   kind: 'job-complete',
   severity: 'note',
   label: 'Job done',
-  prefix: KEYS.jobs,
+  prefix: PREFIX.jobs,
   watch: () => ({
     change: (change) =>
       gains(change, '"completionTime":')

@@ -1,4 +1,4 @@
-import { KEYS, nameIn } from '../store/stored.ts';
+import { nameIn, PREFIX } from '../store/stored.ts';
 import { readyIn, readyOf, serviceOf } from './endpoints.ts';
 import { aboutObject, type NoticeRule } from './notice.ts';
 
@@ -6,7 +6,7 @@ export const noEndpoints: NoticeRule = {
   kind: 'no-endpoints',
   severity: 'error',
   label: 'no endpoints',
-  prefix: KEYS.endpointslices,
+  prefix: PREFIX.endpointslices,
   watch: (cluster) => ({
     change({ before, after }) {
       if (readyIn(after) > 0 || readyIn(before) === 0) return undefined;

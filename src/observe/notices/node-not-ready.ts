@@ -1,12 +1,12 @@
 import { isConditionTrue } from '../../api/conditions.ts';
-import { KEYS, nameIn, read, type Stored } from '../store/stored.ts';
+import { nameIn, PREFIX, readAs, type Stored } from '../store/stored.ts';
 import type { NoticeRule } from './notice.ts';
 
 export const nodeNotReady: NoticeRule = {
   kind: 'node-not-ready',
   severity: 'warning',
   label: 'NotReady',
-  prefix: KEYS.nodes,
+  prefix: PREFIX.nodes,
   watch: () => ({
     change: ({ key, before, after }) =>
       after !== undefined && !isReady(after) && isReady(before)
@@ -16,5 +16,5 @@ export const nodeNotReady: NoticeRule = {
 };
 
 export function isReady(node: Stored | undefined): boolean {
-  return isConditionTrue(read('nodes', node).status?.conditions, 'Ready');
+  return isConditionTrue(readAs('nodes', node).status?.conditions, 'Ready');
 }

@@ -1,4 +1,4 @@
-import { KEYS, nameIn } from '../store/stored.ts';
+import { nameIn, PREFIX } from '../store/stored.ts';
 import { isReady } from './node-not-ready.ts';
 import type { NoticeRule } from './notice.ts';
 
@@ -6,7 +6,7 @@ export const nodeReady: NoticeRule = {
   kind: 'node-ready',
   severity: 'note',
   label: 'Ready',
-  prefix: KEYS.nodes,
+  prefix: PREFIX.nodes,
   watch() {
     const wasReady = new Set<string>();
     return {

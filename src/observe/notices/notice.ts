@@ -32,11 +32,11 @@ export interface NoticeRule {
   readonly label: string;
   /** Findings about one topic give one notice, until they have paused for this time. Default: two seconds. */
   readonly quiet?: Micros;
-  /** `change` gets the writes under this prefix of `KEYS`. */
+  /** `change` gets the writes under this prefix of `PREFIX`. */
   readonly prefix?: string;
   /** `record` gets the records of these kinds, and the notes of these types. */
   readonly reads?: readonly (TraceEvent['kind'] | TraceNote['type'])[];
-  /** Starts to watch a run. `cluster` always has the present objects of all kinds in `KEYS`. */
+  /** Starts to watch a run. `cluster` always has the present objects of all kinds in `PREFIX`. */
   watch(cluster: Objects): Watcher;
 }
 

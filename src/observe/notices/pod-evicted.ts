@@ -1,5 +1,5 @@
 import { conditionOf } from '../../api/conditions.ts';
-import { KEYS, read } from '../store/stored.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, gains, type NoticeRule } from './notice.ts';
 import { applicationOf } from './pods.ts';
 
@@ -15,11 +15,11 @@ export const podEvicted: NoticeRule = {
   kind: 'pod-evicted',
   severity: 'warning',
   label: 'evicted',
-  prefix: KEYS.pods,
+  prefix: PREFIX.pods,
   watch: () => ({
     change(change) {
       if (!gains(change, '"type":"DisruptionTarget"')) return undefined;
-      const pod = read('pods', change.after);
+      const pod = readAs('pods', change.after);
       const reason = REASONS[conditionOf(pod.status?.conditions, 'DisruptionTarget')?.reason ?? ''];
       const why = reason === undefined ? '' : `: ${reason}`;
       return aboutObject(

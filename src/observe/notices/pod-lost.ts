@@ -1,4 +1,4 @@
-import { KEYS, nameIn, read } from '../store/stored.ts';
+import { nameIn, PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, type NoticeRule } from './notice.ts';
 import { controllerOf, hasEnded, startsToLeave } from './pods.ts';
 
@@ -6,11 +6,11 @@ export const podLost: NoticeRule = {
   kind: 'pod-lost',
   severity: 'note',
   label: 'deleted',
-  prefix: KEYS.pods,
+  prefix: PREFIX.pods,
   watch: () => ({
     change(change) {
       if (!startsToLeave(change)) return undefined;
-      const pod = read('pods', change.before);
+      const pod = readAs('pods', change.before);
       if (controllerOf(pod) !== undefined || hasEnded(pod)) return undefined;
       const text = `The pod ${nameIn(change.key)} was deleted. It has no controller, so nothing replaces it.`;
       return { ...aboutObject(change.key, text), topic: '' };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { KEYS } from '../store/stored.ts';
+import { PREFIX } from '../store/stored.ts';
 import { podReplaced } from './pod-replaced.ts';
 
 const stored = (key: string, metadata: object) => ({
@@ -7,7 +7,7 @@ const stored = (key: string, metadata: object) => ({
   value: JSON.stringify({ metadata: { namespace: 'default', ...metadata } }),
 });
 const pod = (name: string, uid: string) =>
-  stored(`${KEYS.pods}default/${name}`, {
+  stored(`${PREFIX.pods}default/${name}`, {
     ownerReferences: [{ kind: 'ReplicaSet', name: 'web', uid, controller: true }],
   });
 
@@ -15,7 +15,7 @@ it.each([
   ['present', 'The pod web-a was deleted, and its ReplicaSet has replaced it.'],
   ['earlier', undefined],
 ])('tells of a replacement only if the owner is the same: a pod of the %s ReplicaSet', (uid, text) => {
-  const owner = stored(`${KEYS.replicasets}default/web`, { uid: 'present', generation: 1 });
+  const owner = stored(`${PREFIX.replicasets}default/web`, { uid: 'present', generation: 1 });
   const watcher = podReplaced.watch({ objects: new Map([[owner.key, owner]]) });
   const [before, after] = [pod('web-a', uid), pod('web-b', 'present')];
   watcher.change?.({ key: before.key, before, after: undefined });

@@ -1,14 +1,14 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { RecentMap } from '../../lib/recent-map.ts';
-import { KEYS, nameIn, read, type Objects } from '../store/stored.ts';
+import { nameIn, objectOf, PREFIX, readAs, type Objects } from '../store/stored.ts';
 import { aboutObject, type Change, type NoticeRule } from './notice.ts';
 import { controllerOf, startsToLeave } from './pods.ts';
 
 const OWNERS: Readonly<Record<string, string>> = {
-  ReplicaSet: KEYS.replicasets,
-  StatefulSet: KEYS.statefulsets,
-  DaemonSet: KEYS.daemonsets,
-  ReplicationController: KEYS.controllers,
+  ReplicaSet: PREFIX.replicasets,
+  StatefulSet: PREFIX.statefulsets,
+  DaemonSet: PREFIX.daemonsets,
+  ReplicationController: PREFIX.controllers,
 };
 
 /** The old ReplicaSets of rollouts never replace their pods. */
@@ -19,11 +19,11 @@ export const podReplaced: NoticeRule = {
   kind: 'pod-replaced',
   severity: 'note',
   label: 'replaced',
-  prefix: KEYS.pods,
+  prefix: PREFIX.pods,
   watch(cluster) {
     const losses = new RecentMap<string, { readonly version: string; readonly names: string[] }>(MAX_OWNERS);
     const lose = ({ key, before }: Change): undefined => {
-      const owner = ownerOf(cluster, read('pods', before));
+      const owner = ownerOf(cluster, readAs('pods', before));
       if (owner === undefined) return;
       const known = losses.get(owner.key);
       if (known?.version === owner.version) known.names.push(nameIn(key));
@@ -33,7 +33,7 @@ export const podReplaced: NoticeRule = {
       change(change) {
         if (change.before !== undefined) return startsToLeave(change) ? lose(change) : undefined;
         if (losses.size === 0) return undefined;
-        const owner = ownerOf(cluster, read('pods', change.after));
+        const owner = ownerOf(cluster, readAs('pods', change.after));
         const lost = losses.get(owner?.key ?? '');
         if (owner === undefined || lost === undefined) return undefined;
         const name = nameIn(change.key);
@@ -53,7 +53,7 @@ export const podReplaced: NoticeRule = {
 function ownerOf({ objects }: Objects, pod: Partial<Pod>): { key: string; kind: string; version: string } | undefined {
   const { kind = '', name = '', uid } = controllerOf(pod) ?? {};
   const key = `${OWNERS[kind] ?? ''}${pod.metadata?.namespace ?? ''}/${name}`;
-  const { metadata } = read('any', objects.get(key));
+  const { metadata } = objectOf(objects.get(key));
   // A new owner can have the name of a deleted one.
   if (metadata === undefined || metadata.uid !== uid) return undefined;
   return { key, kind, version: `${metadata.uid} ${metadata.generation}` };

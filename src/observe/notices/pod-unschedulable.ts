@@ -1,5 +1,5 @@
 import { SECOND } from '../../sim/env.ts';
-import { KEYS, read } from '../store/stored.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, gains, type NoticeRule } from './notice.ts';
 import { applicationOf } from './pods.ts';
 
@@ -8,13 +8,13 @@ export const podUnschedulable: NoticeRule = {
   severity: 'warning',
   label: 'Pending',
   quiet: 10 * SECOND,
-  prefix: KEYS.pods,
+  prefix: PREFIX.pods,
   watch: () => ({
     change(change) {
       // Addons wait for the first nodes in every boot.
-      if (change.key.startsWith(`${KEYS.pods}kube-system/`) || !gains(change, '"reason":"Unschedulable"'))
+      if (change.key.startsWith(`${PREFIX.pods}kube-system/`) || !gains(change, '"reason":"Unschedulable"'))
         return undefined;
-      return aboutObject(change.key, `A pod of ${applicationOf(read('pods', change.after))} fits on no node.`);
+      return aboutObject(change.key, `A pod of ${applicationOf(readAs('pods', change.after))} fits on no node.`);
     },
   }),
 };

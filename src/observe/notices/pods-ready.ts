@@ -1,4 +1,4 @@
-import { KEYS, nameIn, read } from '../store/stored.ts';
+import { nameIn, PREFIX, readAs } from '../store/stored.ts';
 import { isRolledOut } from './deployments.ts';
 import { aboutObject, type NoticeRule } from './notice.ts';
 
@@ -7,13 +7,13 @@ export const podsReady: NoticeRule = {
   kind: 'pods-ready',
   severity: 'chat',
   label: 'Ready',
-  prefix: KEYS.deployments,
+  prefix: PREFIX.deployments,
   watch: () => ({
     change({ key, before, after }) {
-      if (key.startsWith(`${KEYS.deployments}kube-system/`)) return undefined;
-      const now = read('deployments', after);
+      if (key.startsWith(`${PREFIX.deployments}kube-system/`)) return undefined;
+      const now = readAs('deployments', after);
       const wanted = now.spec?.replicas ?? 0;
-      const had = read('deployments', before).status?.availableReplicas ?? 0;
+      const had = readAs('deployments', before).status?.availableReplicas ?? 0;
       if (had >= wanted || !isRolledOut(now)) return undefined;
       const name = nameIn(key);
       return aboutObject(

@@ -1,5 +1,5 @@
 import { MINUTE } from '../../sim/env.ts';
-import { KEYS, read } from '../store/stored.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, gains, type NoticeRule } from './notice.ts';
 import { applicationOf, controllerOf, waitingFor } from './pods.ts';
 
@@ -8,11 +8,11 @@ export const pullFailed: NoticeRule = {
   severity: 'warning',
   label: 'no image',
   quiet: 10 * MINUTE,
-  prefix: KEYS.pods,
+  prefix: PREFIX.pods,
   watch: () => ({
     change(change) {
       if (!gains(change, '"reason":"ErrImagePull"')) return undefined;
-      const pod = read('pods', change.after);
+      const pod = readAs('pods', change.after);
       const image = waitingFor(pod, 'ErrImagePull')?.image ?? '';
       const topic = `${controllerOf(pod)?.uid ?? pod.metadata?.uid ?? ''} ${image}`;
       return { ...aboutObject(change.key, `The image ${image} of ${applicationOf(pod)} cannot be pulled.`), topic };

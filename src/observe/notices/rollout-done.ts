@@ -1,4 +1,4 @@
-import { KEYS, nameIn, read } from '../store/stored.ts';
+import { nameIn, PREFIX, readAs } from '../store/stored.ts';
 import { isRolledOut, REVISION } from './deployments.ts';
 import { aboutObject, type NoticeRule } from './notice.ts';
 
@@ -7,13 +7,13 @@ export const rolloutDone: NoticeRule = {
   kind: 'rollout-done',
   severity: 'note',
   label: 'rolled out',
-  prefix: KEYS.deployments,
+  prefix: PREFIX.deployments,
   watch() {
     const done = new Map<string, string>();
     return {
       change({ key, after }) {
         if (after === undefined) done.delete(key);
-        const deployment = read('deployments', after);
+        const deployment = readAs('deployments', after);
         const revision = deployment.metadata?.annotations?.[REVISION] ?? '1';
         if (revision === '1' || done.get(key) === revision || !isRolledOut(deployment)) return undefined;
         done.set(key, revision);

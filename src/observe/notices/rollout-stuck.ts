@@ -1,11 +1,11 @@
-import { KEYS, nameIn } from '../store/stored.ts';
+import { nameIn, PREFIX } from '../store/stored.ts';
 import { aboutObject, gains, type NoticeRule } from './notice.ts';
 
 export const rolloutStuck: NoticeRule = {
   kind: 'rollout-stuck',
   severity: 'error',
   label: 'stuck',
-  prefix: KEYS.deployments,
+  prefix: PREFIX.deployments,
   watch: () => ({
     change: (change) =>
       gains(change, '"reason":"ProgressDeadlineExceeded"')

@@ -1,5 +1,5 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { KEYS } from '../store/stored.ts';
+import { PREFIX } from '../store/stored.ts';
 import type { NoticeRule } from './notice.ts';
 
 const MAX_LAG = 10 * SECOND;
@@ -23,7 +23,7 @@ export const staleBelief: NoticeRule = {
         const { note } = event;
         if (note.type === 'belief' && note.resource === 'pods' && note.filter === undefined)
           believers.set(note.component, { seen: Number(note.resourceVersion) });
-        if (note.type === 'etcd.apply' && note.changes.some(({ key }) => key.startsWith(KEYS.pods)))
+        if (note.type === 'etcd.apply' && note.changes.some(({ key }) => key.startsWith(PREFIX.pods)))
           newest = Math.max(newest, note.revision);
         return undefined;
       },

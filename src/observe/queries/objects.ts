@@ -4,7 +4,7 @@ import { KINDS, prefixOf, type Kind } from '../../api/scheme.ts';
 import { matchesLabels, parseSelector } from '../../api/selector.ts';
 import { findResults, JsonPathError, parseJsonPath, valueText } from '../../lib/jsonpath.ts';
 import { compareStrings } from '../../lib/order.ts';
-import { nameIn, read, type Stored } from '../store/stored.ts';
+import { nameIn, objectOf, readAs, type Stored } from '../store/stored.ts';
 import { from, type Facts, type Write } from './facts.ts';
 import type { Query } from './query.ts';
 import { QueryError } from './value.ts';
@@ -17,8 +17,8 @@ export interface Selection {
   readonly valuesOf: (stored: Stored) => readonly string[];
 }
 
-const isTerminating: Filter = (stored) => read('any', stored).metadata?.deletionTimestamp !== undefined;
-const isReady: Filter = (stored) => isConditionTrue(read('pods', stored).status?.conditions, 'Ready');
+const isTerminating: Filter = (stored) => objectOf(stored).metadata?.deletionTimestamp !== undefined;
+const isReady: Filter = (stored) => isConditionTrue(readAs('pods', stored).status?.conditions, 'Ready');
 
 const SWITCHES: ReadonlyMap<string, Filter> = new Map<string, Filter>([
   ['--ready', (stored) => isReady(stored) && !isTerminating(stored)],
@@ -28,7 +28,7 @@ const SWITCHES: ReadonlyMap<string, Filter> = new Map<string, Filter>([
 ]);
 
 const FLAGS: ReadonlyMap<string, (word: string) => Filter> = new Map<string, (word: string) => Filter>([
-  ['--on', (node) => (stored) => read('pods', stored).spec?.nodeName === node],
+  ['--on', (node) => (stored) => readAs('pods', stored).spec?.nodeName === node],
   ['--where', whereFilter],
   ['-l', labelFilter],
 ]);
@@ -45,14 +45,14 @@ export function kindNamed(word: string): Pick<Kind, 'plural' | 'namespaced' | 's
 
 function labelFilter(text: string): Filter {
   const selector = parseSelector(text);
-  return (stored) => matchesLabels(selector, read('any', stored).metadata?.labels);
+  return (stored) => matchesLabels(selector, objectOf(stored).metadata?.labels);
 }
 
 function pathReader(path: string): Selection['valuesOf'] {
   const nodes = parseJsonPath(`{${path}}`);
   return (stored) => {
     try {
-      return findResults(nodes, read('any', stored), { allowMissingKeys: true }).flat().map(valueText);
+      return findResults(nodes, objectOf(stored), { allowMissingKeys: true }).flat().map(valueText);
     } catch (error) {
       // Users store objects of any shape. One without a second container has no value at `containers[1]`.
       if (error instanceof JsonPathError) return [];

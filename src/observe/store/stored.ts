@@ -1,17 +1,26 @@
 import type {
-  DaemonSetStatus,
+  ConfigMap,
+  ControllerRevision,
+  CronJob,
+  DaemonSet,
   Deployment,
-  DeploymentStatus,
   EndpointSlice,
+  Endpoints,
+  Event,
   HorizontalPodAutoscaler,
-  IngressStatus,
+  Ingress,
   Job,
-  JobStatus,
+  Lease,
   NetworkPolicy,
   Node,
-  ObjectMeta,
+  PersistentVolumeClaim,
   Pod,
+  PodDisruptionBudget,
+  ReplicaSet,
+  ReplicationController,
+  Secret,
   Service,
+  StatefulSet,
 } from '../../api/types.gen.ts';
 import { parseJson } from '../../lib/json-int64.ts';
 import { isObject } from '../../lib/json.ts';
@@ -27,47 +36,90 @@ export interface Objects {
   readonly objects: ReadonlyMap<string, Stored>;
 }
 
-interface Kinds {
-  readonly pods: Pod;
-  readonly nodes: Node;
-  readonly services: Service;
-  readonly endpointslices: EndpointSlice;
-  readonly deployments: Deployment;
-  readonly jobs: Job;
-  readonly autoscalers: HorizontalPodAutoscaler;
-  readonly networkpolicies: NetworkPolicy;
-  /** The fields in which workloads, claims and some other kinds report their state. */
-  readonly reporting: {
-    readonly metadata: ObjectMeta;
-    readonly spec: { readonly replicas?: number };
-    readonly status: Partial<DaemonSetStatus & DeploymentStatus & IngressStatus> &
-      Pick<JobStatus, 'failed'> & { readonly phase?: string; readonly disruptionsAllowed?: number };
+/** Fields of every stored object. */
+export interface ApiObject {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly metadata?: {
+    readonly name?: string;
+    readonly namespace?: string;
+    readonly uid?: string;
+    readonly generation?: number;
+    readonly creationTimestamp?: string;
+    readonly deletionTimestamp?: string;
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly finalizers?: readonly string[];
+    readonly ownerReferences?: readonly OwnerName[];
   };
-  readonly any: { readonly metadata: ObjectMeta };
 }
 
-export const KEYS = {
+export interface OwnerName {
+  readonly apiVersion?: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly controller?: boolean;
+}
+
+export interface Parsed {
+  readonly pods: Pod;
+  readonly nodes: Node;
+  readonly leases: Lease;
+  readonly events: Event;
+  readonly services: Service;
+  readonly ingresses: Ingress;
+  readonly endpoints: Endpoints;
+  readonly endpointslices: EndpointSlice;
+  readonly replicasets: ReplicaSet;
+  readonly deployments: Deployment;
+  readonly statefulsets: StatefulSet;
+  readonly daemonsets: DaemonSet;
+  readonly controllers: ReplicationController;
+  readonly controllerrevisions: ControllerRevision;
+  readonly jobs: Job;
+  readonly cronjobs: CronJob;
+  readonly persistentvolumeclaims: PersistentVolumeClaim;
+  readonly configmaps: ConfigMap;
+  readonly secrets: Secret;
+  readonly horizontalpodautoscalers: HorizontalPodAutoscaler;
+  readonly poddisruptionbudgets: PodDisruptionBudget;
+  readonly networkpolicies: NetworkPolicy;
+}
+
+/** Key prefixes of the API server by kind. */
+export const PREFIX: { readonly [kind in keyof Parsed]: string } = {
   pods: '/registry/pods/',
   nodes: '/registry/minions/',
+  leases: '/registry/leases/',
+  events: '/registry/events/',
   services: '/registry/services/specs/',
+  ingresses: '/registry/ingress/',
+  endpoints: '/registry/services/endpoints/',
   endpointslices: '/registry/endpointslices/',
-  deployments: '/registry/deployments/',
   replicasets: '/registry/replicasets/',
+  deployments: '/registry/deployments/',
   statefulsets: '/registry/statefulsets/',
   daemonsets: '/registry/daemonsets/',
   controllers: '/registry/controllers/',
+  controllerrevisions: '/registry/controllerrevisions/',
   jobs: '/registry/jobs/',
-  autoscalers: '/registry/horizontalpodautoscalers/',
-} as const;
+  cronjobs: '/registry/cronjobs/',
+  persistentvolumeclaims: '/registry/persistentvolumeclaims/',
+  configmaps: '/registry/configmaps/',
+  secrets: '/registry/secrets/',
+  horizontalpodautoscalers: '/registry/horizontalpodautoscalers/',
+  poddisruptionbudgets: '/registry/poddisruptionbudgets/',
+  networkpolicies: '/registry/networkpolicies/',
+};
 
-const cache = new WeakMap<Stored, object>();
+/** `/registry/pods/` of `/registry/pods/default/web`. Some keys have the group before the resource. */
+export function kindPrefix(key: string): string {
+  return /^\/registry\/(?:services\/|[^/.]*\.[^/]*\/)?[^/]+\//.exec(key)?.[0] ?? key;
+}
 
-/** Parses a value once. A missing value, and one that is no JSON object, read as an empty object. */
-export function read<K extends keyof Kinds>(_kind: K, stored: Stored | undefined): Partial<Kinds[K]> {
-  if (stored === undefined) return {};
-  const object = cache.get(stored) ?? parseStored(stored.key, stored.value);
-  cache.set(stored, object);
-  return object as Partial<Kinds[K]>;
+/** The key of a custom resource has its group, which contains a dot. So do the keys of two built-in kinds. */
+export function isCustomKey(key: string): boolean {
+  return /^\/registry\/(?!api(?:extensions|registration)\.k8s\.io\/)[^/.]*\.[^/]*\//.test(key);
 }
 
 let fit = (_key: string, object: Record<string, unknown>): object => object;
@@ -78,28 +130,76 @@ export function fitStoredWith(fitter: typeof fit): void {
 }
 
 /** Every reader of the trace parses etcd's values here. The result has the types of the key's kind, or it is empty. */
-export function parseStored(key: string, text: string): object {
+export function parseObject(value: string | undefined, key: string): ApiObject {
+  if (value === undefined) return {};
   try {
-    const value = parseJson(text);
-    return isObject(value) ? fit(key, value) : {};
+    const parsed = parseJson(value);
+    return isObject(parsed) ? fit(key, parsed) : {};
   } catch {
     // etcd also holds encrypted values, and any text of its users.
     return {};
   }
 }
 
+const cache = new WeakMap<Stored, ApiObject>();
+
+/** The object of a key, parsed once for each revision. A missing value and other data read as an empty object. */
+export function objectOf(stored: Stored | undefined): ApiObject {
+  if (stored === undefined) return {};
+  let object = cache.get(stored);
+  if (object === undefined) cache.set(stored, (object = parseObject(stored.value, stored.key)));
+  return object;
+}
+
+/** The object with the type that its key implies. A custom resource of another kind reads as empty, whatever its fields are called. */
+export function readAs<K extends keyof Parsed>(kind: K, stored: Stored | undefined): Partial<Parsed[K]> {
+  const isForeign = stored !== undefined && !stored.key.startsWith(PREFIX[kind]) && isCustomKey(stored.key);
+  return (isForeign ? {} : objectOf(stored)) as Partial<Parsed[K]>;
+}
+
 /** The objects of a kind, or those of one namespace. */
-export function list<K extends keyof Kinds & keyof typeof KEYS>(
-  { objects }: Objects,
-  kind: K,
-  namespace?: string,
-): Partial<Kinds[K]>[] {
-  const prefix = namespace === undefined ? KEYS[kind] : `${KEYS[kind]}${namespace}/`;
-  const found: Partial<Kinds[K]>[] = [];
-  for (const stored of objects.values()) if (stored.key.startsWith(prefix)) found.push(read(kind, stored));
+export function list<K extends keyof Parsed>({ objects }: Objects, kind: K, namespace?: string): Partial<Parsed[K]>[] {
+  const prefix = namespace === undefined ? PREFIX[kind] : `${PREFIX[kind]}${namespace}/`;
+  const found: Partial<Parsed[K]>[] = [];
+  for (const stored of objects.values()) if (stored.key.startsWith(prefix)) found.push(readAs(kind, stored));
   return found;
 }
 
 export function nameIn(key: string): string {
   return key.slice(key.lastIndexOf('/') + 1);
+}
+
+/** The kind for a text. A custom kind gets its group if the page knows another kind by this name. */
+export function kindText(key: string, { kind }: ApiObject): string {
+  const { resource } = partsOfKey(key);
+  const [plural = '', ...group] = resource.split('.');
+  const twin = Object.entries(PREFIX).find(([name]) => name === plural || name === `${kind?.toLowerCase() ?? ''}s`);
+  const isTwin = isCustomKey(key) && twin !== undefined && !key.startsWith(twin[1]);
+  return kind === undefined ? resource : isTwin ? `${kind} (${group.join('.')})` : kind;
+}
+
+export interface KeyParts {
+  readonly resource: string;
+  readonly namespace?: string;
+  readonly name: string;
+}
+
+const RENAMED: Readonly<Record<string, string>> = {
+  minions: 'nodes',
+  'services/specs': 'services',
+  'services/endpoints': 'endpoints',
+};
+
+/** `/registry/pods/default/web-0` → pods, default, web-0. A custom resource has its group, as in kubectl: `trees.example.org`. */
+export function partsOfKey(key: string): KeyParts {
+  const parts = key.replace(/^\/registry\//, '').split('/');
+  const [first = '', second = ''] = parts;
+  const hasGroup = first.includes('.') && key.startsWith('/registry/');
+  const deep = hasGroup ? (isCustomKey(key) ? `${second}.${first}` : second) : RENAMED[`${first}/${second}`];
+  const skip = deep === undefined ? 1 : 2;
+  const resource = deep ?? RENAMED[first] ?? first;
+  const rest = parts.slice(skip);
+  return rest.length > 1
+    ? { resource, namespace: rest[0] ?? '', name: rest.slice(1).join('/') }
+    : { resource, name: rest[0] ?? '' };
 }
