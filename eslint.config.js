@@ -10,7 +10,7 @@ const hookRules =
 /** These scripts are older than the rules. Every other file gets them, in any folder. */
 const OLDER_SCRIPTS = [
   'scripts/{bench,bundle,bundle-tests,go-types,kubernetes-texts,late-modules,real-clients,run,setup,start,test}.mjs',
-  'scripts/bench/{against,child,crowd,door,load,load-etcd,page}.mjs',
+  'scripts/bench/{against,child,crowd,gateway,load,load-etcd,page}.mjs',
   'scripts/generate-{api,protobuf,time-zones}.mjs',
 ];
 

@@ -6,7 +6,7 @@ const SLOW = full ? [] : [/\.full\.spec\.ts$/];
 
 /** `E2E_PORT` lets several checkouts run their browser tests at the same time. */
 const port = Number(process.env['E2E_PORT'] ?? 4398);
-const DOOR = /door\.spec\.ts$/;
+const REAL_CLIENTS = /real-clients\.spec\.ts$/;
 
 /** The built page in Chromium. `PAGE` names another address where it is served already. */
 export default defineConfig({
@@ -18,10 +18,10 @@ export default defineConfig({
   expect: { timeout: 120_000 },
   fullyParallel: false,
   workers: 2,
-  // One page at a time has the door: its tests come when no other page is open.
+  // One page at a time has the gateway: its tests come when no other page is open.
   projects: [
-    { name: 'page', testIgnore: [DOOR, ...SLOW] },
-    { name: 'door', testMatch: DOOR, dependencies: ['page'] },
+    { name: 'page', testIgnore: [REAL_CLIENTS, ...SLOW] },
+    { name: 'real-clients', testMatch: REAL_CLIENTS, dependencies: ['page'] },
   ],
   use: {
     baseURL: process.env['PAGE'] ?? `http://127.0.0.1:${port}`,

@@ -13,9 +13,9 @@ import { lessonHeaders } from './scripts/lesson-headers.mjs';
 import { nodeGuest } from './scripts/node-guest.mjs';
 import { workerEntries } from './scripts/worker-entries.mjs';
 import { addLicenses, collectLicenses } from './scripts/worker-licenses.mjs';
-import { PageDoor } from './src/api/protocols/page-door.ts';
+import { GatewayNames } from './src/api/protocols/page-gateway.ts';
 import { isolation } from './src/gateway/isolation.ts';
-import { doorPlugin } from './src/gateway/vite-door.ts';
+import { gatewayPlugin } from './src/gateway/vite-gateway.ts';
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -39,7 +39,7 @@ const LONGEST = [
   'parity',
   'acceptance',
   'verbs',
-  'door',
+  'gateway',
   'clients',
   'behaviour',
 ];
@@ -71,7 +71,7 @@ function offlineFiles(): Plugin {
         const worker = join(dir, OFFLINE);
         const files = paths.filter((path) => path !== worker && !path.endsWith('index.html'));
         const names = files.map((path) => relative(dir, path).replaceAll('\\', '/'));
-        const known = { FILES: names, BUILD: hash.digest('hex').slice(0, 12), SECRET: PageDoor.meta };
+        const known = { FILES: names, BUILD: hash.digest('hex').slice(0, 12), SECRET: GatewayNames.meta };
         const head = Object.entries(known).map(([name, value]) => `const ${name}=${JSON.stringify(value)};\n`);
         await writeFile(worker, head.join('') + (await readFile(worker, 'utf8')));
       },
@@ -107,7 +107,7 @@ export default defineConfig({
     buildId(),
     lessonHeaders(),
     isolated(),
-    doorPlugin(),
+    gatewayPlugin(),
     addLicenses(LICENSES),
     offlineFiles(),
   ],

@@ -23,10 +23,10 @@ test('any server can serve the page from any folder, and its policy still applie
     expect(policy).not.toContain("'unsafe-eval'");
     await page.getByRole('tab', { name: 'Editor' }).click();
     await expect(page.locator('.monaco-editor .view-line').first()).toBeVisible();
-    // This server has no door for kubectl. The page makes no request to one and says what to do.
+    // This server has no gateway for kubectl. The page makes no request to one and says what to do.
     await expect(page.locator('[data-target="machine:door"]')).toHaveCount(0);
     await choose(page, 'Connect kubectl');
-    await expect(page.locator('[data-door="none"]')).toContainText('npm start');
+    await expect(page.locator('[data-gateway="none"]')).toContainText('npm start');
     expect(served.strays).toEqual([]);
     expect(outside).toEqual([]);
     expect(problems).toEqual([]);

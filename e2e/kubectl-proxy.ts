@@ -8,7 +8,7 @@ export interface Proxy {
 }
 
 /**
- * Runs `kubectl proxy`, which serves the build beside the API. Kubarium's own door refuses browsers and knows them by their headers, so a
+ * Runs `kubectl proxy`, which serves the build beside the API. Kubarium's own gateway refuses browsers and knows them by their headers, so a
  * second proxy removes these. A real cluster needs only the first.
  */
 export async function openProxy(kubectl: string, kubeconfig: string): Promise<Proxy> {

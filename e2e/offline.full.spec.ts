@@ -136,7 +136,7 @@ test('after the first visit the page boots a cluster without a server, and a new
   }
 });
 
-test('nothing that is kept for offline use holds the secret of the door', async ({ page }) => {
+test('nothing that is kept for offline use holds the secret of the gateway', async ({ page }) => {
   const secret = page.waitForResponse((response) => response.request().isNavigationRequest());
   await openCluster(page, SMALL);
   expect(await (await secret).text()).toContain('kubarium-door');

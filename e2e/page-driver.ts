@@ -56,7 +56,7 @@ export async function startPageDriver(page: URL): Promise<PageDriver> {
   };
 }
 
-/** The page keeps the headers of its server. It gets no WebSocket, so it has no door. */
+/** The page keeps the headers of its server. It gets no WebSocket, so it has no gateway. */
 function forward(page: URL, incoming: IncomingMessage, response: ServerResponse): void {
   const onward = request(new URL(incoming.url ?? '/', page), async (answer) => {
     const { 'content-length': _, ...headers } = answer.headers;

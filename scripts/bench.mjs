@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { removeTree, treeOf } from './bench/against.mjs';
 import { entryIn, programIn, readJson } from './bench/child.mjs';
 import { crowd } from './bench/crowd.mjs';
-import { door, etcd, etcdPuts } from './bench/door.mjs';
+import { gateway, etcd, etcdPuts } from './bench/gateway.mjs';
 import { memory } from './bench/memory.mjs';
 import { boot, cpu, idle, pods, start, withPage } from './bench/page.mjs';
 import { branches, skip } from './bench/waiting.mjs';
@@ -30,7 +30,7 @@ const parts = {
   nodes: { measure: kernel('nodes'), once: true },
   'most-nodes': { measure: kernel('most-nodes'), once: true },
   'most-pods': { measure: kernel('most-pods'), once: true },
-  door: { measure: door, beside: etcd },
+  door: { measure: gateway, beside: etcd },
   boot: { measure: page(boot) },
   start: { measure: page(start) },
   cpu: { measure: page(cpu) },
@@ -94,7 +94,7 @@ async function measureEarlier(measure, round) {
   }
 }
 
-/** Compares with the real etcd: puts with puts, the door's creates with puts, its gets with ranges. */
+/** Compares with the real etcd: puts with puts, the gateway's creates with puts, its gets with ranges. */
 function compared(found, other) {
   const rates = found.filter(({ unit }) => unit === '1/s');
   return found.map((figure) => {

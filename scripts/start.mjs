@@ -1,4 +1,4 @@
-// `npm start`: installs packages and builds if necessary, serves the page with a door for kubectl, and prints the addresses.
+// `npm start`: installs packages and builds if necessary, serves the page with a gateway for kubectl, and prints the addresses.
 import { pathToFileURL } from 'node:url';
 import { bundle } from './bundle.mjs';
 import { ensureBuild, ensurePackages, root } from './setup.mjs';

@@ -1,4 +1,4 @@
-import { door } from '../src/cli/door/door.ts';
+import { gateway } from '../src/cli/gateway/gateway.ts';
 import { internet } from '../src/infrastructure/internet/internet.ts';
 import { cloudLoadBalancer } from '../src/infrastructure/cloud/cloud-load-balancer.ts';
 import { cloud } from '../src/infrastructure/cloud/cloud.ts';
@@ -11,7 +11,7 @@ serveWorker({
   cloud,
   'cloud-load-balancer': cloudLoadBalancer,
   'csi-controller': csiController,
-  door,
+  door: gateway,
   internet,
   registry,
 });

@@ -1,9 +1,9 @@
 import { expose, proxy } from 'comlink';
-import { Door } from '../src/api/protocols/door.ts';
+import { GatewayHost } from '../src/api/protocols/gateway.ts';
 import { machinesOf } from '../src/cluster/machines.ts';
 import { parseTopology, topologyJson } from '../src/cluster/topology.ts';
 import { programs } from '../src/cluster/programs.ts';
-import { doorPki, provision } from '../src/cluster/provision.ts';
+import { gatewayPkiOf, provision } from '../src/cluster/provision.ts';
 import { choicesFor } from '../src/recording/choices.ts';
 import { parseRecording } from '../src/recording/recording.ts';
 import { createSession } from '../src/sim/hub.ts';
@@ -20,8 +20,8 @@ import type { Machines, Session } from '../src/sim/session.ts';
 import type { HubSession } from '../src/sim/session-options.ts';
 import { createFlowControl } from '../src/ui/session/flow-control.ts';
 import { followLaptop } from '../src/ui/session/laptop-files.ts';
-import { connectDoor, DoorLink } from '../src/ui/session/door-link.ts';
-import type { DoorState } from '../src/ui/session/door.ts';
+import { connectGateway, GatewayLink } from '../src/ui/session/gateway-link.ts';
+import type { GatewayLinkState } from '../src/ui/session/gateway.ts';
 import { BATCH, type HubRun, type HubWorker } from '../src/ui/session/hub.ts';
 import { hasModuleWorkers } from '../src/ui/session/module-workers.ts';
 import { isLarge } from '../src/ui/session/placement.ts';
@@ -94,8 +94,8 @@ const relays = new Set<RelayPlacement>();
 let allowsWorkers: boolean | undefined;
 
 /** Real clients reach one run of a page at a time. */
-let link: DoorLink | undefined;
-let behindDoor: { readonly session: Session; readonly tell: (state: DoorState) => void } | undefined;
+let link: GatewayLink | undefined;
+let behindGateway: { readonly session: Session; readonly tell: (state: GatewayLinkState) => void } | undefined;
 
 const hub: HubWorker = {
   async open(options, watch, report) {
@@ -124,7 +124,7 @@ const hub: HubWorker = {
     const { seed, epoch } = recording ?? options;
     const inputs = recording?.inputs ?? [];
     const hear = (text: string): void => {
-      if (behindDoor?.session === session) link?.hear(text);
+      if (behindGateway?.session === session) link?.hear(text);
     };
     const machines = provision(topology, seed, epoch);
     const flow = createFlowControl(watch);
@@ -134,7 +134,7 @@ const hub: HubWorker = {
       epoch,
       topology: topologyJson(topology),
       machines,
-      placement: topology.door ? tapOutput(placement, Door.program, hear) : placement,
+      placement: topology.door ? tapOutput(placement, GatewayHost.program, hear) : placement,
       inputs,
       choices: recorded,
       onChoice: (subject, value) => choices.push([subject, value]),
@@ -152,10 +152,10 @@ const hub: HubWorker = {
         flow.send(batch, status);
       }, BATCH);
     };
-    const closeDoor = async (): Promise<void> => {
-      if (behindDoor?.session !== session) return;
+    const closeGateway = async (): Promise<void> => {
+      if (behindGateway?.session !== session) return;
       link?.shut();
-      behindDoor = undefined;
+      behindGateway = undefined;
     };
     // A new run starts at once, because the page is busy with its first picture now.
     if (options.unobserved !== true) await observe();
@@ -164,26 +164,26 @@ const hub: HubWorker = {
     return proxy<HubRun>({
       session,
       observe,
-      closeDoor,
+      closeGateway,
       schedule: async (more) => session.schedule(more),
       endReplay: () => session.endReplay(),
-      async openDoor(offer, tell) {
+      async openGateway(offer, tell) {
         if (!topology.door || options.refusesClients === true) {
           link?.leave();
           return tell({ kind: 'without' });
         }
         const { inputs: all } = await session.export();
-        if (behindDoor?.session !== session) link?.shut();
-        behindDoor = { session, tell };
-        link ??= new DoorLink({
-          tell: (state) => behindDoor?.tell(state),
-          connect: (handlers) => connectDoor(offer, handlers),
+        if (behindGateway?.session !== session) link?.shut();
+        behindGateway = { session, tell };
+        link ??= new GatewayLink({
+          tell: (state) => behindGateway?.tell(state),
+          connect: (handlers) => connectGateway(offer, handlers),
         });
-        link.open(session, all, doorPki(topology, seed, epoch));
+        link.open(session, all, gatewayPkiOf(topology, seed, epoch));
       },
       async close() {
         if (relay !== undefined) relays.delete(relay);
-        await closeDoor();
+        await closeGateway();
         await session.stop();
         spares.stop();
       },
@@ -194,7 +194,7 @@ const hub: HubWorker = {
     allowsWorkers = isAllowed;
     for (const relay of relays) relay.allowWorkers(isAllowed);
   },
-  async takeDoor() {
+  async takeGateway() {
     link?.take();
   },
 };

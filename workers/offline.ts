@@ -6,7 +6,7 @@ import type { Step, StepResult } from '../src/ui/saved-work/offline.ts';
 declare const FILES: readonly string[];
 /** Names this build. */
 declare const BUILD: string;
-/** Names the element that holds the secret of the server's door. */
+/** Names the element that holds the secret of the server's gateway. */
 declare const SECRET: string;
 
 interface ExtendableEvent extends Event {
@@ -135,11 +135,11 @@ async function load(url: string): Promise<Response> {
   return response;
 }
 
-/** A server with a door puts its secret into the page. It must not outlive that page. */
+/** A server with a gateway puts its secret into the page. It must not outlive that page. */
 async function pageWithoutSecret(): Promise<Response> {
   const response = await load(scope);
   const html = (await response.text()).replace(new RegExp(`<meta[^>]*${SECRET}[^>]*>`, 'g'), '');
-  if (html.includes(SECRET)) throw new Error('the page still holds the secret of its door');
+  if (html.includes(SECRET)) throw new Error('the page still holds the secret of its gateway');
   const headers = new Headers(response.headers);
   for (const name of ['content-length', 'content-encoding']) headers.delete(name);
   return new Response(html, { headers });

@@ -1,4 +1,4 @@
-import { dashboard } from '../src/cli/door/dashboard.ts';
+import { dashboard } from '../src/cli/gateway/dashboard.ts';
 import { terminal } from '../src/cli/terminal/terminal.ts';
 import { serveWorker } from '../src/sim/worker-main.ts';
 

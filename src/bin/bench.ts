@@ -1,4 +1,4 @@
-// Figures without a browser. `npm run bench` repeats them, takes medians and adds the figures of the door and the page. Prints one JSON
+// Figures without a browser. `npm run bench` repeats them, takes medians and adds the figures of the gateway and the page. Prints one JSON
 // line per figure. Arguments: the parts to measure.
 import { performance } from 'node:perf_hooks';
 import type { Node, Pod } from '../api/types.gen.ts';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { kubeconfigFor } from '../gateway/page-door.ts';
+import { kubeconfigFor } from '../gateway/page-gateway.ts';
 import { parseWords } from './command.ts';
 import { PAGE_SYNTAX, servePage } from './commands/page.ts';
 import { exitWith } from './exit.ts';

@@ -1,6 +1,6 @@
 // etcd's own authority and its certificates. Models cmd/kubeadm/app/phases/certs.
 import { APISERVER_ETCD_CLIENT, ETCD_PKI_DIRECTORY } from '../api/etcd-pki.ts';
-import type { KeyPair } from '../api/protocols/page-door.ts';
+import type { KeyPair } from '../api/protocols/page-gateway.ts';
 import { ETCD_PKI } from '../cli/terminal/home.ts';
 import type { ClientTls, Disk, Micros } from '../sim/env.ts';
 import { certify, createAuthority, type Authority } from './pki.ts';

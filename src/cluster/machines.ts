@@ -1,5 +1,5 @@
 import { Cloud, INSTANCES, ZONES, type Instance } from '../api/protocols/cloud.ts';
-import { Dashboard, Door } from '../api/protocols/door.ts';
+import { Dashboard, GatewayHost } from '../api/protocols/gateway.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
 import { MILLISECOND, SECOND, type JsonObject } from '../sim/env.ts';
 import type { Machines } from '../sim/session.ts';
@@ -104,7 +104,7 @@ export function machinesOf(topology: Topology): Machines {
       role: 'registry',
       init: [{ program: 'registry', name: 'registry', args: {}, restartAfter: SECOND }],
     },
-    ...(topology.door ? [doorHost] : []),
+    ...(topology.door ? [gatewayHost] : []),
   ];
   const outside = 5 * MILLISECOND;
   return {
@@ -150,11 +150,13 @@ function neighbours(host: HostSpec, topology: Topology): string {
   return others.length > MOST_NAMES ? '' : others.map(({ name, ip }) => `${ip}\t${name}\n`).join('');
 }
 
-const doorHost: HostSpec = {
-  name: Door.host,
-  ip: Door.ip,
+const gatewayHost: HostSpec = {
+  name: GatewayHost.host,
+  ip: GatewayHost.ip,
   role: 'door',
-  init: [{ program: Door.program, name: 'door', args: { argv: [`--server=${Endpoint}`] }, restartAfter: SECOND }],
+  init: [
+    { program: GatewayHost.program, name: 'door', args: { argv: [`--server=${Endpoint}`] }, restartAfter: SECOND },
+  ],
 };
 
 const sshd: InitProcess = { program: 'sshd', name: 'sshd', args: {}, restartAfter: SECOND };

@@ -1,7 +1,7 @@
 // The cluster's authorities and certificates, as kubeadm makes them. Models cmd/kubeadm/app/phases/{certs,kubeconfig}.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { DoorPki, KeyPair } from '../api/protocols/page-door.ts';
+import type { GatewayPki, KeyPair } from '../api/protocols/page-gateway.ts';
 import { signCertificate, type Signer } from '../lib/x509/issue.ts';
 import { deriveKey, keyText, publicKeyInfo, type Key } from '../lib/x509/key.ts';
 import { hostNames, nameOf } from '../lib/x509/name.ts';
@@ -110,7 +110,7 @@ export function clusterAuthority(secret: string, epoch: Micros): Authority {
  * For the TLS server in front of the cluster and for its administrator's kubeconfig. Both are valid as long as the authority:
  * real clients judge them by the wall clock, from which the cluster's time may run away.
  */
-export function gatewayPki(secret: string, epoch: Micros, names: Names): DoorPki {
+export function gatewayPki(secret: string, epoch: Micros, names: Names): GatewayPki {
   const authority = clusterAuthority(secret, epoch);
   const validFor = AUTHORITY_VALIDITY;
   return {

@@ -9,8 +9,8 @@ import { kubeApiserver } from '../control-plane/kube-apiserver/kube-apiserver.ts
 import { kubeControllerManager } from '../control-plane/kube-controller-manager/kube-controller-manager.ts';
 import { kubeScheduler } from '../control-plane/kube-scheduler/kube-scheduler.ts';
 import { loadBalancer } from '../infrastructure/load-balancer/load-balancer.ts';
-import { dashboard } from '../cli/door/dashboard.ts';
-import { door } from '../cli/door/door.ts';
+import { dashboard } from '../cli/gateway/dashboard.ts';
+import { gateway } from '../cli/gateway/gateway.ts';
 import { internet } from '../infrastructure/internet/internet.ts';
 import { sshd } from '../os/sshd.ts';
 import { terminal } from '../cli/terminal/terminal.ts';
@@ -40,7 +40,7 @@ export const programs: ProgramTable = {
   'cluster-autoscaler': withMounts(clusterAutoscaler),
   'csi-controller': csiController,
   dashboard,
-  door,
+  door: gateway,
   internet,
   coredns: withMounts(coredns),
   'dra-example-driver': withMounts(

@@ -1,5 +1,5 @@
 import { CLOUD_CONFIG, cloudConfigText, MACHINE_TEMPLATE } from '../api/protocols/cloud.ts';
-import type { DoorPki } from '../api/protocols/page-door.ts';
+import type { GatewayPki } from '../api/protocols/page-gateway.ts';
 import { ClusterDefaults } from '../api/ports.ts';
 import { publicCertificate } from '../lib/x509/public-authority.ts';
 import { kubeConfigText } from '../client/kube-config.ts';
@@ -143,7 +143,7 @@ function kubeletFiles(ca: Authority, node: string): Files {
 }
 
 /** The certificates with which real clients on this computer reach the run. */
-export function doorPki(topology: Pick<Topology, 'secret'>, seed: number, epoch: Micros): DoorPki {
+export function gatewayPkiOf(topology: Pick<Topology, 'secret'>, seed: number, epoch: Micros): GatewayPki {
   return gatewayPki(secretOf(topology, seed), epoch, { dns: ['localhost'], ip: ['127.0.0.1', '::1'] });
 }
 

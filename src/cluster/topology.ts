@@ -25,7 +25,7 @@ export interface Topology {
   readonly cloud: boolean;
   /** Number of zones. The machines take turns in them. */
   readonly zones: number;
-  /** Adds a machine for clients from outside the run (cli/door). */
+  /** Adds a machine for clients from outside the run (cli/gateway). */
   readonly door: boolean;
   /**
    * 32 bytes in hexadecimal, from which the cluster's private keys are derived. Empty: the keys come from the seed, so anyone who knows it

@@ -1,19 +1,19 @@
 // The messages of exec, attach, port-forward and logs in each subprotocol of upstream's API server.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import type { DoorOutput } from '../api/protocols/door.ts';
+import type { GatewayOutput } from '../api/protocols/gateway.ts';
 import { encodeFrame } from '../sim/net/http-frame.ts';
-import { BareDoor } from './door.testing.ts';
+import { BareGateway } from './gateway.testing.ts';
 
 const POD = '/api/v1/namespaces/a/pods/b';
 const FAILED = '{"kind":"Status","status":"Failure","message":"command terminated with exit code 3","code":500}';
 const SUCCEEDED = '{"kind":"Status","status":"Success"}';
 
-let door: BareDoor;
+let gateway: BareGateway;
 beforeAll(async () => {
-  door = await BareDoor.open();
+  gateway = await BareGateway.open();
 });
-afterAll(() => door.close());
+afterAll(() => gateway.close());
 
 class Client {
   readonly socket: WebSocket;
@@ -21,13 +21,13 @@ class Client {
   readonly over: Promise<number>;
 
   constructor(path: string, protocols: readonly string[], headers: Readonly<Record<string, string>> = {}) {
-    this.socket = new WebSocket(door.url(path), [...protocols], { ...door.client.options, headers });
+    this.socket = new WebSocket(gateway.url(path), [...protocols], { ...gateway.client.options, headers });
     this.socket.on('message', (data: Buffer, isBinary) => this.messages.push(isBinary ? [...data] : data.toString()));
     this.over = new Promise((resolve, reject) => this.socket.on('error', reject).on('close', resolve));
   }
 }
 
-type Said = DoorOutput extends infer O ? (O extends { readonly id: number } ? Omit<O, 'id'> : never) : never;
+type Said = GatewayOutput extends infer O ? (O extends { readonly id: number } ? Omit<O, 'id'> : never) : never;
 
 /** Everything that a client gets when the cluster says this. */
 async function heard(
@@ -35,10 +35,10 @@ async function heard(
   protocols: readonly string[],
   ...said: readonly Said[]
 ): Promise<Client['messages']> {
-  const unique = `${path}${path.includes('?') ? '&' : '?'}test=${door.inputs.length}`;
+  const unique = `${path}${path.includes('?') ? '&' : '?'}test=${gateway.inputs.length}`;
   const client = new Client(unique, protocols);
-  const { id } = await door.input('request', (input) => input.path === unique);
-  for (const output of said) door.say({ ...output, id } as DoorOutput);
+  const { id } = await gateway.input('request', (input) => input.path === unique);
+  for (const output of said) gateway.say({ ...output, id } as GatewayOutput);
   expect(await client.over).toBe(1000);
   expect(client.socket.protocol).toBe(protocols[0] ?? '');
   return client.messages;
@@ -65,13 +65,13 @@ describe('exec', () => {
   it('base64.channel.k8s.io sends and takes text', async () => {
     const path = `${POD}/exec?command=cat&stdin=true&stderr=true`;
     const client = new Client(path, ['base64.channel.k8s.io']);
-    const { id } = await door.input('request', (input) => input.path === path);
-    door.say({ ...head, id } as DoorOutput);
+    const { id } = await gateway.input('request', (input) => input.path === path);
+    gateway.say({ ...head, id } as GatewayOutput);
     await new Promise((resolve) => client.socket.once('open', resolve));
     client.socket.send(`0${btoa('typed')}`);
-    expect(await door.input('data')).toMatchObject({ id, channel: 0, data: 'typed' });
-    door.say({ t: 'data', id, channel: 1, data: 'grüß' });
-    door.say({ t: 'end', id });
+    expect(await gateway.input('data')).toMatchObject({ id, channel: 0, data: 'typed' });
+    gateway.say({ t: 'data', id, channel: 1, data: 'grüß' });
+    gateway.say({ t: 'end', id });
     await client.over;
     expect(client.messages).toEqual(['2', `1${Buffer.from('grüß').toString('base64')}`]);
   });
@@ -83,8 +83,8 @@ describe('exec', () => {
   it('the error of the cluster is the answer', async () => {
     const path = `${POD}/exec?command=none`;
     const client = new Client(path, ['channel.k8s.io']);
-    const { id } = await door.input('request', (input) => input.path === path);
-    door.say({ t: 'answer', id, status: 404, headers: {}, body: '{}' });
+    const { id } = await gateway.input('request', (input) => input.path === path);
+    gateway.say({ t: 'answer', id, status: 404, headers: {}, body: '{}' });
     await expect(client.over).rejects.toThrow('404');
   });
 });
@@ -109,13 +109,13 @@ describe('logs', () => {
 it('port-forward: v4.base64.channel.k8s.io begins with the port on both channels', async () => {
   const path = `${POD}/portforward?ports=80`;
   const client = new Client(path, ['v4.base64.channel.k8s.io']);
-  const { id } = await door.input('request', (input) => input.path === path);
-  door.say({ ...head, id } as DoorOutput);
+  const { id } = await gateway.input('request', (input) => input.path === path);
+  gateway.say({ ...head, id } as GatewayOutput);
   await new Promise((resolve) => client.socket.once('open', resolve));
   client.socket.send(`0${btoa('GET / HTTP/1.1\r\n\r\n')}`);
-  await door.input('data', (input) => input.id === id);
-  door.say({ t: 'data', id, channel: 0, data: encodeFrame(1, { t: 'answer', c: 200 }, 'pong') });
-  door.say({ t: 'end', id });
+  await gateway.input('data', (input) => input.id === id);
+  gateway.say({ t: 'data', id, channel: 0, data: encodeFrame(1, { t: 'answer', c: 200 }, 'pong') });
+  gateway.say({ t: 'end', id });
   await client.over;
   const port = Buffer.of(80, 0).toString('base64');
   expect(client.messages.slice(0, 2)).toEqual([`0${port}`, `1${port}`]);
@@ -129,10 +129,10 @@ describe('a client that cannot set headers', () => {
   it('names its token as a subprotocol', async () => {
     const path = `${POD}/exec?command=token`;
     const client = new Client(path, [`${token}${Buffer.from('a.b.c').toString('base64url')}`, 'v4.channel.k8s.io']);
-    const { id, headers } = await door.input('request', (input) => input.path === path);
+    const { id, headers } = await gateway.input('request', (input) => input.path === path);
     expect(headers).toEqual({ authorization: 'Bearer a.b.c' });
-    door.say({ ...head, id } as DoorOutput);
-    door.say({ t: 'end', id });
+    gateway.say({ ...head, id } as GatewayOutput);
+    gateway.say({ t: 'end', id });
     await client.over;
     expect(client.socket.protocol).toBe('v4.channel.k8s.io');
   });
@@ -141,8 +141,8 @@ describe('a client that cannot set headers', () => {
 it('Go’s WebSocket client names an Origin and is let in; a browser’s Origin is not', async () => {
   const path = `${POD}/log?origin=1`;
   const client = new Client(path, ['binary.k8s.io'], { origin: 'http://localhost' });
-  const { id } = await door.input('request', (input) => input.path === path);
-  door.say({ t: 'answer', id, status: 200, headers: {}, body: 'ok' });
+  const { id } = await gateway.input('request', (input) => input.path === path);
+  gateway.say({ t: 'answer', id, status: 200, headers: {}, body: 'ok' });
   expect(await client.over).toBe(1000);
   for (const origin of ['http://localhost:4173', 'https://localhost', 'https://evil.example', 'null'])
     await expect(new Client(path, ['binary.k8s.io'], { origin }).over).rejects.toThrow('403');

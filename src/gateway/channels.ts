@@ -1,7 +1,7 @@
 // The subprotocols in which WebSocket clients and the API server exchange messages. Models apimachinery's
 // pkg/util/httpstream/wsstream. A client may also name none.
 import type { WebSocket } from 'ws';
-import { UNREAD_LIMIT } from './door-server.ts';
+import { UNREAD_LIMIT } from './gateway-server.ts';
 
 /** exec and attach. */
 export const COMMAND_PROTOCOLS = [

@@ -16,7 +16,7 @@ import {
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { replayRecording } from '../recording/replay.ts';
 import { programs } from '../cluster/programs.ts';
-import { doorPki } from '../cluster/provision.ts';
+import { gatewayPkiOf } from '../cluster/provision.ts';
 import { parseRecording } from '../recording/recording.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import { Bench, realKubectl } from './clients.testing.ts';
@@ -52,7 +52,7 @@ describe('a client without kubectl', () => {
   });
 
   it('with a certificate of another authority, or with an invented token: 401', async () => {
-    const foreign = { ...doorPki({ secret: '' }, 2, Date.now() * 1_000), ca: String(bench.client.options.ca) };
+    const foreign = { ...gatewayPkiOf({ secret: '' }, 2, Date.now() * 1_000), ca: String(bench.client.options.ca) };
     const client = new HttpsClient(kubeconfigOf(bench.client.address, foreign));
     expect(await client.json(PODS)).toMatchObject({ kind: 'Status', code: 401, reason: 'Unauthorized' });
     const headers = { authorization: 'Bearer invented' };

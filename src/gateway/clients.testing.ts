@@ -27,7 +27,7 @@ export interface Printed {
 /** A served cluster with a real kubectl and the laptop's terminal. */
 export class Bench {
   readonly serving: Serving;
-  readonly folder = mkdtempSync(join(tmpdir(), 'kubarium-door-'));
+  readonly folder = mkdtempSync(join(tmpdir(), 'kubarium-gateway-'));
   readonly view = new GodView();
   readonly kubeconfig = join(this.folder, 'kubeconfig');
   readonly client: HttpsClient;

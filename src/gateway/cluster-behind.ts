@@ -1,4 +1,4 @@
-import { Door } from '../api/protocols/door.ts';
+import { GatewayHost } from '../api/protocols/gateway.ts';
 import { GodView } from '../observe/god-view.ts';
 import { areNodesReady } from '../cluster/cluster.ts';
 import { programs as everyProgram } from '../cluster/programs.ts';
@@ -14,7 +14,7 @@ export interface BehindOptions {
   readonly topology: Topology;
   readonly seed: number;
   readonly epoch: Micros;
-  /** Receives the door's output. */
+  /** Receives the gateway's output. */
   readonly hear: (text: string) => void;
   /** For bootUntilReady. */
   readonly notes?: NoteTap;
@@ -25,7 +25,7 @@ export interface BehindOptions {
   readonly programs?: ProgramTable | undefined;
 }
 
-/** Creates a run in this thread and passes its door's output on. */
+/** Creates a run in this thread and passes its gateway's output on. */
 export function createRun(options: BehindOptions): Session {
   const { topology, seed, epoch, hear, inputs, programs = everyProgram, notes = { hear: undefined } } = options;
   return createSession({
@@ -34,7 +34,7 @@ export function createRun(options: BehindOptions): Session {
     machines: provision(topology, seed, epoch),
     topology: topologyJson(topology),
     ...(options.realTime === undefined ? {} : { realTime: options.realTime }),
-    placement: tapNotes(tapOutput(createInThread(programs), Door.program, hear), notes),
+    placement: tapNotes(tapOutput(createInThread(programs), GatewayHost.program, hear), notes),
     ...(inputs === undefined ? {} : { inputs }),
   });
 }

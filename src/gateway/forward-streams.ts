@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { textToBytes } from '../lib/byte-text.ts';
 import { Channels } from './channels.ts';
-import type { DoorServer } from './door-server.ts';
+import type { GatewayServer } from './gateway-server.ts';
 import { Http1Translator } from './http1.ts';
 import { statusBody } from './status-body.ts';
 import { reject, type Accept, type Upgrade } from './upgrade-request.ts';
@@ -29,7 +29,7 @@ export interface Forward {
 
 /** One connection to a port of a pod. The simulated servers speak HTTP, so what is forwarded is HTTP. */
 export function openForward(
-  door: DoorServer,
+  gateway: GatewayServer,
   request: IncomingMessage,
   path: string,
   port: number,
@@ -47,7 +47,7 @@ export function openForward(
     bytes: (bytes) => handlers.data(bytes),
     close: finish,
   });
-  const speaking = door.begin(request, `${path.split('?')[0] ?? ''}?ports=${port}`, '', {
+  const speaking = gateway.begin(request, `${path.split('?')[0] ?? ''}?ports=${port}`, '', {
     hear(output) {
       switch (output.t) {
         case 'answer':
@@ -89,7 +89,7 @@ export function openForward(
 }
 
 /** Client libraries ask with `?ports=80&ports=443`. Port i has the channels 2i (data) and 2i + 1 (errors). */
-export function serveForward(door: DoorServer, { request, socket, path }: Upgrade, accept: Accept): void {
+export function serveForward(gateway: GatewayServer, { request, socket, path }: Upgrade, accept: Accept): void {
   const ports = new URLSearchParams(path.split('?')[1] ?? '').getAll('ports').flatMap((list) => list.split(','));
   const numbers = ports.map(Number);
   if (numbers.length === 0 || numbers.some((port) => !Number.isInteger(port) || port < 1 || port > 65_535))
@@ -97,7 +97,7 @@ export function serveForward(door: DoorServer, { request, socket, path }: Upgrad
   let channels: Channels | undefined;
   let opened = 0;
   const forwards = numbers.map((port, index) =>
-    openForward(door, request, path, port, {
+    openForward(gateway, request, path, port, {
       open() {
         if (++opened === numbers.length) accept((client) => begin(new Channels(client)));
       },

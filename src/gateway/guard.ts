@@ -1,6 +1,6 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { PageDoor } from '../api/protocols/page-door.ts';
+import { GatewayNames } from '../api/protocols/page-gateway.ts';
 
 /** 256 random bits: what the page and its server share, and from which a cluster's private keys are made. */
 export function newSecret(): string {
@@ -43,7 +43,7 @@ export function isPage({ headers, socket }: IncomingMessage, secret: string): bo
   const { host = '', origin } = headers;
   if (!isLocal(host, socket.remoteAddress) || !isOrigin(origin, host)) return false;
   const offered = (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim());
-  return offered[0] === PageDoor.protocol && offered.length === 2 && isSame(offered[1] ?? '', secret);
+  return offered[0] === GatewayNames.protocol && offered.length === 2 && isSame(offered[1] ?? '', secret);
 }
 
 function isOrigin(origin: string | undefined, host: string): boolean {

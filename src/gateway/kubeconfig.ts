@@ -1,10 +1,10 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { DoorPki } from '../api/protocols/page-door.ts';
+import type { GatewayPki } from '../api/protocols/page-gateway.ts';
 import { kubeConfigText } from '../client/kube-config.ts';
 
 /** The administrator's kubeconfig for real clients. Its names differ from those of real clusters, because users merge such files. */
-export function kubeconfigOf(server: string, { ca, admin }: DoorPki): string {
+export function kubeconfigOf(server: string, { ca, admin }: GatewayPki): string {
   return kubeConfigText({ cluster: 'kubarium', server, authority: ca, user: 'kubernetes-admin', credentials: admin });
 }
 

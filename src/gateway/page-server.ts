@@ -11,7 +11,7 @@ import { extname, join, sep } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { CompressedFiles, encodingFor } from './compression.ts';
 import { isolation } from './isolation.ts';
-import type { PageDoor } from './page-door.ts';
+import type { PageGateway } from './page-gateway.ts';
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -29,15 +29,15 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 const COMPRESSED_TYPES: ReadonlySet<string> = new Set(['.woff2', '.png']);
 
 /** The additions of a server to the built page. */
-export type PageExtras = Pick<PageDoor, 'html' | 'upgrade'>;
+export type PageExtras = Pick<PageGateway, 'html' | 'upgrade'>;
 
-/** Serves the built page in the folder `site`. The door opens later than the server, because it needs the server's address. */
-export function createPageServer(site: string, door: () => PageExtras | undefined): Server {
+/** Serves the built page in the folder `site`. The gateway opens later than the server, because it needs the server's address. */
+export function createPageServer(site: string, gateway: () => PageExtras | undefined): Server {
   const server = createServer(
-    createSiteHandler(site, { html: (request, html) => door()?.html(request, html) ?? html }),
+    createSiteHandler(site, { html: (request, html) => gateway()?.html(request, html) ?? html }),
   );
   server.on('upgrade', (request, socket, head) => {
-    if (door()?.upgrade(request, socket, head) !== true) socket.destroy();
+    if (gateway()?.upgrade(request, socket, head) !== true) socket.destroy();
   });
   return server;
 }
@@ -57,7 +57,7 @@ export function createSiteHandler(
 ): RequestListener {
   const index = join(site, 'index.html');
   const page = readFileSync(index, 'utf8');
-  // Another site could show the page in a frame and trick users into clicks. embed.html has no door and no secret.
+  // Another site could show the page in a frame and trick users into clicks. embed.html has no gateway and no secret.
   const headers = commonHeaders(page, "; frame-ancestors 'none'");
   const embedHeaders = { ...commonHeaders(page, ''), 'cross-origin-resource-policy': 'cross-origin' };
   const compressed = new CompressedFiles();

@@ -1,13 +1,13 @@
 // Logs over WebSocket. Models apimachinery/pkg/util/httpstream/wsstream/stream.go.
 import { textToBytes } from '../lib/byte-text.ts';
 import { Channels } from './channels.ts';
-import { UNREAD_LIMIT, type DoorServer } from './door-server.ts';
+import { UNREAD_LIMIT, type GatewayServer } from './gateway-server.ts';
 import { STDOUT } from './remote-command.ts';
 import { statusBody } from './status-body.ts';
 import { reject, type Accept, type Upgrade } from './upgrade-request.ts';
 
 /** Sends what the same request without an upgrade would answer, and ignores what the client sends. */
-export function serveRead(door: DoorServer, { request, socket, path }: Upgrade, accept: Accept): void {
+export function serveRead(gateway: GatewayServer, { request, socket, path }: Upgrade, accept: Accept): void {
   let channels: Channels | undefined;
   const open = (): void =>
     accept((client) => {
@@ -18,7 +18,7 @@ export function serveRead(door: DoorServer, { request, socket, path }: Upgrade, 
     if (text !== '' && channels?.send(STDOUT, textToBytes(text)) === false)
       speaking.cancel(`it left more than ${UNREAD_LIMIT} bytes unread`);
   };
-  const speaking = door.begin(request, path, '', {
+  const speaking = gateway.begin(request, path, '', {
     hear(output) {
       switch (output.t) {
         case 'answer':

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Status } from '../api/types.gen.ts';
 import { ByteDecoder, textToBytes } from '../lib/byte-text.ts';
 import { Channels } from './channels.ts';
-import { UNREAD_LIMIT, type DoorServer } from './door-server.ts';
+import { UNREAD_LIMIT, type GatewayServer } from './gateway-server.ts';
 import { RemoteTty } from './remote-tty.ts';
 import { statusBody } from './status-body.ts';
 import { reject, type Accept, type Upgrade } from './upgrade-request.ts';
@@ -34,7 +34,7 @@ export interface Command {
 
 /** One command in a pod, with its channels. */
 export function openCommand(
-  door: DoorServer,
+  gateway: GatewayServer,
   request: IncomingMessage,
   path: string,
   handlers: CommandHandlers,
@@ -49,7 +49,7 @@ export function openCommand(
         input: (text) => send(text, STDIN),
       })
     : undefined;
-  const speaking = door.begin(request, path, '', {
+  const speaking = gateway.begin(request, path, '', {
     hear(output) {
       switch (output.t) {
         case 'answer':
@@ -94,9 +94,9 @@ function isAsked(path: string, option: string): boolean {
 }
 
 /** exec and attach over WebSocket: joins the client's channels with those of the command. */
-export function serveRemoteCommand(door: DoorServer, { request, socket, path }: Upgrade, accept: Accept): void {
+export function serveRemoteCommand(gateway: GatewayServer, { request, socket, path }: Upgrade, accept: Accept): void {
   let channels: Channels | undefined;
-  const command = openCommand(door, request, path, {
+  const command = openCommand(gateway, request, path, {
     open: () =>
       accept((client) => {
         channels = new Channels(client);

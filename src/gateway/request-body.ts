@@ -3,7 +3,7 @@ import { bytesToText } from '../lib/byte-text.ts';
 import { PROTOBUF, protobufToJson, ProtobufError, UnknownKind } from './protobuf.ts';
 import { refuse, TOO_MANY } from './status-body.ts';
 
-/** Upstream's MaxRequestBodyBytes. The door refuses longer bodies; they never become an input of the run. */
+/** Upstream's MaxRequestBodyBytes. The gateway refuses longer bodies; they never become an input of the run. */
 export const BODY_LIMIT = 3 * 1024 * 1024;
 
 /**
@@ -44,7 +44,7 @@ export function readBody(
 const isProtobuf = (request: IncomingMessage): boolean =>
   request.headers['content-type']?.split(';')[0]?.trim() === PROTOBUF;
 
-/** The simulated API servers read JSON, so the door translates protobuf. */
+/** The simulated API servers read JSON, so the gateway translates protobuf. */
 function asJson(request: IncomingMessage, response: ServerResponse, bytes: Buffer): string | undefined {
   if (bytes.length === 0 || !isProtobuf(request)) return bytesToText(bytes);
   try {

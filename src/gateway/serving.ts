@@ -1,11 +1,11 @@
-import { Door, doorInputText } from '../api/protocols/door.ts';
+import { GatewayHost, gatewayInputText } from '../api/protocols/gateway.ts';
 import { DEFAULT_EPOCH } from '../cluster/cluster.ts';
-import { doorPki } from '../cluster/provision.ts';
+import { gatewayPkiOf } from '../cluster/provision.ts';
 import { MINUTE, type Micros, type ProgramTable } from '../sim/env.ts';
 import type { NoteTap } from '../sim/placement/tap.ts';
 import type { Session } from '../sim/session.ts';
 import { bootUntilReady, createRun, goOn } from './cluster-behind.ts';
-import { DoorServer } from './door-server.ts';
+import { GatewayServer } from './gateway-server.ts';
 import { listenLocally } from './listen.ts';
 import { kubeconfigOf } from './kubeconfig.ts';
 import type { ServeOptions } from './serve-options.ts';
@@ -21,8 +21,8 @@ export interface Serving {
   readonly address: string;
   /** The administrator's. */
   readonly kubeconfig: string;
-  readonly door: DoorServer;
-  /** Closes the door; the run stands still and can be saved. */
+  readonly gateway: GatewayServer;
+  /** Closes the gateway; the run stands still and can be saved. */
   close(): Promise<void>;
 }
 
@@ -32,7 +32,7 @@ export interface ServingOptions extends Omit<ServeOptions, 'kubeconfig' | 'recor
   readonly programs?: ProgramTable;
   /** Gets the trace from the beginning. */
   readonly observer?: Parameters<Session['observe']>[0] | undefined;
-  /** Gets the kubeconfig as soon as the door has an address. The door answers 503 until every node is Ready. */
+  /** Gets the kubeconfig as soon as the gateway has an address. The gateway answers 503 until every node is Ready. */
   readonly listening?: (kubeconfig: string) => void;
 }
 
@@ -45,18 +45,18 @@ export async function startServing(options: ServingOptions): Promise<Serving> {
   const notes: NoteTap = { hear: undefined };
   // Clients compare the cluster's times with their own clock: ages, leases, and the expiry of tokens and certificates.
   const follows = speed === 1 ? { realTime: (): Micros => wallNow() - epoch } : {};
-  const hear = (text: string): void => door.hear(text);
+  const hear = (text: string): void => gateway.hear(text);
   const session: Session = createRun({ topology, seed, epoch, programs, notes, hear, ...follows });
-  const door = new DoorServer({
+  const gateway = new GatewayServer({
     send: (input) => {
-      if (open) void session.input({ kind: 'text', process: Door.process, text: doorInputText(input) });
+      if (open) void session.input({ kind: 'text', process: GatewayHost.process, text: gatewayInputText(input) });
     },
-    closed: () => (open ? undefined : 'the cluster behind this door is not up'),
+    closed: () => (open ? undefined : 'the cluster behind this gateway is not up'),
   });
-  new Upgrades(door);
-  const pki = doorPki(topology, seed, epoch);
-  door.serve(pki);
-  const address = `https://127.0.0.1:${await listenLocally(door.server, options.port)}`;
+  new Upgrades(gateway);
+  const pki = gatewayPkiOf(topology, seed, epoch);
+  gateway.serve(pki);
+  const address = `https://127.0.0.1:${await listenLocally(gateway.server, options.port)}`;
   const kubeconfig = kubeconfigOf(address, pki);
   options.listening?.(kubeconfig);
   if (options.observer !== undefined) await session.observe(options.observer);
@@ -67,9 +67,9 @@ export async function startServing(options: ServingOptions): Promise<Serving> {
     session,
     address,
     kubeconfig,
-    door,
+    gateway,
     async close() {
-      await door.close();
+      await gateway.close();
       open = false;
       await session.pause();
     },

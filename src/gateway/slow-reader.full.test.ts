@@ -1,7 +1,7 @@
 import { connect } from 'node:tls';
 import { expect, it } from 'vitest';
 import { Bench } from './clients.testing.ts';
-import { UNREAD_LIMIT } from './door-server.ts';
+import { UNREAD_LIMIT } from './gateway-server.ts';
 
 it('a client that reads nothing loses its connection, and the run records it', { timeout: 180_000 }, async () => {
   const { client, serving } = await Bench.start('--workers', '0', '--control-planes', '1');

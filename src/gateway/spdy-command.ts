@@ -1,7 +1,7 @@
 // exec and attach over SPDY: what kubectl before v1.31 speaks, and newer ones fall back to when their first try is refused, so
 // that they have the reason. Models kubelet's pkg/kubelet/server/remotecommand/httpstream.go.
 import type { Duplex } from 'node:stream';
-import { UNREAD_LIMIT, type DoorServer } from './door-server.ts';
+import { UNREAD_LIMIT, type GatewayServer } from './gateway-server.ts';
 import { openCommand, RESIZE, STDIN } from './remote-command.ts';
 import { SpdyConnection, type SpdyStream } from './spdy.ts';
 import { reject, type Upgrade } from './upgrade-request.ts';
@@ -11,13 +11,13 @@ export const COMMAND_PROTOCOL = 'v4.channel.k8s.io';
 
 const CHANNELS: Readonly<Record<string, number>> = { stdin: STDIN, stdout: 1, stderr: 2, error: 3, resize: RESIZE };
 
-export function serveSpdyCommand(door: DoorServer, { request, socket, head, path }: Upgrade): void {
+export function serveSpdyCommand(gateway: GatewayServer, { request, socket, head, path }: Upgrade): void {
   const streams = new Map<number, SpdyStream>();
   /** Output that arrives before the client has opened its stream. */
   const early = new Map<number, Uint8Array[]>();
   let waiting = 0;
   let spdy: SpdyConnection | undefined;
-  const command = openCommand(door, request, path, {
+  const command = openCommand(gateway, request, path, {
     open() {
       spdy = accept(socket, head, (stream) => join(stream));
     },

@@ -2,7 +2,7 @@
 // Models kubelet's pkg/kubelet/server/portforward/httpstream.go and apiserver's tunneling.
 import type { IncomingMessage } from 'node:http';
 import { textToBytes } from '../lib/byte-text.ts';
-import type { DoorServer } from './door-server.ts';
+import type { GatewayServer } from './gateway-server.ts';
 import { openForward } from './forward-streams.ts';
 import { SpdyConnection, type SpdyStream } from './spdy.ts';
 
@@ -22,7 +22,7 @@ export interface Transport {
 
 /** Returns functions for the client's bytes and its departure. */
 export function serveSpdyForward(
-  door: DoorServer,
+  gateway: GatewayServer,
   request: IncomingMessage,
   path: string,
   transport: Transport,
@@ -39,13 +39,13 @@ export function serveSpdyForward(
       else if (streamtype === 'data') pair.data = stream;
       if (pair.data === undefined || pair.error === undefined) return;
       pairs.delete(requestid);
-      join(door, request, path, Number(port), pair.data, pair.error);
+      join(gateway, request, path, Number(port), pair.data, pair.error);
     },
   });
 }
 
 function join(
-  door: DoorServer,
+  gateway: GatewayServer,
   request: IncomingMessage,
   path: string,
   port: number,
@@ -56,7 +56,7 @@ function join(
     error.end();
     data.end();
   };
-  const forward = openForward(door, request, path, port, {
+  const forward = openForward(gateway, request, path, port, {
     open() {},
     refused(_code, body) {
       error.write(textToBytes(messageOf(body)));

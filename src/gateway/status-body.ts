@@ -8,7 +8,7 @@ const REASONS: Readonly<Record<number, string>> = {
   503: 'ServiceUnavailable',
 };
 
-/** An error that the door itself answers. */
+/** An error that the gateway itself answers. */
 export interface Refusal {
   readonly code: number;
   readonly message: string;
@@ -17,7 +17,7 @@ export interface Refusal {
 /** Upstream's words, both for max-in-flight and for flow control. */
 export const TOO_MANY: Refusal = { code: 429, message: 'Too many requests, please try again later.' };
 
-/** A metav1.Status, for the door's own answers. */
+/** A metav1.Status, for the gateway's own answers. */
 export function statusBody(code: number, message: string): string {
   const reason = REASONS[code] ?? 'InternalError';
   return `${JSON.stringify({ kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code })}\n`;

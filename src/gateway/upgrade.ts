@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { asBytes, COMMAND_PROTOCOLS, FORWARD_PROTOCOLS, READ_PROTOCOLS } from './channels.ts';
 import { adoptToken, protocolsOf } from './client-credentials.ts';
-import { isUpgradeOnly, UNREAD_LIMIT, type DoorServer } from './door-server.ts';
+import { isUpgradeOnly, UNREAD_LIMIT, type GatewayServer } from './gateway-server.ts';
 import { serveForward } from './forward-streams.ts';
 import { serveRead } from './read-stream.ts';
 import { serveRemoteCommand } from './remote-command.ts';
@@ -23,25 +23,25 @@ const isLog = (resource: string): boolean => /^\/api\/v1\/namespaces\/[^/]+\/pod
 
 /** Requests that leave HTTP: exec, attach and port-forward over WebSocket or SPDY; logs over WebSocket. */
 export class Upgrades {
-  readonly #door: DoorServer;
+  readonly #gateway: GatewayServer;
   readonly #sockets = new WebSocketServer({
     noServer: true,
     maxPayload: MESSAGE_LIMIT,
-    // #upgrade has left only the one that the door chose.
+    // #upgrade has left only the one that the gateway chose.
     handleProtocols: (chosen) => [...chosen][0] ?? false,
   });
 
-  constructor(door: DoorServer) {
-    this.#door = door;
-    dropSilent(this.#sockets, door.limits.pingTime, door.server);
+  constructor(gateway: GatewayServer) {
+    this.#gateway = gateway;
+    dropSilent(this.#sockets, gateway.limits.pingTime, gateway.server);
     this.#sockets.on('headers', (headers) => {
       const at = headers.indexOf(`Sec-WebSocket-Protocol: ${TUNNEL_NAME}`);
       if (at >= 0) headers[at] = `Sec-WebSocket-Protocol: ${TUNNEL_PROTOCOL}`;
     });
-    door.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
+    gateway.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
       socket.on('error', () => socket.destroy());
       adoptToken(request);
-      const admitted = door.admit(request);
+      const admitted = gateway.admit(request);
       if ('code' in admitted) reject(socket, admitted.code, statusBody(admitted.code, admitted.message));
       else this.#upgrade({ request, socket, head, path: admitted.path });
     });
@@ -61,7 +61,7 @@ export class Upgrades {
     else reject(upgrade.socket, 400, statusBody(400, 'this request cannot be upgraded'));
   }
 
-  /** Serves a WebSocket in the first subprotocol that the client offers and the door knows, or in none if it offers none. */
+  /** Serves a WebSocket in the first subprotocol that the client offers and the gateway knows, or in none if it offers none. */
   #serve(upgrade: Upgrade, known: readonly string[], serve: ServeWebSocket): void {
     const { headers } = upgrade.request;
     const offered = protocolsOf(headers);
@@ -69,7 +69,7 @@ export class Upgrades {
     if (headers.upgrade?.toLowerCase() !== 'websocket' || (chosen === undefined && offered.length > 0))
       return reject(upgrade.socket, 400, statusBody(400, `unable to upgrade: the server speaks ${known.join(', ')}`));
     if (chosen !== undefined) headers['sec-websocket-protocol'] = chosen;
-    serve(this.#door, upgrade, (then) => this.#accept(upgrade, then));
+    serve(this.#gateway, upgrade, (then) => this.#accept(upgrade, then));
   }
 
   /** SPDY in WebSocket messages: kubectl tries this first. */
@@ -78,7 +78,7 @@ export class Upgrades {
     // The `headers` event puts the real name into the answer.
     request.headers['sec-websocket-protocol'] = TUNNEL_NAME;
     this.#accept(upgrade, (client) => {
-      const spdy = serveSpdyForward(this.#door, request, path, {
+      const spdy = serveSpdyForward(this.#gateway, request, path, {
         send: (bytes) => {
           if (client.bufferedAmount > UNREAD_LIMIT) client.terminate();
           else client.send(bytes);
@@ -96,7 +96,7 @@ export class Upgrades {
     socket.write(
       `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${FORWARD_PROTOCOL}\r\n\r\n`,
     );
-    const spdy = serveSpdyForward(this.#door, request, path, {
+    const spdy = serveSpdyForward(this.#gateway, request, path, {
       send: (bytes) => {
         if (socket.writableLength > UNREAD_LIMIT) socket.destroy();
         else socket.write(bytes);
@@ -111,7 +111,7 @@ export class Upgrades {
   #spdyCommand(upgrade: Upgrade): void {
     const offered = String(upgrade.request.headers['x-stream-protocol-version'] ?? '');
     if (offered.split(',').some((name) => name.trim() === COMMAND_PROTOCOL))
-      return serveSpdyCommand(this.#door, upgrade);
+      return serveSpdyCommand(this.#gateway, upgrade);
     reject(upgrade.socket, 403, statusBody(403, `unable to upgrade: ${COMMAND_PROTOCOL} is spoken here`));
   }
 
@@ -140,4 +140,4 @@ export function dropSilent(sockets: WebSocketServer, interval: number, server: E
   server.once('close', () => clearInterval(timer));
 }
 
-type ServeWebSocket = (door: DoorServer, upgrade: Upgrade, accept: Accept) => void;
+type ServeWebSocket = (gateway: GatewayServer, upgrade: Upgrade, accept: Accept) => void;

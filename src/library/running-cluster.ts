@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Door, doorInputText } from '../api/protocols/door.ts';
-import type { DoorPki } from '../api/protocols/page-door.ts';
+import { GatewayHost, gatewayInputText } from '../api/protocols/gateway.ts';
+import type { GatewayPki } from '../api/protocols/page-gateway.ts';
 import { Cluster as Simulation, DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { parseCondition } from '../observe/conditions/index.ts';
 import { programs } from '../cluster/programs.ts';
-import { doorPki } from '../cluster/provision.ts';
+import { gatewayPkiOf } from '../cluster/provision.ts';
 import { StoryObserver } from '../observe/story/observer.ts';
 import { parseTopology, topologyJson } from '../cluster/topology.ts';
 import { parseDuration } from '../lib/duration.ts';
@@ -19,7 +19,7 @@ import { createInThread } from '../sim/placement/in-thread.ts';
 import { tapOutput } from '../sim/placement/tap.ts';
 import type { Recording } from '../sim/session.ts';
 import type { TraceEvent } from '../sim/trace.ts';
-import { DoorServer } from '../gateway/door-server.ts';
+import { GatewayServer } from '../gateway/gateway-server.ts';
 import { newSecret } from '../gateway/guard.ts';
 import { kubeconfigOf, writeKubeconfig } from '../gateway/kubeconfig.ts';
 import { listenLocally } from '../gateway/listen.ts';
@@ -37,12 +37,12 @@ const STOPPED = 'the cluster was stopped';
 
 export class RunningCluster implements Cluster {
   readonly #simulation: Simulation;
-  readonly #pki: DoorPki;
+  readonly #pki: GatewayPki;
   readonly #start: Pick<Recording, 'seed' | 'topology' | 'epoch'>;
   readonly #observer = new StoryObserver();
   /** The end of the last call. */
   #queue: Promise<unknown> = Promise.resolve();
-  #door: DoorServer | undefined;
+  #gateway: GatewayServer | undefined;
   #kubeconfig: Kubeconfig | undefined;
   /** The temporary folder of the kubeconfig. */
   #folder: string | undefined;
@@ -73,7 +73,7 @@ export class RunningCluster implements Cluster {
       throw new Error('startTime must be a valid Date since 1970');
     const epoch = startTime === undefined ? DEFAULT_EPOCH : startTime.getTime() * MILLISECOND;
     const topology = parseTopology({ controlPlanes, workers, zones, cloud, door: true, secret: newSecret() });
-    const placement = tapOutput(createInThread(programs), Door.program, (text) => this.#door?.hear(text));
+    const placement = tapOutput(createInThread(programs), GatewayHost.program, (text) => this.#gateway?.hear(text));
     const onTrace = (events: readonly TraceEvent[]): void => {
       this.#observer.see(events);
       // This check also ends a call that is under way.
@@ -81,7 +81,7 @@ export class RunningCluster implements Cluster {
     };
     this.#simulation = new Simulation({ topology, seed, epoch, placement, onTrace });
     this.#start = { seed, topology: topologyJson(topology), epoch };
-    this.#pki = doorPki(topology, seed, epoch);
+    this.#pki = gatewayPkiOf(topology, seed, epoch);
   }
 
   type(line: string, { timeout = DEFAULT_TIMEOUT }: TimeoutOptions = {}): Promise<string> {
@@ -149,18 +149,19 @@ export class RunningCluster implements Cluster {
   }
 
   serve({ port = 0 }: { readonly port?: number } = {}): Promise<Kubeconfig> {
-    return this.#inTurn(async () => (this.#kubeconfig ??= await this.#openDoor(port)));
+    return this.#inTurn(async () => (this.#kubeconfig ??= await this.#openGateway(port)));
   }
 
-  async #openDoor(port: number): Promise<Kubeconfig> {
-    const door = new DoorServer({
-      send: (input) => void this.#simulation.input({ kind: 'text', process: Door.process, text: doorInputText(input) }),
+  async #openGateway(port: number): Promise<Kubeconfig> {
+    const gateway = new GatewayServer({
+      send: (input) =>
+        void this.#simulation.input({ kind: 'text', process: GatewayHost.process, text: gatewayInputText(input) }),
       closed: () => (this.#ended === undefined ? undefined : STOPPED),
     });
-    new Upgrades(door);
-    door.serve(this.#pki);
-    const server = `https://127.0.0.1:${await listenLocally(door.server, port)}`;
-    this.#door = door;
+    new Upgrades(gateway);
+    gateway.serve(this.#pki);
+    const server = `https://127.0.0.1:${await listenLocally(gateway.server, port)}`;
+    this.#gateway = gateway;
     this.#folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
     const kubeconfig = { server, path: join(this.#folder, 'kubeconfig'), text: kubeconfigOf(server, this.#pki) };
     writeKubeconfig(kubeconfig.path, kubeconfig.text);
@@ -195,9 +196,9 @@ export class RunningCluster implements Cluster {
   async stop(): Promise<void> {
     this.#ended = new Error(STOPPED);
     await this.#queue;
-    const door = this.#door;
-    this.#door = undefined;
-    await door?.close();
+    const gateway = this.#gateway;
+    this.#gateway = undefined;
+    await gateway?.close();
     if (this.#folder !== undefined) rmSync(this.#folder, { recursive: true, force: true });
   }
 

@@ -1,4 +1,4 @@
-import { Dashboard, Door, parseDoorInput, type DoorInput } from '../api/protocols/door.ts';
+import { Dashboard, GatewayHost, parseGatewayInput, type GatewayInput } from '../api/protocols/gateway.ts';
 import { Internet, parseVisitorsInput } from '../api/visitors.ts';
 import { parseInput, type TerminalInput } from '../cli/terminal/messages.ts';
 import { sentenceOf } from '../sim/action.ts';
@@ -116,8 +116,8 @@ class Grouping {
     if (input.kind === 'worker-lost') return this.#begin(at, `the thread of ${input.worker} ended`);
     const { process, text } = input;
     if (process === TERMINAL) return this.#ofTerminal(at, parseInput(text), index);
-    if (process === Door.process) return this.#ofClient(at, parseDoorInput(text));
-    if (process === Dashboard.process) return this.#ofDashboard(at, parseDoorInput(text));
+    if (process === GatewayHost.process) return this.#ofClient(at, parseGatewayInput(text));
+    if (process === Dashboard.process) return this.#ofDashboard(at, parseGatewayInput(text));
     const visit = process === Internet.process ? parseVisitorsInput(text) : undefined;
     if (visit === undefined) return this.#begin(at, `sent ${text} to ${process}`);
     if ('stop' in visit) return this.#begin(at, `visit stop ${visit.stop}`);
@@ -170,7 +170,7 @@ class Grouping {
   }
 
   /** Only the first request of a connection has the certificate, so a connection stays whole. */
-  #ofClient(at: Micros, message: DoorInput | undefined): Draft | undefined {
+  #ofClient(at: Micros, message: GatewayInput | undefined): Draft | undefined {
     if (message === undefined) return undefined;
     if (message.t !== 'request')
       return this.#open.get(message.t === 'gone' ? `connection ${message.conn}` : `exchange ${message.id}`);
@@ -186,7 +186,7 @@ class Grouping {
   }
 
   /** One click can send several writes. */
-  #ofDashboard(at: Micros, message: DoorInput | undefined): Draft | undefined {
+  #ofDashboard(at: Micros, message: GatewayInput | undefined): Draft | undefined {
     if (message === undefined || message.t === 'gone') return undefined;
     const place = `dashboard ${message.id}`;
     if (message.t !== 'request') return this.#open.get(place);
@@ -200,7 +200,7 @@ class Grouping {
   }
 }
 
-type Request = Extract<DoorInput, { t: 'request' }>;
+type Request = Extract<GatewayInput, { t: 'request' }>;
 
 function changes({ method, path }: Request): boolean {
   return method !== 'GET' || /\/(?:exec|attach)\b/.test(path);

@@ -9,7 +9,7 @@ import { parseTopology } from '../cluster/topology.ts';
 
 export { RecordingError };
 
-/** An hour of a busy client at the door. */
+/** An hour of a busy client at the gateway. */
 export const MAX_INPUTS = 1_000_000;
 export const MAX_TITLE_LENGTH = 120;
 

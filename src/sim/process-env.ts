@@ -117,7 +117,7 @@ export function createEnv(
       host.ended(state);
     },
     print(text, stream = 'stdout') {
-      // Each call is one message. Real clients behind the door depend on this.
+      // Each call is one message. Real clients behind the gateway depend on this.
       if (!state.dead) state.effects.push({ kind: 'print', text, stream, cause: state.cause });
     },
     trace(note) {

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import { sharedRuns } from '../../class/relay/shared-runs.ts';
 import { kubeconfigCommand } from '../../gateway/kubeconfig.ts';
 import { listenLocally } from '../../gateway/listen.ts';
-import { openPageDoor, type PageDoor } from '../../gateway/page-door.ts';
+import { openPageGateway, type PageGateway } from '../../gateway/page-gateway.ts';
 import { createPageServer, type PageExtras } from '../../gateway/page-server.ts';
 import { parsePort, UsageError, type Syntax } from '../command.ts';
 import { startClass } from './class.ts';
@@ -12,7 +12,7 @@ const CLASS_FLAGS = ['class-address', 'class-port', 'class-name'];
 export const PAGE_SYNTAX: Syntax = { flags: ['port', 'kubeconfig', ...CLASS_FLAGS], switches: ['class'], operands: [] };
 const DEFAULT_PORT = 4173;
 
-/** Serves the built page with a door for real clients, and prints the addresses. */
+/** Serves the built page with a gateway for real clients, and prints the addresses. */
 export async function servePage(
   site: string,
   flags: ReadonlyMap<string, string>,
@@ -21,26 +21,26 @@ export async function servePage(
   const stray = flags.has('class') ? undefined : CLASS_FLAGS.find((name) => flags.has(name));
   if (stray !== undefined) throw new UsageError(`--${stray} needs --class`);
   const started = flags.has('class') ? await startClass(site, flags) : undefined;
-  let door: PageDoor | undefined;
+  let gateway: PageGateway | undefined;
   let extras: PageExtras | undefined;
   const server = createPageServer(site, () => extras);
   const port = await listen(server, flags.get('port') ?? process.env['PORT']);
   const page = `http://127.0.0.1:${port}/`;
   const isShared = sharedRuns(join(dirname(defaultKubeconfig(port)), 'class-runs'), started !== undefined);
   try {
-    door = await openPageDoor({
+    gateway = await openPageGateway({
       page,
       kubeconfig: resolve(flags.get('kubeconfig') ?? defaultKubeconfig(port)),
       isShared,
     });
-    extras = started?.server.forTeacher(door) ?? door;
+    extras = started?.server.forTeacher(gateway) ?? gateway;
   } catch (error) {
-    // The page leads a class with the door's secret.
+    // The page leads a class with the gateway's secret.
     if (started !== undefined) throw error;
-    console.error(`no door for kubectl: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(`no gateway for kubectl: ${error instanceof Error ? error.message : String(error)}`);
   }
   console.log(`Kubarium: ${page}`);
-  if (door !== undefined) console.log(`kubectl, while the page is open: ${kubeconfigCommand(door.kubeconfig)}`);
+  if (gateway !== undefined) console.log(`kubectl, while the page is open: ${kubeconfigCommand(gateway.kubeconfig)}`);
   if (started !== undefined) console.log(started.text);
 }
 

@@ -1,12 +1,12 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
-import { PageDoor as DoorNames } from '../../api/protocols/page-door.ts';
+import { GatewayNames } from '../../api/protocols/page-gateway.ts';
 import { ClassNames, MAX_STUDENT_BYTES, type Invitation, type Role } from '../protocol.ts';
 import { protocolsOf } from '../../gateway/client-credentials.ts';
 import { mayBePage } from '../../gateway/guard.ts';
 import { listenOn } from '../../gateway/listen.ts';
-import type { PageDoor } from '../../gateway/page-door.ts';
+import type { PageGateway } from '../../gateway/page-gateway.ts';
 import { createSiteHandler, type PageExtras } from '../../gateway/page-server.ts';
 import { reject } from '../../gateway/upgrade-request.ts';
 import { dropSilent } from '../../gateway/upgrade.ts';
@@ -36,8 +36,8 @@ export interface ClassOptions {
 export interface ClassServer {
   readonly invitation: Invitation;
   readonly port: number;
-  /** For the teacher's own server: its page gets the door, and may lead the class. */
-  forTeacher(door: PageDoor): PageExtras;
+  /** For the teacher's own server: its page gets the gateway, and may lead the class. */
+  forTeacher(gateway: PageGateway): PageExtras;
   close(): Promise<void>;
 }
 
@@ -72,11 +72,11 @@ export async function openClass({ site, address, port: wanted, name = address }:
       relay.students.join(client, arrival);
     });
   });
-  const teachers = socketServer(DoorNames.protocol, 2 * MAX_RUN_BYTES, server);
+  const teachers = socketServer(GatewayNames.protocol, 2 * MAX_RUN_BYTES, server);
   return {
     invitation: relay.invitation,
     port,
-    forTeacher: (door) => extrasForTeacher(door, teachers, relay),
+    forTeacher: (gateway) => extrasForTeacher(gateway, teachers, relay),
     close() {
       relay.close();
       for (const client of [...students.clients, ...teachers.clients]) client.terminate();
@@ -85,13 +85,13 @@ export async function openClass({ site, address, port: wanted, name = address }:
   };
 }
 
-function extrasForTeacher(door: PageDoor, teachers: WebSocketServer, relay: Relay): PageExtras {
+function extrasForTeacher(gateway: PageGateway, teachers: WebSocketServer, relay: Relay): PageExtras {
   return {
-    html: (request, html) => door.html(request, mayBePage(request) ? withRole(html, 'teacher') : html),
+    html: (request, html) => gateway.html(request, mayBePage(request) ? withRole(html, 'teacher') : html),
     upgrade(request, socket, head) {
-      if (request.url !== ClassNames.leadPath) return door.upgrade(request, socket, head);
+      if (request.url !== ClassNames.leadPath) return gateway.upgrade(request, socket, head);
       socket.on('error', () => socket.destroy());
-      if (!door.isPage(request)) forbid(socket, 'only a page of this server may lead its class');
+      if (!gateway.isPage(request)) forbid(socket, 'only a page of this server may lead its class');
       else
         teachers.handleUpgrade(request, socket, head, (client) => {
           teachers.emit('connection', client, request);

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { WebSocket, type ClientOptions } from 'ws';
-import { PageDoor as DoorNames } from '../../api/protocols/page-door.ts';
+import { GatewayNames } from '../../api/protocols/page-gateway.ts';
 import { ClassNames, type ToStudent, type ToTeacher } from '../protocol.ts';
 import { listenLocally } from '../../gateway/listen.ts';
-import { openPageDoor, type PageDoor } from '../../gateway/page-door.ts';
+import { openPageGateway, type PageGateway } from '../../gateway/page-gateway.ts';
 import { createPageServer } from '../../gateway/page-server.ts';
 import { openClass, type ClassServer } from './class-server.ts';
 import { sharedRuns } from './shared-runs.ts';
@@ -65,7 +65,7 @@ export function student(port: number, credential: string, options?: ClientOption
 
 export interface Classroom {
   readonly server: ClassServer;
-  readonly door: PageDoor;
+  readonly gateway: PageGateway;
   readonly folder: string;
   /** The port of the teacher's own server. */
   readonly port: number;
@@ -87,18 +87,18 @@ export async function openClassroom(): Promise<Classroom> {
   writeFileSync(join(site, 'assets', 'a.js'), 'code');
   const server = await openClass({ site, address: '127.0.0.1', port: 0, name: 'teacher.test' });
   const isShared = sharedRuns(join(folder, 'class-runs'), true);
-  const door = await openPageDoor({ page: '', kubeconfig: join(folder, 'kubeconfig'), isShared });
-  const own = createPageServer(site, () => server.forTeacher(door));
+  const gateway = await openPageGateway({ page: '', kubeconfig: join(folder, 'kubeconfig'), isShared });
+  const own = createPageServer(site, () => server.forTeacher(gateway));
   const port = await listenLocally(own, 0);
   const secret = await secretAt(port);
   return {
     server,
-    door,
+    gateway,
     folder,
     port,
     secret,
     async teacher() {
-      const peer = new Peer<ToTeacher>(`ws://127.0.0.1:${port}${ClassNames.leadPath}`, [DoorNames.protocol, secret]);
+      const peer = new Peer<ToTeacher>(`ws://127.0.0.1:${port}${ClassNames.leadPath}`, [GatewayNames.protocol, secret]);
       await peer.last('class');
       peer.send({ t: 'lead' });
       await peer.last('leading');
@@ -110,7 +110,7 @@ export async function openClassroom(): Promise<Classroom> {
       return peer;
     },
     async close() {
-      await Promise.all([server.close(), door.close()]);
+      await Promise.all([server.close(), gateway.close()]);
       own.close().closeAllConnections();
       rmSync(folder, { recursive: true });
     },

@@ -4,18 +4,18 @@ import { Agent } from 'node:https';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { Door, parseDoorInput } from '../../api/protocols/door.ts';
-import { PageDoor as DoorNames } from '../../api/protocols/page-door.ts';
+import { GatewayHost, parseGatewayInput } from '../../api/protocols/gateway.ts';
+import { GatewayNames } from '../../api/protocols/page-gateway.ts';
 import type { ToStudent } from '../protocol.ts';
 import { bootstrapToken } from '../../cluster/kubeadm-objects.ts';
 import { certify, clusterAuthority } from '../../cluster/pki.ts';
-import { doorPki } from '../../cluster/provision.ts';
+import { gatewayPkiOf } from '../../cluster/provision.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { bootUntilReady, createRun } from '../../gateway/cluster-behind.ts';
 import { newSecret } from '../../gateway/guard.ts';
 import { HttpsClient } from '../../gateway/https-client.testing.ts';
 import { listenLocally } from '../../gateway/listen.ts';
-import { openPageDoor } from '../../gateway/page-door.ts';
+import { openPageGateway } from '../../gateway/page-gateway.ts';
 import { openClassroom, secretAt, type Peer } from './class.testing.ts';
 import { sharedRuns } from './shared-runs.ts';
 
@@ -56,7 +56,7 @@ function attemptsOf(student: Peer<ToStudent>, token: string): readonly Attempt[]
       groups: ['system:masters'],
       auth: ['client'],
     });
-    const pairs = [doorPki({ secret }, seed, epoch).admin, forged].map(({ certificate, key }) => ({
+    const pairs = [gatewayPkiOf({ secret }, seed, epoch).admin, forged].map(({ certificate, key }) => ({
       cert: certificate,
       key,
     }));
@@ -72,11 +72,11 @@ async function bootCluster() {
   const session = createRun({ topology, seed, epoch, notes, hear: (text) => page?.send(text) });
   await bootUntilReady(session, topology, notes);
   await session.setSpeed(1);
-  /** Puts the cluster behind the door of the server at this port, as a page does. */
+  /** Puts the cluster behind the gateway of the server at this port, as a page does. */
   const connect = async (port: number): Promise<void> => {
     const socket = new WebSocket(
-      `ws://127.0.0.1:${port}${DoorNames.path}`,
-      [DoorNames.protocol, await secretAt(port)],
+      `ws://127.0.0.1:${port}${GatewayNames.path}`,
+      [GatewayNames.protocol, await secretAt(port)],
       {
         origin: `http://127.0.0.1:${port}`,
       },
@@ -84,10 +84,10 @@ async function bootCluster() {
     await new Promise((resolve) => socket.once('open', resolve));
     page = socket;
     socket.on('message', (data) => {
-      if (parseDoorInput(String(data)) !== undefined)
-        void session.input({ kind: 'text', process: Door.process, text: String(data) });
+      if (parseGatewayInput(String(data)) !== undefined)
+        void session.input({ kind: 'text', process: GatewayHost.process, text: String(data) });
     });
-    socket.send(JSON.stringify({ page: 'open', above: (above += 1_000), pki: doorPki(topology, seed, epoch) }));
+    socket.send(JSON.stringify({ page: 'open', above: (above += 1_000), pki: gatewayPkiOf(topology, seed, epoch) }));
     await new Promise((resolve) => socket.once('message', resolve));
   };
   return { session, connect };
@@ -97,7 +97,7 @@ it("nothing that a student receives opens the teacher's gateway, during the clas
   const room = await openClassroom();
   const { session, connect } = await bootCluster();
   await connect(room.port);
-  const kubectl = new HttpsClient(readFileSync(room.door.kubeconfig, 'utf8'));
+  const kubectl = new HttpsClient(readFileSync(room.gateway.kubeconfig, 'utf8'));
   const me = await kubectl.json(WHO_AM_I, post('SelfSubjectReview', 'a-real-token'));
   expect(me.status.userInfo.username).toBe('kubernetes-admin');
   const token: string = (await kubectl.json(TOKEN, post('TokenRequest'))).status.token;
@@ -115,8 +115,8 @@ it("nothing that a student receives opens the teacher's gateway, during the clas
   const outcomes = (address: string) => Promise.all(attempts.map((attempt) => outcome(address, attempt)));
   const refused = Array(5).fill(expect.stringContaining("students have this run's keys"));
   const { length } = (await session.export()).inputs.filter(isRequest);
-  expect(await outcomes(room.door.address)).toEqual(refused);
-  const exec = new WebSocket(`${room.door.address.replace('https', 'wss')}/api/v1/namespaces/default/pods/a/log`, {
+  expect(await outcomes(room.gateway.address)).toEqual(refused);
+  const exec = new WebSocket(`${room.gateway.address.replace('https', 'wss')}/api/v1/namespaces/default/pods/a/log`, {
     ...attempts[0],
     rejectUnauthorized: false,
   });
@@ -125,12 +125,12 @@ it("nothing that a student receives opens the teacher's gateway, during the clas
 
   const withoutClass = async (folder: string): Promise<string[]> => {
     const isShared = sharedRuns(join(room.folder, folder), false);
-    const door = await openPageDoor({ page: '', kubeconfig: join(room.folder, 'later'), isShared });
-    const server = createServer((request, response) => response.end(door.html(request, '<head>')));
-    server.on('upgrade', (request, socket, head) => door.upgrade(request, socket, head));
+    const gateway = await openPageGateway({ page: '', kubeconfig: join(room.folder, 'later'), isShared });
+    const server = createServer((request, response) => response.end(gateway.html(request, '<head>')));
+    server.on('upgrade', (request, socket, head) => gateway.upgrade(request, socket, head));
     await connect(await listenLocally(server, 0));
-    const found = await outcomes(door.address);
-    await door.close();
+    const found = await outcomes(gateway.address);
+    await gateway.close();
     server.close().closeAllConnections();
     return found;
   };

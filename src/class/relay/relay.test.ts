@@ -1,6 +1,6 @@
 import { get } from 'node:http';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { PageDoor as DoorNames } from '../../api/protocols/page-door.ts';
+import { GatewayNames } from '../../api/protocols/page-gateway.ts';
 import { ClassNames, MAX_STUDENT_BYTES, MAX_STUDENTS, type ClassQuestion, type ToStudent } from '../protocol.ts';
 import type { Input } from '../../sim/session.ts';
 import { openClassroom, Peer, student, type Classroom } from './class.testing.ts';
@@ -52,15 +52,15 @@ describe("the students' server", () => {
       expect(await page('/index.html', host)).toBe(`403 The class is at ${invitation.address}\n`);
   });
 
-  it('refuses sockets with a wrong Host or Origin, and has neither the door nor the lead', async () => {
+  it('refuses sockets with a wrong Host or Origin, and has neither the gateway nor the lead', async () => {
     const { port, invitation } = room.server;
     const code = `code.${invitation.code}`;
     const refused = [
       student(port, code, { origin: 'http://evil.example' }),
       student(port, code, { origin: 'null' }),
       student(port, code, { origin: `http://rebound.example:${port}`, headers: { host: `rebound.example:${port}` } }),
-      new Peer(`ws://127.0.0.1:${port}${DoorNames.path}`, [DoorNames.protocol, room.secret]),
-      new Peer(`ws://127.0.0.1:${port}${ClassNames.leadPath}`, [DoorNames.protocol, room.secret]),
+      new Peer(`ws://127.0.0.1:${port}${GatewayNames.path}`, [GatewayNames.protocol, room.secret]),
+      new Peer(`ws://127.0.0.1:${port}${ClassNames.leadPath}`, [GatewayNames.protocol, room.secret]),
     ];
     expect(await Promise.all(refused.map(({ ended }) => ended))).toEqual(refused.map(() => 403));
   });
@@ -68,9 +68,12 @@ describe("the students' server", () => {
   it("lets only a page with the secret lead, at the teacher's own server", async () => {
     const url = `ws://127.0.0.1:${room.port}${ClassNames.leadPath}`;
     const refused = [
-      new Peer(url, [DoorNames.protocol, room.server.invitation.code]),
-      new Peer(url, [DoorNames.protocol, room.secret], { origin: room.server.invitation.address }),
-      new Peer(url, [DoorNames.protocol, room.secret], { origin: 'http://a.example', headers: { host: 'a.example' } }),
+      new Peer(url, [GatewayNames.protocol, room.server.invitation.code]),
+      new Peer(url, [GatewayNames.protocol, room.secret], { origin: room.server.invitation.address }),
+      new Peer(url, [GatewayNames.protocol, room.secret], {
+        origin: 'http://a.example',
+        headers: { host: 'a.example' },
+      }),
     ];
     expect(await Promise.all(refused.map(({ ended }) => ended))).toEqual([403, 403, 403]);
   });

@@ -30,7 +30,7 @@ export function checkStart(lesson: Lesson, seed: number, run: Recording): void {
   const { recording: own } = lesson;
   if (run.seed !== seed) throw new HomeworkError("The run's seed does not belong to this name and assignment.");
   const given = parseTopology(run.topology);
-  // The page chooses the door, the secret and, unless the lesson does, the cloud.
+  // The page chooses the gateway, the secret and, unless the lesson does, the cloud.
   const { door, secret, cloud } = given;
   const wanted = parseTopology({ ...(own?.topology ?? { cloud, ...lesson.machines }), door, secret });
   if (stableStringify(given) !== stableStringify(wanted))

@@ -1,4 +1,4 @@
-import { Dashboard } from '../../api/protocols/door.ts';
+import { Dashboard } from '../../api/protocols/gateway.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import type { Notice } from '../notices/notice.ts';
 import { followRestore } from '../store/restore.ts';

@@ -7,7 +7,7 @@ import { skewAt } from '../skew.ts';
 /** The certificates of both sides of a connection. The transport stands for TLS, so its handshake takes no time of its own. */
 
 /**
- * The certificate of a process that holds its private key. The door alone needs no key, because its clients have proven theirs to the TLS
+ * The certificate of a process that holds its private key. The gateway alone needs no key, because its clients have proven theirs to the TLS
  * server outside.
  */
 export function provenCertificate(

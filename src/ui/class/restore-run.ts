@@ -17,7 +17,7 @@ export async function restoreRun(page: Page, { recording: held, clock }: HeldSta
     const { resumeLesson } = await import('../lessons/open-lesson.ts');
     if ((await resumeLesson(page, location.hash, recording)) !== undefined) return;
   }
-  const run = await page.open(optionsOfRecording(recording, page.hasDoor), {
+  const run = await page.open(optionsOfRecording(recording, page.hasGateway), {
     files: saved?.files ?? new Map(),
     drafts: saved?.drafts ?? new Map(),
     isOwn: saved?.isOwn ?? false,

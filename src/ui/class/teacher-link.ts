@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { PageDoor } from '../../api/protocols/page-door.ts';
+import { GatewayNames } from '../../api/protocols/page-gateway.ts';
 import {
   ClassNames,
   type FromTeacher,
@@ -47,7 +47,7 @@ export class TeacherLink {
   }
 
   #connect(): void {
-    const socket = new WebSocket(`ws://${location.host}${ClassNames.leadPath}`, [PageDoor.protocol, this.#secret]);
+    const socket = new WebSocket(`ws://${location.host}${ClassNames.leadPath}`, [GatewayNames.protocol, this.#secret]);
     this.#socket = socket;
     socket.onmessage = ({ data }) => this.#hear(JSON.parse(data));
     socket.onclose = () => {

@@ -12,7 +12,7 @@ export function ExamplesDialog(): ReactNode {
   const run = useRun();
   const open = (example: Example): void => {
     const { placement, fixed } = run.options;
-    const options = optionsOf(1, {}, page.hasDoor);
+    const options = optionsOf(1, {}, page.hasGateway);
     history.replaceState(null, '', `#example=${example.name}`);
     void openExample(page, fixed === true ? { ...options, placement, fixed } : options, example);
   };

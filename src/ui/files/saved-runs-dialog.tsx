@@ -16,9 +16,9 @@ import { writeFiles } from './user-files.ts';
 /** Replays a saved run. The editor has its files at once. */
 export function continueRun(page: Page, { id, savedAt, isOwn, recording, files, drafts }: SavedRun): void {
   const earlier = { files, drafts, isOwn, saved: { id, savedAt } };
-  if (typeof recording !== 'string') return void page.open(optionsOfRecording(recording, page.hasDoor), earlier);
+  if (typeof recording !== 'string') return void page.open(optionsOfRecording(recording, page.hasGateway), earlier);
   const note = `The run cannot be replayed. This new cluster has its files. ${recording}`;
-  void page.open(optionsOf(1, {}, page.hasDoor), { ...earlier, note });
+  void page.open(optionsOf(1, {}, page.hasGateway), { ...earlier, note });
 }
 
 export function SavedRunsDialog(): ReactNode {

@@ -10,13 +10,13 @@ const ExamplesDialog = late(async () => (await import('../examples/examples-dial
 
 const HelpDialog = late(async () => (await import('../help/help-dialog.tsx')).HelpDialog);
 const SearchDialog = late(async () => (await import('../commands/search-dialog.tsx')).SearchDialog);
-const DoorDialog = late(async () => (await import('./door-dialog.tsx')).DoorDialog);
+const GatewayDialog = late(async () => (await import('./gateway-dialog.tsx')).GatewayDialog);
 const ThreadsDialog = late(async () => (await import('./threads-dialog.tsx')).ThreadsDialog);
 
 /** keeping.tsx draws the other dialogs. */
 const DIALOGS: Readonly<Record<string, ComponentType>> = {
   commands: SearchDialog,
-  door: DoorDialog,
+  gateway: GatewayDialog,
   examples: ExamplesDialog,
   help: HelpDialog,
   changes: HelpDialog,
@@ -92,7 +92,7 @@ function ResetDialog(): ReactNode {
           cloud,
           ...(etcd === 'stacked' ? {} : { etcd, etcdMembers: before.etcdMembers }),
         },
-        page.hasDoor,
+        page.hasGateway,
       );
       history.replaceState(
         null,

@@ -175,7 +175,7 @@ function HangCard(): ReactNode {
     const note = 'Your run continues without its last input.';
     const earlier = { ...work.state.getState(), isOwn: work.isOwn, note };
     const recording = recordingOfAll(branches.state.getState(), before.recording) ?? before.recording;
-    void page.open(optionsOfRecording(recording, page.hasDoor), earlier);
+    void page.open(optionsOfRecording(recording, page.hasGateway), earlier);
   };
   return (
     <section className={css.card} role="alert">

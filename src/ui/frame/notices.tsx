@@ -14,7 +14,7 @@ export function FailureCard({ failure }: { readonly failure: Failure }): ReactNo
   const startAgain = (): void => {
     const { files, drafts } = work.state.getState();
     const earlier = files.size + drafts.size > 0 ? { files, drafts } : undefined;
-    void page.open(optionsOf(options.seed, options.topology, page.hasDoor), earlier);
+    void page.open(optionsOf(options.seed, options.topology, page.hasGateway), earlier);
   };
   return (
     <section className={css.failure} role="alert">

@@ -4,7 +4,7 @@ import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { exampleNamed, EXAMPLES, OPENING } from '../examples/examples.ts';
 import type { Branches } from '../session/branches/branches.ts';
-import { takeOffer } from '../session/door.ts';
+import { takeOffer } from '../session/gateway.ts';
 import type { Hub } from '../session/hub.ts';
 import { messageOf, tell } from '../session/messages.ts';
 import { openExample } from '../examples/open-example.ts';
@@ -81,7 +81,7 @@ async function openAddress(page: Page): Promise<void> {
       return await (await import('../lessons/open-lesson.ts')).openLessonAddress(page, location.hash);
     if (words.has('assignment') || words.has('homework'))
       return await (await import('../homework/open-assignment.ts')).openHomeworkAddress(page, words);
-    const options = optionsFromUrl(location.hash, page.hasDoor);
+    const options = optionsFromUrl(location.hash, page.hasGateway);
     const name = words.size === 0 ? OPENING.name : words.get('example');
     if (name === null) return void (await page.open(options));
     const example = exampleNamed(name);

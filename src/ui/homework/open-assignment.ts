@@ -41,7 +41,7 @@ export async function openHomeworkAddress(page: Page, words: URLSearchParams): P
 /** The cluster behind the dialog. It takes only the placement from the address. */
 function smallCluster(page: Page): OpenOptions {
   const asked = [...new URLSearchParams(location.hash.slice(1))].filter(([name]) => name === 'placement');
-  return optionsFromUrl(`controlPlanes=1&workers=2&${new URLSearchParams(asked).toString()}`, page.hasDoor);
+  return optionsFromUrl(`controlPlanes=1&workers=2&${new URLSearchParams(asked).toString()}`, page.hasGateway);
 }
 
 function showDialog(page: Page, problem?: string): void {

@@ -46,14 +46,14 @@ export function openRun(
   replay?: Pick<Place, 'recording' | 'drafts'> & { readonly note: string },
 ): Promise<Run | undefined> {
   const isOwn = name !== undefined;
-  const door = isOwn && page.hasDoor;
+  const gateway = isOwn && page.hasGateway;
   // Lessons of the first format have always had a cloud in the page, although the checker gives them none.
   const cloud = lesson.format === FIRST_FORMAT;
   const recording = replay?.recording ?? (lesson.recording && withNewSecret(lesson.recording));
   const options =
     recording === undefined
-      ? optionsOf(seed, { cloud, ...lesson.machines, door }, door)
-      : optionsOfRecording(recording, door);
+      ? optionsOf(seed, { cloud, ...lesson.machines, door: gateway }, gateway)
+      : optionsOfRecording(recording, gateway);
   const note = recording && (replay?.note ?? 'The lesson starts from this run.');
   const earlier = { files: new Map(), drafts: new Map(replay?.drafts), isOwn, ...(note === undefined ? {} : { note }) };
   return page.open(

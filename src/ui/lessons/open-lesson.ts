@@ -95,7 +95,7 @@ async function textOf(name: string): Promise<string> {
 }
 
 function showList(page: Page, problem?: string): void {
-  if (page.state.getState().run === undefined) void page.open(optionsOf(1, {}, page.hasDoor));
+  if (page.state.getState().run === undefined) void page.open(optionsOf(1, {}, page.hasGateway));
   const toast = problem === undefined ? undefined : { text: problem, bad: true };
   page.state.getState().run?.view.getState().set({ dialog: 'lessons', toast });
 }

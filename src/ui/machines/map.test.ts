@@ -20,7 +20,7 @@ function machines(controls: number, workers: number, etcd = 0): MachineInfo[] {
   ];
 }
 
-const door: MachineInfo = { name: 'door', ip: '', role: 'door' };
+const gateway: MachineInfo = { name: 'door', ip: '', role: 'door' };
 
 describe('the layout', () => {
   it('never overlaps parts at any size', () => {
@@ -35,7 +35,7 @@ describe('the layout', () => {
       [3, 3, 3],
       [1, 12, 5],
     ] as const) {
-      for (const all of [machines(controls, workers, etcd), [...machines(controls, workers, etcd), door]]) {
+      for (const all of [machines(controls, workers, etcd), [...machines(controls, workers, etcd), gateway]]) {
         const boxes = [...layoutOf(all).places.values()];
         expect(boxes).toHaveLength(all.length);
         boxes.sort((a, b) => a.x - b.x);
@@ -52,7 +52,7 @@ describe('the layout', () => {
 
   it.each([7, 9, 12, 20])('keeps the text of %i workers in three zones readable on a small screen', (workers) => {
     const { hosts } = machinesOf(parseTopology({ workers, zones: 3, cloud: true }));
-    const { width, height } = layoutOf([...hosts, door]);
+    const { width, height } = layoutOf([...hosts, gateway]);
     // The map's area in a window of 1280 × 720 pixels, beside the inspector.
     expect(Math.min(960 / width, 392 / height)).toBeGreaterThan(0.8);
   });
@@ -60,8 +60,8 @@ describe('the layout', () => {
   it.each([
     [0, []],
     [3, []],
-    [0, [door]],
-    [3, [door]],
+    [0, [gateway]],
+    [3, [gateway]],
   ])('connects any two machines with right angles, %i of them only for etcd, and %j', (etcd, more) => {
     const layout = layoutOf([...machines(3, 9, etcd), ...more]);
     const names = [...layout.places.keys()];

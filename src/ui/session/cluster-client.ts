@@ -1,8 +1,8 @@
-import { Dashboard, parseDoorOutput } from '../../api/protocols/door.ts';
+import { Dashboard, parseGatewayOutput } from '../../api/protocols/gateway.ts';
 import { Endpoint } from '../../cluster/topology.ts';
 import { RpcFailure, type StreamHandlers } from '../../sim/net/http.ts';
 import { wholeAnswer, type RawClient } from './raw-client.ts';
-import { highestNumber } from './door-link.ts';
+import { highestNumber } from './gateway-link.ts';
 import type { Run } from './run.ts';
 
 /** The API of a run's cluster. Each request is an input of the run, and the laptop sends it. */
@@ -34,7 +34,7 @@ export function createClusterClient({ control, dashboard, options }: Run): RawCl
 }
 
 function hear(open: Map<number, StreamHandlers>, text: string): void {
-  const output = parseDoorOutput(text);
+  const output = parseGatewayOutput(text);
   if (output === undefined) return;
   if (output.t === 'started') {
     const lost = [...open.values()];

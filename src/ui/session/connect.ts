@@ -16,15 +16,15 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub {
         session: localSession(asRemote<Session>(run.session)),
         observe: () => run.observe(),
         schedule: (inputs) => run.schedule(inputs),
-        closeDoor: () => run.closeDoor(),
+        closeGateway: () => run.closeGateway(),
         endReplay: () => run.endReplay(),
-        openDoor: (offer, tell) => run.openDoor(offer, proxy(tell)),
+        openGateway: (offer, tell) => run.openGateway(offer, proxy(tell)),
         close: () => run.close().finally(listeners.detach),
       };
     },
     hasWorkers: () => remote.hasWorkers(),
     allowWorkers: (isAllowed) => remote.allowWorkers(isAllowed),
-    takeDoor: () => remote.takeDoor(),
+    takeGateway: () => remote.takeGateway(),
     restart() {
       worker.terminate();
       worker = startWorker(lost);

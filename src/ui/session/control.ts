@@ -1,4 +1,4 @@
-import type { DoorInput } from '../../api/protocols/door.ts';
+import type { GatewayInput } from '../../api/protocols/gateway.ts';
 import type { Visit } from '../../api/visitors.ts';
 import type { InputAction, Session, Speed } from '../../sim/session.ts';
 import type { RunStores } from './run-state.ts';
@@ -21,7 +21,7 @@ export interface Control {
   visit(visit: Visit): Promise<boolean>;
   stopVisits(url: string): Promise<boolean>;
   /** A request of the dashboard. */
-  request(input: DoorInput): Promise<boolean>;
+  request(input: GatewayInput): Promise<boolean>;
   file(path: string, text: string): Promise<boolean>;
   /** The answer to a command that waits for the page: an edited text, a download or the error of a fault. */
   answer(session: number, text: string | undefined): Promise<boolean>;

@@ -2,7 +2,7 @@ import type { JsonObject, Micros } from '../../sim/env.ts';
 import type { WorkersState } from '../../sim/placement/relay.ts';
 import type { Input, PlacementName, Recording, Session, SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import type { DoorOffer, DoorState } from './door.ts';
+import type { GatewayOffer, GatewayLinkState } from './gateway.ts';
 
 /** The user's choices for a run. */
 export interface OpenOptions {
@@ -56,8 +56,8 @@ export interface HubRun {
   /** Ends the run and its workers. */
   close(): Promise<void>;
   /** Connects real clients with this run instead of any other. Their requests become its inputs. */
-  openDoor(offer: DoorOffer, tell: (state: DoorState) => void): Promise<void>;
-  closeDoor(): Promise<void>;
+  openGateway(offer: GatewayOffer, tell: (state: GatewayLinkState) => void): Promise<void>;
+  closeGateway(): Promise<void>;
 }
 
 /** The worker that runs clusters. */
@@ -68,8 +68,8 @@ export interface HubWorker {
   hasWorkers(): Promise<boolean>;
   /** Moves the runs to their workers or into one thread, except those whose placement cannot change. */
   allowWorkers(isAllowed: boolean): Promise<void>;
-  /** Takes the door from another page. */
-  takeDoor(): Promise<void>;
+  /** Takes the gateway from another page. */
+  takeGateway(): Promise<void>;
 }
 
 export interface Hub extends HubWorker {

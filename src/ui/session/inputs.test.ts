@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Door } from '../../api/protocols/door.ts';
+import { GatewayHost } from '../../api/protocols/gateway.ts';
 import { programs } from '../../cluster/programs.ts';
 import { parseRecording } from '../../recording/recording.ts';
 import { replayRecording } from '../../recording/replay.ts';
@@ -36,7 +36,11 @@ const FAULTS: Readonly<Record<string, readonly string[]>> = {
   'zone-outage': ['zone-outage central-1b'],
 };
 
-const request = (line: object): InputAction => ({ kind: 'text', process: Door.process, text: JSON.stringify(line) });
+const request = (line: object): InputAction => ({
+  kind: 'text',
+  process: GatewayHost.process,
+  text: JSON.stringify(line),
+});
 const send =
   (...actions: readonly InputAction[]) =>
   async (session: Session): Promise<void> => {
@@ -131,6 +135,6 @@ describe('a recording', () => {
     // An input that `inputs` makes is in the list. `terminal.input` presses keys in xterm.
     const unlisted = /(?<!\bterminal)\.(input|terminateWorker)\((?!action|worker|inputs\.\w+\()/;
     const senders = sources.filter((file) => unlisted.test(readFileSync(`src/ui/${file}`, 'utf8')));
-    expect(senders.sort()).toEqual(['session/control.ts', 'session/door-link.ts']);
+    expect(senders.sort()).toEqual(['session/control.ts', 'session/gateway-link.ts']);
   });
 });

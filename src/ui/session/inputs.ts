@@ -1,5 +1,5 @@
 import { Internet, type Visit } from '../../api/visitors.ts';
-import { Dashboard, doorInputText, type DoorInput } from '../../api/protocols/door.ts';
+import { Dashboard, gatewayInputText, type GatewayInput } from '../../api/protocols/gateway.ts';
 import type { TerminalInput } from '../../cli/terminal/messages.ts';
 import type { InputAction } from '../../sim/session.ts';
 
@@ -29,10 +29,10 @@ export const inputs = {
   answer: (session: number, answer: string | undefined): InputAction =>
     terminal({ session, kind: 'answer', ...(answer === undefined ? {} : { text: answer }) }),
   /** A request of the dashboard, or its end. */
-  request: (input: DoorInput): InputAction => ({
+  request: (input: GatewayInput): InputAction => ({
     kind: 'text',
     process: Dashboard.process,
-    text: doorInputText(input),
+    text: gatewayInputText(input),
   }),
   file: (path: string, content: string): InputAction => terminal({ session: 0, kind: 'file', path, text: content }),
 };

@@ -6,9 +6,9 @@ import type { OpenOptions } from './hub.ts';
 import { placementFor } from './placement.ts';
 import { usesWorkers } from './threads.ts';
 
-/** The options of a new run. `door`: the page's server can connect real clients. */
-export function optionsOf(seed: number, topology: JsonObject, door: boolean): OpenOptions {
-  const parsed = parseTopology({ cloud: true, door, ...topology, secret: door ? newSecret() : '' });
+/** The options of a new run. `gateway`: the page's server can connect real clients. */
+export function optionsOf(seed: number, topology: JsonObject, gateway: boolean): OpenOptions {
+  const parsed = parseTopology({ cloud: true, door: gateway, ...topology, secret: gateway ? newSecret() : '' });
   return {
     seed,
     topology: { ...parsed },
@@ -17,10 +17,10 @@ export function optionsOf(seed: number, topology: JsonObject, door: boolean): Op
   };
 }
 
-export function optionsOfRecording(recording: Recording, door: boolean): OpenOptions {
+export function optionsOfRecording(recording: Recording, gateway: boolean): OpenOptions {
   // Older recordings have no cloud.
   const topology = { cloud: false, ...recording.topology };
-  return { ...optionsOf(recording.seed, topology, door), epoch: recording.epoch, recording };
+  return { ...optionsOf(recording.seed, topology, gateway), epoch: recording.epoch, recording };
 }
 
 /** Real clients can reach the run, so its private keys must be secret. */

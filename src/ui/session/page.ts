@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand';
-import type { DoorOffer } from './door.ts';
+import type { GatewayOffer } from './gateway.ts';
 import type { Failure, Hub, OpenOptions } from './hub.ts';
 import { optionsOf } from './options.ts';
 import { createRun, type Run } from './run.ts';
@@ -21,20 +21,20 @@ export interface PageState {
 export interface Page {
   readonly state: StoreApi<PageState>;
   readonly hub: Hub | undefined;
-  readonly offer: DoorOffer | undefined;
+  readonly offer: GatewayOffer | undefined;
   /** The page's server can connect real clients. */
-  readonly hasDoor: boolean;
+  readonly hasGateway: boolean;
   /** Ends the shown run and opens another one. Resolves to that run when users can act on it, or to undefined if it fails. */
   open(options: OpenOptions, earlier?: EarlierWork, launch?: Launch): Promise<Run | undefined>;
   /** Shows the reason why there is no run. */
   fail(failure: Failure): void;
   /** Takes the connection of real clients from another page. */
-  takeDoor(): void;
+  takeGateway(): void;
 }
 
-export function createPage(hub: Hub | undefined, offer: DoorOffer | undefined): Page {
+export function createPage(hub: Hub | undefined, offer: GatewayOffer | undefined): Page {
   const state = createStore<PageState>()(() => ({ opened: 0, switched: 0 }));
-  const hasDoor = offer !== undefined;
+  const hasGateway = offer !== undefined;
   let stopping: Promise<void> | undefined;
   const show = (options: OpenOptions, earlier?: EarlierWork): Run => {
     const { run: before, opened } = state.getState();
@@ -46,7 +46,7 @@ export function createPage(hub: Hub | undefined, offer: DoorOffer | undefined): 
     state,
     hub,
     offer,
-    hasDoor,
+    hasGateway,
     async open(options, earlier, launch) {
       stopping = state.getState().started?.stop() ?? stopping;
       const run = show(options, earlier);
@@ -56,7 +56,7 @@ export function createPage(hub: Hub | undefined, offer: DoorOffer | undefined): 
       state.setState({ started });
       return (await started.ready) ? run : undefined;
     },
-    fail: (failure) => (state.getState().run ?? show(optionsOf(1, {}, hasDoor))).state.setState({ failure }),
-    takeDoor: () => void hub?.takeDoor(),
+    fail: (failure) => (state.getState().run ?? show(optionsOf(1, {}, hasGateway))).state.setState({ failure }),
+    takeGateway: () => void hub?.takeGateway(),
   };
 }

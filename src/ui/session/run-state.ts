@@ -7,7 +7,7 @@ import type { WorkersState } from '../../sim/placement/relay.ts';
 import type { Session } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { layoutOf, machinesAfter, type Layout, type MachineInfo } from '../stores/map-layout.ts';
-import type { DoorState } from './door.ts';
+import type { GatewayLinkState } from './gateway.ts';
 import type { Failure, OpenOptions } from './hub.ts';
 import type { TraceStore } from '../stores/trace-store.ts';
 import type { ViewStore } from '../stores/view-store.ts';
@@ -32,7 +32,7 @@ export interface RunState {
   readonly endReplay?: () => void;
   /** The hub has not answered for a long time. */
   readonly hangs?: boolean;
-  readonly door: DoorState;
+  readonly gateway: GatewayLinkState;
   /** Undefined: the run cannot move between the hub's thread and workers. */
   readonly workers?: WorkersState;
 }
@@ -59,7 +59,7 @@ export function createRunState({ topology, recording }: OpenOptions): StoreApi<R
     layout: layoutOf(machines),
     replaying: recording !== undefined,
     skipping: false,
-    door: { kind: 'none' },
+    gateway: { kind: 'none' },
   }));
 }
 

@@ -32,7 +32,7 @@ afterEach(() => {
 function start(): readonly [Run, Watch] {
   const run = createRun({ seed: 1, topology: {}, placement: 'in-thread', epoch: 0 });
   const open = vi.fn<Hub['open']>(() => new Promise(() => undefined));
-  startRun(run, { open, hasWorkers: fail, allowWorkers: fail, takeDoor: fail, restart: fail }, undefined);
+  startRun(run, { open, hasWorkers: fail, allowWorkers: fail, takeGateway: fail, restart: fail }, undefined);
   return [run, open.mock.calls[0]?.[1] ?? fail];
 }
 

@@ -1,4 +1,4 @@
-import { Dashboard } from '../../api/protocols/door.ts';
+import { Dashboard } from '../../api/protocols/gateway.ts';
 import type { ReplayMatch } from '../../observe/story/compare.ts';
 import { createCollector } from '../../sim/placement/collector.ts';
 import type { Session } from '../../sim/session.ts';
@@ -7,7 +7,7 @@ import type { Slice } from '../../observe/model/fold-world.ts';
 import { followMachine } from './run-state.ts';
 import { foldEvent, TERMINAL } from '../stores/trace-store.ts';
 import { bootCluster, replay } from './boot.ts';
-import type { DoorOffer } from './door.ts';
+import type { GatewayOffer } from './gateway.ts';
 import type { Hub, HubRun, Report, Watch } from './hub.ts';
 import { inputs } from './inputs.ts';
 import { messageOf, tell } from './messages.ts';
@@ -34,7 +34,7 @@ export interface Launch {
 const collect = createCollector(50_000);
 
 /** Lets the hub execute a run, and feeds its trace to the run's stores. `offer`: the server's offer to connect real clients. */
-export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined, launch?: Launch): Started {
+export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, launch?: Launch): Started {
   const { live, folded } = run.trace.getState();
   const { guard } = live.model;
   const fold = (event: TraceEvent): Slice | undefined => {
@@ -51,7 +51,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined, launc
   const pump = createPump(live.model, fold, (...changes) => guard(A_PART, () => folded(...changes)), browser);
   // It loads while the hub starts, and is much smaller.
   const shapes = import('../../observe/store/shapes.ts').then(({ checkShapes }) => checkShapes(), reportUnexpected);
-  if (offer !== undefined) run.state.setState({ door: { kind: 'connecting' } });
+  if (offer !== undefined) run.state.setState({ gateway: { kind: 'connecting' } });
   let stopped = false;
   let stopWatching: (() => void) | undefined;
   const watch: Watch = async (batch, status) => {
@@ -73,8 +73,8 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined, launc
     guard('The copy of your work', () => run.work.hear(report));
   };
   const opening = launch?.open(watch, hear) ?? hub.open(run.options, watch, hear);
-  const openDoor = (opened: HubRun): void => {
-    if (offer !== undefined) void opened.openDoor(offer, (door) => run.state.setState({ door }));
+  const openGateway = (opened: HubRun): void => {
+    if (offer !== undefined) void opened.openGateway(offer, (gateway) => run.state.setState({ gateway }));
   };
   const play = async (opened: HubRun): Promise<boolean> => {
     const { session } = opened;
@@ -89,7 +89,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined, launc
     void hub.hasWorkers().then((has) => has || tell(run, ONE_THREAD, true));
     const { recording } = run.options;
     if (recording === undefined) {
-      openDoor(opened);
+      openGateway(opened);
       await bootCluster(run, session, run.options.topology);
       for (const [path, text] of run.work.handOver()) await session.input(inputs.file(path, text));
       if (run.work.earlier?.note !== undefined) tell(run, run.work.earlier.note, true);
@@ -99,7 +99,7 @@ export function startRun(run: Run, hub: Hub, offer: DoorOffer | undefined, launc
     const verdict = await replay(run, opened, recording);
     if (stopped) return false;
     await afterReplay(run, session, verdict);
-    openDoor(opened);
+    openGateway(opened);
     return true;
   };
   return {

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand';
-import { Dashboard } from '../../api/protocols/door.ts';
+import { Dashboard } from '../../api/protocols/gateway.ts';
 import type { ReplayMatch } from '../../observe/story/compare.ts';
 import { ChoiceLog } from '../../sim/choices.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';

@@ -1,4 +1,4 @@
-import { Door } from '../../api/protocols/door.ts';
+import { GatewayHost } from '../../api/protocols/gateway.ts';
 import type { Recording } from '../../sim/session.ts';
 import type { EmbedView } from './embed-views.ts';
 import { newSecret } from '../session/options.ts';
@@ -7,7 +7,7 @@ import { linkTo } from './run-link.ts';
 
 /** Real clients have signed their requests with the run's keys, so the run needs these keys. */
 export const needsItsKeys = ({ inputs }: Recording): boolean =>
-  inputs.some((input) => input.kind === 'text' && input.process === Door.process);
+  inputs.some((input) => input.kind === 'text' && input.process === GatewayHost.process);
 
 /** The HTML for a slide. Its address passes through no chat, so it may be longer than a link. */
 export function iframeText(recording: Recording, view: EmbedView): string {

@@ -43,7 +43,7 @@ export async function openLink(page: Page, words: URLSearchParams): Promise<void
 
 /** A file gets the card only if it has a title or a moment. */
 export async function openShared(page: Page, recording: Recording, isLink = false): Promise<void> {
-  const opening = page.open(optionsOfRecording(recording, page.hasDoor));
+  const opening = page.open(optionsOfRecording(recording, page.hasGateway));
   const { run } = page.state.getState();
   if (run === undefined) return;
   const { mode } = parseView(recording.view);

@@ -3,7 +3,7 @@ import type { OpenOptions } from '../session/hub.ts';
 import { optionsOf } from '../session/options.ts';
 
 /** `#seed=7&workers=5&zones=3&cloud=false&etcd=external&placement=pool` starts a run. */
-export function optionsFromUrl(hash: string, door: boolean): OpenOptions {
+export function optionsFromUrl(hash: string, gateway: boolean): OpenOptions {
   const words = new URLSearchParams(hash.replace(/^#/, ''));
   const topology: Record<string, number | string | boolean> = {};
   const etcd = words.get('etcd');
@@ -15,7 +15,7 @@ export function optionsFromUrl(hash: string, door: boolean): OpenOptions {
     if (value !== null) topology[name] = wholeNumber(value, name);
   }
   const seed = words.get('seed');
-  const options = optionsOf(seed === null ? 1 : wholeNumber(seed, 'seed'), topology, door);
+  const options = optionsOf(seed === null ? 1 : wholeNumber(seed, 'seed'), topology, gateway);
   const placement = words.get('placement');
   return placement === null ? options : { ...options, placement: placementOf(placement), fixed: true };
 }

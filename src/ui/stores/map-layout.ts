@@ -159,9 +159,9 @@ export function layoutOf(machines: readonly MachineInfo[], stretch = 0, prefersL
   for (const machine of etcd) inGrid(machine, LEFT, cards.etcd);
   for (const machine of controls) inGrid(machine, controlLeft, cards.control);
   for (const machine of workers) inGrid(machine, workersLeft, card);
-  const door = machines.some((machine) => machine.role === 'door');
+  const gateway = machines.some((machine) => machine.role === 'door');
   const sites: Readonly<Record<string, Box>> = {
-    laptop: { x: 6, y: door ? middle - 74 : middle - 32, width: 72, height: 64 },
+    laptop: { x: 6, y: gateway ? middle - 74 : middle - 32, width: 72, height: 64 },
     door: { x: 6, y: middle + 10, width: 72, height: 64 },
     balancer: { x: controlRight + 23, y: middle - 31, width: 54, height: 62 },
     internet: { x: right + 22, y: middle - 97, width: OUTSIDE, height: 62 },
@@ -199,7 +199,7 @@ export function layoutOf(machines: readonly MachineInfo[], stretch = 0, prefersL
     stretch,
     isLow,
     lanes: {
-      ...(door ? { you: 86 } : {}),
+      ...(gateway ? { you: 86 } : {}),
       etcd: controlLeft - 13,
       control: controlRight + 12,
       api: controlRight + 89,

@@ -82,7 +82,7 @@ export interface ViewState {
     | 'changes'
     | 'reset'
     | 'share'
-    | 'door'
+    | 'gateway'
     | 'threads'
     | 'files'
     | 'saved'

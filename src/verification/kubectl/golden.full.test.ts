@@ -1,4 +1,4 @@
-// Replays recorded sessions with the real kubectl through the door. src/cli/kubectl replays them with ours.
+// Replays recorded sessions with the real kubectl through the gateway. src/cli/kubectl replays them with ours.
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -22,7 +22,7 @@ import { SETTINGS as ETCD } from '../../control-plane/etcd/server/settings.ts';
 import { SETTINGS as API_SERVER } from '../../control-plane/kube-apiserver/settings.ts';
 import { SETTINGS as MANAGER } from '../../control-plane/kube-controller-manager/kube-controller-manager.ts';
 import { SETTINGS as SCHEDULER } from '../../control-plane/kube-scheduler/kube-scheduler.ts';
-import { DOOR_LIMITS, UNREAD_LIMIT } from '../../gateway/door-server.ts';
+import { GATEWAY_LIMITS, UNREAD_LIMIT } from '../../gateway/gateway-server.ts';
 import { BODY_LIMIT } from '../../gateway/request-body.ts';
 import { CATALOGUE } from '../../images/catalogue.ts';
 import { MOST_DOCUMENTS } from '../../images/data/data-services/elasticsearch.ts';
@@ -100,7 +100,7 @@ const LIMITS = [
   ['Skip the wait', `${MAX_SKIP / MINUTE} minutes of the cluster's time at once`],
   ['Follow my command', `the last ${MAX_COMMANDS} commands`],
   ['Apps view', `${MAX_COLUMNS} machine columns`],
-  ['Real clients', `${count(DOOR_LIMITS.connections)} connections, ${count(DOOR_LIMITS.open)} open requests`],
+  ['Real clients', `${count(GATEWAY_LIMITS.connections)} connections, ${count(GATEWAY_LIMITS.open)} open requests`],
   ["A real client's request", `${mebibytes(BODY_LIMIT)} of body, ${mebibytes(UNREAD_LIMIT)} of unread answer`],
 ];
 

@@ -12,7 +12,7 @@ export const BAR_COMMANDS: readonly Command[] = [
 ];
 
 export const CONNECT: Command = {
-  ...opens('Connect your own kubectl', 'door', 'U'),
+  ...opens('Connect your own kubectl', 'gateway', 'U'),
   label: 'Connect kubectl',
   letter: 'waits',
 };
@@ -21,7 +21,7 @@ const EMPTY_CLUSTER: Command = {
   name: 'Empty cluster',
   act({ page, run: { options } }) {
     history.replaceState(null, '', `#seed=${options.seed}`);
-    void page.open(optionsOf(options.seed, {}, page.hasDoor));
+    void page.open(optionsOf(options.seed, {}, page.hasGateway));
   },
 };
 

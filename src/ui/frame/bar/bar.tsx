@@ -46,14 +46,14 @@ const JUST_ASKED = 2_500;
 
 /** Counts the clients that are connected or have just asked. */
 function Clients(): ReactNode {
-  const door = useRunState((state) => state.door);
-  const asked = door.kind === 'yours' ? door.asked : 0;
+  const gateway = useRunState((state) => state.gateway);
+  const asked = gateway.kind === 'yours' ? gateway.asked : 0;
   const [seen, setSeen] = useState(0);
   useEffect(() => {
     const timer = setTimeout(() => setSeen(asked), JUST_ASKED);
     return () => clearTimeout(timer);
   }, [asked]);
-  const clients = door.kind === 'yours' ? Math.max(door.clients, asked > seen ? 1 : 0) : 0;
+  const clients = gateway.kind === 'yours' ? Math.max(gateway.clients, asked > seen ? 1 : 0) : 0;
   if (clients === 0) return null;
   return (
     <CommandButton command={CONNECT} className={css.clients} aria-label={`Connect kubectl, ${clients} connected`}>

@@ -1,5 +1,5 @@
 // Undo takes back one step, such as a heal or a saved file. "Without it?" removes a whole action, as a proof does.
-import { Dashboard, Door, parseDoorInput } from '../../../api/protocols/door.ts';
+import { Dashboard, GatewayHost, parseGatewayInput } from '../../../api/protocols/gateway.ts';
 import { Internet, parseVisitorsInput } from '../../../api/visitors.ts';
 import { parseInput } from '../../../cli/terminal/messages.ts';
 import { actionsOf, type UserAction } from '../../../proof/actions.ts';
@@ -69,8 +69,8 @@ function wholeText(input: InputAction): string | undefined {
       return message?.kind === 'line' ? message.text : message?.kind === 'file' ? `save ${message.path}` : undefined;
     }
     case Dashboard.process:
-    case Door.process: {
-      const request = parseDoorInput(input.text);
+    case GatewayHost.process: {
+      const request = parseGatewayInput(input.text);
       const writes = request?.t === 'request' && !['GET', 'HEAD', 'OPTIONS'].includes(request.method);
       return writes ? `${request.method} ${request.path.split('?')[0]}` : undefined;
     }

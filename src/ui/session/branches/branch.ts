@@ -112,7 +112,7 @@ export class Branch {
       await new Promise((resolve) => setTimeout(resolve));
       const [opened, { offer }, { run }] = [await this.#started?.opened, this.#surroundings, this];
       if (!this.#isShown || opened === undefined || run === undefined) return;
-      if (offer !== undefined) await opened.openDoor(offer, (door) => run.state.setState({ door }));
+      if (offer !== undefined) await opened.openGateway(offer, (gateway) => run.state.setState({ gateway }));
       if (resumes && this.#isPaused && this.pace.running) await opened.session.resume();
       this.#isPaused = false;
     });
@@ -124,7 +124,7 @@ export class Branch {
     this.#enqueue(async () => {
       const opened = await this.#started?.opened;
       if (opened === undefined) return;
-      await opened.closeDoor();
+      await opened.closeGateway();
       if (this.isPinned || this.#isPaused) return;
       await this.run?.playhead.stopSkip();
       const { running, speed } = await opened.session.status();

@@ -62,7 +62,7 @@ function emptyHub(): Pick<HubWorker, 'open'> & { runs: number } {
       const session = createSession({ seed: 1, epoch: 0, topology: {}, machines, placement: createInThread({}) });
       this.runs++;
       return {
-        ...{ session, observe: nothing, endReplay: nothing, openDoor: nothing, closeDoor: nothing },
+        ...{ session, observe: nothing, endReplay: nothing, openGateway: nothing, closeGateway: nothing },
         schedule: async (more) => session.schedule(more),
         close: () => session.stop().then(() => void this.runs--),
       };

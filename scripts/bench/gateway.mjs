@@ -1,4 +1,4 @@
-// Measures our API through the door and Debian's etcd through its JSON gateway, with the same client, connections and sizes.
+// Measures our API through the gateway and Debian's etcd through its JSON gateway, with the same client, connections and sizes.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,7 +26,7 @@ async function load(url, what, count, ...kubeconfig) {
 }
 
 /** Starts `npm run serve -- --speed max` in a source tree. */
-export async function door(tree) {
+export async function gateway(tree) {
   const scratch = mkdtempSync(join(tmpdir(), 'kubarium-bench-'));
   const kubeconfig = join(scratch, 'kubeconfig');
   const flags = ['--speed', 'max', '--kubeconfig', kubeconfig];
@@ -49,14 +49,14 @@ export async function door(tree) {
       const { rate, p50, p99 } = await load(match[1], what, count, kubeconfig);
       const cpu = cpuSeconds(child.pid) - before;
       figures.push({
-        name: `door: ${text}, ${over}`,
+        name: `gateway: ${text}, ${over}`,
         value: rate,
         unit: '1/s',
         ...(goal === undefined ? {} : { goal }),
       });
-      figures.push({ name: `door: ${text}, CPU of the server for one`, value: (cpu * 1e6) / count, unit: 'µs' });
-      figures.push({ name: `door: ${text}, time of an answer, p50`, value: p50, unit: 'ms' });
-      figures.push({ name: `door: ${text}, time of an answer, p99`, value: p99, unit: 'ms' });
+      figures.push({ name: `gateway: ${text}, CPU of the server for one`, value: (cpu * 1e6) / count, unit: 'µs' });
+      figures.push({ name: `gateway: ${text}, time of an answer, p50`, value: p50, unit: 'ms' });
+      figures.push({ name: `gateway: ${text}, time of an answer, p99`, value: p99, unit: 'ms' });
     }
     return figures;
   } finally {
@@ -85,7 +85,7 @@ function cpuSeconds(pid) {
   }
 }
 
-/** Measures creates and gets, to compare them with the door's. */
+/** Measures creates and gets, to compare them with the gateway's. */
 export const etcd = () =>
   withEtcd(async (version, [url]) => {
     await load(url, 'put', WARM_UP);

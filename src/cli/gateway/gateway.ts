@@ -1,4 +1,9 @@
-import { doorOutputText, parseDoorInput, type DoorInput, type DoorOutput } from '../../api/protocols/door.ts';
+import {
+  gatewayOutputText,
+  parseGatewayInput,
+  type GatewayInput,
+  type GatewayOutput,
+} from '../../api/protocols/gateway.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import type { Action } from '../../sim/action.ts';
 import type { Env, Micros, Program } from '../../sim/env.ts';
@@ -14,10 +19,10 @@ interface OpenExchange {
  * Real clients enter the simulated network here. Each of their requests is an input of the run and goes on to the cluster
  * with its client's certificate and token; the answer is printed. Arguments: `--server=10.0.0.10:6443`.
  */
-export const door: Program = (env) => {
+export const gateway: Program = (env) => {
   const server = parseFlags(argvOf(env.args)).get('server') ?? '10.0.0.10:6443';
   forwardInputs(env, (certificate) => {
-    // The client's key has been proven to the TLS server outside, so the door needs none.
+    // The client's key has been proven to the TLS server outside, so the gateway needs none.
     const credentials = certificate === undefined ? undefined : { certificate, key: '' };
     return createHttpClient(env, server, { protocol: 'api', credentials });
   });
@@ -28,7 +33,7 @@ type Connect = (certificate: string | undefined) => HttpClient;
 
 /**
  * Forwards each request that arrives as an input, and prints its answer. `timeout`: after so long without an answer, the connection counts
- * as dead. Real clients at the door wait as long as they like.
+ * as dead. Real clients at the gateway wait as long as they like.
  */
 export function forwardInputs(env: Env, connect: Connect, timeout?: Micros): void {
   const clients = new Map<number, HttpClient>();
@@ -36,7 +41,7 @@ export function forwardInputs(env: Env, connect: Connect, timeout?: Micros): voi
   say(env, { t: 'started' });
 
   env.onInput((text) => {
-    const input = parseDoorInput(text);
+    const input = parseGatewayInput(text);
     if (input === undefined) return;
     switch (input.t) {
       case 'request':
@@ -72,7 +77,7 @@ export function forwardInputs(env: Env, connect: Connect, timeout?: Micros): voi
 const NO_ANSWER = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
 
 /** The request as an action of the client's user. */
-function actionOf({ method, path, headers }: Extract<DoorInput, { t: 'request' }>): Action {
+function actionOf({ method, path, headers }: Extract<GatewayInput, { t: 'request' }>): Action {
   const client = /^[A-Za-z0-9._-]{1,40}(?=\/|$)/.exec(headers['user-agent'] ?? '')?.[0] ?? 'a client';
   return { by: 'client', client, method, path: path.split('?')[0] ?? '' };
 }
@@ -86,7 +91,7 @@ function begin(
   connect: Connect,
   clients: Map<number, HttpClient>,
   exchanges: Map<number, OpenExchange>,
-  { id, conn, certificate, method, path, headers, body }: Extract<DoorInput, { t: 'request' }>,
+  { id, conn, certificate, method, path, headers, body }: Extract<GatewayInput, { t: 'request' }>,
 ): () => boolean {
   const client = clients.get(conn) ?? connect(certificate);
   clients.set(conn, client);
@@ -118,6 +123,6 @@ function begin(
   return () => answered;
 }
 
-function say(env: Env, output: DoorOutput): void {
-  env.print(doorOutputText(output));
+function say(env: Env, output: GatewayOutput): void {
+  env.print(gatewayOutputText(output));
 }

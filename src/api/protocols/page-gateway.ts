@@ -2,12 +2,12 @@
 import { isObject } from '../../lib/json.ts';
 
 /**
- * `meta`: the element in which a server tells its page the secret; without it there is no door. `path`: where the page
+ * `meta`: the element in which a server tells its page the secret; without it there is no gateway. `path`: where the page
  * connects, at its own server. `protocol`: the WebSocket's; the secret is offered beside it, so that it is in no address.
  */
-export const PageDoor = { meta: 'kubarium-door', path: '/door', protocol: 'kubarium-door' } as const;
+export const GatewayNames = { meta: 'kubarium-door', path: '/door', protocol: 'kubarium-door' } as const;
 
-/** How this page stands to the door. */
+/** How this page stands to the gateway. */
 export type Standing = 'yours' | 'held';
 
 /** A certificate and its key: PEM. */
@@ -16,15 +16,15 @@ export interface KeyPair {
   readonly key: string;
 }
 
-/** The certificates with which the door serves a cluster. `ca`: the cluster's authority, PEM. */
-export interface DoorPki {
+/** The certificates with which the gateway serves a cluster. `ca`: the cluster's authority, PEM. */
+export interface GatewayPki {
   readonly ca: string;
   readonly server: KeyPair;
   readonly admin: KeyPair;
 }
 
 /** The address for clients, as the page shows it. */
-export interface DoorAddress {
+export interface GatewayAddress {
   /** `https://127.0.0.1:N` */
   readonly address: string;
   /** The file that the server wrote. */
@@ -33,22 +33,22 @@ export interface DoorAddress {
   readonly kubeconfig: string;
 }
 
-/** To the page, besides lines that are inputs for the door's process (api/protocols/door.ts): those begin with `{"t":`. */
+/** To the page, besides lines that are inputs for the gateway's process (api/protocols/gateway.ts): those begin with `{"t":`. */
 export type ToPage =
-  | ({ readonly door: Standing } & DoorAddress)
+  | ({ readonly door: Standing } & GatewayAddress)
   /** Clients with a connection now, and how many requests there have been. */
   | { readonly door: 'clients'; readonly clients: number; readonly asked: number };
 
-/** From the page, besides what the door's process printed. */
+/** From the page, besides what the gateway's process printed. */
 export type FromPage =
   /** A run is there. A recording has used the ids of exchanges and connections up to `above`. */
-  | { readonly page: 'open'; readonly above: number; readonly pki: DoorPki }
+  | { readonly page: 'open'; readonly above: number; readonly pki: GatewayPki }
   /** The run is gone; another may follow. */
   | { readonly page: 'shut' }
-  /** Wants the door although another page has it. */
+  /** Wants the gateway although another page has it. */
   | { readonly page: 'take' };
 
-/** Reads a message that the page has for the server itself; undefined: it is the door's. */
+/** Reads a message that the page has for the server itself; undefined: it is the gateway's. */
 export function parseFromPage(text: string): FromPage | undefined {
   if (!text.startsWith('{"page":')) return undefined;
   const value = parsed(text);
@@ -61,7 +61,7 @@ export function parseFromPage(text: string): FromPage | undefined {
     : undefined;
 }
 
-function parsePki(value: unknown): DoorPki | undefined {
+function parsePki(value: unknown): GatewayPki | undefined {
   if (!isObject(value) || typeof value['ca'] !== 'string') return undefined;
   const [server, admin] = [parsePair(value['server']), parsePair(value['admin'])];
   return server === undefined || admin === undefined ? undefined : { ca: value['ca'], server, admin };

@@ -50,11 +50,11 @@ class Shell {
   }
 }
 
-/** Returns the kubeconfig in the page's dialog, for this page's door or another page's. */
+/** Returns the kubeconfig in the page's dialog, for this page's gateway or another page's. */
 async function connectDialog(page: Page, standing: 'yours' | 'held'): Promise<string> {
   await page.locator('main').click({ position: { x: 5, y: 200 } });
   await page.keyboard.press('u');
-  await expect(page.locator(`[data-door="${standing}"]`)).toBeVisible();
+  await expect(page.locator(`[data-gateway="${standing}"]`)).toBeVisible();
   const line = await page.getByLabel('In a shell', { exact: true }).inputValue();
   return execFileSync('sh', ['-c', `${line}; printf %s "$KUBECONFIG"`], { encoding: 'utf8' });
 }
@@ -125,7 +125,7 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
   expect(replayInNode(recording, 'pool')).toMatchObject({ hash: recording.hash, same: true, placement: 'pool' });
 });
 
-test('one page has the door at a time: another page can take it, and gives it back when it closes @full', async ({
+test('one page has the gateway at a time: another page can take it, and gives it back when it closes @full', async ({
   page,
   context,
 }) => {
@@ -140,13 +140,13 @@ test('one page has the door at a time: another page can take it, and gives it ba
   const watch = await shell.watch('get', 'nodes', '-w');
   await expect(page.getByRole('button', { name: 'Connect kubectl, 1 connected' })).toBeVisible();
   await second.getByRole('button', { name: 'Take it over' }).click();
-  await expect(second.locator('[data-door="yours"]')).toBeVisible();
-  await expect(page.locator('[data-door="held"]')).toBeVisible();
+  await expect(second.locator('[data-gateway="yours"]')).toBeVisible();
+  await expect(page.locator('[data-gateway="held"]')).toBeVisible();
   await watch.ended;
   expect((await shell.kubectl('get', 'nodes', '-o', 'name')).text).not.toContain('worker-3');
 
   await second.close();
-  await expect(page.locator('[data-door="yours"]')).toBeVisible();
+  await expect(page.locator('[data-gateway="yours"]')).toBeVisible();
   expect((await shell.kubectl('get', 'nodes', '-o', 'name')).text).toContain('worker-3');
 
   const cut = await shell.watch('get', '--raw', '/api/v1/pods?watch=1');
@@ -162,7 +162,7 @@ test('one page has the door at a time: another page can take it, and gives it ba
   });
 });
 
-test('a new run gets the door, and a run without a door says so @full', async ({ page }) => {
+test('a new run gets the gateway, and a run without a gateway says so @full', async ({ page }) => {
   await openCluster(page, SMALL);
   const shell = new Shell(await connectDialog(page, 'yours'));
   await page.keyboard.press('Escape');
@@ -184,7 +184,7 @@ test('a new run gets the door, and a run without a door says so @full', async ({
   });
   await expect(page.locator('[data-target="machine:door"]')).toHaveCount(0);
   await page.keyboard.press('u');
-  await expect(page.locator('[data-door="without"]')).toBeVisible();
+  await expect(page.locator('[data-gateway="without"]')).toBeVisible();
 });
 
 test('a real kubectl reaches the shown branch @full', async ({ page }) => {

@@ -1,10 +1,10 @@
 import { standsForBytes } from '../../lib/byte-text.ts';
 import { isObject } from '../../lib/json.ts';
 
-/** The door's host and process in the simulated network, and what runs there. */
-export const Door = { host: 'door', ip: '10.0.0.3', process: 'door/door', program: 'door' } as const;
+/** The gateway's host and process in the simulated network, and what runs there. Recordings and traces hold these names. */
+export const GatewayHost = { host: 'door', ip: '10.0.0.3', process: 'door/door', program: 'door' } as const;
 
-/** The page's dashboard asks the API server through this process of the laptop. Its inputs and outputs are those of the door. */
+/** The page's dashboard asks the API server through this process of the laptop. Its inputs and outputs are those of the gateway. */
 export const Dashboard = { process: 'laptop/dashboard', program: 'dashboard' } as const;
 
 type Headers = Readonly<Record<string, string>>;
@@ -13,7 +13,7 @@ type Headers = Readonly<Record<string, string>>;
  * The actions of real clients, as inputs of the run. `id` names an exchange, `conn` the client's connection. Strings stand for bytes as in
  * byte-text.ts. Each message is a line of JSON. A body follows it as it is.
  */
-export type DoorInput =
+export type GatewayInput =
   | {
       readonly t: 'request';
       readonly id: number;
@@ -33,8 +33,8 @@ export type DoorInput =
   /** The client's connection is gone, with all that was going on over it. */
   | { readonly t: 'gone'; readonly conn: number };
 
-/** The door prints these messages for the world outside, in the same form. */
-export type DoorOutput =
+/** The gateway prints these messages for the world outside, in the same form. */
+export type GatewayOutput =
   /** The process started (again): whatever was going on before is lost. */
   | { readonly t: 'started' }
   | {
@@ -50,13 +50,13 @@ export type DoorOutput =
   /** The cluster could not be reached, or went away. `definite`: the request had no effect. */
   | { readonly t: 'fail'; readonly id: number; readonly definite: boolean; readonly text: string };
 
-export function doorInputText(input: DoorInput): string {
+export function gatewayInputText(input: GatewayInput): string {
   if (input.t !== 'request') return JSON.stringify(input);
   const { body, ...head } = input;
   return withBody(head, body);
 }
 
-export function doorOutputText(output: DoorOutput): string {
+export function gatewayOutputText(output: GatewayOutput): string {
   if (output.t !== 'answer') return JSON.stringify(output);
   const { body, ...head } = output;
   return withBody(head, body);
@@ -68,8 +68,8 @@ function withBody(head: object, body: string): string {
   return standsForBytes(body) ? JSON.stringify({ ...head, body }) : `${JSON.stringify(head)}\n${body}`;
 }
 
-/** Reads an input of the door; undefined when it is none (a recording may hold anything). */
-export function parseDoorInput(text: string): DoorInput | undefined {
+/** Reads an input of the gateway; undefined when it is none (a recording may hold anything). */
+export function parseGatewayInput(text: string): GatewayInput | undefined {
   const { line, rest } = split(text);
   const value = parseObject(line);
   if (value === undefined) return undefined;
@@ -113,12 +113,12 @@ export function parseDoorInput(text: string): DoorInput | undefined {
   }
 }
 
-/** Reads a message that `door` printed. Our own program wrote it, so only its shape as JSON is checked. */
-export function parseDoorOutput(text: string): DoorOutput | undefined {
+/** Reads a message that the process printed. Our own program wrote it, so only its shape as JSON is checked. */
+export function parseGatewayOutput(text: string): GatewayOutput | undefined {
   const { line, rest } = split(text);
   const value = parseObject(line);
   if (value === undefined || typeof value['t'] !== 'string') return undefined;
-  return (value['t'] === 'answer' ? { body: rest, ...value } : value) as DoorOutput;
+  return (value['t'] === 'answer' ? { body: rest, ...value } : value) as GatewayOutput;
 }
 
 function split(text: string): { readonly line: string; readonly rest: string } {

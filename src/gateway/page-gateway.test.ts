@@ -4,39 +4,39 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { PageDoor as Names, parseToPage, type DoorPki, type ToPage } from '../api/protocols/page-door.ts';
+import { GatewayNames as Names, parseToPage, type GatewayPki, type ToPage } from '../api/protocols/page-gateway.ts';
 import { HttpsClient } from './https-client.testing.ts';
-import { doorPki } from '../cluster/provision.ts';
+import { gatewayPkiOf } from '../cluster/provision.ts';
 import { listenLocally } from './listen.ts';
-import { openPageDoor, type PageDoor } from './page-door.ts';
+import { openPageGateway, type PageGateway } from './page-gateway.ts';
 
 const HTML = '<!doctype html>\n<html>\n  <head>\n  </head>\n</html>\n';
 
 /** The certificates of two clusters. */
-const pkiOf = (seed: number): DoorPki => doorPki({ secret: '' }, seed, Date.now() * 1_000);
+const pkiOf = (seed: number): GatewayPki => gatewayPkiOf({ secret: '' }, seed, Date.now() * 1_000);
 const [pki, otherPki] = [pkiOf(1), pkiOf(2)];
 
 /** A client that uses the present kubeconfig. */
 const client = (): HttpsClient => new HttpsClient(readFileSync(kubeconfig, 'utf8'));
 
 /** The server of a page, as in `npm start`. */
-let door: PageDoor;
+let gateway: PageGateway;
 let server: Server;
 let port: number;
 let kubeconfig: string;
 
 beforeEach(async () => {
   kubeconfig = join(mkdtempSync(join(tmpdir(), 'kubarium-page-')), 'kubeconfig');
-  server = createServer((request, response) => response.end(door.html(request, HTML)));
+  server = createServer((request, response) => response.end(gateway.html(request, HTML)));
   server.on('upgrade', (request, socket, head) => {
-    if (!door.upgrade(request, socket, head)) socket.destroy();
+    if (!gateway.upgrade(request, socket, head)) socket.destroy();
   });
   port = await listenLocally(server, 0);
-  door = await openPageDoor({ page: `http://127.0.0.1:${port}/`, kubeconfig });
+  gateway = await openPageGateway({ page: `http://127.0.0.1:${port}/`, kubeconfig });
 });
 
 afterEach(async () => {
-  await door.close();
+  await gateway.close();
   server.closeAllConnections();
   server.close();
 });
@@ -148,7 +148,7 @@ describe('who may be the page', () => {
     socket.terminate();
   });
 
-  it('the address of clients is no way to be a page, and what a page says before it has the door is nobody’s', async () => {
+  it('the address of clients is no way to be a page, and what a page says before it has the gateway is nobody’s', async () => {
     const first = await TestPage.open();
     const second = await TestPage.open();
     await second.becomes('held');
@@ -252,7 +252,7 @@ describe('the certificates', () => {
     expect((await client().fetch('/api')).status).toBe(503);
   });
 
-  it('a page whose certificates cannot be read loses the door, and the server goes on', async () => {
+  it('a page whose certificates cannot be read loses the gateway, and the server goes on', async () => {
     const page = await TestPage.open();
     page.say({ page: 'open', above: 0, pki: { ...pki, server: { certificate: 'none', key: 'none' } } });
     await new Promise((resolve) => page.socket.once('close', resolve));
@@ -268,7 +268,7 @@ describe('what the page is told', () => {
     await page.becomes('yours');
     expect(page.told.findLast((told) => told.door === 'yours')).toEqual({
       door: 'yours',
-      address: door.address,
+      address: gateway.address,
       file: kubeconfig,
       kubeconfig: readFileSync(kubeconfig, 'utf8'),
     });
@@ -283,7 +283,7 @@ describe('what the page is told', () => {
     const before = join(mkdtempSync(join(tmpdir(), 'kubarium-page-')), 'kubeconfig');
     writeFileSync(before, 'old');
     chmodSync(before, 0o644);
-    const other = await openPageDoor({ page: '', kubeconfig: before });
+    const other = await openPageGateway({ page: '', kubeconfig: before });
     expect(statSync(before).mode & 0o777).toBe(0o600);
     expect(readFileSync(before, 'utf8')).toContain(other.address);
     await other.close();

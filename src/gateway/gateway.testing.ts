@@ -1,35 +1,35 @@
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
-import { doorOutputText, type DoorInput, type DoorOutput } from '../api/protocols/door.ts';
-import { DoorServer, type DoorLimits } from './door-server.ts';
+import { gatewayOutputText, type GatewayInput, type GatewayOutput } from '../api/protocols/gateway.ts';
+import { GatewayServer, type GatewayLimits } from './gateway-server.ts';
 import { HttpsClient, type AskOptions } from './https-client.testing.ts';
 import { kubeconfigOf } from './kubeconfig.ts';
-import { doorPki } from '../cluster/provision.ts';
+import { gatewayPkiOf } from '../cluster/provision.ts';
 import { newSecret } from './guard.ts';
 import { listenLocally } from './listen.ts';
 import { Upgrades } from './upgrade.ts';
 
-const pki = doorPki({ secret: newSecret() }, 0, Date.now() * 1_000);
+const pki = gatewayPkiOf({ secret: newSecret() }, 0, Date.now() * 1_000);
 
 export interface RawReply {
   readonly status: number;
   readonly body: string;
 }
 
-/** A door without a cluster. A test sees every input, and answers in the cluster's place. */
-export class BareDoor {
-  readonly inputs: DoorInput[] = [];
-  readonly server: DoorServer;
+/** A gateway without a cluster. A test sees every input, and answers in the cluster's place. */
+export class BareGateway {
+  readonly inputs: GatewayInput[] = [];
+  readonly server: GatewayServer;
   port = 0;
   client = new HttpsClient('');
   backlog = 0;
   /** The immediate answer to a request. Undefined: the request waits. */
-  answers: (input: Extract<DoorInput, { t: 'request' }>) => DoorOutput | undefined = ({ id, path }) =>
+  answers: (input: Extract<GatewayInput, { t: 'request' }>) => GatewayOutput | undefined = ({ id, path }) =>
     path.startsWith('/now') ? { t: 'answer', id, status: 200, headers: {}, body: path } : undefined;
   readonly #seen = new Set<() => void>();
 
-  constructor(limits: Partial<DoorLimits> = {}) {
-    this.server = new DoorServer(
+  constructor(limits: Partial<GatewayLimits> = {}) {
+    this.server = new GatewayServer(
       { send: (input) => this.#take(input), closed: () => undefined, backlog: () => this.backlog },
       limits,
     );
@@ -37,23 +37,23 @@ export class BareDoor {
     new Upgrades(this.server);
   }
 
-  static async open(limits?: Partial<DoorLimits>): Promise<BareDoor> {
-    const door = new BareDoor(limits);
-    door.port = await listenLocally(door.server.server, 0);
-    door.client = new HttpsClient(kubeconfigOf(`https://127.0.0.1:${door.port}`, pki));
-    return door;
+  static async open(limits?: Partial<GatewayLimits>): Promise<BareGateway> {
+    const gateway = new BareGateway(limits);
+    gateway.port = await listenLocally(gateway.server.server, 0);
+    gateway.client = new HttpsClient(kubeconfigOf(`https://127.0.0.1:${gateway.port}`, pki));
+    return gateway;
   }
 
-  say(output: DoorOutput): void {
-    this.server.hear(doorOutputText(output));
+  say(output: GatewayOutput): void {
+    this.server.hear(gatewayOutputText(output));
   }
 
   /** Resolves with the first input that matches, past or future. */
-  async input<T extends DoorInput['t']>(
+  async input<T extends GatewayInput['t']>(
     kind: T,
-    wanted: (input: Extract<DoorInput, { t: T }>) => boolean = () => true,
-  ): Promise<Extract<DoorInput, { t: T }>> {
-    const isKind = (input: DoorInput): input is Extract<DoorInput, { t: T }> => input.t === kind;
+    wanted: (input: Extract<GatewayInput, { t: T }>) => boolean = () => true,
+  ): Promise<Extract<GatewayInput, { t: T }>> {
+    const isKind = (input: GatewayInput): input is Extract<GatewayInput, { t: T }> => input.t === kind;
     for (;;) {
       const found = this.inputs.filter(isKind).find(wanted);
       if (found !== undefined) return found;
@@ -61,7 +61,7 @@ export class BareDoor {
     }
   }
 
-  async count(kind: DoorInput['t'], count: number): Promise<void> {
+  async count(kind: GatewayInput['t'], count: number): Promise<void> {
     while (this.inputs.filter(({ t }) => t === kind).length < count)
       await new Promise<void>((resolve) => this.#seen.add(resolve));
   }
@@ -101,7 +101,7 @@ export class BareDoor {
     return this.server.close();
   }
 
-  #take(input: DoorInput): void {
+  #take(input: GatewayInput): void {
     this.inputs.push(input);
     const answer = input.t === 'request' ? this.answers(input) : undefined;
     // As from a cluster: not before the request is known to be under way.

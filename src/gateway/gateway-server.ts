@@ -4,19 +4,19 @@ import { createServer, type Server } from 'node:https';
 import type { Socket } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { standsForBytes, textToBytes } from '../lib/byte-text.ts';
-import { parseDoorOutput, type DoorInput, type DoorOutput } from '../api/protocols/door.ts';
-import type { DoorPki } from '../api/protocols/page-door.ts';
+import { parseGatewayOutput, type GatewayInput, type GatewayOutput } from '../api/protocols/gateway.ts';
+import type { GatewayPki } from '../api/protocols/page-gateway.ts';
 import { certificateOf, passedHeaders } from './client-credentials.ts';
 import { encodingFor } from './compression.ts';
 import { isFromProgram } from './guard.ts';
 import { readBody } from './request-body.ts';
 import { refuse, statusBody, TOO_MANY, type Refusal } from './status-body.ts';
 
-/** The door ends the connection of a client that leaves this much of an answer unread. */
+/** The gateway ends the connection of a client that leaves this much of an answer unread. */
 export const UNREAD_LIMIT = 16 * 1024 * 1024;
 
 /** The limits of all clients together, and how long a client may take: ms. */
-export interface DoorLimits {
+export interface GatewayLimits {
   readonly connections: number;
   /** Exchanges at once: over all connections, and over one connection (HTTP/1.1 answers them one after the other). */
   readonly open: number;
@@ -36,7 +36,7 @@ export interface DoorLimits {
   readonly checkTime: number;
 }
 
-export const DOOR_LIMITS: DoorLimits = {
+export const GATEWAY_LIMITS: GatewayLimits = {
   connections: 1_024,
   open: 4_096,
   openPerConnection: 64,
@@ -57,21 +57,21 @@ const SHARED: Refusal = {
 };
 
 /** The way into a run: everything sent becomes an input of the run. */
-export interface DoorLink {
-  send(input: DoorInput): void;
+export interface ClusterLink {
+  send(input: GatewayInput): void;
   /** The reason if there is no cluster now. */
   closed(): string | undefined;
   /** Bytes that were sent and have not arrived yet. */
   backlog?(): number;
 }
 
-/** With this many bytes on their way, the door stops reading from clients that stream. It checks again after so many ms. */
+/** With this many bytes on their way, the gateway stops reading from clients that stream. It checks again after so many ms. */
 const BACKLOG_LIMIT = 8 * 1024 * 1024;
 const BACKLOG_LOOK = 10;
 
-/** How an exchange handles the answers of the simulated door. */
+/** How an exchange handles the answers of the simulated gateway. */
 export interface Answering {
-  hear(output: Exclude<DoorOutput, { readonly t: 'started' }>): void;
+  hear(output: Exclude<GatewayOutput, { readonly t: 'started' }>): void;
   /** The cluster is gone. */
   lost(): void;
 }
@@ -89,16 +89,16 @@ interface ClientConnection {
   open: number;
 }
 
-/** The cluster's address in the real network: turns requests into inputs of the run, and the simulated door's output into answers. */
-export class DoorServer {
+/** The cluster's address in the real network: turns requests into inputs of the run, and the simulated gateway's output into answers. */
+export class GatewayServer {
   readonly server: Server;
-  readonly limits: DoorLimits;
-  readonly #link: DoorLink;
+  readonly limits: GatewayLimits;
+  readonly #link: ClusterLink;
   readonly #open = new Map<number, Exchange>();
   /** TCP connections, with or without TLS as yet. */
   readonly #sockets = new Set<Socket>();
   readonly #connections = new Map<Socket, ClientConnection>();
-  /** Connections that the door does not read from at present. */
+  /** Connections that the gateway does not read from at present. */
   readonly #held = new Set<Socket>();
   #authority = '';
   /** The only certificate that gets in, and the certificate that the run sees in its place. */
@@ -108,9 +108,9 @@ export class DoorServer {
   #nextId = 1;
   #nextConnection = 1;
 
-  constructor(link: DoorLink, limits: Partial<DoorLimits> = {}) {
+  constructor(link: ClusterLink, limits: Partial<GatewayLimits> = {}) {
     this.#link = link;
-    this.limits = { ...DOOR_LIMITS, ...limits };
+    this.limits = { ...GATEWAY_LIMITS, ...limits };
     this.server = createServer({
       // As upstream: a client without a valid certificate may still have a token, or be anonymous.
       requestCert: true,
@@ -136,7 +136,7 @@ export class DoorServer {
    * Serves the cluster that has these certificates. Connections to a cluster with another authority end. With `actsAs`, the certificates
    * are foreign to the cluster: only their administrator gets in, and the cluster sees the certificate `actsAs`.
    */
-  serve({ ca, server, admin }: DoorPki, actsAs?: string): void {
+  serve({ ca, server, admin }: GatewayPki, actsAs?: string): void {
     this.server.setSecureContext({ ca, cert: server.certificate, key: server.key });
     this.#only =
       actsAs === undefined ? undefined : { admin: new X509Certificate(admin.certificate).toString(), actsAs };
@@ -148,15 +148,15 @@ export class DoorServer {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /** A message that the simulated door printed. */
+  /** A message that the simulated gateway printed. */
   hear(text: string): void {
-    const output = parseDoorOutput(text);
+    const output = parseGatewayOutput(text);
     if (output === undefined) return;
     if (output.t === 'started') this.lose();
     else this.#open.get(output.id)?.answering.hear(output);
   }
 
-  /** Ends all exchanges and forgets which connections are known: the cluster, or its door, started anew. */
+  /** Ends all exchanges and forgets which connections are known: the cluster, or its gateway, started anew. */
   lose(): void {
     for (const connection of this.#connections.values()) connection.known = false;
     const all = [...this.#open];
@@ -202,7 +202,7 @@ export class DoorServer {
     readBody(request, response, hold, (body) => this.#ask(request, response, path, body));
   }
 
-  /** The requested path, or the reason why the door does not serve it. */
+  /** The requested path, or the reason why the gateway does not serve it. */
   admit(request: IncomingMessage): { readonly path: string } | Refusal {
     if (!isFromProgram(request)) return { code: 403, message: 'forbidden: wrong Host or Origin' };
     if (this.#only !== undefined && certificateOf(request.socket) !== this.#only.admin) return SHARED;
@@ -333,9 +333,9 @@ const GZIPPED = { 'content-encoding': 'gzip', vary: 'Accept-Encoding' };
 
 function answer(
   response: ServerResponse,
-  output: Exclude<DoorOutput, { readonly t: 'started' }>,
+  output: Exclude<GatewayOutput, { readonly t: 'started' }>,
   speaking: Speaking,
-  { readTime }: DoorLimits,
+  { readTime }: GatewayLimits,
 ): void {
   switch (output.t) {
     case 'answer': {

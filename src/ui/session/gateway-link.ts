@@ -1,28 +1,28 @@
-import { Door, parseDoorInput } from '../../api/protocols/door.ts';
-import { PageDoor, parseToPage, type DoorPki, type FromPage } from '../../api/protocols/page-door.ts';
+import { GatewayHost, parseGatewayInput } from '../../api/protocols/gateway.ts';
+import { GatewayNames, parseToPage, type GatewayPki, type FromPage } from '../../api/protocols/page-gateway.ts';
 import type { Input, Session } from '../../sim/session.ts';
-import type { DoorOffer, DoorState } from './door.ts';
+import type { GatewayOffer, GatewayLinkState } from './gateway.ts';
 
-export interface DoorSocket {
+export interface GatewaySocket {
   send(text: string): void;
   close(): void;
 }
 
-export interface DoorSocketHandlers {
+export interface GatewaySocketHandlers {
   open(): void;
   message(text: string): void;
   /** The connection has ended or failed. */
   close(): void;
 }
 
-export interface DoorLinkOptions {
-  readonly connect: (handlers: DoorSocketHandlers) => DoorSocket;
-  readonly tell: (state: DoorState) => void;
+export interface GatewayLinkOptions {
+  readonly connect: (handlers: GatewaySocketHandlers) => GatewaySocket;
+  readonly tell: (state: GatewayLinkState) => void;
 }
 
 /** Connects to the server that made the offer. */
-export function connectDoor({ url, secret }: DoorOffer, handlers: DoorSocketHandlers): DoorSocket {
-  const socket = new WebSocket(url, [PageDoor.protocol, secret]);
+export function connectGateway({ url, secret }: GatewayOffer, handlers: GatewaySocketHandlers): GatewaySocket {
+  const socket = new WebSocket(url, [GatewayNames.protocol, secret]);
   socket.onopen = () => handlers.open();
   socket.onmessage = ({ data }) => {
     if (typeof data === 'string') handlers.message(data);
@@ -35,20 +35,20 @@ export function connectDoor({ url, secret }: DoorOffer, handlers: DoorSocketHand
  * Connects real clients with the open run. The server's messages become inputs, and the output of the host `door` returns. It runs in the
  * hub's worker, because browsers slow down hidden pages.
  */
-export class DoorLink {
-  readonly #options: DoorLinkOptions;
-  #socket: DoorSocket | undefined;
+export class GatewayLink {
+  readonly #options: GatewayLinkOptions;
+  #socket: GatewaySocket | undefined;
   #connected = false;
-  #run: { readonly session: Session; readonly above: number; readonly pki: DoorPki } | undefined;
-  #state: DoorState = { kind: 'connecting' };
+  #run: { readonly session: Session; readonly above: number; readonly pki: GatewayPki } | undefined;
+  #state: GatewayLinkState = { kind: 'connecting' };
 
-  constructor(options: DoorLinkOptions) {
+  constructor(options: GatewayLinkOptions) {
     this.#options = options;
   }
 
   /** Clients reach this run from now on. `inputs`: its first inputs. */
-  open(session: Session, inputs: readonly Input[], pki: DoorPki): void {
-    this.#run = { session, above: highestNumber(inputs, Door.process), pki };
+  open(session: Session, inputs: readonly Input[], pki: GatewayPki): void {
+    this.#run = { session, above: highestNumber(inputs, GatewayHost.process), pki };
     if (this.#connected) this.#announce();
     else if (this.#socket === undefined) this.#connect();
     else this.#show(this.#state);
@@ -61,13 +61,13 @@ export class DoorLink {
     this.#say({ page: 'shut' });
   }
 
-  /** Gives the door up. */
+  /** Gives the gateway up. */
   leave(): void {
     this.#run = undefined;
     this.#socket?.close();
   }
 
-  /** Takes the door from another page. Connects again if the connection was lost. */
+  /** Takes the gateway from another page. Connects again if the connection was lost. */
   take(): void {
     if (this.#socket === undefined) this.#connect();
     else this.#say({ page: 'take' });
@@ -104,7 +104,7 @@ export class DoorLink {
   #receive(text: string): void {
     const message = parseToPage(text);
     if (message === undefined) {
-      void this.#run?.session.input({ kind: 'text', process: Door.process, text });
+      void this.#run?.session.input({ kind: 'text', process: GatewayHost.process, text });
       return;
     }
     if (message.door !== 'clients') {
@@ -119,7 +119,7 @@ export class DoorLink {
     if (this.#connected) this.#socket?.send(JSON.stringify(message));
   }
 
-  #show(state: DoorState): void {
+  #show(state: GatewayLinkState): void {
     this.#state = state;
     this.#options.tell(state);
   }
@@ -130,7 +130,7 @@ export function highestNumber(inputs: readonly Input[], process: string): number
   let highest = 0;
   for (const input of inputs) {
     if (input.kind !== 'text' || input.process !== process) continue;
-    const message = parseDoorInput(input.text);
+    const message = parseGatewayInput(input.text);
     if (message === undefined) continue;
     if ('id' in message) highest = Math.max(highest, message.id);
     if ('conn' in message) highest = Math.max(highest, message.conn);

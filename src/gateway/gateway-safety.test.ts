@@ -4,19 +4,19 @@ import { gunzipSync } from 'node:zlib';
 import { afterEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { encodeFrame } from '../sim/net/http-frame.ts';
-import { UNREAD_LIMIT, type DoorLimits } from './door-server.ts';
-import { BareDoor, closed } from './door.testing.ts';
+import { UNREAD_LIMIT, type GatewayLimits } from './gateway-server.ts';
+import { BareGateway, closed } from './gateway.testing.ts';
 
-let door: BareDoor;
-afterEach(() => door.close());
+let gateway: BareGateway;
+afterEach(() => gateway.close());
 
-async function open(limits: Partial<DoorLimits> = {}): Promise<void> {
-  door = await BareDoor.open(limits);
+async function open(limits: Partial<GatewayLimits> = {}): Promise<void> {
+  gateway = await BareGateway.open(limits);
 }
 
 /** Other clients still get answers. */
 async function othersAreAnswered(): Promise<void> {
-  expect(await door.ask('/now/others')).toEqual({ status: 200, body: '/now/others' });
+  expect(await gateway.ask('/now/others')).toEqual({ status: 200, body: '/now/others' });
 }
 
 const TOO_MANY = {
@@ -31,26 +31,26 @@ describe('a connection with an unfinished large answer', () => {
     'serves the next request, which has %i bytes in several TLS records',
     async (size) => {
       await open();
-      const socket = door.raw(door.head('GET /large'));
-      const { id } = await door.input('request');
-      door.say({ t: 'answer', id, status: 200, headers: {}, body: 'x'.repeat(12 * 1024 * 1024) });
+      const socket = gateway.raw(gateway.head('GET /large'));
+      const { id } = await gateway.input('request');
+      gateway.say({ t: 'answer', id, status: 200, headers: {}, body: 'x'.repeat(12 * 1024 * 1024) });
       socket.setMaxSendFragment(4096);
       const body = 'y'.repeat(size);
-      socket.write(door.head('POST /now/next', `content-length: ${size}`, 'connection: close') + body);
-      // The door reads the POST before this later request, while the large answer still waits.
+      socket.write(gateway.head('POST /now/next', `content-length: ${size}`, 'connection: close') + body);
+      // The gateway reads the POST before this later request, while the large answer still waits.
       await othersAreAnswered();
       let tail = '';
       socket.on('data', (data: Buffer) => (tail = (tail + data.toString()).slice(-500))).resume();
       await closed(socket);
       expect(tail).toMatch(/xHTTP\/1\.1 200 OK\r\n[^]*\/now\/next$/);
-      expect(await door.input('request', ({ method }) => method === 'POST')).toMatchObject({ body });
+      expect(await gateway.input('request', ({ method }) => method === 'POST')).toMatchObject({ body });
     },
   );
 });
 
 it('only a large answer gets gzip, and only for a client that accepts it', async () => {
   await open();
-  door.answers = ({ id, path }) => ({
+  gateway.answers = ({ id, path }) => ({
     t: 'answer',
     id,
     status: 200,
@@ -58,75 +58,75 @@ it('only a large answer gets gzip, and only for a client that accepts it', async
     body: 'é'.repeat(Number(path.slice(1))),
   });
   const headers = { 'accept-encoding': 'gzip' };
-  const large = await door.client.fetch('/100000', { headers });
+  const large = await gateway.client.fetch('/100000', { headers });
   expect(large.headers.get('content-encoding')).toBe('gzip');
   expect(String(gunzipSync(await large.arrayBuffer()))).toBe('é'.repeat(100_000));
-  expect((await door.ask('/100000')).body).toBe('é'.repeat(100_000));
-  expect((await door.ask('/1000', { headers })).body).toBe('é'.repeat(1_000));
+  expect((await gateway.ask('/100000')).body).toBe('é'.repeat(100_000));
+  expect((await gateway.ask('/1000', { headers })).body).toBe('é'.repeat(1_000));
 });
 
 describe('the limits of clients', () => {
   it('refuse more connections than the limit and keep the existing ones', async () => {
     await open({ connections: 3 });
-    const first = door.raw(door.head('GET /now/first'));
-    await door.input('request');
-    const idle = [door.raw(), door.raw()];
+    const first = gateway.raw(gateway.head('GET /now/first'));
+    await gateway.input('request');
+    const idle = [gateway.raw(), gateway.raw()];
     await Promise.all(idle.map((socket) => new Promise((resolve) => socket.once('secureConnect', resolve))));
-    const refused = door.raw(door.head('GET /now/refused')).resume();
+    const refused = gateway.raw(gateway.head('GET /now/refused')).resume();
     await closed(refused);
-    first.write(door.head('GET /now/again'));
-    await door.input('request', ({ path }) => path === '/now/again');
+    first.write(gateway.head('GET /now/again'));
+    await gateway.input('request', ({ path }) => path === '/now/again');
     idle[0]?.destroy();
-    await expect.poll(() => door.ask('/now/next').catch(() => undefined)).toMatchObject({ status: 200 });
-    expect(door.inputs.some((input) => input.t === 'request' && input.path === '/now/refused')).toBe(false);
+    await expect.poll(() => gateway.ask('/now/next').catch(() => undefined)).toMatchObject({ status: 200 });
+    expect(gateway.inputs.some((input) => input.t === 'request' && input.path === '/now/refused')).toBe(false);
     first.destroy();
     idle[1]?.destroy();
   });
 
   it('answer 429 to more requests at once than the limit, without an input', async () => {
     await open({ open: 2 });
-    const waiting = [door.ask('/wait/1'), door.ask('/wait/2')];
-    await door.count('request', 2);
-    const { status, body } = await door.ask('/now/third');
+    const waiting = [gateway.ask('/wait/1'), gateway.ask('/wait/2')];
+    await gateway.count('request', 2);
+    const { status, body } = await gateway.ask('/now/third');
     expect(status).toBe(429);
     expect(JSON.parse(body)).toMatchObject(TOO_MANY);
-    expect(door.inputs).toHaveLength(2);
-    const { id } = await door.input('request');
-    door.say({ t: 'answer', id, status: 200, headers: {}, body: 'ok' });
+    expect(gateway.inputs).toHaveLength(2);
+    const { id } = await gateway.input('request');
+    gateway.say({ t: 'answer', id, status: 200, headers: {}, body: 'ok' });
     await Promise.race(waiting);
     await othersAreAnswered();
-    const rest = door.inputs.filter((input) => input.t === 'request').map((input) => input.id);
-    for (const left of rest) door.say({ t: 'answer', id: left, status: 200, headers: {}, body: 'ok' });
+    const rest = gateway.inputs.filter((input) => input.t === 'request').map((input) => input.id);
+    for (const left of rest) gateway.say({ t: 'answer', id: left, status: 200, headers: {}, body: 'ok' });
     await Promise.all(waiting);
   });
 
   it('stop one connection from using all of them', async () => {
     await open({ openPerConnection: 2 });
-    const greedy = door.raw(door.head('GET /wait').repeat(10));
-    await door.count('request', 2);
+    const greedy = gateway.raw(gateway.head('GET /wait').repeat(10));
+    await gateway.count('request', 2);
     await othersAreAnswered();
-    expect(door.inputs.filter((input) => input.t === 'request' && input.path === '/wait')).toHaveLength(2);
+    expect(gateway.inputs.filter((input) => input.t === 'request' && input.path === '/wait')).toHaveLength(2);
     greedy.destroy();
   });
 
   it('answer 429 when waiting bodies together exceed the limit', async () => {
     await open({ waitingBytes: 1_000 });
     const big = { method: 'POST', body: 'x'.repeat(600) };
-    const first = door.ask('/wait/1', big);
-    const { id } = await door.input('request');
-    expect(JSON.parse((await door.ask('/wait/2', big)).body)).toMatchObject(TOO_MANY);
+    const first = gateway.ask('/wait/1', big);
+    const { id } = await gateway.input('request');
+    expect(JSON.parse((await gateway.ask('/wait/2', big)).body)).toMatchObject(TOO_MANY);
     await othersAreAnswered();
-    door.say({ t: 'answer', id, status: 200, headers: {}, body: 'ok' });
+    gateway.say({ t: 'answer', id, status: 200, headers: {}, body: 'ok' });
     await first;
-    expect(await door.ask('/now/after', big)).toMatchObject({ status: 200 });
+    expect(await gateway.ask('/now/after', big)).toMatchObject({ status: 200 });
   });
 
   it('passwords, cookies and names that a client gives itself are not passed on', async () => {
     await open();
     const secrets = { authorization: 'Basic abc', cookie: 'a=abc', 'x-forwarded-for': 'abc', 'x-remote-user': 'abc' };
-    await door.ask('/now', { headers: { ...secrets, 'user-agent': 'k' } });
-    expect((await door.input('request')).headers).toEqual({ 'user-agent': 'k' });
-    expect(JSON.stringify(door.inputs)).not.toContain('abc');
+    await gateway.ask('/now', { headers: { ...secrets, 'user-agent': 'k' } });
+    expect((await gateway.input('request')).headers).toEqual({ 'user-agent': 'k' });
+    expect(JSON.stringify(gateway.inputs)).not.toContain('abc');
   });
 });
 
@@ -135,15 +135,15 @@ describe('the certificate of a connection', () => {
     await open();
     const agent = new Agent({ keepAlive: true, maxSockets: 1 });
     const certificates = async (path: string): Promise<string | undefined> => {
-      await door.ask(path, { agent });
-      return (await door.input('request', (input) => input.path === path)).certificate;
+      await gateway.ask(path, { agent });
+      return (await gateway.input('request', (input) => input.path === path)).certificate;
     };
-    const own = new X509Certificate(String(door.client.options.cert)).toString();
+    const own = new X509Certificate(String(gateway.client.options.cert)).toString();
     expect(await certificates('/now/1')).toBe(own);
     expect(await certificates('/now/2')).toBeUndefined();
-    door.say({ t: 'started' });
+    gateway.say({ t: 'started' });
     expect(await certificates('/now/3')).toBe(own);
-    expect(door.inputs.filter(({ t }) => t === 'gone')).toEqual([]);
+    expect(gateway.inputs.filter(({ t }) => t === 'gone')).toEqual([]);
     agent.destroy();
   });
 
@@ -151,37 +151,37 @@ describe('the certificate of a connection', () => {
     await open();
     const agent = new Agent({ keepAlive: false });
     const resumed: boolean[] = [];
-    door.server.server.on('secureConnection', (socket) => resumed.push(socket.isSessionReused()));
-    for (const path of ['/now/1', '/now/2', '/now/3']) await door.ask(path, { agent });
+    gateway.server.server.on('secureConnection', (socket) => resumed.push(socket.isSessionReused()));
+    for (const path of ['/now/1', '/now/2', '/now/3']) await gateway.ask(path, { agent });
     expect(resumed.at(-1)).toBe(true);
-    const asked = door.inputs.filter((input) => input.t === 'request');
+    const asked = gateway.inputs.filter((input) => input.t === 'request');
     expect(new Set(asked.map(({ certificate }) => certificate)).size).toBe(1);
     expect(asked[0]?.certificate).toContain('BEGIN CERTIFICATE');
   });
 
   it('a client without one is passed on without one', async () => {
     await open();
-    await door.client.anonymous.fetch('/now');
-    expect(await door.input('request')).not.toHaveProperty('certificate');
+    await gateway.client.anonymous.fetch('/now');
+    expect(await gateway.input('request')).not.toHaveProperty('certificate');
   });
 });
 
 describe('clients that stop half-way', () => {
   it('a handshake, a head or a body that never ends is given up', async () => {
     await open({ headTime: 500, requestTime: 700, checkTime: 50 });
-    const silent = door.tcp();
-    const head = door.raw(`GET /`).resume();
+    const silent = gateway.tcp();
+    const head = gateway.raw(`GET /`).resume();
     const slow = setInterval(() => head.write('x'), 10);
-    const body = door.raw(`${door.head('POST /wait', 'content-length: 10')}half`).resume();
+    const body = gateway.raw(`${gateway.head('POST /wait', 'content-length: 10')}half`).resume();
     await othersAreAnswered();
     await Promise.all([closed(silent), closed(head), closed(body)]);
     clearInterval(slow);
-    expect(door.inputs.filter((input) => input.t === 'request' && input.path === '/wait')).toEqual([]);
+    expect(gateway.inputs.filter((input) => input.t === 'request' && input.path === '/wait')).toEqual([]);
   });
 
   it('a client may stay as long as it does with a real API server', async () => {
     await open();
-    const socket = door.raw(door.head('GET /now/first')).setEncoding('utf8');
+    const socket = gateway.raw(gateway.head('GET /now/first')).setEncoding('utf8');
     const answer = new Promise<string>((resolve) => socket.once('data', resolve));
     socket.resume();
     expect(await answer).toContain('Keep-Alive: timeout=90\r\n');
@@ -190,34 +190,34 @@ describe('clients that stop half-way', () => {
 
   it('an answer that nobody reads is given up', async () => {
     await open({ readTime: 400 });
-    const socket = door.raw(door.head('GET /wait'));
-    const { id, conn } = await door.input('request');
-    door.say({ t: 'answer', id, status: 200, headers: {}, body: 'x'.repeat(32 * 1024 * 1024) });
+    const socket = gateway.raw(gateway.head('GET /wait'));
+    const { id, conn } = await gateway.input('request');
+    gateway.say({ t: 'answer', id, status: 200, headers: {}, body: 'x'.repeat(32 * 1024 * 1024) });
     await othersAreAnswered();
-    await door.input('gone', (input) => input.conn === conn);
+    await gateway.input('gone', (input) => input.conn === conn);
     socket.destroy();
   });
 
   it('a WebSocket that was asked for and left before it was there is an input', async () => {
     await open();
-    const asked = door.raw(door.head('GET /api/v1/namespaces/a/pods/b/exec?command=sh', ...HANDSHAKE));
-    const { id, conn } = await door.input('request');
+    const asked = gateway.raw(gateway.head('GET /api/v1/namespaces/a/pods/b/exec?command=sh', ...HANDSHAKE));
+    const { id, conn } = await gateway.input('request');
     asked.destroy();
-    expect(await door.input('cancel')).toMatchObject({ id });
-    expect(await door.input('gone')).toEqual({ t: 'gone', conn });
+    expect(await gateway.input('cancel')).toMatchObject({ id });
+    expect(await gateway.input('gone')).toEqual({ t: 'gone', conn });
   });
 
   it('a WebSocket that answers no ping is ended; one that does stays', async () => {
     await open({ pingTime: 400 });
-    door.answers = ({ id }) => ({ t: 'head', id, status: 200, headers: {} });
+    gateway.answers = ({ id }) => ({ t: 'head', id, status: 200, headers: {} });
     const path = '/api/v1/namespaces/a/pods/b/exec?command=sh&stdout=true';
-    const alive = new WebSocket(door.url(path), ['v5.channel.k8s.io'], door.client.options);
+    const alive = new WebSocket(gateway.url(path), ['v5.channel.k8s.io'], gateway.client.options);
     let pings = 0;
     alive.on('ping', () => pings++);
     await new Promise((resolve) => alive.once('open', resolve));
-    const silent = door.raw(door.head(`GET ${path}`, ...HANDSHAKE)).resume();
+    const silent = gateway.raw(gateway.head(`GET ${path}`, ...HANDSHAKE)).resume();
     await closed(silent);
-    expect(await door.input('gone')).toBeDefined();
+    expect(await gateway.input('gone')).toBeDefined();
     const seen = pings;
     await expect.poll(() => pings).toBeGreaterThan(seen);
     expect(alive.readyState).toBe(WebSocket.OPEN);
@@ -248,41 +248,41 @@ describe('clients that do not read what they asked for', () => {
     ],
   ])('%s: cut off at a limit, as an input', async (_name, path, headers, data) => {
     await open();
-    const socket = door.raw(door.head(`GET ${path}`, ...headers));
-    const { id, conn } = await door.input('request');
-    door.say({ t: 'head', id, status: 200, headers: {} });
+    const socket = gateway.raw(gateway.head(`GET ${path}`, ...headers));
+    const { id, conn } = await gateway.input('request');
+    gateway.say({ t: 'head', id, status: 200, headers: {} });
     await new Promise((resolve) => socket.once('readable', resolve).read(0));
     // A masked message on channel 0: what is asked of the forwarded port.
     if (path.includes('portforward')) socket.write(masked('\0GET / HTTP/1.1\r\n\r\n'));
-    if (path.includes('portforward')) await door.input('data');
-    for (let i = 0; !door.inputs.some(({ t }) => t === 'cancel' || t === 'gone'); i++) {
+    if (path.includes('portforward')) await gateway.input('data');
+    for (let i = 0; !gateway.inputs.some(({ t }) => t === 'cancel' || t === 'gone'); i++) {
       if (i > 40 * pieces) throw new Error('it was never cut off');
-      door.say({ t: 'data', id, channel: path.includes('portforward') ? 0 : 1, data: data(i) });
+      gateway.say({ t: 'data', id, channel: path.includes('portforward') ? 0 : 1, data: data(i) });
       await new Promise(setImmediate);
     }
     await othersAreAnswered();
-    await door.input('gone', (input) => input.conn === conn);
+    await gateway.input('gone', (input) => input.conn === conn);
     socket.destroy();
   });
 });
 
 it('a client that sends faster than the cluster takes it is not read from meanwhile; nothing is lost', async () => {
   await open();
-  door.answers = ({ id, path }) =>
+  gateway.answers = ({ id, path }) =>
     path.startsWith('/now')
       ? { t: 'answer', id, status: 200, headers: {}, body: path }
       : { t: 'head', id, status: 200, headers: {} };
   const path = '/api/v1/namespaces/a/pods/b/exec?command=cat&stdin=true';
-  const client = new WebSocket(door.url(path), ['v5.channel.k8s.io'], door.client.options);
+  const client = new WebSocket(gateway.url(path), ['v5.channel.k8s.io'], gateway.client.options);
   await new Promise((resolve) => client.once('open', resolve));
-  door.backlog = Infinity;
+  gateway.backlog = Infinity;
   const piece = Buffer.alloc(512 * 1024, 0);
   for (let i = 0; i < 100; i++) client.send(piece);
-  await door.input('data');
+  await gateway.input('data');
   for (let i = 0; i < 100; i++) await othersAreAnswered();
   expect(client.bufferedAmount).toBeGreaterThan(0);
-  door.backlog = 0;
-  await door.count('data', 100);
+  gateway.backlog = 0;
+  await gateway.count('data', 100);
   client.terminate();
 });
 

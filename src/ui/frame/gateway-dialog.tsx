@@ -1,24 +1,24 @@
 import { useState, type ReactNode } from 'react';
 import { usePage, useRun, useRunState } from '../session/use-run.ts';
-import type { DoorState, OpenDoor } from '../session/door.ts';
+import type { GatewayLinkState, OpenGateway } from '../session/gateway.ts';
 import css from '../widgets/app.module.css';
 import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
 
 /** Shows how kubectl, helm and client libraries outside the page reach the cluster in it. */
-export function DoorDialog(): ReactNode {
+export function GatewayDialog(): ReactNode {
   const page = usePage();
   const run = useRun();
-  const door = useRunState((state) => state.door);
+  const gateway = useRunState((state) => state.gateway);
   return (
     <Modal title="Connect kubectl">
-      <div role="status" data-door={door.kind}>
-        <p>{sentence(door)}</p>
+      <div role="status" data-gateway={gateway.kind}>
+        <p>{sentence(gateway)}</p>
       </div>
-      {(door.kind === 'yours' || door.kind === 'held') && <Address door={door} />}
+      {(gateway.kind === 'yours' || gateway.kind === 'held') && <Address gateway={gateway} />}
       <div className={css.row}>
-        {(door.kind === 'held' || door.kind === 'lost') && (
-          <button type="button" className={`${css.button} ${css.main}`} onClick={() => page.takeDoor()}>
-            {door.kind === 'held' ? 'Take it over' : 'Connect again'}
+        {(gateway.kind === 'held' || gateway.kind === 'lost') && (
+          <button type="button" className={`${css.button} ${css.main}`} onClick={() => page.takeGateway()}>
+            {gateway.kind === 'held' ? 'Take it over' : 'Connect again'}
           </button>
         )}
         <button type="button" className={css.button} onClick={() => closeDialog(run)}>
@@ -29,8 +29,8 @@ export function DoorDialog(): ReactNode {
   );
 }
 
-function sentence(door: DoorState): string {
-  switch (door.kind) {
+function sentence(gateway: GatewayLinkState): string {
+  switch (gateway.kind) {
     case 'none':
       return 'This page comes from static files, and kubectl needs a server to connect to. The command kubarium, or npm start in a checkout, serves this page so that your own kubectl, helm and client libraries can connect.';
     case 'without':
@@ -46,17 +46,17 @@ function sentence(door: DoorState): string {
   }
 }
 
-function Address({ door }: { readonly door: OpenDoor }): ReactNode {
+function Address({ gateway }: { readonly gateway: OpenGateway }): ReactNode {
   return (
     <>
-      <Line label="In a shell" text={`export KUBECONFIG=${quoted(door.file)}`} />
+      <Line label="In a shell" text={`export KUBECONFIG=${quoted(gateway.file)}`} />
       <Line label="Then try" text="kubectl get nodes" />
-      <Line label="Address" text={door.address} />
+      <Line label="Address" text={gateway.address} />
       <div className={css.row}>
         <button
           type="button"
           className={css.button}
-          onClick={() => download('kubeconfig', door.kubeconfig, 'application/yaml')}
+          onClick={() => download('kubeconfig', gateway.kubeconfig, 'application/yaml')}
         >
           Download the kubeconfig
         </button>

@@ -2,7 +2,7 @@ import { connectionIn } from '../../client/kube-config.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { SECOND, type Program } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
-import { forwardInputs } from './door.ts';
+import { forwardInputs } from './gateway.ts';
 
 const TIMEOUT = 32 * SECOND;
 

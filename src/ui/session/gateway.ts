@@ -1,23 +1,23 @@
-import { PageDoor, type DoorAddress, type Standing } from '../../api/protocols/page-door.ts';
+import { GatewayNames, type GatewayAddress, type Standing } from '../../api/protocols/page-gateway.ts';
 
 /** The server's offer to connect real clients. */
-export interface DoorOffer {
+export interface GatewayOffer {
   readonly url: string;
   readonly secret: string;
 }
 
-/** State of the door for real clients. */
-export type DoorState =
+/** State of the gateway for real clients. */
+export type GatewayLinkState =
   /** There is no offer: the page consists of static files. */
   | { readonly kind: 'none' }
-  /** This run started without a door. */
+  /** This run started without a gateway. */
   | { readonly kind: 'without' }
   | { readonly kind: 'connecting' }
-  | OpenDoor
+  | OpenGateway
   /** The server does not answer. */
   | { readonly kind: 'lost' };
 
-export interface OpenDoor extends DoorAddress {
+export interface OpenGateway extends GatewayAddress {
   readonly kind: Standing;
   /** Number of connected clients and of all their requests. */
   readonly clients: number;
@@ -25,12 +25,12 @@ export interface OpenDoor extends DoorAddress {
 }
 
 /** Reads the offer once and removes the secret from the page's markup. */
-export function takeOffer(page: Document): DoorOffer | undefined {
-  const element = page.querySelector(`meta[name="${PageDoor.meta}"]`);
+export function takeOffer(page: Document): GatewayOffer | undefined {
+  const element = page.querySelector(`meta[name="${GatewayNames.meta}"]`);
   const secret = element?.getAttribute('content') ?? '';
   element?.remove();
   if (secret === '') return undefined;
-  const url = new URL(PageDoor.path, page.baseURI);
+  const url = new URL(GatewayNames.path, page.baseURI);
   url.protocol = url.protocol.replace('http', 'ws');
   return { url: url.href, secret };
 }

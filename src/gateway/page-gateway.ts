@@ -2,17 +2,17 @@ import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
-import { doorInputText } from '../api/protocols/door.ts';
+import { gatewayInputText } from '../api/protocols/gateway.ts';
 import {
-  PageDoor as Names,
+  GatewayNames as Names,
   parseFromPage,
-  type DoorPki,
+  type GatewayPki,
   type FromPage,
   type ToPage,
-} from '../api/protocols/page-door.ts';
-import { doorPki } from '../cluster/provision.ts';
+} from '../api/protocols/page-gateway.ts';
+import { gatewayPkiOf } from '../cluster/provision.ts';
 import type { IsShared } from './client-credentials.ts';
-import { DoorServer, type DoorLimits } from './door-server.ts';
+import { GatewayServer, type GatewayLimits } from './gateway-server.ts';
 import { isPage, mayBePage, newSecret } from './guard.ts';
 import { kubeconfigOf, writeKubeconfig } from './kubeconfig.ts';
 import { listenLocally } from './listen.ts';
@@ -24,18 +24,18 @@ import { dropSilent, Upgrades } from './upgrade.ts';
 const PAGE_LIMIT = 64;
 /** One message of a page: the longest answer that its cluster can give. */
 const ANSWER_LIMIT = 256 * 1024 * 1024;
-/** A page that leaves this much unread no longer runs, and loses the door. */
+/** A page that leaves this much unread no longer runs, and loses the gateway. */
 const BACKLOG_LIMIT = 512 * 1024 * 1024;
 /** How often a page hears of clients that came or went: ms. */
 const TELL_TIME = 300;
 
-export interface PageDoorOptions {
+export interface PageGatewayOptions {
   /** The page's address. Clients get it while no page is open. */
   readonly page: string;
   /** The file for the kubeconfig. */
   readonly kubeconfig: string;
-  readonly limits?: Partial<DoorLimits>;
-  /** A shared run's own certificates and tokens do not open the door. */
+  readonly limits?: Partial<GatewayLimits>;
+  /** A shared run's own certificates and tokens do not open the gateway. */
   readonly isShared?: IsShared;
 }
 
@@ -51,27 +51,27 @@ export function kubeconfigFor(root: string, port: number): string {
   return join(root, '.cache', `kubeconfig-${port}`);
 }
 
-/** Opens a door, at a port of its own, to the cluster in the page that owns the door. */
-export async function openPageDoor(options: PageDoorOptions): Promise<PageDoor> {
-  const made = new PageDoor(options);
+/** Opens a gateway, at a port of its own, to the cluster in the page that owns the gateway. */
+export async function openPageGateway(options: PageGatewayOptions): Promise<PageGateway> {
+  const made = new PageGateway(options);
   await made.listen();
   return made;
 }
 
-/** A door to the cluster in a page. The page's own server passes upgrades and index.html through it. */
-export class PageDoor {
-  readonly #options: PageDoorOptions;
+/** A gateway to the cluster in a page. The page's own server passes upgrades and index.html through it. */
+export class PageGateway {
+  readonly #options: PageGatewayOptions;
   /** Only a page of this server knows it. */
   readonly #secret = newSecret();
   /** No run has a part in these certificates. */
-  readonly #ownPki = doorPki({ secret: newSecret() }, 0, Date.now() * 1_000);
-  readonly #door: DoorServer;
+  readonly #ownPki = gatewayPkiOf({ secret: newSecret() }, 0, Date.now() * 1_000);
+  readonly #gateway: GatewayServer;
   readonly #sockets = new WebSocketServer({
     noServer: true,
     maxPayload: ANSWER_LIMIT,
     handleProtocols: () => Names.protocol,
   });
-  /** Oldest first. When the owner closes, the oldest other page gets the door. */
+  /** Oldest first. When the owner closes, the oldest other page gets the gateway. */
   readonly #pages = new Set<Page>();
   #owner: Page | undefined;
   #told = '';
@@ -79,18 +79,18 @@ export class PageDoor {
   #address = '';
   #kubeconfig = '';
 
-  constructor(options: PageDoorOptions) {
+  constructor(options: PageGatewayOptions) {
     this.#options = options;
-    this.#door = new DoorServer(
+    this.#gateway = new GatewayServer(
       {
-        send: (input) => this.#toOwner(doorInputText(input)),
+        send: (input) => this.#toOwner(gatewayInputText(input)),
         closed: () => this.#closed(),
         backlog: () => this.#owner?.socket.bufferedAmount ?? 0,
       },
       options.limits,
     );
-    new Upgrades(this.#door);
-    dropSilent(this.#sockets, this.#door.limits.pingTime, this.#door.server);
+    new Upgrades(this.#gateway);
+    dropSilent(this.#sockets, this.#gateway.limits.pingTime, this.#gateway.server);
   }
 
   /** `https://127.0.0.1:N`, for clients. */
@@ -104,7 +104,7 @@ export class PageDoor {
   }
 
   async listen(): Promise<void> {
-    this.#address = `https://127.0.0.1:${await listenLocally(this.#door.server, 0)}`;
+    this.#address = `https://127.0.0.1:${await listenLocally(this.#gateway.server, 0)}`;
     // Until a page opens, clients with this kubeconfig get the answer that no page is open.
     this.#serve(this.#ownPki);
     this.#teller = setInterval(() => this.#tellOfClients(), TELL_TIME).unref();
@@ -121,12 +121,12 @@ export class PageDoor {
     return isPage(request, this.#secret);
   }
 
-  /** Takes an upgrade of the page's server if it is for the door. */
+  /** Takes an upgrade of the page's server if it is for the gateway. */
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): boolean {
     if ((request.url ?? '').split('?')[0] !== Names.path) return false;
     socket.on('error', () => socket.destroy());
     if (!this.isPage(request))
-      reject(socket, 403, statusBody(403, 'forbidden: only a page of this server may hold its door'));
+      reject(socket, 403, statusBody(403, 'forbidden: only a page of this server may hold its gateway'));
     else if (this.#pages.size >= PAGE_LIMIT) reject(socket, 429, statusBody(429, 'too many pages are open'));
     else this.#sockets.handleUpgrade(request, socket, head, (client) => this.#join(client, request));
     return true;
@@ -135,7 +135,7 @@ export class PageDoor {
   async close(): Promise<void> {
     clearInterval(this.#teller);
     for (const { socket } of this.#pages) socket.terminate();
-    await this.#door.close();
+    await this.#gateway.close();
   }
 
   #closed(): string | undefined {
@@ -156,7 +156,7 @@ export class PageDoor {
       const text = String(message);
       const own = parseFromPage(text);
       if (own !== undefined) this.#obey(page, own);
-      else if (page === this.#owner && page.run !== undefined) this.#door.hear(text);
+      else if (page === this.#owner && page.run !== undefined) this.#gateway.hear(text);
     });
     this.#owner ??= page;
   }
@@ -171,7 +171,7 @@ export class PageDoor {
         return;
       case 'shut':
         page.run = undefined;
-        if (page === this.#owner) this.#door.lose();
+        if (page === this.#owner) this.#gateway.lose();
         return;
       case 'take':
         if (page !== this.#owner) this.#giveTo(page);
@@ -181,13 +181,13 @@ export class PageDoor {
 
   #giveTo(page: Page | undefined): void {
     this.#owner = page;
-    // The cluster of these exchanges is no longer behind the door.
-    this.#door.lose();
+    // The cluster of these exchanges is no longer behind the gateway.
+    this.#gateway.lose();
     if (page !== undefined) this.#startRun(page);
   }
 
   #startRun({ run, isShared, socket }: Page): void {
-    this.#door.lose();
+    this.#gateway.lose();
     try {
       if (run !== undefined && isShared) this.#serve(this.#ownPki, run.pki.admin.certificate);
       else if (run !== undefined) this.#serve(run.pki);
@@ -196,13 +196,13 @@ export class PageDoor {
       socket.terminate();
       return;
     }
-    if (run !== undefined) this.#door.countFrom(run.above);
+    if (run !== undefined) this.#gateway.countFrom(run.above);
     for (const page of this.#pages) this.#tellStanding(page);
   }
 
   /** Another run has another authority: clients that still use the old kubeconfig get a TLS error, as after a cluster was rebuilt. */
-  #serve(pki: DoorPki, actsAs?: string): void {
-    this.#door.serve(pki, actsAs);
+  #serve(pki: GatewayPki, actsAs?: string): void {
+    this.#gateway.serve(pki, actsAs);
     this.#kubeconfig = kubeconfigOf(this.#address, pki);
     writeKubeconfig(this.#options.kubeconfig, this.#kubeconfig);
   }
@@ -231,7 +231,7 @@ export class PageDoor {
 
   #tellOfClients(): void {
     if (this.#owner === undefined) return;
-    const message: ToPage = { door: 'clients', ...this.#door.activity() };
+    const message: ToPage = { door: 'clients', ...this.#gateway.activity() };
     const text = JSON.stringify(message);
     if (text === this.#told) return;
     this.#told = text;

@@ -3,51 +3,51 @@ import type { IncomingMessage, Server } from 'node:http';
 import { join } from 'node:path';
 import type { Connect, Plugin, PreviewServer, ViteDevServer } from 'vite';
 import { kubeconfigCommand } from './kubeconfig.ts';
-import { kubeconfigFor, openPageDoor, type PageDoor } from './page-door.ts';
+import { kubeconfigFor, openPageGateway, type PageGateway } from './page-gateway.ts';
 
-/** `npm run dev` and `npm run preview` offer the door of `npm start`. */
-export function doorPlugin(): Plugin {
+/** `npm run dev` and `npm run preview` offer the gateway of `npm start`. */
+export function gatewayPlugin(): Plugin {
   return {
-    name: 'kubarium-door',
+    name: 'kubarium-gateway',
     apply: 'serve',
     configureServer(server) {
       const read = async (url: string): Promise<string> =>
         server.transformIndexHtml(url, await readFile(join(server.config.root, 'index.html'), 'utf8'));
-      offerDoor(server, read);
+      offerGateway(server, read);
     },
     configurePreviewServer(server) {
       const { root, build } = server.config;
-      offerDoor(server, () => readFile(join(root, build.outDir, 'index.html'), 'utf8'));
+      offerGateway(server, () => readFile(join(root, build.outDir, 'index.html'), 'utf8'));
     },
   };
 }
 
-function offerDoor(server: ViteDevServer | PreviewServer, read: (url: string) => Promise<string>): void {
+function offerGateway(server: ViteDevServer | PreviewServer, read: (url: string) => Promise<string>): void {
   const { httpServer, config, middlewares } = server;
   // A server that others (vitest) only use for its modules listens nowhere.
   if (httpServer === null) return;
-  let door: PageDoor | undefined;
+  let gateway: PageGateway | undefined;
   httpServer.once('listening', () => {
     const { address, port } = listening(httpServer);
-    void openPageDoor({ page: `http://${address}:${port}/`, kubeconfig: kubeconfigFor(config.root, port) }).then(
+    void openPageGateway({ page: `http://${address}:${port}/`, kubeconfig: kubeconfigFor(config.root, port) }).then(
       (opened) => {
-        door = opened;
+        gateway = opened;
         config.logger.info(`  ➜  kubectl: ${kubeconfigCommand(opened.kubeconfig)}`);
       },
-      (error: unknown) => config.logger.error(`no door for kubectl: ${String(error)}`),
+      (error: unknown) => config.logger.error(`no gateway for kubectl: ${String(error)}`),
     );
   });
-  httpServer.on('upgrade', (request, socket, head) => door?.upgrade(request, socket, head));
-  httpServer.once('close', () => void door?.close());
-  middlewares.use(indexHtml(() => door, read));
+  httpServer.on('upgrade', (request, socket, head) => gateway?.upgrade(request, socket, head));
+  httpServer.once('close', () => void gateway?.close());
+  middlewares.use(indexHtml(() => gateway, read));
 }
 
 function indexHtml(
-  door: () => PageDoor | undefined,
+  gateway: () => PageGateway | undefined,
   read: (url: string) => Promise<string>,
 ): Connect.NextHandleFunction {
   return (request: IncomingMessage, response, next) => {
-    const offered = door();
+    const offered = gateway();
     const url = request.url ?? '';
     if (offered === undefined || request.method !== 'GET' || !/^\/(index\.html)?([?#]|$)/.test(url)) return next();
     void read(url).then((html) => {
