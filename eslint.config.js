@@ -9,9 +9,11 @@ const hookRules =
 
 /** These scripts are older than the rules. Every other file gets them, in any folder. */
 const OLDER_SCRIPTS = [
-  'scripts/{bench,bundle,bundle-tests,go-types,kubernetes-texts,late-modules,real-clients,run,setup,start,test}.mjs',
+  'scripts/{bench,bundle,run,setup,start,test}.mjs',
   'scripts/bench/{against,child,crowd,gateway,load,load-etcd,page}.mjs',
-  'scripts/generate-{api,protobuf,time-zones}.mjs',
+  'scripts/generate/{api,go-types,protobuf,time-zones}.mjs',
+  'scripts/plugins/kubernetes-texts.mjs',
+  'scripts/test/{bundle-tests,late-modules,real-clients}.mjs',
 ];
 
 export default tseslint.config(

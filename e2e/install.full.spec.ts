@@ -22,7 +22,7 @@ import { waitForOutput } from './processes.ts';
 
 const checkout = process.cwd();
 const kubectl = process.env['KUBECTL'] ?? resolve('.cache/clients/kubectl');
-test.skip(() => !existsSync(kubectl), 'real kubectl is not here: node scripts/real-clients.mjs');
+test.skip(() => !existsSync(kubectl), 'real kubectl is not here: node scripts/test/real-clients.mjs');
 
 /** A user's shell has none of the variables that npm sets for its scripts. */
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('npm_')));

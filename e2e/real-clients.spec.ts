@@ -16,7 +16,7 @@ const kubectlPath = process.env['KUBECTL'] ?? join(clients, 'kubectl');
 
 const THREE_WORKERS = '#controlPlanes=1&workers=3&placement=in-thread';
 
-test.skip(() => !existsSync(kubectlPath), 'real kubectl is not here: node scripts/real-clients.mjs');
+test.skip(() => !existsSync(kubectlPath), 'real kubectl is not here: node scripts/test/real-clients.mjs');
 
 interface Printed {
   readonly code: number;

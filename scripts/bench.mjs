@@ -12,7 +12,7 @@ import { memory } from './bench/memory.mjs';
 import { boot, cpu, idle, pods, start, withPage } from './bench/page.mjs';
 import { branches, skip } from './bench/waiting.mjs';
 import { ensureBuild, ensurePackages, fail, root } from './setup.mjs';
-import { builtWorkers } from './worker-entries.mjs';
+import { builtWorkers } from './plugins/worker-entries.mjs';
 
 const RUNS = Number(process.env['RUNS'] ?? 3);
 /** Pages of two commits never share a port at the same time. */

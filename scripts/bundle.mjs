@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { buildId } from './build-id.mjs';
-import { kubernetesTexts } from './kubernetes-texts.mjs';
-import { lessonHeaders } from './lesson-headers.mjs';
-import { nodeGuest } from './node-guest.mjs';
+import { buildId } from './plugins/build-id.mjs';
+import { kubernetesTexts } from './plugins/kubernetes-texts.mjs';
+import { lessonHeaders } from './plugins/lesson-headers.mjs';
+import { nodeGuest } from './plugins/node-guest.mjs';
 import { root, sourceStamp } from './setup.mjs';
 
 /** Bundles a TypeScript file for Node, unless its sources are unchanged. Returns the bundle's path. */

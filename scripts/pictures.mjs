@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { chromium } from '@playwright/test';
-import { ensureChromium } from './browsers.mjs';
+import { ensureChromium } from './test/browsers.mjs';
 import { SCENES } from './pictures/scenes.mjs';
 import { Studio } from './pictures/studio.mjs';
 import { root } from './setup.mjs';

@@ -50,14 +50,7 @@ function hasPackages() {
 }
 
 const sources = [
-  'scripts/build-id.mjs',
-  'scripts/first-load.mjs',
-  'scripts/kubernetes-texts.mjs',
-  'scripts/lesson-headers.mjs',
-  'scripts/meter-wasm.mjs',
-  'scripts/node-guest.mjs',
-  'scripts/worker-entries.mjs',
-  'scripts/worker-licenses.mjs',
+  'scripts/plugins',
   'src',
   'workers',
   'public',

@@ -7,11 +7,11 @@ import { setPriority } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { spawn } from 'node:child_process';
-import { ensureFirefox, ensureHeadlessChromium, ensureWebKit } from './browsers.mjs';
-import { bundleTests } from './bundle-tests.mjs';
-import { realClients } from './real-clients.mjs';
+import { ensureFirefox, ensureHeadlessChromium, ensureWebKit } from './test/browsers.mjs';
+import { bundleTests } from './test/bundle-tests.mjs';
+import { realClients } from './test/real-clients.mjs';
 import { ensureBuild, ensurePackages, root } from './setup.mjs';
-import { builtWorkers } from './worker-entries.mjs';
+import { builtWorkers } from './plugins/worker-entries.mjs';
 
 ensurePackages();
 realClients();
@@ -51,7 +51,7 @@ const SEEDS = ['--seeds', full ? '10' : '2', '--minutes', full ? '10' : '4', '--
 const cachedIn = (name) => ['--cache', '--cache-strategy', 'content', '--cache-location', join('.cache', name)];
 
 async function unit() {
-  const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'skipped-tests.mjs')}`];
+  const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'test', 'skipped-tests.mjs')}`];
   env.TEST_BUNDLES = await bundleTests();
   const names = files.map((file) => file.replace(/^src\//, '').replace(/\.tsx?$/, ''));
   return node(bin('vitest', 'vitest.mjs'), 'run', ...reporters, ...names)();
@@ -102,7 +102,7 @@ const groups = [
   [['unit', unit]],
   [
     ['sizes', sizes],
-    ['late modules', node(join('scripts', 'late-modules.mjs'))],
+    ['late modules', node(join('scripts', 'test', 'late-modules.mjs'))],
   ],
   [
     ['seeds', seeds],

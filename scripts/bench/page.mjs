@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
-import { ensureChromium } from '../browsers.mjs';
+import { ensureChromium } from '../test/browsers.mjs';
 import { startLine, stop } from './child.mjs';
 
 /** The default cluster. An address without parameters opens an example. */

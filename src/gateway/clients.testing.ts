@@ -10,7 +10,7 @@ import { startServing, type Serving } from './serving.ts';
 
 const clients = join(import.meta.dirname, '..', '..', '.cache', 'clients');
 
-/** The real kubectl, if `npm test` (scripts/real-clients.mjs) has unpacked it or $KUBECTL names one. */
+/** The real kubectl, if `npm test` (scripts/test/real-clients.mjs) has unpacked it or $KUBECTL names one. */
 export const realKubectl = [process.env['KUBECTL'] ?? '', join(clients, 'kubectl')].find((path) => existsSync(path));
 
 /** Runs a line and adds its exit code to the output, so that one text contains everything to compare. */

@@ -157,7 +157,7 @@ function send(head: string, body: string): Promise<string> {
 
 const describeKubectl = realKubectl === undefined ? describe.skip : describe;
 if (realKubectl === undefined)
-  console.warn('real kubectl is not here (node scripts/real-clients.mjs): its tests are skipped');
+  console.warn('real kubectl is not here (node scripts/test/real-clients.mjs): its tests are skipped');
 
 const DEPLOYMENT = `apiVersion: apps/v1
 kind: Deployment

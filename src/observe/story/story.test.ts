@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { buildIdOf } from '../../../scripts/build-id.mjs';
+import { buildIdOf } from '../../../scripts/plugins/build-id.mjs';
 import { BUILD } from '../../sim/build.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Story, StoryCommand, StoryNotice, Timeline } from '../../sim/session.ts';

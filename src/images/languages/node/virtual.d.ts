@@ -1,4 +1,4 @@
-/** scripts/node-guest.mjs creates these modules during the build. They are large: load them late. */
+/** scripts/plugins/node-guest.mjs creates these modules during the build. They are large: load them late. */
 declare module 'virtual:node-guest' {
   /** CommonJS texts by their path under `guest/`, without an extension. */
   export const GUEST: ReadonlyMap<string, string>;

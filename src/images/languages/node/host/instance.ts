@@ -8,7 +8,7 @@ import {
 import { decodeBase64 } from '../../../../lib/base64.ts';
 import { MAX_HEAP, MAX_STACK } from '../limits.ts';
 
-// The memory has static data, then the stack, then the heap. scripts/node-guest.mjs checks that the binary is the one with these addresses.
+// The memory has static data, then the stack, then the heap. scripts/plugins/node-guest.mjs checks that the binary is the one with these addresses.
 const STATIC_END = 90_208;
 const HEAP_START = 5_333_088;
 /** The variable of sbrk(2) with the end of the heap. */

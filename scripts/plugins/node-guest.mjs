@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { meterWasm } from './meter-wasm.mjs';
-import { root } from './setup.mjs';
+import { root } from '../setup.mjs';
 
 const [GUEST, ENGINE] = ['virtual:node-guest', 'virtual:quickjs'];
 const SOURCES = join(root, 'src', 'images', 'languages', 'node', 'guest');

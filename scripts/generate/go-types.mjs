@@ -1,7 +1,7 @@
 // Reads Go's API types from the reflection data of a real kubectl and helm. The tags of the structs describe JSON and protobuf:
 // `json:"replicas,omitempty" protobuf:"varint,1,opt,name=replicas"`.
 import { readFileSync } from 'node:fs';
-import { realClients } from './real-clients.mjs';
+import { realClients } from '../test/real-clients.mjs';
 
 const PACKAGES = [
   ...['core', 'apps', 'batch', 'policy', 'rbac', 'networking', 'autoscaling', 'coordination', 'discovery', 'events'],

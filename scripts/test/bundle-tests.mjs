@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { buildForNode } from './bundle.mjs';
-import { root } from './setup.mjs';
+import { buildForNode } from '../bundle.mjs';
+import { root } from '../setup.mjs';
 
 /** Tests find their data beside their sources. */
 const sourcePlaces = {

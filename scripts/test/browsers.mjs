@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { fail, root } from './setup.mjs';
+import { fail, root } from '../setup.mjs';
 
 const PROGRAMS = process.env['ProgramFiles'] ?? 'C:\\Program Files';
 const MAX_DOWNLOAD_MS = 120_000;

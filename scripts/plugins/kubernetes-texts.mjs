@@ -2,7 +2,7 @@
 // values of fields. It reads them from npm packages that are generated from Kubernetes' documents. They are never committed here.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from './setup.mjs';
+import { root } from '../setup.mjs';
 
 const NAME = 'virtual:kubernetes-texts';
 const NAMES = join(root, 'src', 'api', 'document-names.gen.ts');

@@ -1,12 +1,12 @@
 // Loads each built worker and then all its late modules. They load after the worker has replaced the banned globals, so a module that uses
-// one at its top level fails here, and not in the page. Usage: node scripts/late-modules.mjs [FILE]
+// one at its top level fails here, and not in the page. Usage: node scripts/test/late-modules.mjs [FILE]
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { builtWorkers } from './worker-entries.mjs';
+import { builtWorkers } from '../plugins/worker-entries.mjs';
 
-const assets = fileURLToPath(new URL('../dist/assets/', import.meta.url));
+const assets = fileURLToPath(new URL('../../dist/assets/', import.meta.url));
 const self = fileURLToPath(import.meta.url);
 const [file] = process.argv.slice(2);
 if (file === undefined)

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from './setup.mjs';
+import { root } from '../setup.mjs';
 
 const NOT_ENGINE =
   /^(?:bin|class|explain|gateway|lessons|library|ui|verification)\/|\.test(?:ing)?\.|(?:^|\/)(?:testdata\/|\.)|\.md$/;

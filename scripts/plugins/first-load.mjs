@@ -2,7 +2,7 @@
 // and many small files compress badly.
 import { join } from 'node:path';
 import { normalizePath } from 'vite';
-import { root } from './setup.mjs';
+import { root } from '../setup.mjs';
 
 const idOf = (path) => normalizePath(join(root, path));
 
