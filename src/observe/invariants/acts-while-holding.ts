@@ -34,13 +34,23 @@ export const actsWhileHolding: Invariant = {
   name: 'only the holder acts',
   says: 'A scheduler or controller manager writes only while it holds its lease, and never while another one holds it.',
   hears: ['host', 'process', 'fault', 'lease', 'request'],
-  create() {
+  create(exemptions) {
     const processes = new Map<string, Elected>();
     /** Number of active slow faults by machine. */
     const slow = new Map<string, number>();
     const holders = new Map<string, string>();
     /** Packets of former holders. A kernel may repeat them even after the process has ended. */
     const sent = new Set<string>();
+    const isExcused = (id: string, { tries, awake }: Elected, now: Micros): boolean =>
+      tries <= TRIES && ((slow.get(hostOf(id)) ?? 0) > 0 || now <= awake + WAKING);
+    exemptions.push({
+      inForce(now) {
+        for (const [id, process] of processes)
+          if (process.lease !== undefined && holders.get(process.lease) !== id && isExcused(id, process, now))
+            return `A slow or paused process on ${hostOf(id)} has not noticed the loss of its lease.`;
+        return undefined;
+      },
+    });
     return (event) => {
       if (event.kind === 'process' || event.kind === 'host') follow(processes, event);
       if (event.kind === 'fault') followSlowness(processes, slow, event);
@@ -71,9 +81,7 @@ export const actsWhileHolding: Invariant = {
       if (process.lease === undefined)
         return event.at > process.lostAt ? `${event.from} sent ${text} without holding its lease` : undefined;
       const holder = holders.get(process.lease);
-      const isSlow = (slow.get(hostOf(event.from)) ?? 0) > 0;
-      const excused = process.tries <= TRIES && (isSlow || event.at <= process.awake + WAKING);
-      return holder !== event.from && !excused
+      return holder !== event.from && !isExcused(event.from, process, event.at)
         ? `${event.from} sent ${text} though ${holder ?? 'nobody'} holds its lease`
         : undefined;
     };

@@ -21,13 +21,14 @@ export const budgetsHold: Invariant = {
   name: 'budgets hold',
   says: 'Each eviction of a ready pod counts against its disruption budget, and enough ready pods remain.',
   hears: ['fault', 'commit', 'lease', 'belief'],
-  create() {
+  create(exemptions) {
     const budgets = new Map<string, Known<PodDisruptionBudget>>();
     const pods = new Map<string, Pod>();
     /** Time until which a pod counts as healthy, by key. */
     const healthy = new Map<string, Micros>();
     const calm = new Calm();
     const watches = new LaggingWatches(['pods', 'poddisruptionbudgets']);
+    exemptions.push(calm, watches);
     return (event, { commit }) => {
       const { at } = event;
       calm.fold(event);

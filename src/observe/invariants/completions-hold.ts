@@ -15,12 +15,13 @@ interface Pods {
 export const completionsHold: Invariant = {
   name: 'completions hold',
   says: 'The running and the succeeded pods of a Job are never more than its completions.',
-  hears: ['fault', 'commit', 'lease', 'belief'],
-  create() {
+  hears: ['fault', 'commit', 'lease', 'belief', 'cause'],
+  create(exemptions) {
     const completions = new RecentMap<string, number>(MAX_OBJECTS);
     const pods = new RecentMap<string, Pods>(MAX_OBJECTS);
     const watches = new LaggingWatches(['jobs', 'pods']);
-    const late = new LateRequests();
+    const late = new LateRequests(['Job']);
+    exemptions.push(late, watches);
     return (event, { commit }) => {
       late.fold(event, commit);
       watches.fold(event, commit);
@@ -43,7 +44,7 @@ export const completionsHold: Invariant = {
         else of.active.add(key);
         const most = completions.get(job) ?? Infinity;
         const sum = of.active.size + of.succeeded.size;
-        if (created && sum > most && !late.possible(event.at) && !watches.lagging(event.at))
+        if (created && sum > most && !late.concern(job, event.at) && !watches.lagging(event.at))
           return `${key} was created: ${of.succeeded.size} pods have succeeded and ${of.active.size} are active, the Job wants ${most}`;
       }
       return undefined;

@@ -8,11 +8,12 @@ export const endpointsArePods: Invariant = {
   name: 'endpoints are pods',
   says: 'The address of each ready endpoint is the address of its pod (or was, if the controller’s watch is late).',
   hears: ['commit', 'lease', 'belief'],
-  create() {
+  create(exemptions) {
     const pods = new Map<string, CommittedChange>();
     /** All addresses that a pod has had, by uid. */
     const had = new Map<string, ReadonlySet<string>>();
     const lagging = new LaggingWatches(['pods']);
+    exemptions.push(lagging);
     return (event, { commit }) => {
       lagging.fold(event, commit);
       for (const change of commit?.changes ?? []) {

@@ -12,10 +12,11 @@ export const endpointsAreReady: Invariant = {
   name: 'endpoints are ready',
   says: 'While nothing is broken, an EndpointSlice lists only Ready pods as ready (after at most 10 s).',
   hears: ['fault', 'commit'],
-  create() {
+  create(exemptions) {
     const slices = new Map<string, readonly string[]>();
     const ready = new Map<string, string>();
     const calm = new Calm();
+    exemptions.push(calm);
     const stale = new Map<string, Micros>();
     let looked: Micros = 0;
     const review = (at: Micros) => {

@@ -10,7 +10,7 @@ import { Deliveries } from './deliveries.ts';
 import { electionSafety } from './election-safety.ts';
 import { endpointsArePods } from './endpoints-are-pods.ts';
 import { endpointsAreReady } from './endpoints-are-ready.ts';
-import type { Check, Heard, Invariant, Seen } from './invariant.ts';
+import type { Check, Exemption, Heard, Invariant, Seen } from './invariant.ts';
 import { leaderAppendOnly } from './leader-append-only.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
 import { leaseHandover } from './lease-handover.ts';
@@ -97,7 +97,8 @@ export class InvariantChecks {
   #logs = new RaftLogs();
   #history = new History();
   #deliveries = new Deliveries();
-  #hearers = hearers();
+  readonly #exemptions = new Map<string, readonly Exemption[]>();
+  #hearers = hearers(this.#exemptions);
   /** They outlast a history. */
   readonly #faults: TraceEvent[] = [];
   readonly #guard: Guard;
@@ -130,6 +131,11 @@ export class InvariantChecks {
     this.#logs.fold(event);
   }
 
+  /** One sentence for each exemption of this invariant that is in force. */
+  exemptionsOf(name: string, now: number): string[] {
+    return (this.#exemptions.get(name) ?? []).flatMap((exemption) => exemption.inForce(now) ?? []);
+  }
+
   /** A cluster restored from a snapshot, or forced out of one member, has a new history. */
   #started({ cluster, member, forced = false, restored = false }: Extract<TraceNote, { type: 'etcd.start' }>): void {
     // A restore keeps the cluster's id unless it names another token. Each member starts from one backup once.
@@ -140,7 +146,7 @@ export class InvariantChecks {
       this.#logs = new RaftLogs();
       this.#history = new History(forced ? this.#history.revision : 0);
       this.#deliveries = new Deliveries();
-      this.#hearers = hearers();
+      this.#hearers = hearers(this.#exemptions);
       for (const fault of this.#faults.splice(0)) this.seeOne(fault);
     }
     this.#cluster = cluster;
@@ -157,10 +163,12 @@ export class InvariantChecks {
   }
 }
 
-function hearers(): ReadonlyMap<Heard, readonly Running[]> {
+function hearers(exemptions: Map<string, readonly Exemption[]>): ReadonlyMap<Heard, readonly Running[]> {
   const found = new Map<Heard, Running[]>();
   for (const { name, hears, create } of invariants) {
-    const running = { name, part: `The check "${name}"`, check: create() };
+    const own: Exemption[] = [];
+    exemptions.set(name, own);
+    const running = { name, part: `The check "${name}"`, check: create(own) };
     for (const heard of hears) found.set(heard, [...(found.get(heard) ?? []), running]);
   }
   return found;

@@ -1,3 +1,4 @@
+import type { Micros } from '../../sim/env.ts';
 import type { KernelRecord, TraceEvent, TraceNote } from '../../sim/trace.ts';
 import type { Commit, History } from './commit.ts';
 import type { Delivery } from './deliveries.ts';
@@ -28,8 +29,21 @@ export interface Invariant {
   readonly says: string;
   /** The records that the check needs. Others are skipped, which keeps the checks cheap enough for the page. */
   readonly hears: readonly Heard[];
-  readonly create: () => Check;
+  /** The check adds its exemptions to the list. */
+  readonly create: (exemptions: Exemption[]) => Check;
+}
+
+/** A state in which a real cluster breaks the rule too. */
+export interface Exemption {
+  /** A sentence for the page, while the exemption applies. It must not change the check's state. */
+  inForce(now: Micros): string | undefined;
 }
 
 /** A check that outlives its objects forgets the oldest of more than these. */
 export const MAX_OBJECTS = 20_000;
+
+/** Whether the record's source has become the leader of this component. */
+export function takesOver(event: TraceEvent, component: string): boolean {
+  if (event.kind !== 'note' || event.note.type !== 'lease') return false;
+  return event.note.state === 'acquired' && event.note.lease.endsWith(`/${component}`);
+}

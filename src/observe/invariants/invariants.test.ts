@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Verb } from '../../sim/action.ts';
 import type { TraceEvent, TraceNote, WatchStep } from '../../sim/trace.ts';
 import { InvariantChecks, invariants } from './index.ts';
 
@@ -129,7 +130,7 @@ const endpointAt = (ip: string, at = 2) =>
   });
 const answer = (verb: string, path: string, code: number) =>
   note('cp-1/kube-apiserver', { type: 'api.request', verb, path, user: 'u', code, took: 10 });
-const owned = (kind: string, uid: string) => [{ kind, uid, controller: true }];
+const owned = (kind: string, uid: string) => [{ kind, name: uid, uid, controller: true }];
 const deployment = (replicas: number) =>
   write(1, '/registry/deployments/default/web', {
     metadata: { uid: 'd' },
@@ -478,16 +479,6 @@ describe('each invariant finds its violation', () => {
     expect([...new Set(broken.map(([name]) => name))].sort()).toEqual(invariants.map(({ name }) => name).sort());
   });
 
-  it('allows a surplus pod of a request that a cut delayed, but not later', () => {
-    const checks = new InvariantChecks();
-    const cut = [fault('partition cp-2', 'injected', 10), fault('partition cp-2', 'healed', 40)];
-    const knowing = [...leading(), seenAll(), seenSets()];
-    checks.see([...knowing, replicaSet('r', 1), podOf('a', 'r'), ...cut, podOf('b', 'r', 69)]);
-    expect(checks.violations).toEqual([]);
-    checks.see([podOf('c', 'r', 90)]);
-    expect(checks.violations.map(({ invariant }) => invariant)).toEqual(['replicas within limits']);
-  });
-
   it.each([
     ['Job', 'j', 'completions hold'],
     ['ReplicaSet', 'r', 'replicas within limits'],
@@ -651,33 +642,6 @@ describe('each invariant finds its violation', () => {
     expect(checks.violations).toEqual([]);
   });
 
-  it('accepts a full node only if the scheduler took a binding for failed', () => {
-    const brokenBy = (...verbs: readonly ('bind' | 'report')[]): readonly string[] => {
-      const pod = {
-        by: 'component',
-        component: 'scheduler',
-        host: 'cp-1',
-        kind: 'Pod',
-        namespace: 'default',
-        name: 'a',
-      } as const;
-      const steps = verbs.map((verb): TraceEvent => ({
-        at: SECONDS,
-        source: manager,
-        seq: 1,
-        kind: 'cause',
-        id: verb,
-        action: { ...pod, verb },
-      }));
-      const checks = new InvariantChecks();
-      checks.see([nodeOf('2'), ...steps, demanding('a', '1500m'), demanding('b', '600m')]);
-      return checks.violations.map(({ invariant }) => invariant);
-    };
-    expect(brokenBy('bind', 'report')).toEqual([]);
-    expect(brokenBy('bind')).toEqual(['nodes not overcommitted']);
-    expect(brokenBy('report', 'bind')).toEqual(['nodes not overcommitted']);
-  });
-
   it('accepts two pods of one name only after a forced deletion', () => {
     const brokenBy = (...users: readonly string[]): readonly string[] => {
       const checks = new InvariantChecks();
@@ -818,4 +782,115 @@ it.each(['{}', '{no JSON', 'text'])('reads the value %s, which etcdctl can put u
   expect(
     new InvariantChecks().see([append('a', [1, 1]), commit('a', 1), written]).map(({ invariant }) => invariant),
   ).not.toContain('endpoints are pods');
+});
+
+describe('exemptions', () => {
+  const after = (...events: TraceEvent[]): InvariantChecks => {
+    const checks = new InvariantChecks();
+    checks.see(events);
+    return checks;
+  };
+  const brokenBy = (...events: TraceEvent[]): string[] => [...after(...events).broken.keys()];
+  const decides = (source: string, component: string, verb: Verb, name: string, at: number): TraceEvent => ({
+    ...{ at: at * SECONDS, source, seq: 1, kind: 'cause', id: `${verb} ${name} ${at}` },
+    action: { by: 'component', component, host: 'cp-1', verb, kind: 'Pod', namespace: 'default', name },
+  });
+  const knows = (source: string, resource: string, version: number) =>
+    note(source, { type: 'belief', component: source, resource, resourceVersion: String(version), by: 'list' });
+
+  describe('after a failed binding', () => {
+    const NAME = 'nodes not overcommitted';
+    const binds = (name: string, at: number) => decides('cp-1/s', 'scheduler', 'bind', name, at);
+    const stored = (name: string, at: number) => ({ ...demanding(name, '1500m'), cause: `bind ${name} ${at}` });
+    const report = decides('cp-1/s', 'scheduler', 'report', 'a', 2);
+    const failed = () => [lease('cp-1/s', 'acquired'), nodeOf('2'), binds('a', 1), report];
+    const sees = () => knows('cp-1/s', 'pods', revision);
+
+    it('another pod may get the room, in any order of the writes', () => {
+      expect(brokenBy(...failed(), stored('a', 1), binds('b', 3), sees(), stored('b', 3))).toEqual([]);
+      expect(brokenBy(...failed(), binds('b', 3), stored('b', 3), stored('a', 1))).toEqual([]);
+    });
+
+    it('an earlier binding may arrive after both', () => {
+      const both = [...failed(), nodeOf('3'), binds('b', 3), stored('a', 1), stored('b', 3)];
+      expect(brokenBy(binds('c', 0), ...both, stored('c', 0))).toEqual([]);
+    });
+
+    it('the pod counts again once the scheduler has seen it on its node', () => {
+      expect(brokenBy(...failed(), stored('a', 1), sees(), binds('b', 3), stored('b', 3))).toEqual([NAME]);
+    });
+
+    it('the next attempt needs room', () => {
+      expect(brokenBy(...failed(), binds('b', 3), stored('b', 3), binds('a', 4), stored('a', 4))).toEqual([NAME]);
+    });
+
+    it('a report before the binding is no failure', () => {
+      const steps = [report, binds('a', 3), binds('b', 4)];
+      expect(brokenBy(nodeOf('2'), ...steps, stored('a', 3), stored('b', 4))).toEqual([NAME]);
+    });
+
+    it('names the pod until the scheduler has seen it', () => {
+      const checks = after(...failed(), stored('a', 1));
+      expect(checks.exemptionsOf(NAME, 0)).toEqual(['The binding of a failed, but etcd may store it.']);
+      checks.see([sees()]);
+      expect(checks.exemptionsOf(NAME, 0)).toEqual([]);
+    });
+  });
+
+  it('a pod that names its node may overfill it', () => {
+    const spec = { nodeName: 'n1', containers: [{ resources: { requests: { cpu: '3' } } }] };
+    expect(brokenBy(nodeOf('2'), write(1, '/registry/pods/default/own', { metadata: {}, spec }, true))).toEqual([]);
+  });
+
+  describe.each([
+    ['Job', 'j', 'completions hold'],
+    ['ReplicaSet', 'r', 'replicas within limits'],
+  ])('a surplus pod of a %s', (kind, uid, name) => {
+    const pod = (owner: string, asked: number, at: number, by = manager): TraceEvent[] => {
+      const creationTimestamp = new Date(asked * 1000).toISOString();
+      const metadata = { uid: `p${at}`, creationTimestamp, ownerReferences: owned(kind, owner) };
+      const written = write(at, `/registry/pods/default/p${at}`, { metadata, spec: {} }, true);
+      return [decides(by, 'a-controller', 'create', 'p', asked), { ...written, cause: `create p ${asked}` }];
+    };
+    const full = () => [
+      ...leading(),
+      ...['jobs', 'pods', 'replicasets'].map((resource) => knows(manager, resource, 100_000)),
+      ...[replicaSet('r', 1), jobFor(1), ...pod(uid, 1, 1)],
+    ];
+    const cut = [fault('partition cp-2', 'injected', 10), fault('partition cp-2', 'healed', 40)];
+
+    it('may come from a delayed request or a former leader after a cut, but not later', () => {
+      expect(brokenBy(...full(), ...cut, ...pod(uid, 11, 69))).toEqual([]);
+      expect(brokenBy(...full(), ...cut, ...pod(uid, 69, 69, 'cp-2/old'))).toEqual([]);
+      expect(brokenBy(...full(), ...cut, ...pod(uid, 11, 69), ...pod(uid, 88, 90))).toEqual([name]);
+    });
+
+    it('is a violation after a cut that delayed no request of its owner', () => {
+      expect(brokenBy(...full(), ...cut, ...pod('other', 11, 68), ...pod(uid, 69, 69))).toEqual([name]);
+    });
+
+    it('is a violation if only the write of another owner was overtaken', () => {
+      const events = [...full(), ...pod('other', 57, 57), ...pod('other', 40, 58), ...pod(uid, 58, 58.5)];
+      expect(brokenBy(...events)).toEqual([name]);
+    });
+
+    it('has an exemption that names the owner', () => {
+      const checks = after(...full(), ...cut, ...pod(uid, 11, 69));
+      expect(checks.exemptionsOf(name, 70 * SECONDS)).toEqual([`An old request for ${kind} ${uid} has arrived late.`]);
+      expect(checks.exemptionsOf(name, 90 * SECONDS)).toEqual([]);
+    });
+  });
+
+  it('names a fault, a late watch and a slow leader, and nothing in a calm cluster', () => {
+    const all = (checks: InvariantChecks) =>
+      new Set(invariants.flatMap(({ name }) => checks.exemptionsOf(name, 200 * SECONDS)));
+    const holding = [started('cp-1/s', 'kube-scheduler'), lease('cp-1/s', 'acquired'), ...leading()];
+    expect(all(after(...holding))).toEqual(new Set());
+    const trouble = [fault('slow cp-1 9x', 'injected', 9), lease('cp-2/s', 'acquired'), podCame(10, 'unseen')];
+    expect([...all(after(...holding, ...trouble))]).toEqual([
+      'A slow or paused process on cp-1 has not noticed the loss of its lease.',
+      'Controllers may be slow after “slow cp-1 9x”.',
+      'A watch of the controller manager is late.',
+    ]);
+  });
 });

@@ -1,6 +1,7 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import type { Commit } from './commit.ts';
+import { takesOver, type Exemption } from './invariant.ts';
 
 /** A watch is late if it has not reported a commit for this long. */
 const PROMPT: Micros = SECOND;
@@ -13,7 +14,7 @@ interface Change {
 }
 
 /** Detects when the leading controller manager acts on old knowledge, for example because its API server is gone. */
-export class LaggingWatches {
+export class LaggingWatches implements Exemption {
   /** Commits of each watched kind that the leader may not have seen, oldest first. */
   readonly #unseen = new Map<string, Change[]>();
   readonly #beliefs = new Map<string, number>();
@@ -31,8 +32,7 @@ export class LaggingWatches {
     }
     if (event.kind !== 'note') return;
     const { note } = event;
-    if (note.type === 'lease' && note.lease.endsWith('/kube-controller-manager') && note.state === 'acquired')
-      this.#leader = event.source;
+    if (takesOver(event, 'kube-controller-manager')) this.#leader = event.source;
     if (note.type !== 'belief') return;
     const unseen = this.#unseen.get(note.resource);
     if (unseen === undefined) return;
@@ -51,8 +51,17 @@ export class LaggingWatches {
 
   /** Whether the leader's watches are or were recently late. */
   lagging(now: Micros): boolean {
-    if ([...this.#unseen.keys()].some((resource) => this.#lags(resource, now))) this.#lagged = now;
+    if (this.#anyLags(now)) this.#lagged = now;
     return now < this.#lagged + AFTERMATH;
+  }
+
+  #anyLags(now: Micros): boolean {
+    return [...this.#unseen.keys()].some((resource) => this.#lags(resource, now));
+  }
+
+  inForce(now: Micros): string | undefined {
+    const isLate = this.#anyLags(now) || now < this.#lagged + AFTERMATH;
+    return isLate ? 'A watch of the controller manager is late.' : undefined;
   }
 }
 

@@ -44,14 +44,15 @@ class Recent {
 export const replicasWithinLimits: Invariant = {
   name: 'replicas within limits',
   says: 'A ReplicaSet never gets more pods than its replicas, and a Deployment never asks for more than replicas + maxSurge.',
-  hears: ['fault', 'commit', 'lease', 'belief'],
-  create() {
+  hears: ['fault', 'commit', 'lease', 'belief', 'cause'],
+  create(exemptions) {
     const workloads = new Workloads();
     const watches = new LaggingWatches(['deployments', 'replicasets', 'pods']);
     const calm = new Calm();
     const wanted = new RecentMap<string, Recent>(MAX_OBJECTS);
     const limits = new RecentMap<string, Recent>(MAX_OBJECTS);
-    const late = new LateRequests();
+    const late = new LateRequests(['Deployment', 'ReplicaSet']);
+    exemptions.push(late, watches);
     const recent = (map: Map<string, Recent>, uid: string) => {
       const found = map.get(uid) ?? new Recent();
       map.set(uid, found);
@@ -63,7 +64,7 @@ export const replicasWithinLimits: Invariant = {
       calm.fold(event);
       const isCalm = calm.since(event.at) !== undefined;
       // The controller corrects the results of late requests and late watches.
-      const exempt = () => late.possible(event.at) || watches.lagging(event.at);
+      const exempt = (owner: string) => late.concern(owner, event.at) || watches.lagging(event.at);
       for (const change of commit?.changes ?? []) {
         const { key, object, created } = change;
         const before = workloads.replicaSets.get(key)?.spec?.replicas ?? 0;
@@ -79,7 +80,7 @@ export const replicasWithinLimits: Invariant = {
           if (owner === undefined || replicas <= before || !limits.has(owner)) continue;
           const sum = workloads.setsOf(owner).reduce((total, one) => total + (one.spec?.replicas ?? 1), 0);
           const most = recent(limits, owner).most(event.at, isCalm);
-          if (sum > most && !exempt())
+          if (sum > most && !exempt(owner))
             return `${key} was scaled from ${before} to ${replicas}: ${sum} replicas, the Deployment allows ${most}`;
         }
         if (object !== undefined && created && key.startsWith('/registry/pods/')) {
@@ -87,7 +88,8 @@ export const replicasWithinLimits: Invariant = {
           if (owner === undefined || !wanted.has(owner)) continue;
           const pods = workloads.activePodsOf(owner);
           const most = recent(wanted, owner).most(event.at, isCalm);
-          if (pods > most && !exempt()) return `${key} was created: ${pods} active pods, the ReplicaSet wants ${most}`;
+          if (pods > most && !exempt(owner))
+            return `${key} was created: ${pods} active pods, the ReplicaSet wants ${most}`;
         }
       }
       return undefined;

@@ -25,9 +25,10 @@ export const surplusGoes: Invariant = {
   name: 'surplus pods go',
   says: 'While nothing is broken, no ReplicaSet keeps pods beyond its replicas, and no Deployment beyond replicas + maxSurge (for 10 s).',
   hears: ['fault', 'commit'],
-  create() {
+  create(exemptions) {
     const workloads = new Workloads();
     const calm = new Calm();
+    exemptions.push(calm);
     let surpluses = new Map<string, Surplus>();
     let changed = false;
     let counts: (readonly [string, number])[] = [];

@@ -12,6 +12,8 @@ export function InvariantList(): ReactNode {
   const { model, live } = run.trace.getState();
   const { broken } = model.checks;
   const { checkedUntil } = live.model;
+  // Only the present state of the checks is known.
+  const isPresent = model === live.model && checkedUntil === undefined;
   const page = usePage();
   const replay = async (): Promise<void> =>
     (await import('../session/branches/branches.ts')).branchesOf(page).replayWhole();
@@ -39,6 +41,7 @@ export function InvariantList(): ReactNode {
         <tbody>
           {invariants.map((invariant) => {
             const failure = broken.get(invariant.name);
+            const exemptions = isPresent ? live.model.checks.exemptionsOf(invariant.name, model.world.now) : [];
             return (
               <tr key={invariant.name}>
                 <td className={failure === undefined ? css.holds : css.fails}>
@@ -51,7 +54,14 @@ export function InvariantList(): ReactNode {
                 <td>
                   <b translate="no">{invariant.name}</b>
                 </td>
-                <td>{failure?.text ?? invariant.says}</td>
+                <td>
+                  {failure?.text ?? invariant.says}
+                  {exemptions.length > 0 && (
+                    <div>
+                      <b>Exemption in force:</b> {exemptions.join(' ')}
+                    </div>
+                  )}
+                </td>
               </tr>
             );
           })}
