@@ -3,7 +3,7 @@ import { inBrowser, tabMegabytes, untilInWorkers } from './page.mjs';
 
 const MINUTE_MS = 60_000;
 /** The second half shows whether the memory has levelled off. */
-const MINUTES = [90, 180];
+const MINUTES = (process.env['MINUTES'] ?? '90,180').split(',').map(Number);
 const SAMPLE_MS = 1_000;
 /** Workers repeat the whole run before they lead again. */
 const RERUN_MS = 20 * MINUTE_MS;

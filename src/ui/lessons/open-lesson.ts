@@ -60,7 +60,7 @@ export async function resumeLesson(page: Page, hash: string, recording: Recordin
   return page.state.getState().run;
 }
 
-async function loadAddress(hash: string): Promise<Opening> {
+export async function loadAddress(hash: string): Promise<Opening> {
   const words = new URLSearchParams(hash.slice(1));
   const own = [...words].filter(([name]) => name === 'seed' || name === 'placement');
   const { seed, placement, fixed } = optionsFromUrl(new URLSearchParams(own).toString(), false);

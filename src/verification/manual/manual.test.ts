@@ -22,11 +22,13 @@ import { SETTINGS as ETCD } from '../../control-plane/etcd/server/settings.ts';
 import { SETTINGS as API_SERVER } from '../../control-plane/kube-apiserver/settings.ts';
 import { SETTINGS as MANAGER } from '../../control-plane/kube-controller-manager/kube-controller-manager.ts';
 import { SETTINGS as SCHEDULER } from '../../control-plane/kube-scheduler/kube-scheduler.ts';
+import { checkLesson } from '../../course/check/check.ts';
 import { GATEWAY_LIMITS, UNREAD_LIMIT } from '../../gateway/gateway-server.ts';
 import { BODY_LIMIT } from '../../gateway/request-body.ts';
 import { CATALOGUE } from '../../images/catalogue.ts';
 import { MOST_DOCUMENTS } from '../../images/data/data-services/elasticsearch.ts';
 import { MOST_POINTS } from '../../images/monitoring/prometheus/series.ts';
+import { must } from '../../lib/assert.ts';
 import { MAX_DEPTH, MAX_ITEMS, MAX_TEXT_LENGTH, MEBIBYTE } from '../../lib/limits.ts';
 import { MAX_STEPS as BACKTRACK_STEPS } from '../../lib/regexp-backtrack.ts';
 import { MAX_PATTERN_LENGTH } from '../../lib/regexp.ts';
@@ -61,7 +63,7 @@ import { MAX_PROCESSES } from '../../unix/shell/forks.ts';
 import { MAX_NESTING } from '../../unix/shell/interpreter.ts';
 import { CKA, CKAD, curriculumList, KCNA } from './curricula.testing.ts';
 import { lessonList } from './lesson-list.testing.ts';
-import { code, codeBlock, DOCS, names, PAGE_FILES, readPage, table } from './pages.testing.ts';
+import { ALL_FILES, code, codeBlock, DOCS, matches, names, PAGE_FILES, readPage, table } from './pages.testing.ts';
 
 const count = (number: number): string => number.toLocaleString('en-US');
 const mebibytes = (bytes: number): string => `${bytes / MEBIBYTE} MiB`;
@@ -150,6 +152,18 @@ function imagesByRegistry(): string {
     .join('\n\n');
 }
 
+/** The README quotes the pages that give the methods. */
+function figures(): string {
+  const rows = matches(readPage('performance.md'), /^\| (.*?) +\|$/gm).map((row) => row.split(/ +\| /));
+  const cell = (start: string, column = 1): string => must(rows.find(([name]) => name?.startsWith(start))?.[column]);
+  const specs = must(matches(readPage('limits.md'), /passes \*\*(.*?)\*\* specs/g)[0]);
+  return [
+    `- Upstream's [conformance suite](docs/limits.md#conformance) passes ${specs} specs.`,
+    `- On [two cores](docs/performance.md#figures), six nodes are Ready ${cell('From opening')} after the page opens. At full speed, five idle minutes take ${cell('Five idle')}.`,
+    `- The tab needs ${cell('After one minute')} of [memory](docs/performance.md#memory) after a minute, or ${cell('After one minute', 2)} in one thread. After a long skip, it can need ${cell('Back at')} or more.`,
+  ].join('\n');
+}
+
 /** The commands use their session only when they run. */
 const IDLE_SESSION = { laptop: { etcdEndpoints: [] } } as unknown as Session;
 
@@ -175,6 +189,7 @@ const LISTS: Readonly<Record<string, () => string>> = {
         return [label, code(name), ...onMap, summary];
       }),
     ]),
+  figures,
   'image-counts': () =>
     `The registry has ${count(simulated.length)} repositories with a shell, a model or a component, and ${count(standIns.length)} with a stand-in.`,
   'image-yaml': () => codeBlock('yaml', samples['image.yaml'] ?? ''),
@@ -208,10 +223,9 @@ function withLists(text: string): string {
 }
 
 const source = (path: string): string => readFileSync(join(DOCS, '..', 'src', path), 'utf8');
-const matches = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, found = '']) => found);
 
 describe('the manual', () => {
-  it.each(PAGE_FILES)('%s has the lists of the code (UPDATE=1 rewrites them)', (file) => {
+  it.each([...PAGE_FILES, '../README.md'])('%s has the lists of the code (UPDATE=1 rewrites them)', (file) => {
     const wanted = withLists(readPage(file));
     if (process.env['UPDATE'] !== undefined) writeFileSync(join(DOCS, file), wanted);
     expect(readPage(file)).toBe(wanted);
@@ -223,20 +237,15 @@ describe('the manual', () => {
     expect(inReadme.sort()).toEqual([...PAGE_FILES].sort());
   });
 
-  it.each([...PAGE_FILES, '../README.md', '../CHANGELOG.md'])(
-    '%s links to pages, headings and pictures that exist',
-    (file) => {
-      const broken = matches(readPage(file), /\[[^\]]*\]\((?!https:)([^)]*)\)/g).filter((href) => {
-        const [path = '', anchor] = href.split('#');
-        const target = path === '' ? file : join(file, '..', path);
-        if (!existsSync(join(DOCS, target))) return true;
-        return (
-          anchor !== undefined && !matches(readPage(target), /^#+ (.*)/gm).some((text) => anchorOf(text) === anchor)
-        );
-      });
-      expect(broken).toEqual([]);
-    },
-  );
+  it.each(ALL_FILES)('%s links to pages, headings and pictures that exist', (file) => {
+    const broken = matches(readPage(file), /\[[^\]]*\]\((?!https:)([^)]*)\)/g).filter((href) => {
+      const [path = '', anchor] = href.split('#');
+      const target = path === '' ? file : join(file, '..', path);
+      if (!existsSync(join(DOCS, target))) return true;
+      return anchor !== undefined && !matches(readPage(target), /^#+ (.*)/gm).some((text) => anchorOf(text) === anchor);
+    });
+    expect(broken).toEqual([]);
+  });
 
   it('maps no competency to a lesson that does not exist', () => {
     expect(() => curriculumList({ Storage: [['Volumes', 'tour no-such-lesson']] })).toThrow('"no-such-lesson"');
@@ -246,6 +255,15 @@ describe('the manual', () => {
     const read = matches(source('ui/share/share-link.ts') + source('ui/frame/start.tsx'), /words\.get\('(\w+)'\)/g);
     expect(read).toContain('seed');
     expect(read.filter((name) => !parameters().includes(`| ${code(name)} `))).toEqual([]);
+  });
+
+  it('has a tutorial whose lesson passes its checks, and fails them with the suggested mistake', async () => {
+    const [tutorial = ''] = readPage('lesson-format.md').split('\n## Front matter');
+    const lesson = matches(tutorial, /^````markdown\n(.*?)^````/gms).join('\n');
+    const { mistakes, measured } = await checkLesson(lesson);
+    expect(mistakes).toEqual([]);
+    expect(measured.join('\n')).toContain('noticed = ');
+    expect((await checkLesson(lesson.replace('within 70s', 'within 10s'))).mistakes).toHaveLength(1);
   });
 
   it('shows a valid recording', () => {

@@ -6,6 +6,17 @@ export const DOCS = join(import.meta.dirname, '..', '..', '..', 'docs');
 
 export const PAGE_FILES: readonly string[] = readdirSync(DOCS).filter((name) => name.endsWith('.md'));
 
+export const DEVELOPER_FILES: readonly string[] = [
+  ...readdirSync(join(DOCS, 'design')).map((name) => `design/${name}`),
+  ...['../CONTRIBUTING.md', '../src/README.md', '../src/ui/README.md', '../src/verification/golden/README.md'],
+];
+
+export const ALL_FILES: readonly string[] = [...PAGE_FILES, '../README.md', '../CHANGELOG.md', ...DEVELOPER_FILES];
+
+/** The first group of each match. */
+export const matches = (text: string, pattern: RegExp): string[] =>
+  [...text.matchAll(pattern)].map(([, found = '']) => found);
+
 export const readPage = (file: string): string => readFileSync(join(DOCS, file), 'utf8');
 
 export const code = (text: string): string => `\`${text}\``;
