@@ -1,19 +1,6 @@
 import type { TraceEvent, TraceNote } from '../sim/trace.ts';
-import { followRestore, type Restore } from './store/restore.ts';
-import { parseObject } from './store/stored.ts';
-
-export interface StoredObject {
-  readonly key: string;
-  readonly value: string;
-  readonly revision: number;
-  readonly cause: string | undefined;
-}
-
-/** Objects under `/registry/<resource>/`. */
-interface KindView {
-  readonly objects: Map<string, StoredObject>;
-  revision: number;
-}
+import { createStore, foldStore, type StoredObject } from './store/store.ts';
+import { kindPrefix, objectOf } from './store/stored.ts';
 
 export interface MemberView {
   term: number;
@@ -31,12 +18,13 @@ export interface ContainerView {
   state: 'created' | 'running' | 'exited';
 }
 
-/** The real state of the cluster, built from the trace. Tests, scenarios and invariants use it. Components never see it. */
+/** The real state of the cluster, built from the trace. Tests and scenarios use it. Components never see it. */
 export class GodView {
+  readonly #store = createStore();
   /** Committed objects by etcd key. */
-  readonly objects = new Map<string, StoredObject>();
-  readonly #kinds = new Map<string, KindView>();
-  readonly #parsed = new WeakMap<StoredObject, unknown>();
+  readonly objects = this.#store.objects;
+  /** The same objects by the prefix of their kind. */
+  readonly #kinds = new Map<string, Map<string, StoredObject>>();
   /** The key of the last object that did not satisfy a condition. */
   readonly #failed = new WeakMap<object, string>();
   readonly members = new Map<string, MemberView>();
@@ -50,12 +38,14 @@ export class GodView {
   /** Output of the terminal's sessions since the last read, and whether the prompt is back. */
   readonly sessions = new Map<number, { text: string; prompt: boolean; wants?: string; fault?: string }>();
   readonly crashes: string[] = [];
-  revision = 0;
   acknowledgedWrites = 0;
   elections = 0;
   faults = 0;
   podsStarted = 0;
-  #restore: Restore | undefined;
+
+  get revision(): number {
+    return this.#store.revision;
+  }
 
   fold(events: readonly TraceEvent[]): void {
     for (const event of events) this.#foldOne(event);
@@ -63,7 +53,7 @@ export class GodView {
 
   /** Adds a note on its own, without the record around it. */
   hear(note: TraceNote): void {
-    this.#note(note, undefined);
+    this.#note(note, 0);
   }
 
   #foldOne(event: TraceEvent): void {
@@ -86,7 +76,7 @@ export class GodView {
         if (event.process === 'laptop/terminal') this.#terminal(event.text);
         return;
       case 'note':
-        return this.#note(event.note, event.cause);
+        return this.#note(event.note, event.at);
       default:
         return;
     }
@@ -105,15 +95,14 @@ export class GodView {
       if (process.startsWith(`${host}/`)) this.processes.delete(process);
   }
 
-  #note(note: TraceNote, cause: string | undefined): void {
+  #note(note: TraceNote, at: number): void {
     switch (note.type) {
       case 'etcd.apply':
-        if (note.revision <= this.revision) return;
-        this.revision = note.revision;
-        for (const { key, value } of note.changes) this.#store(key, value, note.revision, cause);
-        return;
       case 'etcd.restored':
-        return this.#restored(note, cause);
+        for (const { key, after } of foldStore(this.#store, at, note))
+          if (after === undefined) this.#kind(key).delete(key);
+          else this.#kind(key).set(key, after);
+        return;
       case 'raft.role':
         if (note.role === 'leader') this.elections++;
         this.members.set(note.member, {
@@ -154,33 +143,11 @@ export class GodView {
     }
   }
 
-  #restored(note: Extract<TraceNote, { type: 'etcd.restored' }>, cause: string | undefined): void {
-    const { restore, changes } = followRestore(this.#restore, note, this.objects);
-    this.#restore = restore;
-    if (changes !== undefined) this.revision = note.revision;
-    for (const { key, value } of changes ?? []) this.#store(key, value, note.revision, cause);
-  }
-
-  #store(key: string, value: string | undefined, revision: number, cause: string | undefined): void {
-    const kind = this.#kind(key);
-    kind.revision = revision;
-    if (value === undefined) {
-      this.objects.delete(key);
-      kind.objects.delete(key);
-      return;
-    }
-    const stored: StoredObject = { key, value, revision, cause };
-    this.objects.set(key, stored);
-    kind.objects.set(key, stored);
-  }
-
-  #kind(key: string): KindView {
-    const name = /^\/[^/]*\/[^/]*\//.exec(key)?.[0] ?? key;
-    const known = this.#kinds.get(name);
-    if (known !== undefined) return known;
-    const made: KindView = { objects: new Map(), revision: 0 };
-    this.#kinds.set(name, made);
-    return made;
+  #kind(key: string): Map<string, StoredObject> {
+    const prefix = kindPrefix(key);
+    const objects = this.#kinds.get(prefix) ?? new Map<string, StoredObject>();
+    this.#kinds.set(prefix, objects);
+    return objects;
   }
 
   #terminal(text: string): void {
@@ -198,20 +165,20 @@ export class GodView {
 
   /** Decoded objects under a prefix such as `/registry/pods/` in key order. Callers must not change them. */
   list<T>(prefix: string): T[] {
-    const found = [...this.#kind(prefix).objects.values()].filter(({ key }) => key.startsWith(prefix));
+    const found = [...this.#kind(prefix).values()].filter(({ key }) => key.startsWith(prefix));
     found.sort((a, b) => (a.key < b.key ? -1 : 1));
-    return found.map((stored) => this.#decode<T>(stored));
+    return found.map((stored) => objectOf(stored) as T);
   }
 
   /** Whether `/registry/<resource>/` has `count` objects that all satisfy the condition. */
   isEvery<T>(resource: string, count: number, isSo: (object: T) => boolean): boolean {
-    const { objects } = this.#kind(resource);
+    const objects = this.#kind(resource);
     if (objects.size !== count) return false;
     // Asks the object that failed last time first, because callers repeat the question after every change.
     const failed = objects.get(this.#failed.get(isSo) ?? '');
-    if (failed !== undefined && !isSo(this.#decode<T>(failed))) return false;
+    if (failed !== undefined && !isSo(objectOf(failed) as T)) return false;
     for (const stored of objects.values()) {
-      if (isSo(this.#decode<T>(stored))) continue;
+      if (isSo(objectOf(stored) as T)) continue;
       this.#failed.set(isSo, stored.key);
       return false;
     }
@@ -220,19 +187,12 @@ export class GodView {
 
   get<T>(key: string): T | undefined {
     const found = this.objects.get(key);
-    return found === undefined ? undefined : this.#decode<T>(found);
+    return found === undefined ? undefined : (objectOf(found) as T);
   }
 
   /** Revision of the last change under a prefix such as `/registry/pods/`. */
   changedAt(prefix: string): number {
-    return this.#kind(prefix).revision;
-  }
-
-  #decode<T>(stored: StoredObject): T {
-    const known = this.#parsed.get(stored);
-    const object = (known ?? parseObject(stored.value, stored.key)) as T;
-    if (known === undefined) this.#parsed.set(stored, object);
-    return object;
+    return this.#store.changed.get(prefix) ?? 0;
   }
 
   get leader(): string | undefined {

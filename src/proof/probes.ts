@@ -1,14 +1,14 @@
 import { isAnswered } from '../api/visitors.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { Input } from '../sim/session.ts';
-import type { EtcdChange, TraceEvent } from '../sim/trace.ts';
+import type { TraceEvent } from '../sim/trace.ts';
 import { EtcdLeader, LEADER_RECORDS } from '../observe/notices/etcd-leader.ts';
 import { NoticeFinder } from '../observe/notices/finder.ts';
 import { NOTICE_RULES } from '../observe/notices/index.ts';
 import type { Notice } from '../observe/notices/notice.ts';
 import { parseClaim } from '../observe/queries/expression.ts';
 import { Facts, READ } from '../observe/queries/facts.ts';
-import { followRestore, type Restore } from '../observe/store/restore.ts';
+import { createStore, foldStore, STORE_NOTES } from '../observe/store/store.ts';
 import { nameIn, PREFIX, type Objects } from '../observe/store/stored.ts';
 import { messageOf } from './actions.ts';
 import type { Effect } from './effect.ts';
@@ -46,31 +46,14 @@ export function probeOf(effect: Effect, cluster: Objects, marks: Marks, inputs: 
   }
 }
 
-const WRITES = ['etcd.apply', 'etcd.restored'];
-
-/** Calls `write` for each change of etcd. Every member applies every entry, and only the first one counts. */
+/** Calls `write` for each change of etcd. */
 function probeWrites(write: (at: Micros, key: string, value: string | undefined) => void): Probe {
-  const stored = new Map<string, { readonly value: string }>();
-  let revision = 0;
-  let restore: Restore | undefined;
-  const apply = (at: Micros, to: number, changes: readonly EtcdChange[]): void => {
-    revision = to;
-    for (const { key, value } of changes) {
-      if (value === undefined) stored.delete(key);
-      else stored.set(key, { value });
-      write(at, key, value);
-    }
-  };
+  const store = createStore();
   return {
-    reads: WRITES,
+    reads: STORE_NOTES,
     see(event) {
       if (event.kind !== 'note') return;
-      const { at, note } = event;
-      if (note.type === 'etcd.apply' && note.revision > revision) apply(at, note.revision, note.changes);
-      if (note.type !== 'etcd.restored') return;
-      const followed = followRestore(restore, note, stored);
-      restore = followed.restore;
-      if (followed.changes !== undefined) apply(at, note.revision, followed.changes);
+      for (const { key, after } of foldStore(store, event.at, event.note)) write(event.at, key, after?.value);
     },
   };
 }
@@ -161,7 +144,7 @@ function probeNotice(wanted: Notice, cluster: Objects, marks: Marks): Probe {
   const subject = wanted.subject.kind === 'object' ? probeObjects(wanted.subject.key, cluster, marks) : undefined;
   if (subject === undefined) marks.set(0, undefined);
   return {
-    reads: [...WRITES, ...rules.flatMap(({ reads = [] }) => reads)],
+    reads: [...STORE_NOTES, ...rules.flatMap(({ reads = [] }) => reads)],
     see(event) {
       subject?.see(event);
       finder.see(event);

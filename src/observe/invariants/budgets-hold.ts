@@ -2,6 +2,7 @@ import { labelSelector, matchesLabels } from '../../api/selector.ts';
 import { isPodReady } from '../../api/pods.ts';
 import type { Pod, PodDisruptionBudget } from '../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import { PREFIX } from '../store/stored.ts';
 import { Calm } from './calm.ts';
 import type { Invariant } from './invariant.ts';
 import { LaggingWatches } from './lagging-watches.ts';
@@ -34,14 +35,14 @@ export const budgetsHold: Invariant = {
       calm.fold(event);
       watches.fold(event, commit);
       for (const { key, object } of commit?.changes ?? []) {
-        if (key.startsWith('/registry/poddisruptionbudgets/')) {
+        if (key.startsWith(PREFIX.poddisruptionbudgets)) {
           const budget = object as PodDisruptionBudget | undefined;
           if (budget === undefined) budgets.delete(key);
           else budgets.set(key, { object: budget, since: budgets.get(key)?.since ?? at });
           const left = budget?.status?.disruptionsAllowed ?? 0;
           if (left < 0) return `${key} allows ${left} disruptions`;
         }
-        if (!key.startsWith('/registry/pods/')) continue;
+        if (!key.startsWith(PREFIX.pods)) continue;
         const before = pods.get(key);
         const pod = object as Pod | undefined;
         if (pod === undefined) pods.delete(key);

@@ -1,5 +1,6 @@
 import type { Job, Pod } from '../../api/types.gen.ts';
 import { RecentMap } from '../../lib/recent-map.ts';
+import { PREFIX } from '../store/stored.ts';
 import { MAX_OBJECTS, type Invariant } from './invariant.ts';
 import { LaggingWatches } from './lagging-watches.ts';
 import { LateRequests } from './late-requests.ts';
@@ -26,11 +27,11 @@ export const completionsHold: Invariant = {
       late.fold(event, commit);
       watches.fold(event, commit);
       for (const { key, object, created } of commit?.changes ?? []) {
-        if (key.startsWith('/registry/jobs/') && object !== undefined) {
+        if (key.startsWith(PREFIX.jobs) && object !== undefined) {
           const { metadata, spec } = object as Job;
           completions.set(metadata.uid ?? '', spec?.completions ?? Infinity);
         }
-        if (!key.startsWith('/registry/pods/')) continue;
+        if (!key.startsWith(PREFIX.pods)) continue;
         const pod = object as Pod | undefined;
         const job = pod?.metadata.ownerReferences?.find(({ kind }) => kind === 'Job')?.uid;
         if (pod === undefined) for (const { active } of pods.values()) active.delete(key);

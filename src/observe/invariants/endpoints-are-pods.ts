@@ -1,4 +1,5 @@
 import type { EndpointSlice, Pod } from '../../api/types.gen.ts';
+import { PREFIX } from '../store/stored.ts';
 import type { CommittedChange } from './commit.ts';
 import type { Invariant } from './invariant.ts';
 import { LaggingWatches } from './lagging-watches.ts';
@@ -18,7 +19,7 @@ export const endpointsArePods: Invariant = {
       lagging.fold(event, commit);
       for (const change of commit?.changes ?? []) {
         const { key } = change;
-        if (key.startsWith('/registry/pods/')) {
+        if (key.startsWith(PREFIX.pods)) {
           const before = pods.get(key)?.object?.metadata.uid ?? '';
           if (change.deleted || change.object === undefined) {
             pods.delete(key);
@@ -28,7 +29,7 @@ export const endpointsArePods: Invariant = {
             remember(had, change.object as Pod);
           }
         }
-        if (!key.startsWith('/registry/endpointslices/')) continue;
+        if (!key.startsWith(PREFIX.endpointslices)) continue;
         const late = (uid: string, address: string): boolean =>
           had.get(uid)?.has(address) === true && lagging.lagging(event.at);
         const wrong = mismatch(change.object as EndpointSlice | undefined, pods, late);
@@ -51,7 +52,7 @@ function mismatch(
 ): string | undefined {
   for (const { targetRef, conditions, addresses } of slice?.endpoints ?? []) {
     if (targetRef?.kind !== 'Pod' || conditions?.ready !== true) continue;
-    const key = `/registry/pods/${targetRef.namespace ?? ''}/${targetRef.name ?? ''}`;
+    const key = `${PREFIX.pods}${targetRef.namespace ?? ''}/${targetRef.name ?? ''}`;
     const pod = pods.get(key)?.object as Pod | undefined;
     // The pod was deleted during the write of the endpoint. The endpoint is late, not wrong.
     if (pod === undefined || pod.metadata.uid !== targetRef.uid) continue;

@@ -1,6 +1,7 @@
 import { isConditionTrue } from '../../api/conditions.ts';
 import type { EndpointSlice, Pod } from '../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import { PREFIX } from '../store/stored.ts';
 import { Calm } from './calm.ts';
 import type { CommittedChange } from './commit.ts';
 import type { Invariant } from './invariant.ts';
@@ -44,7 +45,7 @@ export const endpointsAreReady: Invariant = {
 };
 
 function fold({ key, object }: CommittedChange, slices: Map<string, readonly string[]>, ready: Map<string, string>) {
-  if (key.startsWith('/registry/endpointslices/')) {
+  if (key.startsWith(PREFIX.endpointslices)) {
     const endpoints = (object as EndpointSlice | undefined)?.endpoints ?? [];
     const uids = endpoints
       .filter(({ conditions, targetRef }) => conditions?.ready !== false && targetRef?.kind === 'Pod')
@@ -52,7 +53,7 @@ function fold({ key, object }: CommittedChange, slices: Map<string, readonly str
     if (object === undefined) slices.delete(key);
     else slices.set(key, uids);
   }
-  if (key.startsWith('/registry/pods/')) {
+  if (key.startsWith(PREFIX.pods)) {
     const pod = object as Pod | undefined;
     const isReady = isConditionTrue(pod?.status?.conditions, 'Ready') && pod?.metadata.deletionTimestamp === undefined;
     if (isReady) ready.set(key, pod?.metadata.uid ?? '');

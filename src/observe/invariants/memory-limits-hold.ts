@@ -1,5 +1,6 @@
 import { quantityMilliValue } from '../../api/quantity.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
+import { PREFIX } from '../store/stored.ts';
 import type { CommittedChange } from './commit.ts';
 import type { Invariant } from './invariant.ts';
 
@@ -14,7 +15,7 @@ export const memoryLimitsHold: Invariant = {
     const containers = new Map<string, { readonly pod: string; readonly uid: string; readonly container: string }>();
     return (event, { commit }) => {
       for (const change of commit?.changes ?? []) {
-        if (!change.key.startsWith('/registry/pods/')) continue;
+        if (!change.key.startsWith(PREFIX.pods)) continue;
         if (change.deleted) pods.delete(change.key);
         else pods.set(change.key, change);
       }
@@ -26,7 +27,7 @@ export const memoryLimitsHold: Invariant = {
       }
       if (note.type !== 'memory') return undefined;
       const { pod, uid, container } = containers.get(note.container) ?? { pod: '', uid: '', container: '' };
-      const object = pods.get(`/registry/pods/${pod}`)?.object as Pod | undefined;
+      const object = pods.get(`${PREFIX.pods}${pod}`)?.object as Pod | undefined;
       if (object?.metadata.uid !== uid) return undefined;
       const limit = limitOf(object, container);
       return note.bytes > limit

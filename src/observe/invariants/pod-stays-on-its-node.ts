@@ -1,4 +1,5 @@
 import type { Pod } from '../../api/types.gen.ts';
+import { PREFIX } from '../store/stored.ts';
 import type { Invariant } from './invariant.ts';
 
 const KEPT = 20_000;
@@ -11,7 +12,7 @@ export const podStaysOnItsNode: Invariant = {
     const nodes = new Map<string, string>();
     return (_event, { commit }) => {
       for (const { key, object } of commit?.changes ?? []) {
-        if (object === undefined || !key.startsWith('/registry/pods/')) continue;
+        if (object === undefined || !key.startsWith(PREFIX.pods)) continue;
         const pod = object as Pod;
         const node = pod.spec.nodeName ?? '';
         if (node === '') continue;

@@ -1,6 +1,7 @@
 import { quantityMilliValue } from '../../api/quantity.ts';
 import type { ResourceQuota } from '../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import { PREFIX } from '../store/stored.ts';
 import type { Invariant } from './invariant.ts';
 
 /** Every API server knows a new quota after this time, even if its watch of etcd is late. */
@@ -39,9 +40,9 @@ export const quotasHold: Invariant = {
           )
             return `${key} was charged with ${next.used} pods, its limit is ${hard}`;
         }
-        if (!created || !key.startsWith('/registry/pods/')) continue;
+        if (!created || !key.startsWith(PREFIX.pods)) continue;
         for (const [name, quota] of quotas) {
-          if (!key.startsWith(`/registry/pods/${quota.namespace}/`) || at < quota.since + KNOWN) continue;
+          if (!key.startsWith(`${PREFIX.pods}${quota.namespace}/`) || at < quota.since + KNOWN) continue;
           const next = { ...quota, created: quota.created + 1 };
           quotas.set(name, next);
           if (next.created > next.charged) return `${key} was created, but ${name} was not charged`;

@@ -1,6 +1,7 @@
 import type { Deployment, ReplicaSet } from '../../api/types.gen.ts';
 import { RecentMap } from '../../lib/recent-map.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import { PREFIX } from '../store/stored.ts';
 import { Calm } from './calm.ts';
 import { MAX_OBJECTS, type Invariant } from './invariant.ts';
 import { LaggingWatches } from './lagging-watches.ts';
@@ -70,9 +71,9 @@ export const replicasWithinLimits: Invariant = {
         const before = workloads.replicaSets.get(key)?.spec?.replicas ?? 0;
         workloads.fold(change);
         const uid = object?.metadata.uid ?? '';
-        if (object !== undefined && key.startsWith('/registry/deployments/'))
+        if (object !== undefined && key.startsWith(PREFIX.deployments))
           recent(limits, uid).add(event.at, limitOf(object as Deployment));
-        if (object !== undefined && key.startsWith('/registry/replicasets/')) {
+        if (object !== undefined && key.startsWith(PREFIX.replicasets)) {
           const set = object as ReplicaSet;
           const replicas = set.spec?.replicas ?? 1;
           recent(wanted, uid).add(event.at, replicas);
@@ -83,7 +84,7 @@ export const replicasWithinLimits: Invariant = {
           if (sum > most && !exempt(owner))
             return `${key} was scaled from ${before} to ${replicas}: ${sum} replicas, the Deployment allows ${most}`;
         }
-        if (object !== undefined && created && key.startsWith('/registry/pods/')) {
+        if (object !== undefined && created && key.startsWith(PREFIX.pods)) {
           const owner = ownerOf(object);
           if (owner === undefined || !wanted.has(owner)) continue;
           const pods = workloads.activePodsOf(owner);

@@ -1,4 +1,5 @@
 import type { Deployment, KubeObject, Pod, ReplicaSet } from '../../api/types.gen.ts';
+import { PREFIX } from '../store/stored.ts';
 import type { CommittedChange } from './commit.ts';
 
 const FINISHED: ReadonlySet<string> = new Set(['Succeeded', 'Failed']);
@@ -12,10 +13,9 @@ export class Workloads {
   /** Adds a change. Returns whether it concerns one of these kinds. */
   fold(change: CommittedChange): boolean {
     const { key } = change;
-    if (key.startsWith('/registry/deployments/')) put(this.deployments, key, change.object as Deployment | undefined);
-    else if (key.startsWith('/registry/replicasets/'))
-      put(this.replicaSets, key, change.object as ReplicaSet | undefined);
-    else if (key.startsWith('/registry/pods/')) this.#foldPod(key, change.object as Pod | undefined);
+    if (key.startsWith(PREFIX.deployments)) put(this.deployments, key, change.object as Deployment | undefined);
+    else if (key.startsWith(PREFIX.replicasets)) put(this.replicaSets, key, change.object as ReplicaSet | undefined);
+    else if (key.startsWith(PREFIX.pods)) this.#foldPod(key, change.object as Pod | undefined);
     else return false;
     return true;
   }

@@ -1,5 +1,5 @@
-import { kindPrefix, PREFIX } from './parse.ts';
-import { followRestore } from '../store/restore.ts';
+import { PREFIX } from '../store/stored.ts';
+import { foldStore, type StoreNote } from '../store/store.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { assignColour } from './colours.ts';
 import { foldRaft } from './fold-raft.ts';
@@ -142,9 +142,8 @@ function processAfter(before: ProcessState | undefined, event: Of<'process'>): P
 function foldNote(world: World, at: number, source: string, note: TraceNote): Slice | undefined {
   switch (note.type) {
     case 'etcd.apply':
-      return foldApply(world, at, hostOf(source), note);
     case 'etcd.restored':
-      return foldRestored(world, at, hostOf(source), note);
+      return foldObjects(world, at, hostOf(source), note);
     case 'belief':
       return foldBelief(world, at, note);
     case 'pod.sandbox':
@@ -191,56 +190,19 @@ function forgetEntries(world: World): void {
   }
 }
 
-/** A backup takes the objects back, and without `--bump-revision` the revision, too. */
-function foldRestored(
-  world: World,
-  at: number,
-  host: string,
-  note: Extract<TraceNote, { type: 'etcd.restored' }>,
-): Slice | undefined {
-  const { restore, changes } = followRestore(world.restore, note, world.objects);
-  world.restore = restore;
-  if (changes === undefined) return undefined;
-  world.revision = 0;
-  return foldApply(world, at, host, { ...note, type: 'etcd.apply', index: 0, changes });
-}
-
-/** Every member applies every entry. Only the first one changes the world. */
-function foldApply(
-  world: World,
-  at: number,
-  host: string,
-  note: Extract<TraceNote, { type: 'etcd.apply' }>,
-): Slice | undefined {
+function foldObjects(world: World, at: number, host: string, note: StoreNote): Slice | undefined {
   world.applied.set(host, note.revision);
-  if (note.revision <= world.revision) return undefined;
-  world.revision = note.revision;
-  for (const change of note.changes) {
-    if (change.key.startsWith(PREFIX.pods)) world.touched.add(change.key);
-    if (change.key.startsWith(PREFIX.nodes)) world.touched.add(change.key.slice(PREFIX.nodes.length));
-    world.changed.set(kindPrefix(change.key), note.revision);
-    if (change.value === undefined) {
-      world.objects.delete(change.key);
-      world.pods.delete(change.key);
-      continue;
-    }
-    const before = change.version > 1 ? world.objects.get(change.key) : undefined;
-    const { key, value, createRevision, version } = change;
-    const stored = {
-      key,
-      value,
-      revision: note.revision,
-      createRevision,
-      version,
-      at,
-      createdAt: before?.createdAt ?? at,
-    };
-    world.objects.set(key, stored);
+  const { revision } = world;
+  const changes = foldStore(world, at, note);
+  for (const { key, after } of changes) {
+    if (key.startsWith(PREFIX.nodes)) world.touched.add(key.slice(PREFIX.nodes.length));
     if (!key.startsWith(PREFIX.pods)) continue;
-    world.pods.set(key, stored);
-    if (version === 1) assignColour(world, stored);
+    world.touched.add(key);
+    if (after === undefined) world.pods.delete(key);
+    else world.pods.set(key, after);
+    if (after?.version === 1) assignColour(world, after);
   }
-  return 'objects';
+  return changes.length > 0 || world.revision !== revision ? 'objects' : undefined;
 }
 
 function foldBelief(world: World, at: number, note: Extract<TraceNote, { type: 'belief' }>): Slice {

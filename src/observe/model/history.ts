@@ -1,7 +1,7 @@
 import { Dashboard } from '../../api/protocols/gateway.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import type { Notice } from '../notices/notice.ts';
-import { followRestore } from '../store/restore.ts';
+import { newWrites, type StoreNote } from '../store/store.ts';
 import { dropOldest } from '../../lib/recent-map.ts';
 import type { Micros, ProcessId } from '../../sim/env.ts';
 import type { AdmissionNote, PacketRecord, RouteNote, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
@@ -198,13 +198,8 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
   const cause = event.cause === undefined ? {} : { cause: event.cause };
   switch (note.type) {
     case 'etcd.apply':
-      if (note.revision > world.revision) foldApply(history, world, event, note);
-      return;
-    case 'etcd.restored': {
-      const { changes } = followRestore(world.restore, note, world.objects);
-      if (changes !== undefined) foldApply(history, world, event, { ...note, type: 'etcd.apply', index: 0, changes });
-      return;
-    }
+    case 'etcd.restored':
+      return foldApply(history, world, event, note);
     case 'schedule': {
       const { pod, uid, verdicts } = note;
       const node = note.node === undefined ? {} : { node: note.node };
@@ -273,22 +268,20 @@ function addToBucket<T>(buckets: Map<number, T>, at: Micros, count: T, add: (a: 
   for (const [bucket, more] of all) put(bucket > newest - MAX_BUCKETS / 2 ? bucket : bucket - (bucket % width), more);
 }
 
-function foldApply(
-  history: History,
-  world: World,
-  { at, source, cause: fallback }: TraceHead,
-  note: Extract<TraceNote, { type: 'etcd.apply' }>,
-): void {
-  const entry = world.entries.get(note.index);
+function foldApply(history: History, world: World, { at, source, cause: fallback }: TraceHead, note: StoreNote): void {
+  const changes = newWrites(world, note);
+  if (changes === undefined) return;
+  const index = note.type === 'etcd.apply' ? note.index : 0;
+  const entry = world.entries.get(index);
   const why = entry?.cause ?? fallback;
-  addToBucket(history.writes, at, note.changes.length, (a, b) => a + b);
+  addToBucket(history.writes, at, changes.length, (a, b) => a + b);
   const together: Revision[] = [];
-  for (const change of note.changes) {
+  for (const change of changes) {
     const before = world.objects.get(change.key)?.value;
     const revision: Revision = {
       at,
       revision: note.revision,
-      index: note.index,
+      index,
       key: change.key,
       created: change.version === 1,
       ...(change.value === undefined ? {} : { value: change.value }),

@@ -1,29 +1,26 @@
-import type { Restore } from '../store/restore.ts';
+import { createStore, type Store, type StoredObject } from '../store/store.ts';
 import type { Action } from '../../sim/action.ts';
 import type { Json, Micros, ProcessId } from '../../sim/env.ts';
 import type { Outage } from '../../sim/faults/outage.ts';
 import type { EtcdMemberNote, NodeUsage, RaftEntryNote, SchedulerVerdict, TraceNote } from '../../sim/trace.ts';
 
+export type { StoredObject };
+
 /**
  * The cluster at one instant according to the trace. Entries are replaced and never changed, so a copy of the maps is a copy of the world.
  * This makes checkpoints cheap.
  */
-export interface World {
+export interface World extends Store {
   now: Micros;
   machines: Map<string, MachineState>;
   processes: Map<ProcessId, ProcessState>;
   members: Map<string, MemberState>;
   /** The newest note of an entry's own leader, by log index. */
   entries: Map<number, RaftEntryNote>;
-  objects: Map<string, StoredObject>;
-  /** The pods among them. */
+  /** The pods among the objects. */
   pods: Map<string, StoredObject>;
   /** The colour of each revision of an application (`stores/colours`). */
   colours: Map<string, number>;
-  revision: number;
-  restore?: Restore;
-  /** The revision of each kind's last change, deletions included, by the prefix of its keys. */
-  changed: Map<string, number>;
   /** The last applied revision of each member. */
   applied: Map<string, number>;
   /** Pods on the machines by uid, regardless of the API. */
@@ -131,17 +128,6 @@ export interface EtcdConfiguration {
   readonly joint: boolean;
 }
 
-export interface StoredObject {
-  readonly key: string;
-  readonly value: string;
-  /** The revision of this value: the object's resourceVersion. */
-  readonly revision: number;
-  readonly createRevision: number;
-  readonly version: number;
-  readonly at: Micros;
-  readonly createdAt: Micros;
-}
-
 export interface SandboxState {
   readonly uid: string;
   /** `namespace/name` */
@@ -214,16 +200,14 @@ export interface Schedule {
 
 export function createWorld(): World {
   return {
+    ...createStore(),
     now: 0,
     machines: new Map(),
     processes: new Map(),
     members: new Map(),
     entries: new Map(),
-    objects: new Map(),
     pods: new Map(),
     colours: new Map(),
-    revision: 0,
-    changed: new Map(),
     applied: new Map(),
     sandboxes: new Map(),
     residents: new Map(),

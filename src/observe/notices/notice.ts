@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/env.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
-import type { Objects, Stored } from '../store/stored.ts';
+import type { Change, Store } from '../store/store.ts';
 
 /** A moment of a run that is worth a look. It is plain data. */
 export interface Notice {
@@ -36,8 +36,8 @@ export interface NoticeRule {
   readonly prefix?: string;
   /** `record` gets the records of these kinds, and the notes of these types. */
   readonly reads?: readonly (TraceEvent['kind'] | TraceNote['type'])[];
-  /** Starts to watch a run. `cluster` always has the present objects of all kinds in `PREFIX`. */
-  watch(cluster: Objects): Watcher;
+  /** Starts to watch a run. `cluster` always has the present objects. */
+  watch(cluster: Store): Watcher;
 }
 
 export interface Watcher {
@@ -46,12 +46,6 @@ export interface Watcher {
   record?(event: TraceEvent): Finding | undefined;
   /** Runs with the first record of each virtual second. */
   tick?(now: Micros): Finding | undefined;
-}
-
-export interface Change {
-  readonly key: string;
-  readonly before: Stored | undefined;
-  readonly after: Stored | undefined;
 }
 
 export interface Finding {

@@ -1,7 +1,8 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { RecentMap } from '../../lib/recent-map.ts';
+import type { Change } from '../store/store.ts';
 import { nameIn, objectOf, PREFIX, readAs, type Objects } from '../store/stored.ts';
-import { aboutObject, type Change, type NoticeRule } from './notice.ts';
+import { aboutObject, type NoticeRule } from './notice.ts';
 import { controllerOf, startsToLeave } from './pods.ts';
 
 const OWNERS: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 import type { ContainerStatus, OwnerReference, Pod } from '../../api/types.gen.ts';
-import type { Change } from './notice.ts';
+import type { Change } from '../store/store.ts';
 
 export function controllerOf({ metadata }: Partial<Pod>): OwnerReference | undefined {
   return metadata?.ownerReferences?.find(({ controller }) => controller === true);

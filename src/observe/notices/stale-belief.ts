@@ -10,10 +10,9 @@ export const staleBelief: NoticeRule = {
   severity: 'chat',
   label: 'stale',
   quiet: Infinity,
-  reads: ['belief', 'etcd.apply', 'process', 'host'],
-  watch() {
+  reads: ['belief', 'process', 'host'],
+  watch({ changed }) {
     const believers = new Map<string, { seen: number; behindSince?: Micros | undefined; isTold?: boolean }>();
-    let newest = 0;
     return {
       record(event) {
         if (event.kind === 'process' && event.state === 'exited') believers.delete(event.process);
@@ -23,11 +22,10 @@ export const staleBelief: NoticeRule = {
         const { note } = event;
         if (note.type === 'belief' && note.resource === 'pods' && note.filter === undefined)
           believers.set(note.component, { seen: Number(note.resourceVersion) });
-        if (note.type === 'etcd.apply' && note.changes.some(({ key }) => key.startsWith(PREFIX.pods)))
-          newest = Math.max(newest, note.revision);
         return undefined;
       },
       tick(now) {
+        const newest = changed.get(PREFIX.pods) ?? 0;
         for (const [id, believer] of believers) {
           if (believer.seen >= newest || believer.isTold === true) continue;
           believer.behindSince ??= now;

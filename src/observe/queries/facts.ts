@@ -1,10 +1,10 @@
 import type { Micros, ProcessId } from '../../sim/env.ts';
-import type { EtcdChange, TraceEvent, TraceNote } from '../../sim/trace.ts';
+import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { UNGUARDED } from '../guard.ts';
 import { NoticeFinder } from '../notices/finder.ts';
 import { NOTICE_RULES } from '../notices/index.ts';
 import type { Notice } from '../notices/notice.ts';
-import { followRestore, type Restore } from '../store/restore.ts';
+import { STORE_NOTES, type Change } from '../store/store.ts';
 import type { Objects, Stored } from '../store/stored.ts';
 import { Chains } from './chains.ts';
 
@@ -42,7 +42,7 @@ export class Facts implements Objects {
   version = 0;
   /** Grows with each change of `objects`. */
   objectsVersion = 0;
-  readonly objects = new Map<string, Stored>();
+  readonly objects: ReadonlyMap<string, Stored>;
   readonly machines = new Map<string, string>();
   readonly addresses = new Map<string, string>();
   /** The programs of the processes that have not ended. */
@@ -66,16 +66,15 @@ export class Facts implements Objects {
   /** The output of each terminal's present command. */
   readonly outputs = new Map<number, string>();
   readonly #finder: NoticeFinder;
-  #revision = 0;
-  #restore: Restore | undefined;
 
   constructor(guard = UNGUARDED) {
     this.#finder = new NoticeFinder((notice) => this.#keep(this.notices, notice), NOTICE_RULES, guard);
+    this.objects = this.#finder.store.objects;
   }
 
   see(event: TraceEvent): void {
     this.now = event.at;
-    this.#finder.see(event);
+    for (const change of this.#finder.see(event)) this.#write(change);
     if (this.chains.see(event, event.kind === 'packet' ? this.processes.get(event.from) : undefined)) this.version++;
     switch (event.kind) {
       case 'note':
@@ -138,14 +137,6 @@ export class Facts implements Objects {
 
   #note({ at, source }: TraceEvent, note: TraceNote): void {
     switch (note.type) {
-      case 'etcd.apply':
-        // Every member applies every entry. Only the first one counts.
-        if (note.revision <= this.#revision) return;
-        this.#revision = note.revision;
-        for (const change of note.changes) this.#write(change);
-        return;
-      case 'etcd.restored':
-        return this.#restored(note);
       case 'raft.role':
         return this.#member(source, { role: note.role, term: note.term, leader: note.leader });
       case 'raft.commit':
@@ -176,13 +167,6 @@ export class Facts implements Objects {
     }
   }
 
-  #restored(note: Note<'etcd.restored'>): void {
-    const { restore, changes } = followRestore(this.#restore, note, this.objects);
-    this.#restore = restore;
-    if (changes !== undefined) this.#revision = note.revision;
-    for (const change of changes ?? []) this.#write(change);
-  }
-
   #member(source: string, change: Partial<Member>): void {
     const host = hostOf(source);
     const before = this.members.get(host) ?? { role: 'follower', term: 0, leader: undefined, commit: 0, members: [] };
@@ -190,16 +174,13 @@ export class Facts implements Objects {
     this.version++;
   }
 
-  #write({ key, value }: Pick<EtcdChange, 'key' | 'value'>): void {
-    const before = this.objects.get(key);
-    const stored = value === undefined ? before : { key, value };
+  #write({ before, after }: Change): void {
+    const stored = after ?? before;
     if (stored === undefined) return;
     this.objectsVersion++;
-    if (value === undefined) this.objects.delete(key);
-    else this.objects.set(key, stored);
-    const isDeleted = before?.value.includes(GRACE) === false && (value === undefined || value.includes(GRACE));
+    const isDeleted = before?.value.includes(GRACE) === false && (after === undefined || after.value.includes(GRACE));
     const change = before === undefined ? 'created' : isDeleted ? 'deleted' : 'changed';
-    this.#keep(this.writes, { at: this.now, revision: this.#revision, change, stored });
+    this.#keep(this.writes, { at: this.now, revision: this.#finder.store.revision, change, stored });
   }
 }
 
@@ -213,7 +194,7 @@ export function from<T extends { readonly at: Micros }>(list: readonly T[], sinc
 }
 
 export const READ: ReadonlySet<string> = new Set([
-  ...['host', 'machine', 'process', 'fault', 'output', 'cause', 'join', 'etcd.apply', 'etcd.restored', 'raft.role'],
+  ...['host', 'machine', 'process', 'fault', 'output', 'cause', 'join', ...STORE_NOTES, 'raft.role'],
   ...['raft.commit', 'raft.configuration', 'container', 'belief', 'internet', 'api.request', 'schedule', 'command.end'],
   ...NOTICE_RULES.flatMap(({ reads = [] }) => reads),
 ]);

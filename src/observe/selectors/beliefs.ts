@@ -1,3 +1,4 @@
+import { KINDS } from '../../api/kinds/index.ts';
 import type { Micros } from '../../sim/env.ts';
 import { PREFIX, readAs } from '../model/parse.ts';
 import type { StoredObject, World } from '../model/world.ts';
@@ -80,16 +81,12 @@ export function watchersOf(world: World, stored: StoredObject): Watcher[] {
   return watchers;
 }
 
-const PLACES: Readonly<Record<string, string>> = {
-  nodes: 'minions',
-  services: 'services/specs',
-  endpoints: 'services/endpoints',
-};
+const PLACES = new Map(KINDS.map(({ plural, storagePrefix }) => [plural, storagePrefix]));
 
 /** `pods`, or `deployments.apps`: the group is no part of the key. It is for a custom kind: `example.org/v1/trees`. */
 export function prefixOfResource(resource: string): string {
   const [group = '', , custom] = resource.split('/');
   if (custom !== undefined && group.includes('.')) return `/registry/${group}/${custom}/`;
   const plural = resource.split('.')[0]?.split('/').at(-1) ?? resource;
-  return `/registry/${PLACES[plural] ?? plural}/`;
+  return PLACES.get(plural) ?? `/registry/${plural}/`;
 }

@@ -1,4 +1,5 @@
 import { isCollection } from '../../observe/invariants/collected-have-no-owner.ts';
+import { createStore, foldStore } from '../../observe/store/store.ts';
 import { isObject } from '../../lib/json.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
@@ -26,7 +27,7 @@ export class RunWatch {
   readonly #requests: { readonly at: Micros; readonly text: string }[] = [];
   readonly #managers = new Set<string>();
   readonly #acquired = new Map<string, Micros>();
-  #revision = 0;
+  readonly #store = createStore();
 
   fold(events: readonly TraceEvent[]): void {
     for (const event of events) {
@@ -38,9 +39,8 @@ export class RunWatch {
         this.#acquired.set(event.note.lease, event.at);
       if (event.kind === 'machine') this.#machine(event);
       if (event.kind === 'tables') this.#tables.set(event.host, event.tables);
-      if (event.kind !== 'note' || event.note.type !== 'etcd.apply' || event.note.revision <= this.#revision) continue;
-      this.#revision = event.note.revision;
-      for (const { key } of event.note.changes) {
+      if (event.kind !== 'note') continue;
+      for (const { key } of foldStore(this.#store, event.at, event.note)) {
         if (key.startsWith('/registry/leases/kube-system/')) this.#renewed.set(key, event.at);
         if (!HEARTBEATS.test(key)) this.#written.set(key, event.at);
       }
