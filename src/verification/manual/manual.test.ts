@@ -154,7 +154,7 @@ function imagesByRegistry(): string {
 
 /** The README quotes the pages that give the methods. */
 function figures(): string {
-  const rows = matches(readPage('performance.md'), /^\| (.*?) +\|$/gm).map((row) => row.split(/ +\| /));
+  const rows = matches(readPage('performance.md'), /^\| (.*)/gm).map((row) => row.split(/ *\| */));
   const cell = (start: string, column = 1): string => must(rows.find(([name]) => name?.startsWith(start))?.[column]);
   const specs = must(matches(readPage('limits.md'), /passes \*\*(.*?)\*\* specs/g)[0]);
   return [
