@@ -19,8 +19,10 @@ export class Bindings implements Exemption {
   readonly #seen = new RecentMap<string, number>(MAX_OBJECTS);
   /** By the id of their cause. */
   readonly #decisions = new RecentMap<string, Decision>(MAX_OBJECTS);
-  /** Pods that a scheduler has tried to bind, and whether it has reported a failure since. */
-  readonly #failed = new Map<string, boolean>();
+  /** The time of each pod's last attempt. */
+  readonly #tried = new Map<string, Micros>();
+  /** A pod stays here for its further attempts, because the scheduler does not report the same failure twice. */
+  readonly #failed = new Set<string>();
   readonly #stored = new Map<string, Decision & { readonly revision: number }>();
   #scheduler = '';
 
@@ -32,11 +34,11 @@ export class Bindings implements Exemption {
     const { action, at, id, source } = event;
     if (action.by !== 'component' || action.component !== 'scheduler' || action.kind !== 'Pod') return;
     const key = `${PREFIX.pods}${action.namespace ?? ''}/${action.name}`;
-    if (action.verb === 'report' && this.#failed.has(key)) this.#failed.set(key, true);
+    // A report at the instant of the decision nominates the node for a pod that waits for its volumes.
+    if (action.verb === 'report' && at > (this.#tried.get(key) ?? at)) this.#failed.add(key);
     if (action.verb !== 'bind') return;
     this.#decisions.set(id, { at, seen: this.#seen.get(source) ?? 0 });
-    // The scheduler does not report the same failure twice, so a further attempt may fail silently.
-    if (!this.#failed.has(key)) this.#failed.set(key, false);
+    this.#tried.set(key, at);
   }
 
   stored(key: string, { at, cause = '' }: TraceEvent, revision: number): void {
@@ -44,6 +46,7 @@ export class Bindings implements Exemption {
   }
 
   forget(key: string): void {
+    this.#tried.delete(key);
     this.#failed.delete(key);
     this.#stored.delete(key);
   }
@@ -59,16 +62,14 @@ export class Bindings implements Exemption {
 
   /** Whether the scheduler chose the node of `to` between its failed binding of `key` and the news of that binding. */
   #gaveAway(key: string, to: string): boolean {
-    if (this.#failed.get(key) !== true) return false;
+    if (!this.#failed.has(key)) return false;
     const [lost, next] = [this.#stored.get(key), this.#stored.get(to)];
     return lost !== undefined && next !== undefined && lost.at < next.at && next.seen < lost.revision;
   }
 
   inForce(): string | undefined {
     const seen = this.#seen.get(this.#scheduler) ?? 0;
-    const pods = [...this.#failed]
-      .filter(([key, failed]) => failed && seen < (this.#stored.get(key)?.revision ?? Infinity))
-      .map(([key]) => nameIn(key));
+    const pods = [...this.#failed].filter((key) => seen < (this.#stored.get(key)?.revision ?? Infinity)).map(nameIn);
     return pods.length === 0 ? undefined : `The binding of ${pods.join(', ')} failed, but etcd may store it.`;
   }
 }

@@ -829,6 +829,11 @@ describe('exemptions', () => {
       expect(brokenBy(nodeOf('2'), ...steps, stored('a', 3), stored('b', 4))).toEqual([NAME]);
     });
 
+    it('a nomination beside the binding is no failure', () => {
+      const steps = [binds('a', 2), report, binds('b', 4)];
+      expect(brokenBy(nodeOf('2'), ...steps, stored('a', 2), stored('b', 4))).toEqual([NAME]);
+    });
+
     it('names the pod until the scheduler has seen it', () => {
       const checks = after(...failed(), stored('a', 1));
       expect(checks.exemptionsOf(NAME, 0)).toEqual(['The binding of a failed, but etcd may store it.']);

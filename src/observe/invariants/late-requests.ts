@@ -1,6 +1,7 @@
 import { controllerOf } from '../../api/owner-references.ts';
 import { RecentMap } from '../../lib/recent-map.ts';
 import { parseTime } from '../../lib/time.ts';
+import type { Action } from '../../sim/action.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { RTO_MAX } from '../../sim/kernel/transport.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
@@ -40,8 +41,7 @@ export class LateRequests implements Exemption {
   fold(event: TraceEvent, commit: Commit | undefined): void {
     for (const change of commit?.changes ?? []) this.#written(event, change);
     if (takesOver(event, 'kube-controller-manager')) this.#leader = event.source;
-    if (event.kind === 'cause' && event.action.by === 'component' && event.action.component.endsWith('-controller'))
-      this.#requests.set(event.id, event);
+    if (event.kind === 'cause' && writesOwned(event.action)) this.#requests.set(event.id, event);
     if (event.kind !== 'fault' || !/^(pause|partition)/.test(event.command)) return;
     if (event.state === 'injected') this.#since.set(event.id, event.at);
     else {
@@ -76,4 +76,9 @@ export class LateRequests implements Exemption {
     const owners = [...this.#exempt.values()].filter(({ until }) => now < until).map(({ name }) => name);
     return owners.length === 0 ? undefined : `An old request for ${owners.join(', ')} has arrived late.`;
   }
+}
+
+function writesOwned(action: Action): boolean {
+  if (action.by !== 'component') return false;
+  return (action.kind === 'Pod' || action.kind === 'ReplicaSet') && action.component.endsWith('-controller');
 }
