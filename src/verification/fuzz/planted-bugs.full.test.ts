@@ -8,6 +8,7 @@ import { shrink } from '../../lib/shrink.ts';
 import { kubernetesTexts } from '../../../scripts/plugins/kubernetes-texts.mjs';
 import { nodeGuest } from '../../../scripts/plugins/node-guest.mjs';
 import type * as RandomRaft from '../../control-plane/etcd/raft/random-raft.testing.ts';
+import type { Violation } from '../../observe/invariants/index.ts';
 import type * as RandomRun from './random-run.ts';
 import { plantedBugs, type Change, type PlantedBug } from './planted-bugs.ts';
 import { scenarioLines, withInputs } from './shrink.ts';
@@ -72,9 +73,7 @@ describe('a run that fails', () => {
     const { planOf, runPlan } = await runsWith(where === undefined ? [bug] : [bug, where], plantedBugs.length);
     const plan = planOf(1, bug.minutes);
     const fails = async (kept: readonly number[]) =>
-      (await runPlan(withInputs(plan, kept))).violations.some(
-        ({ invariant }) => invariant === 'replicas within limits',
-      );
+      (await runPlan(withInputs(plan, kept))).violations.some(({ invariant }) => invariant === bug.caughtBy);
     const kept = await shrink(plan.inputs.length, fails, 6);
     if (process.env['SHOW_CAUGHT'] !== undefined) console.log(scenarioLines(withInputs(plan, kept)).join('\n'));
     expect(kept.length).toBeLessThan(plan.inputs.length / 4);
@@ -82,7 +81,8 @@ describe('a run that fails', () => {
   });
 });
 
-type Runner = (seed: number) => Promise<readonly string[]>;
+type Found = Pick<Violation, 'invariant' | 'text'>;
+type Runner = (seed: number) => Promise<readonly Found[]>;
 
 /** Runs one seed with the bug and returns the violations that it shows. */
 async function runnerOf(bug: PlantedBug & { readonly number: number }, changes: readonly Change[]): Promise<Runner> {
@@ -90,7 +90,10 @@ async function runnerOf(bug: PlantedBug & { readonly number: number }, changes: 
     const { randomRaft } = await raftWith(changes, bug.number);
     return (seed) =>
       Promise.resolve(
-        randomRaft(seed, bug.changesMembers === true).violations.map(({ property, text }) => `${property}: ${text}`),
+        randomRaft(seed, bug.changesMembers === true).violations.map(({ property, text }) => ({
+          invariant: property,
+          text,
+        })),
       );
   }
   const { etcdPlanOf, planOf, runEtcdPlan, runPlan } = await runsWith(changes, bug.number);
@@ -99,7 +102,7 @@ async function runnerOf(bug: PlantedBug & { readonly number: number }, changes: 
       bug.runs === 'etcd'
         ? await runEtcdPlan(etcdPlanOf(seed, 60 * bug.minutes))
         : await runPlan(planOf(seed, bug.minutes, bug.faults));
-    return violations.map(({ invariant, text }) => `${invariant}: ${text}`);
+    return violations;
   };
 }
 
@@ -110,13 +113,12 @@ describe('a planted bug is caught by random runs:', () => {
     async (_, bug) => {
       const changes = [bug, ...(bug.where === undefined ? [] : [bug.where])];
       const run = await runnerOf(bug, changes);
-      const caught: string[] = [];
+      const caught = new Map<string, string>();
       const { from = 1 } = bug;
-      for (let seed = from; seed < from + bug.seeds && caught.length === 0; seed++) {
-        caught.push(...(await run(seed)).map((violation) => `seed ${seed}, ${violation}`));
-      }
-      if (process.env['SHOW_CAUGHT'] !== undefined) console.log(bug.name, '→', caught[0]);
-      expect(caught).not.toEqual([]);
+      for (let seed = from; seed < from + bug.seeds && !caught.has(bug.caughtBy); seed++)
+        for (const { invariant, text } of await run(seed)) caught.set(invariant, `seed ${seed}: ${text}`);
+      if (process.env['SHOW_CAUGHT'] !== undefined) console.log(bug.name, '→', caught);
+      expect([...caught.keys()]).toContain(bug.caughtBy);
     },
   );
 });

@@ -13,6 +13,8 @@ export interface Change {
 
 export interface PlantedBug extends Change {
   readonly name: string;
+  /** The invariant, the check at a run's end or the property of Raft that must fail. Another failure does not count. */
+  readonly caughtBy: string;
   /** A second change that makes the bug show more often. */
   readonly where?: Change;
   /** First seed (default 1), number of seeds, and minutes with faults. */
@@ -37,6 +39,7 @@ const LATE_POD_WATCH: Change = {
 export const plantedBugs: readonly PlantedBug[] = [
   {
     name: 'a leader commits entries of earlier terms by counting, in Raft alone',
+    caughtBy: 'Leader Completeness',
     file: 'control-plane/etcd/raft/core.ts',
     find: 'if (core.log.term(index) !== core.term) return false;',
     replace: '',
@@ -46,6 +49,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a vote is answered before it is on disk, in Raft alone',
+    caughtBy: 'Election Safety',
     file: 'control-plane/etcd/raft/test-network.ts',
     find: 'if (messagesSent) this.post(ready.messages);',
     replace:
@@ -56,6 +60,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'voters change without a joint configuration, in Raft alone',
+    caughtBy: 'Leader Completeness',
     file: 'control-plane/etcd/raft/conf-change.ts',
     find: "if (change.transition !== 'auto' || change.changes.length > 1) return enterJoint(from, change);",
     replace: 'return changed(from, change.changes);',
@@ -71,6 +76,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a leader commits entries of earlier terms by counting',
+    caughtBy: 'leader commits its own term',
     file: 'control-plane/etcd/raft/core.ts',
     find: 'if (core.log.term(index) !== core.term) return false;',
     replace: '',
@@ -86,6 +92,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'what the network delivers twice is received twice',
+    caughtBy: 'watch ordered',
     file: 'sim/kernel/transport.ts',
     find: 'if (message.packet === out.received + 1) {\n    out.received = message.packet;',
     replace: 'if (message.packet <= out.received + 1) {\n    out.received = Math.max(out.received, message.packet);',
@@ -95,6 +102,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a vote is cast without being written down',
+    caughtBy: 'terms only grow',
     file: 'control-plane/etcd/server/raft-node.ts',
     find: 'this.storage.save(ready.hardState, ready.entries)',
     replace: 'this.storage.save(undefined, ready.entries)',
@@ -104,6 +112,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'fsync lies',
+    caughtBy: 'terms only grow',
     file: 'sim/kernel/disk.ts',
     find: 'for (const [path, text] of snapshot) settle(disk, path, text);',
     replace: '',
@@ -113,6 +122,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a watch of etcd skips a revision',
+    caughtBy: 'watch resumable',
     file: 'control-plane/etcd/mvcc/watch.ts',
     find: 'if (change.main < watcher.minRevision) return;',
     replace: 'if (change.main < watcher.minRevision || change.main % 61 === 0) return;',
@@ -122,6 +132,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a lease of leadership never runs out',
+    caughtBy: 'endpoints are ready',
     file: 'client/leader-election.ts',
     find: "holder() !== '' && observedAt + (observed?.spec.leaseDurationSeconds ?? 0) * SECOND > env.uptime()",
     replace: "holder() !== ''",
@@ -132,6 +143,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'leaders compare clocks',
+    caughtBy: 'lease handover',
     file: 'client/leader-election.ts',
     find: "holder() !== '' && observedAt + (observed?.spec.leaseDurationSeconds ?? 0) * SECOND > env.uptime()",
     replace:
@@ -143,6 +155,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a quorum read is answered from the cache',
+    caughtBy: 'linearizable',
     file: 'control-plane/kube-apiserver/handlers/read.ts',
     find: 'object = await server.store.get(key, cache.get(key));',
     replace: 'object = cache.get(key);',
@@ -159,6 +172,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'the scheduler forgets the pods that it has assumed',
+    caughtBy: 'nodes not overcommitted',
     file: 'control-plane/kube-scheduler/cache.ts',
     find: 'this.#place({ ...pod, spec: { ...pod.spec, nodeName: node } }, node);',
     replace: '',
@@ -172,6 +186,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'the API server checks a quota but does not charge it',
+    caughtBy: 'quotas hold',
     file: 'control-plane/kube-apiserver/admission/resource-quota.ts',
     find: 'if (dryRun) return;',
     replace: 'if (!dryRun) return;',
@@ -183,6 +198,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a disk is attached before another machine has released it',
+    caughtBy: 'one machine per disk',
     file: 'control-plane/kube-controller-manager/controllers/persistent-volume/attachments.ts',
     find: 'if (attachments.length > 0 && isExclusive(volume)) {',
     replace: 'if (attachments.length > 99 && isExclusive(volume)) {',
@@ -199,6 +215,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'an eviction needs no budget',
+    caughtBy: 'budgets hold',
     file: 'control-plane/kube-apiserver/subresources/disruption-budget.ts',
     find: 'if (left === 0) {',
     replace: 'if (left === undefined) {',
@@ -209,6 +226,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a Job starts as many pods as may run at a time',
+    caughtBy: 'completions hold',
     file: 'control-plane/kube-controller-manager/controllers/job-controller.ts',
     find: 'return Math.max(0, Math.min(completions - succeeded, parallelism));',
     replace: 'return parallelism;',
@@ -219,6 +237,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a kubelet reports the end of a pod before its containers have ended',
+    caughtBy: 'one pod per name',
     file: 'node/kubelet/status-manager.ts',
     find: 'if (finished && !isStatic(pod) && latest.metadata.deletionTimestamp !== undefined)',
     replace: 'if (!isStatic(pod) && latest.metadata.deletionTimestamp !== undefined)',
@@ -229,6 +248,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'the kernel ignores limits on memory',
+    caughtBy: 'memory limits hold',
     file: 'unix/control-group.ts',
     find: 'if (wanted <= allowed) {',
     replace: 'if (wanted > 0) {',
@@ -239,6 +259,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a restarted kubelet believes that nothing runs',
+    caughtBy: 'no pod runs twice',
     file: 'node/kubelet/pleg.ts',
     find: 'if (this.#listedAt > after) return Promise.resolve(this.get(uid));',
     replace:
@@ -249,6 +270,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'endpoints are never removed',
+    caughtBy: 'settles when healed',
     file: 'control-plane/kube-controller-manager/endpoint-slices.ts',
     find: 'return wanted === undefined ? [] : [wanted];',
     replace: 'return [wanted ?? endpoint];',
@@ -258,6 +280,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'the garbage collector takes an owner for gone that it has not heard of',
+    caughtBy: 'collected have no owner',
     file: 'control-plane/kube-controller-manager/controllers/garbage-collector-controller.ts',
     find: 'const latest = await readSame(client, resource, node);\n  if (latest === undefined) return graph.removed(node.uid);',
     replace:
@@ -275,6 +298,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'a controller writes a status that is as it should be',
+    caughtBy: 'at rest',
     file: 'control-plane/kube-controller-manager/controllers/replicaset-controller.ts',
     find: 'deepEqual(status, rs.status) ? [] : [',
     replace: 'deepEqual(status, rs) ? [] : [',
@@ -284,6 +308,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
   {
     name: 'controllers act before they see what they wrote',
+    caughtBy: 'replicas within limits',
     file: 'client/controller/perform.ts',
     find: 'if (!isHolding(key)) return true;',
     replace: 'return true;',
