@@ -73,7 +73,7 @@ function dateText(now: number): string {
 export const dig: Command = async (task) => {
   await warnOfOtherOptions(
     task,
-    /^(?:-[4ptx]|\+(?:no)?(?:all|answer|comments|cookie|question|search|short|stats|tcp|vc))$/,
+    /^(?:-[4ptx]|\+tries=1|\+(?:no)?(?:all|answer|comments|cookie|question|search|short|stats|tcp|vc))$/,
   );
   const words = task.argv.slice(1);
   const on = (name: string): boolean => words.lastIndexOf(`+${name}`) > words.lastIndexOf(`+no${name}`);
@@ -101,7 +101,9 @@ export const dig: Command = async (task) => {
   if (typeof answer === 'string') {
     const text = answer === 'refused' ? 'connection refused' : 'timed out';
     const problem = `;; communications error to ${server}#${port}: ${text}\n`;
-    await task.print(`${answer === 'refused' ? problem : problem.repeat(3)}${intro};; no servers could be reached\n`);
+    await task.print(
+      `${answer === 'refused' || on('tries=1') ? problem : problem.repeat(3)}${intro};; no servers could be reached\n`,
+    );
     return 9;
   }
   if (on('short')) {
