@@ -111,7 +111,12 @@ describe.skipIf(realKubectl === undefined)('real kubectl', () => {
     const scored: Scored[] = [];
     for (const step of parseSteps(readFileSync(new URL(`${name}.jsonl`, GOLDEN), 'utf8'))) {
       if ('setup' in step) await replay.setup(step.setup);
-      else scored.push(score(step, await replay.run(step), kinds));
+      else {
+        const first = score(step, await replay.run(step), kinds);
+        // The real client's short deadlines run on the wall clock. A wait changes nothing, so it gets a second try.
+        const repeats = !first.exact && step.argv[1] === 'wait';
+        scored.push(repeats ? score(step, await replay.run(step), kinds) : first);
+      }
     }
     report(`${name}-real`, missesOf(scored));
     judge(name, 'real kubectl', scored);

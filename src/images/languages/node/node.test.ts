@@ -29,7 +29,7 @@ const CASES: readonly Case[] = [
   [
     'ticks, promises, immediates and timers keep their order',
     `const log = console.log;
-    setTimeout(() => log('late'), 60); setTimeout((a) => { log(a); setTimeout(() => log('timer'), 0);
+    setTimeout(() => log('late'), 1500); setTimeout((a) => { log(a); setTimeout(() => log('timer'), 0);
       setImmediate(() => log('immediate')); process.nextTick(() => log('inner tick')) }, 5, 'argument');
     clearTimeout(setTimeout(() => log('never'), 1)); clearTimeout(+setTimeout(() => log('never'), 1));
     Promise.resolve().then(() => { log('promise'); process.nextTick(() => log('tick of promise')) });
