@@ -1,5 +1,5 @@
 // Words for what the cluster has, where a goal wants something else.
-import { waitingFor } from '../observe/notices/pods.ts';
+import { containerProblemOf } from '../observe/diagnosis/pod-report.ts';
 import { from, type Facts } from '../observe/queries/facts.ts';
 import { textOf, type Value } from '../observe/queries/value.ts';
 import { nameIn, PREFIX, readAs } from '../observe/store/stored.ts';
@@ -8,8 +8,6 @@ import type { Caption } from './lesson.ts';
 import { FOUND } from './parse-goal.ts';
 
 const MAX_FOUND = 200;
-const NO_IMAGE = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull'];
-const NO_START = ['CrashLoopBackOff', 'CreateContainerConfigError', 'CreateContainerError', 'RunContainerError'];
 /** The queries behind the short conditions. */
 const SHORT: readonly (readonly [RegExp, string])[] = [
   [/^ready-pods .*/, 'count pods --ready'],
@@ -69,9 +67,9 @@ export function stuckPodOf({ writes, objects }: Facts, since: Micros): string | 
     const pod = present && readAs('pods', present);
     if (pod === undefined || pod.metadata?.deletionTimestamp !== undefined) continue;
     const subject = `The Pod \`${nameIn(stored.key)}\``;
-    const image = waitingFor(pod, ...NO_IMAGE)?.image;
-    if (image !== undefined) return `${subject} cannot get its image \`${asCode(image)}\`.`;
-    const reason = waitingFor(pod, ...NO_START)?.state?.waiting?.reason;
+    const { kind, container } = containerProblemOf(pod) ?? {};
+    if (kind === 'no-image') return `${subject} cannot get its image \`${asCode(container?.image ?? '')}\`.`;
+    const reason = container?.state?.waiting?.reason;
     if (reason !== undefined) return `${subject} does not run: \`${reason}\`.`;
     if (pod.status?.conditions?.some((one) => one.reason === 'Unschedulable')) return `${subject} fits on no node.`;
   }

@@ -1,13 +1,13 @@
-import { isAnswered } from '../api/visitors.ts';
-import type { Micros } from '../sim/env.ts';
-import type { RuleHit } from '../sim/trace.ts';
-import type { Visit, History, Loss, Message, Routing } from '../observe/model/history.ts';
+import { diagnoseRequest, type Hop, type RequestDiagnosis } from '../observe/diagnosis/request.ts';
+import type { Visit, History, Message, Routing } from '../observe/model/history.ts';
 import { nameOfProcess } from '../observe/model/leaders.ts';
-import type { Trip } from '../observe/model/trips.ts';
+import { destinationOf } from '../observe/model/trips.ts';
 import type { World } from '../observe/model/world.ts';
 import { span } from '../observe/selectors/time-text.ts';
-import { whyDropped, whyLedThere, whyNoEndpoint, whyNotForwarded } from './request-reasons.ts';
-import { choiceText, gatewayText, routingOf, whyGatewayAnswered } from './request-routing.ts';
+import type { Micros } from '../sim/env.ts';
+import type { RuleHit } from '../sim/trace.ts';
+import { connectionTexts, lossText, requestTexts } from './request-reasons.ts';
+import { choiceText, gatewayText } from './request-routing.ts';
 
 /** A step on a request's way. */
 export interface PathStep {
@@ -21,125 +21,33 @@ export interface PathStep {
   readonly bad?: true;
 }
 
-export interface RequestPath {
+export interface RequestPath extends RequestDiagnosis {
   readonly title: string;
   readonly says: string;
   readonly details: readonly string[];
-  readonly bad: boolean;
   readonly steps: readonly PathStep[];
   /** The machines that its packets crossed, one line for each connection. The last one may have failed. */
   readonly lines: readonly { readonly hosts: readonly string[]; readonly bad: boolean }[];
-  /** Its connections in the order of the steps, each with the dead machine that it was led to. */
-  readonly trips: readonly (Trip & { readonly dead?: string | undefined })[];
 }
 
-/** A proxy behind a proxy behind … */
-const DEEPEST = 6;
-
-/** The way of a visit or a connection, from the records of its packets alone. Undefined: the records are gone. */
+/** The way of a visit or a connection in words. Undefined: its records are gone. */
 export function pathOf(world: World, history: History, id: string): RequestPath | undefined {
-  const visit = history.answers.items.findLast((answer) => answer.cause === id);
-  const first =
-    visit === undefined
-      ? history.trips.items.findLast((trip) => trip.connection === id)
-      : history.trips.items.find((trip) => trip.cause === id && trip.from.startsWith('internet/'));
-  if (visit === undefined && first === undefined) return undefined;
-  const steps: PathStep[] = [];
-  const lines: RequestPath['lines'][number][] = [];
-  const cause = visit?.cause ?? first?.cause;
+  const diagnosis = diagnoseRequest({ world, history }, id);
+  if (diagnosis === undefined) return undefined;
+  const { visit, hops, routing } = diagnosis;
+  const first = hops[0]?.trip;
   const sender = first?.from ?? 'internet/internet';
-  addQueries(world, history, steps, cause, sender, first?.at ?? Infinity);
-  const telling: Telling = {
-    world,
-    history,
-    steps,
-    lines,
-    opened: [],
-    trips: [],
-    routing: visit && routingOf(history, cause),
-  };
-  const failure = first === undefined ? undefined : follow(telling, first, 0);
+  const steps: PathStep[] = [];
+  addQueries(world, history, steps, visit?.cause ?? first?.cause, sender, first?.at ?? Infinity);
+  steps.push(...hops.flatMap((hop) => stepsOfHop(world, hop, routing)));
   if (visit !== undefined) steps.push(resultOf(visit));
-  const { bad, texts } =
-    visit === undefined ? verdictOfCall(telling, failure) : verdictOfVisit(telling, visit, failure);
-  const [says = '', ...details] = texts;
-  return {
-    title: visit?.url ?? `${nameOf(world, sender)} → ${first?.dialled ?? ''}`,
-    says,
-    details,
-    bad,
-    steps,
-    lines,
-    trips: telling.trips,
-  };
-}
-
-/** The first text is the answer, and the others are its details. */
-interface Verdict {
-  readonly bad: boolean;
-  readonly texts: readonly string[];
-}
-
-const INGRESS_CONTROLLERS = /ingress|traefik|envoy/;
-
-function verdictOfVisit(
-  { world, history, opened, routing }: Telling,
-  visit: Visit,
-  failure?: readonly string[],
-): Verdict {
-  const { status, error = '', url, at } = visit;
-  const last = opened.at(-1);
-  const server = last === undefined ? 'The server' : nameOf(world, last.to);
-  if (status === undefined) {
-    if (failure !== undefined) return { bad: true, texts: failure };
-    const says =
-      last === undefined ? 'The visitor got no connection.' : `${server} took the connection, but gave no answer.`;
-    return { bad: true, texts: [says, error] };
-  }
-  const bad = !isAnswered(visit);
-  const own = routing && whyGatewayAnswered(routing);
-  if (routing !== undefined && (own !== undefined || failure === undefined)) {
-    const texts = [own ?? answeredText(server, status), `The Gateway ${choiceText(routing)}.`, ...(failure ?? [])];
-    const [namespace = '', name = ''] = routing.backend?.service.split('/') ?? [];
-    const more = routing.result === 'no-endpoints' ? whyNoEndpoint(history, namespace, name, at) : [];
-    return { bad: bad || routing.result === 'no-route', texts: [...texts, ...more] };
-  }
-  if (bad && failure !== undefined)
-    return { bad, texts: [`${server} answered ${status}, because its own request failed.`, ...failure] };
-  const isController = INGRESS_CONTROLLERS.test(`${world.processes.get(last?.to ?? '')?.program ?? ''} ${server}`);
-  const [why, ...more] =
-    (isController && (bad || status === 404) ? whyNotForwarded(history, url, at) : undefined) ?? [];
-  if (why !== undefined)
-    return { bad: true, texts: [`The ingress controller answered ${status}, because ${why}`, ...more] };
-  return { bad, texts: [answeredText(server, status)] };
-}
-
-/** Only the packets tell the result of a call between pods. */
-function verdictOfCall({ world, history, opened: [trip] }: Telling, failure?: readonly string[]): Verdict {
-  const server = nameOf(world, trip?.to ?? '');
-  const reply = history.messages.items.findLast(
-    ({ connection, from }) => connection === trip?.connection && from === trip.to,
-  );
-  const code = history.messages.items.findLast(
-    ({ connection, label }) =>
-      connection === trip?.connection && label?.shape === 'answer' && /^\d{3}$/.test(label.text),
-  )?.label?.text;
-  const status = code === undefined ? undefined : Number(code);
-  if (failure !== undefined && status === undefined) return { bad: true, texts: failure };
-  if (status === undefined)
-    return {
-      bad: false,
-      texts: [reply === undefined ? `${server} took the connection.` : `It was answered by ${server}.`],
-    };
-  const bad = !isAnswered({ status });
-  if (!bad || failure === undefined) return { bad, texts: [answeredText(server, status)] };
-  return { bad, texts: [`${server} answered ${status}, because its own request failed.`, ...failure] };
-}
-
-function answeredText(server: string, status: number): string {
-  return status < 400
-    ? `It was answered by ${server}.`
-    : `It reached ${server}, and the program there answered with the error ${status}.`;
+  const [says = '', ...details] = requestTexts(world, diagnosis);
+  const lines = hops.map(({ trip: { path }, failure }) => ({
+    hosts: failure?.kind === 'dead-machine' && !path.includes(failure.host) ? [...path, failure.host] : path,
+    bad: failure !== undefined,
+  }));
+  const title = visit?.url ?? `${nameOf(world, sender)} → ${first?.dialled ?? ''}`;
+  return { ...diagnosis, title, says, details, steps, lines };
 }
 
 function resultOf({ at, status, error, took }: Visit): PathStep {
@@ -196,142 +104,22 @@ function nameOf(world: World, process: string): string {
   return process.startsWith('internet/') ? 'the visitor' : nameOfProcess(world, process);
 }
 
-interface Telling {
-  readonly world: World;
-  readonly history: History;
-  readonly steps: PathStep[];
-  readonly lines: RequestPath['lines'][number][];
-  /** The connections that reached a process, in the order of the steps. */
-  readonly opened: Trip[];
-  readonly trips: RequestPath['trips'][number][];
-  /** The record of the Gateway that it passed. */
-  readonly routing: Routing | undefined;
-}
-
-/** Tells one connection and those that its server opened for the same reason. Returns why the request failed. */
-function follow(telling: Telling, trip: Trip, depth: number): readonly string[] | undefined {
-  const { world, history, steps, lines } = telling;
-  const { at, dialled, rules, path, failed } = trip;
-  steps.push({ at, who: nameOf(world, trip.from), does: `connected to ${dialled}` });
+function stepsOfHop(world: World, { trip, failure }: Hop, routing: Routing | undefined): PathStep[] {
+  const { at, dialled, rules, path } = trip;
+  const steps: PathStep[] = [{ at, who: nameOf(world, trip.from), does: `connected to ${dialled}` }];
   for (const hit of rules) steps.push(stepOfRule(at, hit));
   if (path.length > 1) steps.push({ at, who: 'packets', does: `went ${path.join(' → ')}` });
-  if (failed !== undefined) {
-    const losses = history.losses.items.filter((loss) => loss.connection === trip.connection);
-    const dead = deadHostOf(world, trip, losses);
-    telling.trips.push({ ...trip, dead });
-    const router = rules.findLast(({ does }) => does.startsWith('DNAT'))?.host ?? '';
-    const reason =
-      dead === undefined
-        ? reasonOf(history, trip, losses)
-        : [deadText(dead), ...whyLedThere(history, addressOf(trip), router, at)];
-    lines.push({ hosts: dead === undefined || path.includes(dead) ? path : [...path, dead], bad: true });
-    steps.push({ at, who: '', does: reason[0] ?? '', bad: true });
-    return reason;
-  }
-  lines.push({ hosts: path, bad: false });
-  telling.opened.push(trip);
-  telling.trips.push(trip);
+  if (failure !== undefined)
+    return [...steps, { at, who: '', does: connectionTexts(world, trip, failure)[0] ?? '', bad: true }];
   steps.push({ at, who: nameOf(world, trip.to), does: 'took the connection' });
-  const { routing } = telling;
   if (routing?.source === trip.to) steps.push({ at, who: gatewayText(routing), does: choiceText(routing) });
-  if (depth >= DEEPEST || trip.cause === undefined) return undefined;
-  let failure: readonly string[] | undefined;
-  for (const next of furtherTrips(history, trip)) failure = follow(telling, next, depth + 1) ?? failure;
-  return failure;
-}
-
-/** Connections of the server for this request. A proxy may use an older connection again, so packets count, too. */
-function furtherTrips({ trips, messages }: History, { to, cause, at }: Trip): readonly Trip[] {
-  const used = new Set<string>();
-  for (const message of messages.items)
-    if (message.cause === cause && message.from === to && message.protocol === 'pod') used.add(message.connection);
-  return trips.items.filter(
-    (trip) => trip.from === to && (used.has(trip.connection) || (trip.cause === cause && trip.at >= at)),
-  );
+  return steps;
 }
 
 function stepOfRule(at: Micros, { host, chains, does, comment }: RuleHit): PathStep {
-  const target = /^DNAT to (.*)/.exec(does)?.[1];
+  const target = destinationOf({ does });
   const about = comment === undefined ? '' : ` (${comment})`;
   const detail = chains.join(' → ');
   if (target !== undefined) return { at, who: host, does: `leads it to ${target}${about}`, detail };
   return { at, who: host, does: `${does}${about}`, detail, bad: true };
-}
-
-/** Where the packet rules led a connection. */
-export function addressOf({ rules, dialled }: Trip): string {
-  return rules.findLast(({ does }) => does.startsWith('DNAT'))?.does.replace('DNAT to ', '') ?? dialled;
-}
-
-/** The machine of a pod's address, if it was off when the connection failed. No other machine answers for the address then. */
-function deadHostOf({ sandboxes, machines }: World, trip: Trip, losses: readonly Loss[]): string | undefined {
-  const ip = addressOf(trip).replace(/:\d+$/, '');
-  const { at, failedAt = at } = trip;
-  const pods = [...sandboxes.values()].filter((pod) => pod.ip === ip && pod.createdAt <= at);
-  const newest = pods.reduce((a, b) => (a === undefined || b.createdAt > a.createdAt ? b : a), pods[0]);
-  if (trip.rules.some(({ does }) => !does.startsWith('DNAT'))) return undefined;
-  const machine = machines.get(newest?.node ?? '');
-  if (machine?.state === 'off' && machine.since <= failedAt) return machine.name;
-  // The machine may be on again.
-  const loss = losses.at(-1);
-  return loss?.why === 'down' ? loss.where[1] : undefined;
-}
-
-const deadText = (host: string): string => `Timed out: ${host} is dead, so it does not answer.`;
-
-/** Why a connection failed: the rule that stopped it, the place where its packets were lost, or what its end answered. */
-function reasonOf(history: History, trip: Trip, losses: readonly Loss[]): readonly string[] {
-  const stopped = trip.rules.findLast(({ does }) => !does.startsWith('DNAT'));
-  if (stopped === undefined) return [endText(trip, losses)];
-  const { host, comment = '', chains } = stopped;
-  const [, service, namespace = '', name = ''] = /^(([^/]+)\/([^:\s]+)\S*) has no endpoints$/.exec(comment) ?? [];
-  if (service !== undefined)
-    return [
-      `The Service ${service} has no ready endpoint, so ${host} refuses its connections.`,
-      ...whyNoEndpoint(history, namespace, name, trip.at),
-    ];
-  return (
-    whyDropped(history, comment, trip.at) ?? [
-      `A packet rule of ${host} stops it: ${comment === '' ? (chains.at(-1) ?? '') : comment}.`,
-    ]
-  );
-}
-
-function endText(trip: Trip, losses: readonly Loss[]): string {
-  const { path, failed } = trip;
-  const loss = losses.at(-1);
-  if (loss !== undefined) return lossText(loss);
-  const address = addressOf(trip);
-  const last = path.at(-1) ?? '';
-  switch (failed) {
-    case 'refused':
-      return `Refused: nothing listens at ${address}.`;
-    case 'reset':
-      return `The connection broke: the process at ${address} ended.`;
-    case 'timeout':
-      return `Timed out: nothing answers at ${address}.`;
-    default:
-      return `${last} cannot reach ${address}.`;
-  }
-}
-
-function lossText({
-  where: [from, to],
-  why,
-}: {
-  readonly where: readonly [string, string];
-  readonly why: string;
-}): string {
-  switch (why) {
-    case 'down':
-      return deadText(to);
-    case 'cut':
-      return `Timed out: the link from ${from} to ${to} is cut.`;
-    case 'route':
-      return from === to ? `Timed out: ${from} has no route to it.` : `Timed out: no route between ${from} and ${to}.`;
-    case 'rule':
-      return `Timed out: a packet filter of ${from} drops it.`;
-    default:
-      return `Packets were lost between ${from} and ${to}.`;
-  }
 }

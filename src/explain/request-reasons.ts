@@ -1,52 +1,143 @@
-// Reasons for a failed request. They read the objects as they were at its time, because the cluster may have recovered since.
-import { includesLabels } from '../api/selector.ts';
-import type { HTTPIngressPath } from '../api/types.gen.ts';
-import { parseUrl } from '../lib/url.ts';
-import type { Micros } from '../sim/env.ts';
-import type { History } from '../observe/model/history.ts';
-import { objectsAt } from '../observe/model/writes.ts';
-import { readyIn } from './answers/endpoint.ts';
-import { hasPort } from './answers/ingress.ts';
-import { allowedBy, isolates } from './answers/policy.ts';
-import { selectorText } from './answers/service.ts';
+// The words for the diagnosis of a request. The first text of each list is the answer, and the others are its details.
+import { endpointAt, type ConnectionReason } from '../observe/diagnosis/connection.ts';
+import type { RequestDiagnosis } from '../observe/diagnosis/request.ts';
+import type { ServiceReason } from '../observe/diagnosis/service.ts';
+import type { Loss } from '../observe/model/history.ts';
+import { nameOfProcess } from '../observe/model/leaders.ts';
+import { PREFIX } from '../observe/model/parse.ts';
+import { addressOf, partsOfAddress, routerOf, type Trip } from '../observe/model/trips.ts';
+import type { World } from '../observe/model/world.ts';
+import { span } from '../observe/selectors/time-text.ts';
 import { counted, listed } from '../observe/selectors/words.ts';
+import { nameIn } from '../observe/store/stored.ts';
+import { allowedBy } from './answers/policy.ts';
+import { lackOf, selectorText } from './answers/service.ts';
+import { choiceText, whyGatewayAnswered } from './request-routing.ts';
 
-/** Why a Service had no ready endpoint. */
-export function whyNoEndpoint(history: History, namespace: string, name: string, at: Micros): string[] {
-  const service = objectsAt(history, 'services', `${namespace}/`, at).find(({ metadata }) => metadata?.name === name);
-  if (service === undefined) return [];
-  const selector = selectorText(service);
-  if (selector === '') return [`The Service ${name} had no selector.`];
-  const pods = objectsAt(history, 'pods', `${namespace}/`, at).filter(({ metadata }) =>
-    includesLabels(service.spec?.selector ?? {}, metadata?.labels),
-  );
-  if (pods.length === 0) return [`Its selector ${selector} matched no pod.`];
-  return [`Its selector ${selector} matched ${counted(pods.length, 'pod')}, but none was a ready endpoint.`];
+export function requestTexts(world: World, diagnosis: RequestDiagnosis): readonly string[] {
+  const { reason, status, routing, server = '' } = diagnosis;
+  const texts = reasonTexts(world, diagnosis);
+  if (status === undefined) return texts;
+  const own = routing && whyGatewayAnswered(routing);
+  if (reason.kind === 'connection' && own === undefined)
+    return [`${nameOfProcess(world, server)} answered ${status}, because its own request failed.`, ...texts];
+  const [says = '', ...details] = own !== undefined && reason.kind === 'connection' ? [own, ...texts] : texts;
+  return routing === undefined ? texts : [says, `The Gateway ${choiceText(routing)}.`, ...details];
 }
 
-/** Why a Service's rule on `host` led a request to the address of a dead pod. */
-export function whyLedThere(history: History, address: string, host: string, at: Micros): string[] {
-  const ip = address.replace(/:\d+$/, '');
-  const endpoint = readyIn(objectsAt(history, 'endpointslices', '', at)).find(({ addresses }) =>
-    addresses.includes(ip),
-  );
+/** Only the place where the request ended. */
+export function reasonTexts(
+  world: World,
+  { reason, status = 0, server: id, visit }: RequestDiagnosis,
+): readonly string[] {
+  const server = id === undefined ? 'The server' : nameOfProcess(world, id);
+  switch (reason.kind) {
+    case 'answered':
+    case 'error':
+      return status < 400
+        ? [`It was answered by ${server}.`]
+        : [`It reached ${server}, and the program there answered with the error ${status}.`];
+    case 'connected':
+      return [`${server} took the connection.`];
+    case 'no-answer':
+      return [`${server} took the connection, but gave no answer.`, visit?.error ?? ''];
+    case 'no-connection':
+      return ['The visitor got no connection.', visit?.error ?? ''];
+    case 'connection':
+      return connectionTexts(world, reason.trip, reason.failure);
+    case 'lost':
+      return [lossText(reason.loss)];
+    case 'late':
+      return [`Timed out: one packet took ${span(reason.delay)} on the way ${reason.packet.path.join(' → ')}.`];
+    case 'gateway':
+      return [whyGatewayAnswered(reason.routing) ?? '', ...whyNoEndpoint(reason.service)];
+    case 'no-ingress-rule':
+      return [`The ingress controller answered ${status}, because no Ingress has a rule for ${reason.asked}.`];
+    case 'ingress-backend': {
+      const leads = `the Ingress ${nameIn(reason.ingress)} leads to the Service ${reason.service.name}, which ${lackOf(reason.service, 'past')}`;
+      return [`The ingress controller answered ${status}, because ${leads}.`, ...whyNoEndpoint(reason.service)];
+    }
+  }
+}
+
+export function connectionTexts(world: World, trip: Trip, reason: ConnectionReason): readonly string[] {
+  const address = addressOf(trip);
+  switch (reason.kind) {
+    case 'dead-machine':
+      return [deadText(reason.host), ...whyLedThere(trip, reason.service)];
+    case 'lost':
+      return [lossText(reason.loss)];
+    case 'no-endpoints': {
+      const { namespace, name, port } = reason.service;
+      const service = `${namespace}/${name}${port?.name === undefined ? '' : `:${port.name}`}`;
+      return [
+        `The Service ${service} has no ready endpoint, so ${reason.host} refuses its connections.`,
+        ...whyNoEndpoint(reason.service),
+      ];
+    }
+    case 'no-local-endpoints':
+      return [
+        `The traffic policy of the Service ${reason.service.name} is Local, and ${reason.host} has none of its pods.`,
+      ];
+    case 'no-port':
+      return [`The Service ${reason.service.name} ${lackOf(reason.service)}, so no rule leads the call to a pod.`];
+    case 'withdrawn':
+      return [`${address} no longer belongs to the Service ${nameIn(reason.write.key)}, so it leads to no pod.`];
+    case 'stale-rules':
+      return [staleText(world, reason)];
+    case 'policy':
+      return whyDropped(reason);
+    case 'rule':
+      return [`A packet rule of ${reason.hit.host} stops it: ${reason.hit.comment ?? reason.hit.chains.at(-1) ?? ''}.`];
+    case 'refused':
+      return reason.pod === undefined || reason.service === undefined
+        ? [`Refused: nothing listens at ${address}.`]
+        : [
+            `Refused: nothing listens on port ${partsOfAddress(address).port} of ${nameIn(reason.pod.pod)}.`,
+            `The Service ${reason.service.name} led it to ${address}.`,
+          ];
+    case 'reset':
+      return [`The connection broke: the process at ${address} ended.`];
+    case 'timeout':
+      return [`Timed out: nothing answers at ${address}.`];
+    case 'unreachable':
+      return [`${trip.path.at(-1) ?? ''} cannot reach ${address}.`];
+  }
+}
+
+function staleText(
+  { pods }: World,
+  { host, pod, service }: Extract<ConnectionReason, { kind: 'stale-rules' }>,
+): string {
+  if (pod === undefined) return `kube-proxy on ${host} has no rule for the pods of the Service ${service.name} yet.`;
+  const name = nameIn(pod.pod);
+  const isDeleted = pod.state === 'gone' || !pods.has(PREFIX.pods + pod.pod);
+  return `kube-proxy on ${host} still has the rule for ${isDeleted ? `the deleted pod ${name}` : `${name}, which is no endpoint any more`}.`;
+}
+
+function whyNoEndpoint(reason: ServiceReason | undefined): string[] {
+  const selector = `Its selector ${selectorText(reason?.service ?? {})}`;
+  if (reason?.kind === 'no-selector') return [`The Service ${reason.name} had no selector.`];
+  if (reason?.kind === 'no-match') return [`${selector} matched no pod.`];
+  if (reason?.kind === 'unknown-target') return [`None of its pods had a port named ${reason.target}.`];
+  return reason?.kind === 'none-ready'
+    ? [`${selector} matched ${counted(reason.pods.length, 'pod')}, but none was a ready endpoint.`]
+    : [];
+}
+
+/** Why a Service's rule led a request to the address of a dead pod. */
+export function whyLedThere(trip: Trip, service: ServiceReason | undefined): string[] {
+  if (service === undefined) return [];
+  const { ip } = partsOfAddress(addressOf(trip));
+  const endpoint = endpointAt(service, ip);
   if (endpoint === undefined)
-    return host === '' ? [] : [`${ip} was no ready endpoint, but the packet rules of ${host} still led there.`];
-  const { targetRef, service } = endpoint;
+    return [`${ip} was no ready endpoint, but the packet rules of ${routerOf(trip)?.host ?? ''} still led there.`];
   return [
-    `${targetRef?.name ?? ip} was still an endpoint of the Service ${service}. A dead machine reports nothing, so the cluster needs 50 s and a working control plane to remove its pods.`,
+    `${endpoint.targetRef?.name ?? ip} was still an endpoint of the Service ${service.name}. A dead machine reports nothing, so the cluster needs 50 s and a working control plane to remove its pods.`,
   ];
 }
 
-/** The sentences for a packet filter's comment `no policy allows this ingress of pod default/db`. */
-export function whyDropped(history: History, comment: string, at: Micros): string[] | undefined {
-  const [, way, namespace = '', name = ''] = /^no policy allows this (\w+) of pod (.+)\/(.+)$/.exec(comment) ?? [];
-  if (way === undefined) return undefined;
-  const direction = way === 'ingress' ? 'Ingress' : 'Egress';
-  const pod = objectsAt(history, 'pods', `${namespace}/`, at).find(({ metadata }) => metadata?.name === name);
-  const policies = objectsAt(history, 'networkpolicies', `${namespace}/`, at).filter(
-    (policy) => pod !== undefined && isolates(policy, pod, direction),
-  );
+function whyDropped({ policies, direction, pod }: Extract<ConnectionReason, { kind: 'policy' }>): string[] {
   const names = policies.map(({ metadata }) => metadata?.name ?? '');
   const who =
     names.length === 0
@@ -55,53 +146,24 @@ export function whyDropped(history: History, comment: string, at: Micros): strin
         ? `The NetworkPolicy ${listed(names)} isolates`
         : `The NetworkPolicies ${listed(names)} isolate`;
   return [
-    `${who} ${name}, and no rule allows this ${direction === 'Ingress' ? 'incoming' : 'outgoing'} connection.`,
+    `${who} ${nameIn(pod)}, and no rule allows this ${direction === 'Ingress' ? 'incoming' : 'outgoing'} connection.`,
     ...policies.map((policy, i) => `${names[i] ?? ''} allows ${allowedBy(policy, direction)}.`),
   ];
 }
 
-/** The Ingress that had a rule for an address, and the rule's backend. */
-export function routeOf(history: History, url: string, at: Micros) {
-  const { host: hostname = '', path = '/' } = parseUrl(url) ?? {};
-  const [pathname = '/'] = path.split('?');
-  const ingresses = objectsAt(history, 'ingresses', '', at);
-  const routes = ingresses.flatMap(({ metadata, spec }) =>
-    (spec?.rules ?? [])
-      .filter(({ host }) => fitsHost(host, hostname))
-      .flatMap(({ host = '', http }) => (http?.paths ?? []).map((one) => ({ ...one, host, metadata })))
-      .filter((one) => fitsPath(one, pathname)),
-  );
-  const [route] = routes.sort((a, b) => b.host.length - a.host.length || (b.path ?? '').length - (a.path ?? '').length);
-  const fallback = ingresses.find(({ spec }) => spec?.defaultBackend !== undefined);
-  const { metadata, backend } = route ?? { metadata: fallback?.metadata, backend: fallback?.spec?.defaultBackend };
-  return { metadata, backend, asked: hostname + pathname };
-}
+const deadText = (host: string): string => `Timed out: ${host} is dead, so it does not answer.`;
 
-/** Why an ingress controller answered by itself. The first text continues "… answered 503, because". */
-export function whyNotForwarded(history: History, url: string, at: Micros): string[] | undefined {
-  const { metadata, backend, asked } = routeOf(history, url, at);
-  if (backend === undefined) return [`no Ingress has a rule for ${asked}.`];
-  const name = backend.service?.name;
-  if (name === undefined) return undefined;
-  const namespace = metadata?.namespace ?? '';
-  const leads = `the Ingress ${metadata?.name ?? ''} leads to the Service ${name}`;
-  const service = objectsAt(history, 'services', `${namespace}/`, at).find((one) => one.metadata?.name === name);
-  if (service === undefined) return [`${leads}, which did not exist.`];
-  if (service.spec?.type === 'ExternalName') return undefined;
-  const port = backend.service?.port;
-  if (!hasPort(service.spec, port)) return [`${leads}, which had no port ${port?.number ?? port?.name ?? ''}.`];
-  if (readyIn(objectsAt(history, 'endpointslices', `${namespace}/`, at)).some((one) => one.service === name))
-    return undefined;
-  return [`${leads}, which had no ready endpoint.`, ...whyNoEndpoint(history, namespace, name, at)];
-}
-
-function fitsHost(rule: string | undefined, host: string): boolean {
-  return rule === undefined || rule === '' || rule === host || rule === host.replace(/^[^.]+/, '*');
-}
-
-/** Controllers read other types of paths in their own ways. The part before a pattern decides here. */
-function fitsPath({ path = '/', pathType }: HTTPIngressPath, asked: string): boolean {
-  if (pathType === 'Exact') return path === asked;
-  if (pathType === 'Prefix') return `${asked}/`.startsWith(`${path.replace(/\/$/, '')}/`);
-  return asked.startsWith(path.replace(/[(*[.].*/, ''));
+export function lossText({ where: [from, to], why }: Pick<Loss, 'where' | 'why'>): string {
+  switch (why) {
+    case 'down':
+      return deadText(to);
+    case 'cut':
+      return `Timed out: the link from ${from} to ${to} is cut.`;
+    case 'route':
+      return from === to ? `Timed out: ${from} has no route to it.` : `Timed out: no route between ${from} and ${to}.`;
+    case 'rule':
+      return `Timed out: a packet filter of ${from} drops it.`;
+    default:
+      return `Packets were lost between ${from} and ${to}.`;
+  }
 }

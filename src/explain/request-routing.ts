@@ -1,12 +1,7 @@
 // The part of a Gateway in a request, from the record of its proxy.
-import type { History, Routing } from '../observe/model/history.ts';
+import type { Routing } from '../observe/model/history.ts';
 
 const nameIn = (key: string): string => key.slice(key.indexOf('/') + 1);
-
-/** The first Gateway of a request answers last. */
-export function routingOf({ routings }: History, cause: string | undefined): Routing | undefined {
-  return cause === undefined ? undefined : routings.items.findLast((one) => one.cause === cause);
-}
 
 /** `chose rule 1 of the HTTPRoute shop, and the Service shop-v2` */
 export function choiceText({ rule, backend }: Routing): string {

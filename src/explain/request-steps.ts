@@ -132,7 +132,15 @@ function serverSteps(
   const refusal = verdicts.find(isRefusal);
   if (code !== undefined && refusal !== undefined) {
     const does = refusal.verdict === 'denied' ? 'denies the request' : 'has failed';
-    return [{ ...step, lines: [], bad: true, says: `${server} answers ${code}: the ${judgeOf(refusal)} ${does}.` }];
+    return [
+      {
+        ...step,
+        lines: [],
+        bad: true,
+        isRefused: true,
+        says: `${server} answers ${code}: the ${judgeOf(refusal)} ${does}.`,
+      },
+    ];
   }
   if (code === undefined || code >= 500) {
     if (toEtcd === undefined)
@@ -163,7 +171,13 @@ function serverSteps(
   }
   if (code >= 400)
     return [
-      { ...step, lines, bad: true, says: `${server} answers ${code}: ${REFUSALS[code] ?? 'it refuses the request'}.` },
+      {
+        ...step,
+        lines,
+        bad: true,
+        isRefused: true,
+        says: `${server} answers ${code}: ${REFUSALS[code] ?? 'it refuses the request'}.`,
+      },
     ];
   if (!isRead(sent)) return [{ ...step, lines, says: `${server} answers ${code}, and nothing changes in etcd.` }];
   const asks = toEtcd === undefined ? 'answers without a request to etcd' : `asks etcd on ${member} and answers`;

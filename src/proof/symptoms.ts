@@ -1,8 +1,8 @@
+import { reportOf, statusesOf } from '../observe/diagnosis/pod-report.ts';
 import { isConditionTrue } from '../api/conditions.ts';
 import type { DaemonSetStatus, DeploymentStatus, IngressStatus, JobStatus, ObjectMeta } from '../api/types.gen.ts';
 import { withoutGeneratedEnds } from '../observe/generated-names.ts';
 import { readyOf } from '../observe/notices/endpoints.ts';
-import { waitingFor } from '../observe/notices/pods.ts';
 import { nameIn, objectOf, PREFIX, readAs, type Objects, type Stored } from '../observe/store/stored.ts';
 
 /** A bad state in words, without a full stop. */
@@ -84,21 +84,18 @@ function symptomByKind(cluster: Objects, stored: Stored): Symptom | undefined {
 
 function symptomOfPod(stored: Stored, name: string): Symptom | undefined {
   const pod = readAs('pods', stored);
-  const { metadata, spec, status } = pod;
+  const { kind } = reportOf(pod);
   const isOne = name === nameIn(stored.key);
   const told = (is: string, would: string): Symptom => ({
     says: `${isOne ? 'the pod' : 'a pod of'} ${name} ${is}`,
     otherwise: isOne ? `the pod ${name} would not ${would}` : `no pod of ${name} would ${would}`,
   });
-  if (metadata?.deletionTimestamp !== undefined) return told('is Terminating', 'be Terminating');
-  if (status?.phase === 'Succeeded') return undefined;
-  if (status?.phase === 'Failed') return told('has failed', 'have failed');
-  if (spec?.nodeName === undefined) return told('waits for a node', 'wait for a node');
-  if (waitingFor(pod, 'ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull') !== undefined)
-    return told('cannot pull its image', 'fail to pull its image');
-  if (isConditionTrue(status?.conditions, 'Ready')) return undefined;
-  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-  if (containers.some(({ restartCount }) => restartCount > 0)) return told('restarts', 'restart');
+  if (kind === 'succeeded' || kind === 'ready') return undefined;
+  if (kind === 'terminating') return told('is Terminating', 'be Terminating');
+  if (kind === 'failed') return told('has failed', 'have failed');
+  if (kind === 'unscheduled') return told('waits for a node', 'wait for a node');
+  if (kind === 'no-image') return told('cannot pull its image', 'fail to pull its image');
+  if (statusesOf(pod).some(({ restartCount }) => restartCount > 0)) return told('restarts', 'restart');
   return told('is not Ready', 'fail to be Ready');
 }
 

@@ -3,7 +3,7 @@ import type { StoredObject, World } from '../../observe/model/world.ts';
 import { listed } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { claimsOf, namesOf, podsIn } from './users.ts';
-import { newestEvent } from './warnings.ts';
+import { newestEvent } from '../../observe/selectors/warnings.ts';
 
 const FAILURES = ['ProvisioningFailed', 'FailedBinding', 'VolumeMismatch'];
 

@@ -1,24 +1,11 @@
+import { readyIn, type ReadyEndpoint } from '../../observe/diagnosis/service.ts';
 import { conditionOf } from '../../api/conditions.ts';
-import type { Endpoint, EndpointSlice, Pod } from '../../api/types.gen.ts';
+import type { EndpointSlice, Pod } from '../../api/types.gen.ts';
 import { PREFIX, readAs } from '../../observe/model/parse.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import type { Answer } from './answer.ts';
 import { leaderBlocker, writeBlocker } from './blockers.ts';
 import { runningContainers } from './containers.ts';
-
-/** An address that gets the requests of a Service. */
-export interface ReadyEndpoint extends Endpoint {
-  readonly service: string;
-}
-
-export function readyIn(slices: readonly Partial<EndpointSlice>[]): ReadyEndpoint[] {
-  return slices.flatMap(({ metadata, endpoints }) => {
-    const service = metadata?.labels?.['kubernetes.io/service-name'] ?? '';
-    return (endpoints ?? []).flatMap((endpoint) =>
-      endpoint.conditions?.ready === false ? [] : [{ ...endpoint, service }],
-    );
-  });
-}
 
 /** The ready endpoints of all Services of a namespace. */
 export function endpointsOf(world: World, namespace: string): ReadyEndpoint[] {

@@ -1,10 +1,9 @@
 import { formatTaint, TAINT_NOT_READY, TAINT_UNREACHABLE, tolerates } from '../../api/taints.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { secondsOf } from '../../lib/json-int64.ts';
-import { parseTime } from '../../lib/time.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
 import type { World } from '../../observe/model/world.ts';
+import { evictingTaints, toleratedSince } from '../faults/node-loss.ts';
 import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
 
@@ -15,10 +14,8 @@ const STATES: Readonly<Record<string, string>> = {
 
 /** The future of a pod on a tainted node, from the node's present taints and the pod's tolerations. */
 export function evictionOf(world: World, pod: Partial<Pod>, node: string, epoch: Micros): Answer | undefined {
-  const stored = world.objects.get(`${PREFIX.nodes}${node}`);
-  const taints = stored === undefined ? [] : (readAs('nodes', stored).spec?.taints ?? []);
-  const taint = taints.find(({ effect }) => effect === 'NoExecute');
-  if (stored === undefined || taint === undefined) return undefined;
+  const [taint] = evictingTaints(world, node);
+  if (taint === undefined) return undefined;
   const late = { missing: missing(world, node, 'node lease') };
   const says = `${node} ${STATES[taint.key] ?? `has the taint ${formatTaint(taint)}`}`;
   const tolerations = (pod.spec?.tolerations ?? []).filter((toleration) => tolerates(toleration, taint));
@@ -28,13 +25,12 @@ export function evictionOf(world: World, pod: Partial<Pod>, node: string, epoch:
     tolerationSeconds === undefined ? [] : [secondsOf(tolerationSeconds)],
   );
   if (limits.length === 0) return { bad: false, says: `${says}. This Pod tolerates that for ever.`, ...late };
-  const added = taint.timeAdded === undefined ? undefined : parseTime(taint.timeAdded);
-  const since = added === undefined ? stored.at : added - epoch;
+  const since = toleratedSince({ world, epoch }, node);
   const seconds = Math.min(...limits);
   return {
     bad: true,
     says: `${says}. This Pod tolerates that for ${seconds} s.`,
-    next: { text: 'Will be evicted in', at: since + seconds * SECOND, since },
+    next: { text: 'Will be evicted', at: since + seconds * SECOND, since },
     ...late,
   };
 }

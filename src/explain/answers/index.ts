@@ -17,7 +17,7 @@ import { withDeadEndpoint } from './endpoint.ts';
 import { answerOfGatewayApi } from './gateway.ts';
 import { answerOfIngress } from './ingress.ts';
 import { answerOfCronJob, answerOfJob } from './job.ts';
-import { answerOfNode } from './node.ts';
+import { answerOfMachine } from './node.ts';
 import { answerOfPod } from './pod.ts';
 import { answerOfPolicy } from './policy.ts';
 import { answerOfService } from './service.ts';
@@ -33,9 +33,7 @@ export function answerOf(world: World, history: History, subject: Subject, epoch
         ? answerOfAbsent(world, history, subject)
         : withDeadEndpoint(world, stored, answerOfPod(world, history, stored, epoch));
     case 'machine':
-      return (
-        answerOfChange(world, target.host) ?? answerOfNode(world, target.host) ?? answerOfMachine(world, target.host)
-      );
+      return answerOfChange(world, target.host) ?? answerOfMachine({ world, history, epoch }, target.host);
     case 'component':
       return answerOfComponent(world, history, target.host, target.program);
     case 'link':
@@ -58,11 +56,11 @@ function answerOfObject(world: World, history: History, stored: StoredObject, ep
     case 'pods':
       return withDeadEndpoint(world, stored, answerOfPod(world, history, stored, epoch));
     case 'nodes':
-      return answerOfNode(world, name);
+      return answerOfMachine({ world, history, epoch }, name);
     case 'services':
       return answerOfService(world, history, stored, epoch);
     case 'ingress':
-      return answerOfIngress(world, stored);
+      return answerOfIngress({ world, history }, stored);
     case 'jobs':
       return answerOfJob(world, history, stored, epoch);
     case 'cronjobs':
@@ -102,13 +100,6 @@ function answerOfChange({ changing }: World, host: string): Answer | undefined {
       ? 'The cloud starts this machine. Then its kubelet joins the cluster.'
       : 'The cloud shuts this machine down. Its pods have up to 30 s to end.';
   return { bad: false, says };
-}
-
-/** A machine that is no node of the cluster: the laptop, the load balancer, the registry. */
-function answerOfMachine(world: World, host: string): Answer | undefined {
-  const state = world.machines.get(host)?.state;
-  if (state === 'off') return { bad: true, says: 'It does nothing: it has no power.' };
-  return state === 'paused' ? { bad: true, says: 'It does nothing: it is paused.' } : undefined;
 }
 
 function answerOfLink(world: World, a: string, b: string): Answer {

@@ -1,11 +1,13 @@
-import type { IngressBackend, ServiceBackendPort, ServiceSpec } from '../../api/types.gen.ts';
-import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
-import type { StoredObject, World } from '../../observe/model/world.ts';
+import { diagnoseService, leadsNowhere, type ServiceReason } from '../../observe/diagnosis/service.ts';
+import type { Observed } from '../../observe/model/writes.ts';
+import { readAs } from '../../observe/model/parse.ts';
+import type { StoredObject } from '../../observe/model/world.ts';
 import type { Answer } from './answer.ts';
-import { readyEndpoints } from './service.ts';
+import { lackOf } from './service.ts';
 
 /** Says whether a controller serves an Ingress, and which of its paths lead nowhere. */
-export function answerOfIngress(world: World, stored: StoredObject): Answer {
+export function answerOfIngress(run: Observed, stored: StoredObject): Answer {
+  const { world } = run;
   const { metadata, spec, status } = readAs('ingresses', stored);
   const name = spec?.ingressClassName;
   const annotated = metadata?.annotations?.['kubernetes.io/ingress.class'] !== undefined;
@@ -19,32 +21,28 @@ export function answerOfIngress(world: World, stored: StoredObject): Answer {
     };
   const address = (status?.loadBalancer?.ingress ?? []).length > 0;
   const details = address ? [] : ['It has no address yet: its controller reports one within a minute.'];
-  const paths = (spec?.rules ?? []).flatMap(({ host = '*', http }) =>
-    (http?.paths ?? []).map(({ path = '/', backend }) => ({ where: `${host}${path}`, backend })),
+  const paths = backendsOf(run, stored);
+  const failures = paths.flatMap(({ where, service }) =>
+    leadsNowhere(service) ? [`Requests to ${where} fail: the Service ${service.name} ${lackOf(service)}.`] : [],
   );
-  if (spec?.defaultBackend !== undefined) paths.push({ where: 'any other address', backend: spec.defaultBackend });
-  const failures = paths.flatMap(({ where, backend }) => {
-    const problem = problemOf(world, partsOfKey(stored.key).namespace ?? '', backend);
-    return problem === undefined ? [] : [`Requests to ${where} fail: ${problem}.`];
-  });
   const [first, ...others] = failures;
   if (first !== undefined) return { bad: true, says: first, details: [...others, ...details] };
-  const routes = paths.map(({ where, backend }) => `${where} leads to the Service ${backend.service?.name ?? ''}.`);
+  const routes = paths.map(({ where, service }) => `${where} leads to the Service ${service.name}.`);
   return { bad: false, says: 'Each of its paths leads to a ready endpoint.', details: [...routes, ...details] };
 }
 
-function problemOf(world: World, namespace: string, { service }: IngressBackend): string | undefined {
-  if (service === undefined) return undefined;
-  const key = `${PREFIX.services}${namespace}/${service.name}`;
-  const stored = world.objects.get(key);
-  if (stored === undefined) return `the Service ${service.name} does not exist`;
-  const { spec } = readAs('services', stored);
-  if (spec?.type === 'ExternalName') return undefined;
-  if (!hasPort(spec, service.port))
-    return `the Service ${service.name} has no port ${service.port?.number ?? service.port?.name ?? ''}`;
-  return readyEndpoints(world, key) === 0 ? `the Service ${service.name} has no ready endpoint` : undefined;
-}
-
-export function hasPort(spec: ServiceSpec | undefined, { number, name }: ServiceBackendPort = {}): boolean {
-  return (spec?.ports ?? []).some((port) => (number === undefined ? port.name === name : port.port === number));
+/** The Service behind each path of an Ingress. */
+export function backendsOf(
+  run: Observed,
+  stored: StoredObject,
+  anyHost = '*',
+): { where: string; service: ServiceReason }[] {
+  const { spec, metadata: { namespace = '' } = {} } = readAs('ingresses', stored);
+  const paths = (spec?.rules ?? []).flatMap(({ host = anyHost, http }) =>
+    (http?.paths ?? []).map(({ path = '/', backend }) => ({ where: `${host}${path}`, backend })),
+  );
+  if (spec?.defaultBackend !== undefined) paths.push({ where: 'any other address', backend: spec.defaultBackend });
+  return paths.flatMap(({ where, backend: { service } }) =>
+    service ? [{ where, service: diagnoseService(run, { namespace, ...service }) }] : [],
+  );
 }

@@ -42,7 +42,7 @@ export function answerOfCronJob(world: World, stored: StoredObject, epoch: Micro
   return {
     bad: late.length > 0,
     details: forbids ? ['Its concurrencyPolicy is Forbid, so the next Job waits until the active one ends.'] : [],
-    ...(next === undefined || late.length > 0 ? {} : { next: { text: 'Next Job in', at: next, since: stored.at } }),
+    ...(next === undefined || late.length > 0 ? {} : { next: { text: 'Next Job', at: next, since: stored.at } }),
     missing: late,
     says: `It creates a Job at each time that fits ${spec?.schedule ?? ''}${zone}. ${active === 0 ? 'None is' : `${active} ${active === 1 ? 'is' : 'are'}`} active now.`,
   };

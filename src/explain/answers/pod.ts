@@ -1,8 +1,11 @@
+import { diagnosePod, processOfContainer, unknownImageOf, type PodReason } from '../../observe/diagnosis/pod.ts';
+import { crashOf, lastEndOf, statusesOf } from '../../observe/diagnosis/pod-report.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { conditionOf } from '../../api/conditions.ts';
 import type { ContainerStatus, Pod } from '../../api/types.gen.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { parseTime } from '../../lib/time.ts';
-import type { Micros, ProcessId } from '../../sim/env.ts';
+import type { Micros } from '../../sim/env.ts';
 import type { History } from '../../observe/model/history.ts';
 import { readAs } from '../../observe/model/parse.ts';
 import { podsOn } from '../../observe/model/pods.ts';
@@ -13,7 +16,6 @@ import { missing } from './duties.ts';
 import { evictionOf } from './eviction.ts';
 import { placementOf } from './placement.ts';
 import { answerOfWaitingPod } from './waiting.ts';
-import { newestEvent } from './warnings.ts';
 
 const LAST_LINES = 3;
 
@@ -21,11 +23,11 @@ const LAST_LINES = 3;
 export function answerOfPod(world: World, history: History, stored: StoredObject, epoch: Micros): Answer {
   const pod = readAs('pods', stored);
   const node = pod.spec?.nodeName ?? '';
-  if (pod.metadata?.deletionTimestamp !== undefined) return answerOfTerminating(world, pod);
-  if (node === '') return answerOfWaitingPod(world, history, pod);
-  const { phase } = pod.status ?? {};
-  if (phase === 'Failed') return { bad: true, says: failureOf(pod) };
-  if (phase === 'Succeeded') return { bad: false, says: 'Its work is done.' };
+  const reason = diagnosePod(world, pod, epoch + world.now);
+  if (reason.kind === 'terminating') return answerOfTerminating(world, pod);
+  if (reason.kind === 'unscheduled') return answerOfWaitingPod(world, history, pod);
+  if (reason.kind === 'failed') return { bad: true, says: failureOf(pod) };
+  if (reason.kind === 'succeeded') return { bad: false, says: 'Its work is done.' };
   const silent = missing(world, node, 'node lease', 'pod sync');
   const eviction = evictionOf(world, pod, node, epoch);
   if (eviction !== undefined) return eviction;
@@ -35,123 +37,86 @@ export function answerOfPod(world: World, history: History, stored: StoredObject
       says: `The cluster has not heard from ${node}. The API keeps the last state of this Pod.`,
       missing: silent,
     };
-  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
-  for (const status of statuses) {
-    const answer = containerAnswer(history, node, status, epoch);
-    if (answer !== undefined) return { ...answer, ...probeFailure(world, pod, status) };
-  }
-  const real = podsOn(world, node).find(({ uid }) => uid === pod.metadata?.uid);
-  if (phase === 'Running' && real?.shape === 'crash')
+  if ('container' in reason) return containerAnswer(history, node, reason, epoch);
+  if (reason.kind === 'blocked' || reason.kind === 'disk-held')
+    return { bad: true, says: 'Its containers cannot start yet.', details: [reason.message] };
+  const details = placementOf(history, pod);
+  if (reason.kind === 'starting')
+    return {
+      bad: false,
+      says: `The kubelet of ${node} starts its containers.`,
+      details,
+      missing: missing(world, node, 'pod status'),
+    };
+  if (podsOn(world, node).find(({ uid }) => uid === pod.metadata?.uid)?.shape === 'crash')
     return { bad: true, says: 'A container has ended with an error. The kubelet has not reported it yet.' };
-  const ready = conditionOf(pod.status?.conditions, 'Ready');
-  if (phase === 'Running' && ready?.status !== 'True') {
-    const probe = newestEvent(world, pod, ['Unhealthy'], /^(Readiness|Startup) probe/);
-    return probe === undefined
-      ? { bad: true, says: `It runs but is not Ready: ${ready?.message ?? 'its readiness probe has not succeeded'}` }
-      : { bad: true, says: 'It runs but is not Ready, so Services send it no requests.', details: [probe] };
-  }
-  const failed = phase === 'Running' ? undefined : obstacleOf(world, pod);
-  if (failed !== undefined) return { bad: true, says: 'Its containers cannot start yet.', details: [failed] };
-  return phase === 'Running'
-    ? { bad: false, says: `It runs on ${node}.`, details: placementOf(history, pod) }
-    : {
-        bad: false,
-        says: `The kubelet of ${node} starts its containers.`,
-        details: placementOf(history, pod),
-        missing: missing(world, node, 'pod status'),
-      };
-}
-
-/** Reasons of the events for what a pod needs before its first container. */
-const CANNOT_START = ['FailedMount', 'FailedAttachVolume', 'FailedMapVolume', 'FailedCreatePodSandBox'];
-
-/** While a disk is not attached, the kubelet reports a time-out every two minutes. The older event names the cause. */
-function obstacleOf(world: World, pod: Partial<Pod>): string | undefined {
-  const newest = newestEvent(world, pod, CANNOT_START);
-  if (newest?.includes('Unable to attach or mount volumes') !== true) return newest;
-  const attach = newestEvent(world, pod, ['FailedAttachVolume', 'SuccessfulAttachVolume']);
-  return attach === undefined || attach.includes('Attach succeeded') ? newest : attach;
-}
-
-/** Exit codes of containers that a signal stopped. */
-const STOPPED = [0, 137, 143];
-
-/** The kubelet restarts a container whose probe fails. Its exit code does not tell this. */
-function probeFailure(world: World, pod: Partial<Pod>, status: ContainerStatus): Partial<Answer> {
-  const { state, lastState, name, restartCount } = status;
-  const ended = state?.terminated ?? lastState?.terminated;
-  if (
-    ended === undefined ||
-    ended.reason === 'OOMKilled' ||
-    state?.running !== undefined ||
-    !STOPPED.includes(ended.exitCode ?? 0)
-  )
-    return {};
-  const killed = newestEvent(world, pod, ['Killing'], /failed (liveness|startup) probe, will be restarted$/);
-  if (killed?.includes(` ${name} `) !== true) return {};
-  const probe = newestEvent(world, pod, ['Unhealthy'], /^(Liveness|Startup) probe/);
-  return {
-    says: `The kubelet stopped container ${name} because its probe failed, ${restartCount + 1} times so far.`,
-    details: probe === undefined ? [] : [probe],
-    log: [],
-  };
+  if (reason.kind !== 'not-ready') return { bad: false, says: `It runs on ${node}.`, details };
+  const { message = 'its readiness probe has not succeeded' } = conditionOf(pod.status?.conditions, 'Ready') ?? {};
+  return reason.message === undefined
+    ? { bad: true, says: `It runs but is not Ready: ${message}` }
+    : { bad: true, says: 'It runs but is not Ready, so Services send it no requests.', details: [reason.message] };
 }
 
 /** The reason for a failed pod's end: the kubelet's message, or else the first container that ended with an error. */
-function failureOf({ status }: Partial<Pod>): string {
-  if (status?.message !== undefined) return status.message;
-  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-  for (const { name, state } of containers) {
-    const { exitCode = 0, reason } = state?.terminated ?? {};
-    if (exitCode !== 0) return `Container ${name} ended with exit code ${exitCode}${memoryText(reason)}.`;
-  }
-  return `It failed${status?.reason === undefined ? '' : `: ${status.reason}`}.`;
+function failureOf(pod: Partial<Pod>): string {
+  const { message, reason } = pod.status ?? {};
+  const container = statusesOf(pod).find(({ state }) => state?.terminated?.exitCode);
+  return message ?? (container ? `${endText(container)}.` : `It failed${reason === undefined ? '' : `: ${reason}`}.`);
 }
 
-const memoryText = (reason: string | undefined): string =>
-  reason === 'OOMKilled' ? ', because it used more memory than its limit' : '';
+function endText(container: ContainerStatus): string {
+  const memory = crashOf(container).kind === 'out-of-memory' ? ', because it used more memory than its limit' : '';
+  return `Container ${container.name} ended with exit code ${lastEndOf(container)?.exitCode ?? '?'}${memory}`;
+}
 
-function containerAnswer(history: History, node: string, status: ContainerStatus, epoch: Micros): Answer | undefined {
-  const { reason = '', message = '' } = status.state?.waiting ?? {};
-  switch (reason) {
-    case 'ErrImagePull':
-    case 'ImagePullBackOff':
+function timesOf({ restartCount, state }: ContainerStatus): string {
+  return `${counted(restartCount + (state?.running ? 0 : 1), 'time')} so far`;
+}
+
+function containerAnswer(
+  history: History,
+  node: string,
+  reason: Extract<PodReason, { container: unknown }>,
+  epoch: Micros,
+): Answer {
+  const { container } = reason;
+  const { reason: word = '', message = '' } = container.state?.waiting ?? {};
+  switch (reason.kind) {
+    case 'no-image':
       return {
         bad: true,
-        says: `The image ${status.image} cannot be pulled.`,
+        says: `The image ${container.image} cannot be pulled.`,
         details: [message],
-        image: UNKNOWN_IMAGE.test(message) ? status.image : undefined,
+        image: unknownImageOf(container),
       };
-    case 'InvalidImageName':
-      return { bad: true, says: `The image ${status.image} cannot be pulled.`, details: [message] };
-    case 'CrashLoopBackOff':
-      return crashAnswer(history, node, status, message, epoch);
-    case '':
-      return (status.state?.terminated?.exitCode ?? 0) === 0
-        ? undefined
-        : crashAnswer(history, node, status, message, epoch);
-    case 'ContainerCreating':
-    case 'PodInitializing':
-      return undefined;
-    default:
-      return { bad: true, says: `Container ${status.name} cannot start: ${reason}`, details: [message] };
+    case 'bad-config':
+    case 'cannot-start':
+      return { bad: true, says: `Container ${container.name} cannot start: ${word}`, details: [message] };
+    case 'crashed':
+    case 'out-of-memory':
+      return crashAnswer(history, node, container, message, epoch);
+    case 'probe-failed':
+      return {
+        ...crashAnswer(history, node, container, message, epoch),
+        says: `The kubelet stopped container ${container.name} because its ${reason.probe} probe failed, ${timesOf(container)}.`,
+        details: reason.message === undefined ? [] : [reason.message],
+        log: [],
+      };
   }
 }
 
-/** The registry answers so for a name that it lacks. It has an image whose login is missing, and a stand-in cannot cure its other problems. */
-const UNKNOWN_IMAGE = /: not found|insufficient_scope|no such host/;
-
 function crashAnswer(history: History, node: string, status: ContainerStatus, message: string, epoch: Micros): Answer {
-  const ended = status.state?.terminated ?? status.lastState?.terminated;
+  const ended = lastEndOf(status);
   const finished = parseTime(ended?.finishedAt ?? '');
   // The kubelet names the length of the pause in its message only.
   const pause = /^back-off (\S+) /.exec(message)?.[1];
   const since = finished === undefined ? undefined : finished - epoch;
-  const id: ProcessId = `${node}/${(ended?.containerID ?? '').replace(/^.*:\/\//, '')}`;
-  const log = (history.outputs.get(id)?.items ?? []).map(({ text }) => text).join('');
+  const log = (history.outputs.get(processOfContainer(node, ended?.containerID))?.items ?? [])
+    .map(({ text }) => text)
+    .join('');
   return {
     bad: true,
-    says: `Container ${status.name} ended with exit code ${ended?.exitCode ?? '?'}${memoryText(ended?.reason)}, ${status.restartCount + 1} times so far.`,
+    says: `${endText(status)}, ${timesOf(status)}.`,
     log: log
       .trimEnd()
       .split('\n')
@@ -159,6 +124,6 @@ function crashAnswer(history: History, node: string, status: ContainerStatus, me
       .filter((line) => line !== ''),
     ...(since === undefined || pause === undefined
       ? {}
-      : { next: { text: 'Next start in', at: since + parseDuration(pause), since } }),
+      : { next: { text: 'Next start', at: since + parseDuration(pause), since } }),
   };
 }

@@ -1,12 +1,11 @@
-import { formatSelector, labelSelector, matchesLabels } from '../../api/selector.ts';
-import type { LabelSelector, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Pod } from '../../api/types.gen.ts';
+import { isolates, type Direction } from '../../observe/diagnosis/connection.ts';
+import { formatSelector, labelSelector } from '../../api/selector.ts';
+import type { LabelSelector, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../api/types.gen.ts';
 import { readAs } from '../../observe/model/parse.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { namesOf, podsIn } from './users.ts';
-
-export type Direction = 'Ingress' | 'Egress';
 
 /** The pods that a NetworkPolicy isolates, and the connections that it allows. */
 export function answerOfPolicy(world: World, stored: StoredObject): Answer {
@@ -42,12 +41,6 @@ function hasAgent({ processes, tables }: World): boolean {
   if ([...processes.values()].some(({ program, state }) => program.includes('kindnet') && state !== 'exited'))
     return true;
   return [...tables.values()].some((rules) => JSON.stringify(rules).includes('KUBE-NETWORK-POLICIES'));
-}
-
-/** Whether the policy applies to this direction of a pod of its namespace. */
-export function isolates({ spec }: Partial<NetworkPolicy>, pod: Partial<Pod>, direction: Direction): boolean {
-  if (spec?.policyTypes?.includes(direction) !== true || pod.spec?.hostNetwork === true) return false;
-  return matchesLabels(labelSelector(spec.podSelector ?? {}), pod.metadata?.labels);
 }
 
 /** `incoming connections only from pods with app=web on port 80` */

@@ -1,43 +1,62 @@
-import { formatSelector, includesLabels, setSelector } from '../../api/selector.ts';
+import { refusalOf } from '../../observe/diagnosis/connection.ts';
+import { addressOf } from '../../observe/model/trips.ts';
+import { formatSelector, setSelector } from '../../api/selector.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
 import type { History } from '../../observe/model/history.ts';
 import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';
-import { endpointsOf, silenceOf, whyStillListed, type ReadyEndpoint } from './endpoint.ts';
+import { endpointsOf, silenceOf, whyStillListed } from './endpoint.ts';
+import { diagnoseService, type ReadyEndpoint, type ServiceReason } from '../../observe/diagnosis/service.ts';
 import { podsIn } from './users.ts';
 import { reasonsOfPods } from './workload.ts';
 
 /** Where a request to a Service goes, and why it goes nowhere. */
 export function answerOfService(world: World, history: History, stored: StoredObject, epoch: number): Answer {
   const service = readAs('services', stored);
-  const { spec, status, metadata } = service;
+  const { spec, status } = service;
   if (spec?.type === 'ExternalName') return { bad: false, says: `Its name is an alias of ${spec.externalName ?? ''}.` };
   const pending = spec?.type === 'LoadBalancer' && (status?.loadBalancer?.ingress ?? []).length === 0;
   const details = [...addressesOf(service), ...(pending ? [whyPending(world, spec.ports?.[0]?.nodePort)] : [])];
   const selector = selectorText(service);
-  const ready = endpointsOfService(world, stored.key);
+  const { namespace = '', name } = partsOfKey(stored.key);
+  const reason = diagnoseService({ world, history }, { namespace, name });
   const chosen =
     selector === '' ? 'It has no selector, so no controller chooses its endpoints.' : `Its selector is ${selector}.`;
-  if (ready.length > 0) {
+  if (reason.kind === 'ready') {
+    const ready = reason.endpoints;
     const dead = deadAmong(world, ready);
     const says = `Requests go to ${counted(ready.length, 'ready endpoint')}`;
+    const refused = dead ? undefined : refusalOf({ world, history }, reason);
+    if (refused !== undefined)
+      return {
+        bad: true,
+        says: `${says}, but nothing listened at ${addressOf(refused)} for the last one.`,
+        details: [chosen, ...details],
+      };
     if (dead === undefined) return { bad: false, says: `${says}.`, details: [chosen, ...details] };
     return { bad: true, says: `${says}, but ${dead.says}`, details: [dead.why, chosen, ...details] };
   }
-  const pods = podsIn(world, metadata?.namespace ?? '');
-  if (selector !== '' && !pods.some((pod) => includesLabels(spec?.selector ?? {}, pod.metadata?.labels)))
+  if (reason.kind === 'unknown-target')
+    return { bad: true, says: `Requests fail: none of its pods has a port named ${reason.target}.`, details };
+  if (reason.kind === 'no-match')
     return {
       bad: true,
       says: `Requests fail: its selector ${selector} matches no pod.`,
-      details: [...otherValues(service, pods), ...details],
+      details: [...otherValues(service, podsIn(world, namespace)), ...details],
     };
   return {
     bad: true,
     says: 'Requests fail: it has no ready endpoint.',
     details: [...reasonsOfPods(world, history, stored.key, epoch), chosen, ...details],
   };
+}
+
+/** `has no port 81` */
+export function lackOf({ kind, port }: ServiceReason, tense?: 'past'): string {
+  if (kind === 'missing') return `${tense ? 'did' : 'does'} not exist`;
+  return `${tense ? 'had' : 'has'} no ${kind === 'no-port' ? `port ${port?.number ?? port?.name ?? ''}` : 'ready endpoint'}`;
 }
 
 export function selectorText({ spec }: Partial<Service>): string {

@@ -13,6 +13,14 @@ export type Use = 'files' | 'variables' | 'registry';
 
 /** The ways in which a pod reads a ConfigMap or a Secret. */
 export function usesOf(spec: PodSpec | undefined, kind: 'ConfigMap' | 'Secret', name: string): Use[] {
+  const names = configurationsOf(spec, kind);
+  return (['files', 'variables', 'registry'] as const).filter((use) => names[use].includes(name));
+}
+
+export function configurationsOf(
+  spec: PodSpec | undefined,
+  kind: 'ConfigMap' | 'Secret',
+): Record<Use, (string | undefined)[]> {
   const isSecret = kind === 'Secret';
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
   const files = (spec?.volumes ?? []).flatMap(({ secret, configMap, projected }) => [
@@ -24,8 +32,7 @@ export function usesOf(spec: PodSpec | undefined, kind: 'ConfigMap' | 'Secret', 
     ...envFrom.map(({ secretRef, configMapRef }) => (isSecret ? secretRef : configMapRef)?.name),
   ]);
   const registry = isSecret ? (spec?.imagePullSecrets ?? []).map((secret) => secret.name) : [];
-  const names = { files, variables, registry };
-  return (['files', 'variables', 'registry'] as const).filter((use) => names[use].includes(name));
+  return { files, variables, registry };
 }
 
 /** The names of the claims that a pod mounts. */

@@ -1,5 +1,6 @@
-import { formatTaint, untoleratedTaint } from '../../api/taints.ts';
-import type { Pod } from '../../api/types.gen.ts';
+import { counted } from '../../observe/selectors/words.ts';
+import { formatTaint, TAINT_CONTROL_PLANE, untoleratedTaint } from '../../api/taints.ts';
+import type { Node, Pod, Taint } from '../../api/types.gen.ts';
 import type { SchedulerVerdict } from '../../sim/trace.ts';
 import type { History } from '../../observe/model/history.ts';
 import { PREFIX, readAs } from '../../observe/model/parse.ts';
@@ -10,8 +11,12 @@ import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
 import { claimsOf } from './users.ts';
 
-/** Why a pod has no machine yet. */
-export function answerOfWaitingPod(world: World, history: History, pod: Partial<Pod>): Answer {
+/** Why a pod has no machine yet. `misfits`: the scheduler's reasons, each with its number of nodes. */
+export function answerOfWaitingPod(
+  world: World,
+  history: History,
+  pod: Partial<Pod>,
+): Answer & { readonly misfits?: readonly Misfit[] } {
   const gates = (pod.spec?.schedulingGates ?? []).map(({ name }) => name);
   if (gates.length > 0)
     return { bad: false, says: `It is gated: the scheduler ignores it until somebody removes ${gates.join(', ')}.` };
@@ -28,9 +33,9 @@ export function answerOfWaitingPod(world: World, history: History, pod: Partial<
         : `It waits for its volume: the claim ${claims.join(', ')} is not bound yet.`;
     return { bad: late.length > 0, says, missing: late };
   }
-  const counted = countReasons(last.verdicts, (verdict) => reasonOf(world, pod, verdict));
-  const says = counted.length === 0 ? (last.message ?? 'No node fits.') : `No node fits. ${counted.join(', ')}.`;
-  return { bad: true, says, missing: late };
+  const misfits = misfitsOf(world, pod, last.verdicts);
+  const says = misfits.length === 0 ? (last.message ?? 'No node fits.') : `No node fits. ${misfitsText(misfits)}.`;
+  return { bad: true, says, missing: late, misfits };
 }
 
 const MOST_NAMES = 3;
@@ -63,27 +68,42 @@ function unboundClaims({ objects }: World, pod: Partial<Pod>): string[] {
   });
 }
 
-/** `2 nodes: insufficient cpu`, the most frequent first. The usual taint of control planes is last, because it is seldom the problem. */
-function countReasons(verdicts: readonly SchedulerVerdict[], reason: (verdict: SchedulerVerdict) => string): string[] {
-  const counts = new Map<string, number>();
-  for (const verdict of verdicts)
-    if (verdict.rejectedBy !== undefined) counts.set(reason(verdict), (counts.get(reason(verdict)) ?? 0) + 1);
-  return [...counts]
-    .sort(([one, a], [other, b]) => Number(isUsual(one)) - Number(isUsual(other)) || b - a)
-    .map(([text, count]) => `${count} ${count === 1 ? 'node' : 'nodes'}: ${text}`);
+interface Misfit {
+  readonly text: string;
+  readonly count: number;
+  /** It is the taint of control planes, which is seldom the problem. */
+  readonly isUsual: boolean;
 }
 
-const isUsual = (reason: string): boolean => reason.includes('node-role.kubernetes.io/control-plane');
+/** `2 nodes: insufficient cpu` */
+export const misfitsText = (misfits: readonly Misfit[]): string =>
+  misfits.map(({ text, count }) => `${counted(count, 'node')}: ${text}`).join(', ');
 
-function reasonOf(world: World, pod: Partial<Pod>, { node, rejectedBy }: SchedulerVerdict): string {
-  const stored = world.objects.get(`${PREFIX.nodes}${node}`);
-  const taints = stored === undefined ? [] : readAs('nodes', stored).spec?.taints;
-  const taint =
-    rejectedBy?.plugin === 'TaintToleration'
-      ? untoleratedTaint(taints, pod.spec?.tolerations, ({ effect }) => effect !== 'PreferNoSchedule')
-      : undefined;
-  if (taint !== undefined) return `untolerated taint ${formatTaint(taint)}`;
-  return (rejectedBy?.reason ?? '')
+/** The most frequent comes first, and the usual one last. */
+function misfitsOf(world: World, pod: Partial<Pod>, verdicts: readonly SchedulerVerdict[]): Misfit[] {
+  const misfits = new Map<string, Misfit>();
+  for (const { node, rejectedBy } of verdicts) {
+    if (rejectedBy === undefined) continue;
+    const taint =
+      rejectedBy.plugin === 'TaintToleration'
+        ? barringTaint(readAs('nodes', world.objects.get(PREFIX.nodes + node)), pod)
+        : undefined;
+    const text = taint === undefined ? reasonOf(rejectedBy.reason) : `untolerated taint ${formatTaint(taint)}`;
+    misfits.set(text, {
+      text,
+      count: (misfits.get(text)?.count ?? 0) + 1,
+      isUsual: taint?.key === TAINT_CONTROL_PLANE,
+    });
+  }
+  return [...misfits.values()].sort((a, b) => Number(a.isUsual) - Number(b.isUsual) || b.count - a.count);
+}
+
+export function barringTaint(node: Partial<Node>, pod: Partial<Pod>): Taint | undefined {
+  return untoleratedTaint(node.spec?.taints, pod.spec?.tolerations, ({ effect }) => effect !== 'PreferNoSchedule');
+}
+
+function reasonOf(reason: string): string {
+  return reason
     .replace(/^node\(s\) (were )?/, '')
     .replace(/^unschedulable$/, 'unschedulable (cordoned)')
     .replace(/^Insufficient/, 'insufficient');

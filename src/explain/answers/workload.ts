@@ -1,9 +1,11 @@
+import { isRestarting } from '../../observe/diagnosis/pod.ts';
+import { preemptionsOf } from '../../observe/diagnosis/preemption.ts';
 import { conditionOf, type Condition } from '../../api/conditions.ts';
 import type { History } from '../../observe/model/history.ts';
 import { objectOf, partsOfKey, readAs } from '../../observe/model/parse.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { membersOf } from '../../observe/selectors/members.ts';
-import { counted } from '../../observe/selectors/words.ts';
+import { counted, podsText } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { missing } from './duties.ts';
 import { silenceOf } from './endpoint.ts';
@@ -23,6 +25,16 @@ interface Counted {
 
 /** Why a Deployment, ReplicaSet, StatefulSet, DaemonSet or ReplicationController has the pods that it has. */
 export function answerOfWorkload(world: World, history: History, stored: StoredObject, epoch: number): Answer {
+  const answer = answerOfPods(world, history, stored, epoch);
+  const own = new Set(membersOf(world, stored.key).map(({ uid }) => uid));
+  const victims = preemptionsOf({ world, history }).flatMap(({ preemptor, victim }) =>
+    own.has(preemptor.metadata?.uid ?? '') ? [victim] : [],
+  );
+  if (victims.length === 0 || answer.bad) return answer;
+  return { ...answer, says: `The scheduler preempted ${podsText(victims)} to make room for it. ${answer.says}` };
+}
+
+function answerOfPods(world: World, history: History, stored: StoredObject, epoch: number): Answer {
   const { metadata, spec, status } = objectOf(stored) as Counted;
   const late = missing(world, '', 'reconcile');
   if (metadata?.generation !== status?.observedGeneration)
@@ -34,6 +46,14 @@ export function answerOfWorkload(world: World, history: History, stored: StoredO
     rolloutOf(world, history, stored, wanted, epoch) ??
     (ready >= wanted ? deadPodsOf(world, stored.key, ready) : undefined);
   if (surprise !== undefined) return { ...surprise, missing: late };
+  const restarts =
+    ready >= wanted && membersOf(world, stored.key).some((pod) => isRestarting(world, pod.key, epoch + world.now));
+  if (restarts)
+    return {
+      bad: true,
+      says: 'Its pods are Ready now, but they restart.',
+      details: reasonsOfPods(world, history, stored.key, epoch),
+    };
   if (ready >= wanted)
     return {
       bad: false,
@@ -70,11 +90,12 @@ function rolloutOf(
   const pods = membersOf(world, stored.key).filter(({ shape }) => shape !== 'done');
   const old = pods.filter((pod) => pod.old).length;
   if (old === 0) return undefined;
-  const { spec } = objectOf(stored) as Counted;
+  const { spec, status } = objectOf(stored) as Counted;
   const ready = pods.filter((pod) => !pod.old && pod.shape === 'running').length;
   const numbers = `${ready} of ${wanted} new pods ${ready === 1 ? 'is' : 'are'} Ready, and ${counted(old, 'old pod')} ${old === 1 ? 'remains' : 'remain'}`;
   if (spec?.paused === true) return { bad: false, says: `Its rollout is paused: ${numbers}.` };
-  const details = reasonsOfPods(world, history, stored.key, epoch);
+  const refusal = conditionOf(status?.conditions, 'ReplicaFailure')?.message;
+  const details = [...reasonsOfPods(world, history, stored.key, epoch), ...(refusal === undefined ? [] : [refusal])];
   return {
     bad: details.length > 0,
     says: `Its rollout is not finished: ${numbers}.`,
@@ -112,8 +133,8 @@ export function reasonsOfPods(world: World, history: History, key: string, epoch
   const reasons = membersOf(world, key).flatMap((pod) => {
     const stored = world.pods.get(pod.key);
     if (stored === undefined) return [];
-    const { bad, says } = answerOfPod(world, history, stored, epoch);
-    return bad ? [`${pod.name}: ${says}`] : [];
+    const { bad, says, image, details: [detail] = [] } = answerOfPod(world, history, stored, epoch);
+    return bad ? [`${pod.name}: ${says}${detail && !image ? ` (${detail})` : ''}`] : [];
   });
   return [...new Set(reasons)].slice(0, MOST_REASONS);
 }

@@ -1,4 +1,6 @@
-import { labelSelector, matchesLabels } from '../../api/selector.ts';
+import { diagnoseConnection } from '../../observe/diagnosis/connection.ts';
+import { causesOfConnection } from '../causes/request.ts';
+import { originOf } from '../questions/steps.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { applicationOf } from '../../observe/notices/pods.ts';
 import { nameIn, PREFIX, readAs } from '../../observe/store/stored.ts';
@@ -43,7 +45,8 @@ const POLICIES = '/registry/networkpolicies/';
 /** A dropped call matters for this time. */
 const RECENT = 60 * SECOND;
 
-function ofPolicies({ world, history, now }: Moment): Headline | undefined {
+function ofPolicies(moment: Moment): Headline | undefined {
+  const { world, history, now } = moment;
   const policies = storedUnder(world, POLICIES);
   if (policies.length === 0) return undefined;
   // Calls from before the last change say nothing about the present policies.
@@ -54,15 +57,14 @@ function ofPolicies({ world, history, now }: Moment): Headline | undefined {
   );
   if (dial === undefined) return undefined;
   const [caller, callee] = [podOf(world, dial.caller), podOf(world, dial.callee)];
-  const guarded = dial.barrier === 'egress' ? caller : callee;
-  const deciding = policies.filter((stored) => {
-    const { metadata, spec } = readAs('networkpolicies', stored);
-    const applies = spec?.policyTypes?.some((type) => type.toLowerCase() === dial.barrier) === true;
-    const selects = matchesLabels(labelSelector(spec?.podSelector ?? {}), guarded?.metadata?.labels);
-    return applies && selects && metadata?.namespace === guarded?.metadata?.namespace;
-  });
+  const trip = history.trips.items.findLast(({ connection }) => connection === dial.connection);
+  const reason = trip && diagnoseConnection(moment, trip);
+  const deciding =
+    reason?.kind === 'policy'
+      ? reason.policies.map(({ metadata }) => `${POLICIES}${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`)
+      : [];
   const [first] = deciding;
-  if (first === undefined) return undefined;
+  if (trip === undefined || first === undefined) return undefined;
   const outside = dial.from.startsWith('internet/') ? 'visitors' : hostOf(dial.from);
   const from = caller === undefined ? outside : applicationOf(caller);
   const to = callee === undefined ? dial.dialled : applicationOf(callee);
@@ -71,8 +73,9 @@ function ofPolicies({ world, history, now }: Moment): Headline | undefined {
     rank: Rank.traffic,
     bad: true,
     says: `A NetworkPolicy drops calls from ${from} to ${to}.`,
-    more: `No rule of the policy ${listed(deciding.map(({ key }) => nameIn(key)))} allows them, so they time out.`,
-    subject: object(first.key),
+    more: `No rule of the policy ${listed(deciding.map(nameIn))} allows them, so they time out.`,
+    subject: object(first),
+    origin: originOf(history, causesOfConnection(moment, trip, reason)),
   };
 }
 

@@ -1,3 +1,4 @@
+import type { Origin } from '../questions/question.ts';
 import type { Notice } from '../../observe/notices/notice.ts';
 import { parseTime } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
@@ -19,6 +20,8 @@ export interface Headline {
   readonly more?: string | undefined;
   /** "Why?" selects it. */
   readonly subject?: Target | undefined;
+  /** The action that the evidence leads to. */
+  readonly origin?: Origin | undefined;
   /** The cluster goes on by itself, at an unknown time. */
   readonly waits?: boolean;
   /** An image that the simulated registry lacks. */
@@ -57,6 +60,8 @@ export interface Moment {
   readonly epoch: Micros;
   /** News stays for this virtual time. */
   readonly fresh: Micros;
+  /** Visits have failed for another reason, so the headline leaves them out. */
+  readonly omitsVisits?: boolean;
 }
 
 /** Returns its headlines, the most important first. */
@@ -68,6 +73,16 @@ export function restOf({ next, more, image }: Headline, now: Micros): string {
   const about = next.margin > 3_000_000 ? 'about ' : '';
   const left = next.at - now;
   return sentences(`${next.text} ${left > 0 ? `in ${about}${duration(left + 999_999)}` : 'any moment now'}.`, more);
+}
+
+const MAX_COMMAND = 44;
+
+/** `Cause: kubectl patch service web … (at 0:42).` */
+export function causeOf({ origin }: Headline): string | undefined {
+  if (origin === undefined) return undefined;
+  const line = origin.command.replaceAll(/\s+/g, ' ');
+  const short = line.length > MAX_COMMAND ? `${line.slice(0, MAX_COMMAND).replace(/(?: -\S*)* \S*$/, '')} …` : line;
+  return `Cause: ${short} (at ${duration(origin.at)}).`;
 }
 
 export function sentences(...parts: readonly (string | false | undefined)[]): string {

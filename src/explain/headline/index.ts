@@ -3,18 +3,21 @@ import type { Speed } from '../../sim/session.ts';
 import { PREFIX } from '../../observe/model/parse.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { answerOf } from '../answers/index.ts';
+import { explain, type Explanation } from '../questions/index.ts';
 import { pathOf } from '../request-path.ts';
 import { subjectOf } from '../subject.ts';
 import { autoscalers } from './autoscalers.ts';
 import { calls } from './calls.ts';
 import { controlPlane } from './control-plane.ts';
 import { drains } from './drains.ts';
+import { failuresOf } from './failed-visits.ts';
 import { gateways } from './gateways.ts';
 import { jobs } from './jobs.ts';
 import { news } from './news.ts';
 import { nodes } from './nodes.ts';
 import { calm, leftovers } from './overview.ts';
 import { pods } from './pods.ts';
+import { preemptions } from './preemptions.ts';
 import { rollouts } from './rollouts.ts';
 import { services } from './services.ts';
 import { Rank, type Moment, type Headline, type Teller } from './headline.ts';
@@ -25,6 +28,7 @@ const TELLERS: readonly Teller[] = [
   controlPlane,
   webhooks,
   nodes,
+  preemptions,
   calls,
   gateways,
   services,
@@ -44,10 +48,37 @@ export function freshAt(speed: Speed): number {
 
 export function headlineOf(moment: Moment): Headline {
   if (isBooting(moment)) return { topic: 'boot', rank: Rank.progress, bad: false, says: 'The cluster is starting.' };
-  let best: Headline | undefined;
-  for (const tell of TELLERS)
-    for (const headline of tell(moment)) if (best === undefined || headline.rank > best.rank) best = headline;
-  return best ?? calm(moment);
+  const failures = failuresOf(moment);
+  if (failures === undefined) return withOrigin(moment, ranked(moment)[0] ?? calm(moment));
+  // A headline may speak of failed visits only if both have the same cause.
+  const related = ranked(moment)
+    .filter(({ rank, topic }) => rank >= Rank.lasting && topic !== 'fault')
+    .slice(0, MAX_CANDIDATES)
+    .map((one) => ({ ...one, origin: one.origin ?? findingOf(moment, one)?.origin }))
+    .find(({ origin }) => failures.origins.some(({ at, command }) => at === origin?.at && command === origin.command));
+  const told = related ?? failures.headline;
+  const [other] = ranked({ ...moment, omitsVisits: true });
+  const isGraver =
+    other !== undefined && other.rank > (failures.headline.bad ? Math.max(told.rank, Rank.news) : told.rank);
+  return isGraver ? withOrigin(moment, other) : told;
+}
+
+const MAX_CANDIDATES = 6;
+
+function ranked(moment: Moment): Headline[] {
+  return TELLERS.flatMap((tell) => tell(moment)).sort((a, b) => b.rank - a.rank);
+}
+
+function findingOf(moment: Moment, { subject }: Headline): Explanation | undefined {
+  return subject && explain(moment, subject);
+}
+
+/** The headline names the same action as its Why?, if a diagnosis leads there. */
+function withOrigin(moment: Moment, headline: Headline): Headline {
+  if (!headline.bad || headline.topic === 'fault' || headline.origin !== undefined) return headline;
+  const { blame, origin } = findingOf(moment, headline) ?? {};
+  const isPhysical = headline.subject?.kind === 'machine' || headline.subject?.kind === 'component';
+  return blame === 'evident' || isPhysical ? { ...headline, origin } : headline;
 }
 
 /** The headline has no problem to tell of, and nothing to wait for. */
@@ -77,7 +108,7 @@ export function headlineOfTarget({ world, history, epoch }: Moment, target: Targ
     ...base,
     bad,
     says: `${subject.title}: ${says}`,
-    next: next && { text: next.text.replace(/ in$/, ''), at: next.at, margin: 3 * SECOND },
+    next: next && { text: next.text, at: next.at, margin: 3 * SECOND },
     image,
     more: next === undefined && image === undefined ? details[0] : undefined,
   };

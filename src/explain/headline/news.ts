@@ -5,7 +5,7 @@ import { nameIn, readAs } from '../../observe/store/stored.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
-import { reachOf } from '../faults/reach.ts';
+import { reachOf } from '../../observe/diagnosis/reach.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { usageText } from './autoscalers.ts';
 import { nextRunAfter } from './jobs.ts';
@@ -58,15 +58,12 @@ const NEWS: Readonly<Record<string, Tell>> = {
       ? undefined
       : { more: usageText(readAs('horizontalpodautoscalers', { key: '', value })), waits: true };
   },
-  'disk-moved': ({ world }, { subject, text }) => {
+  'disk-moved': ({ world }, { subject }) => {
     const pod = podsOf(world).findLast(({ node, key }) => {
       const stored = subject.kind === 'machine' && node === subject.host ? world.pods.get(key) : undefined;
       return stored !== undefined && readAs('pods', stored).spec?.volumes?.some((one) => one.persistentVolumeClaim);
     });
-    return {
-      says: pod === undefined ? text : text.replace('its pod', pod.name),
-      more: 'The pod keeps its name and its data.',
-    };
+    return { more: `${pod?.name ?? 'The pod'} keeps its name and its data.` };
   },
   'endpoints-back': (moment, _, stored) => {
     const more = failedVisits(moment) === '' ? visitsText(moment, 'Visitors are served.') : undefined;

@@ -1,8 +1,9 @@
+import { diagnosePod, isRestarting } from '../../observe/diagnosis/pod.ts';
+import { statusesOf } from '../../observe/diagnosis/pod-report.ts';
 import { conditionOf } from '../../api/conditions.ts';
 import { includesLabels } from '../../api/selector.ts';
-import { TAINT_CONTROL_PLANE } from '../../api/taints.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { applicationOf, waitingFor } from '../../observe/notices/pods.ts';
+import { applicationOf } from '../../observe/notices/pods.ts';
 import { nameIn } from '../../observe/store/stored.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { PREFIX, readAs } from '../../observe/model/parse.ts';
@@ -10,7 +11,7 @@ import { podsOf, type PodView } from '../../observe/model/pods.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { answerOfPod } from '../answers/pod.ts';
 import { readyEndpoints } from '../answers/service.ts';
-import { answerOfWaitingPod } from '../answers/waiting.ts';
+import { answerOfWaitingPod, misfitsText } from '../answers/waiting.ts';
 import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';
@@ -29,29 +30,17 @@ const OLD = 3 * MINUTE;
 export const pods: Teller = (moment) => {
   const groups = new Map<string, { readonly view: PodView; readonly count: number }>();
   for (const view of podsOf(moment.world)) {
-    if (!isWaiting(view)) continue;
+    if (
+      !isWaiting(view) &&
+      (view.hasChip || view.shape === 'unknown' || !isRestarting(moment.world, view.key, moment.epoch + moment.now))
+    )
+      continue;
     const key = `${view.controller || view.uid} ${view.shape} ${view.node === ''}`;
     groups.set(key, { view, count: (groups.get(key)?.count ?? 0) + 1 });
   }
   const newest = [...groups.values()].slice(-MAX_PODS).reverse();
-  return [...newest.flatMap(({ view, count }) => headlineOfPod(moment, view, count) ?? []), ...betweenCrashes(moment)];
+  return newest.flatMap(({ view, count }) => headlineOfPod(moment, view, count) ?? []);
 };
-
-/** A pod in a crash loop runs for some seconds at each attempt. */
-function betweenCrashes(moment: Moment): Headline[] {
-  const { world, history, now } = moment;
-  const { subject } = history.notices.items.findLast(({ kind }) => kind === 'crash-loop') ?? {};
-  const stored = subject?.kind === 'object' ? world.pods.get(subject.key) : undefined;
-  if (stored === undefined) return [];
-  const { metadata, status } = readAs('pods', stored);
-  const isAttempt = status?.containerStatuses?.some(
-    ({ state, restartCount }) => restartCount > 0 && now - (timeOf(moment, state?.running?.startedAt) ?? now) < START,
-  );
-  if (isAttempt !== true || metadata?.deletionTimestamp !== undefined) return [];
-  const says = `The pod ${nameIn(stored.key)} crashes again and again.`;
-  const rank = now - stored.createdAt > OLD ? Rank.lasting : Rank.pods;
-  return [{ topic: 'crash', rank, bad: true, says, more: 'The kubelet has started it once more.', subject }];
-}
 
 export function isWaiting({ shape, hasChip }: PodView): boolean {
   return !hasChip && (shape === 'pending' || shape === 'unready' || shape === 'pull' || shape === 'crash');
@@ -86,61 +75,68 @@ type Verb = (one: string, many: string) => string;
 function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Verb): Told | undefined {
   const { world, history, epoch } = moment;
   const pod = readAs('pods', stored);
-  if (view.node === '') {
-    const { bad, says } = answerOfWaitingPod(world, history, pod);
-    const waits = bad || (pod.spec?.schedulingGates ?? []).length > 0 || otherScheduler(pod.spec) !== undefined;
-    return waits ? { topic: 'pending', bad, says: `${verb('is', 'are')} Pending.`, more: shortened(says) } : undefined;
-  }
-  const image = waitingFor(pod, 'ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull')?.image;
-  if (image !== undefined)
-    return {
-      topic: 'no-image',
-      says: `${verb('cannot', 'cannot')} start: the image ${image} cannot be pulled.`,
-      image: answerOfPod(world, history, stored, epoch).image,
-    };
-  if (view.shape === 'unready') return notReady(moment, pod, verb);
+  const reason = diagnosePod(world, pod, epoch + moment.now);
+  if (reason.kind === 'unscheduled') return pending(moment, pod, verb);
   const answer = answerOfPod(world, history, stored, epoch);
-  if (pod.status?.phase === 'Failed')
-    return { topic: 'failed', rank: Rank.lasting, says: `${verb('has', 'have')} failed.`, more: answer.says };
-  const hasEnded = pod.status?.containerStatuses?.some(
-    ({ state, lastState }) => state?.terminated ?? lastState?.terminated,
-  );
-  if (
-    view.shape === 'crash'
-      ? !waitingFor(pod, 'CreateContainerConfigError')
-      : hasEnded === true && answer.says.includes('exit code')
-  ) {
-    // The kubelet looks at a failing pod every 10 to 15 s.
-    const next = answer.next && {
-      text: 'The kubelet tries again',
-      at: answer.next.at + 7 * SECOND,
-      margin: 10 * SECOND,
-    };
-    const isLoop = pod.status?.containerStatuses?.some(({ restartCount }) => restartCount > 0) === true;
-    const says = isLoop ? `${verb('crashes', 'crash')} again and again.` : `${verb('has', 'have')} crashed.`;
-    return { topic: 'crash', says, next, more: answer.bad && hasEnded === true ? answer.says : undefined, waits: true };
+  // The kubelet looks at a failing pod every 10 to 15 s.
+  const next = answer.next && { text: 'The kubelet tries again', at: answer.next.at + 7 * SECOND, margin: 10 * SECOND };
+  const cannot = `${verb('cannot', 'cannot')} start`;
+  const isLoop = statusesOf(pod).some(({ restartCount }) => restartCount > 0);
+  const crash = {
+    topic: 'crash',
+    says: isLoop ? `${verb('crashes', 'crash')} again and again.` : `${verb('has', 'have')} crashed.`,
+    waits: true,
+  };
+  switch (reason.kind) {
+    case 'no-image':
+      return {
+        topic: 'no-image',
+        says: `${cannot}: the image ${reason.container.image} cannot be pulled.`,
+        image: answer.image,
+      };
+    case 'failed':
+      return { topic: 'failed', rank: Rank.lasting, says: `${verb('has', 'have')} failed.`, more: answer.says };
+    case 'probe-failed':
+      return {
+        topic: 'probe',
+        says: `${verb('is', 'are')} restarted by the kubelet.`,
+        more: probeText(reason.message),
+        waits: true,
+      };
+    case 'crashed':
+    case 'out-of-memory':
+      return { ...crash, next, more: answer.says };
+    case 'disk-held': {
+      const more =
+        'Another node still has it. A dead node loses it when it is out of service, or 6 minutes after its pod is gone.';
+      return {
+        topic: 'disk-held',
+        rank: Rank.pods,
+        says: `${verb('waits for its', 'wait for their')} disk on ${view.node}.`,
+        more,
+        waits: true,
+      };
+    }
+    default:
+      // The runtime knows these two before the API does.
+      if (view.shape === 'unready') return notReady(moment, pod, verb);
+      if (view.shape === 'crash' && !('container' in reason)) return crash;
+      return answer.bad
+        ? { topic: 'cannot-start', says: `${cannot}.`, more: answer.details?.[0] ?? answer.says, waits: true }
+        : undefined;
   }
-  if (!answer.bad) return undefined;
-  const [detail = answer.says] = answer.details ?? [];
-  if (detail.includes('Multi-Attach')) {
-    const more =
-      'Another node still has it. A dead node loses it when it is out of service, or 6 minutes after its pod is gone.';
-    return {
-      topic: 'disk-held',
-      rank: Rank.pods,
-      says: `${verb('waits for its', 'wait for their')} disk on ${view.node}.`,
-      more,
-      waits: true,
-    };
-  }
-  return { topic: 'cannot-start', says: `${verb('cannot', 'cannot')} start.`, more: detail, waits: true };
 }
 
-/** The two most frequent reasons of the scheduler, without the usual taint of control planes. */
-function shortened(reasons: string): string {
-  const parts = reasons.replace(/\.$/, '').split(/, (?=\d+ nodes?: )/);
-  const unusual = parts.filter((part, i) => i === 0 || !part.includes(TAINT_CONTROL_PLANE));
-  return `${unusual.slice(0, 2).join(', ').replaceAll('node.kubernetes.io/', '')}.`;
+/** The kubelet's message, without the address that Go's error repeats. */
+const probeText = (message = 'Its probe failed'): string =>
+  `${message.replace(/Get "[^"]*": /, '').replace(/[:.\s]+$/, '')}.`;
+
+function pending({ world, history }: Moment, pod: Partial<Pod>, verb: Verb): Told | undefined {
+  const { bad, says, misfits = [] } = answerOfWaitingPod(world, history, pod);
+  const waits = bad || (pod.spec?.schedulingGates ?? []).length > 0 || otherScheduler(pod.spec) !== undefined;
+  const first = misfits.filter(({ isUsual }, i) => i === 0 || (i === 1 && !isUsual));
+  const more = first.length === 0 ? says : `No node fits. ${misfitsText(first).replaceAll('node.kubernetes.io/', '')}.`;
+  return waits ? { topic: 'pending', bad, says: `${verb('is', 'are')} Pending.`, more } : undefined;
 }
 
 function notReady(moment: Moment, pod: Partial<Pod>, verb: Verb): Told | undefined {

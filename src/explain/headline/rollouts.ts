@@ -40,6 +40,7 @@ export function newestRevision(world: World, stored: StoredObject): Revision | u
 const CAUSES: Readonly<Record<string, (revision: string) => string>> = {
   'no-image': (revision) => `an image cannot be pulled (${revision})`,
   crash: () => 'its new pods crash',
+  probe: () => 'a probe restarts its new pods',
   'not-ready': () => 'its new pods do not become Ready',
   pending: () => 'its new pods fit on no node',
 };
@@ -53,7 +54,13 @@ function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefine
   const base = { rank: Rank.rollout, subject: object(stored.key) };
   const refusal = conditionOf(status?.conditions, 'ReplicaFailure');
   if (refusal?.status === 'True')
-    return { ...base, topic: 'refused', bad: true, says: `${name} cannot create its pods.`, more: refusal.message };
+    return {
+      ...base,
+      topic: 'refused',
+      bad: true,
+      says: `${name} cannot create its pods.`,
+      more: `${refusal.message ?? ''}.`,
+    };
   const isOver = conditionOf(status?.conditions, 'Progressing')?.reason === 'NewReplicaSetAvailable';
   const revision = isOver && status?.replicas === status?.updatedReplicas ? undefined : newestRevision(world, stored);
   if (revision === undefined) return undefined;
@@ -68,7 +75,10 @@ function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefine
     .find((headline) => headline?.bad);
   if (problem !== undefined) {
     const cause = CAUSES[problem.topic]?.(revision.name) ?? 'its new pods cannot start';
-    const more = sentences(serve, failedVisits(moment) || 'Nothing rolls it back by itself.');
+    const more = sentences(
+      serve,
+      problem.topic === 'probe' ? problem.more : failedVisits(moment) || 'Nothing rolls it back by itself.',
+    );
     const rank = problem.rank === Rank.lasting ? Rank.lasting : Rank.rollout;
     return {
       ...base,
@@ -83,13 +93,13 @@ function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefine
   const more = `${ready} of ${spec?.replicas ?? 0} pods are Ready with it. ${serve}`;
   if (spec?.paused === true)
     return { ...base, topic: 'paused', rank: Rank.routine, bad: false, says: `The rollout of ${name} is paused.` };
-  const says = `${name} ${revision.isRollback ? 'rolls back to' : 'rolls out'} ${revision.name}, a few pods at a time.`;
   const recreates = spec?.strategy?.type === 'Recreate';
+  const says = `${name} ${revision.isRollback ? 'rolls back to' : 'rolls out'} ${revision.name}, ${recreates ? 'all pods at once' : 'a few pods at a time'}.`;
   return {
     ...base,
     topic: 'rollout',
     bad: false,
-    says: recreates ? says.replace('a few pods at a time', 'all pods at once') : says,
+    says,
     more,
     waits: true,
   };

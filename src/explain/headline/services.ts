@@ -1,60 +1,50 @@
-import { includesLabels } from '../../api/selector.ts';
+import { diagnoseService, leadsNowhere } from '../../observe/diagnosis/service.ts';
+import { backendsOf } from '../answers/ingress.ts';
+import { lackOf, selectorText } from '../answers/service.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import { nameIn } from '../../observe/store/stored.ts';
 import { SECOND } from '../../sim/env.ts';
 import { PREFIX, readAs } from '../../observe/model/parse.ts';
-import type { StoredObject, World } from '../../observe/model/world.ts';
+import type { StoredObject } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import { object, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
 import { failedVisits, recentVisits, visitsText } from './visits.ts';
 
+/** The newest objects stand for all others, so that a large cluster costs no more. */
+const MAX_OBJECTS = 40;
+
 /** Services and Ingresses: whether requests from outside find a pod. */
 export const services: Teller = (moment) => {
-  const endpoints = endpointsOf(moment.world);
-  const newestFirst = (prefix: string): StoredObject[] => [...storedUnder(moment.world, prefix)].reverse();
+  const newestFirst = (prefix: string): StoredObject[] =>
+    storedUnder(moment.world, prefix).slice(-MAX_OBJECTS).reverse();
   return [
-    ...newestFirst(PREFIX.ingresses).flatMap((stored) => ofIngress(moment, stored, endpoints) ?? []),
-    ...newestFirst(PREFIX.services).flatMap((stored) => ofService(moment, stored, endpoints) ?? []),
+    ...newestFirst(PREFIX.ingresses).flatMap((stored) => ofIngress(moment, stored) ?? []),
+    ...newestFirst(PREFIX.services).flatMap((stored) => ofService(moment, stored) ?? []),
   ];
 };
 
-type Endpoints = ReadonlyMap<string, number>;
-
-/** The number of ready endpoints by the key of their Service. */
-function endpointsOf(world: World): Endpoints {
-  const counts = new Map<string, number>();
-  for (const stored of storedUnder(world, PREFIX.endpointslices)) {
-    const { metadata, endpoints } = readAs('endpointslices', stored);
-    const key = `${PREFIX.services}${metadata?.namespace ?? ''}/${metadata?.labels?.['kubernetes.io/service-name'] ?? ''}`;
-    const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false).length;
-    counts.set(key, (counts.get(key) ?? 0) + ready);
-  }
-  return counts;
-}
-
-function ofService(moment: Moment, stored: StoredObject, endpoints: Endpoints): Headline | undefined {
+function ofService(moment: Moment, stored: StoredObject): Headline | undefined {
   const { world, now } = moment;
   const { metadata, spec, status } = readAs('services', stored);
   const name = nameIn(stored.key);
   const subject = object(stored.key);
-  const { selector = {}, type } = spec ?? {};
-  const labels = Object.entries(selector).map(([key, value]) => `${key}=${value}`);
+  const reason = diagnoseService(moment, { namespace: metadata?.namespace ?? '', name });
   // The pods of a manifest follow its Service within a moment.
-  const isEmpty = type !== 'ExternalName' && !endpoints.get(stored.key) && now - stored.createdAt > 2 * SECOND;
-  const isSelected = (pod: StoredObject): boolean =>
-    pod.key.startsWith(`${PREFIX.pods}${metadata?.namespace ?? ''}/`) &&
-    includesLabels(selector, readAs('pods', pod).metadata?.labels);
-  if (isEmpty && labels.length > 0 && ![...world.pods.values()].some(isSelected)) {
-    const says = `The Service ${name} has no endpoints: its selector ${labels.join(',')} matches no pod.`;
+  if ((reason.kind === 'no-match' || reason.kind === 'unknown-target') && now - stored.createdAt > 2 * SECOND) {
+    const why =
+      reason.kind === 'unknown-target'
+        ? `no pod has a port named ${reason.target}`
+        : `its selector ${selectorText(reason.service)} matches no pod`;
+    const says = `The Service ${name} has no endpoints: ${why}.`;
     const failed = failedVisits(moment);
     const rank = failed !== '' || now - stored.at < moment.fresh ? Rank.traffic : Rank.lasting;
     return { topic: 'no-match', rank, bad: true, says, more: failed || 'Requests to it fail.', subject };
   }
-  if (type !== 'LoadBalancer' || spec?.loadBalancerClass !== undefined) return undefined;
+  if (spec?.type !== 'LoadBalancer' || spec.loadBalancerClass !== undefined) return undefined;
   const [address] = status?.loadBalancer?.ingress ?? [];
   if (address !== undefined) {
-    const count = endpoints.get(stored.key) ?? 0;
+    const count = reason.kind === 'ready' ? reason.endpoints.length : 0;
     const leads = `The load balancer ${address.ip ?? address.hostname ?? ''} leads to ${counted(count, 'pod')} of the Service ${name}.`;
     const more = sentences(leads, visitsText(moment, SERVED));
     return count === 0
@@ -84,24 +74,12 @@ function ofService(moment: Moment, stored: StoredObject, endpoints: Endpoints): 
 
 const SERVED = 'Visitors are served.';
 
-function ofIngress(moment: Moment, stored: StoredObject, endpoints: Endpoints): Headline | undefined {
+function ofIngress(moment: Moment, stored: StoredObject): Headline | undefined {
   const { world } = moment;
   const { metadata, spec, status: own } = readAs('ingresses', stored);
   const name = nameIn(stored.key);
   const subject = object(stored.key);
-  const routes = (spec?.rules ?? []).flatMap(({ host = '', http }) =>
-    (http?.paths ?? []).flatMap(({ path = '/', backend: { service } }) =>
-      service === undefined
-        ? []
-        : [
-            {
-              from: `${host}${path}`,
-              to: service.name,
-              key: `${PREFIX.services}${metadata?.namespace ?? ''}/${service.name}`,
-            },
-          ],
-    ),
-  );
+  const routes = backendsOf(moment, stored, '');
   if (routes.length === 0) return undefined;
   const annotated = metadata?.annotations?.['kubernetes.io/ingress.class'] !== undefined;
   if (!annotated && !world.objects.has(`/registry/ingressclasses/${spec?.ingressClassName ?? ''}`)) {
@@ -115,7 +93,7 @@ function ofIngress(moment: Moment, stored: StoredObject, endpoints: Endpoints): 
       subject,
     };
   }
-  const broken = routes.find(({ key }) => !endpoints.get(key));
+  const broken = routes.find(({ service }) => leadsNowhere(service));
   const isTakenUp = (own?.loadBalancer?.ingress ?? []).length > 0 || recentVisits(moment).some(isAnswered);
   if (broken === undefined && !isTakenUp) {
     const says = `The Ingress ${name} has no address yet.`;
@@ -130,13 +108,14 @@ function ofIngress(moment: Moment, stored: StoredObject, endpoints: Endpoints): 
     };
   }
   if (broken === undefined) {
-    const says = `The Ingress ${name} routes ${listed(routes.map(({ from, to }) => `${from} to ${to}`))}.`;
+    const says = `The Ingress ${name} routes ${listed(routes.map(({ where, service }) => `${where} to ${service.name}`))}.`;
     return { topic: 'ingress', rank: Rank.routine, bad: false, says, more: visitsText(moment, SERVED), subject };
   }
-  const cause = `the Service ${broken.to} ${world.objects.has(broken.key) ? 'has no Ready pod' : 'does not exist'}`;
+  const { service } = broken;
+  const cause = `the Service ${service.name} ${['no-match', 'none-ready'].includes(service.kind) ? 'has no Ready pod' : lackOf(service)}`;
   const status = recentVisits(moment).findLast(({ status = 0 }) => status >= 500)?.status;
   const does = status === undefined ? 'cannot serve' : `answers ${status} for`;
-  const says = `The Ingress ${name} ${does} ${broken.from}: ${cause}.`;
+  const says = `The Ingress ${name} ${does} ${broken.where}: ${cause}.`;
   const rank = failedVisits(moment) === '' ? Rank.lasting : Rank.traffic;
   return { topic: 'ingress-fails', rank, bad: true, says, more: failedVisits(moment), subject };
 }

@@ -4,7 +4,8 @@ import type { Visit } from '../../observe/model/history.ts';
 import type { Moment } from './headline.ts';
 
 /** The visits that have ended in the last seconds. A slow visitor's last visit still counts. */
-export function recentVisits({ world, history, now }: Moment): readonly Visit[] {
+export function recentVisits({ world, history, now, omitsVisits }: Moment): readonly Visit[] {
+  if (omitsVisits === true) return [];
   const window = Math.max(10 * SECOND, ...world.visitors.map(({ every }) => every * 1_000));
   const { items } = history.answers;
   return items.slice(items.findLastIndex(({ at }) => at <= now - window) + 1);

@@ -1,4 +1,6 @@
 // The verdicts of webhooks and policies about a command, an object, or the pods of a workload.
+import { diagnoseService } from '../../observe/diagnosis/service.ts';
+import { causesOfService } from '../causes/service.ts';
 import { includesLabels } from '../../api/selector.ts';
 import { configurationKeyOf } from '../../observe/notices/webhook-fails.ts';
 import type { Admission } from '../../observe/model/history.ts';
@@ -17,7 +19,7 @@ import { controllerOf, type Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
 import { Likely, type Facts, type Question } from './question.ts';
 import { merged, told } from './steps.ts';
-import { stepsToCause, stepsToNoEndpoints } from './chain.ts';
+import { stepsToCause } from './chain.ts';
 
 const MAX_VERDICTS = 4;
 const WORKLOADS = ['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'controllers', 'jobs', 'cronjobs'];
@@ -150,7 +152,7 @@ function reasonsOf(world: World, { stored }: Subject, { verdict, text, service, 
 function outageOf(facts: Facts, { verdict, service = '', at }: Admission): Step[] {
   const [key, [namespace = '', name = '']] = [PREFIX.services + service, service.split('/')];
   const isEmpty = facts.world.objects.has(key) && readyEndpoints(facts.world, key) === 0;
-  return verdict === 'failed' && isEmpty ? stepsToNoEndpoints(facts, namespace, name, at) : [];
+  return verdict === 'failed' && isEmpty ? causesOfService(facts, diagnoseService(facts, { namespace, name }, at)) : [];
 }
 
 function homeOf({ key }: Subject, one: Admission): string[] {

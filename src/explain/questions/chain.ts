@@ -1,11 +1,9 @@
 // Chains of causes, continued across the silence of a node.
-import { includesLabels } from '../../api/selector.ts';
-import type { EndpointSlice, Pod, Service } from '../../api/types.gen.ts';
-import { SECOND, type Micros } from '../../sim/env.ts';
+import type { Pod } from '../../api/types.gen.ts';
+import { SECOND } from '../../sim/env.ts';
 import { parseObject, PREFIX } from '../../observe/model/parse.ts';
 import type { Cause, Revision } from '../../observe/model/world.ts';
-import { objectsAt, writesOf } from '../../observe/model/writes.ts';
-import { readyIn } from '../answers/endpoint.ts';
+import { writesOf } from '../../observe/model/writes.ts';
 import { isDecision, type Step } from '../why.ts';
 import type { Facts } from './question.ts';
 import { silenceAt, silenceSteps, type Silence } from './silence.ts';
@@ -52,34 +50,4 @@ export function silenceBehind(facts: Facts, cause: Cause | undefined): Silence |
 /** The last write up to a moment that changed what is wanted of an object. */
 export function lastDecision({ history }: Facts, key: string, uid?: string, at = Infinity): Revision | undefined {
   return writesOf(history, key, uid).findLast((write) => write.at <= at && isDecision(write));
-}
-
-const readyCount = (value: string | undefined): number =>
-  readyIn([readWrite<EndpointSlice>(value, PREFIX.endpointslices)]).length;
-
-/** The steps that left a Service without endpoints at a moment. */
-export function stepsToNoEndpoints(facts: Facts, namespace: string, name: string, at: Micros): Step[] {
-  const { history } = facts;
-  const key = `${PREFIX.services}${namespace}/${name}`;
-  const own = lastDecision(facts, key, undefined, at);
-  const emptied = [...history.byKey]
-    .flatMap(([other, writes]) => (other.startsWith(`${PREFIX.endpointslices}${namespace}/${name}-`) ? writes : []))
-    .filter(
-      (write) => write.at <= at && readyIn([readWrite<EndpointSlice>(write.before, write.key)])[0]?.service === name,
-    )
-    .filter(({ value }) => readyCount(value) === 0)
-    .sort((a, b) => a.at - b.at)
-    .at(-1);
-  if (emptied !== undefined) return stepsToWrite(facts, emptied, own);
-  // It never had an endpoint: either its pods are not Ready, or it selects none.
-  const { selector } = readWrite<Service>(own?.value, key).spec ?? {};
-  const pod = objectsAt(history, 'pods', `${namespace}/`, at).find(
-    ({ metadata }) => selector !== undefined && includesLabels(selector, metadata?.labels),
-  );
-  const { name: podName = '', uid } = pod?.metadata ?? {};
-  return stepsToWrite(
-    facts,
-    pod === undefined ? own : writesOf(history, `${PREFIX.pods}${namespace}/${podName}`, uid)[0],
-    own,
-  );
 }

@@ -1,14 +1,12 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
 import type { Target } from '../../observe/model/target.ts';
-import { gracePeriodOf, MANAGER } from '../faults/node-loss.ts';
+import { notReadyAt } from '../faults/node-loss.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
-import { leaderBlocker } from '../answers/blockers.ts';
 import { endpointsOf, silenceOf, whyStillListed } from '../answers/endpoint.ts';
-import { addressOf } from '../request-path.ts';
-import { whyLedThere } from '../request-reasons.ts';
+import { connectionTexts, whyLedThere } from '../request-reasons.ts';
 import type { Subject } from '../subject.ts';
-import { enderOf } from './blame.ts';
+import { enderOf } from '../../observe/diagnosis/blame.ts';
 import { visits } from './candidates.ts';
 import { Likely, type Facts, type Finding, type Question } from './question.ts';
 import { silenceAt } from './silence.ts';
@@ -41,11 +39,16 @@ function deadEndpointOf({ world }: Facts, subject: Subject): DeadEndpoint | unde
   return undefined;
 }
 
-/** A request that a Service's rule led to a dead machine. */
+/** A request that a Service's rule led to a dead machine or a deleted pod. */
 function misledOf(facts: Facts, subject: Subject) {
   const path = pathFor(facts, subject);
-  const trip = path?.trips.findLast((one) => one.dead !== undefined && addressOf(one) !== one.dialled);
-  return path && trip && { path, trip };
+  const { trip, failure } =
+    path?.hops.findLast((hop) => hop.failure?.kind === 'dead-machine' || hop.failure?.kind === 'stale-rules') ?? {};
+  if (failure?.kind === 'stale-rules')
+    return path && trip && failure.pod && { path, says: connectionTexts(facts.world, trip, failure)[0] };
+  return path && trip && failure?.kind === 'dead-machine' && failure.service
+    ? { path, says: whyLedThere(trip, failure.service)[0] }
+    : undefined;
 }
 
 export const deadEndpoint: Question = {
@@ -65,11 +68,9 @@ export const deadEndpoint: Question = {
   answer(facts, subject) {
     const dead = deadEndpointOf(facts, subject);
     if (dead !== undefined) return stillListed(facts, dead);
-    const { path, trip } = misledOf(facts, subject) ?? {};
-    if (path === undefined || trip === undefined) return { bad: false, says: 'No dead pod gets traffic.', steps: [] };
-    const router = trip.rules.findLast(({ does }) => does.startsWith('DNAT'))?.host ?? '';
-    const [says = path.says] = whyLedThere(facts.history, addressOf(trip), router, trip.at);
-    return { ...aboutRequest(facts, subject, path), says };
+    const { path, says } = misledOf(facts, subject) ?? {};
+    if (path === undefined || says === undefined) return { bad: false, says: 'No dead pod gets traffic.', steps: [] };
+    return { ...aboutRequest(facts, path), says };
   },
 };
 
@@ -82,10 +83,9 @@ function stillListed(facts: Facts, { service, name, uid, ip, node, why, pod }: D
   const isReady = pod?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
   const place = { actors: [{ host: node }], lines: [] };
   const lacks = (who: string, does: string) => told('missing', now, who, does, { isUntimed: true, place });
+  const marks = silence === undefined || silence.noticed !== undefined ? undefined : notReadyAt(facts, node);
   const ends =
-    silence?.last === undefined || silence.noticed !== undefined || leaderBlocker(world, MANAGER) !== undefined
-      ? []
-      : [told('future', silence.last + gracePeriodOf(world), 'node-lifecycle-controller', 'marks the pod not Ready')];
+    marks === undefined ? [] : [told('future', marks, 'node-lifecycle-controller', 'marks the pod not Ready')];
   return {
     bad: true,
     says: whyStillListed(world, pod, service),

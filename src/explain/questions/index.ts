@@ -66,6 +66,8 @@ export function answerTo(facts: Facts, subject: Subject, question: Question): Ex
   const finding = question.answer(facts, subject);
   const [says = '', ...more] = finding.says.split(FULL_STOP);
   const details = [...new Set([...(more.length === 0 ? [] : [more.join(' ')]), ...(finding.details ?? [])])];
+  if (finding.bad && finding.blame === 'unknown')
+    details.push('The cause is unknown: the records link none of your actions to it.');
   return { origin: originOf(facts.history, finding.steps), ...finding, question: question.text, says, details };
 }
 

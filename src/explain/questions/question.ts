@@ -38,6 +38,8 @@ export interface Finding extends Answer {
   readonly list?: 'history' | 'path' | 'actions';
   /** Default: the first action of a person among the steps. */
   readonly origin?: Origin | undefined;
+  /** 'evident': a diagnosis leads to `origin`. 'unknown': it leads to nobody's action. */
+  readonly blame?: 'evident' | 'unknown';
   readonly effect?: Effect | undefined;
   readonly diagram?: DiagramOf | undefined;
   /** A fault command that a branch can try. */

@@ -1,20 +1,18 @@
+import { causesOfPending } from '../causes/pending.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import type { SchedulerVerdict } from '../../sim/trace.ts';
-import { leaseHolder } from '../../observe/model/leaders.ts';
 import { PREFIX } from '../../observe/model/parse.ts';
 import type { Revision, Schedule } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';
 import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import { placementOf } from '../answers/placement.ts';
-import { answerOfWaitingPod } from '../answers/waiting.ts';
+import { answerOfWaitingPod, misfitsText } from '../answers/waiting.ts';
 import type { Subject } from '../subject.ts';
 import { stepsOf, type Step } from '../why.ts';
-import { blamed, blamedForWrite } from './blame.ts';
 import { isLeaving, pods } from './candidates.ts';
 import { Likely, type Facts, type Question } from './question.ts';
-import { merged, originOf, stepsFor, told } from './steps.ts';
-import { lastDecision, podIn, stepsToWrite } from './chain.ts';
+import { blameOn, merged, told } from './steps.ts';
+import { podIn, stepsToWrite } from './chain.ts';
 
 /** The writes of the subject, if it is a pod. */
 export function podWrites({ history }: Facts, { key = '', uid }: Subject): Revision[] {
@@ -88,46 +86,23 @@ export const pending: Question = {
   answer(facts, subject) {
     const { world, history } = facts;
     const writes = podWrites(facts, subject);
-    const { missing = [], ...answer } = answerOfWaitingPod(world, history, podIn(writes.at(-1)));
-    const created = stepsToWrite(facts, writes[0]);
+    const { missing = [], misfits = [], ...answer } = answerOfWaitingPod(world, history, podIn(writes.at(-1)));
+    const causes = causesOfPending(facts, podIn(writes.at(-1)), world.now);
     const tried = scheduleSteps(facts, subject);
-    const fault = stepsFor(history, missing.length === 0 ? undefined : schedulerFault(facts));
-    const verdicts = tried[0]?.schedule?.verdicts ?? [];
-    const isClosed = ({ rejectedBy }: SchedulerVerdict): boolean =>
-      ['NodeUnschedulable', 'TaintToleration'].includes(rejectedBy?.plugin ?? '');
-    const closed = verdicts
-      .filter(isClosed)
-      .slice(0, MAX_NODES)
-      .flatMap(({ node }) => stepsToWrite(facts, lastDecision(facts, PREFIX.nodes + node), writes[0]))
-      .filter(({ by }) => by === 'you' || by === 'fault');
     const blocker = missing[0]?.blocker?.text;
     const scheduler = otherScheduler(podIn(writes.at(-1)).spec) ?? 'scheduler';
     const unbound = told('missing', world.now, scheduler, 'binds this Pod to a node', { isUntimed: true });
     const says =
       blocker !== undefined && tried.length === 0
         ? `No scheduler can place it: ${blocker}.`
-        : answer.says.replace(/^No node fits\. (.*)\.$/, 'No node fits ($1).');
+        : misfits.length === 0
+          ? answer.says
+          : `No node fits (${misfitsText(misfits)}).`;
     return {
       ...answer,
       says,
-      steps: [...merged(closed, fault, created, tried), { ...unbound, detail: blocker }],
-      // If nothing else is wrong with any node, the action that closed the last one left the pod without a place.
-      origin: originOf(history, [...fault, ...(verdicts.every(isClosed) ? merged(closed).slice(-1) : []), ...created]),
+      steps: [...merged(causes, tried), { ...unbound, detail: blocker }],
+      ...blameOn(history, causes),
     };
   },
 };
-
-/** The steps tell why so many nodes are cordoned or tainted. */
-const MAX_NODES = 10;
-
-function schedulerFault(facts: Facts) {
-  const { world } = facts;
-  const hosts = [...world.processes.values()].flatMap(({ host, program }) =>
-    program === 'kube-scheduler' ? [host] : [],
-  );
-  const holder = leaseHolder(world, 'kube-scheduler');
-  const since = world.objects.get(`${PREFIX.leases}kube-system/kube-scheduler`)?.at ?? world.now;
-  return holder === undefined
-    ? blamed(facts, { hosts, programs: ['kube-scheduler'], peers: ['balancer'] }, since, world.now)
-    : blamedForWrite(facts, holder, 'kube-scheduler', since, world.now);
-}

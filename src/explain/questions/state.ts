@@ -1,3 +1,4 @@
+import { causesOfObject } from '../causes/object.ts';
 import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
 import { processOf } from '../../observe/model/leaders.ts';
 import type { Cause } from '../../observe/model/world.ts';
@@ -6,15 +7,14 @@ import { instant } from '../../observe/selectors/time-text.ts';
 import type { Answer } from '../answers/answer.ts';
 import { endpointsOf } from '../answers/endpoint.ts';
 import { answerOf } from '../answers/index.ts';
-import { readyEndpoints } from '../answers/service.ts';
 import { podsIn } from '../answers/users.ts';
 import { controllerOf, type Subject } from '../subject.ts';
 import { stepsOf, type Step } from '../why.ts';
-import { blamed, blamedForWrite, enderOf } from './blame.ts';
+import { blamed, blamedForWrite, enderOf } from '../../observe/diagnosis/blame.ts';
 import { Likely, type Facts, type Question } from './question.ts';
 import { silenceAt } from './silence.ts';
-import { merged, originOf, stepsFor } from './steps.ts';
-import { lastDecision, stepsToWrite, stepsToNoEndpoints } from './chain.ts';
+import { blameOn, merged, originOf, stepsFor } from './steps.ts';
+import { lastDecision, stepsToWrite } from './chain.ts';
 
 export const state: Question = {
   name: 'state',
@@ -25,14 +25,27 @@ export const state: Question = {
     const { world, history, epoch } = facts;
     const { key, uid } = subject;
     const answer = answerOf(world, history, subject, epoch) ?? plainAnswer(facts, subject);
-    const trail = (answer.bad ? troubleOf(facts, subject) : undefined) ?? decisionOf(facts, subject);
-    const own = key === undefined ? [] : stepsOf(history, key, uid, world.now);
+    const causes = answer.causes?.flatMap((cause) => stepsFor(history, cause));
+    const trouble = answer.bad && causes === undefined ? troubleOf(facts, subject) : undefined;
+    const trail = causes ?? trouble ?? decisionOf(facts, subject);
+    // Beside a diagnosis, other actions would read as causes. Only the one that created something belongs to the scene.
+    const isInnocent = (step: Step): boolean =>
+      (causes ?? trouble) !== undefined &&
+      step.by !== 'program' &&
+      !history.commands.items.some(({ id, writes }) => id === step.key && writes.some((one) => one.created));
+    const own = key === undefined ? [] : stepsOf(history, key, uid, world.now).filter((step) => !isInnocent(step));
     // The box names the missing work already.
     const steps = merged(
       trail.filter(({ by }) => by !== 'missing' && by !== 'wait'),
       own,
     );
-    return { ...answer, steps, list: 'history', origin: originOf(history, trail) };
+    return {
+      ...answer,
+      steps,
+      list: 'history',
+      origin: originOf(history, causes?.slice(-1) ?? trail),
+      ...(trouble && blameOn(history, trouble)),
+    };
   },
 };
 
@@ -48,10 +61,10 @@ function decisionOf(facts: Facts, { key, uid }: Subject): Step[] {
 
 /** The steps behind a bad state, if they are not among the subject's own writes. */
 function troubleOf(facts: Facts, subject: Subject): Step[] | undefined {
-  const { world, history } = facts;
-  const { namespace = '', name } = partsOfKey(subject.key ?? '');
-  if (subject.key?.startsWith(PREFIX.services) === true && readyEndpoints(world, subject.key) === 0)
-    return stepsToNoEndpoints(facts, namespace, name, world.now);
+  const { history } = facts;
+  const { stored, target } = subject;
+  const diagnosed = stored && target.kind !== 'component' ? causesOfObject(facts, stored) : undefined;
+  if (diagnosed !== undefined) return diagnosed;
   const cause = faultOf(facts, subject);
   return cause === undefined ? undefined : stepsFor(history, cause);
 }

@@ -7,7 +7,7 @@ import { countUntil } from '../../observe/model/ring.ts';
 import type { Cause, Revision } from '../../observe/model/world.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
 import { isEcho, nameOf, stepOf, type Step } from '../why.ts';
-import type { Origin } from './question.ts';
+import type { Finding, Origin } from './question.ts';
 
 /** An API server gives up on a write long before this. */
 const MAX_WRITE_TIME: Micros = 15 * SECOND;
@@ -65,6 +65,12 @@ export function originOf(history: History, steps: readonly Step[]): Origin | und
   const { does, code = does } = sentenceOf(action);
   const fault = history.faults.items.findLast((span) => span.cause === id);
   return { at, text: textOf(action), command: action.by === 'fault' ? (fault?.command ?? 'heal') : code };
+}
+
+/** The part of an answer that names the action behind a bad state, or says that the run has no evidence of one. */
+export function blameOn(history: History, causes: readonly Step[]): Pick<Finding, 'origin' | 'blame'> {
+  const origin = originOf(history, causes);
+  return { origin, blame: origin === undefined ? 'unknown' : 'evident' };
 }
 
 /** Several lists as one in the order of time, with each step once. */

@@ -4,6 +4,7 @@ import type { DialRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/tra
 import { revisionOf } from './colours.ts';
 import { PREFIX, readAs } from './parse.ts';
 import { residentsOf } from './residents.ts';
+import { addressOf } from './trips.ts';
 import { hostOf, type Dial, type SandboxState, type World } from './world.ts';
 
 const MAX_DIALS = 60;
@@ -19,7 +20,7 @@ export function foldDial(world: World, event: Extract<TraceEvent, { kind: 'conne
   const { from, to, dialled, rules, cause, began } = attempt;
   const caller = podOfProcess(world, from);
   const stored = caller === undefined ? undefined : world.pods.get(PREFIX.pods + caller.pod);
-  const address = rules.findLast(({ does }) => does.startsWith('DNAT'))?.does.replace('DNAT to ', '') ?? dialled;
+  const address = addressOf(attempt);
   const side = rules.map(({ comment = '' }) => /^no policy allows this (\w+)/.exec(comment)?.[1]).find(Boolean);
   const dial: Dial = {
     at: began,

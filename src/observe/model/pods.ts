@@ -1,4 +1,5 @@
-import type { ContainerStatus, Pod, PodCondition } from '../../api/types.gen.ts';
+import { containerProblemOf, reportOf, statusesOf, type PodReport } from '../diagnosis/pod-report.ts';
+import type { Pod, PodCondition } from '../../api/types.gen.ts';
 import type { Micros } from '../../sim/env.ts';
 import { revisionOf } from './colours.ts';
 import { PREFIX, readAs } from './parse.ts';
@@ -300,7 +301,7 @@ function realShape(world: World, pod: Pick<Identity, 'node' | 'containers'>, san
 function withReport(shape: PodShape, pod: Partial<Pod>): PodShape {
   // The kubelet has refused this pod, so it never starts.
   if (shape === 'pending' && pod.status?.phase === 'Failed') return 'unknown';
-  if (shape === 'pending') return statusesOf(pod).some(cannotPull) ? 'pull' : shape;
+  if (shape === 'pending') return containerProblemOf(pod)?.kind === 'no-image' ? 'pull' : shape;
   if (shape !== 'running') return shape;
   // Not the Ready condition itself: the control plane turns that off for a silent node, whose pods may work well.
   if (readyCondition(pod)?.reason === 'ReadinessGatesNotReady') return 'unready';
@@ -313,18 +314,8 @@ function withReport(shape: PodShape, pod: Partial<Pod>): PodShape {
   return fails ? 'unready' : shape;
 }
 
-function statusesOf({ status }: Partial<Pod>): ContainerStatus[] {
-  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-}
-
 function readyCondition({ status }: Partial<Pod>): PodCondition | undefined {
   return status?.conditions?.find(({ type }) => type === 'Ready');
-}
-
-const PULL_FAILURES = new Set(['ErrImagePull', 'ImagePullBackOff', 'ErrImageNeverPull', 'InvalidImageName']);
-
-function cannotPull({ state }: ContainerStatus): boolean {
-  return PULL_FAILURES.has(state?.waiting?.reason ?? '');
 }
 
 function isPowerless(world: World, node: string): boolean {
@@ -344,21 +335,25 @@ function containerNow(world: World, node: string, container: ContainerState): Co
   return code === undefined ? 'waiting' : code === 0 ? 'ended' : 'failed';
 }
 
+const SHAPES: Readonly<Record<PodReport['kind'], PodShape>> = {
+  terminating: 'terminating',
+  succeeded: 'done',
+  failed: 'crash',
+  unscheduled: 'pending',
+  crashed: 'crash',
+  'out-of-memory': 'crash',
+  'no-image': 'pull',
+  'bad-config': 'pending',
+  'cannot-start': 'pending',
+  starting: 'pending',
+  'not-ready': 'unready',
+  ready: 'running',
+};
+
 /** The state that `kubectl get pod` and the conditions of the node give. */
 function apiShape(pod: Partial<Pod>, ready: string): PodShape {
-  if (pod.metadata?.deletionTimestamp !== undefined) return 'terminating';
-  const phase = pod.status?.phase;
-  if (phase === 'Succeeded') return 'done';
-  if (phase === 'Failed') return 'crash';
-  if ((pod.spec?.nodeName ?? '') === '') return 'pending';
-  if (ready === 'Unknown') return 'unknown';
-  const statuses = statusesOf(pod);
-  const isCrashing = ({ state }: ContainerStatus): boolean =>
-    state?.waiting?.reason === 'CrashLoopBackOff' || (state?.terminated?.exitCode ?? 0) !== 0;
-  if (statuses.some(isCrashing)) return 'crash';
-  if (statuses.some(cannotPull)) return 'pull';
-  if (phase !== 'Running') return 'pending';
-  return readyCondition(pod)?.status === 'False' ? 'unready' : 'running';
+  const { kind } = reportOf(pod);
+  return ready === 'Unknown' && !['terminating', 'succeeded', 'failed'].includes(kind) ? 'unknown' : SHAPES[kind];
 }
 
 /** The node's Ready condition, as the API has it: True, False, Unknown, or '' if there is no such node. */

@@ -81,3 +81,20 @@ export interface Trip {
   readonly failed?: CloseReason;
   readonly failedAt?: Micros;
 }
+
+type Dialled = Pick<Trip, 'rules' | 'dialled'>;
+
+/** The address to which a rule leads. Undefined: the rule stops the connection. The trace has the words of iptables. */
+export const destinationOf = ({ does }: Pick<RuleHit, 'does'>): string | undefined => /^DNAT to (.*)/.exec(does)?.[1];
+
+export const routerOf = ({ rules }: Dialled): RuleHit | undefined => rules.findLast(destinationOf);
+
+export const stopperOf = ({ rules }: Dialled): RuleHit | undefined => rules.findLast((hit) => !destinationOf(hit));
+
+/** Where the packet rules led a connection. */
+export const addressOf = ({ rules, dialled }: Dialled): string => rules.map(destinationOf).findLast(Boolean) ?? dialled;
+
+export function partsOfAddress(address: string): { readonly ip: string; readonly port: number } {
+  const colon = address.lastIndexOf(':');
+  return { ip: address.slice(0, colon), port: Number(address.slice(colon + 1)) };
+}

@@ -1,4 +1,4 @@
-import type { ContainerStatus, OwnerReference, Pod } from '../../api/types.gen.ts';
+import type { OwnerReference, Pod } from '../../api/types.gen.ts';
 import type { Change } from '../store/store.ts';
 
 export function controllerOf({ metadata }: Partial<Pod>): OwnerReference | undefined {
@@ -11,13 +11,6 @@ export function applicationOf(pod: Partial<Pod>): string {
   if (owner === undefined || owner.kind === 'Node') return pod.metadata?.name ?? '';
   const hash = `-${pod.metadata?.labels?.['pod-template-hash'] ?? ''}`;
   return owner.name.endsWith(hash) ? owner.name.slice(0, -hash.length) : owner.name;
-}
-
-/** The first container that waits for one of these reasons. */
-export function waitingFor({ status }: Partial<Pod>, ...reasons: readonly string[]): ContainerStatus | undefined {
-  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].find(({ state }) =>
-    reasons.includes(state?.waiting?.reason ?? ''),
-  );
 }
 
 export function hasEnded({ status }: Partial<Pod>): boolean {

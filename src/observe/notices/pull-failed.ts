@@ -1,7 +1,8 @@
+import { statusesOf } from '../diagnosis/pod-report.ts';
 import { MINUTE } from '../../sim/env.ts';
 import { PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, gains, type NoticeRule } from './notice.ts';
-import { applicationOf, controllerOf, waitingFor } from './pods.ts';
+import { applicationOf, controllerOf } from './pods.ts';
 
 export const pullFailed: NoticeRule = {
   kind: 'pull-failed',
@@ -13,7 +14,7 @@ export const pullFailed: NoticeRule = {
     change(change) {
       if (!gains(change, '"reason":"ErrImagePull"')) return undefined;
       const pod = readAs('pods', change.after);
-      const image = waitingFor(pod, 'ErrImagePull')?.image ?? '';
+      const image = statusesOf(pod).find(({ state }) => state?.waiting?.reason === 'ErrImagePull')?.image ?? '';
       const topic = `${controllerOf(pod)?.uid ?? pod.metadata?.uid ?? ''} ${image}`;
       return { ...aboutObject(change.key, `The image ${image} of ${applicationOf(pod)} cannot be pulled.`), topic };
     },

@@ -1,3 +1,4 @@
+import { containerProblemOf } from '../../observe/diagnosis/pod-report.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { colourOf } from '../../observe/model/colours.ts';
@@ -112,11 +113,9 @@ function wordOf(view: PodView, pod: Partial<Pod>, words: PodSources['words']): s
   if (isLeaving(view, pod)) return 'deleted';
   if (shape === 'running') return '';
   if (isStuck(view, pod)) return 'Terminating';
-  const statuses = pod.status?.containerStatuses ?? [];
-  if (shape === 'pending' && statuses.some(({ state }) => state?.waiting?.reason === 'CreateContainerConfigError'))
-    return 'bad config';
-  const ends = statuses.map(({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.reason);
-  return shape === 'crash' && ends.includes('OOMKilled') ? 'out of memory' : words[shape].word;
+  const problem = containerProblemOf(pod)?.kind;
+  if (shape === 'pending' && problem === 'bad-config') return 'bad config';
+  return shape === 'crash' && problem === 'out-of-memory' ? 'out of memory' : words[shape].word;
 }
 
 /** The scheduler's reasons in few words. The taint of control planes comes last, because every cluster has it. */

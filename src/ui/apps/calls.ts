@@ -4,7 +4,7 @@ import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import type { History } from '../../observe/model/history.ts';
 import { PREFIX } from '../../observe/model/parse.ts';
 import { hostOf, type Dial, type World } from '../../observe/model/world.ts';
-import { routingOf } from '../../explain/request-routing.ts';
+import { routingOf } from '../../observe/diagnosis/request.ts';
 import { ROUTES } from '../../observe/selectors/gateways.ts';
 import type { Apps } from './apps.ts';
 import { podsOfRow, type Row } from './model.ts';

@@ -57,9 +57,9 @@ export function columnsOf(sources: ColumnSources, shown: readonly AppPod[]): Col
   });
   const rest = hosts.slice(own.length);
   const down = rest.filter((host) => readiness(nodes.get(host)) !== 'Ready').length;
-  const more = { id: 'more', hosts: rest, title: `${rest.length} more`, remarks: [] };
+  const more = { id: 'more', hosts: rest, title: `${rest.length} more`, short: down > 0 ? 'down' : 'ok', remarks: [] };
   return [
-    { id: '', hosts: [''], title: 'No node yet', look: 'plain', state: '', remarks: [] },
+    { id: '', hosts: [''], title: 'No node yet', look: 'plain', state: '', short: '', remarks: [] },
     ...columns,
     ...(rest.length === 0 ? [] : [{ ...more, look: down > 0 ? 'trouble' : 'plain', state: `${down} down` } as const]),
   ];
@@ -97,7 +97,7 @@ function stateOf(
   host: string,
   node: Entry<'nodes'> | undefined,
   isCut: boolean,
-): Pick<Column, 'look' | 'state' | 'remarks'> {
+): Pick<Column, 'look' | 'state' | 'short' | 'remarks'> {
   const ready = readiness(node);
   const { unschedulable, taints = [] } = node?.object.spec ?? {};
   const remarks = [
@@ -105,12 +105,19 @@ function stateOf(
     ...taints.flatMap((taint) => (TOLD.test(taint.key) ? [] : `taint ${formatTaint(taint).replace(/^[^/]*\//, '')}`)),
     ...(node?.stale === true ? ['out of date'] : []),
   ];
+  const mark = remarks.length === 0 ? 'ok' : unschedulable === true ? 'cord.' : 'taint';
   const machine = world.machines.get(host);
   if (belief || machine === undefined || (machine.state === 'on' && !isCut))
-    return { look: ready === 'Ready' ? 'plain' : 'trouble', state: ready, remarks };
+    return {
+      look: ready === 'Ready' ? 'plain' : 'trouble',
+      state: ready,
+      short: ready === 'Ready' ? mark : 'down',
+      remarks,
+    };
   const state = machine.state === 'on' ? 'cut off' : `${machine.state} for ${duration(now - machine.since)}`;
   const told = ready === 'Ready' ? 'The API still says Ready' : ready;
-  return { look: machine.state === 'off' ? 'off' : 'trouble', state, remarks: [told, ...remarks] };
+  const short = { on: 'cut', off: 'off', paused: 'down' }[machine.state];
+  return { look: machine.state === 'off' ? 'off' : 'trouble', state, short, remarks: [told, ...remarks] };
 }
 
 const requests = new WeakMap<PodSpec, Record<string, number>>();

@@ -1,9 +1,9 @@
-import { quorumOf } from '../../explain/quorum.ts';
 import { etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
 import { PREFIX, readAs } from '../../observe/model/parse.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
+import { reachOf } from '../../observe/diagnosis/reach.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 
 /** One part of the control plane in a few words. */
@@ -35,7 +35,7 @@ export function controlPlaneOf(world: World, machines: readonly MachineInfo[], s
   };
   const etcd = count('etcd', 'etcd', members);
   const leads = etcdLeader(world)?.host;
-  const needs = etcd.bad ? `, needs ${quorumOf(world, members)?.needed ?? 1}` : '';
+  const needs = etcd.bad ? `, needs ${reachOf(world).quorum.needed}` : '';
   const dns = podsOf(world).filter(({ namespace, owner }) => namespace === 'kube-system' && owner === 'coredns');
   const deployment = world.objects.get(COREDNS);
   const wanted = deployment === undefined ? dns.length : (readAs('deployments', deployment).spec?.replicas ?? 1);

@@ -47,7 +47,7 @@ export const MachineColumn = memo(function MachineColumn({ column, place, width,
       <span className={css.head}>
         <span className={css.name}>
           {look === 'off' && !isNarrow && <Icon name="power" />}
-          <b translate="no">{name}</b> <span>{isNarrow ? shortState(column) : state}</span>
+          <b translate="no">{name}</b> <span>{isNarrow ? column.short : state}</span>
         </span>
         {!isNarrow && remarks.map((remark) => <em key={remark}> {remark}</em>)}
         {details && !isNarrow && <Chips texts={labelTexts(labels)} />}
@@ -61,12 +61,6 @@ export const MachineColumn = memo(function MachineColumn({ column, place, width,
     </button>
   );
 });
-
-function shortState({ look, state, remarks }: Column): string {
-  if (look === 'off') return 'off';
-  if (look === 'trouble') return state === 'cut off' ? 'cut' : 'down';
-  return remarks.length === 0 ? 'ok' : remarks[0] === 'cordoned' ? 'cord.' : 'taint';
-}
 
 const percent = (share: number): number => Math.round(share * 100);
 

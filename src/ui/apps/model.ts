@@ -133,6 +133,8 @@ export interface Column {
   readonly title: string;
   readonly look: 'plain' | 'trouble' | 'off';
   readonly state: string;
+  /** The state in a narrow column. */
+  readonly short: string;
   readonly remarks: readonly string[];
   /** Undefined: the cluster has one zone. */
   readonly zone?: string | undefined;

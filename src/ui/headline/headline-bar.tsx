@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import type { Micros } from '../../sim/env.ts';
 import { openPanel, useFrame } from '../widgets/panes/frame-store.ts';
 import { freshAt, isCalm, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
-import { restOf, sentences, type Headline } from '../../explain/headline/headline.ts';
+import { causeOf, restOf, sentences, type Headline } from '../../explain/headline/headline.ts';
 import { veiled } from './veiled.ts';
 import { ProofLayer } from '../proof/proof-layer.tsx';
 import { ProveButton } from '../proof/prove-button.tsx';
@@ -25,7 +25,7 @@ interface Props {
 /** The large sentence under the map. */
 export function HeadlineBar({ children, calm, tools }: Props): ReactNode {
   const { headline, now } = useHeadline();
-  const rest = restOf(headline, now);
+  const rest = sentences(restOf(headline, now), causeOf(headline));
   const text = sentences(headline.says, rest);
   return (
     <>
@@ -33,7 +33,7 @@ export function HeadlineBar({ children, calm, tools }: Props): ReactNode {
         <div className={css.slot}>{children}</div>
         <div className={css.slot}>{isCalm(headline) && calm}</div>
         <div className={`${css.headline} ${headline.bad ? css.bad : ''}`}>
-          <p title={text}>
+          <p title={text} className={headline.origin && css.long}>
             <strong>{headline.says}</strong> {rest}
           </p>
           <Buttons headline={headline} />

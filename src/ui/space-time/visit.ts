@@ -1,3 +1,4 @@
+import { destinationOf } from '../../observe/model/trips.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { RuleHit, TraceEvent } from '../../sim/trace.ts';
 import { oldest } from '../stores/journal.ts';
@@ -72,9 +73,9 @@ function packet(lane: string, to: string, at: Micros, until: Micros, label: stri
 
 /** The first rule that changed the destination of a connection. */
 function routing(records: Records, rules: readonly RuleHit[]): { via?: string; note: string; label: string } {
-  const hit = rules.find(({ does }) => does.startsWith('DNAT'));
+  const hit = rules.find(destinationOf);
   if (hit === undefined) return { note: '', label: 'SYN' };
-  const address = hit.does.replace('DNAT to ', '');
+  const address = destinationOf(hit) ?? '';
   return {
     via: rulesLane(records, hit.host),
     note: ` A rule on ${hit.host} leads it to ${address}.`,
@@ -109,7 +110,7 @@ function handshakeOf(records: Records, event: TraceEvent, cause: string): Item[]
   const turn = Math.round((began + event.at) / 2);
   const lane = laneOf(records, event.from);
   const { via, note, label } = routing(records, dial.rules);
-  const stopper = dial.rules.find(({ does }) => !does.startsWith('DNAT'));
+  const stopper = dial.rules.find((hit) => !destinationOf(hit));
   const to =
     event.state === 'open'
       ? laneOf(records, event.to)

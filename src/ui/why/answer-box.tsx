@@ -36,7 +36,7 @@ export function AnswerBox({ answer, now }: { readonly answer: Answer; readonly n
       {predicts && next !== undefined && next.at > now && (
         <>
           <p>
-            {next.text} <b className={css.count}>{duration(next.at - now)}</b>
+            {next.text} in <b className={css.count}>{duration(next.at - now)}</b>
           </p>
           <div className={css.meter} style={{ '--share': shareOf(next, now) } as React.CSSProperties} />
         </>

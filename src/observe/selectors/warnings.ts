@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/types.gen.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
-import type { World } from '../../observe/model/world.ts';
+import { PREFIX, readAs } from '../model/parse.ts';
+import type { World } from '../model/world.ts';
 
 /**
  * The message of the newest event about an object whose reason and message fit. It names what a component tried in vain, which the

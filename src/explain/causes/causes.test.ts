@@ -1,0 +1,117 @@
+import { afterEach, beforeAll, expect, it } from 'vitest';
+import { SECOND } from '../../sim/env.ts';
+import type { Headline } from '../headline/headline.ts';
+import { podSpec, Watched, workload } from '../headline/watched.testing.ts';
+import { asked } from '../questions/asked.testing.ts';
+import { shownRows } from '../questions/rows.ts';
+
+let run: Watched;
+beforeAll(async () => {
+  run = await Watched.boot({ controlPlanes: 1, workers: 2, controlPlaneNodes: false, cloud: true });
+});
+afterEach(async () => {
+  await run.cluster.type('visit stop all; fault heal all; kubectl delete deployments,services,pods -l app');
+  await run.until(/^All is well/, 90);
+});
+
+const why = ({ subject }: Headline) => asked(run, subject ?? { kind: 'run' });
+/** The user's actions among the rows that Why? shows. */
+const actionsOf = (headline: Headline): string[] =>
+  shownRows(why(headline)).flatMap((row) =>
+    'step' in row && ['you', 'fault'].includes(row.step.by) ? [row.step.says.code ?? row.step.says.does] : [],
+  );
+
+async function serve(container = {}, more = {}): Promise<void> {
+  await run.apply(workload('Deployment', 'web', podSpec(container, { nodeName: 'worker-1', ...more })));
+  await run.type(
+    'kubectl label deployment web app=web; kubectl create service nodeport web --tcp=80 --node-port=30080',
+    'kubectl rollout status deployment/web; sleep 3; visit http://10.0.0.21:30080/ every 1s; sleep 3',
+  );
+}
+
+it('a wrong target port is blamed on its patch, and not on a latency or a later patch', async () => {
+  await run.type(
+    'kubectl create deploy web --image=nginx --replicas=2; kubectl expose deploy web --port=80 --type=LoadBalancer',
+  );
+  await run.until(/203\.0\.113\.100/, 60);
+  const patch = `kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`;
+  await run.type('sleep 15; visit http://203.0.113.100/ every 1s', 'fault latency 5ms worker-2', patch);
+  await run.type(`kubectl patch service web -p '{"spec":{"publishNotReadyAddresses":true}}'; sleep 5`);
+  const headline = await run.until(/^Visitors get no answer\. Refused: nothing listens on port 8080 of web-/, 1);
+  expect([headline.origin?.command, ...actionsOf(headline)]).toEqual([patch, patch]);
+  expect(asked(run, 'service web')).toMatchObject({ bad: true, origin: { command: patch } });
+});
+
+it.each([
+  ['kubernetes:444', /The Service kubernetes has no port 444/],
+  ['127.0.0.1:82', /Refused: nothing listens at .*:82/],
+])('a call to %s is blamed on the edit and the restart', async (upstream, text) => {
+  const config = (to: string): string =>
+    `kubectl create configmap site --from-literal=default.conf='server { listen 81; return 200; } server { listen 80; location / { proxy_pass http://${to}; } }' --dry-run=client -o yaml | kubectl apply -f -`;
+  await run.type(config('127.0.0.1:81'));
+  await serve(
+    { volumeMounts: [{ name: 'site', mountPath: '/etc/nginx/conf.d' }] },
+    { volumes: [{ name: 'site', configMap: { name: 'site' } }] },
+  );
+  const restart = 'kubectl rollout restart deployment web';
+  await run.type(
+    config(upstream),
+    'fault latency 5ms worker-1',
+    restart,
+    'sleep 5',
+    'kubectl delete pod -l app=web; sleep 25',
+  );
+  const headline = await run.until(text, 1);
+  expect(actionsOf(headline)).toEqual([config(upstream), restart]);
+  expect(JSON.stringify(shownRows(why(headline)).filter((row) => 'step' in row))).toMatch(text);
+});
+
+it('a paused kube-proxy still has the rule for a deleted pod', async () => {
+  await serve();
+  await run.type('fault pause worker-1/kube-proxy', 'kubectl delete pod -l app=web');
+  const headline = await run.until(/kube-proxy on worker-1 still has the rule for the deleted pod web-/);
+  expect(actionsOf(headline)).toEqual(['paused kube-proxy on worker-1', 'kubectl delete pod -l app=web']);
+});
+
+it('a dead machine that no visit meets does not take the blame', async () => {
+  await serve();
+  await run.type('kubectl set selector service web app=wbe', 'fault pause worker-2/kubelet; sleep 5');
+  const headline = await run.until(/^The Service web has no endpoints/, 1);
+  expect(headline.origin?.command).toContain('set selector');
+});
+
+it('says that the cause of an error page is unknown', async () => {
+  await serve();
+  await run.type(
+    'fault latency 5ms worker-1',
+    `kubectl exec deployment/web -- sh -c 'echo "server { listen 80; return 500; }" > /etc/nginx/conf.d/default.conf; nginx -s reload'`,
+  );
+  const headline = await run.until(/^Visitors get the error 500/);
+  expect(headline.origin).toBeUndefined();
+  expect(why(headline).details?.join()).toContain('The cause is unknown');
+});
+
+it('names a failing liveness probe and its answer, also while the container runs again', async () => {
+  await serve();
+  const probe = `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"main","livenessProbe":{"httpGet":{"path":"/health","port":80}}}]}}}}'`;
+  await run.type('visit stop all', probe, 'sleep 5', 'kubectl set env deployment/web COLOUR=blue');
+  await run.until(/is restarted by the kubelet/, 60);
+  await run.cluster.runFor(15 * SECOND);
+  const headline = await run.until(/Liveness probe failed: HTTP probe failed with statuscode: 404/, 1);
+  expect(actionsOf(headline)).toEqual([probe]);
+  expect(asked(run, 'deployment web').details?.join()).toMatch(/liveness probe failed.*404/);
+});
+
+it('tells of the victims of a preemption first', async () => {
+  const hungry = (name: string, more = {}) =>
+    workload('Deployment', name, podSpec({ ports: [{ containerPort: 80, hostPort: 80 }] }, more), { replicas: 2 });
+  await run.apply(hungry('batch'));
+  await run.type('kubectl create priorityclass high --value=100; kubectl rollout status deployment/batch');
+  const before = run.cluster.now;
+  await run.apply(hungry('shop', { priorityClassName: 'high' }));
+  await run.type('kubectl rollout status deployment/shop; kubectl label deployments --all app=any');
+  const headline = await run.until(/^2 pods of batch had to make room for shop.* 2 replacements are Pending/, 1);
+  expect(headline.origin?.at).toBeGreaterThan(before);
+  expect(asked(run, 'deployment batch').origin?.at).toBeGreaterThan(before);
+  expect(asked(run, 'deployment shop').says).toBe('The scheduler preempted 2 pods of batch to make room for it.');
+});

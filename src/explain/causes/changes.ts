@@ -1,0 +1,81 @@
+// Finds the write that gave a field its value. Later writes of the same object are innocent.
+import type { Pod, PodTemplateSpec } from '../../api/types.gen.ts';
+import { deepEqual } from '../../lib/json.ts';
+import { PREFIX, type Parsed } from '../../observe/model/parse.ts';
+import type { Revision } from '../../observe/model/world.ts';
+import { versionsOf, writesOf, type Observed, type Version } from '../../observe/model/writes.ts';
+import { applicationOf, controllerOf } from '../../observe/notices/pods.ts';
+import type { Micros } from '../../sim/env.ts';
+
+/** Undefined: the history has lost that write. A missing object has no fields, so its creation and deletion are changes. */
+export function lastChange<T>(
+  versions: readonly Version<T>[],
+  field: (object: Partial<T>) => unknown,
+): Revision | undefined {
+  const of = (object: Partial<T> | undefined): unknown => object && [field(object)];
+  const found = versions.findLast(({ before, after }) => !deepEqual(of(before), of(after)));
+  return deepEqual(of(found?.after), of(versions.at(-1)?.after)) ? found?.write : undefined;
+}
+
+/** The last write after which a statement about an object no longer held. */
+export function lastLoss<T>(
+  versions: readonly Version<T>[],
+  holds: (object: Partial<T>) => unknown,
+): Revision | undefined {
+  return versions.findLast(({ before, after }) => before && holds(before) && !(after && holds(after)))?.write;
+}
+
+export function newest(writes: readonly (Revision | undefined)[]): Revision | undefined {
+  return writes.reduce((a, b) => (b !== undefined && b.at >= (a?.at ?? 0) ? b : a), undefined);
+}
+
+/** The versions of all objects whose `namespace/name` begins so. */
+export function versionsUnder<K extends keyof Parsed>(
+  run: Observed,
+  kind: K,
+  within: string,
+  at: Micros,
+): Version<Parsed[K]>[][] {
+  const keys = [...run.history.byKey.keys()].filter((key) => key.startsWith(PREFIX[kind] + within));
+  return keys.slice(-MAX_OBJECTS).map((key) => versionsOf(run, kind, key, at));
+}
+
+/** The newest objects stand for all others, so that a large cluster costs no more. */
+const MAX_OBJECTS = 30;
+
+export const keyOfPod = ({ metadata }: Partial<Pod>): string =>
+  `${PREFIX.pods}${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`;
+
+export function creationOf({ history }: Observed, pod: Partial<Pod>): Revision | undefined {
+  return writesOf(history, keyOfPod(pod), pod.metadata?.uid).find(({ created }) => created);
+}
+
+export type PodField = (pod: Partial<PodTemplateSpec>) => unknown;
+
+const WORKLOADS = new Map<string, 'deployments' | 'statefulsets' | 'daemonsets' | 'controllers'>([
+  ['ReplicaSet', 'deployments'],
+  ['StatefulSet', 'statefulsets'],
+  ['DaemonSet', 'daemonsets'],
+  ['ReplicationController', 'controllers'],
+]);
+
+/** The write that gave a pod's field its value: a change of the pod, a change of its workload's template, or else its creation. */
+export function sourceOf(run: Observed, pod: Partial<Pod>, at: Micros, field: PodField): Revision | undefined {
+  const own = lastChange(
+    versionsOf(run, 'pods', keyOfPod(pod), at).filter(({ after }) => after?.metadata?.uid === pod.metadata?.uid),
+    field,
+  );
+  const kind = WORKLOADS.get(controllerOf(pod)?.kind ?? '');
+  if (own?.created !== true || kind === undefined) return own;
+  const versions = versionsOf(
+    run,
+    kind,
+    `${PREFIX[kind]}${pod.metadata?.namespace ?? ''}/${applicationOf(pod)}`,
+    own.at,
+  );
+  // An older template still makes pods during a rollout. Admission can change a pod, so that no template is like it.
+  const like = versions.findLastIndex(({ after }) => deepEqual(field(after?.spec?.template ?? {}), field(pod)));
+  return versions.length === 0
+    ? own
+    : lastChange(like < 0 ? versions : versions.slice(0, like + 1), ({ spec }) => field(spec?.template ?? {}));
+}

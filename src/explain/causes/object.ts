@@ -1,0 +1,68 @@
+import { conditionOf } from '../../api/conditions.ts';
+import { refusalOf } from '../../observe/diagnosis/connection.ts';
+import { diagnosePod } from '../../observe/diagnosis/pod.ts';
+import { diagnoseService, leadsNowhere } from '../../observe/diagnosis/service.ts';
+import { partsOfKey, readAs } from '../../observe/model/parse.ts';
+import type { StoredObject } from '../../observe/model/world.ts';
+import { versionsOf } from '../../observe/model/writes.ts';
+import { membersOf } from '../../observe/selectors/members.ts';
+import { backendsOf } from '../answers/ingress.ts';
+import { lastDecision, stepsToWrite } from '../questions/chain.ts';
+import type { Facts } from '../questions/question.ts';
+import type { Step } from '../why.ts';
+import { lastChange } from './changes.ts';
+import { causesOfPod } from './pod.ts';
+import { causesOfBackend, causesOfConnection } from './request.ts';
+import { causesOfService } from './service.ts';
+
+const WORKLOADS = ['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'controllers'];
+
+/** An object in a bad state. Undefined: no diagnosis has found the trouble. */
+export function causesOfObject(facts: Facts, stored: StoredObject): Step[] | undefined {
+  const { world, epoch } = facts;
+  const { resource, namespace = '', name } = partsOfKey(stored.key);
+  if (resource === 'pods') return causesOfPod(facts, readAs('pods', stored), world.now);
+  if (resource === 'services') {
+    const reason = diagnoseService(facts, { namespace, name });
+    const refused = refusalOf(facts, reason);
+    return leadsNowhere(reason) ? causesOfService(facts, reason) : refused && causesOfConnection(facts, refused);
+  }
+  if (resource === 'ingress') {
+    const broken = backendsOf(facts, stored).find(({ service }) => leadsNowhere(service));
+    return broken && causesOfBackend(facts, stored.key, broken.service);
+  }
+  if (!WORKLOADS.includes(resource)) return undefined;
+  const refusal = conditionOf(readAs('deployments', stored).status?.conditions, 'ReplicaFailure')?.message;
+  if (refusal !== undefined) return causesOfRefusal(facts, stored.key, refusal);
+  const pod = membersOf(world, stored.key)
+    .flatMap(({ key }) => world.pods.get(key) ?? [])
+    .map((one) => readAs('pods', one))
+    .findLast(
+      (one) =>
+        !['ready', 'succeeded', 'terminating', 'starting'].includes(diagnosePod(world, one, epoch + world.now).kind),
+    );
+  return pod && causesOfPod(facts, pod, world.now);
+}
+
+/** The API server refuses a workload's pods, and its message names the rule. */
+function causesOfRefusal(facts: Facts, key: string, message: string): Step[] {
+  const { now } = facts.world;
+  const { namespace = '' } = partsOfKey(key);
+  const versions = versionsOf(facts, 'deployments', key, now);
+  const quota = /quota: ([^\s,:]+)/.exec(message)?.[1];
+  const account = /serviceaccount "(.+)" not found/.exec(message)?.[1];
+  const rule =
+    (quota && lastDecision(facts, `/registry/resourcequotas/${namespace}/${quota}`)) ??
+    (account && lastDecision(facts, `/registry/serviceaccounts/${namespace}/${account}`)) ??
+    (message.includes('violates PodSecurity') &&
+      lastChange(
+        versionsOf(facts, 'pods', `/registry/namespaces/${namespace}`, now),
+        ({ metadata }) => metadata?.labels?.['pod-security.kubernetes.io/enforce'],
+      ));
+  const refused = lastChange(versions, ({ status }) => conditionOf(status?.conditions, 'ReplicaFailure')?.status);
+  const asked = refused && lastDecision(facts, key, undefined, refused.at);
+  return [
+    ...(rule ? stepsToWrite(facts, rule) : []),
+    ...(account || !rule || (asked?.at ?? 0) > rule.at ? stepsToWrite(facts, asked) : []),
+  ];
+}

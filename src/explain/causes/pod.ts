@@ -1,0 +1,164 @@
+// Each function of this folder turns a typed reason into the steps that led to it. The decisive action comes first. No steps: no evidence.
+import type { ContainerStatus, Pod } from '../../api/types.gen.ts';
+import { diagnosePod, processOfContainer, type PodReason } from '../../observe/diagnosis/pod.ts';
+import { lastEndOf, reportOf, statusesOf } from '../../observe/diagnosis/pod-report.ts';
+import { versionsOf } from '../../observe/model/writes.ts';
+import { MINUTE, type Micros } from '../../sim/env.ts';
+import { blamed, enderOf } from '../../observe/diagnosis/blame.ts';
+import { stepsToCause, stepsToWrite } from '../questions/chain.ts';
+import type { Facts } from '../questions/question.ts';
+import { silenceAt } from '../questions/silence.ts';
+import { stepsFor } from '../questions/steps.ts';
+import type { Step } from '../why.ts';
+import { creationOf, keyOfPod, lastChange, lastLoss, newest, sourceOf, type PodField } from './changes.ts';
+import {
+  changedInputs,
+  configurationsAt,
+  livesUpTo,
+  ofContainers,
+  PROVEN,
+  withRestart,
+  type Life,
+  type Onset,
+} from './inputs.ts';
+import { causesOfPending } from './pending.ts';
+
+export function causesOfPod(facts: Facts, pod: Partial<Pod>, at: Micros): Step[] {
+  const node = pod.spec?.nodeName ?? '';
+  const silence = silenceAt(facts, node, at);
+  if (silence !== undefined) return stepsFor(facts.history, silence.cause);
+  const reason = diagnosePod(facts.world, pod, facts.epoch + at);
+  switch (reason.kind) {
+    case 'ready':
+    case 'succeeded':
+      return stoppedBy(facts, pod, at);
+    case 'unscheduled':
+      return causesOfPending(facts, pod, at);
+    case 'starting':
+    case 'disk-held':
+      return stepsToWrite(facts, creationOf(facts, pod));
+    case 'terminating':
+      return stepsToWrite(
+        facts,
+        lastLoss(versionsOf(facts, 'pods', keyOfPod(pod), at), (one) => !one.metadata?.deletionTimestamp),
+      );
+    case 'no-image':
+      return causesOfPull(facts, pod, reason.container, at);
+    case 'blocked':
+      return causesOfLack(facts, pod, reason.message, at);
+    case 'bad-config':
+      return causesOfLack(facts, pod, reason.container.state?.waiting?.message ?? '', at);
+    default:
+      return causesOfFailure(facts, pod, reason, at);
+  }
+}
+
+/** A person has ended or paused a container. */
+export function stoppedBy(facts: Facts, pod: Partial<Pod>, at: Micros): Step[] {
+  const { world, history } = facts;
+  const ids = statusesOf(pod).map(({ containerID }) => processOfContainer(pod.spec?.nodeName ?? '', containerID));
+  const fault = history.faults.items.findLast(
+    ({ outage, at: began, until = Infinity }) =>
+      began <= at &&
+      ids.some((id) => outage?.ended?.includes(id) === true || (until >= at && outage?.stopped.includes(id))),
+  );
+  const ender = ids
+    .map((id) => enderOf(facts, world.processes.get(id)))
+    .find((one) => one && one.at <= at && one.at > (creationOf(facts, pod)?.at ?? at));
+  return stepsFor(history, history.causes.get(fault?.cause ?? '') ?? ender);
+}
+
+function causesOfPull(facts: Facts, pod: Partial<Pod>, { name, state }: ContainerStatus, at: Micros): Step[] {
+  const { message = '' } = state?.waiting ?? {};
+  const node = pod.spec?.nodeName ?? '';
+  const image = sourceOf(
+    facts,
+    pod,
+    at,
+    ofContainers(name, (one) => one.image),
+  );
+  if (/timeout|connection re|no route|deadline/.test(message)) {
+    const fault = blamed(
+      facts,
+      { hosts: ['registry'], programs: ['registry'], peers: [node] },
+      creationOf(facts, pod)?.at ?? at,
+      at,
+    );
+    return fault === undefined ? [] : [...stepsFor(facts.history, fault), ...stepsToWrite(facts, image)];
+  }
+  if (message.includes('no space left')) return [];
+  const logins = configurationsAt(facts, pod, at)
+    .filter((one) => pod.spec?.imagePullSecrets?.some((secret) => secret.name === one.name))
+    .map(({ versions }) => lastChange(versions, ({ data }) => data));
+  const login = [sourceOf(facts, pod, at, ({ spec }) => spec?.imagePullSecrets), ...logins];
+  return stepsToWrite(facts, /401|no basic auth/.test(message) ? newest([image, ...login]) : image);
+}
+
+/** The kubelet's message names what the pod lacks. Either somebody removed that, or the pod has begun to ask for it. */
+function causesOfLack(facts: Facts, pod: Partial<Pod>, message: string, at: Micros): Step[] {
+  const words = message.split(/[^\w.-]/);
+  const lacked = configurationsAt(facts, pod, at).findLast(({ name }) => words.includes(name));
+  if (lacked === undefined) {
+    const user: PodField = (one) => [
+      one.spec?.securityContext,
+      ofContainers(undefined, (own) => [own.image, own.securityContext])(one),
+    ];
+    const volume = pod.spec?.volumes?.find(({ name }) => words.includes(name) && !name.startsWith('kube-api-access-'));
+    const field: PodField | undefined = words.includes('runAsNonRoot')
+      ? user
+      : volume && (({ spec }) => spec?.volumes?.find(({ name }) => name === volume.name));
+    return stepsToWrite(facts, field && sourceOf(facts, pod, at, field));
+  }
+  const key = /(?:find key|config key:|secret key:) (\S+)/.exec(message)?.[1];
+  const asks = sourceOf(facts, pod, at, ({ spec }) => JSON.stringify([spec]).split(`"${key ?? lacked.name}"`).length);
+  const removal = lastLoss(lacked.versions, ({ data = {} }) => key === undefined || key in data);
+  return removal !== undefined && removal.at > (asks?.at ?? 0)
+    ? withRestart(facts, pod, removal, at)
+    : stepsToWrite(facts, asks);
+}
+
+function causesOfFailure(facts: Facts, pod: Partial<Pod>, reason: PodReason, at: Micros): Step[] {
+  const stopped = stoppedBy(facts, pod, at);
+  // The kubelet's own message means that the node ended the pod.
+  if (stopped.length > 0 || pod.status?.message !== undefined) return stopped;
+  const name = 'container' in reason ? reason.container.name : undefined;
+  const onset = onsetOf(livesUpTo(facts, pod, at), reason);
+  if (onset === undefined)
+    return reason.kind === 'not-ready' && reason.message === undefined
+      ? stepsToWrite(facts, creationOf(facts, pod))
+      : [];
+  const likely = ofContainers(name, (one) => {
+    if (reason.kind === 'out-of-memory') return one.resources?.limits?.['memory'];
+    if (reason.kind === 'probe-failed') return one[`${reason.probe}Probe`];
+    return reason.kind === 'not-ready' ? [one.readinessProbe, one.startupProbe] : [one.command, one.args];
+  });
+  const changed = changedInputs(facts, onset, name, likely);
+  return changed.length > 0 ? changed : execsBefore(facts, onset);
+}
+
+/** The first of the newest pods that all have this trouble. */
+function onsetOf(lives: readonly Life[], { kind }: PodReason): Onset | undefined {
+  const troubleOf = ({ states }: Life): Micros | undefined => {
+    const live = states.filter(({ pod }) => reportOf(pod).kind !== 'terminating');
+    if (kind !== 'not-ready')
+      return live.find(({ pod }) => statusesOf(pod).some((one) => one.restartCount > 0 || lastEndOf(one)?.exitCode))
+        ?.at;
+    return live[live.findLastIndex(({ pod }) => reportOf(pod).kind !== 'not-ready') + 1]?.at;
+  };
+  const wasReady = ({ states }: Life): boolean => states.some(({ pod }) => reportOf(pod).kind === 'ready');
+  const good = lives.findLastIndex((life) => wasReady(life) && troubleOf(life) === undefined);
+  const first = lives.slice(good + 1).find(troubleOf);
+  const at = first && troubleOf(first);
+  if (first === undefined || at === undefined) return undefined;
+  const hasWorked = wasReady(first) && (kind === 'not-ready' || at - first.created.at > PROVEN);
+  return { pod: first.pod, at, since: (hasWorked ? first : lives[good])?.created.at };
+}
+
+/** The run does not record what a command did inside of a pod. So it counts only if it is the only one just before the trouble. */
+function execsBefore(facts: Facts, { pod, at }: Onset): Step[] {
+  const path = `/${pod.metadata?.namespace ?? ''}/pods/${pod.metadata?.name ?? ''}/exec`;
+  const execs = facts.history.requests.items.filter(
+    (one) => one.at <= at && one.at > at - MINUTE && one.path.includes(path),
+  );
+  return execs.length === 1 ? stepsToCause(facts, execs[0]?.cause) : [];
+}

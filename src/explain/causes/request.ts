@@ -1,0 +1,206 @@
+import type { Pod } from '../../api/types.gen.ts';
+import { isAnswered } from '../../api/visitors.ts';
+import { diagnoseConnection, endpointAt, isolates, type ConnectionReason } from '../../observe/diagnosis/connection.ts';
+import { routeOf } from '../../observe/diagnosis/ingress-route.ts';
+import type { RequestDiagnosis } from '../../observe/diagnosis/request.ts';
+import { readyIn, type ServiceReason } from '../../observe/diagnosis/service.ts';
+import { podOfProcess } from '../../observe/model/fold-traffic.ts';
+import type { Loss, Routing } from '../../observe/model/history.ts';
+import { PREFIX } from '../../observe/model/parse.ts';
+import { addressOf, partsOfAddress, type Trip } from '../../observe/model/trips.ts';
+import { hostOf, type Revision, type SandboxState } from '../../observe/model/world.ts';
+import { objectAt, versionsOf } from '../../observe/model/writes.ts';
+import { controllerOf } from '../../observe/notices/pods.ts';
+import { RECOVERY } from '../../observe/notices/visits-fail.ts';
+import { ROUTES } from '../../observe/selectors/gateways.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
+import { blamed, blamedForWrite } from '../../observe/diagnosis/blame.ts';
+import { lastDecision, stepsToWrite } from '../questions/chain.ts';
+import type { Facts } from '../questions/question.ts';
+import { stepsFor } from '../questions/steps.ts';
+import type { Step } from '../why.ts';
+import { lastChange, lastLoss, newest, versionsUnder } from './changes.ts';
+import { changedInputs, changedWord, livesUpTo, PROVEN } from './inputs.ts';
+import { strongestFault } from './links.ts';
+import { causesOfPod, stoppedBy } from './pod.ts';
+import { causesOfService, targetsOf, versionsOfService } from './service.ts';
+
+export function causesOfRequest(facts: Facts, diagnosis: RequestDiagnosis): Step[] {
+  const { reason, server = '', at, visit } = diagnosis;
+  const pod = podAt(facts, podOfProcess(facts.world, server), at);
+  switch (reason.kind) {
+    case 'connection':
+      return causesOfConnection(facts, reason.trip, reason.failure);
+    case 'lost':
+      return causesOfLoss(facts, reason.loss);
+    case 'late':
+      return stepsFor(facts.history, strongestFault(facts, 'latency', reason.packet.path, reason.packet.at));
+    case 'gateway':
+      return causesOfRouting(facts, reason.routing, reason.service);
+    case 'ingress-backend':
+      return causesOfBackend(facts, PREFIX.ingresses + reason.ingress, reason.service);
+    case 'no-ingress-rule': {
+      const all = versionsUnder(facts, 'ingresses', '', at);
+      return stepsToWrite(
+        facts,
+        newest(all.map((versions) => lastLoss(versions, (one) => routeOf([one], reason.url).backend))),
+      );
+    }
+    case 'no-answer':
+      return or(pod && stoppedBy(facts, pod, at), () => faultOn(facts, hostOf(server), at - (visit?.took ?? 0), at));
+    case 'error':
+      return newInputs(facts, pod, at);
+    default:
+      return [];
+  }
+}
+
+const or = (steps: Step[] | undefined, other: () => Step[]): Step[] => (steps?.length ? steps : other());
+
+function podAt(facts: Facts, sandbox: SandboxState | undefined, at: Micros): Partial<Pod> | undefined {
+  return sandbox && objectAt(facts, 'pods', sandbox.pod, at);
+}
+
+function faultOn(facts: Facts, host: string, from: Micros, to: Micros): Step[] {
+  return stepsFor(facts.history, blamed(facts, { hosts: [host], programs: [], peers: [] }, from, to));
+}
+
+export function causesOfConnection(facts: Facts, trip: Trip, reason = diagnoseConnection(facts, trip)): Step[] {
+  const { at, failedAt = at } = trip;
+  const { ip, port } = partsOfAddress(addressOf(trip));
+  const caller = podAt(facts, podOfProcess(facts.world, trip.from), at);
+  const misdialled = (word: string): Step[] => (caller ? changedWord(facts, caller, at, word, 'added') : []);
+  switch (reason.kind) {
+    case 'dead-machine': {
+      const isStale = reason.service && !endpointAt(reason.service, ip);
+      return [
+        ...faultOn(facts, reason.host, at, failedAt),
+        ...(isStale ? proxyFault(facts, trip.rules[0]?.host ?? '', at) : []),
+      ];
+    }
+    case 'lost':
+      return or(causesOfLoss(facts, reason.loss), () => misdialled(ip));
+    case 'no-endpoints':
+      return causesOfService(facts, reason.service);
+    case 'no-local-endpoints':
+      return stepsToWrite(
+        facts,
+        lastChange(versionsOfService(facts, reason.service), ({ spec }) => [
+          spec?.externalTrafficPolicy,
+          spec?.internalTrafficPolicy,
+        ]),
+      );
+    case 'rule':
+      return stepsToWrite(
+        facts,
+        reason.service &&
+          lastChange(versionsOfService(facts, reason.service), ({ spec }) => spec?.loadBalancerSourceRanges),
+      );
+    case 'no-port':
+      return misdialled(String(port));
+    case 'withdrawn':
+      return stepsToWrite(facts, reason.write);
+    case 'stale-rules':
+      return [
+        ...proxyFault(facts, reason.host, at),
+        ...stepsToWrite(facts, reason.pod && removalOf(facts, reason.service, ip)),
+      ];
+    case 'policy':
+      return causesOfPolicy(facts, reason, at);
+    default: {
+      const pod = podAt(facts, reason.pod, failedAt);
+      if (pod === undefined)
+        return or(faultOn(facts, trip.path.at(-1) ?? '', at, failedAt), () => misdialled(String(port)));
+      if (reason.kind !== 'refused')
+        return or(causesOfPod(facts, pod, failedAt), () => faultOn(facts, reason.pod?.node ?? '', at, failedAt));
+      return or(causesOfPod(facts, pod, at), () =>
+        or(reason.service ? [] : misdialled(String(port)), () => causesOfClosedPort(facts, pod, trip, reason.service)),
+      );
+    }
+  }
+}
+
+/** Either the Service has left the port of its pods, or the pods have left the port of their Service. */
+function causesOfClosedPort(facts: Facts, pod: Partial<Pod>, trip: Trip, service: ServiceReason | undefined): Step[] {
+  const target = service && lastChange(versionsOfService(facts, service), targetsOf);
+  const moved = changedWord(facts, pod, trip.at, String(partsOfAddress(addressOf(trip)).port), 'removed');
+  if ((moved[0]?.at ?? 0) > (target?.at ?? 0)) return moved;
+  // The rules need a moment to follow the Service.
+  const since = (target?.at ?? 0) + 2 * SECOND;
+  const hasWorked = facts.history.trips.items.some(
+    ({ at, failed, rules }) =>
+      at > since && at < trip.at && !failed && rules.at(-1)?.comment === trip.rules.at(-1)?.comment,
+  );
+  return hasWorked ? newInputs(facts, pod, trip.at) : stepsToWrite(facts, target);
+}
+
+/** The visits began to fail soon after a new version of this pod had started. */
+function newInputs(facts: Facts, pod: Partial<Pod> | undefined, end: Micros): Step[] {
+  if (pod === undefined) return [];
+  const failures = facts.history.answers.items.filter((visit) => visit.at <= end && !isAnswered(visit));
+  const at = failures.reduceRight((first, visit) => (first - visit.at < RECOVERY ? visit.at : first), end);
+  const lives = livesUpTo(facts, pod, end).filter(({ created }) => created.at <= at);
+  const first = lives.at(-1);
+  const older = lives.findLast((life) => controllerOf(life.pod)?.uid !== controllerOf(first?.pod ?? {})?.uid);
+  if (first === undefined || older === undefined || at - first.created.at > PROVEN) return [];
+  return changedInputs(facts, { pod: first.pod, at, since: older.created.at });
+}
+
+function proxyFault(facts: Facts, host: string, at: Micros): Step[] {
+  return stepsFor(facts.history, blamedForWrite(facts, host, 'kube-proxy', at, at));
+}
+
+/** The write that took an address out of a Service. */
+function removalOf(facts: Facts, { namespace, name, at }: ServiceReason, ip: string): Revision | undefined {
+  const slices = versionsUnder(facts, 'endpointslices', `${namespace}/${name}-`, at);
+  return newest(
+    slices.map((one) => lastLoss(one, (slice) => readyIn([slice]).some(({ addresses }) => addresses.includes(ip)))),
+  );
+}
+
+function causesOfLoss(facts: Facts, { why, where, at }: Loss): Step[] {
+  const [from, to] = where;
+  if (why === 'down') return faultOn(facts, to, at, at);
+  if (why === 'loss') return stepsFor(facts.history, strongestFault(facts, 'loss', where, at));
+  return why === 'cut'
+    ? stepsFor(facts.history, blamed(facts, { hosts: [from], programs: [], peers: [to] }, at, at))
+    : [];
+}
+
+/** Policies add up, so a further one never drops more. Only the first one does, and the change or deletion of one. */
+function causesOfPolicy(
+  facts: Facts,
+  { pod: name, direction }: Extract<ConnectionReason, { kind: 'policy' }>,
+  at: Micros,
+): Step[] {
+  const pod = objectAt(facts, 'pods', name, at) ?? {};
+  const changes = versionsUnder(facts, 'networkpolicies', `${pod.metadata?.namespace ?? ''}/`, at)
+    .filter((versions) => versions.some(({ after }) => after && isolates(after, pod, direction)))
+    .flatMap((versions) => lastChange(versions, ({ spec }) => spec) ?? [])
+    .sort((a, b) => a.at - b.at);
+  return stepsToWrite(
+    facts,
+    newest([changes.find(({ created }) => created), changes.findLast(({ created }) => !created)]),
+  );
+}
+
+/** Either the Service broke, or the Ingress has begun to name a broken one. */
+export function causesOfBackend(facts: Facts, ingress: string, service: ServiceReason): Step[] {
+  return or(causesOfService(facts, service), () => {
+    if (service.kind !== 'missing' && service.kind !== 'no-port') return [];
+    const backend = JSON.stringify({ name: service.name, port: service.port });
+    return stepsToWrite(
+      facts,
+      lastChange(versionsOf(facts, 'ingresses', ingress, service.at), ({ spec }) =>
+        JSON.stringify([spec]).includes(backend),
+      ),
+    );
+  });
+}
+
+function causesOfRouting(facts: Facts, { result, rule, at }: Routing, service: ServiceReason | undefined): Step[] {
+  if (result === 'no-endpoints' && service !== undefined) return causesOfService(facts, service);
+  if (result !== 'invalid-backend') return [];
+  const ports = service && lastChange(versionsOfService(facts, service), ({ spec }) => spec?.ports);
+  return stepsToWrite(facts, newest([lastDecision(facts, ROUTES + (rule?.route ?? ''), rule?.uid, at), ports]));
+}

@@ -1,0 +1,135 @@
+import { isAnswered } from '../../api/visitors.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
+import type { History, Loss, Message, Routing, Visit } from '../model/history.ts';
+import { nameOfProcess } from '../model/leaders.ts';
+import type { Trip } from '../model/trips.ts';
+import { objectsAt, type Observed } from '../model/writes.ts';
+import { diagnoseConnection, lossOf, type ConnectionReason } from './connection.ts';
+import { routeOf } from './ingress-route.ts';
+import { diagnoseService, leadsNowhere, type ServiceReason } from './service.ts';
+
+/** A connection of a request. */
+export interface Hop {
+  readonly trip: Trip;
+  readonly failure: ConnectionReason | undefined;
+}
+
+export type RequestReason =
+  /** 'error': the last server answered with an error of its own. 'no-answer': it took the connection and stayed silent. */
+  | { readonly kind: 'answered' | 'connected' | 'error' | 'no-answer' | 'no-connection' }
+  | { readonly kind: 'connection'; readonly trip: Trip; readonly failure: ConnectionReason }
+  /** Its connections were open, but its packets were lost or late. */
+  | { readonly kind: 'lost'; readonly loss: Loss }
+  | { readonly kind: 'late'; readonly packet: Message; readonly delay: Micros }
+  /** A Gateway or an ingress controller answered by itself. `ingress`: `namespace/name`. */
+  | { readonly kind: 'gateway'; readonly routing: Routing; readonly service: ServiceReason | undefined }
+  | { readonly kind: 'no-ingress-rule'; readonly asked: string; readonly url: string }
+  | { readonly kind: 'ingress-backend'; readonly ingress: string; readonly service: ServiceReason };
+
+export interface RequestDiagnosis {
+  /** Undefined: it is a call of a pod. */
+  readonly visit: Visit | undefined;
+  readonly hops: readonly Hop[];
+  /** The process that took its last open connection. */
+  readonly server: string | undefined;
+  readonly status: number | undefined;
+  /** The record of the Gateway that it passed. */
+  readonly routing: Routing | undefined;
+  readonly at: Micros;
+  readonly bad: boolean;
+  readonly reason: RequestReason;
+}
+
+/** Follows a visit, by its cause, or a connection through the records of its packets. Undefined: the records are gone. */
+export function diagnoseRequest(run: Observed, id: string): RequestDiagnosis | undefined {
+  const { history } = run;
+  const visit = history.answers.items.findLast((answer) => answer.cause === id);
+  const first =
+    visit === undefined
+      ? history.trips.items.findLast((trip) => trip.connection === id)
+      : history.trips.items.find((trip) => trip.cause === id && trip.from.startsWith('internet/'));
+  const at = visit?.at ?? first?.at;
+  if (at === undefined) return undefined;
+  const hops = first === undefined ? [] : follow(run, first, 0);
+  const replies = visit
+    ? []
+    : history.messages.items.filter(({ connection, from }) => connection === id && from === first?.to);
+  const code = replies.findLast(({ label }) => label?.shape === 'answer' && /^\d{3}$/.test(label.text))?.label?.text;
+  const status = code === undefined ? visit?.status : Number(code);
+  const server = hops.findLast(({ failure }) => failure === undefined)?.trip.to;
+  const found = { visit, hops, server, status, at, routing: routingOf(history, visit?.cause) };
+  const reason = reasonOf(run, found) ?? { kind: visit || replies.length > 0 ? 'answered' : 'connected' };
+  const isFine =
+    reason.kind === 'gateway'
+      ? reason.routing.result === 'redirected'
+      : ['answered', 'connected'].includes(reason.kind);
+  return { ...found, reason, bad: !isFine };
+}
+
+/** The first Gateway of a request answers last. */
+export function routingOf({ routings }: History, cause: string | undefined): Routing | undefined {
+  return cause === undefined ? undefined : routings.items.findLast((one) => one.cause === cause);
+}
+
+type Found = Omit<RequestDiagnosis, 'reason' | 'bad'>;
+
+function reasonOf(run: Observed, found: Found): RequestReason | undefined {
+  const { visit, hops, status, routing, at } = found;
+  const { trip, failure } = hops.findLast((hop) => hop.failure) ?? {};
+  const hasFailed = status === undefined || !isAnswered({ status });
+  if (hasFailed && trip && failure) return { kind: 'connection', trip, failure };
+  if (status === undefined) return visit && ofSilence(run, found);
+  if (routing !== undefined && routing.result !== 'forwarded') {
+    const [namespace, name = ''] = routing.backend?.service.split('/') ?? [];
+    return { kind: 'gateway', routing, service: namespace ? diagnoseService(run, { namespace, name }, at) : undefined };
+  }
+  const own = routing === undefined && (hasFailed || status === 404) ? ofIngress(run, found) : undefined;
+  return own ?? (hasFailed ? { kind: 'error' } : undefined);
+}
+
+/** A request has few packets, so a shorter delay cannot make its visitor give up. */
+const MIN_DELAY = SECOND / 2;
+
+function ofSilence(run: Observed, { hops, visit, server }: Found): RequestReason {
+  const began = (visit?.at ?? 0) - (visit?.took ?? 0);
+  const loss = hops.map(({ trip }) => lossOf(run, trip)).findLast((one) => one && one.at >= began);
+  if (loss !== undefined) return { kind: 'lost', loss };
+  const delayOf = ({ at, arrives = at }: Message): Micros => arrives - at;
+  const packet = run.history.visitPackets.items.find((one) => one.cause === visit?.cause && delayOf(one) >= MIN_DELAY);
+  if (packet !== undefined) return { kind: 'late', packet, delay: delayOf(packet) };
+  return { kind: server === undefined ? 'no-connection' : 'no-answer' };
+}
+
+const INGRESS_CONTROLLERS = /ingress|traefik|envoy/;
+
+function ofIngress(run: Observed, { visit, server = '', at }: Found): RequestReason | undefined {
+  const names = `${run.world.processes.get(server)?.program ?? ''} ${nameOfProcess(run.world, server)}`;
+  if (visit === undefined || !INGRESS_CONTROLLERS.test(names)) return undefined;
+  const { metadata, backend, asked } = routeOf(objectsAt(run, 'ingresses', '', at), visit.url);
+  if (backend === undefined) return { kind: 'no-ingress-rule', asked, url: visit.url };
+  const { namespace = '', name = '' } = metadata ?? {};
+  const service = backend.service && diagnoseService(run, { namespace, ...backend.service }, at);
+  return service && leadsNowhere(service)
+    ? { kind: 'ingress-backend', ingress: `${namespace}/${name}`, service }
+    : undefined;
+}
+
+/** A proxy behind a proxy behind … */
+const MAX_DEPTH = 6;
+
+/** One connection, and those that its server opened for the same reason. */
+function follow(run: Observed, trip: Trip, depth: number): Hop[] {
+  const failure = trip.failed && diagnoseConnection(run, trip);
+  const further = failure || depth >= MAX_DEPTH || trip.cause === undefined ? [] : furtherTrips(run.history, trip);
+  return [{ trip, failure }, ...further.flatMap((next) => follow(run, next, depth + 1))];
+}
+
+/** Connections of the server for this request. A proxy may use an older connection again, so packets count, too. */
+function furtherTrips({ trips, messages }: History, { to, cause, at }: Trip): readonly Trip[] {
+  const used = new Set<string>();
+  for (const message of messages.items)
+    if (message.cause === cause && message.from === to && message.protocol === 'pod') used.add(message.connection);
+  return trips.items.filter(
+    (trip) => trip.from === to && (used.has(trip.connection) || (trip.cause === cause && trip.at >= at)),
+  );
+}

@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { hideCause } from './hidden-cause.ts';
+
+// `npm run causes` runs all kinds.
+it.each([9, 10, 26, 29])(
+  'seed %i: the headline and Why? name the action that a proof needs, and no other',
+  async (seed) => {
+    const { isNamed, blamed, headline, prove } = await hideCause(seed);
+    expect({ isNamed, blamed }, headline).toEqual({ isNamed: true, blamed: [] });
+    expect(await prove()).toBe(true);
+  },
+);

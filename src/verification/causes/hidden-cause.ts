@@ -1,0 +1,93 @@
+// Hides one cause among harmless commands and faults, and holds the explanations against a proof.
+import { Cluster, DEFAULT_EPOCH } from '../../cluster/cluster.ts';
+import { topologyJson } from '../../cluster/topology.ts';
+import { causeOf, restOf, sentences } from '../../explain/headline/headline.ts';
+import { freshAt, headlineOf } from '../../explain/headline/index.ts';
+import { explain } from '../../explain/questions/index.ts';
+import { originOf } from '../../explain/questions/steps.ts';
+import { must } from '../../lib/assert.ts';
+import { RunObserver } from '../../observe/model/observer.ts';
+import { PREFIX } from '../../observe/model/parse.ts';
+import type { Effect } from '../../proof/effect.ts';
+import { prove } from '../../proof/prove.ts';
+import { symptomOf } from '../../proof/symptoms.ts';
+import { SECOND } from '../../sim/env.ts';
+import { createRandom } from '../../sim/random.ts';
+import { CAUSE_KINDS, FRONT_URL, HARMLESS_COMMANDS, HARMLESS_FAULTS, SCENE, type CauseKind } from './kinds.ts';
+
+export interface Trial {
+  readonly kind: string;
+  readonly headline: string;
+  readonly why: string;
+  /** The headline and Why? both name the hidden action. */
+  readonly isNamed: boolean;
+  /** The harmless actions that one of them names. */
+  readonly blamed: readonly string[];
+  /** Runs again without the hidden action. True: the effect needs it. */
+  readonly prove: () => Promise<boolean>;
+}
+
+const KINDS: readonly [string, CauseKind][] = Object.entries(CAUSE_KINDS);
+
+/** The kinds take turns. The seed also chooses the harmless actions, their order, all pauses and the cluster's own seed. */
+export async function hideCause(seed: number): Promise<Trial> {
+  const [kind, { lines, breaks }] = must(KINDS[seed % KINDS.length], 'a kind');
+  const random = createRandom(seed, 'hidden cause');
+  const { world, history, cluster } = await sceneOf(seed);
+  const [commands, faults] = [[...HARMLESS_COMMANDS], [...HARMLESS_FAULTS]];
+  const harmless = [commands, commands, commands, commands, faults, faults].flatMap((pool) =>
+    pool.splice(random.below(pool.length), 1),
+  );
+  const script = [...lines];
+  for (const line of harmless) script.splice(random.below(script.length + 1), 0, line);
+  for (const line of script) {
+    await cluster.type(line, 10 * SECOND);
+    await cluster.runFor(SECOND + random.below(3 * SECOND));
+  }
+  await cluster.runFor((25 + random.below(30)) * SECOND);
+
+  const at = cluster.now;
+  const moment = { world, history, now: at, epoch: DEFAULT_EPOCH, fresh: freshAt(1) };
+  const headline = headlineOf(moment);
+  const why = headline.subject && explain(moment, headline.subject);
+  const is = (line = '', command = ''): boolean => line === command || line === `fault ${command}`;
+  const named = [headline.origin, ...(why?.steps ?? []).map((step) => originOf(history, [step]))].map(
+    (one) => one?.command,
+  );
+  // This headline consists of the last fault.
+  if (headline.topic === 'fault') named.push([...world.faults.values()].at(-1)?.command);
+  const pod = [...world.pods.values()].findLast(
+    (one) => one.key.startsWith(`${PREFIX.pods}default/${breaks}-`) && symptomOf(world, one),
+  );
+  const effect: Effect =
+    breaks === 'visits'
+      ? { kind: 'visits', url: FRONT_URL, at }
+      : { kind: 'symptom', key: pod?.key ?? `${PREFIX.deployments}default/${breaks}`, at };
+  const { topology, kernel } = cluster;
+  const run = {
+    seed,
+    epoch: DEFAULT_EPOCH,
+    topology: topologyJson(topology),
+    inputs: kernel.inputs,
+    choices: kernel.choices.all(),
+  };
+  return {
+    kind,
+    headline: sentences(headline.says, restOf(headline, at), causeOf(headline)),
+    why: sentences(why?.says, ...(why?.details ?? [])),
+    isNamed: [headline.origin, why?.origin].every((origin) => is(lines[0], origin?.command)),
+    blamed: harmless.filter((line) => named.some((command) => is(line, command))),
+    prove: async () => (await prove(run, effect, { only: { at, command: lines[0] ?? '' } })).needed.length === 1,
+  };
+}
+
+async function sceneOf(seed: number) {
+  const observer = new RunObserver();
+  const topology = { controlPlanes: 1, workers: 3 };
+  const cluster = new Cluster({ seed, topology, onTrace: (events) => events.forEach((event) => observer.see(event)) });
+  await cluster.boot();
+  await cluster.type('kubectl rollout status deployment/coredns -n kube-system');
+  for (const line of SCENE) await cluster.type(line);
+  await cluster.runFor(5 * SECOND);
+  return { world: observer.world, history: observer.history, cluster };
+}

@@ -1,0 +1,113 @@
+// The scene, the causes and the harmless actions of runs that test explanations.
+
+const proxyConfig = (port: number, listens = 80): string =>
+  `kubectl create configmap front --from-literal=default.conf='server { listen ${listens}; location / { proxy_pass http://web:${port}; } }' --dry-run=client -o yaml | kubectl apply -f -`;
+const patch = (object: string, spec: object): string => `kubectl patch ${object} -p '${JSON.stringify({ spec })}'`;
+const template = (spec: object, name = 'web'): string => patch(`deployment ${name}`, { template: { spec } });
+const container = (fields: object): string => template({ containers: [{ name: 'nginx', ...fields }] });
+const create = (apiVersion: string, kind: string, name: string, spec: object): string =>
+  `echo '${JSON.stringify({ apiVersion, kind, metadata: { name }, spec })}' | kubectl apply -f -`;
+const probe = { httpGet: { path: '/health', port: 80 }, periodSeconds: 4 };
+
+export const FRONT_URL = 'http://10.0.0.21:30080/';
+
+/** Visitors reach the proxy `front` on worker-1, which calls `web` on worker-2. worker-3 has no part in it. */
+export const SCENE: readonly string[] = [
+  'kubectl label node worker-2 tier=back',
+  'kubectl create deployment web --image=nginx --replicas=0',
+  template({ nodeSelector: { tier: 'back' }, terminationGracePeriodSeconds: 1 }),
+  'kubectl scale deployment web --replicas=2',
+  'kubectl expose deployment web --port=80',
+  proxyConfig(80),
+  create('apps/v1', 'Deployment', 'front', {
+    selector: { matchLabels: { app: 'front' } },
+    template: {
+      metadata: { labels: { app: 'front' } },
+      spec: {
+        nodeSelector: { 'kubernetes.io/hostname': 'worker-1' },
+        terminationGracePeriodSeconds: 1,
+        containers: [
+          { name: 'nginx', image: 'nginx', volumeMounts: [{ name: 'conf', mountPath: '/etc/nginx/conf.d' }] },
+        ],
+        volumes: [{ name: 'conf', configMap: { name: 'front' } }],
+      },
+    },
+  }),
+  'kubectl create service nodeport front --tcp=80 --node-port=30080',
+  'kubectl rollout status deployment/front; kubectl rollout status deployment/web; sleep 3',
+  `visit ${FRONT_URL} every 2s`,
+];
+
+export interface CauseKind {
+  /** Explanations must name the first line. The others only bring its effect about. */
+  readonly lines: readonly string[];
+  /** Visits fail, or the pods of this Deployment do. */
+  readonly breaks: 'visits' | 'web' | 'front';
+}
+
+const visits = (...lines: string[]): CauseKind => ({ lines, breaks: 'visits' });
+const web = (...lines: string[]): CauseKind => ({ lines, breaks: 'web' });
+const RESTART = 'kubectl rollout restart deployment front';
+const GROW = 'kubectl scale deployment web --replicas=6';
+
+export const CAUSE_KINDS = {
+  'target-port': visits(patch('service web', { ports: [{ port: 80, targetPort: 8080 }] })),
+  'port-name': visits(patch('service web', { ports: [{ port: 80, targetPort: 'htpp' }] })),
+  'node-port': visits(patch('service front', { ports: [{ port: 80, nodePort: 30081 }] })),
+  selector: visits('kubectl set selector service web app=wbe'),
+  'local-traffic': visits(patch('service web', { internalTrafficPolicy: 'Local' })),
+  'deleted-service': visits('kubectl delete service web'),
+  'deleted-deployment': visits('kubectl delete deployment web'),
+  'no-replicas': visits('kubectl scale deployment front --replicas=0'),
+  'upstream-port': visits(proxyConfig(81), RESTART),
+  'listening-port': visits(proxyConfig(80, 8080), RESTART),
+  policy: visits(
+    create('networking.k8s.io/v1', 'NetworkPolicy', 'closed', { podSelector: { matchLabels: { app: 'web' } } }),
+  ),
+  drain: visits('kubectl drain worker-2 --ignore-daemonsets --delete-emptydir-data'),
+  'power-off': visits('fault power-off worker-2'),
+  partition: visits('fault one-way worker-2'),
+  'lost-packets': visits('fault loss 90% worker-2'),
+  'paused-proxy': visits('fault pause worker-1/kube-proxy', 'kubectl delete pod -l app=web'),
+  image: web('kubectl set image deployment/web nginx=nginx:1.27-typo'),
+  command: web(container({ command: ['sh', '-c', 'exit 3'] })),
+  memory: web(container({ command: ['tail', '/dev/zero'], resources: { limits: { memory: '32Mi' } } })),
+  liveness: web(container({ livenessProbe: probe })),
+  readiness: web(container({ readinessProbe: probe })),
+  'missing-secret': web(container({ envFrom: [{ secretRef: { name: 'login' } }] })),
+  'non-root': web(template({ securityContext: { runAsNonRoot: true } })),
+  'missing-claim': web(template({ volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] })),
+  requests: web('kubectl set resources deployment web --requests=cpu=64'),
+  'node-label': web('kubectl label node worker-2 tier-', GROW),
+  taint: web('kubectl taint node worker-2 reserved:NoSchedule', GROW),
+  quota: web('kubectl create quota small --hard=pods=3', GROW),
+  'paused-scheduler': web('fault pause cp-1/kube-scheduler', GROW),
+  'deleted-config': { lines: ['kubectl delete configmap front', RESTART], breaks: 'front' },
+} as const satisfies Record<string, CauseKind>;
+
+/** Many of them touch the same objects and machines as the causes do. */
+export const HARMLESS_COMMANDS: readonly string[] = [
+  'kubectl get pods',
+  'kubectl create configmap notes --from-literal=port=8080',
+  'kubectl label configmap front owner=shop',
+  'kubectl annotate deployment web note=checked',
+  patch('deployment web', { revisionHistoryLimit: 5 }),
+  patch('service web', { sessionAffinity: 'ClientIP' }),
+  'kubectl label service front owner=shop',
+  'kubectl label node worker-2 rack=7',
+  'kubectl cordon worker-3',
+  'kubectl exec deployment/front -- ls',
+  'kubectl create deployment other --image=nginx -n kube-public',
+  create('networking.k8s.io/v1', 'NetworkPolicy', 'others', { podSelector: { matchLabels: { app: 'db' } } }),
+];
+
+export const HARMLESS_FAULTS: readonly string[] = [
+  'fault latency 5ms worker-1',
+  'fault latency 8ms worker-2',
+  'fault duplicate 10% worker-2',
+  'fault loss 2% worker-3',
+  'fault slow-disk worker-2 20ms',
+  'fault slow worker-1 2x',
+  'fault clock-skew worker-2 +2s',
+  'fault pause worker-3/kube-proxy',
+];
