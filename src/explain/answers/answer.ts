@@ -1,4 +1,5 @@
 import type { Micros } from '../../sim/env.ts';
+import type { Cause } from '../../observe/model/world.ts';
 import type { Missing } from './duties.ts';
 
 /** The reason for the present state of something. It stands above the chain of causes. */
@@ -12,6 +13,8 @@ export interface Answer {
   readonly next?: Coming;
   /** Work that is due and not done, with the first thing that prevents it. */
   readonly missing?: readonly Missing[];
+  /** The actions that the diagnosis of a machine or a component has found. The last one was decisive. */
+  readonly causes?: readonly Cause[] | undefined;
   /** An image that the simulated registry lacks. A stand-in can take its place. */
   readonly image?: string | undefined;
 }

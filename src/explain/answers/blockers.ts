@@ -1,63 +1,82 @@
+// The words for the obstacles of machines and components.
 import type { Micros } from '../../sim/env.ts';
-import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
+import { showMicros } from '../../sim/faults/fault.ts';
+import {
+  leaderObstacle,
+  processObstacle,
+  writeObstacle,
+  type Hindrance,
+  type Obstacle,
+} from '../../observe/diagnosis/obstacle.ts';
+import { COMPONENTS } from '../../observe/model/leaders.ts';
 import type { World } from '../../observe/model/world.ts';
-import { cutsOf } from '../../observe/selectors/links.ts';
+import { listed } from '../../observe/selectors/words.ts';
 
 /** A fact that keeps a component from doing its work. */
-export interface Blocker {
-  readonly text: string;
-  readonly since?: Micros;
-}
+export type Blocker = Obstacle & { readonly text: string };
 
-/** The first fact that keeps a program from writing to the API: the program, its machine, the network, the control plane. */
-export function writeBlocker(world: World, host: string, program: string): Blocker | undefined {
-  return processBlocker(world, host, program) ?? pathBlocker(world, host) ?? storeBlocker(world);
-}
+export const blockerOf = (obstacle: Obstacle | undefined): Blocker | undefined =>
+  obstacle && { ...obstacle, text: obstacleText(obstacle) };
 
-/** The same for a controller that works only while it leads. */
-export function leaderBlocker(world: World, program: string): Blocker | undefined {
-  const leader = leaseHolder(world, program);
-  if (leader !== undefined) return writeBlocker(world, leader, program);
-  return storeBlocker(world) ?? { text: `no ${COMPONENTS[program] ?? program} holds the lease` };
-}
+export const writeBlocker = (world: World, host: string, program: string): Blocker | undefined =>
+  blockerOf(writeObstacle(world, host, program));
 
-export function processBlocker(world: World, host: string, program: string): Blocker | undefined {
-  const machine = world.machines.get(host);
-  if (machine === undefined) return { text: `${host} has not been switched on` };
-  if (machine.state === 'off') return { text: `${host} has no power`, since: machine.since };
-  if (machine.state === 'paused') return { text: `${host} is paused`, since: machine.since };
-  const process = processOf(world, host, program);
-  const name = `the ${COMPONENTS[program] ?? program} on ${host}`;
-  if (process === undefined) return { text: `${name} has not started` };
-  if (process.state === 'exited') return { text: `${name} does not run`, since: process.since };
-  if (process.state === 'paused') return { text: `${name} is paused`, since: process.since };
-  return undefined;
-}
+export const leaderBlocker = (world: World, program: string): Blocker | undefined =>
+  blockerOf(leaderObstacle(world, program));
 
-const BALANCER = 'balancer';
+export const processBlocker = (world: World, host: string, program: string): Blocker | undefined =>
+  blockerOf(processObstacle(world, host, program));
 
-/** Requests travel through the load balancer to any API server that runs. */
-function pathBlocker(world: World, host: string): Blocker | undefined {
-  const machine = world.machines.get(BALANCER);
-  if (machine === undefined) return undefined;
-  if (machine.state !== 'on') return { text: 'the load balancer does not answer', since: machine.since };
-  for (const fault of world.faults.values()) {
-    const cut = cutsOf([fault]).some(({ a, b }) => (a === host && b === BALANCER) || (a === BALANCER && b === host));
-    if (cut) return { text: `the link between ${host} and the load balancer is cut`, since: fault.at };
+const MACHINE = { absent: 'is not there', off: 'has no power', paused: 'is paused' };
+export const PROGRAM = { absent: 'has not started', exited: 'does not run', paused: 'is paused' };
+
+export function obstacleText(obstacle: Obstacle): string {
+  switch (obstacle.kind) {
+    case 'machine':
+      return `${obstacle.host} ${MACHINE[obstacle.state]}`;
+    case 'zone':
+      return `the zone ${obstacle.zone} has no power`;
+    case 'program':
+      return `the ${COMPONENTS[obstacle.program] ?? obstacle.program} on ${obstacle.host} ${PROGRAM[obstacle.state]}`;
+    case 'cut':
+      return `the link between ${obstacle.host} and the load balancer is cut`;
+    case 'no-balancer':
+      return 'the load balancer does not answer';
+    case 'no-api-server':
+      return 'no API server runs';
+    case 'no-leader':
+      return 'etcd has no leader';
+    case 'no-quorum': {
+      const { together, members, needed } = obstacle.quorum;
+      return `etcd has no majority: ${together} of ${members} members work, ${needed} are needed`;
+    }
+    case 'slow-disks': {
+      const names = listed(obstacle.hosts);
+      return `the ${obstacle.hosts.length === 1 ? `disk of ${names} is` : `disks of ${names} are`} too slow for etcd's elections`;
+    }
+    case 'no-lease-holder':
+      return `no ${COMPONENTS[obstacle.program] ?? obstacle.program} holds the lease`;
+    case 'certificates':
+      return clockText(obstacle.host, obstacle.skew);
+    case 'clock-set-back':
+      return `the clock of ${obstacle.host} was set back, so the renewals of its lease look old`;
+    case 'hindered':
+      return obstacle.fault.text;
+    case 'disk-pressure':
+      return `the kubelet of ${obstacle.host} reports DiskPressure`;
+    case 'silent':
+      return `the kubelet of ${obstacle.host} runs, but does not report`;
   }
-  return undefined;
 }
 
-/** API servers store nothing themselves. Without a majority of etcd, no write succeeds. */
-export function storeBlocker(world: World): Blocker | undefined {
-  const servers = [...world.processes.values()].filter(({ program }) => program === 'kube-apiserver');
-  if (servers.length > 0 && !servers.some(({ state }) => state === 'running')) return { text: 'no API server runs' };
-  const members = [...world.members.keys()];
-  const working = members.filter((host) => processBlocker(world, host, 'etcd') === undefined);
-  const majority = Math.floor(members.length / 2) + 1;
-  if (working.length < majority)
-    return {
-      text: `etcd has no majority: ${working.length} of ${members.length} members work, ${majority} are needed`,
-    };
-  return etcdLeader(world) === undefined ? { text: 'etcd has no leader' } : undefined;
+export function clockText(host: string, skew: Micros): string {
+  const [is, count] = skew > 0 ? ['fast', 'expired'] : ['slow', 'not yet valid'];
+  return `the clock of ${host} is ${showMicros(Math.abs(skew))} ${is}, so certificates count as ${count} there`;
+}
+
+export const UNTIL_NEXT_CONNECTION = 'Open connections go on, and new ones fail.';
+
+/** The details of an answer that cannot name an action. */
+export function unknownCause(found: Hindrance | undefined): string[] {
+  return found?.causes.length === 0 ? ['The cause is unknown: the records link none of your actions to it.'] : [];
 }

@@ -1,32 +1,35 @@
-import { isPerson, textOf } from '../../sim/action.ts';
-import { chainOf, type History } from '../../observe/model/history.ts';
+import { textOf } from '../../sim/action.ts';
+import type { History } from '../../observe/model/history.ts';
 import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
 import { PREFIX } from '../../observe/model/parse.ts';
 import type { World } from '../../observe/model/world.ts';
 import { sentence } from '../../observe/selectors/words.ts';
 import { duration, instant, sinceText } from '../../observe/selectors/time-text.ts';
+import { blamedForMember } from '../../observe/diagnosis/blame.ts';
+import { diagnoseEtcd } from '../../observe/diagnosis/etcd.ts';
+import { diagnoseProgram } from '../../observe/diagnosis/machine.ts';
+import { processObstacle, type Hindrance } from '../../observe/diagnosis/obstacle.ts';
 import type { Answer } from './answer.ts';
-import { processBlocker, storeBlocker, writeBlocker, type Blocker } from './blockers.ts';
+import { obstacleText, unknownCause } from './blockers.ts';
 import { missing } from './duties.ts';
 
 /** Why a component works, waits or does nothing. */
 export function answerOfComponent(world: World, history: History, host: string, program: string): Answer {
-  const stopped = processBlocker(world, host, program);
-  if (stopped !== undefined) return stoppedAnswer(world, history, host, program, stopped);
-  if (program === 'etcd') return memberAnswer(world, history, host);
-  if (world.objects.has(`${PREFIX.leases}kube-system/${program}`)) return electedAnswer(world, host, program);
-  // The container runtime serves its kubelet and needs nobody else.
-  const blocker =
-    program === 'kube-apiserver'
-      ? storeBlocker(world)
-      : program === 'containerd'
-        ? undefined
-        : writeBlocker(world, host, program);
-  if (blocker === undefined) return { bad: false, says: 'It works.' };
-  const kept = KEPT[program];
-  return kept === undefined
-    ? { bad: true, says: `It runs, but it cannot do its work: ${blocker.text}.` }
-    : { bad: true, says: kept, details: [`${sentence(blocker.text)}.`] };
+  const found = diagnoseProgram({ world, history }, host, program);
+  const isElected = world.objects.has(`${PREFIX.leases}kube-system/${program}`);
+  if (found === undefined) {
+    if (program === 'etcd') return memberAnswer(world, history, host);
+    return isElected ? electedAnswer(world, host, program) : { bad: false, says: 'It works.' };
+  }
+  if (processObstacle(world, host, program) !== undefined) return stoppedAnswer(world, host, program, found);
+  const [kept, text] = [KEPT[program], obstacleText(found)];
+  return {
+    bad: true,
+    says: kept ?? `It runs, but it cannot do its work: ${text}.`,
+    details: [...(kept === undefined ? [] : [`${sentence(text)}.`]), ...unknownCause(found)],
+    missing: isElected ? missing(world, program, 'leader lease') : [],
+    causes: found.causes,
+  };
 }
 
 /** The consequences while a program cannot reach the API. */
@@ -35,22 +38,22 @@ const KEPT: Readonly<Record<string, string>> = {
   'kube-proxy': 'Its packet rules keep working, but it cannot learn of changes.',
 };
 
-function stoppedAnswer(
-  world: World,
-  history: History,
-  host: string,
-  program: string,
-  { text, since }: Blocker,
-): Answer {
-  const ago = sinceText(since);
-  const { code, cause } = processOf(world, host, program) ?? {};
-  const action = chainOf(history, cause)[0]?.action;
+function stoppedAnswer(world: World, host: string, program: string, found: Hindrance): Answer {
+  const { since, causes } = found;
+  const { code } = processOf(world, host, program) ?? {};
   const details = [
-    ...(action === undefined || !isPerson(action) ? [] : [`Cause: ${textOf(action)}.`]),
+    ...causes.map(({ action }) => `Cause: ${textOf(action)}.`),
+    ...(since === undefined ? [] : unknownCause(found)),
     ...(code === undefined ? [] : [`Exit code ${code}.`]),
   ];
   const late = program === 'kubelet' ? [] : missing(world, host, 'pod sync');
-  return { bad: true, says: `It does nothing: ${text}${ago}.`, details, missing: late };
+  return {
+    bad: true,
+    says: `It does nothing: ${obstacleText(found)}${sinceText(since)}.`,
+    details,
+    missing: late,
+    causes,
+  };
 }
 
 /** Of the programs that elect a leader by a Lease, only the holder works. */
@@ -88,9 +91,10 @@ function memberAnswer(world: World, history: History, host: string): Answer {
   }
   if (leader !== undefined && member.role === 'follower')
     return { bad: false, says: `It follows ${leader.host}, which won the election of term ${leader.term}.` };
-  const blocker = storeBlocker(world);
+  const found = diagnoseEtcd({ world, history });
   return {
     bad: true,
-    says: `It is a ${member.role} and looks for a leader${blocker === undefined ? '' : `: ${blocker.text}`}.`,
+    says: `It is a ${member.role} and looks for a leader${found === undefined ? '' : `: ${obstacleText(found)}`}.`,
+    causes: found?.causes ?? blamedForMember({ world, history }, host, world.now, world.now),
   };
 }

@@ -92,9 +92,9 @@ function answerOfObject(world: World, history: History, stored: StoredObject, ep
 }
 
 /** The cloud needs time for its machines. */
-function answerOfChange({ changing }: World, host: string): Answer | undefined {
+function answerOfChange({ changing, machines }: World, host: string): Answer | undefined {
   const state = changing.get(host);
-  if (state === undefined) return undefined;
+  if (state === undefined || (state === 'stopping' && machines.get(host)?.state === 'off')) return undefined;
   const says =
     state === 'starting'
       ? 'The cloud starts this machine. Then its kubelet joins the cluster.'

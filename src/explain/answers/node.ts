@@ -1,39 +1,94 @@
 import { conditionOf } from '../../api/conditions.ts';
 import { formatTaint } from '../../api/taints.ts';
+import { SECOND } from '../../sim/env.ts';
+import { outlivesCertificates, skewOf } from '../../observe/diagnosis/evidence.ts';
+import { diagnoseMachine, diagnoseProgram, renewedAt, wrongClocks } from '../../observe/diagnosis/machine.ts';
+import type { Hindrance } from '../../observe/diagnosis/obstacle.ts';
 import { PREFIX, readAs } from '../../observe/model/parse.ts';
-import type { World } from '../../observe/model/world.ts';
-import type { Answer } from './answer.ts';
-import { sentence } from '../../observe/selectors/words.ts';
+import { listed, sentence } from '../../observe/selectors/words.ts';
 import { sinceText } from '../../observe/selectors/time-text.ts';
-import { leaderBlocker, writeBlocker } from './blockers.ts';
+import { inOrder } from '../../observe/diagnosis/blame.ts';
+import { evictingTaints, gracePeriodOf, MANAGER, nextEviction, notReadyAt } from '../faults/node-loss.ts';
+import type { Facts } from '../questions/question.ts';
+import type { Answer } from './answer.ts';
+import { blockerOf, clockText, leaderBlocker, obstacleText, unknownCause, UNTIL_NEXT_CONNECTION } from './blockers.ts';
 import { missing } from './duties.ts';
 
-/** Why a node is Ready or not: the facts that keep its kubelet from reporting, and the view of the API. */
-export function answerOfNode(world: World, name: string): Answer | undefined {
+/** Why a machine works or not. For a node, it also tells the view of the API. */
+export function answerOfMachine(facts: Facts, host: string): Answer | undefined {
+  const found = diagnoseMachine(facts, host);
+  const answer = answerOfNode(facts, host, found);
+  if (found === undefined) return withClock(facts, host, answer);
+  const details = [...(answer?.details ?? []), ...evidenceOf(found), ...unknownCause(found)];
+  return {
+    bad: true,
+    says: `It cannot do its work: ${obstacleText(found)}.`,
+    ...answer,
+    details,
+    causes: found.causes,
+  };
+}
+
+/** Warns of a clock that will make the next certificate fail. */
+function withClock(facts: Facts, host: string, answer: Answer | undefined): Answer | undefined {
+  const { now } = facts.world;
+  const fault = wrongClocks(facts).findLast((one) => one.targets.includes(host) && outlivesCertificates(one, now));
+  if (fault === undefined || answer?.bad === true) return answer;
+  return {
+    bad: true,
+    says: `It still works, but ${clockText(host, skewOf(fault, now))}.`,
+    details: [UNTIL_NEXT_CONNECTION, ...(answer?.details ?? [])],
+    causes: inOrder([facts.history.causes.get(fault.cause ?? '')]),
+  };
+}
+
+function evidenceOf(found: Hindrance): string[] {
+  if (found.kind === 'zone')
+    return [`The outage of the zone ${found.zone} has stopped ${listed(found.hosts, MAX_NAMES)}.`];
+  return found.kind === 'silent' && found.error !== undefined ? [`The last error of its kubelet: ${found.error}`] : [];
+}
+
+const MAX_NAMES = 8;
+
+function answerOfNode(facts: Facts, name: string, found: Hindrance | undefined): Answer | undefined {
+  const { world } = facts;
   const stored = world.objects.get(`${PREFIX.nodes}${name}`);
   if (stored === undefined) return undefined;
   const { status, spec } = readAs('nodes', stored);
   const ready = conditionOf(status?.conditions, 'Ready');
-  const late = missing(world, name, 'node lease');
-  const taints = (spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute').map(formatTaint);
+  const blocker = blockerOf(diagnoseProgram(facts, name, 'kubelet'));
+  const late = missing(world, name, 'node lease').map((duty) => ({ ...duty, ...(blocker && { blocker }) }));
+  const taints = evictingTaints(world, name).map(formatTaint);
   const details = [
     ...(spec?.unschedulable === true ? ['It gets no new pods, because it is cordoned.'] : []),
     ...(taints.length === 0 ? [] : [`Pods that do not tolerate ${taints.join(', ')} are evicted.`]),
   ];
-  if (ready?.status === 'True') {
-    const blocker = writeBlocker(world, name, 'kubelet');
-    if (late.length === 0 && blocker === undefined)
-      return { bad: false, says: 'It is Ready: its kubelet renews its lease every 10 s.', details };
-    const frozen = leaderBlocker(world, 'kube-controller-manager');
+  // The line about the late renewal names its blocker.
+  const reason =
+    found === undefined || late.length > 0 ? [] : [`${sentence(obstacleText(found))}${sinceText(found.since)}.`];
+  const trouble = { bad: true, details: [...reason, ...details], missing: late };
+  const frozen = leaderBlocker(world, MANAGER);
+  if (ready?.status !== 'True') {
+    const eviction = frozen === undefined ? nextEviction(facts, name) : undefined;
     const says =
-      frozen === undefined
-        ? 'The API still calls it Ready. This changes when its lease has not been renewed for 50 s.'
-        : `The API still calls it Ready, and no controller can change that now: ${frozen.text}.`;
-    if (late.length > 0 || blocker === undefined) return { bad: true, says, missing: late };
-    // The next renewal is not due yet.
-    return { bad: true, says, details: [`${sentence(blocker.text)}${sinceText(blocker.since)}.`] };
+      late.length > 0
+        ? 'It is NotReady because its kubelet does not renew its lease.'
+        : `It is NotReady: ${ready?.message ?? 'its kubelet has not reported yet'}`;
+    return { ...trouble, says, ...(eviction && { next: eviction }) };
   }
-  if (late.length > 0)
-    return { bad: true, says: 'It is NotReady because its kubelet does not renew its lease.', details, missing: late };
-  return { bad: true, says: `It is NotReady: ${ready?.message ?? 'its kubelet has not reported yet'}`, details };
+  if (late.length === 0 && blocker === undefined)
+    return found === undefined
+      ? { bad: false, says: 'It is Ready: its kubelet renews its lease every 10 s.', details }
+      : { bad: true, says: `The API calls it Ready, but ${obstacleText(found)}.`, details };
+  const at = notReadyAt(facts, name);
+  if (at === undefined)
+    return {
+      ...trouble,
+      says: `The API still calls it Ready, and no controller can change that now${frozen ? `: ${frozen.text}` : ''}.`,
+    };
+  return {
+    ...trouble,
+    says: `The API still calls it Ready. This changes when the node controller has seen no renewal of its lease for ${gracePeriodOf(world) / SECOND} s.`,
+    next: { text: 'Without a renewal, it becomes NotReady', at, since: renewedAt(world, name) },
+  };
 }

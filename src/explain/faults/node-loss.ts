@@ -9,6 +9,11 @@ import { PREFIX, readAs } from '../../observe/model/parse.ts';
 import { podsInApiOn } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
+import { parseTime } from '../../lib/time.ts';
+import { renewedAt } from '../../observe/diagnosis/machine.ts';
+import { reachOf } from '../../observe/diagnosis/reach.ts';
+import { podsText } from '../../observe/selectors/words.ts';
+import type { Coming } from '../answers/answer.ts';
 
 export const MANAGER = 'kube-controller-manager';
 
@@ -108,4 +113,61 @@ export function gracePeriodOf(world: World): Micros {
     if (error instanceof DurationError) return GRACE_PERIOD;
     throw error;
   }
+}
+
+/** `epoch`: the wall clock at the start of the run. */
+interface Dated {
+  readonly world: World;
+  readonly epoch: Micros;
+}
+
+/** The node controller looks at the leases this often. */
+const MONITOR_PERIOD = 5 * SECOND;
+const MANAGER_LEASE = `${PREFIX.leases}kube-system/${MANAGER}`;
+const MAX_TAKEOVER = 30 * SECOND;
+
+/** The time at which a silent node becomes NotReady. Undefined: no controller manager can work. */
+export function notReadyAt(dated: Dated, node: string): Micros | undefined {
+  const { world } = dated;
+  const reach = reachOf(world);
+  if (!reach.quorum.holds || ![...world.machines.keys()].some((host) => reach.serves(host, MANAGER))) return undefined;
+  // The managers run, but none of them gets the lease.
+  if (world.now - (world.objects.get(MANAGER_LEASE)?.at ?? 0) > MAX_TAKEOVER) return undefined;
+  return Math.max(renewedAt(world, node), managerStart(dated)) + gracePeriodOf(world) + MONITOR_PERIOD;
+}
+
+export function evictingTaints(world: World, node: string): Taint[] {
+  const stored = world.objects.get(PREFIX.nodes + node);
+  return ((stored && readAs('nodes', stored).spec?.taints) ?? []).filter(({ effect }) => effect === 'NoExecute');
+}
+
+/** The tolerations of a tainted node's pods count from this time. */
+export function toleratedSince(dated: Dated, node: string): Micros {
+  const written = dated.world.objects.get(PREFIX.nodes + node)?.at ?? 0;
+  const added = evictingTaints(dated.world, node).map(({ timeAdded }) => timeIn(dated, timeAdded) ?? written);
+  return Math.max(Math.min(written, ...added), managerStart(dated));
+}
+
+export function nextEviction(dated: Dated, node: string): Coming | undefined {
+  const groups = fatesOf(dated.world, [node], evictingTaints(dated.world, node));
+  const [first] = groups;
+  if (first === undefined || first.fate === 'stays') return undefined;
+  const pods = groups.flatMap((group) => (group.tolerates === first.tolerates ? group.pods : []));
+  const since = toleratedSince(dated, node);
+  return { text: `${podsText(pods)} ${pods.length === 1 ? 'is' : 'are'} evicted`, since, at: since + first.tolerates };
+}
+
+/** A controller manager keeps its timers in memory, so they start again with each leader. */
+function managerStart(dated: Dated): Micros {
+  const { world } = dated;
+  const lease = world.objects.get(MANAGER_LEASE);
+  if (lease === undefined) return world.now;
+  const { acquireTime, leaseDurationSeconds = 15 } = readAs('leases', lease).spec ?? {};
+  if (reachOf(world).serves(leaseHolder(world, MANAGER) ?? '', MANAGER)) return timeIn(dated, acquireTime) ?? 0;
+  return Math.max(world.now, lease.at + (leaseDurationSeconds + 2) * SECOND);
+}
+
+function timeIn({ epoch }: Dated, text = ''): Micros | undefined {
+  const time = parseTime(text);
+  return time === undefined ? undefined : time - epoch;
 }

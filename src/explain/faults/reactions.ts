@@ -7,12 +7,12 @@ import { nodeReady } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 import { counted, listed, podsText } from '../../observe/selectors/words.ts';
 import { evictsFrom, fatesOf, gracePeriodOf, MANAGER, type PodGroup } from './node-loss.ts';
-import { reachOf, type Reach } from './reach.ts';
+import { reachOf, type Quorum, type Reach } from '../../observe/diagnosis/reach.ts';
 import { lacksRoom } from './room.ts';
 
 /** A reaction of the cluster to an outage. The page predicts only certain ones. */
 export type Reaction =
-  | { readonly kind: 'quorum'; readonly together: number; readonly members: number; readonly holds: boolean }
+  | ({ readonly kind: 'quorum' } & Quorum)
   | { readonly kind: 'etcd-election'; readonly from: string }
   | { readonly kind: 'api-lost' }
   | { readonly kind: 'lease-passes'; readonly component: string; readonly from: string }
@@ -30,7 +30,7 @@ export function textOf(reaction: Reaction): string {
       if (members === 1) return 'etcd has no other member: every write fails, and no pod is replaced.';
       return holds
         ? `${together} of ${members} etcd members stay together: writes go on.`
-        : `Only ${together} of ${members} etcd members stay together: every write fails, and no pod is replaced.`;
+        : `Only ${together} of ${members} etcd members stay together: the quorum is lost, every write fails, and no pod is replaced.`;
     }
     case 'etcd-election':
       return `${reaction.from} leads etcd: the others elect a new leader.`;
@@ -117,6 +117,19 @@ function nodeReactions(world: World, before: Reach, after: Reach): Reaction[] {
   reactions.push(...groups.map((group): Reaction => ({ kind: 'pods', ...group })));
   const moving = groups.flatMap(({ fate, pods }) => (fate === 'replaced' ? pods : []));
   return lacksRoom(world, moving, left) ? [...reactions, { kind: 'no-room' }] : reactions;
+}
+
+/** Describes what the cluster lacks until a killed process runs again. */
+export function gapOf(world: World, id: string): string[] {
+  return reactionsTo(world, { stopped: [id], cuts: [] }).flatMap((reaction) => {
+    if (reaction.kind === 'api-lost') return 'The API cannot be reached until it runs again.';
+    if (reaction.kind === 'etcd-election') return 'It leads etcd, so writes wait for a new election.';
+    if (reaction.kind !== 'quorum' || reaction.holds || !reachOf(world).quorum.holds) return [];
+    const { together, members, needed } = reaction;
+    const left =
+      members === 1 ? 'it has no other member' : `it needs ${needed} of ${members} members and keeps ${together}`;
+    return `etcd loses its quorum: ${left}, so no write succeeds until this one runs again.`;
+  });
 }
 
 /** Describes what restarts a killed process. */

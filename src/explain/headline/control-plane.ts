@@ -1,49 +1,90 @@
-import { COMPONENTS, etcdLeader, leaseHolder } from '../../observe/model/leaders.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { COMPONENTS, processOf } from '../../observe/model/leaders.ts';
 import { MANAGER } from '../faults/node-loss.ts';
-import { reachOf, type Reach } from '../faults/reach.ts';
+import { BALANCER, reachOf, votersOf, type Reach } from '../../observe/diagnosis/reach.ts';
+import { diagnoseEtcd } from '../../observe/diagnosis/etcd.ts';
+import { diagnoseClock, diagnoseProgram, wrongClocks } from '../../observe/diagnosis/machine.ts';
+import { machineObstacle, processObstacle } from '../../observe/diagnosis/obstacle.ts';
+import type { Target } from '../../observe/model/target.ts';
+import { sentence } from '../../observe/selectors/words.ts';
+import { podsOf } from '../../observe/model/pods.ts';
+import { obstacleText } from '../answers/blockers.ts';
 import { Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
 import { visitsText } from './visits.ts';
 
 /** etcd, the API and the two components that act for all others. */
 export const controlPlane: Teller = (moment) => {
   const reach = reachOf(moment.world);
-  const headline = ofEtcd(moment, reach) ?? ofApi(moment, reach) ?? ofLeaders(moment, reach) ?? ofMembers(reach);
+  const headline =
+    ofEtcd(moment, reach) ??
+    ofClocks(moment) ??
+    ofApi(moment, reach) ??
+    ofLeaders(moment, reach) ??
+    ofMembers(moment, reach);
   return headline === undefined ? [] : [headline];
 };
 
 const trouble = { rank: Rank.controlPlane, bad: true };
 
-const goesOn = (moment: Moment): string => visitsText(moment) || 'Running pods go on.';
+const goesOn = (moment: Moment): string =>
+  visitsText(moment) ||
+  (podsOf(moment.world).some(({ node }) => moment.world.machines.get(node)?.state === 'on')
+    ? 'Running pods go on.'
+    : '');
 
 function ofEtcd(moment: Moment, reach: Reach): Headline | undefined {
-  const { together, members, holds } = reach.quorum;
-  const leader = etcdLeader(moment.world)?.host;
-  const last = moment.history.elections.items.at(-1)?.host ?? '';
-  const subject = { kind: 'component', host: last, program: 'etcd' } as const;
-  if (!holds) {
-    const needs = `It needs ${Math.floor(members / 2) + 1} of ${members} members and has ${together}.`;
+  const found = diagnoseEtcd(moment);
+  if (found === undefined) return undefined;
+  const { together, members, needed } = reach.quorum;
+  // Why? tells of the whole of etcd only for a member that runs.
+  const host = votersOf(moment.world).find((one) => processObstacle(moment.world, one, 'etcd') === undefined);
+  const subject: Target =
+    host === undefined ? lastToFail(moment, 'etcd') : { kind: 'component', host, program: 'etcd' };
+  if (found.kind === 'no-quorum') {
+    const needs = `It needs ${needed} of ${members} members and has ${together}.`;
+    const zone = votersOf(moment.world)
+      .map((one) => machineObstacle(moment.world, one))
+      .find((one) => one?.kind === 'zone');
+    const reason = zone === undefined ? members > 1 && needs : `${sentence(obstacleText(zone))}.`;
     const says = `etcd ${members === 1 ? 'is down' : 'has no quorum'}: nothing can be changed.`;
-    return { ...trouble, topic: 'no-quorum', says, more: sentences(members > 1 && needs, goesOn(moment)), subject };
+    return { ...trouble, topic: 'no-quorum', says, more: sentences(reason, goesOn(moment)), subject };
   }
-  if (leader !== undefined && reach.canLead(leader)) return undefined;
+  if (found.kind !== 'no-leader') {
+    const says = `etcd has no leader: ${obstacleText(found)}.`;
+    return { ...trouble, topic: 'elections-fail', says, more: 'Nothing can be changed.', subject };
+  }
   const more =
     members === 1 ? 'Writes wait for it.' : `${together} of ${members} members elect one. Writes wait until then.`;
   return { ...trouble, topic: 'election', says: 'etcd has no leader.', more, subject, waits: true };
 }
 
+/** Of the copies of a program, the one that failed last. */
+function lastToFail(moment: Moment, program: string): Target {
+  const { world } = moment;
+  const since = (host: string): number => diagnoseProgram(moment, host, program)?.causes.at(-1)?.at ?? 0;
+  const hosts = [...world.machines.keys()].filter((host) => processOf(world, host, program) !== undefined);
+  return { kind: 'component', host: hosts.sort((a, b) => since(b) - since(a))[0] ?? '', program };
+}
+
+function ofClocks(moment: Moment): Headline | undefined {
+  const program = 'kube-apiserver';
+  for (const host of wrongClocks(moment).flatMap(({ targets }) => targets)) {
+    const found = processOf(moment.world, host, program) && diagnoseClock(moment, host);
+    if (found === undefined) continue;
+    const [says, more] = [`${sentence(obstacleText(found))}.`, 'Its API server refuses its clients.'];
+    return { ...trouble, topic: 'certificates', says, more, subject: { kind: 'component', host, program } };
+  }
+  return undefined;
+}
+
 function ofApi(moment: Moment, reach: Reach): Headline | undefined {
   if (reach.api) return undefined;
-  const [host = ''] = moment.world.members.keys();
-  const isBalancer = moment.world.machines.get('balancer')?.state !== 'on';
+  const isBalancer = processObstacle(moment.world, BALANCER, 'load-balancer') !== undefined;
   return {
     ...trouble,
     topic: 'no-api',
     says: 'The API cannot be reached: kubectl fails, and controllers stand still.',
     more: goesOn(moment),
-    subject: isBalancer
-      ? { kind: 'machine', host: 'balancer' }
-      : { kind: 'component', host, program: 'kube-apiserver' },
+    subject: isBalancer ? { kind: 'machine', host: BALANCER } : lastToFail(moment, 'kube-apiserver'),
   };
 }
 
@@ -52,33 +93,33 @@ const DUTIES = [
   ['kube-scheduler', 'new pods get no node'],
 ] as const;
 
-function ofLeaders({ world }: Moment, reach: Reach): Headline | undefined {
+function ofLeaders(moment: Moment, reach: Reach): Headline | undefined {
   for (const [program, effect] of DUTIES) {
-    if (reach.serves(leaseHolder(world, program) ?? '', program)) continue;
     // The machine's own headline covers the few seconds of a takeover.
-    if ([...world.machines.keys()].some((host) => reach.serves(host, program))) continue;
-    const lease = `${PREFIX.leases}kube-system/${program}`;
+    if ([...moment.world.machines.keys()].some((host) => reach.serves(host, program))) continue;
     const says = `No ${COMPONENTS[program] ?? program} works: ${effect}.`;
     return {
       ...trouble,
       topic: `no-${program}`,
       says,
       more: 'Running pods go on.',
-      subject: { kind: 'object', key: lease },
+      subject: lastToFail(moment, program),
     };
   }
   return undefined;
 }
 
 /** A member can be gone without a fault, for example with its manifest. Stories of trouble are more important. */
-function ofMembers({ quorum: { together, members } }: Reach): Headline | undefined {
+function ofMembers(moment: Moment, { quorum: { together, members, needed } }: Reach): Headline | undefined {
   if (together >= members) return undefined;
-  const isAtLimit = together === Math.floor(members / 2) + 1;
+  const stopped = votersOf(moment.world).find((host) => host !== '' && processObstacle(moment.world, host, 'etcd'));
+  const isAtLimit = together === needed;
   return {
     topic: 'members-missing',
     rank: Rank.routine,
     bad: true,
     says: `etcd works with ${together} of ${members} members.`,
     more: isAtLimit ? 'If one more fails, nothing can be changed.' : undefined,
+    subject: stopped === undefined ? undefined : { kind: 'component', host: stopped, program: 'etcd' },
   };
 }

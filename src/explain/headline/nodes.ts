@@ -1,18 +1,21 @@
-import { conditionOf } from '../../api/conditions.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { controllerOf } from '../../observe/notices/pods.ts';
 import { nameIn } from '../../observe/store/stored.ts';
-import { SECOND, type Micros } from '../../sim/env.ts';
-import { leaseHolder, processOf } from '../../observe/model/leaders.ts';
+import { SECOND } from '../../sim/env.ts';
 import { PREFIX, readAs } from '../../observe/model/parse.ts';
 import { nodeReady, podsOf } from '../../observe/model/pods.ts';
-import type { StoredObject, World } from '../../observe/model/world.ts';
-import { evictsFrom, fateOf, fatesOf, gracePeriodOf, MANAGER, userPodsOn } from '../faults/node-loss.ts';
-import { reachOf, type Reach } from '../faults/reach.ts';
+import type { World } from '../../observe/model/world.ts';
+import { evictingTaints, evictsFrom, fateOf, nextEviction, notReadyAt, userPodsOn } from '../faults/node-loss.ts';
+import { reachOf } from '../../observe/diagnosis/reach.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
-import { listed, podsText } from '../../observe/selectors/words.ts';
-import { noticesSince, Rank, sentences, timeOf, type Moment, type Headline, type Teller } from './headline.ts';
-import { failedVisits, visitsText } from './visits.ts';
+import { listed, podsText, sentence } from '../../observe/selectors/words.ts';
+import { isAnswered } from '../../api/visitors.ts';
+import { diagnoseMachine, isOverdue, renewedAt, wrongClocks } from '../../observe/diagnosis/machine.ts';
+import { outlivesCertificates, skewOf } from '../../observe/diagnosis/evidence.ts';
+import { machineObstacle, processObstacle, type Obstacle } from '../../observe/diagnosis/obstacle.ts';
+import { clockText, obstacleText, PROGRAM, UNTIL_NEXT_CONNECTION } from '../answers/blockers.ts';
+import { noticesSince, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { failedVisits, recentVisits, visitsText } from './visits.ts';
 
 const MAX_NODES = 5;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
@@ -21,85 +24,116 @@ const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 export const nodes: Teller = (moment) => {
   const { world } = moment;
   const reach = reachOf(world);
-  const unnoticed: string[] = [];
-  const notReady: StoredObject[] = [];
-  for (const stored of storedUnder(world, PREFIX.nodes)) {
-    const name = nameIn(stored.key);
-    if (nodeReady(world, name) !== 'True') notReady.push(stored);
-    else if (!reach.serves(name, 'kubelet')) unnoticed.push(name);
-  }
+  const names = storedUnder(world, PREFIX.nodes).map(({ key }) => nameIn(key));
+  const isSilent = (name: string): boolean => !reach.serves(name, 'kubelet') || isOverdue(world, name);
+  const unnoticed = names.filter((name) => nodeReady(world, name) === 'True' && isSilent(name));
+  // The node with the next eviction comes first.
+  const notReady = names
+    .filter((name) => nodeReady(world, name) !== 'True')
+    .map((name) => ({ name, at: nextEviction(moment, name)?.at ?? Number.MAX_SAFE_INTEGER }))
+    .sort((a, b) => a.at - b.at);
   return [
-    ...(unnoticed.length === 0 ? [] : [notNoticed(moment, reach, unnoticed)]),
-    ...notReady.slice(0, MAX_NODES).map((stored) => noticed(moment, reach, stored)),
+    ...notNoticed(moment, unnoticed),
+    ...notReady.slice(0, MAX_NODES).map(({ name }) => noticed(moment, name)),
+    ...clocks(moment),
   ];
 };
 
-function stateOf({ machines }: World, node: string): string {
-  const state = machines.get(node)?.state ?? 'gone';
-  return state === 'on' ? 'cut off' : state;
+function stateOf(world: World, node: string): string {
+  const obstacle = machineObstacle(world, node);
+  if (obstacle?.kind === 'machine') return obstacle.state === 'absent' ? 'gone' : obstacle.state;
+  if (obstacle !== undefined) return 'off';
+  return processObstacle(world, node, 'kubelet') || reachOf(world).serves(node, 'kubelet') ? 'silent' : 'cut off';
 }
 
-function causeOf(world: World, names: readonly string[]): string {
-  const [node = ''] = names;
-  const states = new Set(names.map((name) => stateOf(world, name)));
-  if (names.length > 1) return `${listed(names)} are ${states.size === 1 ? stateOf(world, node) : 'silent'}`;
-  const kubelet = processOf(world, node, 'kubelet')?.state;
-  if (world.machines.get(node)?.state !== 'on' || kubelet === 'running') return `${node} is ${stateOf(world, node)}`;
-  return `The kubelet of ${node} ${kubelet === 'paused' ? 'is paused' : 'does not run'}`;
-}
-
-/** A controller manager keeps its timers in memory, so they start again with each leader. */
-function managerStart(moment: Moment, reach: Reach): Micros {
-  const lease = moment.world.objects.get(`${PREFIX.leases}kube-system/${MANAGER}`);
-  if (lease === undefined) return moment.now;
-  const { acquireTime, leaseDurationSeconds = 15 } = readAs('leases', lease).spec ?? {};
-  if (reach.serves(leaseHolder(moment.world, MANAGER) ?? '', MANAGER)) return timeOf(moment, acquireTime) ?? 0;
-  return Math.max(moment.now, lease.at + (leaseDurationSeconds + 2) * SECOND);
-}
-
-function notNoticed(moment: Moment, reach: Reach, names: readonly string[]): Headline {
-  const { world } = moment;
-  const renewals = names.map((name) => world.objects.get(`${PREFIX.leases}kube-node-lease/${name}`)?.at ?? 0);
-  // The controller looks every five seconds.
-  const at = Math.max(Math.min(...renewals), managerStart(moment, reach)) + gracePeriodOf(world) + 5 * SECOND;
-  return {
-    topic: 'node-silent',
-    rank: Rank.machine,
-    bad: true,
-    says: `${causeOf(world, names)}, and the cluster does not know yet.`,
-    next: { text: `It marks ${names.length === 1 ? 'the node' : 'them'} NotReady`, at, margin: 7 * SECOND },
-    more: failedVisits(moment),
-    subject: { kind: 'machine', host: names[0] ?? '' },
-  };
-}
-
-function noticed(moment: Moment, reach: Reach, stored: StoredObject): Headline {
-  const { world } = moment;
-  const node = nameIn(stored.key);
-  const { spec, status } = readAs('nodes', stored);
-  const ready = conditionOf(status?.conditions, 'Ready');
-  const base = { rank: Rank.machine, bad: true, subject: { kind: 'machine', host: node } } as const;
-  const isSilent = !reach.serves(node, 'kubelet');
-  const taints = (spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
-  if (!isSilent && (ready?.status !== 'False' || moment.now - stored.createdAt < 60 * SECOND))
-    return { ...base, topic: 'node-starts', bad: false, says: `${node} runs, but is not Ready yet.`, waits: true };
-  const says = isSilent ? `${causeOf(world, [node])}, and the node is NotReady.` : `${node} is NotReady.`;
-  const short = isSilent && world.machines.get(node)?.state === 'off' ? `${node} is off and NotReady.` : says;
-  if (taints.length === 0) {
-    const others = [...world.machines.keys()].filter((name) => nodeReady(world, name) === 'True');
-    if (evictsFrom(world, node, others)) return { ...base, topic: 'node-not-ready', says: short, waits: true };
-    const more = 'Too many nodes are silent: the cluster suspects its network and evicts nothing.';
-    return { ...base, topic: 'no-eviction', says: short, more };
+function reasonText(world: World, found: Obstacle): string {
+  switch (found.kind) {
+    case 'machine':
+    case 'cut':
+      return `${found.host} is ${stateOf(world, found.host)}`;
+    case 'zone': {
+      const { length } = found.hosts;
+      return `${sentence(obstacleText(found))}: ${length === 1 ? `${listed(found.hosts)} is` : `${length} machines are`} off`;
+    }
+    case 'program':
+      return `The ${found.program === 'kubelet' ? 'kubelet' : 'container runtime'} of ${found.host} ${PROGRAM[found.state]}`;
+    default:
+      return sentence(obstacleText(found));
   }
-  const groups = fatesOf(world, [node], taints);
-  const [first] = groups;
-  if (first === undefined || first.fate === 'stays') return { ...base, ...afterEviction(moment, node, short) };
-  const added = Math.min(...taints.map(({ timeAdded }) => timeOf(moment, timeAdded) ?? stored.at));
-  const at = Math.max(added, managerStart(moment, reach)) + first.tolerates;
-  const pods = groups.flatMap((group) => (group.tolerates === first.tolerates ? group.pods : []));
-  const text = `${podsText(pods)} ${pods.length === 1 ? 'is' : 'are'} evicted`;
+}
+
+function notNoticed(moment: Moment, names: readonly string[]): Headline[] {
+  const { world } = moment;
+  const [host] = names.toSorted((a, b) => renewedAt(world, a) - renewedAt(world, b));
+  const found = host === undefined ? undefined : diagnoseMachine(moment, host);
+  // After a heal, the next renewal takes a moment.
+  if (host === undefined || found === undefined || (found.kind === 'silent' && found.causes.length > 0)) return [];
+  const isOne = names.length === 1 || (found.kind === 'zone' && names.every((name) => found.hosts.includes(name)));
+  const state = stateOf(world, host);
+  const reason = isOne
+    ? reasonText(world, found)
+    : `${listed(names)} are ${names.every((name) => stateOf(world, name) === state) ? state : 'silent'}`;
+  const at = notReadyAt(moment, host);
+  // A late renewal can still get through.
+  const text = `${found.kind === 'hindered' ? 'Without a renewal, it' : 'It'} marks ${names.length > 1 ? 'them' : 'host' in found ? 'the node' : host} NotReady`;
+  return [
+    {
+      topic: 'node-silent',
+      rank: Rank.machine,
+      bad: true,
+      says: `${reason}, and the cluster does not know yet.`,
+      next: at === undefined ? undefined : { text, at, margin: 7 * SECOND },
+      more: failedVisits(moment),
+      subject: { kind: 'machine', host },
+    },
+  ];
+}
+
+/** A wrong clock can stay without effect for a long time, so failed visits come first. */
+function clocks(moment: Moment): Headline[] {
+  const fault = wrongClocks(moment).findLast((one) => outlivesCertificates(one, moment.now));
+  if (fault === undefined || !recentVisits(moment).every(isAnswered)) return [];
+  const [host = ''] = fault.targets;
+  const says = `${sentence(clockText(host, skewOf(fault, moment.now)))}.`;
+  return [
+    {
+      topic: 'clock',
+      rank: Rank.lasting,
+      bad: true,
+      says,
+      more: UNTIL_NEXT_CONNECTION,
+      subject: { kind: 'machine', host },
+    },
+  ];
+}
+
+function notReadyText(world: World, node: string, found: Obstacle | undefined): string {
+  if (found === undefined) return `${node} is NotReady.`;
+  const isOff = found.kind === 'zone' || (found.kind === 'machine' && found.state === 'off');
+  const who = 'host' in found && found.host === node ? 'the node' : node;
+  return `${reasonText(world, found)}${isOff ? ' and' : `, and ${who} is`} NotReady.`;
+}
+
+function noticed(moment: Moment, node: string): Headline {
+  const { world, now } = moment;
+  const base = { rank: Rank.machine, bad: true, subject: { kind: 'machine', host: node } } as const;
+  const found = diagnoseMachine(moment, node);
+  const isNew = now - (world.objects.get(PREFIX.nodes + node)?.createdAt ?? 0) < 60 * SECOND;
+  const isHealed = found?.kind === 'silent' && found.causes.length > 0;
+  if (isHealed || (found === undefined && (isNew || nodeReady(world, node) !== 'False')))
+    return { ...base, topic: 'node-starts', bad: false, says: `${node} runs, but is not Ready yet.`, waits: true };
+  const says = notReadyText(world, node, found);
+  if (evictingTaints(world, node).length === 0) {
+    const others = [...world.machines.keys()].filter((name) => nodeReady(world, name) === 'True');
+    if (evictsFrom(world, node, others)) return { ...base, topic: 'node-not-ready', says, waits: true };
+    const more = 'Too many nodes are silent: the cluster suspects its network and evicts nothing.';
+    return { ...base, topic: 'no-eviction', says, more };
+  }
+  const eviction = nextEviction(moment, node);
+  if (eviction === undefined) return { ...base, ...afterEviction(moment, node, says) };
+  const { text, at } = eviction;
   const more = visitsText(moment, 'Visitors are served by the other pods.');
-  return { ...base, topic: 'node-not-ready', says: short, next: { text, at, margin: 3 * SECOND }, more };
+  return { ...base, topic: 'node-not-ready', says, next: { text, at, margin: 3 * SECOND }, more };
 }
 
 function afterEviction(

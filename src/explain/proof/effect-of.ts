@@ -5,7 +5,7 @@ import { effectOfNotice, type Effect } from '../../proof/effect.ts';
 import { symptomOf } from '../../proof/symptoms.ts';
 import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { WAITING_PODS } from '../subject.ts';
-import { reachOf } from '../faults/reach.ts';
+import { reachOf } from '../../observe/diagnosis/reach.ts';
 import type { Visit, History } from '../../observe/model/history.ts';
 import { etcdLeader, processOf } from '../../observe/model/leaders.ts';
 import type { Target } from '../../observe/model/target.ts';

@@ -1,12 +1,13 @@
 import { hasEnded } from '../../observe/notices/pods.ts';
 import { PREFIX, readAs } from '../../observe/model/parse.ts';
 import { readinessOf } from '../../observe/model/pods.ts';
-import type { Revision, StoredObject } from '../../observe/model/world.ts';
+import { hostOf, type Revision, type StoredObject } from '../../observe/model/world.ts';
 import { beliefRows, prefixOfResource } from '../../observe/selectors/beliefs.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { writeText } from '../../observe/selectors/write-text.ts';
-import { blamedForWrite } from './blame.ts';
+import { blamedForWrite } from '../../observe/diagnosis/blame.ts';
+import { processOf } from '../../observe/model/leaders.ts';
 import { schedulers } from './candidates.ts';
 import { Likely, type Facts, type Question } from './question.ts';
 import { stepsFor, told } from './steps.ts';
@@ -50,7 +51,9 @@ export const belief: Question = {
       const steps = news.slice(-3).map((write) => stepOf('program', write));
       return { bad: false, says: `It believes that ${picture}, as etcd does.`, steps, list: 'history' };
     }
-    const cause = blamedForWrite(facts, host, SCHEDULER, first.at, world.now);
+    const cause = [undefined, ...serversOf(facts, host)]
+      .map((via) => blamedForWrite(facts, host, SCHEDULER, first.at, world.now, via))
+      .find((one) => one !== undefined);
     return {
       bad: true,
       says: `It believes that ${picture}, but it has missed ${counted(missed.length, 'change')}.`,
@@ -59,6 +62,17 @@ export const belief: Question = {
     };
   },
 };
+
+/** The machines whose watch events the load balancer has passed on to it. The balancer keeps a packet's size, and needs no time. */
+function serversOf({ world, history }: Facts, host: string): Set<string> {
+  const { items } = history.messages;
+  const id = processOf(world, host, SCHEDULER)?.id;
+  const passed = new Set(items.flatMap(({ from, to, at, bytes }) => (to === id ? `${from} ${at} ${bytes}` : [])));
+  const events = items.filter(
+    ({ label, to, arrives, bytes }) => label?.shape === 'stream' && passed.has(`${to} ${arrives} ${bytes}`),
+  );
+  return new Set(events.map(({ from }) => hostOf(from)));
+}
 
 /** The writes that its watches have not brought. It does not watch pods that have ended. */
 function missedBy({ world, history }: Facts, host: string): Revision[] {

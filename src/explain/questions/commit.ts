@@ -8,7 +8,7 @@ import type { Revision, World } from '../../observe/model/world.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import { BOOKKEEPING, errorOf, requestSteps } from '../request-steps.ts';
 import type { Step } from '../why.ts';
-import { blamedForWrite } from './blame.ts';
+import { blamedForWrite } from '../../observe/diagnosis/blame.ts';
 import { Likely, type Facts, type Finding, type Question } from './question.ts';
 import { merged, stepOfCause, stepsFor, told } from './steps.ts';
 
@@ -86,13 +86,15 @@ function outcomeOf(facts: Facts, command: Command): Finding {
   const hops = chain === undefined ? [] : requestSteps(chain);
   const isUnsure =
     hops.some(
-      ({ bad, part, says }) => bad === true && part !== 'laptop' && part !== 'kubectl' && !/answers [45]/.test(says),
+      ({ bad, part, isRefused }) => bad === true && part !== 'laptop' && part !== 'kubectl' && isRefused !== true,
     ) ||
     (hops[0]?.part === 'kubectl' && hops[0].bad === true);
   const bad = stuck !== undefined || error !== undefined || isUnsure;
-  const isHindered = stuck !== undefined || isUnsure || /refused|timeout|timed out|EOF|connection/i.test(error ?? '');
+  const isHindered =
+    stuck !== undefined || isUnsure || /refused|timeout|timed out|EOF|connect|Unauthorized/i.test(error ?? '');
+  const via = hops.find(({ part }) => part === 'API server')?.actors[0]?.host;
   const fault = isHindered
-    ? blamedForWrite(facts, 'laptop', '', at, Math.min(world.now, chain?.ended ?? stuck?.at ?? world.now))
+    ? blamedForWrite(facts, 'laptop', 'terminal', at, Math.min(world.now, chain?.ended ?? stuck?.at ?? world.now), via)
     : undefined;
   const entry = stuck ?? proposals.find(({ index }) => index === write?.index);
   const steps = merged(

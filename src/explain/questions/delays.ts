@@ -3,7 +3,7 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import { PREFIX } from '../../observe/model/parse.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';
-import { gracePeriodOf, MANAGER, tolerationOf } from '../faults/node-loss.ts';
+import { gracePeriodOf, MANAGER, notReadyAt, toleratedSince, tolerationOf } from '../faults/node-loss.ts';
 import { leaderBlocker } from '../answers/blockers.ts';
 import type { Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
@@ -69,15 +69,16 @@ const CONTROLLER = 'node-lifecycle-controller';
 
 function reactionSteps(facts: Facts, silence: Silence, pod: Partial<Pod> | undefined): Step[] {
   const { world, history } = facts;
-  const { node, last = world.now, noticed, tainted } = silence;
-  const blocker = leaderBlocker(world, MANAGER)?.text;
+  const { node, noticed, tainted } = silence;
+  const marks = notReadyAt(facts, node);
+  const blocker = marks === undefined ? leaderBlocker(world, MANAGER)?.text : undefined;
   const coming = (at: Micros, who: string, does: string): Step =>
     blocker === undefined
       ? told('future', Math.max(at, world.now), who, does)
       : told('missing', at, who, does, { detail: blocker, isUntimed: true });
   const done = ({ at, revision, cause }: Revision, who: string, does: string): Step =>
     told('program', at, who, does, { revision, isKey: true, source: history.causes.get(cause ?? '')?.source ?? node });
-  if (noticed === undefined) return [coming(last + gracePeriodOf(world), CONTROLLER, `marks ${node} NotReady`)];
+  if (noticed === undefined) return [coming(marks ?? world.now, CONTROLLER, `marks ${node} NotReady`)];
   const marked = done(noticed, CONTROLLER, `marks ${node} NotReady`);
   if (tainted === undefined) {
     const detail = blocker ?? 'It taints one node in 10 s, and none if too many are silent.';
@@ -88,7 +89,7 @@ function reactionSteps(facts: Facts, silence: Silence, pod: Partial<Pod> | undef
   const { namespace = '', name = '', uid } = pod.metadata ?? {};
   const deletion = writesOf(history, `${PREFIX.pods}${namespace}/${name}`, uid).find(({ value }) => isLeaving(value));
   const action = history.causes.get(deletion?.cause ?? '')?.action;
-  const due = tainted.at + tolerationOf(pod);
+  const due = toleratedSince(facts, node) + tolerationOf(pod);
   const end =
     deletion === undefined
       ? coming(due, 'taint-eviction-controller', `deletes ${name}`)

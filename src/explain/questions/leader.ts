@@ -1,18 +1,19 @@
 import { effectOfNotice } from '../../proof/effect.ts';
-import { SECOND, type Micros } from '../../sim/env.ts';
+import { SECOND } from '../../sim/env.ts';
 import type { History } from '../../observe/model/history.ts';
 import { etcdLeader } from '../../observe/model/leaders.ts';
 import type { ElectionSpan } from '../../observe/model/spans.ts';
 import { hostOf } from '../../observe/model/world.ts';
-import { reachOf } from '../faults/reach.ts';
 import { listed } from '../../observe/selectors/words.ts';
-import { processBlocker } from '../answers/blockers.ts';
+import { obstacleText, processBlocker, unknownCause } from '../answers/blockers.ts';
 import type { Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
-import { blamed, blamedForEtcd } from './blame.ts';
+import { blamedForMember } from '../../observe/diagnosis/blame.ts';
+import { diagnoseEtcd } from '../../observe/diagnosis/etcd.ts';
+import type { Hindrance } from '../../observe/diagnosis/obstacle.ts';
 import { etcdMembers } from './candidates.ts';
 import { Likely, type Facts, type Finding, type Question } from './question.ts';
-import { causesOf, stepOfCause, stepsFor, told, waited } from './steps.ts';
+import { causesOf, merged, originOf, stepOfCause, told, waited } from './steps.ts';
 
 export const isEtcd = ({ target }: Subject): boolean => target.kind === 'component' && target.program === 'etcd';
 
@@ -30,27 +31,32 @@ export const leader: Question = {
     const { world, history } = facts;
     const { host, term } = etcdLeader(world) ?? {};
     const won = history.elections.items.findLast((span) => span.host === host && span.term === term);
-    return won === undefined ? noLeader(facts) : elected(facts, won);
+    const found = diagnoseEtcd(facts);
+    return won === undefined || found !== undefined ? noLeader(facts, found) : elected(facts, won);
   },
 };
 
-function noLeader(facts: Facts): Finding {
-  const { world, history } = facts;
-  const { together, members, holds } = reachOf(world).quorum;
+function noLeader({ world, history }: Facts, found: Hindrance | undefined): Finding {
   const last = history.elections.items.at(-1);
-  const since = last?.until ?? world.now;
-  const majority = Math.floor(members / 2) + 1;
-  const cause = last && blamedForLoss(facts, last.host, since, world.now);
+  const stale = etcdLeader(world)?.host;
+  const causes = (found?.causes ?? []).map((cause) => stepOfCause(history, cause));
+  const ended =
+    last?.until === undefined
+      ? []
+      : [told('program', last.until, last.host, `stops leading term ${last.term}`, at(last.host))];
   return {
     bad: true,
-    says: holds
-      ? 'No member leads yet: the first whose election time-out runs out will ask for votes.'
-      : `No member leads: only ${together} of ${members} members work together, and a leader needs ${majority}.`,
+    says: noLeaderText(found),
+    details: [
+      ...(stale === undefined ? [] : [`${stale} still has the role, but it reaches no majority and commits nothing.`]),
+      ...(found?.kind === 'slow-disks'
+        ? ['A member answers only when its vote is on disk. By then, the next election has begun.']
+        : []),
+      ...(last === undefined ? [] : unknownCause(found)),
+    ],
+    origin: originOf(history, causes.slice(-1)),
     steps: [
-      ...stepsFor(history, cause),
-      ...(last === undefined
-        ? []
-        : [told('program', since, last.host, `stops leading term ${last.term}`, at(last.host))]),
+      ...merged(causes, ended),
       told('missing', world.now, 'a majority', 'votes for a new leader', { isUntimed: true }),
     ],
     effect: { kind: 'no-leader', at: world.now },
@@ -58,10 +64,12 @@ function noLeader(facts: Facts): Finding {
   };
 }
 
-/** A fault of the old leader explains its loss better than a fault of another member. */
-function blamedForLoss(facts: Facts, host: string, from: Micros, to: Micros) {
-  const peers = [...facts.world.members.keys()];
-  return blamed(facts, { hosts: [host], programs: ['etcd'], peers }, from, to) ?? blamedForEtcd(facts, from, to);
+function noLeaderText(found: Hindrance | undefined): string {
+  if (found === undefined || found.kind === 'no-leader')
+    return 'No member leads yet: the first whose election time-out runs out will ask for votes.';
+  if (found.kind !== 'no-quorum') return `No member leads: ${obstacleText(found)}.`;
+  const { together, members, needed } = found.quorum;
+  return `No member leads: only ${together} of ${members} members work together, and a leader needs ${needed}.`;
 }
 
 const at = (host: string, ...others: readonly string[]): Partial<Step> => ({
@@ -96,17 +104,17 @@ export function campaignOf(history: History, won: ElectionSpan) {
 }
 
 function elected(facts: Facts, won: ElectionSpan): Finding {
-  const { world, history } = facts;
+  const { history } = facts;
   const { host, term } = won;
   const { before, timedOut, stood, heard, handover, votes, isFirst } = campaignOf(history, won);
   const voters = [...new Set(votes.map((vote) => vote.host))];
   const from = heard?.at ?? (before?.until ?? won.at) - 2 * SECOND;
   const began =
     handover === undefined
-      ? stepsFor(history, before && blamedForLoss(facts, before.host, from, (timedOut ?? won).at))
-      : causesOf(history, handover.cause).map((cause) => stepOfCause(history, cause));
+      ? blamedForMember(facts, before?.host ?? '', Math.min(from, before?.until ?? from), (timedOut ?? won).at)
+      : causesOf(history, handover.cause);
   const steps = [
-    ...began,
+    ...began.map((cause) => stepOfCause(history, cause)),
     ...(handover
       ? [told('program', handover.at, before?.host ?? '', `hands the lead to ${host}`, at(before?.host ?? '', host))]
       : []),
@@ -145,11 +153,9 @@ function elected(facts: Facts, won: ElectionSpan): Finding {
         ? 'it was the only member with a vote'
         : `${start}, and ${listed(voters)} voted for it`;
   const notice = history.notices.items.find(({ kind, at: when }) => kind === 'leader-elected' && when === won.at);
-  const isCutOff = !reachOf(world).canLead(host);
   return {
-    bad: isCutOff,
+    bad: false,
     says: `${host} leads in term ${term}, because ${reason}.`,
-    details: isCutOff ? ['It reaches no majority now, so it commits nothing.'] : [],
     steps,
     effect: notice && effectOfNotice(notice),
     diagram: { kind: 'election', term },

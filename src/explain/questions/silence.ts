@@ -2,9 +2,9 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import { PREFIX } from '../../observe/model/parse.ts';
 import type { Cause, Revision } from '../../observe/model/world.ts';
 import { gracePeriodOf } from '../faults/node-loss.ts';
-import { writeBlocker } from '../answers/blockers.ts';
 import type { Step } from '../why.ts';
-import { blamed, blamedForWrite } from './blame.ts';
+import { blamed, blamedForWrite } from '../../observe/diagnosis/blame.ts';
+import { diagnoseProgram, RENEWAL } from '../../observe/diagnosis/machine.ts';
 import type { Facts } from './question.ts';
 import { stepsFor, told, waited } from './steps.ts';
 
@@ -19,7 +19,6 @@ export interface Silence {
   readonly tainted: Revision | undefined;
 }
 
-const RENEWAL: Micros = 10 * SECOND;
 const UNKNOWN = '"NodeStatusUnknown"';
 const UNREACHABLE =
   /"key":"node.kubernetes.io\/unreachable","effect":"NoExecute"|"effect":"NoExecute","key":"node.kubernetes.io\/unreachable"/;
@@ -33,13 +32,13 @@ export function silenceAt(facts: Facts, node: string, at: Micros): Silence | und
   const [noticed] = since;
   const end = noticed?.at ?? at;
   const last = history.byKey.get(`${PREFIX.leases}kube-node-lease/${node}`)?.findLast((write) => write.at <= end)?.at;
-  const isBlocked = at >= world.now && writeBlocker(world, node, 'kubelet') !== undefined;
-  if (noticed === undefined && !isBlocked && at - (last ?? at) < 1.5 * RENEWAL) return undefined;
+  const found = at >= world.now ? diagnoseProgram(facts, node, 'kubelet') : undefined;
+  if (noticed === undefined && found === undefined && at - (last ?? at) < 1.5 * RENEWAL) return undefined;
   const from = last ?? end - gracePeriodOf(world);
   // Only a working control plane can notice a silence, so a fault of the control plane is not its cause then.
   const cause =
     noticed === undefined
-      ? blamedForWrite(facts, node, 'kubelet', from, end)
+      ? (found?.causes.at(-1) ?? blamedForWrite(facts, node, 'kubelet', from, end))
       : blamed(facts, { hosts: [node], programs: ['kubelet'], peers: ['balancer'] }, from, end);
   return { node, last, cause, noticed, tainted: since.find(({ value = '' }) => UNREACHABLE.test(value)) };
 }

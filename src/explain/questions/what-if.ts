@@ -1,7 +1,6 @@
 import { offeredFaults } from '../../sim/faults/index.ts';
 import { aimAt } from '../faults/aim.ts';
-import { forecastOf } from '../faults/forecast.ts';
-import { reactionsTo, restartOf, textOf } from '../faults/reactions.ts';
+import { consequencesOf, forecastOf } from '../faults/forecast.ts';
 import type { Subject } from '../subject.ts';
 import { MOST_ROWS } from '../why.ts';
 import { etcdMembers, nodes } from './candidates.ts';
@@ -38,15 +37,9 @@ export const kill: Question = {
     const { meaning, scene, command } = aim;
     const outage = meaning.fault.outage?.(meaning.args, scene);
     const lines = forecastOf(world, aim);
-    const [says = lines.at(-1) ?? ''] =
-      outage === undefined
-        ? []
-        : [
-            ...reactionsTo(world, outage).map(textOf),
-            ...(outage.ended ?? []).map((process) => restartOf(world, process)),
-          ];
+    const [says = lines.at(-1) ?? ''] = consequencesOf(world, outage);
     const steps = lines.map((line) => told('future', world.now, '', line, { isUntimed: true }));
-    return { bad: false, says: says.replace(/\. .*/, '.'), steps, trial: command };
+    return { bad: false, says, steps, trial: command };
   },
 };
 

@@ -19,6 +19,8 @@ export interface FollowStep {
   /** The uid of the pod that it concerns. */
   readonly pod?: string;
   readonly bad?: boolean;
+  /** The API server has refused the request, so nothing has changed for certain. */
+  readonly isRefused?: boolean;
 }
 
 /** `Deployment web` */

@@ -1,5 +1,6 @@
-import { offeredFaults } from '../../sim/faults/index.ts';
-import type { FaultState, World } from '../model/world.ts';
+import { offeredFaults, splitWords } from '../../sim/faults/index.ts';
+import type { World } from '../model/world.ts';
+import type { FaultSpan } from '../model/spans.ts';
 
 /** Two machines without traffic between them, or only from the second to the first. */
 export interface CutLink {
@@ -9,7 +10,7 @@ export interface CutLink {
 }
 
 /** The links that faults cut. */
-export function cutsOf(faults: Iterable<FaultState>): CutLink[] {
+export function cutsOf(faults: Iterable<FaultSpan>): CutLink[] {
   const cut = new Set<string>();
   for (const { outage } of faults)
     for (const { from, to } of outage?.cuts ?? []) for (const a of from) for (const b of to) cut.add(`${a}|${b}`);
@@ -21,11 +22,11 @@ export function cutsOf(faults: Iterable<FaultState>): CutLink[] {
 }
 
 /** The faults that disturb or cut the link between two machines. */
-export function faultsOnLink(faults: Iterable<FaultState>, a: string, b: string): FaultState[] {
+export function faultsOnLink(faults: Iterable<FaultSpan>, a: string, b: string): FaultSpan[] {
   return [...faults].filter((fault) => {
     if (fault.outage !== undefined)
       return cutsOf([fault]).some((cut) => (cut.a === a && cut.b === b) || (cut.a === b && cut.b === a));
-    const [name = '', ...words] = fault.command.split(/\s+/);
+    const [name = '', ...words] = splitWords(fault.command);
     if (offeredFaults.find((one) => one.name === name)?.onMap.on.includes('link') !== true) return false;
     // `latency 200ms a | b`; without a second side, every link of the machine is slow.
     const middle = words.findIndex((word) => word === '|' || word === '->');

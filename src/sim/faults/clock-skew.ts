@@ -27,11 +27,7 @@ export const clockSkewFault: Fault<ClockSkew> = {
     if (name === undefined || offset === undefined || rest.length > 0 || (sign !== '+' && sign !== '-')) {
       throw usage(clockSkewFault);
     }
-    const drifts = offset.endsWith('/s');
-    const size = parseMicros(offset.slice(1, drifts ? -2 : undefined), 'the offset');
-    if (drifts && size >= SECOND)
-      throw new UsageError(`a clock can drift by less than 1s in a second, not by "${offset}"`);
-    return { host: hostNamed(scene, name).name, skew: sign === '-' ? -size : size, drifts };
+    return { ...parseSkew(offset), host: hostNamed(scene, name).name };
   },
   targets: ({ host }) => [host],
   describe({ host, skew, drifts }) {
@@ -55,3 +51,12 @@ export const clockSkewFault: Fault<ClockSkew> = {
     };
   },
 };
+
+/** `+30s`, `-5ms/s` */
+export function parseSkew(offset: string): Omit<ClockSkew, 'host'> {
+  const drifts = offset.endsWith('/s');
+  const size = parseMicros(offset.slice(1, drifts ? -2 : undefined), 'the offset');
+  if (drifts && size >= SECOND)
+    throw new UsageError(`a clock can drift by less than 1s in a second, not by "${offset}"`);
+  return { skew: offset.startsWith('-') ? -size : size, drifts };
+}

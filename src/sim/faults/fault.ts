@@ -110,20 +110,34 @@ export function onlyWord(words: readonly string[], fault: { readonly usage: stri
   return word;
 }
 
-const UNITS: Readonly<Record<string, Micros>> = { us: MICROSECOND, ms: MILLISECOND, s: SECOND, m: MINUTE };
+const HOUR: Micros = 60 * MINUTE;
+export const DAY: Micros = 24 * HOUR;
+/** Times in microseconds stay exact, and a clock stays after 1970. */
+const MAX_DAYS = 18_000;
+const UNITS: Readonly<Record<string, Micros>> = {
+  us: MICROSECOND,
+  ms: MILLISECOND,
+  s: SECOND,
+  m: MINUTE,
+  h: HOUR,
+  d: DAY,
+};
 
-/** `200ms`, `1.5s`, `2m`. */
+/** `200ms`, `1.5s`, `2m`, `3h`, `400d`. */
 export function parseMicros(word: string | undefined, what: string): Micros {
-  const match = /^(\d+)(?:\.(\d{1,6}))?(us|ms|s|m)$/.exec(word ?? '');
+  const match = /^(\d+)(?:\.(\d{1,6}))?(us|ms|s|m|h|d)$/.exec(word ?? '');
   const unit = UNITS[match?.[3] ?? ''];
   if (match === null || unit === undefined) {
     throw new UsageError(`${what} must be a duration such as 200ms or 1.5s, not "${word ?? ''}"`);
   }
+  if (unit >= HOUR && Number(match[1]) * unit > MAX_DAYS * DAY)
+    throw new UsageError(`${what} must be at most ${MAX_DAYS}d, not "${match[0]}"`);
   const fraction = (match[2] ?? '').padEnd(6, '0');
   return Number(match[1]) * unit + Math.floor((Number(fraction) * unit) / 1_000_000);
 }
 
 export function showMicros(micros: Micros): string {
+  if (micros >= HOUR && micros % HOUR === 0) return micros % DAY === 0 ? `${micros / DAY}d` : `${micros / HOUR}h`;
   if (micros >= SECOND && micros % MILLISECOND === 0) return `${micros / SECOND}s`;
   return micros % MILLISECOND === 0 ? `${micros / MILLISECOND}ms` : `${micros}us`;
 }

@@ -140,7 +140,7 @@ export function healTargets(active: ReadonlyMap<string, ActiveFault>, command: s
 }
 
 /** The bar and the arrow are words even when no blanks surround them. */
-function splitWords(command: string): string[] {
+export function splitWords(command: string): string[] {
   return command
     .replace(/(\||->)/g, ' $1 ')
     .split(/\s+/)

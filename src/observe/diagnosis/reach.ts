@@ -1,9 +1,21 @@
 import type { Outage } from '../../sim/faults/index.ts';
-import { processOf } from '../../observe/model/leaders.ts';
-import type { World } from '../../observe/model/world.ts';
+import { processOf } from '../model/leaders.ts';
+import type { World } from '../model/world.ts';
+
+export const BALANCER = 'balancer';
+
+export interface Quorum {
+  /** The largest number of running voters that one of them reaches, with itself. */
+  readonly together: number;
+  readonly members: number;
+  readonly needed: number;
+  readonly holds: boolean;
+}
+
+export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
 
 export interface Reach {
-  readonly quorum: { readonly together: number; readonly members: number; readonly holds: boolean };
+  readonly quorum: Quorum;
   /** The load balancer works and leads to an API server. */
   readonly api: boolean;
   canLead(member: string): boolean;
@@ -27,15 +39,15 @@ export function reachOf(world: World, outage?: Outage): Reach {
   };
   const linked = (a: string, b: string): boolean => a === b || !(cut.has(`${a}>${b}`) || cut.has(`${b}>${a}`));
   const members = votersOf(world);
-  const majority = Math.floor(members.length / 2) + 1;
+  const majority = majorityOf(members.length);
   const peers = (member: string): number =>
     runs(member, 'etcd') ? members.filter((other) => runs(other, 'etcd') && linked(member, other)).length : 0;
   const together = Math.max(0, ...members.map(peers));
-  const balancer = [...world.machines.keys()].find((host) => runs(host, 'load-balancer'));
-  const reachable = (host: string): boolean => balancer !== undefined && linked(host, balancer);
+  const balances = runs(BALANCER, 'load-balancer');
+  const reachable = (host: string): boolean => balances && linked(host, BALANCER);
   const api = [...world.machines.keys()].some((host) => runs(host, 'kube-apiserver') && reachable(host));
   return {
-    quorum: { together, members: members.length, holds: together >= majority },
+    quorum: { together, members: members.length, needed: majority, holds: together >= majority },
     api,
     canLead: (member) => peers(member) >= majority,
     serves: (host, program) => api && runs(host, program) && reachable(host),
@@ -43,7 +55,7 @@ export function reachOf(world: World, outage?: Outage): Reach {
 }
 
 /** Learners and removed members have no vote. */
-function votersOf({ members }: World): string[] {
+export function votersOf({ members }: World): string[] {
   const [newest] = [...members.values()].sort((a, b) => b.commit - a.commit);
   return newest?.configuration?.members.flatMap(({ name, vote }) => (vote ? [name] : [])) ?? [...members.keys()];
 }

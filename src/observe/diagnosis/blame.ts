@@ -1,0 +1,161 @@
+// Work that is not done has no recorded cause. These rules find the action that prevented it.
+import { isPerson } from '../../sim/action.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
+import { chainOf } from '../model/history.ts';
+import { processOf } from '../model/leaders.ts';
+import { residentsOf } from '../model/residents.ts';
+import type { FaultSpan } from '../model/spans.ts';
+import { hostOf, type Cause, type ProcessState } from '../model/world.ts';
+import { hinders, logged, wordsOf, type Needs, type Records } from './evidence.ts';
+import { BALANCER, majorityOf, votersOf } from './reach.ts';
+
+/**
+ * The action that kept work from being done between two moments. A fault that stopped it to the end comes first, then a process that a
+ * person ended, then a fault that hindered it to the end, then a shorter fault.
+ */
+export function blamed(records: Records, needs: Needs, from: Micros, to: Micros): Cause | undefined {
+  const { history } = records;
+  const faults = history.faults.items.filter(({ at, until = Infinity }) => at <= to && until >= from);
+  const lasts = ({ until = Infinity }: FaultSpan): boolean => until >= to;
+  const causeOf = (fault: FaultSpan | undefined): Cause | undefined => history.causes.get(fault?.cause ?? '');
+  const stopping = faults.filter((fault) => stops(records, fault, needs));
+  const hindering = faults.filter((fault) => hinders(records, fault, needs, from, to));
+  return (
+    causeOf(stopping.find(lasts)) ??
+    needs.hosts.map((host) => shutDownBy(records, host, to)).find((cause) => cause !== undefined) ??
+    endedBy(records, needs, from, to) ??
+    causeOf(hindering.findLast(lasts) ?? stopping.at(-1) ?? hindering.at(-1))
+  );
+}
+
+function stops({ world }: Records, { outage }: FaultSpan, { hosts, programs, peers }: Needs): boolean {
+  if (outage === undefined) return false;
+  const isNeeded = (id: string): boolean =>
+    hosts.includes(id) || (hosts.includes(hostOf(id)) && programs.includes(world.processes.get(id)?.program ?? ''));
+  const parts = (a: readonly string[], b: readonly string[]): boolean =>
+    hosts.some((host) => a.includes(host)) && peers.some((peer) => b.includes(peer));
+  return (
+    [...outage.stopped, ...(outage.ended ?? [])].some(isNeeded) ||
+    outage.cuts.some(({ from, to }) => parts(from, to) || parts(to, from))
+  );
+}
+
+function endedBy(records: Records, { hosts, programs }: Needs, from: Micros, to: Micros): Cause | undefined {
+  const { world } = records;
+  return hosts
+    .flatMap((host) => residentsOf(world, host).processes)
+    .filter(({ state, program, since }) => state === 'exited' && programs.includes(program) && since <= to)
+    .filter((process) => process.since >= from || process === processOf(world, process.host, process.program))
+    .sort((a, b) => b.since - a.since)
+    .map((process) => enderOf(records, process))
+    .find((cause) => cause !== undefined);
+}
+
+/** The action of a person that ended a process. */
+export function enderOf(records: Records, process: ProcessState | undefined): Cause | undefined {
+  if (process?.state !== 'exited') return undefined;
+  const recorded = chainOf(records.history, process.cause).find(({ action }) => isPerson(action));
+  // A kubelet's own work keeps the cause of its start.
+  const isStart =
+    recorded?.action.by === 'fault' && (recorded.action.state === 'healed' || recorded.action.fault === 'power-on');
+  return inOrder([isStart ? undefined : recorded, editorOf(records, process), corrupterOf(records, process)]).at(-1);
+}
+
+const CHANGES_FILE = /\b(?:mv|rm|tee|vim?|nano|sed\s+-i)\b|>\s*\/etc/;
+const SHUTS_DOWN = /\b(?:poweroff|shutdown|halt|reboot|machine\s+(?:stop|delete|preempt))\b/;
+/** A kubelet reads its manifests every 20 s, and pods get 30 s to end. */
+const MAX_REACTION: Micros = 50 * SECOND;
+
+/** Files and shutdowns have no recorded cause, so the typed line must tell: it names the machine and the deed. */
+function lastTyped({ history }: Records, host: string, to: Micros, does: (line: string) => boolean): Cause | undefined {
+  const command = history.commands.items.findLast(
+    ({ at, action }) =>
+      at <= to && action.by === 'terminal' && does(action.line) && action.line.split(/[\s@]/).includes(host),
+  );
+  return history.causes.get(command?.id ?? '');
+}
+
+function shutDownBy(records: Records, host: string, to: Micros): Cause | undefined {
+  const { state = 'off', since = 0 } = records.world.machines.get(host) ?? {};
+  const command = state === 'off' ? lastTyped(records, host, to, (line) => SHUTS_DOWN.test(line)) : undefined;
+  return command !== undefined && since - command.at < MAX_REACTION ? command : undefined;
+}
+
+/** The command that changed a static pod's manifest just before its process ended, or began to fail at its start. */
+function editorOf(records: Records, { id, host, program, since }: ProcessState): Cause | undefined {
+  const manifest = `/etc/kubernetes/manifests/${program}.yaml`;
+  const edit = lastTyped(records, host, since, (line) => line.includes(manifest) && CHANGES_FILE.test(line));
+  const failsAtStart = since - (records.history.outputs.get(id)?.items[0]?.at ?? 0) < SECOND;
+  return edit !== undefined && (since - edit.at < MAX_REACTION || failsAtStart) ? edit : undefined;
+}
+
+/** The fault that damaged the files of which an etcd complained at its end. */
+function corrupterOf(records: Records, { host, program, since }: ProcessState): Cause | undefined {
+  if (program !== 'etcd' || !logged(records, host, [program], /\bcrc\b|corrupt/, since - SECOND, since))
+    return undefined;
+  const { faults, causes } = records.history;
+  const fault = faults.items.findLast(
+    (one) => one.at <= since && wordsOf(one)[0] === 'corrupt' && one.targets.map(hostOf).includes(host),
+  );
+  return causes.get(fault?.cause ?? '');
+}
+
+/**
+ * The action that keeps a program from writing to the API: on its machine, on its way, or in the control plane. `via`: the machine of the
+ * API server that it used. Without it, only the loss of all API servers counts.
+ */
+export function blamedForWrite(
+  records: Records,
+  host: string,
+  program: string,
+  from: Micros,
+  to: Micros,
+  via?: string,
+): Cause | undefined {
+  const { world } = records;
+  const of = (one: string, runs: string): Cause | undefined =>
+    blamed(records, { hosts: [one], programs: [runs], peers: [BALANCER] }, from, to);
+  const own = of(host, program) ?? of(BALANCER, 'load-balancer');
+  if (own !== undefined) return own;
+  const servers = [...world.machines.keys()]
+    .filter((one) => one === (via ?? one) && processOf(world, one, 'kube-apiserver') !== undefined)
+    .map((one) => of(one, 'kube-apiserver') ?? blamedForMember(records, one, from, to).at(-1));
+  return servers.includes(undefined) ? blamedForLeader(records, from, to) : inOrder(servers).at(-1);
+}
+
+/** The loss of a follower delays no write, as long as the leader has a majority. */
+function blamedForLeader(records: Records, from: Micros, to: Micros): Cause | undefined {
+  const { items } = records.history.elections;
+  const leaders = items.filter(({ at }, i) => at <= to && (items[i + 1]?.at ?? Infinity) >= from);
+  const hosts = [...new Set(leaders.map(({ host }) => host))];
+  return inOrder(hosts.flatMap((host) => blamedForMember(records, host, from, to))).at(-1);
+}
+
+/** The actions that kept a member of etcd from working with a majority, oldest first. */
+export function blamedForMember(records: Records, host: string, from: Micros, to: Micros): Cause[] {
+  const voters = votersOf(records.world);
+  if (!voters.includes(host)) return [];
+  const of = (member: string): Cause | undefined =>
+    blamed(records, { hosts: [member], programs: ['etcd'], peers: [host] }, from, to);
+  const own = of(host);
+  if (own !== undefined) return [own];
+  return beyondSpare(
+    voters.flatMap((member) => of(member) ?? []),
+    voters.length,
+  );
+}
+
+/** Takes one cause for each lost member. Returns the one that cost the majority, after the earlier ones that it needed for that. */
+export function beyondSpare(lost: readonly Cause[], members: number): Cause[] {
+  const spare = members - majorityOf(members);
+  const sorted = lost.toSorted((a, b) => a.at - b.at);
+  const decisive = sorted[spare];
+  if (decisive === undefined) return [];
+  const end = sorted.lastIndexOf(decisive);
+  return inOrder(sorted.slice(end - spare, end + 1));
+}
+
+/** Each known cause once, oldest first. */
+export function inOrder(causes: readonly (Cause | undefined)[]): Cause[] {
+  return [...new Set(causes.filter((cause) => cause !== undefined))].sort((a, b) => a.at - b.at);
+}
