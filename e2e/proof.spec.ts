@@ -57,7 +57,7 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
   await expect(card.getByRole('button', { name: 'Copied' })).toBeVisible();
   const report = await page.evaluate(() => navigator.clipboard.readText());
   expect(report).toMatch(/^# The pod web waits for a node/);
-  expect(report).toContain(`- Without \`${CORDON}\`, the pod web would not wait for a node at`);
+  expect(report.split('## Chain of causes\n\n')[1]?.split('\n')[0]).toContain(CORDON);
   expect(report).toMatch(/\[Open this run\]\(<http.*#r=/);
 
   await story.getByRole('button', { name: 'Why?' }).click();

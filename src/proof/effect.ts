@@ -21,7 +21,7 @@ export type Effect = { readonly at: Micros } & (
 );
 
 export function effectOfNotice(notice: Notice): Effect {
-  const { kind, text, at } = notice;
-  const url = kind === 'visits-fail' ? /^Visitors of (\S+) /.exec(text)?.[1] : undefined;
+  const { subject, at } = notice;
+  const url = subject.kind === 'request' ? subject.url : undefined;
   return url === undefined ? { kind: 'notice', notice, at } : { kind: 'visits', url, at };
 }

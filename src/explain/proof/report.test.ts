@@ -71,7 +71,7 @@ describe('the report', () => {
     link: 'https://example.org/#r=1',
   });
 
-  it('has the impact, and only the cures that the proof has tried', () => {
+  it('has the impact, the actions and the chain', () => {
     const trials = [trial('present', 1), trial('present', 2), trial('absent', 1, 2), trial('absent', 1, 2, 3)];
     expect(reportOf(facts(proofOf({ ways: [[1], [2]], scene: [0], trials }), 'did it')).split('\n\n')).toEqual([
       '# worker-2 is NotReady (since 0:55).',
@@ -89,8 +89,6 @@ describe('the report', () => {
       '- 0:05 you did it\n- Did not happen: kubelet reports',
       '## Notices',
       '- 0:55 did it',
-      '## What would have helped',
-      '- Without `fault power-off worker-2` and `fault pause worker-2`, worker-2 would be Ready at 1:00.',
       '## The run',
       '[Open this run](<https://example.org/#r=1>)\n',
     ]);
@@ -101,7 +99,7 @@ describe('the report', () => {
     const proof = proofOf({ needed: [1], trials: [trial('absent', 1)] }, text, text);
     const html = marked.parse(reportOf(facts(proof, text)), { async: false });
     const tags = [...html.matchAll(/<(\w+)/g)].map(([, tag]) => tag);
-    expect(tags.filter((tag) => !['h2', 'p', 'ul', 'li'].includes(tag ?? ''))).toEqual(['h1', 'code', 'code', 'a']);
+    expect(tags.filter((tag) => !['h2', 'p', 'ul', 'li', 'code'].includes(tag ?? ''))).toEqual(['h1', 'a']);
   });
 
   it('offers a file instead of a link that is too long', () => {

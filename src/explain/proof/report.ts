@@ -6,7 +6,7 @@ import type { Step } from '../why.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { WRITE_BUCKET, type History } from '../../observe/model/history.ts';
-import { oneLine, otherwiseOf, verdictOf } from './words.ts';
+import { oneLine, stepText, verdictOf } from './words.ts';
 
 export interface ReportFacts {
   readonly proof: Proof;
@@ -48,7 +48,6 @@ export function reportOf({ proof, steps, notices, visits, link }: ReportFacts): 
         ),
       ],
     ],
-    ['What would have helped', [rows(cures(proof))]],
     [
       'The run',
       [
@@ -80,25 +79,14 @@ function actionRow({ actions }: Proof, position: number): string {
   return `${duration(at)} ${code(text)}${healedAt === undefined ? '' : ` (healed at ${duration(healedAt)})`}`;
 }
 
-function stepRow({ at, by, says, isUntimed }: Step): string {
+function stepRow(step: Step): string {
+  const { at, says, isUntimed } = step;
   const parts = [
     isUntimed === true ? '' : duration(at),
-    by === 'missing' ? 'Did not happen:' : '',
-    escaped(`${says.who} ${says.does}`.trim()),
+    escaped(stepText(step)),
     says.code === undefined ? '' : code(says.code),
   ];
   return parts.filter(Boolean).join(' ');
-}
-
-/** The runs that left out only causes, and in which the effect was gone. */
-function cures(proof: Proof): string[] {
-  const causes = causesOf(proof);
-  return proof.trials
-    .filter(({ outcome, without }) => outcome === 'absent' && without.every((one) => causes.includes(one)))
-    .map((trial) => {
-      const texts = trial.without.map((one) => code(proof.actions[one]?.text ?? ''));
-      return `Without ${texts.join(' and ')}, ${escaped(otherwiseOf(proof, trial))}.`;
-    });
 }
 
 function rows(texts: readonly string[]): string {
@@ -106,9 +94,14 @@ function rows(texts: readonly string[]): string {
   return [...texts.slice(0, MAX_ROWS), ...more].map((text) => `- ${text}`).join('\n');
 }
 
-/** The escapes also keep an address from becoming a link. */
+const ADDRESS = /((?:\b\w+:\/\/|\bwww\.)[^\s`]*[\w/])/i;
+
+/** An address is set as code, so that it becomes no link. */
 function escaped(text: string): string {
-  return oneLine(text).replace(/[\\`*_[\]<>|#&~@$]|:(?=\/\/)|(?<=www)\./gi, '\\$&');
+  return oneLine(text)
+    .split(ADDRESS)
+    .map((part, i) => (i % 2 === 1 ? code(part) : part.replace(/[\\`*_[\]<>|#&~@$]|:(?=\/\/)|(?<=www)\./gi, '\\$&')))
+    .join('');
 }
 
 function code(whole: string): string {

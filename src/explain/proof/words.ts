@@ -2,6 +2,7 @@ import { causesOf, type Doubt, type Proof } from '../../proof/proof.ts';
 import { MAX_TRIALS, MAX_WAYS, type Trial } from '../../proof/search.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import { counted } from '../../observe/selectors/words.ts';
+import type { Step } from '../why.ts';
 
 /** A proof in words. The card and the report use the same ones. */
 export interface Conclusion {
@@ -31,11 +32,8 @@ export function verdictOf(proof: Proof): Conclusion {
   const reasons = doubts.map((doubt) => DOUBTS[doubt]);
   if (reference === undefined) return { kind: 'not-sure', effect: '', says: 'Not sure.', notes: reasons, groups: [] };
   const told = tried === undefined ? ofAll(proof) : ofOne(proof, tried);
-  const effect = `${capital(reference.symptom.says)} (since ${duration(reference.since)}).`;
-  const verdict = {
-    ...told,
-    effect: reference.unit === 'event' ? effect.replace(/since (?=[\d:]+\)\.$)/, 'at ') : effect,
-  };
+  const when = `${reference.unit === 'event' ? 'at' : 'since'} ${duration(reference.since)}`;
+  const verdict = { ...told, effect: `${capital(reference.symptom.says)} (${when}).` };
   if (doubts.length === 0) return verdict;
   return { ...verdict, kind: 'not-sure', says: `Not sure. ${told.says}`, notes: [...reasons, ...told.notes] };
 }
@@ -92,7 +90,7 @@ function ofAll(proof: Proof): Told {
 }
 
 /** `worker-2 would be Ready at 5:55` */
-export function otherwiseOf({ reference, at }: Proof, { amount }: Trial): string {
+function otherwiseOf({ reference, at }: Proof, { amount }: Trial): string {
   if (reference === undefined) return '';
   const { unit, symptom, from, to, since } = reference;
   if (unit !== 'visits') return `${symptom.otherwise} at ${duration(unit === 'event' ? since : at)}`;
@@ -112,4 +110,9 @@ function capital(text: string): string {
 /** An action's text in one line. */
 export function oneLine(text: string): string {
   return text.replace(/\s*[\r\n]+\s*/g, ' ⏎ ');
+}
+
+/** A step of the chain, without its time and its code. */
+export function stepText({ by, says }: Step): string {
+  return [by === 'missing' && 'Did not happen:', says.who, says.does].filter(Boolean).join(' ');
 }

@@ -22,7 +22,7 @@ export type Subject =
   /** `key`: the object's key in etcd. */
   | { readonly kind: 'object'; readonly key: string }
   /** A visit, by its cause, or a connection. */
-  | { readonly kind: 'request'; readonly id: string };
+  | { readonly kind: 'request'; readonly id: string; readonly url?: string };
 
 /** Finds one kind of notice in the trace. */
 export interface NoticeRule {

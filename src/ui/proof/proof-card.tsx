@@ -10,7 +10,7 @@ import { copyReport, showWithout } from './proof-actions.ts';
 import { openProof, useProof, type ProofRequest } from './proof-store.ts';
 import { followProof } from './proof-worker.ts';
 import css from './proof.module.css';
-import { oneLine, verdictOf } from '../../explain/proof/words.ts';
+import { oneLine, stepText, verdictOf } from '../../explain/proof/words.ts';
 
 useProof.subscribe(followProof);
 
@@ -133,6 +133,7 @@ function Result({ request, proof, steps }: ResultProps): ReactNode {
           </ul>
         </details>
       ))}
+      {steps.length > 0 && <Chain steps={steps} />}
       {report?.isCopied === false && (
         <textarea readOnly aria-label="report" value={report.text} rows={4} onFocus={({ target }) => target.select()} />
       )}
@@ -150,6 +151,20 @@ function Result({ request, proof, steps }: ResultProps): ReactNode {
         )}
       </footer>
     </>
+  );
+}
+
+function Chain({ steps }: { readonly steps: readonly Step[] }): ReactNode {
+  return (
+    <details>
+      <summary>Chain of causes</summary>
+      {steps.map((step) => (
+        <p key={step.key} className={css.note}>
+          {step.isUntimed !== true && <time>{duration(step.at)}</time>} {stepText(step)}{' '}
+          <span translate="no">{oneLine(step.says.code ?? '')}</span>
+        </p>
+      ))}
+    </details>
   );
 }
 

@@ -1,7 +1,6 @@
 import { proxy } from 'comlink';
 import type { Progress } from '../../proof/proof.ts';
-import { explain } from '../../explain/questions/index.ts';
-import type { Step } from '../../explain/why.ts';
+import { provedChain, stepsBehind } from '../../explain/proof/chain.ts';
 import { messageOf } from '../session/messages.ts';
 import { replayPool } from '../session/replay-pool.ts';
 import { useProof, type ProofRequest, type ProofStatus } from './proof-store.ts';
@@ -27,17 +26,12 @@ export function followProof(): void {
 
 async function prove(request: ProofRequest, tell: (status: ProofStatus) => void): Promise<void> {
   const { run, effect, only } = request;
-  const steps = stepsOf(request).filter(({ by }) => by !== 'future');
+  const { world, history } = run.trace.getState().model;
+  const { epoch } = run.options.recording ?? run.options;
+  const steps = stepsBehind({ world, history, epoch }, request);
   const recording = run.work.recording();
   if (recording === undefined) throw new Error('The cluster is still starting.');
   const onProgress = proxy((progress: Progress) => tell({ kind: 'running', progress }));
   const proof = await replayPool.run((worker) => worker.prove(recording, effect, only, onProgress), ending.signal);
-  tell({ kind: 'done', steps, proof });
-}
-
-function stepsOf({ run, steps, target }: ProofRequest): readonly Step[] {
-  if (steps !== undefined || target === undefined) return steps ?? [];
-  const { world, history } = run.trace.getState().model;
-  const { epoch } = run.options.recording ?? run.options;
-  return explain({ world, history, epoch }, target)?.steps ?? [];
+  tell({ kind: 'done', steps: provedChain(history, proof, steps), proof });
 }
