@@ -75,6 +75,10 @@ function Head({ sides, span }: Props): ReactNode {
   const [other] = sides.filter((side) => side.run !== run);
   const [shorter, longer] = sides[0].now < sides[1].now ? sides : [sides[1], sides[0]];
   const count = useOutlines(other);
+  const skipped = sides
+    .map(({ branch }) => branch.skipped)
+    .join(' ')
+    .trim();
   const moment = useTrace(({ status }) => instant(status.now));
   useEffect(() => {
     if (document.activeElement?.checkVisibility() !== true || document.activeElement === document.body)
@@ -111,6 +115,7 @@ function Head({ sides, span }: Props): ReactNode {
         {count === undefined
           ? `${other?.branch.id} has not reached ${moment}.`
           : `At ${moment}, ${count === 0 ? 'nothing on the map differs' : count === 1 ? '1 outlined thing differs' : `${count} outlined things differ`} from ${other?.branch.id}.`}
+        {skipped !== '' && <strong> {skipped}</strong>}
       </p>
       {longer.now - shorter.now >= SECOND && (
         <button type="button" className={app.button} onClick={catchUp}>

@@ -10,6 +10,7 @@ import { startRun, type Started } from '../start-run.ts';
 import { launchOf } from './arrive.ts';
 import type { BranchRun } from './branch-run.ts';
 import { Replay } from './replay.ts';
+import { skippedFaults } from './skipped-faults.ts';
 
 type Surroundings = Pick<Page, 'hub' | 'offer'>;
 
@@ -64,6 +65,12 @@ export class Branch {
   /** The branch so far. Undefined: its run has not begun. */
   recording(): Recording | undefined {
     return this.run === undefined ? this.#stored : this.run.work.recording();
+  }
+
+  /** A sentence about the faults that could not happen in this branch. Empty: there are none. */
+  get skipped(): string {
+    const { world, history } = this.run?.trace.getState().live.model ?? {};
+    return world && history ? skippedFaults(this.id, this.recording()?.inputs ?? [], history, world.now) : '';
   }
 
   /** Takes the run that the page has opened. */

@@ -73,6 +73,8 @@ export class Branches {
     const branch = parent && this.#fork(parent, wish, { note });
     if (branch === undefined || !(await branch.ready)) return undefined;
     if (wish.compare === true && parent !== undefined && branch === this.#shown) this.compare(parent.id, branch.id);
+    const { run, skipped } = branch;
+    if (wish.without !== undefined && run !== undefined && skipped !== '') tell(run, skipped, true);
     return branch;
   }
 
