@@ -133,6 +133,13 @@ test('a scheduler behind an isolated API server names the cut', async () => {
   expect(new Set(beliefs.filter(({ bad }) => bad).map(({ origin }) => origin?.command))).toEqual(new Set([cut]));
 }, 60_000);
 
+test('kubelets that lose their API server do not count as silent', async () => {
+  run = await Watched.boot({ workers: 1 });
+  run.cluster.fault('power-off cp-2');
+  await run.until(/^cp-2 is off, and/);
+  await expect(run.until(/silent|does not report/, 30)).rejects.toThrow('no headline matches');
+}, 60_000);
+
 test('an election names only the fault that cost the leader its majority', async () => {
   run = await Watched.boot({ controlPlanes: 1, workers: 1, etcd: 'external', etcdMembers: 5 });
   const { host } = must(etcdLeader(run.model.world));

@@ -25,8 +25,10 @@ export const nodes: Teller = (moment) => {
   const { world } = moment;
   const reach = reachOf(world);
   const names = storedUnder(world, PREFIX.nodes).map(({ key }) => nameIn(key));
-  const isSilent = (name: string): boolean => !reach.serves(name, 'kubelet') || isOverdue(world, name);
-  const unnoticed = names.filter((name) => nodeReady(world, name) === 'True' && isSilent(name));
+  const ready = names.filter((name) => nodeReady(world, name) === 'True');
+  const stopped = ready.filter((name) => !reach.serves(name, 'kubelet'));
+  // Healthy kubelets are late, too, when they lose their API server.
+  const unnoticed = stopped.length > 0 ? stopped : ready.filter((name) => isOverdue(world, name));
   // The node with the next eviction comes first.
   const notReady = names
     .filter((name) => nodeReady(world, name) !== 'True')
@@ -66,8 +68,8 @@ function notNoticed(moment: Moment, names: readonly string[]): Headline[] {
   const { world } = moment;
   const [host] = names.toSorted((a, b) => renewedAt(world, a) - renewedAt(world, b));
   const found = host === undefined ? undefined : diagnoseMachine(moment, host);
-  // After a heal, the next renewal takes a moment.
-  if (host === undefined || found === undefined || (found.kind === 'silent' && found.causes.length > 0)) return [];
+  // Without a known obstacle, the next renewal will probably get through.
+  if (host === undefined || found === undefined || found.kind === 'silent') return [];
   const isOne = names.length === 1 || (found.kind === 'zone' && names.every((name) => found.hosts.includes(name)));
   const state = stateOf(world, host);
   const reason = isOne
