@@ -137,7 +137,7 @@ test('kubelets that lose their API server do not count as silent', async () => {
   run = await Watched.boot({ workers: 1 });
   run.cluster.fault('power-off cp-2');
   await run.until(/^cp-2 is off, and/);
-  await expect(run.until(/silent|does not report/, 30)).rejects.toThrow('no headline matches');
+  await expect(run.until(/^(?!cp-2 is off, and|etcd has)/, 30)).rejects.toThrow('no headline matches');
 }, 60_000);
 
 test('an election names only the fault that cost the leader its majority', async () => {
