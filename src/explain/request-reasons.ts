@@ -47,6 +47,8 @@ export function reasonTexts(
       return connectionTexts(world, reason.trip, reason.failure);
     case 'lost':
       return [lossText(reason.loss)];
+    case 'no-name':
+      return [`${server} asked DNS for ${reason.name} and got no ${reason.packet.to === id ? 'address' : 'answer'}.`];
     case 'late':
       return [`Timed out: one packet took ${span(reason.delay)} on the way ${reason.packet.path.join(' → ')}.`];
     case 'gateway':

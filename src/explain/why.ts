@@ -148,7 +148,10 @@ const reportOf = ({ says }: Step): string => `${says.who} ${says.does}`.replaceA
 export function rowsOf(steps: readonly Step[], max = MOST_ROWS): Row[] {
   const last = steps.length - 1;
   const isPlain = (step: Step | undefined): boolean => step?.by === 'program' && step.isKey !== true;
-  const weight = (i: number): number => (i === last ? 3 : i === 0 ? 2 : isPlain(steps[i]) ? 0 : 1);
+  const isDecisive = (step: Step | undefined): boolean =>
+    step?.by === 'you' || step?.by === 'fault' || step?.bad === true;
+  const weight = (i: number): number =>
+    i === last ? 4 : i === 0 ? 3 : isDecisive(steps[i]) ? 2 : isPlain(steps[i]) ? 0 : 1;
   const newest = new Map(steps.map((step, i) => [isPlain(step) ? reportOf(step) : step.key, i]));
   const told = new Set([0, ...newest.values()]);
   const byWeight = [...steps.keys()].filter((i) => told.has(i)).sort((a, b) => weight(b) - weight(a) || b - a);

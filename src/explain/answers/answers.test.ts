@@ -100,7 +100,7 @@ it('a bad state names its reason first', () => {
   const crash = askPod('crash');
   expect(crash?.says).toMatch(/^Container crash ended with exit code 3, \d times so far\.$/);
   expect(crash?.log).toContain('no config');
-  expect(crash?.next?.text).toBe('Next start in');
+  expect(crash?.next?.text).toBe('Next start');
   expect(crash?.next?.at).toBeGreaterThan(world.now - SECOND);
   expect(askPod('big')?.says).toBe(
     'No node fits. 2 nodes: insufficient cpu, 1 node: untolerated taint node-role.kubernetes.io/control-plane:NoSchedule.',
@@ -116,7 +116,7 @@ it('events tell what the status of a pod does not', async () => {
   });
   expect(askPod('unhealthy')).toMatchObject({
     says: expect.stringMatching(
-      /^The kubelet stopped container unhealthy because its probe failed, \d+ times so far\.$/,
+      /^The kubelet stopped container unhealthy because its liveness probe failed, \d+ times so far\.$/,
     ),
     details: [expect.stringContaining('Liveness probe failed')],
   });
@@ -193,7 +193,7 @@ it('a silent node says which duty is missing and what prevents it', async () => 
   ]);
   expect(askPod('web')?.next).toBeUndefined();
   await cluster.runFor(MINUTE);
-  expect(askPod('web')?.next?.text).toBe('Will be evicted in');
+  expect(askPod('web')?.next?.text).toBe('Will be evicted');
   await cluster.runFor(MINUTE);
   const terminating = askPod('web');
   expect(terminating?.says).toContain('It is being deleted');

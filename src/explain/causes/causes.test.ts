@@ -66,6 +66,22 @@ it.each([
   expect(JSON.stringify(shownRows(why(headline)).filter((row) => 'step' in row))).toMatch(text);
 });
 
+it('a name without an address is blamed on the deletion of its Service', async () => {
+  await run.type('kubectl create service clusterip api --tcp=80');
+  const program = `require('http').createServer((_, to) => fetch('http://api').catch(() => to.writeHead(500).end())).listen(80)`;
+  await serve({ image: 'node:22', args: ['node', '-e', program] });
+  await run.type('kubectl delete service api');
+  expect(actionsOf(await run.until(/asked DNS for api and got no address/, 60))).toEqual([
+    'kubectl delete service api',
+  ]);
+});
+
+it('a time-out is blamed on the large latency, and not on a later small one', async () => {
+  await serve();
+  await run.type('fault latency 4s internet | worker-1', 'fault latency 3ms worker-1');
+  expect((await run.until(/one packet took 4\.0 s/)).origin?.command).toBe('latency 4s internet | worker-1');
+});
+
 it('a paused kube-proxy still has the rule for a deleted pod', async () => {
   await serve();
   await run.type('fault pause worker-1/kube-proxy', 'kubectl delete pod -l app=web');
@@ -75,7 +91,7 @@ it('a paused kube-proxy still has the rule for a deleted pod', async () => {
 
 it('a dead machine that no visit meets does not take the blame', async () => {
   await serve();
-  await run.type('kubectl set selector service web app=wbe', 'fault pause worker-2/kubelet; sleep 5');
+  await run.type('kubectl set selector service web app=wbe', 'fault pause worker-2/kubelet', 'sleep 5');
   const headline = await run.until(/^The Service web has no endpoints/, 1);
   expect(headline.origin?.command).toContain('set selector');
 });

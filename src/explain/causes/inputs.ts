@@ -75,7 +75,7 @@ export const PROVEN: Micros = 90 * SECOND;
 export function changedInputs(facts: Facts, { pod, at, since }: Onset, container?: string, likely?: PodField): Step[] {
   const isNew = (write: Revision | undefined): write is Revision => write !== undefined && write.at > (since ?? -1);
   const own = likely && sourceOf(facts, pod, at, likely);
-  if (isNew(own)) return stepsToWrite(facts, own);
+  if (isNew(own) && !own.created) return stepsToWrite(facts, own);
   const program = sourceOf(facts, pod, at, ofContainers(container, programOf));
   const edits = configurationsAt(facts, pod, at)
     .map(({ versions }) => lastChange(versions, ({ data }) => data))

@@ -1,3 +1,6 @@
+import { diagnoseRequest } from '../../observe/diagnosis/request.ts';
+import { RECOVERY } from '../../observe/notices/visits-fail.ts';
+import { ROUTES } from '../../observe/selectors/gateways.ts';
 import { conditionOf } from '../../api/conditions.ts';
 import { refusalOf } from '../../observe/diagnosis/connection.ts';
 import { diagnosePod } from '../../observe/diagnosis/pod.ts';
@@ -12,7 +15,7 @@ import type { Facts } from '../questions/question.ts';
 import type { Step } from '../why.ts';
 import { lastChange } from './changes.ts';
 import { causesOfPod } from './pod.ts';
-import { causesOfBackend, causesOfConnection } from './request.ts';
+import { causesOfBackend, causesOfConnection, causesOfRequest } from './request.ts';
 import { causesOfService } from './service.ts';
 
 const WORKLOADS = ['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'controllers'];
@@ -30,6 +33,13 @@ export function causesOfObject(facts: Facts, stored: StoredObject): Step[] | und
   if (resource === 'ingress') {
     const broken = backendsOf(facts, stored).find(({ service }) => leadsNowhere(service));
     return broken && causesOfBackend(facts, stored.key, broken.service);
+  }
+  if (stored.key.startsWith(ROUTES)) {
+    const failed = facts.history.routings.items.findLast(
+      ({ rule, status }) => status >= 500 && ROUTES + (rule?.route ?? '') === stored.key,
+    );
+    const request = failed && failed.at > world.now - RECOVERY ? diagnoseRequest(facts, failed.cause ?? '') : undefined;
+    return request && causesOfRequest(facts, request);
   }
   if (!WORKLOADS.includes(resource)) return undefined;
   const refusal = conditionOf(readAs('deployments', stored).status?.conditions, 'ReplicaFailure')?.message;

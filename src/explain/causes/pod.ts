@@ -146,7 +146,12 @@ function onsetOf(lives: readonly Life[], { kind }: PodReason): Onset | undefined
     return live[live.findLastIndex(({ pod }) => reportOf(pod).kind !== 'not-ready') + 1]?.at;
   };
   const wasReady = ({ states }: Life): boolean => states.some(({ pod }) => reportOf(pod).kind === 'ready');
-  const good = lives.findLastIndex((life) => wasReady(life) && troubleOf(life) === undefined);
+  // A pod that left before the trouble could show proves nothing.
+  const last = lives.at(-1);
+  const delay = Math.min(PROVEN, last ? (troubleOf(last) ?? 0) - last.created.at : 0);
+  const leftEarly = ({ states, created }: Life): boolean =>
+    states.some(({ at, pod }) => pod.metadata?.deletionTimestamp && at - created.at < delay);
+  const good = lives.findLastIndex((life) => wasReady(life) && troubleOf(life) === undefined && !leftEarly(life));
   const first = lives.slice(good + 1).find(troubleOf);
   const at = first && troubleOf(first);
   if (first === undefined || at === undefined) return undefined;

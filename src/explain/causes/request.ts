@@ -3,7 +3,7 @@ import { isAnswered } from '../../api/visitors.ts';
 import { diagnoseConnection, endpointAt, isolates, type ConnectionReason } from '../../observe/diagnosis/connection.ts';
 import { routeOf } from '../../observe/diagnosis/ingress-route.ts';
 import type { RequestDiagnosis } from '../../observe/diagnosis/request.ts';
-import { readyIn, type ServiceReason } from '../../observe/diagnosis/service.ts';
+import { diagnoseService, leadsNowhere, readyIn, type ServiceReason } from '../../observe/diagnosis/service.ts';
 import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import type { Loss, Routing } from '../../observe/model/history.ts';
 import { PREFIX } from '../../observe/model/parse.ts';
@@ -33,6 +33,16 @@ export function causesOfRequest(facts: Facts, diagnosis: RequestDiagnosis): Step
       return causesOfConnection(facts, reason.trip, reason.failure);
     case 'lost':
       return causesOfLoss(facts, reason.loss);
+    case 'no-name': {
+      const { packet, name } = reason;
+      const loss = facts.history.losses.items.findLast(({ connection }) => connection === packet.connection);
+      if (packet.to !== server || pod === undefined) return loss ? causesOfLoss(facts, loss) : [];
+      const [first = '', namespace = pod.metadata?.namespace ?? ''] = name.split('.');
+      const service = diagnoseService(facts, { namespace, name: first }, at);
+      // If the Service exists, the name is right and the name server is wrong.
+      if (!leadsNowhere(service)) return [];
+      return or(causesOfService(facts, service), () => changedWord(facts, pod, at, name, 'added'));
+    }
     case 'late':
       return stepsFor(facts.history, strongestFault(facts, 'latency', reason.packet.path, reason.packet.at));
     case 'gateway':
@@ -134,6 +144,9 @@ function causesOfClosedPort(facts: Facts, pod: Partial<Pod>, trip: Trip, service
   return hasWorked ? newInputs(facts, pod, trip.at) : stepsToWrite(facts, target);
 }
 
+/** A pod that has served so many visits was not broken from its start. */
+const MIN_SERVED = 3;
+
 /** The visits began to fail soon after a new version of this pod had started. */
 function newInputs(facts: Facts, pod: Partial<Pod> | undefined, end: Micros): Step[] {
   if (pod === undefined) return [];
@@ -143,7 +156,14 @@ function newInputs(facts: Facts, pod: Partial<Pod> | undefined, end: Micros): St
   const first = lives.at(-1);
   const older = lives.findLast((life) => controllerOf(life.pod)?.uid !== controllerOf(first?.pod ?? {})?.uid);
   if (first === undefined || older === undefined || at - first.created.at > PROVEN) return [];
-  return changedInputs(facts, { pod: first.pod, at, since: older.created.at });
+  const served = facts.history.answers.items.filter(
+    (visit) => visit.at > first.created.at && visit.at < at && isAnswered(visit),
+  );
+  const own = facts.history.trips.items.filter(
+    ({ cause, to }) =>
+      served.some((visit) => visit.cause === cause) && podOfProcess(facts.world, to)?.uid === first.pod.metadata?.uid,
+  );
+  return own.length >= MIN_SERVED ? [] : changedInputs(facts, { pod: first.pod, at, since: older.created.at });
 }
 
 function proxyFault(facts: Facts, host: string, at: Micros): Step[] {

@@ -188,7 +188,7 @@ describe('the cluster reacts as predicted', () => {
     await run.until(/^The pod db-0 waits for its disk on worker-1\./);
     await run.cluster.runFor(350 * SECOND);
     await run.until(/^The pod db-0 waits for its disk on worker-1\./, 1);
-    await run.until(/^A disk has followed db-0 from worker-2 to worker-1\./, 30);
+    await run.until(/^A disk has followed its pod from worker-2 to worker-1\. db-0 keeps/, 30);
   });
 
   it('without room, without a controller manager, and with too many silent nodes', async () => {

@@ -45,10 +45,10 @@ function ofRoute(moment: Moment, key: string, route: HTTPRoute): Headline {
       rule?.generation === route.metadata.generation &&
       recent.has(cause),
   );
-  const subject = object(key);
   if (error?.backend !== undefined) {
     const does = error.result === 'forwarded' ? `answers ${error.status}` : 'gives no answer';
     const says = `${name} sends visitors to the Service ${error.backend.service.replace(/.*\//, '')}, which ${does}.`;
+    const subject = { kind: 'request', id: error.cause ?? '' } as const;
     return { topic: 'backend-fails', rank: Rank.traffic, bad: true, says, more: failedVisits(moment), subject };
   }
   const { rules = [] } = route.spec;
@@ -60,6 +60,6 @@ function ofRoute(moment: Moment, key: string, route: HTTPRoute): Headline {
     bad: false,
     says,
     more: visitsText(moment, 'Visitors are served.'),
-    subject,
+    subject: object(key),
   };
 }

@@ -3,7 +3,7 @@ import type { Speed } from '../../sim/session.ts';
 import { PREFIX } from '../../observe/model/parse.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { answerOf } from '../answers/index.ts';
-import { explain, type Explanation } from '../questions/index.ts';
+import { explain, type Explanation, type Origin } from '../questions/index.ts';
 import { pathOf } from '../request-path.ts';
 import { subjectOf } from '../subject.ts';
 import { autoscalers } from './autoscalers.ts';
@@ -50,20 +50,26 @@ export function headlineOf(moment: Moment): Headline {
   if (isBooting(moment)) return { topic: 'boot', rank: Rank.progress, bad: false, says: 'The cluster is starting.' };
   const failures = failuresOf(moment);
   if (failures === undefined) return withOrigin(moment, ranked(moment)[0] ?? calm(moment));
-  // A headline may speak of failed visits only if both have the same cause.
-  const related = ranked(moment)
-    .filter(({ rank, topic }) => rank >= Rank.lasting && topic !== 'fault')
-    .slice(0, MAX_CANDIDATES)
-    .map((one) => ({ ...one, origin: one.origin ?? findingOf(moment, one)?.origin }))
-    .find(({ origin }) => failures.origins.some(({ at, command }) => at === origin?.at && command === origin.command));
-  const told = related ?? failures.headline;
+  const told = relatedTo(moment, failures.origins) ?? failures.headline;
   const [other] = ranked({ ...moment, omitsVisits: true });
-  const isGraver =
-    other !== undefined && other.rank > (failures.headline.bad ? Math.max(told.rank, Rank.news) : told.rank);
-  return isGraver ? withOrigin(moment, other) : told;
+  if (other === undefined) return told;
+  const isGraver = other.rank > (failures.headline.bad ? Math.max(told.rank, Rank.news) : told.rank);
+  // A known problem of the traffic says more than failures without a known cause.
+  return isGraver || (told.origin === undefined && other.rank === Rank.traffic) ? withOrigin(moment, other) : told;
 }
 
 const MAX_CANDIDATES = 6;
+
+/** A headline may speak of failed visits only if both have the same cause. */
+function relatedTo(moment: Moment, origins: readonly Origin[]): Headline | undefined {
+  const candidates =
+    origins.length === 0 ? [] : ranked(moment).filter(({ rank, topic }) => rank >= Rank.lasting && topic !== 'fault');
+  for (const one of candidates.slice(0, MAX_CANDIDATES)) {
+    const origin = one.origin ?? findingOf(moment, one)?.origin;
+    if (origins.some(({ at, command }) => at === origin?.at && command === origin.command)) return { ...one, origin };
+  }
+  return undefined;
+}
 
 function ranked(moment: Moment): Headline[] {
   return TELLERS.flatMap((tell) => tell(moment)).sort((a, b) => b.rank - a.rank);

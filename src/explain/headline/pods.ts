@@ -105,7 +105,7 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
       };
     case 'crashed':
     case 'out-of-memory':
-      return { ...crash, next, more: answer.says };
+      return { ...crash, next: view.shape === 'crash' ? next : undefined, more: answer.says };
     case 'disk-held': {
       const more =
         'Another node still has it. A dead node loses it when it is out of service, or 6 minutes after its pod is gone.';

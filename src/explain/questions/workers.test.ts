@@ -93,7 +93,8 @@ test('a Pending pod counts the nodes as the scheduler does, and shows who closed
     /0\/3 nodes are available: 1 node\(s\) didn't match.*1 node\(s\) were unschedulable/,
   );
   expect(answer.says).toMatch(/^No node fits \(1 node: unschedulable \(cordoned\), 1 node: didn't match/);
-  expect(answer.steps[0]?.says.code).toBe('kubectl cordon worker-1');
+  // worker-1 lacks the label too, so its cordon is no cause.
+  expect(answer.steps.map(({ says }) => says.code)).not.toContain('kubectl cordon worker-1');
   expect(rowTexts(answer).at(-1)).toBe('missing: scheduler binds this Pod to a node');
   expect(answer.origin?.command).toMatch(/^kubectl run picky/);
   await run.type('kubectl cordon worker-2', 'kubectl run plain --image=nginx');

@@ -90,20 +90,31 @@ function serviceOfRule(run: Observed, { comment = '' }: RuleHit, at: number): Se
     : diagnoseService(run, { namespace, name, port: port ? { name: port } : undefined }, at);
 }
 
-function ofStopper(run: Observed, { at }: Trip, hit: RuleHit): ConnectionReason {
+function ofStopper(run: Observed, { at, dialled }: Trip, hit: RuleHit): ConnectionReason {
   const { host, comment = '' } = hit;
   const service = serviceOfRule(run, hit, at);
   if (service && comment.endsWith(' has no endpoints'))
     return { kind: leadsNowhere(service) ? 'no-endpoints' : 'stale-rules', host, service };
   if (service && comment.endsWith(' has no local endpoints')) return { kind: 'no-local-endpoints', host, service };
   const [, way, namespace = '', name = ''] = /^no policy allows this (\w+) of pod (.+)\/(.+)$/.exec(comment) ?? [];
-  if (way === undefined) return { kind: 'rule', hit, service };
+  if (way === undefined) return { kind: 'rule', hit, service: service ?? guardedAt(run, dialled, at) };
   const direction = way === 'ingress' ? 'Ingress' : 'Egress';
   const pod = objectAt(run, 'pods', `${namespace}/${name}`, at);
   const policies = objectsAt(run, 'networkpolicies', `${namespace}/`, at).filter(
     (one) => pod && isolates(one, pod, direction),
   );
   return { kind: 'policy', pod: `${namespace}/${name}`, direction, policies };
+}
+
+/** The Service at this address, if its load balancer admits only some clients. */
+function guardedAt(run: Observed, dialled: string, at: number): ServiceReason | undefined {
+  const { ip } = partsOfAddress(dialled);
+  const { metadata } =
+    objectsAt(run, 'services', '', at).find(
+      ({ spec, status }) =>
+        spec?.loadBalancerSourceRanges && status?.loadBalancer?.ingress?.some((one) => one.ip === ip),
+    ) ?? {};
+  return metadata && diagnoseService(run, { namespace: metadata.namespace ?? '', name: metadata.name }, at);
 }
 
 /** Whether the policy applies to this direction of a pod of its namespace. */

@@ -21,6 +21,8 @@ export type RequestReason =
   /** Its connections were open, but its packets were lost or late. */
   | { readonly kind: 'lost'; readonly loss: Loss }
   | { readonly kind: 'late'; readonly packet: Message; readonly delay: Micros }
+  /** The last server asked DNS for this name and got no address. `packet`: the last packet of its search. */
+  | { readonly kind: 'no-name'; readonly name: string; readonly packet: Message }
   /** A Gateway or an ingress controller answered by itself. `ingress`: `namespace/name`. */
   | { readonly kind: 'gateway'; readonly routing: Routing; readonly service: ServiceReason | undefined }
   | { readonly kind: 'no-ingress-rule'; readonly asked: string; readonly url: string }
@@ -78,13 +80,27 @@ function reasonOf(run: Observed, found: Found): RequestReason | undefined {
   const { trip, failure } = hops.findLast((hop) => hop.failure) ?? {};
   const hasFailed = status === undefined || !isAnswered({ status });
   if (hasFailed && trip && failure) return { kind: 'connection', trip, failure };
-  if (status === undefined) return visit && ofSilence(run, found);
+  if (status === undefined) return visit && (ofNames(run, found) ?? ofSilence(run, found));
   if (routing !== undefined && routing.result !== 'forwarded') {
     const [namespace, name = ''] = routing.backend?.service.split('/') ?? [];
     return { kind: 'gateway', routing, service: namespace ? diagnoseService(run, { namespace, name }, at) : undefined };
   }
   const own = routing === undefined && (hasFailed || status === 404) ? ofIngress(run, found) : undefined;
-  return own ?? (hasFailed ? { kind: 'error' } : undefined);
+  return own ?? (hasFailed ? (ofNames(run, found) ?? { kind: 'error' }) : undefined);
+}
+
+function ofNames({ history }: Observed, { visit, server }: Found): RequestReason | undefined {
+  const search = history.visitPackets.items.filter(
+    ({ cause, protocol, from, to }) =>
+      cause === visit?.cause && protocol === 'dns' && (from === server || to === server),
+  );
+  const packet = search.at(-1);
+  const isFound = search.some(
+    ({ label }) => label?.shape === 'answer' && !/^(NXDOMAIN|SERVFAIL|REFUSED) /.test(label.text),
+  );
+  return packet && !isFound
+    ? { kind: 'no-name', name: packet.label?.text.replace(/^\S+ |\.$/g, '') ?? '', packet }
+    : undefined;
 }
 
 /** A request has few packets, so a shorter delay cannot make its visitor give up. */

@@ -75,8 +75,18 @@ export function versionsOf<K extends keyof Parsed>(
   return [...new Set([...(history.byKey.get(key) ?? []), ...typed])]
     .filter((write) => write.at <= at)
     .sort((a, b) => a.at - b.at)
-    .map((write) => ({ write, before: parsed(write.before, key), after: parsed(write.value, key) }));
+    .map((write) => {
+      const version = versions.get(write) ?? {
+        write,
+        before: parsed(write.before, key),
+        after: parsed(write.value, key),
+      };
+      versions.set(write, version);
+      return version as Version<Parsed[K]>;
+    });
 }
+
+const versions = new WeakMap<Revision, Version<object>>();
 
 function parsed<T>(value: string | undefined, key: string): Partial<T> | undefined {
   return value === undefined ? undefined : (parseObject(value, key) as Partial<T>);
