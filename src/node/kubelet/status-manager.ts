@@ -147,6 +147,7 @@ export class StatusManager {
     } catch (error) {
       // The next period retries. A deleted pod needs no status.
       if (apiReason(error) === 'NotFound' || apiReason(error) === 'Conflict') this.#reported.set(uid, version);
+      else this.#reported.delete(uid);
     }
   }
 
