@@ -4,7 +4,7 @@ import { keyOfReference } from '../api/gateway-api/attachment.ts';
 import type { BackendRef, Gateway, HTTPRoute, Match, RouteRule } from '../api/gateway-api/types.ts';
 import type { Condition } from '../api/types.gen.ts';
 import { deepEqual } from '../lib/json.ts';
-import { PREFIX } from '../observe/model/parse.ts';
+import { PREFIX } from '../observe/store/stored.ts';
 import type { World } from '../observe/model/world.ts';
 import { readyEndpoints } from './answers/service.ts';
 import { GATEWAY_CLASSES, gatewayAt, parentKey, parentsOf, serviceOfGateway } from '../observe/selectors/gateways.ts';

@@ -2,7 +2,7 @@
 import { deepEqual } from '../lib/json.ts';
 import type { AdmissionNote } from '../sim/trace.ts';
 import type { CommandChain, Packet, Write } from '../observe/model/command-chains.ts';
-import { parseObject, partsOfKey } from '../observe/model/parse.ts';
+import { parseObject, partsOfKey } from '../observe/store/stored.ts';
 import { hostOf } from '../observe/model/world.ts';
 import { listed } from '../observe/selectors/words.ts';
 import { isRefusal, judgeOf } from './admission-text.ts';

@@ -1,7 +1,7 @@
 import { sentenceOf } from '../sim/action.ts';
 import type { History } from '../observe/model/history.ts';
 import { etcdLeader, leaseHolder, processOf } from '../observe/model/leaders.ts';
-import { isCustomKey, kindText, objectOf, parseObject, partsOfKey, PREFIX } from '../observe/model/parse.ts';
+import { isCustomKey, kindText, objectOf, parseObject, partsOfKey, PREFIX } from '../observe/store/stored.ts';
 import { podsOf, type PodShape, type PodView, podsInApiOn } from '../observe/model/pods.ts';
 import type { Target } from '../observe/model/target.ts';
 import type { StoredObject, World } from '../observe/model/world.ts';

@@ -1,6 +1,6 @@
 import { isAbout, isPerson, sentenceOf, textOf, type ObjectName, type Sentence } from '../sim/action.ts';
 import { deepEqual } from '../lib/json.ts';
-import { isCustomKey, parseObject, type ApiObject } from '../observe/model/parse.ts';
+import { isCustomKey, parseObject, type ApiObject } from '../observe/store/stored.ts';
 import { chainOf, type History } from '../observe/model/history.ts';
 import { writesOf } from '../observe/model/writes.ts';
 import { changeText } from '../observe/selectors/change-text.ts';

@@ -6,7 +6,7 @@ import { MINUTE, SECOND } from '../../sim/env.ts';
 import { chainOf, createHistory, foldHistory } from '../../observe/model/history.ts';
 import { foldWorld } from '../../observe/model/fold-world.ts';
 import { leaseHolder } from '../../observe/model/leaders.ts';
-import { objectOf } from '../../observe/model/parse.ts';
+import { objectOf } from '../../observe/store/stored.ts';
 import { createWorld } from '../../observe/model/world.ts';
 import { membersOf } from '../../observe/selectors/members.ts';
 import { subjectOf, WAITING_PODS } from '../subject.ts';

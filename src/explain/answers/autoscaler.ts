@@ -2,7 +2,7 @@ import { conditionOf } from '../../api/conditions.ts';
 import type { HorizontalPodAutoscalerSpec } from '../../api/types.gen.ts';
 import type { ScaleArithmetic } from '../../sim/trace.ts';
 import type { Autoscaling, History } from '../../observe/model/history.ts';
-import { readAs } from '../../observe/model/parse.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { duration, instant } from '../../observe/selectors/time-text.ts';
 import { counted } from '../../observe/selectors/words.ts';

@@ -1,6 +1,6 @@
 import { conditionOf } from '../../api/conditions.ts';
 import { formatSelector, labelSelector } from '../../api/selector.ts';
-import { readAs } from '../../observe/model/parse.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';

@@ -1,7 +1,7 @@
 import { textOf } from '../../sim/action.ts';
 import type { History } from '../../observe/model/history.ts';
 import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 import { sentence } from '../../observe/selectors/words.ts';
 import { duration, instant, sinceText } from '../../observe/selectors/time-text.ts';

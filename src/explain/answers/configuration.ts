@@ -1,4 +1,4 @@
-import { readAs } from '../../observe/model/parse.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';

@@ -1,4 +1,4 @@
-import { objectOf, partsOfKey } from '../../observe/model/parse.ts';
+import { objectOf, partsOfKey } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import {
   conditionsIn,

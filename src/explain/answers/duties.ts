@@ -1,5 +1,5 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 import { leaderBlocker, processBlocker, writeBlocker, type Blocker } from './blockers.ts';
 

@@ -1,7 +1,7 @@
 import { readyIn, type ReadyEndpoint } from '../../observe/diagnosis/service.ts';
 import { conditionOf } from '../../api/conditions.ts';
 import type { EndpointSlice, Pod } from '../../api/types.gen.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import type { Answer } from './answer.ts';
 import { leaderBlocker, writeBlocker } from './blockers.ts';

@@ -1,5 +1,5 @@
 import type { Gateway, HTTPRoute } from '../../api/gateway-api/types.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 import { conditionText, serviceKey, sharesOf, stateOfRoute, targetText, troubleOfGateway } from '../gateway-state.ts';
 import { GATEWAY_CLASSES, gatewayAt, routeAt, serviceOfGateway } from '../../observe/selectors/gateways.ts';

@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/env.ts';
 import type { History } from '../../observe/model/history.ts';
-import { isCustomKey, partsOfKey } from '../../observe/model/parse.ts';
+import { isCustomKey, partsOfKey } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { sentence } from '../../observe/selectors/words.ts';
 import { cutsIn, faultsOnLink } from '../../observe/selectors/links.ts';

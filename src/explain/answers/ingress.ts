@@ -1,6 +1,6 @@
 import { diagnoseService, leadsNowhere, type ServiceReason } from '../../observe/diagnosis/service.ts';
 import type { Observed } from '../../observe/model/writes.ts';
-import { readAs } from '../../observe/model/parse.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import type { Answer } from './answer.ts';
 import { lackOf } from './service.ts';

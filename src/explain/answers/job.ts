@@ -1,7 +1,7 @@
 import { conditionOf } from '../../api/conditions.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { History } from '../../observe/model/history.ts';
-import { readAs } from '../../observe/model/parse.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { nextRunOf } from '../../observe/selectors/next-run.ts';

@@ -7,7 +7,7 @@ import { parseDuration } from '../../lib/duration.ts';
 import { parseTime } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { History } from '../../observe/model/history.ts';
-import { readAs } from '../../observe/model/parse.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import { podsOn } from '../../observe/model/pods.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import type { Answer } from './answer.ts';

@@ -1,7 +1,7 @@
 import { isolates, type Direction } from '../../observe/diagnosis/connection.ts';
 import { formatSelector, labelSelector } from '../../api/selector.ts';
 import type { LabelSelector, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../api/types.gen.ts';
-import { readAs } from '../../observe/model/parse.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';

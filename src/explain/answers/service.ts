@@ -3,7 +3,7 @@ import { addressOf } from '../../observe/model/trips.ts';
 import { formatSelector, setSelector } from '../../api/selector.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
 import type { History } from '../../observe/model/history.ts';
-import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';

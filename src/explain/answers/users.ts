@@ -1,5 +1,5 @@
 import type { Pod, PodSpec } from '../../api/types.gen.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 
 export function podsIn({ pods }: World, namespace: string): Partial<Pod>[] {

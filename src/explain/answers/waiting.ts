@@ -3,7 +3,7 @@ import { formatTaint, TAINT_CONTROL_PLANE, untoleratedTaint } from '../../api/ta
 import type { Node, Pod, Taint } from '../../api/types.gen.ts';
 import type { SchedulerVerdict } from '../../sim/trace.ts';
 import type { History } from '../../observe/model/history.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { podsInApiOn } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';

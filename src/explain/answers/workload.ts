@@ -2,7 +2,7 @@ import { isRestarting } from '../../observe/diagnosis/pod.ts';
 import { preemptionsOf } from '../../observe/diagnosis/preemption.ts';
 import { conditionOf, type Condition } from '../../api/conditions.ts';
 import type { History } from '../../observe/model/history.ts';
-import { objectOf, partsOfKey, readAs } from '../../observe/model/parse.ts';
+import { objectOf, partsOfKey, readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { membersOf } from '../../observe/selectors/members.ts';
 import { counted, podsText } from '../../observe/selectors/words.ts';

@@ -1,7 +1,7 @@
 // Finds the write that gave a field its value. Later writes of the same object are innocent.
 import type { Pod, PodTemplateSpec } from '../../api/types.gen.ts';
 import { deepEqual } from '../../lib/json.ts';
-import { PREFIX, type Parsed } from '../../observe/model/parse.ts';
+import { PREFIX, type Parsed } from '../../observe/store/stored.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { versionsOf, writesOf, type Observed, type Version } from '../../observe/model/writes.ts';
 import { applicationOf, controllerOf } from '../../observe/notices/pods.ts';

@@ -1,6 +1,6 @@
 // What a container reads: its own fields, ConfigMaps and Secrets.
 import type { Container, Pod, PodTemplateSpec } from '../../api/types.gen.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { versionsOf } from '../../observe/model/writes.ts';
 import { applicationOf } from '../../observe/notices/pods.ts';

@@ -5,7 +5,7 @@ import { conditionOf } from '../../api/conditions.ts';
 import { refusalOf } from '../../observe/diagnosis/connection.ts';
 import { diagnosePod } from '../../observe/diagnosis/pod.ts';
 import { diagnoseService, leadsNowhere } from '../../observe/diagnosis/service.ts';
-import { partsOfKey, readAs } from '../../observe/model/parse.ts';
+import { partsOfKey, readAs } from '../../observe/store/stored.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import { versionsOf } from '../../observe/model/writes.ts';
 import { membersOf } from '../../observe/selectors/members.ts';

@@ -1,7 +1,7 @@
 import { includesLabels } from '../../api/selector.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { leaseHolder } from '../../observe/model/leaders.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { versionsOf } from '../../observe/model/writes.ts';
 import type { Micros } from '../../sim/env.ts';

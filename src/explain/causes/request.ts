@@ -6,7 +6,7 @@ import type { RequestDiagnosis } from '../../observe/diagnosis/request.ts';
 import { diagnoseService, leadsNowhere, readyIn, type ServiceReason } from '../../observe/diagnosis/service.ts';
 import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import type { Loss, Routing } from '../../observe/model/history.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { addressOf, partsOfAddress, type Trip } from '../../observe/model/trips.ts';
 import { hostOf, type Revision, type SandboxState } from '../../observe/model/world.ts';
 import { objectAt, versionsOf } from '../../observe/model/writes.ts';

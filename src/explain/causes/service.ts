@@ -1,7 +1,7 @@
 import type { Service } from '../../api/types.gen.ts';
 import { reportOf } from '../../observe/diagnosis/pod-report.ts';
 import { readyIn, type ServiceReason } from '../../observe/diagnosis/service.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { versionsOf, type Version } from '../../observe/model/writes.ts';
 import { stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';

@@ -5,13 +5,12 @@ import { DurationError, parseDuration } from '../../lib/duration.ts';
 import { secondsOf } from '../../lib/json-int64.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { leaseHolder } from '../../observe/model/leaders.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { podsInApiOn } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { parseTime } from '../../lib/time.ts';
-import { renewedAt } from '../../observe/diagnosis/machine.ts';
-import { reachOf } from '../../observe/diagnosis/reach.ts';
+import { renewedAt, reachOf } from '../../observe/diagnosis/reach.ts';
 import { podsText } from '../../observe/selectors/words.ts';
 import type { Coming } from '../answers/answer.ts';
 

@@ -2,7 +2,7 @@ import type { Outage } from '../../sim/faults/index.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { nodeReady } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 import { counted, listed, podsText } from '../../observe/selectors/words.ts';

@@ -4,7 +4,7 @@ import { includesLabels } from '../../api/selector.ts';
 import { untoleratedTaint } from '../../api/taints.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { controllerOf, hasEnded } from '../../observe/notices/pods.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { podsInApiOn } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 

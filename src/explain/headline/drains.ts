@@ -1,8 +1,7 @@
 import { isConditionTrue } from '../../api/conditions.ts';
 import { controllerOf } from '../../observe/notices/pods.ts';
-import { nameIn } from '../../observe/store/stored.ts';
 import { SECOND } from '../../sim/env.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
 import { userPodsOn } from '../faults/node-loss.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { podsText } from '../../observe/selectors/words.ts';

@@ -1,6 +1,6 @@
 import { SECOND } from '../../sim/env.ts';
 import type { Speed } from '../../sim/session.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { answerOf } from '../answers/index.ts';
 import { explain, type Explanation, type Origin } from '../questions/index.ts';

@@ -1,7 +1,6 @@
 import { isConditionTrue } from '../../api/conditions.ts';
-import { nameIn } from '../../observe/store/stored.ts';
 import { SECOND } from '../../sim/env.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import { nextRunOf } from '../../observe/selectors/next-run.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';

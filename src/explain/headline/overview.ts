@@ -1,5 +1,5 @@
 import { hostOf } from '../../observe/model/world.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';

@@ -1,8 +1,7 @@
 import { conditionOf } from '../../api/conditions.ts';
 import type { ReplicaSet } from '../../api/types.gen.ts';
 import { isRolledOut, REVISION } from '../../observe/notices/deployments.ts';
-import { nameIn } from '../../observe/store/stored.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';

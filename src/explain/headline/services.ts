@@ -2,9 +2,8 @@ import { diagnoseService, leadsNowhere } from '../../observe/diagnosis/service.t
 import { backendsOf } from '../answers/ingress.ts';
 import { lackOf, selectorText } from '../answers/service.ts';
 import { isAnswered } from '../../api/visitors.ts';
-import { nameIn } from '../../observe/store/stored.ts';
 import { SECOND } from '../../sim/env.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';

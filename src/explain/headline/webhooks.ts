@@ -1,6 +1,6 @@
 import { configurationKeyOf, failureText } from '../../observe/notices/webhook-fails.ts';
 import type { Admission } from '../../observe/model/history.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { readyEndpoints } from '../answers/service.ts';
 import { object, Rank, type Headline, type Teller } from './headline.ts';
 

@@ -4,7 +4,7 @@ import { causesOfService } from '../causes/service.ts';
 import { includesLabels } from '../../api/selector.ts';
 import { configurationKeyOf } from '../../observe/notices/webhook-fails.ts';
 import type { Admission } from '../../observe/model/history.ts';
-import { objectOf, partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import { objectOf, partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';
 import { membersOf } from '../../observe/selectors/members.ts';

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import type { Watched } from '../headline/watched.testing.ts';

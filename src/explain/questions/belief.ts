@@ -1,5 +1,5 @@
 import { hasEnded } from '../../observe/notices/pods.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { readinessOf } from '../../observe/model/pods.ts';
 import { hostOf, type Revision, type StoredObject } from '../../observe/model/world.ts';
 import { beliefRows, prefixOfResource } from '../../observe/selectors/beliefs.ts';

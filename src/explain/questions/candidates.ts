@@ -1,7 +1,7 @@
 // Subjects for the list of all questions, the most interesting first.
 import { isAnswered } from '../../api/visitors.ts';
 import { etcdLeader, leaseHolder } from '../../observe/model/leaders.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { uidOf } from '../../observe/model/writes.ts';

@@ -1,7 +1,7 @@
 // Chains of causes, continued across the silence of a node.
 import type { Pod } from '../../api/types.gen.ts';
 import { SECOND } from '../../sim/env.ts';
-import { parseObject, PREFIX } from '../../observe/model/parse.ts';
+import { parseObject, PREFIX } from '../../observe/store/stored.ts';
 import type { Cause, Revision } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';
 import { isDecision, type Step } from '../why.ts';

@@ -2,7 +2,7 @@ import type { CommandChain } from '../../observe/model/command-chains.ts';
 import { MAX_WRITES, type Command } from '../../observe/model/commands.ts';
 import { termAt } from '../../observe/model/fold-raft.ts';
 import type { History } from '../../observe/model/history.ts';
-import { partsOfKey, PREFIX } from '../../observe/model/parse.ts';
+import { partsOfKey, PREFIX } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { Revision, World } from '../../observe/model/world.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';

@@ -1,5 +1,5 @@
 import { sentenceOf } from '../../sim/action.ts';
-import { parseObject } from '../../observe/model/parse.ts';
+import { parseObject } from '../../observe/store/stored.ts';
 import { writesOf } from '../../observe/model/writes.ts';
 import { instant } from '../../observe/selectors/time-text.ts';
 import { isLeaving, pods } from './candidates.ts';

@@ -1,5 +1,5 @@
 import type { Pod } from '../../api/types.gen.ts';
-import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { notReadyAt } from '../faults/node-loss.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';

@@ -1,6 +1,6 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';
 import { gracePeriodOf, MANAGER, notReadyAt, toleratedSince, tolerationOf } from '../faults/node-loss.ts';

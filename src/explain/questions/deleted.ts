@@ -1,7 +1,7 @@
 import { conditionOf } from '../../api/conditions.ts';
 import { sentenceOf } from '../../sim/action.ts';
 import { SECOND } from '../../sim/env.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';
 import { tolerationOf } from '../faults/node-loss.ts';

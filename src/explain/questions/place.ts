@@ -1,5 +1,5 @@
 import { COMPONENTS } from '../../observe/model/leaders.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { hostOf } from '../../observe/model/world.ts';
 import { uidOf } from '../../observe/model/writes.ts';
 import type { FollowStep } from '../../observe/model/follow-step.ts';

@@ -1,6 +1,6 @@
 import { causesOfPending } from '../causes/pending.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { Revision, Schedule } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';
 import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';

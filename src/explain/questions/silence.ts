@@ -1,5 +1,5 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { Cause, Revision } from '../../observe/model/world.ts';
 import { gracePeriodOf } from '../faults/node-loss.ts';
 import type { Step } from '../why.ts';

@@ -1,5 +1,5 @@
 import { causesOfObject } from '../causes/object.ts';
-import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { processOf } from '../../observe/model/leaders.ts';
 import type { Cause } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';

@@ -2,7 +2,7 @@
 import { isPerson, sentenceOf, textOf } from '../../sim/action.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { chainOf, type History } from '../../observe/model/history.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { countUntil } from '../../observe/model/ring.ts';
 import type { Cause, Revision } from '../../observe/model/world.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';

@@ -1,5 +1,5 @@
 // Lessons name the subject of a question in words.
-import { partsOfKey, PREFIX } from '../../observe/model/parse.ts';
+import { partsOfKey, PREFIX } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { etcdMembers, isLeaving, lastPodWrites, podTarget, schedulers, visits } from './candidates.ts';
 import { changingCommands } from './commit.ts';

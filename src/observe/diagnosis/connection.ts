@@ -2,7 +2,7 @@ import { labelSelector, matchesLabels } from '../../api/selector.ts';
 import type { NetworkPolicy, Pod, Service } from '../../api/types.gen.ts';
 import type { RuleHit } from '../../sim/trace.ts';
 import type { Loss } from '../model/history.ts';
-import { PREFIX } from '../model/parse.ts';
+import { PREFIX } from '../store/stored.ts';
 import { addressOf, partsOfAddress, routerOf, stopperOf, type Trip } from '../model/trips.ts';
 import type { Revision, SandboxState } from '../model/world.ts';
 import { objectAt, objectsAt, versionsOf, type Observed } from '../model/writes.ts';

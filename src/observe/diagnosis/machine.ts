@@ -1,7 +1,7 @@
 import { conditionOf } from '../../api/conditions.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { COMPONENTS } from '../model/leaders.ts';
-import { PREFIX, readAs } from '../model/parse.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import type { FaultSpan } from '../model/spans.ts';
 import type { Cause, World } from '../model/world.ts';
 import { nodeReady } from '../model/pods.ts';
@@ -9,7 +9,7 @@ import { blamed, blamedForWrite, inOrder } from './blame.ts';
 import { diagnoseEtcd } from './etcd.ts';
 import { hinders, logged, skewOf, wordsOf, type Records } from './evidence.ts';
 import { machineObstacle, processObstacle, writeObstacle, type Hindrance, type Obstacle } from './obstacle.ts';
-import { BALANCER } from './reach.ts';
+import { renewedAt, BALANCER } from './reach.ts';
 
 /** A kubelet renews its node's lease this often. */
 export const RENEWAL: Micros = 10 * SECOND;
@@ -69,10 +69,6 @@ export function diagnoseProgram(records: Records, host: string, program: string)
       causes: inOrder([cause]),
     }
   );
-}
-
-export function renewedAt({ objects, now }: World, node: string): Micros {
-  return objects.get(`${PREFIX.leases}kube-node-lease/${node}`)?.at ?? now;
 }
 
 export const isOverdue = (world: World, node: string): boolean => world.now - renewedAt(world, node) >= 1.5 * RENEWAL;

@@ -1,7 +1,7 @@
 import type { ContainerStatus, Pod } from '../../api/types.gen.ts';
 import { parseTime } from '../../lib/time.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { readAs } from '../model/parse.ts';
+import { readAs } from '../store/stored.ts';
 import type { World } from '../model/world.ts';
 import { newestEvent } from '../selectors/warnings.ts';
 import { crashOf, lastEndOf, reportOf, statusesOf, type PodReport } from './pod-report.ts';

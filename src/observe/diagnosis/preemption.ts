@@ -1,6 +1,6 @@
 import type { Pod } from '../../api/types.gen.ts';
 import type { Micros } from '../../sim/env.ts';
-import { PREFIX, readAs } from '../model/parse.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import { podsOf } from '../model/pods.ts';
 import { versionsOf, type Observed } from '../model/writes.ts';
 import { storedUnder } from '../selectors/stored-under.ts';

@@ -1,3 +1,5 @@
+import type { Micros } from '../../sim/env.ts';
+import { PREFIX } from '../store/stored.ts';
 import type { Outage } from '../../sim/faults/index.ts';
 import { processOf } from '../model/leaders.ts';
 import type { World } from '../model/world.ts';
@@ -58,4 +60,8 @@ export function reachOf(world: World, outage?: Outage): Reach {
 export function votersOf({ members }: World): string[] {
   const [newest] = [...members.values()].sort((a, b) => b.commit - a.commit);
   return newest?.configuration?.members.flatMap(({ name, vote }) => (vote ? [name] : [])) ?? [...members.keys()];
+}
+
+export function renewedAt({ objects, now }: World, node: string): Micros {
+  return objects.get(`${PREFIX.leases}kube-node-lease/${node}`)?.at ?? now;
 }

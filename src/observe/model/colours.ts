@@ -1,5 +1,5 @@
 import type { OwnerReference, Pod } from '../../api/types.gen.ts';
-import { PREFIX, readAs } from './parse.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import type { StoredObject, World } from './world.ts';
 
 /** tokens.css has `--app-1` up to this number. */

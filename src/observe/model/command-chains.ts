@@ -3,7 +3,7 @@ import { isObject } from '../../lib/json.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { isCommand } from './commands.ts';
-import { PREFIX } from './parse.ts';
+import { PREFIX } from '../store/stored.ts';
 import { hostOf, type Cause, type Revision, type World } from './world.ts';
 
 /** The user's newest commands, each with the records that it caused. The history drops packets much sooner. */

@@ -1,5 +1,5 @@
 import type { Action } from '../../sim/action.ts';
-import { PREFIX } from './parse.ts';
+import { PREFIX } from '../store/stored.ts';
 import type { Ring } from './ring.ts';
 import type { Cause, Revision } from './world.ts';
 

@@ -2,7 +2,7 @@ import { isAnswered } from '../../api/visitors.ts';
 import type { ProcessId } from '../../sim/env.ts';
 import type { DialRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { revisionOf } from './colours.ts';
-import { PREFIX, readAs } from './parse.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import { residentsOf } from './residents.ts';
 import { addressOf } from './trips.ts';
 import { hostOf, type Dial, type SandboxState, type World } from './world.ts';

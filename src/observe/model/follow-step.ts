@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/env.ts';
 import type { Write } from './command-chains.ts';
-import { kindText, parseObject, partsOfKey } from './parse.ts';
+import { kindText, parseObject, partsOfKey } from '../store/stored.ts';
 
 export type Part =
   'laptop' | 'kubectl' | 'API server' | 'etcd' | 'controller' | 'scheduler' | 'kubelet' | 'runtime' | 'proxy';

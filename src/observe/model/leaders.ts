@@ -1,5 +1,5 @@
 import { SECOND, type Micros, type ProcessId } from '../../sim/env.ts';
-import { PREFIX, readAs } from './parse.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import { residentsOf } from './residents.ts';
 import type { ProcessState, World } from './world.ts';
 import { shownNames } from './shown-names.ts';

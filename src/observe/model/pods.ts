@@ -2,7 +2,7 @@ import { containerProblemOf, reportOf, statusesOf, type PodReport } from '../dia
 import type { Pod, PodCondition } from '../../api/types.gen.ts';
 import type { Micros } from '../../sim/env.ts';
 import { revisionOf } from './colours.ts';
-import { PREFIX, readAs } from './parse.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import { residentsOf } from './residents.ts';
 import { isOutdated, versionsOf, type Versions } from './versions.ts';
 import type { ContainerState, MachineState, Residents, SandboxState, StoredObject, World } from './world.ts';

@@ -1,4 +1,4 @@
-import { objectOf, PREFIX, readAs, type ApiObject } from './parse.ts';
+import { objectOf, PREFIX, readAs, type ApiObject } from '../store/stored.ts';
 import type { World } from './world.ts';
 
 /** Which pods a rollout will still replace. The object stays the same while no workload changes its template. */

@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/env.ts';
 import { storedUnder } from '../selectors/stored-under.ts';
 import type { History } from './history.ts';
-import { parseObject, type Parsed, PREFIX, readAs } from './parse.ts';
+import { parseObject, type Parsed, PREFIX, readAs } from '../store/stored.ts';
 import type { Revision, World } from './world.ts';
 
 const uids = new WeakMap<Revision, string>();

@@ -1,6 +1,6 @@
 import { KINDS } from '../../api/kinds/index.ts';
 import type { Micros } from '../../sim/env.ts';
-import { PREFIX, readAs } from '../model/parse.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import type { StoredObject, World } from '../model/world.ts';
 
 export interface Believer {

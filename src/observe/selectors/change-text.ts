@@ -1,6 +1,6 @@
 import type { Deployment, Node, Pod } from '../../api/types.gen.ts';
 import { isObject } from '../../lib/json.ts';
-import { isCustomKey, parseObject, partsOfKey, type ApiObject } from '../model/parse.ts';
+import { isCustomKey, parseObject, partsOfKey, type ApiObject } from '../store/stored.ts';
 import type { Revision } from '../model/world.ts';
 import { conditionsIn, fieldOf, scalarText } from './custom-resources.ts';
 

@@ -1,7 +1,7 @@
 // Custom kinds and their objects at one moment. An object may have any shape, so its fields are checked before use.
 import type { CustomResourceDefinition } from '../../api/types.gen.ts';
 import { isObject } from '../../lib/json.ts';
-import { isCustomKey, objectOf, type OwnerName } from '../model/parse.ts';
+import { isCustomKey, objectOf, type OwnerName } from '../store/stored.ts';
 import type { StoredObject, World } from '../model/world.ts';
 import { storedUnder } from './stored-under.ts';
 

@@ -10,7 +10,7 @@ import {
 } from '../../api/gateway-api/types.ts';
 import type { Visit } from '../../api/visitors.ts';
 import { formatUrl } from '../../lib/url.ts';
-import { objectOf, PREFIX, readAs } from '../model/parse.ts';
+import { objectOf, PREFIX, readAs } from '../store/stored.ts';
 import type { StoredObject, World } from '../model/world.ts';
 import { storedUnder } from './stored-under.ts';
 

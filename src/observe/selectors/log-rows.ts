@@ -1,7 +1,7 @@
 import type { Command } from '../model/commands.ts';
 import { lastIndex, termAt } from '../model/fold-raft.ts';
 import type { History } from '../model/history.ts';
-import { PREFIX } from '../model/parse.ts';
+import { PREFIX } from '../store/stored.ts';
 import type { MemberState, Revision, World } from '../model/world.ts';
 
 export interface LogRow {

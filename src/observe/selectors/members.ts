@@ -1,4 +1,4 @@
-import { objectOf, partsOfKey, PREFIX, readAs } from '../model/parse.ts';
+import { objectOf, partsOfKey, PREFIX, readAs } from '../store/stored.ts';
 import { podsOf, type PodView } from '../model/pods.ts';
 import type { World } from '../model/world.ts';
 import { REAL_MARKS } from './pod-marks.ts';

@@ -2,7 +2,7 @@ import { nextTime, parseSchedule, ScheduleError } from '../../api/cron-schedule.
 import { parseTime } from '../../lib/time.ts';
 import { timeZone } from '../../lib/time-zone.ts';
 import type { Micros } from '../../sim/env.ts';
-import { readAs } from '../model/parse.ts';
+import { readAs } from '../store/stored.ts';
 import type { StoredObject } from '../model/world.ts';
 
 /** The virtual time at which a CronJob starts its next Job. Undefined: it starts none, or waits for its active Job. */

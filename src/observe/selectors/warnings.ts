@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/types.gen.ts';
-import { PREFIX, readAs } from '../model/parse.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
 import type { World } from '../model/world.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { Endpoints, EndpointSlice, Event, Lease, Pod } from '../../api/types.gen.ts';
 import { isObject } from '../../lib/json.ts';
 import type { History } from '../model/history.ts';
-import { isCustomKey, kindText, parseObject, partsOfKey, type ApiObject } from '../model/parse.ts';
+import { isCustomKey, kindText, parseObject, partsOfKey, type ApiObject } from '../store/stored.ts';
 import type { Revision } from '../model/world.ts';
 import { changeText } from './change-text.ts';
 import { shorten } from './log-rows.ts';

@@ -2,7 +2,7 @@ import { Internet } from '../../api/visitors.ts';
 import { MINUTE, type Micros } from '../../sim/env.ts';
 import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import type { History } from '../../observe/model/history.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { hostOf, type Dial, type World } from '../../observe/model/world.ts';
 import { routingOf } from '../../observe/diagnosis/request.ts';
 import { ROUTES } from '../../observe/selectors/gateways.ts';

@@ -1,5 +1,5 @@
 import { etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';

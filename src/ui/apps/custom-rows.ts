@@ -1,6 +1,6 @@
 // Custom resources in the Apps view. One that owns a workload stands above that row. Any other has a row of its own.
 import { NO_COLOUR } from '../../observe/model/colours.ts';
-import { kindText, objectOf, partsOfKey } from '../../observe/model/parse.ts';
+import { kindText, objectOf, partsOfKey } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { customOwner, definitionsIn, prefixOf, statusOf } from '../../observe/selectors/custom-resources.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';

@@ -2,7 +2,7 @@
 import type { HTTPRoute, RouteRule } from '../../api/gateway-api/types.ts';
 import { sortBy } from '../../lib/order.ts';
 import type { History } from '../../observe/model/history.ts';
-import { readAs } from '../../observe/model/parse.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 import {
   conditionText,

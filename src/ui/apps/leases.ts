@@ -1,5 +1,5 @@
 // Leader elections among the pods of an application.
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import type { AppPod, Note } from './model.ts';

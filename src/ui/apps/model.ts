@@ -1,7 +1,7 @@
 // The picture of the Apps view as plain data: rows are owners, columns are machines, and traffic enters from the left.
 import type { Visit } from '../../api/visitors.ts';
 import type { PodSpec } from '../../api/types.gen.ts';
-import type { OwnerName } from '../../observe/model/parse.ts';
+import type { OwnerName } from '../../observe/store/stored.ts';
 import type { PodView } from '../../observe/model/pods.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 

@@ -8,7 +8,7 @@ import type {
   NetworkPolicyPeer,
   PodSpec,
 } from '../../api/types.gen.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { podsOfRow, type Note, type Row } from './model.ts';
 import type { Entry, Kind, Objects } from './objects.ts';
 

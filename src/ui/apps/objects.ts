@@ -1,5 +1,5 @@
 import type { History } from '../../observe/model/history.ts';
-import { objectOf, PREFIX, readAs, type OwnerName, type Parsed } from '../../observe/model/parse.ts';
+import { objectOf, PREFIX, readAs, type OwnerName, type Parsed } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { lateObjects } from '../machines/believed-map.ts';
 import { beliefRows, prefixOfResource, type Believer } from '../../observe/selectors/beliefs.ts';

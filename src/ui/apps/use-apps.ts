@@ -4,7 +4,7 @@ import { appsOf, type Apps } from './apps.ts';
 import { heldLeases } from './leases.ts';
 import { DEFINITIONS, definitionsIn, prefixOf } from '../../observe/selectors/custom-resources.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
 

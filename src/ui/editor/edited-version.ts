@@ -1,4 +1,4 @@
-import { objectOf } from '../../observe/model/parse.ts';
+import { objectOf } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 
 /** The fields that tell whether an object has changed. `generation` counts changes of the wish, without reports about the state. */

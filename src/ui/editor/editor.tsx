@@ -9,7 +9,7 @@ import { useTheme } from '../base/theme.ts';
 import { visibleFiles, type Files } from '../session/laptop-files.ts';
 import { useRun, useTrace, useView } from '../session/use-run.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
-import { objectOf } from '../../observe/model/parse.ts';
+import { objectOf } from '../../observe/store/stored.ts';
 import { useSlowTick } from '../session/use-world.ts';
 import css from '../widgets/panes/dock.module.css';
 import { defineThemes, setCustomKinds } from './monaco.ts';

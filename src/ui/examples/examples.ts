@@ -1,5 +1,5 @@
 import { etcdLeader } from '../../observe/model/leaders.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { podsInApi, type PodView } from '../../observe/model/pods.ts';
 import type { Mode } from '../stores/view-store.ts';
 import type { World } from '../../observe/model/world.ts';

@@ -3,7 +3,7 @@ import { useScreen } from '../widgets/panes/frame-store.ts';
 import { OPENING, visitCommands, type Example } from './examples.ts';
 import { addressesOfObject } from '../selectors/addresses.ts';
 import { ROUTES } from '../../observe/selectors/gateways.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { podsInApi } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 import type { OpenOptions } from '../session/hub.ts';

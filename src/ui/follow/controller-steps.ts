@@ -1,7 +1,7 @@
 // The decisions of controllers that followed from a command.
 import { isPodActor } from '../../sim/action.ts';
 import { MAX_RECORDS, type CommandChain, type Write } from '../../observe/model/command-chains.ts';
-import { parseObject } from '../../observe/model/parse.ts';
+import { parseObject } from '../../observe/store/stored.ts';
 import { uidOf } from '../../observe/model/writes.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
 import { isDecision } from '../../explain/why.ts';

@@ -2,7 +2,7 @@ import { ownedBy } from '../../observe/selectors/custom-resources.ts';
 import type { History } from '../../observe/model/history.ts';
 import { lastIndex } from '../../observe/model/fold-raft.ts';
 import { COMPONENTS, processOf } from '../../observe/model/leaders.ts';
-import { kindText, objectOf, partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import { kindText, objectOf, partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { nodeReady, podsInApi, podsOf, type PodView } from '../../observe/model/pods.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';

@@ -7,7 +7,7 @@ import { FaultActions } from './fault-actions.tsx';
 import { purposeOf } from './purpose.ts';
 import { subjectOf, type Subject } from '../../explain/subject.ts';
 import { colourOf, NO_COLOUR, revisionOf } from '../../observe/model/colours.ts';
-import { readAs } from '../../observe/model/parse.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
 import { targetId, type InspectorTab } from '../stores/view-store.ts';

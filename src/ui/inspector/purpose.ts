@@ -1,4 +1,4 @@
-import { isCustomKey, partsOfKey } from '../../observe/model/parse.ts';
+import { isCustomKey, partsOfKey } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { MachineInfo, Role } from '../stores/map-layout.ts';
 import { WAITING_PODS } from '../../explain/subject.ts';

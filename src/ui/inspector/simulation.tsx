@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { simulationOf } from '../../explain/answers/containers.ts';
 import type { Subject } from '../../explain/subject.ts';
-import { readAs } from '../../observe/model/parse.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import { useWorld } from '../session/use-world.ts';
 import css from '../widgets/details.module.css';
 

@@ -1,5 +1,5 @@
 import type { History } from '../../observe/model/history.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import {
   byAge,
   nodeReady,

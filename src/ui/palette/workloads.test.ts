@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import { commandsOf, WORKLOADS } from './workloads.ts';
 

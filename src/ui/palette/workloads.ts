@@ -1,5 +1,5 @@
 import type { IconName } from '../base/icons.tsx';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 
 /** A sample workload with the commands that start it. */

@@ -1,7 +1,7 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import type { Event } from '../../api/types.gen.ts';
 import { instant } from '../../observe/selectors/time-text.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
 import type { World } from '../../observe/model/world.ts';
 import css from '../widgets/panes/dock.module.css';

@@ -1,6 +1,6 @@
 import type { Visit } from '../../api/visitors.ts';
 import { parseUrl, resolvedBy } from '../../lib/url.ts';
-import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { GATEWAYS, routeAt, visitsOfGateway, visitsOfRoute } from '../../observe/selectors/gateways.ts';

@@ -1,7 +1,7 @@
 // The commands behind the buttons of the page. The terminal shows them, so they are as a teacher would type them.
 import type { Visit } from '../../api/visitors.ts';
 import type { PodSpec } from '../../api/types.gen.ts';
-import { isCustomKey, objectOf, partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import { isCustomKey, objectOf, partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';

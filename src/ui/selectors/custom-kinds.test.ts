@@ -3,7 +3,7 @@ import { Cluster, DEFAULT_EPOCH } from '../../cluster/cluster.ts';
 import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
-import { partsOfKey, readAs } from '../../observe/model/parse.ts';
+import { partsOfKey, readAs } from '../../observe/store/stored.ts';
 import { pictureAt } from '../stores/past.ts';
 import { createModel, foldEvent } from '../stores/trace-store.ts';
 import { actionsOf } from './command-lines.ts';

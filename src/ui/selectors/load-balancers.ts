@@ -1,4 +1,4 @@
-import { partsOfKey, PREFIX, readAs } from '../../observe/model/parse.ts';
+import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 
 /** A Service to which the cloud has given an address. */

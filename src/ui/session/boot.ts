@@ -1,7 +1,7 @@
 import type { ReplayMatch } from '../../observe/story/compare.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Recording, Session } from '../../sim/session.ts';
-import { PREFIX, readAs } from '../../observe/model/parse.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { nodeReady } from '../../observe/model/pods.ts';
 import type { RunStores } from './run-state.ts';
 import type { TraceState, TraceStore } from '../stores/trace-store.ts';

@@ -23,7 +23,7 @@ import { definitionsIn } from '../../observe/selectors/custom-resources.ts';
 import { writeText } from '../../observe/selectors/write-text.ts';
 import { freshAt, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
 import { podSpec, workload } from '../../explain/headline/watched.testing.ts';
-import { kindPrefix, objectOf, PREFIX } from '../../observe/model/parse.ts';
+import { kindPrefix, objectOf, PREFIX } from '../../observe/store/stored.ts';
 import { pictureAt } from './past.ts';
 import { podsInApi, podsOf } from '../../observe/model/pods.ts';
 import { createModel, foldEvent, type Picture } from './trace-store.ts';

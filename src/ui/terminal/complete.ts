@@ -1,6 +1,6 @@
 import { KINDS } from '../../api/scheme.ts';
 import { faults } from '../../sim/faults/index.ts';
-import { partsOfKey } from '../../observe/model/parse.ts';
+import { partsOfKey } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 import { definitionsIn, prefixOf } from '../../observe/selectors/custom-resources.ts';
 

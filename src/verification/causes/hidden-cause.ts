@@ -7,7 +7,7 @@ import { explain } from '../../explain/questions/index.ts';
 import { originOf } from '../../explain/questions/steps.ts';
 import { must } from '../../lib/assert.ts';
 import { RunObserver } from '../../observe/model/observer.ts';
-import { PREFIX } from '../../observe/model/parse.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { Effect } from '../../proof/effect.ts';
 import { prove } from '../../proof/prove.ts';
 import { symptomOf } from '../../proof/symptoms.ts';
