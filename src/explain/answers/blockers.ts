@@ -9,6 +9,7 @@ import {
   type Obstacle,
 } from '../../observe/diagnosis/obstacle.ts';
 import { COMPONENTS } from '../../observe/model/leaders.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 import type { World } from '../../observe/model/world.ts';
 import { listed } from '../../observe/selectors/words.ts';
 
@@ -30,7 +31,9 @@ export const processBlocker = (world: World, host: string, program: string): Blo
 const MACHINE = { absent: 'is not there', off: 'has no power', paused: 'is paused' };
 export const PROGRAM = { absent: 'has not started', exited: 'does not run', paused: 'is paused' };
 
-export function obstacleText(obstacle: Obstacle): string {
+export const obstacleText = (obstacle: Obstacle): string => shownNames(textOf(obstacle));
+
+function textOf(obstacle: Obstacle): string {
   switch (obstacle.kind) {
     case 'machine':
       return `${obstacle.host} ${MACHINE[obstacle.state]}`;
@@ -71,7 +74,7 @@ export function obstacleText(obstacle: Obstacle): string {
 
 export function clockText(host: string, skew: Micros): string {
   const [is, count] = skew > 0 ? ['fast', 'expired'] : ['slow', 'not yet valid'];
-  return `the clock of ${host} is ${showMicros(Math.abs(skew))} ${is}, so certificates count as ${count} there`;
+  return `the clock of ${shownNames(host)} is ${showMicros(Math.abs(skew))} ${is}, so certificates count as ${count} there`;
 }
 
 export const UNTIL_NEXT_CONNECTION = 'Open connections go on, and new ones fail.';
