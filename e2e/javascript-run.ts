@@ -19,7 +19,9 @@ export async function runJavaScript(): Promise<Recording> {
     `kubectl run probe --image=node:22-alpine --restart=Never -- node -e '${program.replaceAll('\n', ' ')}'`,
     'kubectl wait --for=create deployment/blog --timeout=1m',
     'kubectl wait pod/probe --for=jsonpath={.status.phase}=Failed --timeout=1m',
-    'clear; kubectl logs probe; kubectl get deployment blog -o name',
+    // Long lines wrap, and would push the first ones out of a small terminal.
+    "kubectl logs probe; clear; kubectl logs probe | grep -oE 'stack overflow [0-9]+|GMT.[0-9]+|limit of [0-9]+ steps'",
+    'kubectl get deployment blog -o name',
   ];
   const text = JSON.stringify({ session: 1, kind: 'line', text: lines.join('; ') });
   const { at } = await session.input({ kind: 'text', process: 'laptop/terminal', text });
