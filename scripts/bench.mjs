@@ -10,7 +10,7 @@ import { crowd } from './bench/crowd.mjs';
 import { drill } from './bench/drill.mjs';
 import { gateway, etcd, etcdPuts } from './bench/gateway.mjs';
 import { memory } from './bench/memory.mjs';
-import { boot, cpu, idle, pods, start, withPage } from './bench/page.mjs';
+import { boot, cpu, idle, pause, pods, start, withPage } from './bench/page.mjs';
 import { visits } from './bench/visits.mjs';
 import { branches, skip } from './bench/waiting.mjs';
 import { ensureBuild, ensurePackages, fail, root } from './setup.mjs';
@@ -35,6 +35,7 @@ const parts = {
   door: { measure: gateway, beside: etcd },
   boot: { measure: page(boot) },
   start: { measure: page(start) },
+  pause: { measure: page(pause) },
   cpu: { measure: page(cpu) },
   pages: { measure: page(idle) },
   branches: { measure: page(branches) },

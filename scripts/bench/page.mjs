@@ -10,6 +10,7 @@ export const EMPTY = '#seed=1';
 const IDLE_SECONDS = 6;
 const CPU_SECONDS = 10;
 const START_MS = 20_000;
+const MINUTE_MS = 60_000;
 const PODS = 500;
 const SETTLES_MS = 3_000;
 /** After a pause, each worker collects its garbage once. */
@@ -139,12 +140,44 @@ export const cpu = (url) =>
     return [running, await measure('paused cluster', '≤ 2')];
   });
 
-/** The CPU that the default page takes from its opening on. */
+/** The CPU that the default page takes from its opening on, and its pace once the workers lead. */
 export const start = (url) =>
   inBrowser(url, async (page, { opened, cpuBefore }, browser) => {
-    await sleep(opened + START_MS - performance.now());
-    const value = ((await cpuSeconds(browser)) - cpuBefore) / ((performance.now() - opened) / 100_000);
-    return [{ name: 'page: CPU of all browser processes, first 20 s', value, unit: '% of a core' }];
+    const cpuUntil = async (ms) => {
+      await sleep(opened + ms - performance.now());
+      return (await cpuSeconds(browser)) - cpuBefore;
+    };
+    const share = (await cpuUntil(START_MS)) / ((performance.now() - opened) / 100_000);
+    const minute = await cpuUntil(MINUTE_MS);
+    await untilInWorkers(page);
+    const now = () => page.evaluate(async () => (await globalThis.kubarium.session().status()).now / 1_000);
+    const [virtual, wall] = [await now(), performance.now()];
+    const later = await cpuShare(browser, START_MS);
+    const pace = ((await now()) - virtual) / (performance.now() - wall);
+    return [
+      { name: 'page: CPU of all browser processes, first 20 s', value: share, unit: '% of a core' },
+      { name: 'page: CPU of all browser processes, first minute', value: minute, unit: 's' },
+      { name: 'page: CPU of all browser processes, after the first minute', value: later, unit: '% of a core' },
+      { name: 'page: virtual : wall at 1×, with workers', value: pace, unit: '×', goal: '≥ 0.99' },
+    ];
+  });
+
+/** Pauses the default page as soon as a worker starts beside the hub. */
+export const pause = (url) =>
+  inBrowser(url, async (page, _, browser) => {
+    await page.getByText('Will the visitors notice?').waitFor({ timeout: TAKES_OVER_MS });
+    if (page.workers().length < 2) await page.waitForEvent('worker', { timeout: TAKES_OVER_MS });
+    await page.evaluate(() => globalThis.kubarium.session().pause());
+    const name = 'page: CPU of all browser processes, paused while the workers start';
+    return [
+      { name: `${name}, first 3 s`, value: await cpuShare(browser, SETTLES_MS), unit: '% of a core' },
+      {
+        name: `${name}, next 10 s`,
+        value: await cpuShare(browser, CPU_SECONDS * 1_000),
+        unit: '% of a core',
+        goal: '≤ 10',
+      },
+    ];
   });
 
 /** An idle cluster at full speed, with and without its page. */

@@ -98,6 +98,30 @@ test('virtual time follows the wall clock at the chosen speed', async () => {
   await session.stop();
 });
 
+test('sleeping between batches loses no virtual time', async () => {
+  const clock = testClock();
+  const thread = createInThread(programs);
+  const placement: Placement = { ...thread, run: (...window) => (clock.advance(2), thread.run(...window)) };
+  const session = createSession({ seed: 3, machines, topology: {}, epoch: 0, placement, clock });
+  await session.observe(() => undefined, 100);
+  await session.resume();
+  while (clock.now() < 60_000) await turns(1);
+  expect((await session.status()).now).toBeGreaterThan(59.7 * SECOND);
+  await session.stop();
+});
+
+test('a paused run is not watched, so its workers stop catching up', async () => {
+  let isWatched = false;
+  const session = open({ ...createInThread(programs), paced: (watched) => (isWatched = watched) });
+  await session.resume();
+  await turns(20);
+  expect(isWatched).toBe(true);
+  await session.pause();
+  await turns(20);
+  expect(isWatched).toBe(false);
+  await session.stop();
+});
+
 test('two quick toggles cancel each other', async () => {
   const session = open();
   await session.resume();

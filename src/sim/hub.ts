@@ -303,7 +303,7 @@ class Hub implements HubSession {
   /** Runs windows for a while. Returns the wall time in ms until the next work: 0, a number or Infinity. */
   async #slice(): Promise<number> {
     const end = this.#clock.now() + SLICE_MS;
-    this.#options.placement.paced?.(this.#goals.length === 0 && this.#pace.speed <= 1);
+    this.#options.placement.paced?.(this.#running && this.#goals.length === 0 && this.#pace.speed <= 1);
     do {
       const to = this.#target();
       if (to === undefined) return Infinity;

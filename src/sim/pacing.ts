@@ -65,4 +65,5 @@ export class Pace {
   }
 }
 
-const MAX_LAG_MS = 100;
+/** Well above the hub's sleep between two batches. Otherwise every wake-up would count as lag, and the run would lose that time. */
+const MAX_LAG_MS = 500;

@@ -6,7 +6,7 @@ export interface Placement {
   readonly name: PlacementName;
   /** Handles the deliveries of one window in the order of time. Synchronous if there is nothing to await. */
   run(deliveries: readonly Delivery[], observed: boolean): WindowOutcome | Promise<WindowOutcome>;
-  /** Tells whether the run has normal or lower speed, at which users watch it. */
+  /** Tells whether the run is playing at normal or lower speed, at which users watch it. False while it is paused. */
   paced?(watched: boolean): void;
   /** The run has nothing to do for a moment. */
   rested?(): void;
@@ -22,6 +22,8 @@ export interface Placement {
 export interface Follower extends Placement {
   /** Repeats windows of the other placement in the background. Returns false if a worker failed. */
   repeat(windows: readonly (readonly Delivery[])[]): Promise<boolean>;
+  /** While suspended, `repeat` gives no more workers their windows. Only the copy that does not lead may be suspended. */
+  suspend?(isSuspended: boolean): void;
 }
 
 export interface WindowOutcome {

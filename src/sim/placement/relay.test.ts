@@ -83,6 +83,43 @@ test('workers catch up with a run that goes on and gets inputs meanwhile', async
   await check();
 });
 
+test('workers need no rerun if the run has kept the steps of its boot, and start only when users watch', async () => {
+  const { sim, alive, states, watch, hurry, check } = open(SCRIPTED, { keepsBoot: true });
+  await hurry(2 * SECOND);
+  expect(alive.size).toBe(0);
+  await watch();
+  await sim.runFor(2 * SECOND);
+  expect(states).toEqual([{ kind: 'following' }]);
+  await check();
+});
+
+test('a boot that is too long to keep falls back to a rerun', async () => {
+  const { states, watch, hurry, check } = open(SCRIPTED, { keepsBoot: true, maxBacklogBytes: 10_000 });
+  await hurry(3 * SECOND);
+  await watch();
+  expect(states).toContainEqual({ kind: 'rerunning', percent: 0 });
+  await check();
+});
+
+test('a pause stops workers from starting, even in the middle of a batch', async () => {
+  const workers = fakeWorkers(programs);
+  let [started, answers] = [0, 0];
+  const create: WorkerFactory = (...names) => {
+    const port = workers(...names);
+    started++;
+    return { ...port, onMessage: (handler) => port.onMessage((texts) => (handler(texts), answers++)) };
+  };
+  const inWorkers = () => createWorkers({ create, parallel: 1 });
+  const { placement, rest, watch, check } = open(SCRIPTED, { keepsBoot: true, inWorkers });
+  await rest();
+  placement.paced?.(false);
+  await expect.poll(() => answers, SOON).toBeGreaterThan(0);
+  expect(started).toBe(1);
+  await watch();
+  expect(started).toBeGreaterThan(1);
+  await check();
+});
+
 test('a run that hurries returns to the thread, and its workers wait', async () => {
   const { placement, sim, alive, states, watch, hurry, check } = open();
   await hurry(200 * MILLISECOND);

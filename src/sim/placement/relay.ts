@@ -15,6 +15,8 @@ export interface Relay {
   readonly inWorkers: () => Follower;
   /** New workers need all steps since the start of the run. */
   readonly rerun: (placement: Placement) => Rerun;
+  /** The run is on screen, so it will soon need workers. Keeping the steps of its boot saves them a rerun. */
+  readonly keepsBoot?: boolean;
   readonly listener?: (state: WorkersState) => void;
   /** Default: `MAX_BACKLOG_BYTES`. */
   readonly maxBacklogBytes?: number;
@@ -35,10 +37,8 @@ export interface RelayPlacement extends Placement {
 /** Workers end if they lack more than this, or if the run has hurried for longer. */
 const MAX_BACKLOG_BYTES = 96_000_000;
 const MAX_HURRY: Micros = 10 * MINUTE;
-/** A batch cannot be stopped, so a larger one would take the processors from a run that begins to hurry. */
-const MAX_BATCH_WINDOWS = 1_000;
-/** The thread repeats about two seconds of an idle cluster at once, because many small batches cost more. */
-const THREAD_BATCH_WINDOWS = 300;
+/** About two seconds of an idle cluster. Smaller batches cost more, and the thread cannot interrupt a larger one. */
+const BATCH_WINDOWS = 300;
 /** If the thread lacks more steps, the workers leave no time for it. The computer is then too busy for workers. */
 const MAX_THREAD_BACKLOG = 5_000;
 /** A single step or an input to a paused run stays with the workers. */
@@ -78,6 +78,7 @@ class PlacementInTurns implements RelayPlacement {
   #watched = false;
   #resting = false;
   #inWindow = false;
+  #hasBegun = false;
   #lastWatched: Micros = 0;
 
   constructor(relay: Relay) {
@@ -107,7 +108,9 @@ class PlacementInTurns implements RelayPlacement {
     const now = deliveries[0]?.at ?? 0;
     if (this.#watched) this.#lastWatched = now;
     const hurried = now - this.#lastWatched;
-    if (this.#watched && this.#state.kind === 'waiting') this.#startWorkers();
+    const isFromStart = !this.#hasBegun && this.#relay.keepsBoot === true;
+    this.#hasBegun = true;
+    if ((this.#watched || isFromStart) && this.#state.kind === 'waiting') this.#startWorkers(isFromStart);
     else if (this.#leader === this.#thread && this.#second !== undefined && (hurried > MAX_HURRY || this.#isFull())) {
       this.#dropSecond();
       this.#tell({ kind: 'waiting' });
@@ -124,6 +127,7 @@ class PlacementInTurns implements RelayPlacement {
   paced(watched: boolean): void {
     this.#watched = watched;
     this.#leader.paced?.(watched);
+    this.#second?.placement.suspend?.(!watched);
   }
 
   rested(): void {
@@ -167,12 +171,13 @@ class PlacementInTurns implements RelayPlacement {
     return hurried > HURRY_AFTER || isBusy || this.#state.kind === 'off';
   }
 
-  #startWorkers(): void {
+  /** Each worker is created when it gets its first step. */
+  #startWorkers(isFromStart: boolean): void {
     const { inThread, inWorkers, rerun } = this.#relay;
     const [placement, backlog] = [inWorkers(), new Backlog()];
     placement.paced?.(true);
-    this.#second = { placement, backlog, rerun: rerun(tapSteps(inThread(), backlog)) };
-    this.#tell({ kind: 'rerunning', percent: 0 });
+    this.#second = { placement, backlog, rerun: isFromStart ? undefined : rerun(tapSteps(inThread(), backlog)) };
+    this.#tell(isFromStart ? { kind: 'following' } : { kind: 'rerunning', percent: 0 });
   }
 
   /** The second copy never gets the deliveries of a lost group, because they may be what made it hang. */
@@ -192,8 +197,8 @@ class PlacementInTurns implements RelayPlacement {
     if (second === undefined || second.work !== undefined) return;
     const { backlog, rerun } = second;
     const isThread = second.placement === this.#thread;
-    const hasTime = this.#resting && (isThread ? backlog.length >= THREAD_BATCH_WINDOWS : this.#watched);
-    if (rerun !== undefined && backlog.length < MAX_BATCH_WINDOWS) {
+    const hasTime = this.#resting && (isThread ? backlog.length >= BATCH_WINDOWS : this.#watched);
+    if (rerun !== undefined && backlog.length < BATCH_WINDOWS) {
       if (hasTime) this.#give(second, this.#rerun(second, rerun));
     } else if (backlog.length > 0) {
       if (hasTime) this.#give(second, this.#repeat(second));
@@ -229,7 +234,7 @@ class PlacementInTurns implements RelayPlacement {
   }
 
   async #repeat({ placement, backlog }: Second): Promise<void> {
-    const { ended, windows } = backlog.take(placement === this.#thread ? THREAD_BATCH_WINDOWS : MAX_BATCH_WINDOWS);
+    const { ended, windows } = backlog.take(BATCH_WINDOWS);
     for (const group of ended) placement.end(group);
     if (!(await placement.repeat(windows))) throw new Error('A worker failed, or some code could not be loaded.');
   }

@@ -73,6 +73,7 @@ class PlacementOverWorkers implements Follower {
   readonly #parallel: number;
   readonly #parallelWatched: number;
   #watched = false;
+  #suspended = false;
   #observed = false;
   readonly #home: (group: string) => string;
   readonly #placed = new Map<string, Placed>();
@@ -111,7 +112,7 @@ class PlacementOverWorkers implements Follower {
     this.#ask();
     // The cluster runs meanwhile, so this thread must not block.
     while (this.#working > 0 && this.#answers?.sleep() === true);
-    const outcome = this.#working === 0 ? this.#outcome() : await this.#finished();
+    const outcome = this.#isDone ? this.#outcome() : await this.#finished();
     return outcome.lost === undefined;
   }
 
@@ -141,6 +142,16 @@ class PlacementOverWorkers implements Follower {
 
   paced(watched: boolean): void {
     this.#watched = watched;
+  }
+
+  suspend(isSuspended: boolean): void {
+    if (isSuspended === this.#suspended) return;
+    this.#suspended = isSuspended;
+    this.#continue();
+  }
+
+  get #isDone(): boolean {
+    return this.#working === 0 && this.#waiting.size === 0;
   }
 
   end(group: string): void {
@@ -181,7 +192,7 @@ class PlacementOverWorkers implements Follower {
   #ask(): void {
     const most = this.#watched ? this.#parallelWatched : this.#parallel;
     for (const [worker, windows] of this.#waiting) {
-      if (this.#working >= most) return;
+      if (this.#suspended || this.#working >= most) return;
       this.#waiting.delete(worker);
       const placed = this.#place(worker, windows);
       if (placed === undefined) continue;
@@ -248,8 +259,12 @@ class PlacementOverWorkers implements Follower {
     placed.looks = undefined;
     for (const result of results) this.#results.push(result);
     this.#working--;
+    this.#continue();
+  }
+
+  #continue(): void {
     this.#ask();
-    if (this.#working > 0 || this.#finish === undefined) return;
+    if (!this.#isDone || this.#finish === undefined) return;
     const finish = this.#finish;
     this.#finish = undefined;
     finish(this.#outcome());
