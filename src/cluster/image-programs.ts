@@ -4,11 +4,14 @@ import type { Program, ProgramTable } from '../sim/env.ts';
 import { runContainer } from '../node/runtime/container/container.ts';
 import { isAlpine, onAlpine } from '../images/linux/alpine.ts';
 import { contentOf, PROGRAMS, withContent } from '../images/contents.ts';
+import { importOnce } from '../lib/import-once.ts';
+
+const catalogue = () => import('../images/catalogue.ts');
 
 /** The container runtime with the images of `images/`. */
 export const containerd: Program = containerRuntime({
   preloaded,
-  familyOf: async (env, host, path) => (await env.load(() => import('../images/catalogue.ts'))).familyOf(host, path),
+  familyOf: async (env, host, path) => (await env.load(() => importOnce(catalogue))).familyOf(host, path),
   contentOf,
 });
 

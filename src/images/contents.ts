@@ -15,6 +15,7 @@ import { STRESS_COMMANDS } from './test-tools/stress.ts';
 import { VISH_STRESS_COMMANDS } from './test-tools/vish-stress.ts';
 import { entrypoint } from './common/server.ts';
 import { WHOAMI_COMMANDS } from './apps/whoami.ts';
+import { importOnce } from '../lib/import-once.ts';
 
 /** Contents by program name, as in ImageFamily. Control-plane programs have their own workers. */
 const CONTENTS: Readonly<Record<string, ImageContent>> = {
@@ -125,10 +126,10 @@ export function withContent(env: Env, program: string, start: (content: ImageCon
   const known = CONTENTS[program];
   const late = LATE[program] ?? serviceOf(program);
   if (known !== undefined) start(known);
-  else if (late !== undefined) env.spawn(async () => start((await env.load(late)).content));
+  else if (late !== undefined) env.spawn(async () => start((await env.load(() => importOnce(late))).content));
 }
 
 export async function contentOf(env: Pick<Env, 'load'>, program: string): Promise<ImageContent | undefined> {
   const late = LATE[program] ?? serviceOf(program);
-  return late === undefined ? CONTENTS[program] : (await env.load(late)).content;
+  return late === undefined ? CONTENTS[program] : (await env.load(() => importOnce(late))).content;
 }

@@ -1,5 +1,6 @@
 // Handles a request from start to end. Models the handler chain of apiserver/pkg/server/config.go and endpoints/installer.go.
 import { LimitError, limitText, MAX_DEPTH } from '../../lib/limits.ts';
+import { importOnce } from '../../lib/import-once.ts';
 import { isTooDeep } from '../../lib/json.ts';
 import type { Exchange } from '../../sim/net/http.ts';
 import type { RequestContext } from './context.ts';
@@ -48,6 +49,8 @@ import { storageError } from './storage/errors.ts';
 import { EtcdFailure } from './storage/etcd-client.ts';
 import { handleBinding } from './subresources/binding.ts';
 import { isStreaming, subresourceHandler } from './subresources/index.ts';
+
+const podWrites = () => import('./pod-writes.ts');
 
 /** Models MaxRequestBodyBytes. */
 const BODY_LIMIT = 3 * 1024 * 1024;
@@ -220,7 +223,7 @@ async function dispatch(server: Server, ctx: RequestContext): Promise<void> {
   const deprecation = DEPRECATED.get(resource.kind) ?? customOf(resource.kind)?.deprecation;
   if (deprecation !== undefined) ctx.warnings.push(deprecation);
   if (isPodWrite(ctx))
-    await (await server.env.load(() => import('./pod-writes.ts'))).recordPodWrite(server.env, ctx, resource.kind);
+    await (await server.env.load(() => importOnce(podWrites))).recordPodWrite(server.env, ctx, resource.kind);
   if (subresource !== '') {
     const found = subresourceHandler(resource.kind, subresource, ctx.exchange.request.method);
     if (found === 'unknown') throw noSuchPath();

@@ -38,7 +38,10 @@ export function diagnosePod(world: World, pod: Partial<Pod>, clock: Micros): Pod
 
 /** A container of this pod runs only between two of its ends. */
 export function isRestarting(world: World, key: string, clock: Micros): boolean {
-  const { kind } = diagnosePod(world, readAs('pods', world.pods.get(key)), clock);
+  const pod = readAs('pods', world.pods.get(key));
+  // The status line asks about every Pod, and a diagnosis may search all events.
+  if (!statusesOf(pod).some(lastEndOf) && reportOf(pod).kind !== 'crashed') return false;
+  const { kind } = diagnosePod(world, pod, clock);
   return kind === 'probe-failed' || kind === 'crashed' || kind === 'out-of-memory';
 }
 

@@ -89,7 +89,7 @@ export function createPump(
     const ended = wall();
     // The panels show exactly where a run stands still.
     const due = ended >= nextDraw || !running;
-    postponed = due && !unseen && ended - started > BUDGET / 2 && waiting <= BEHIND;
+    postponed = due && !unseen && ended - started > BUDGET / 2;
     const draws = due && !postponed;
     if (draws || speed !== Infinity) report(draws ? touched : undefined);
     if (draws) {
