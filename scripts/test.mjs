@@ -74,10 +74,8 @@ function sizes() {
   const first = [...new Set(asked)].reduce((sum, file) => sum + gzip(join(dist, file)), gzip(join(dist, 'index.html')));
   console.log(`first load: ${(first / 1024).toFixed(1)} KB gzip of ${FIRST_LOAD_LIMIT / 1024} KB`);
   let ok = first <= FIRST_LOAD_LIMIT;
-  // A cluster has one terminal, and only a pool has workers with all programs.
-  for (const { entry, code } of builtWorkers(join(dist, 'assets')).filter(
-    (one) => !/^(all|terminal)-/.test(one.entry),
-  )) {
+  // A cluster has only one terminal.
+  for (const { entry, code } of builtWorkers(join(dist, 'assets')).filter((one) => !/^terminal-/.test(one.entry))) {
     const file = join(dist, 'assets', code);
     const size = gzip(file);
     console.log(

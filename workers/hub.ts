@@ -18,6 +18,7 @@ import { createWorkers, type WorkerFactory, type WorkerPort } from '../src/sim/p
 import type { Follower, Placement } from '../src/sim/placement/placement.ts';
 import type { Machines, Session } from '../src/sim/session.ts';
 import type { HubSession } from '../src/sim/session-options.ts';
+import { serveWorker } from '../src/sim/worker-main.ts';
 import { createFlowControl } from '../src/ui/session/flow-control.ts';
 import { followLaptop } from '../src/ui/session/laptop-files.ts';
 import { connectGateway, GatewayLink } from '../src/ui/session/gateway-link.ts';
@@ -46,7 +47,9 @@ const files: Readonly<Record<string, Start>> = {
   terminal: (name) => new Worker(new URL('./terminal.ts', import.meta.url), { type: 'module', name }),
 };
 const machine: Start = (name) => new Worker(new URL('./node.ts', import.meta.url), { type: 'module', name });
-const everything: Start = (name) => new Worker(new URL('./all.ts', import.meta.url), { type: 'module', name });
+/** A worker of a large cluster's pool needs every program. This file has them all, and the browser has already loaded it. */
+const POOL_WORKER = 'machines: ';
+const everything: Start = (name) => new Worker(location.href, { type: 'module', name: POOL_WORKER + name });
 
 /** More spares would delay the first machines of a large cluster. */
 const MOST_SPARES = 40;
@@ -114,6 +117,7 @@ const hub: HubWorker = {
         inThread: () => createInThread(programs),
         inWorkers: isLarge(topology) ? pool : dedicated,
         rerun: (other) => session.rerun(other),
+        keepsBoot: options.unobserved !== true,
         listener: (workers) => report({ workers }),
       });
       relay.allowWorkers(allowsWorkers ?? options.placement === 'workers');
@@ -204,9 +208,13 @@ const replayer: Replayer = {
   prove: async (...args) => (await import('../src/ui/proof/prover.ts')).proveInWorker(...args),
   grade: async (task) => (await import('../src/course/homework/replay.ts')).gradeWork(task),
   drill: async (job) => (await import('../src/drill/job.ts')).runJob(job),
+  checkLesson: async (...args) => (await import('../src/course/check/check.ts')).checkLesson(...args),
+  findNeeded: async (...args) => (await import('../src/course/check/needed.ts')).findNeeded(...args),
 };
 
-// The page shows it. An `error` event would end all runs.
-addEventListener('unhandledrejection', ({ reason }) => postMessage({ unhandled: String(reason) }));
-
-expose({ ...hub, ...replayer });
+if (self.name.startsWith(POOL_WORKER)) serveWorker(programs);
+else {
+  // The page shows it. An `error` event would end all runs.
+  addEventListener('unhandledrejection', ({ reason }) => postMessage({ unhandled: String(reason) }));
+  expose({ ...hub, ...replayer });
+}

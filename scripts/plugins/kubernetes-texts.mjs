@@ -24,11 +24,14 @@ const SCALARS = [
 export function kubernetesTexts() {
   return {
     name: 'kubernetes-texts',
-    resolveId: (id) => (id === NAME ? `\0${NAME}` : undefined),
-    load(id) {
-      if (id !== `\0${NAME}`) return undefined;
-      this.addWatchFile(NAMES);
-      return `export const TEXTS = JSON.parse(${JSON.stringify(JSON.stringify(texts()))});`;
+    // Without a filter, the bundler would call into JavaScript for every import.
+    resolveId: { filter: { id: /^virtual:kubernetes-texts$/ }, handler: () => `\0${NAME}` },
+    load: {
+      filter: { id: /virtual:kubernetes-texts$/ },
+      handler() {
+        this.addWatchFile(NAMES);
+        return `export const TEXTS = JSON.parse(${JSON.stringify(JSON.stringify(texts()))});`;
+      },
     },
   };
 }

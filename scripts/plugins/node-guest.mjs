@@ -22,12 +22,18 @@ let guest;
 export function nodeGuest() {
   return {
     name: 'node-guest',
-    resolveId: (id) => (id === GUEST || id === ENGINE ? `\0${id}` : undefined),
-    async load(id) {
-      if (id === `\0${ENGINE}`) return (engine ??= engineModule());
-      if (id !== `\0${GUEST}`) return undefined;
-      for (const file of guestFiles()) this.addWatchFile(join(SOURCES, file));
-      return (guest ??= guestModule());
+    resolveId: {
+      filter: { id: /^virtual:/ },
+      handler: (id) => (id === GUEST || id === ENGINE ? `\0${id}` : undefined),
+    },
+    load: {
+      filter: { id: /virtual:/ },
+      async handler(id) {
+        if (id === `\0${ENGINE}`) return (engine ??= engineModule());
+        if (id !== `\0${GUEST}`) return undefined;
+        for (const file of guestFiles()) this.addWatchFile(join(SOURCES, file));
+        return (guest ??= guestModule());
+      },
     },
     watchChange() {
       guest = undefined;

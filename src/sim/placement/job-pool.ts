@@ -11,11 +11,14 @@ export interface PoolThread<Api> {
 export class JobPool<Api> {
   readonly size: number;
   readonly #create: () => PoolThread<Api>;
+  readonly #onFailure: (() => void) | undefined;
   readonly #idle: PoolThread<Api>[] = [];
   readonly #waiting: (() => void)[] = [];
   #busy = 0;
 
-  constructor(size: number, create: () => PoolThread<Api>) {
+  /** `onFailure` is called when a job fails without having been cancelled. */
+  constructor(size: number, create: () => PoolThread<Api>, onFailure?: () => void) {
+    this.#onFailure = onFailure;
     this.size = size;
     this.#create = create;
   }
@@ -50,6 +53,7 @@ export class JobPool<Api> {
       return result;
     } catch (error) {
       thread.terminate();
+      if (!signal.aborted) this.#onFailure?.();
       throw error;
     } finally {
       ended.abort();

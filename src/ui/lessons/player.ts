@@ -7,7 +7,7 @@ import { branchesOf } from '../session/branches/branches.ts';
 import { messageOf } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
 import { useGuide } from '../stores/guide.ts';
-import { inChecker } from './checker.ts';
+import { replayPool } from '../session/replay-pool.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { Judges } from './judges.ts';
 import { disownSetUp, openRun, recordingUntil, setUp, workOf, type Opening } from './lesson-run.ts';
@@ -280,13 +280,17 @@ export class Player {
   #findNeeded(judges: Judges): void {
     const { lesson, text, seed } = this.opening;
     if (!lesson.steps.some(({ predictions }) => predictions.some(needsProof))) return;
-    inChecker((checker) => checker.findNeeded(text, seed), this.#ending.signal).then(
-      (facts) => {
-        judges.provide(facts);
-        this.#change();
-      },
-      (error: unknown) => this.state.setState({ proofProblem: textOf(error) }),
-    );
+    replayPool
+      .run((checker) => checker.findNeeded(text, seed), this.#ending.signal)
+      .then(
+        (facts) => {
+          judges.provide(facts);
+          this.#change();
+        },
+        (error: unknown) => {
+          if (!this.#ending.signal.aborted) this.state.setState({ proofProblem: textOf(error) });
+        },
+      );
   }
 
   /** Another run ends the lesson. Another branch of its run continues it. */

@@ -2,7 +2,7 @@ import { proxy } from 'comlink';
 import { useEffect, useState } from 'react';
 import type { Mistake } from '../../course/lesson.ts';
 import { messageOf } from '../session/messages.ts';
-import { inChecker } from './checker.ts';
+import { replayPool } from '../session/replay-pool.ts';
 
 export interface Check {
   /** The text that it tests. */
@@ -22,11 +22,15 @@ export function useCheck(): readonly [Check | undefined, (text: string | undefin
     const onProgress = proxy((doing: string) =>
       setNews((old) => (old?.order === order && old.report ? old : { order, doing })),
     );
-    inChecker((checker) => checker.checkLesson(order.text, { seeds: 1 }, onProgress), ending.signal).then(
-      (report) => setNews({ order, report }),
-      (error: unknown) =>
-        setNews({ order, report: { mistakes: [{ line: 1, message: messageOf(error) }], measured: [] } }),
-    );
+    replayPool
+      .run((checker) => checker.checkLesson(order.text, { seeds: 1 }, onProgress), ending.signal)
+      .then(
+        (report) => setNews({ order, report }),
+        (error: unknown) => {
+          if (ending.signal.aborted) return;
+          setNews({ order, report: { mistakes: [{ line: 1, message: messageOf(error) }], measured: [] } });
+        },
+      );
     return () => ending.abort();
   }, [order]);
   const check = order && { ...(news?.order === order ? news : {}), text: order.text };

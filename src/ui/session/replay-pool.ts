@@ -1,6 +1,7 @@
-// The page's workers for runs that nobody watches. Proofs, drills and the grading of homework share them.
+// The page's workers for runs that nobody watches. Proofs, drills, lesson checks and the grading of homework share them.
 import { wrap, type Remote } from 'comlink';
 import type { Grade, Task } from '../../course/homework/grade.ts';
+import type { LessonChecker } from '../../course/report.ts';
 import type { DrillJob, DrillJobResult } from '../../drill/job-data.ts';
 import type { Effect } from '../../proof/effect.ts';
 import type { Progress, Proof } from '../../proof/proof.ts';
@@ -8,9 +9,10 @@ import type { ProveOptions } from '../../proof/prove.ts';
 import { JobPool, type PoolThread } from '../../sim/placement/job-pool.ts';
 import type { Recording } from '../../sim/session.ts';
 import { isSmallDevice } from './device.ts';
+import { checkForUpdate } from './update.ts';
 
 /** The functions of `workers/hub.ts` in the pool. */
-export interface Replayer {
+export interface Replayer extends LessonChecker {
   prove(run: Recording, effect: Effect, options: ProveOptions, tell: (progress: Progress) => unknown): Promise<Proof>;
   grade(task: Task): Promise<Grade>;
   drill(job: DrillJob): Promise<DrillJobResult>;
@@ -19,7 +21,11 @@ export interface Replayer {
 /** Each worker holds a whole cluster in its memory. */
 const MOST_WORKERS = isSmallDevice() ? 2 : 16;
 
-export const replayPool = new JobPool(Math.min(MOST_WORKERS, navigator.hardwareConcurrency || 1), startWorker);
+export const replayPool = new JobPool(
+  Math.min(MOST_WORKERS, navigator.hardwareConcurrency || 1),
+  startWorker,
+  checkForUpdate,
+);
 
 function startWorker(): PoolThread<Remote<Replayer>> {
   // The hub's file has all programs, and the browser has loaded it already.
