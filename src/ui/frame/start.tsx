@@ -9,6 +9,7 @@ import type { Hub } from '../session/hub.ts';
 import { messageOf, tell } from '../session/messages.ts';
 import { openExample } from '../examples/open-example.ts';
 import { createPage, type Page } from '../session/page.ts';
+import { isLoadError, reportUnexpected } from '../session/problems.ts';
 import { PageContext, RunContext } from '../session/use-run.ts';
 import { stayAboveKeyboard } from '../widgets/panes/phone.ts';
 import { App } from './app.tsx';
@@ -98,7 +99,8 @@ async function openAddress(page: Page): Promise<void> {
     await openExample(page, options, example);
   } catch (error) {
     const { run } = page.state.getState();
-    if (run?.state.getState().session !== undefined) return tell(run, `The link is damaged. ${messageOf(error)}`, true);
+    if (run?.state.getState().session !== undefined)
+      return isLoadError(error) ? reportUnexpected(error) : tell(run, `The link is damaged. ${messageOf(error)}`, true);
     page.fail({
       title: 'The link is damaged',
       text: 'This link names no valid run. Ask for it once more, or start a new run.',

@@ -1,7 +1,8 @@
 import type { Page } from '../session/page.ts';
 import { download } from '../widgets/modal.tsx';
 
-const load = () => import('./rescue-branches.ts');
+/** The page loads this module at startup, so saving still works when the server no longer has our chunks. */
+const load = () => import('../session/autosave.ts');
 
 /** It needs neither React nor the hub. */
 export async function downloadRun(page: Page): Promise<void> {

@@ -1,5 +1,6 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { create } from 'zustand';
+import type { Recording } from '../../sim/session.ts';
 import { recordingOfAll } from './branches/branch.ts';
 import { branchesOf, type BranchesState } from './branches/branches.ts';
 import { messageOf } from './messages.ts';
@@ -30,8 +31,18 @@ export const useAutosave = create<AutosaveState>()(() => ({}));
 const savedPages = new WeakSet<Page>();
 let saver: Saver | undefined;
 
-/** Saves the present run without the usual delay. */
-export const saveAtOnce = async (): Promise<void> => saver?.save();
+export function wholeRun(page: Page): Recording | undefined {
+  return recordingOfAll(branchesOf(page).state.getState());
+}
+
+/** Saves without the usual delay. Rejects unless the storage then holds the current run. */
+export async function saveNow(): Promise<void> {
+  await saver?.save();
+  const saved = await listSavedRuns();
+  const { id, problem } = useAutosave.getState();
+  if (problem !== undefined || !saved.some((run) => run.id === id))
+    throw new Error(problem ?? 'The autosave has not started.');
+}
 
 /** Saves each run of the page under an id of its own, so tabs never overwrite each other. */
 export function startAutosave(page: Page): void {

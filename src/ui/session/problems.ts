@@ -1,6 +1,7 @@
 // Errors that no panel shows. They belong to the whole page, so they outlast a run.
 import { create } from 'zustand';
 import { messageOf } from './messages.ts';
+import { checkForUpdate } from './update.ts';
 
 export interface Problem {
   readonly text: string;
@@ -35,9 +36,11 @@ export function logError(error: unknown): void {
   isLogging = false;
 }
 
+export const CHECK_CONNECTION = 'A part of the page could not be loaded. Check your connection, and try again.';
+
 export function reportUnexpected(error: unknown): void {
   const text = isLoadError(error)
-    ? 'A part of the page could not be loaded. Check your connection, and try again.'
+    ? CHECK_CONNECTION
     : 'The page met an error. Your last action may have had no effect.';
   reportProblem(text, error);
 }
@@ -58,4 +61,6 @@ export function listenForErrors(): void {
   };
   addEventListener('error', ({ error, message, filename }) => hear(error ?? message, filename));
   addEventListener('unhandledrejection', ({ reason }) => hear(reason));
+  // Vite reports every failed import, including those that the caller handles.
+  addEventListener('vite:preloadError', () => void checkForUpdate());
 }

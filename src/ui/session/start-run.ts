@@ -14,6 +14,7 @@ import { messageOf, tell } from './messages.ts';
 import { reportUnexpected } from './problems.ts';
 import { browser, createPump } from './pump.ts';
 import type { Run } from './run.ts';
+import { checkForUpdate } from './update.ts';
 import { watchHub } from './watchdog.ts';
 
 /** A run that the hub executes. */
@@ -63,6 +64,7 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
     await loaded;
     if (stopped) return;
     run.work.reached(status);
+    if (status.error !== undefined) void checkForUpdate();
     // A replay names its failure in its verdict.
     if (status.error !== undefined && !run.state.getState().replaying)
       run.state.setState({ failure: { ...STOPPED, detail: status.error } });
@@ -74,7 +76,11 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
   const hear = (report: Report): void => {
     const { workers } = report;
     if (workers !== undefined) run.state.setState({ workers });
-    if (workers?.kind === 'failed') tell(run, `${workers.reason} The cluster goes on where it runs now.`, true);
+    if (workers?.kind === 'failed') {
+      tell(run, `${workers.reason} The cluster goes on where it runs now.`, true);
+      void checkForUpdate();
+    }
+    if (report.input?.kind === 'worker-lost') void checkForUpdate();
     guard('The copy of your work', () => run.work.hear(report));
   };
   const opening = launch?.open(watch, hear) ?? hub.open(run.options, watch, hear);
@@ -111,6 +117,7 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
     opened: opening,
     ready: opening.then(play).catch((error: unknown) => {
       run.state.setState({ failure: { ...NOT_STARTED, detail: messageOf(error) } });
+      void checkForUpdate();
       return false;
     }),
     async stop(restartsHub = true) {

@@ -2,6 +2,7 @@ import { Component, createContext, lazy, Suspense, useContext, type ComponentTyp
 import { createStore } from 'zustand';
 import { messageOf } from '../session/messages.ts';
 import { isLoadError, reportProblem } from '../session/problems.ts';
+import { useUpdate } from '../session/update.ts';
 import css from './boundary.module.css';
 
 /** The ways in which a page can protect its user's work. */
@@ -58,26 +59,54 @@ export class Boundary extends Component<Props, State> {
     const { part, area, loading, frame, buttons, children } = this.props;
     const { failure, hasTried } = this.state;
     if (failure === undefined) return <Suspense fallback={loading}>{children}</Suspense>;
-    const isMissing = isLoadError(failure.error);
-    // Older browsers remember a failed import until the next reload.
-    const offersReload = isMissing && hasTried === true;
+    const retry = (): void => this.setState({ failure: undefined, hasTried: true });
     const message = (
       <div className={css.failed} style={{ gridArea: area }} role="alert">
-        <p title={messageOf(failure.error)}>
-          <b>{`${part} ${isMissing ? 'could not be loaded' : 'stopped working'}.`}</b>{' '}
-          {offersReload ? 'If you are online, a reload helps.' : isMissing && 'Check your connection.'}
-        </p>
-        <div>
-          <button type="button" onClick={() => this.setState({ failure: undefined, hasTried: true })}>
-            Try again
-          </button>
-          {offersReload && <ReloadButton />}
-          {buttons}
-        </div>
+        <FailureMessage
+          part={part}
+          error={failure.error}
+          hasTried={hasTried === true}
+          retry={retry}
+          buttons={buttons}
+        />
       </div>
     );
     return frame?.(message) ?? message;
   }
+}
+
+interface FailureProps extends Pick<Props, 'part' | 'buttons'> {
+  readonly error: unknown;
+  readonly hasTried: boolean;
+  readonly retry: () => void;
+}
+
+function FailureMessage({ part, error, hasTried, retry, buttons }: FailureProps): ReactNode {
+  const update = useUpdate();
+  const isMissing = isLoadError(error);
+  const isOutdated = isMissing && update === 'available';
+  const advice = {
+    available: 'Reload to get the new version of Kubarium.',
+    checking: '',
+    // Older browsers remember a failed import until the next reload.
+    none: hasTried ? 'If you are online, a reload helps.' : 'Check your connection.',
+  };
+  return (
+    <>
+      <p title={messageOf(error)}>
+        <b>{`${part} ${isMissing ? 'could not be loaded' : 'stopped working'}.`}</b> {isMissing && advice[update]}
+      </p>
+      <div>
+        {!isOutdated && (
+          <button type="button" onClick={retry}>
+            Try again
+          </button>
+        )}
+        {(isOutdated || (isMissing && hasTried)) && <ReloadButton />}
+        {buttons}
+      </div>
+    </>
+  );
 }
 
 /** A frame for a part that floats above the map. */

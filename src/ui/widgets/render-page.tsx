@@ -1,6 +1,7 @@
-import type { ReactNode } from 'react';
+import { useContext, useEffect, useState, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { listenForErrors, logError, useProblems } from '../session/problems.ts';
+import { CHECK_CONNECTION, listenForErrors, logError, useProblems } from '../session/problems.ts';
+import { useUpdate } from '../session/update.ts';
 import css from './boundary.module.css';
 import { Boundary, noteFailedStyles, ReloadButton, RescueContext, type Rescue } from './boundary.tsx';
 import { surviveTranslators } from '../base/translators.ts';
@@ -31,10 +32,26 @@ export function renderPage(root: HTMLElement, page: ReactNode, rescue: Rescue = 
 }
 
 function Problems({ children }: { readonly children: ReactNode }): ReactNode {
-  const problems = useProblems();
-  if (problems.length === 0) return null;
+  const { save } = useContext(RescueContext);
+  const update = useUpdate();
+  const [isDismissed, setDismissed] = useState(false);
+  // Each new failure starts another check, and the offer comes back with its result.
+  useEffect(() => useUpdate.subscribe(() => setDismissed(false)), []);
+  const offersUpdate = update === 'available' && !isDismissed;
+  const problems = useProblems().filter(({ text }) => update === 'none' || text !== CHECK_CONNECTION);
+  if (problems.length === 0 && !offersUpdate) return null;
+  const close = (): void => {
+    useProblems.setState([], true);
+    setDismissed(true);
+  };
   return (
     <section className={css.problems} role="alert" aria-label="errors of the page">
+      {offersUpdate && (
+        <p>
+          <b>A new version of Kubarium is available.</b> This tab can no longer load parts of the old one.{' '}
+          {save !== undefined && 'After the reload, you can continue with your run and your files.'}
+        </p>
+      )}
       {problems.map(({ text, detail }) => (
         <p key={text}>
           {text} <code translate="no">{detail}</code>
@@ -43,7 +60,7 @@ function Problems({ children }: { readonly children: ReactNode }): ReactNode {
       <div>
         {children}
         <ReloadButton />
-        <button type="button" onClick={() => useProblems.setState([], true)}>
+        <button type="button" onClick={close}>
           Close
         </button>
       </div>
