@@ -5,17 +5,31 @@ import { usePage, useRun, useRunState, useView } from '../session/use-run.ts';
 import type { Failure } from '../session/hub.ts';
 import { nodeReady } from '../../observe/model/pods.ts';
 import { useSlowTick } from '../session/use-world.ts';
+import { useUpdate } from '../session/update.ts';
+import { ReloadButton } from '../widgets/boundary.tsx';
 import css from '../widgets/app.module.css';
 
 export function FailureCard({ failure }: { readonly failure: Failure }): ReactNode {
   const page = usePage();
   const { options, work } = useRun();
   const set = useView((view) => view.set);
+  const hasUpdate = useUpdate() === 'available';
   const startAgain = (): void => {
     const { files, drafts } = work.state.getState();
     const earlier = files.size + drafts.size > 0 ? { files, drafts } : undefined;
     void page.open(optionsOf(options.seed, options.topology, page.hasGateway), earlier);
   };
+  if (hasUpdate)
+    return (
+      <section className={css.failure} role="alert">
+        <h2>{failure.title}</h2>
+        <p>Kubarium has been updated since you opened this tab. Reload to continue in the new version.</p>
+        {failure.detail !== undefined && <pre translate="no">{failure.detail}</pre>}
+        <div>
+          <ReloadButton className={`${css.button} ${css.main}`} />
+        </div>
+      </section>
+    );
   return (
     <section className={css.failure} role="alert">
       <h2>{failure.title}</h2>

@@ -77,8 +77,10 @@ export class Work {
     this.#start = start;
   }
 
-  reached({ now, hash }: SessionStatus): void {
-    this.#end = { until: now, hash };
+  reached({ now, hash, error }: SessionStatus): void {
+    // An error ends the run in the middle of a window, so no replay could reach that hash.
+    this.#end = { until: now, hash: error === undefined ? hash : '' };
+    if (error !== undefined) return;
     const { marks } = this;
     if (now < (marks.at(-1)?.at ?? 0) + SECOND || marks.push({ at: now, hash }) <= MAX_MARKS) return;
     marks.push(...marks.splice(0).filter((_, index) => index % 2 === 0));

@@ -2,7 +2,7 @@ import { Component, createContext, lazy, Suspense, useContext, type ComponentTyp
 import { createStore } from 'zustand';
 import { messageOf } from '../session/messages.ts';
 import { isLoadError, reportProblem } from '../session/problems.ts';
-import { useUpdate } from '../session/update.ts';
+import { checkForUpdate, useUpdate } from '../session/update.ts';
 import css from './boundary.module.css';
 
 /** The ways in which a page can protect its user's work. */
@@ -125,6 +125,7 @@ export function late<P extends object>(load: () => Promise<ComponentType<P>>): C
         if (hasFailed && !hasStyles) throw new Error('Unable to preload CSS');
         return { default: await load() };
       } catch (error) {
+        void checkForUpdate();
         failedLoads.push(() => (Loaded = create(true)));
         throw error;
       }
@@ -152,7 +153,7 @@ async function loadFailedStyles(): Promise<boolean> {
   return failedStyles.size === 0;
 }
 
-export function ReloadButton(): ReactNode {
+export function ReloadButton({ className }: { readonly className?: string }): ReactNode {
   const { save } = useContext(RescueContext);
   const reload = async (): Promise<void> => {
     let problem = 'The server does not answer, so the page stays open. Try again when you are online.';
@@ -167,7 +168,7 @@ export function ReloadButton(): ReactNode {
     }
   };
   return (
-    <button type="button" onClick={() => void reload()}>
+    <button type="button" className={className} onClick={() => void reload()}>
       {save === undefined ? 'Reload' : 'Save and reload'}
     </button>
   );
