@@ -70,6 +70,8 @@ function afterElements(event: KeyboardEvent): void {
   const isEscape = event.key === 'Escape';
   // A menu, or a list of the editor, has closed.
   if (isEscape && event.defaultPrevented) return;
+  // A button that disables itself drops the focus to the body. The keys still belong to its dialog.
+  if (event.target === document.body && document.querySelector('dialog:modal') !== null) return;
   const leaves = (target: EventTarget): boolean => escapes.has(target) && escapes.get(target)?.() !== false;
   if ((isEscape && event.composedPath().some(leaves)) || stages.command.some((handler) => handler(event)))
     event.preventDefault();
