@@ -2,52 +2,57 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build } from 'vite';
-import { afterAll, describe, expect, it } from 'vitest';
+import { build, normalizePath, type Plugin } from 'vite';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { shrink } from '../../lib/shrink.ts';
 import { kubernetesTexts } from '../../../scripts/plugins/kubernetes-texts.mjs';
 import { nodeGuest } from '../../../scripts/plugins/node-guest.mjs';
-import type * as RandomRaft from '../../control-plane/etcd/raft/random-raft.testing.ts';
 import type { Violation } from '../../observe/invariants/index.ts';
-import type * as RandomRun from './random-run.ts';
 import { plantedBugs, type Change, type PlantedBug } from './planted-bugs.ts';
+import type * as Bundle from './planted-bundle.testing.ts';
 import { scenarioLines, withInputs } from './shrink.ts';
 
 const src = join(import.meta.dirname, '..', '..');
-const directory = mkdtempSync(join(tmpdir(), 'kubarium-bugs-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const outDir = mkdtempSync(join(tmpdir(), 'kubarium-bugs-'));
 
-const RUNS = join(import.meta.dirname, 'random-run.ts');
-const RAFT_RUNS = join(src, 'control-plane', 'etcd', 'raft', 'random-raft.testing.ts');
+const changes = plantedBugs.flatMap((bug, number) =>
+  [bug, ...(bug.where === undefined ? [] : [bug.where])].map((change) => ({ ...change, number })),
+);
+const switchOn = (bug: PlantedBug) => vi.stubGlobal('plantedBug', plantedBugs.indexOf(bug));
 
-/** Bundles random runs with changes of the product and returns the bundle's address. */
-async function bundleWith(changes: readonly Change[], number: number, ssr: string): Promise<string> {
-  const outDir = join(directory, String(number));
+/** Code that runs the change while its bug is switched on, and `otherwise` the rest of the time. */
+function behindSwitch(otherwise: string, { find, replace, number }: Change & { number: number }): string {
+  const isOn = `globalThis.plantedBug === ${number}`;
+  if (find.endsWith(';')) return `if (${isOn}) { ${replace} } else { ${otherwise} }`;
+  if (/^\w+: /.test(find)) return `...(${isOn} ? { ${replace} } : { ${otherwise} })`;
+  return `(${isOn} ? (${replace}) : (${otherwise}))`;
+}
+
+const plantBugs: Plugin = {
+  name: 'planted-bugs',
+  enforce: 'pre',
+  transform: {
+    filter: { id: changes.map(({ file }) => `**/${file}`) },
+    handler(code, id) {
+      const inFile = changes.filter(({ file }) => id === normalizePath(join(src, file)));
+      // Several bugs can change the same place.
+      for (const place of new Set(inFile.map(({ find }) => find)))
+        code = code.replace(place, () => inFile.filter(({ find }) => find === place).reduce(behindSwitch, place));
+      return code;
+    },
+  },
+};
+
+let bundle: typeof Bundle;
+beforeAll(async () => {
   await build({
     configFile: false,
     root: join(src, '..'),
     logLevel: 'error',
     publicDir: false,
-    plugins: [
-      kubernetesTexts(),
-      nodeGuest(),
-      {
-        name: 'planted-bug',
-        enforce: 'pre',
-        transform: {
-          filter: { id: changes.map(({ file }) => `**/${file}`) },
-          handler: (code, id) =>
-            changes
-              .filter(({ file }) => id === join(src, file))
-              .reduce<string | undefined>(
-                (text, { find, replace }) => (text ?? code).replace(find, () => replace),
-                undefined,
-              ),
-        },
-      },
-    ],
+    plugins: [kubernetesTexts(), nodeGuest(), plantBugs],
     build: {
-      ssr,
+      ssr: join(import.meta.dirname, 'planted-bundle.testing.ts'),
       outDir,
       target: 'node20',
       minify: false,
@@ -55,22 +60,22 @@ async function bundleWith(changes: readonly Change[], number: number, ssr: strin
     },
     ssr: { noExternal: true },
   });
-  return pathToFileURL(join(outDir, 'main.mjs')).href;
-}
+  bundle = await import(/* @vite-ignore */ pathToFileURL(join(outDir, 'main.mjs')).href);
+});
+afterEach(() => void vi.unstubAllGlobals());
+afterAll(() => rmSync(outDir, { recursive: true }));
 
-async function runsWith(changes: readonly Change[], number: number): Promise<typeof RandomRun> {
-  return import(/* @vite-ignore */ await bundleWith(changes, number, RUNS));
-}
-
-async function raftWith(changes: readonly Change[], number: number): Promise<typeof RandomRaft> {
-  return import(/* @vite-ignore */ await bundleWith(changes, number, RAFT_RUNS));
-}
+it('the bundle violates nothing while every bug is switched off', async () => {
+  expect((await bundle.runPlan(bundle.planOf(1, 1))).violations).toEqual([]);
+});
 
 describe('a run that fails', () => {
   it('is shrunk to a few inputs that still fail', { timeout: 300_000 }, async () => {
-    const number = plantedBugs.findIndex(({ name }) => name === 'controllers act before they see what they wrote');
-    const { where, ...bug } = plantedBugs[number] ?? expect.fail('no such planted bug');
-    const { planOf, runPlan } = await runsWith(where === undefined ? [bug] : [bug, where], plantedBugs.length);
+    const bug =
+      plantedBugs.find(({ name }) => name === 'controllers act before they see what they wrote') ??
+      expect.fail('no such planted bug');
+    switchOn(bug);
+    const { planOf, runPlan } = bundle;
     const plan = planOf(1, bug.minutes);
     const fails = async (kept: readonly number[]) =>
       (await runPlan(withInputs(plan, kept))).violations.some(({ invariant }) => invariant === bug.caughtBy);
@@ -81,44 +86,22 @@ describe('a run that fails', () => {
   });
 });
 
-type Found = Pick<Violation, 'invariant' | 'text'>;
-type Runner = (seed: number) => Promise<readonly Found[]>;
-
-/** Runs one seed with the bug and returns the violations that it shows. */
-async function runnerOf(bug: PlantedBug & { readonly number: number }, changes: readonly Change[]): Promise<Runner> {
-  if (bug.runs === 'raft') {
-    const { randomRaft } = await raftWith(changes, bug.number);
-    return (seed) =>
-      Promise.resolve(
-        randomRaft(seed, bug.changesMembers === true).violations.map(({ property, text }) => ({
-          invariant: property,
-          text,
-        })),
-      );
-  }
-  const { etcdPlanOf, planOf, runEtcdPlan, runPlan } = await runsWith(changes, bug.number);
-  return async (seed) => {
-    const { violations } =
-      bug.runs === 'etcd'
-        ? await runEtcdPlan(etcdPlanOf(seed, 60 * bug.minutes))
-        : await runPlan(planOf(seed, bug.minutes, bug.faults));
-    return violations;
-  };
+async function violationsOf(bug: PlantedBug, seed: number): Promise<readonly Pick<Violation, 'invariant' | 'text'>[]> {
+  const { etcdPlanOf, planOf, randomRaft, runEtcdPlan, runPlan } = bundle;
+  if (bug.runs === 'etcd') return (await runEtcdPlan(etcdPlanOf(seed, 60 * bug.minutes))).violations;
+  if (bug.runs === 'cluster') return (await runPlan(planOf(seed, bug.minutes, bug.faults))).violations;
+  const { violations } = randomRaft(seed, bug.changesMembers === true);
+  return violations.map(({ property, text }) => ({ invariant: property, text }));
 }
 
 describe('a planted bug is caught by random runs:', () => {
-  it.each(plantedBugs.map((bug, number) => [bug.name, { ...bug, number }] as const))(
-    '%s',
-    { timeout: 300_000 },
-    async (_, bug) => {
-      const changes = [bug, ...(bug.where === undefined ? [] : [bug.where])];
-      const run = await runnerOf(bug, changes);
-      const caught = new Map<string, string>();
-      const { from = 1 } = bug;
-      for (let seed = from; seed < from + bug.seeds && !caught.has(bug.caughtBy); seed++)
-        for (const { invariant, text } of await run(seed)) caught.set(invariant, `seed ${seed}: ${text}`);
-      if (process.env['SHOW_CAUGHT'] !== undefined) console.log(bug.name, '→', caught);
-      expect([...caught.keys()]).toContain(bug.caughtBy);
-    },
-  );
+  it.each(plantedBugs.map((bug) => [bug.name, bug] as const))('%s', { timeout: 300_000 }, async (_, bug) => {
+    switchOn(bug);
+    const caught = new Map<string, string>();
+    const { from = 1 } = bug;
+    for (let seed = from; seed < from + bug.seeds && !caught.has(bug.caughtBy); seed++)
+      for (const { invariant, text } of await violationsOf(bug, seed)) caught.set(invariant, `seed ${seed}: ${text}`);
+    if (process.env['SHOW_CAUGHT'] !== undefined) console.log(bug.name, '→', caught);
+    expect([...caught.keys()]).toContain(bug.caughtBy);
+  });
 });

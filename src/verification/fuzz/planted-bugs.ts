@@ -6,7 +6,7 @@ import type { FaultStyle } from './faults.ts';
  */
 export interface Change {
   readonly file: string;
-  /** The text occurs once in the file. */
+  /** Occurs once in the file. It is an expression, a property (`name: value`), or whole statements that end with a semicolon and declare nothing. */
   readonly find: string;
   readonly replace: string;
 }
@@ -66,8 +66,8 @@ export const plantedBugs: readonly PlantedBug[] = [
     replace: 'return changed(from, change.changes);',
     where: {
       file: 'control-plane/etcd/raft/conf-change.ts',
-      find: 'if (core.pendingChange > core.log.applied || joint !== leaves) return',
-      replace: 'if (joint !== leaves) return',
+      find: 'core.pendingChange > core.log.applied',
+      replace: 'false',
     },
     seeds: 300,
     minutes: 0,
@@ -83,8 +83,8 @@ export const plantedBugs: readonly PlantedBug[] = [
     // With one entry per message, entries of different terms are acknowledged separately, as large ones always are.
     where: {
       file: 'control-plane/etcd/server/raft-node.ts',
-      find: 'const MAX_SIZE_PER_MESSAGE = 1024 * 1024;',
-      replace: 'const MAX_SIZE_PER_MESSAGE = 1;',
+      find: 'maxSizePerMessage: MAX_SIZE_PER_MESSAGE',
+      replace: 'maxSizePerMessage: 1',
     },
     seeds: 8,
     minutes: 1 / 3,
@@ -94,8 +94,13 @@ export const plantedBugs: readonly PlantedBug[] = [
     name: 'what the network delivers twice is received twice',
     caughtBy: 'watch ordered',
     file: 'sim/kernel/transport.ts',
-    find: 'if (message.packet === out.received + 1) {\n    out.received = message.packet;',
-    replace: 'if (message.packet <= out.received + 1) {\n    out.received = Math.max(out.received, message.packet);',
+    find: 'message.packet === out.received + 1',
+    replace: 'message.packet <= out.received + 1',
+    where: {
+      file: 'sim/kernel/transport.ts',
+      find: 'out.received = message.packet;',
+      replace: 'out.received = Math.max(out.received, message.packet);',
+    },
     seeds: 4,
     minutes: 1 / 3,
     runs: 'etcd',
@@ -148,7 +153,8 @@ export const plantedBugs: readonly PlantedBug[] = [
     find: "holder() !== '' && observedAt + (observed?.spec.leaseDurationSeconds ?? 0) * SECOND > env.uptime()",
     replace:
       "holder() !== '' && env.now() % 1_000_000_000_000_000 >= 0 && Number(observed?.spec.renewTime?.slice(14, 16)) * 60 + Number(observed?.spec.renewTime?.slice(17, 19)) + 15 > Math.floor(env.now() / SECOND) % 3600",
-    seeds: 2,
+    from: 2,
+    seeds: 1,
     minutes: 2,
     faults: 'clocks',
     runs: 'cluster',
@@ -162,8 +168,8 @@ export const plantedBugs: readonly PlantedBug[] = [
     // etcd's watch events arrive 50 ms late.
     where: {
       file: 'control-plane/kube-apiserver/storage/watch-hub.ts',
-      find: 'response: (response) => this.#receive(response),',
-      replace: 'response: (response) => void this.#env.after(50_000, () => this.#receive(response)),',
+      find: 'response: (response) => this.#receive(response)',
+      replace: 'response: (response) => void this.#env.after(50_000, () => this.#receive(response))',
     },
     from: 3,
     seeds: 1,
@@ -200,12 +206,12 @@ export const plantedBugs: readonly PlantedBug[] = [
     name: 'a disk is attached before another machine has released it',
     caughtBy: 'one machine per disk',
     file: 'control-plane/kube-controller-manager/controllers/persistent-volume/attachments.ts',
-    find: 'if (attachments.length > 0 && isExclusive(volume)) {',
-    replace: 'if (attachments.length > 99 && isExclusive(volume)) {',
+    find: 'attachments.length > 0 && isExclusive(volume)',
+    replace: 'attachments.length > 99 && isExclusive(volume)',
     where: {
       file: 'infrastructure/cloud/disks.ts',
-      find: 'if (present !== undefined && present !== machine)',
-      replace: "if (present === 'none')",
+      find: 'present !== undefined && present !== machine',
+      replace: "present === 'none'",
     },
     // The first two seeds have no disk.
     from: 3,
@@ -217,8 +223,8 @@ export const plantedBugs: readonly PlantedBug[] = [
     name: 'an eviction needs no budget',
     caughtBy: 'budgets hold',
     file: 'control-plane/kube-apiserver/subresources/disruption-budget.ts',
-    find: 'if (left === 0) {',
-    replace: 'if (left === undefined) {',
+    find: 'left === 0',
+    replace: 'left === undefined',
     from: 20,
     seeds: 1,
     minutes: 3,
@@ -239,8 +245,8 @@ export const plantedBugs: readonly PlantedBug[] = [
     name: 'a kubelet reports the end of a pod before its containers have ended',
     caughtBy: 'one pod per name',
     file: 'node/kubelet/status-manager.ts',
-    find: 'if (finished && !isStatic(pod) && latest.metadata.deletionTimestamp !== undefined)',
-    replace: 'if (!isStatic(pod) && latest.metadata.deletionTimestamp !== undefined)',
+    find: 'finished && !isStatic(pod) && latest.metadata.deletionTimestamp !== undefined',
+    replace: '!isStatic(pod) && latest.metadata.deletionTimestamp !== undefined',
     from: 67,
     seeds: 1,
     minutes: 3,
@@ -250,8 +256,8 @@ export const plantedBugs: readonly PlantedBug[] = [
     name: 'the kernel ignores limits on memory',
     caughtBy: 'memory limits hold',
     file: 'unix/control-group.ts',
-    find: 'if (wanted <= allowed) {',
-    replace: 'if (wanted > 0) {',
+    find: 'wanted <= allowed',
+    replace: 'wanted > 0',
     from: 9,
     seeds: 1,
     minutes: 3,
@@ -282,9 +288,8 @@ export const plantedBugs: readonly PlantedBug[] = [
     name: 'the garbage collector takes an owner for gone that it has not heard of',
     caughtBy: 'collected have no owner',
     file: 'control-plane/kube-controller-manager/controllers/garbage-collector-controller.ts',
-    find: 'const latest = await readSame(client, resource, node);\n  if (latest === undefined) return graph.removed(node.uid);',
-    replace:
-      'const latest = node.virtual ? undefined : await readSame(client, resource, node);\n  if (latest === undefined) return graph.removed(node.uid);',
+    find: 'if (latest === undefined) return graph.removed(node.uid);',
+    replace: 'if (node.virtual || latest === undefined) return graph.removed(node.uid);',
     // The watch of the owners' kind is late. Watches of two kinds have no common order.
     where: {
       file: 'client/create-informer.ts',
@@ -300,8 +305,8 @@ export const plantedBugs: readonly PlantedBug[] = [
     name: 'a controller writes a status that is as it should be',
     caughtBy: 'at rest',
     file: 'control-plane/kube-controller-manager/controllers/replicaset-controller.ts',
-    find: 'deepEqual(status, rs.status) ? [] : [',
-    replace: 'deepEqual(status, rs) ? [] : [',
+    find: 'deepEqual(status, rs.status)',
+    replace: 'deepEqual(status, rs)',
     seeds: 1,
     minutes: 1,
     runs: 'cluster',
