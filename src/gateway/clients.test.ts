@@ -14,11 +14,13 @@ import {
   type V1ConfigMap,
 } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { skipOnWindows } from '../lib/posix.testing.ts';
 import { replayRecording } from '../recording/replay.ts';
 import { programs } from '../cluster/programs.ts';
 import { gatewayPkiOf } from '../cluster/provision.ts';
 import { parseRecording } from '../recording/recording.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
+import { SECOND } from '../sim/env.ts';
 import { Bench, realKubectl } from './clients.testing.ts';
 import { HttpsClient } from './https-client.testing.ts';
 import { kubeconfigOf } from './kubeconfig.ts';
@@ -74,7 +76,8 @@ describe.skipIf(realKubectl === undefined)('kubectl', () => {
     expect(await run('get', 'pods', '--as', 'jane')).toContain('User "jane" cannot list resource "pods"');
   });
 
-  it('is the user of a certificate that the cluster has signed', async () => {
+  it('is the user of a certificate that the cluster has signed', async (context) => {
+    skipOnWindows(context, 'openssl');
     const at = (name: string): string => join(bench.folder, name);
     const openssl = (...args: readonly string[]): Buffer => execFileSync('openssl', args, { stdio: 'pipe' });
     openssl('genrsa', '-out', at('jane.key'), '2048');
@@ -102,7 +105,9 @@ describe.skipIf(realKubectl === undefined)('kubectl', () => {
     expect(await whoAmI('--context=jane')).toBe('jane');
     expect(await run('get', 'pods', '--context=jane')).toContain('User "jane" cannot list resource "pods"');
     await run('create', 'rolebinding', 'dev', '--clusterrole=view', '--group=dev');
-    await expect.poll(() => run('get', 'pods', '--context=jane')).toBe('No resources found in default namespace.\n');
+    // The authorizer learns of the binding through its watch.
+    await bench.passTime(SECOND);
+    expect(await run('get', 'pods', '--context=jane')).toBe('No resources found in default namespace.\n');
   });
 
   it('is the service account of a token', async () => {
@@ -131,7 +136,7 @@ describe('client-node', () => {
       const { status } = await api.readNamespacedPod({ namespace: 'default', name: 'web' });
       return status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') ?? false;
     };
-    while (!(await isReady())) await new Promise((resolve) => setTimeout(resolve, 200));
+    while (!(await isReady())) await bench.passTime(SECOND);
   }, 240_000);
 
   /** Collects text until it contains `end`. */

@@ -3,6 +3,8 @@ import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { GodView } from '../observe/god-view.ts';
+import { SECOND, type Micros } from '../sim/env.ts';
+import type { TraceEvent } from '../sim/trace.ts';
 import { HttpsClient } from './https-client.testing.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
 import { parseServeOptions } from './serve-options.ts';
@@ -15,6 +17,14 @@ export const realKubectl = [process.env['KUBECTL'] ?? '', join(clients, 'kubectl
 
 /** Runs a line and adds its exit code to the output, so that one text contains everything to compare. */
 const withCode = (line: string): string => `${line} 2>&1; echo "[exit $?]"`;
+
+const HEARTBEAT = /^\/registry\/(leases|masterleases)\//;
+/** Longer than an image pull, during which nothing is written. */
+const QUIET_TIME = 5 * SECOND;
+const MAX_SETTLE_TIME = 60 * SECOND;
+
+/** The real kubectl's deadline runs on the wall clock. A short one could end before the first response, which gives another message. */
+export const withLongDeadline = (text: string): string => text.replace(/--timeout=[1-9]s\b/, '--timeout=10s');
 
 export interface Printed {
   readonly code: number;
@@ -31,6 +41,7 @@ export class Bench {
   readonly view = new GodView();
   readonly kubeconfig = join(this.folder, 'kubeconfig');
   readonly client: HttpsClient;
+  #lastWrite: Micros = 0;
 
   constructor(serving: Serving) {
     this.serving = serving;
@@ -40,8 +51,30 @@ export class Bench {
 
   static async start(...flags: string[]): Promise<Bench> {
     const bench = new Bench(await startServing(parseServeOptions(flags)));
-    await bench.serving.session.observe((batch) => bench.view.fold(batch));
+    await bench.serving.session.observe((batch) => bench.#see(batch));
     return bench;
+  }
+
+  /** Lets virtual time pass at full speed. The run then continues at its own speed. */
+  async passTime(duration: Micros): Promise<void> {
+    const { session } = this.serving;
+    await session.runUntil((await session.status()).now + duration);
+    await session.resume();
+  }
+
+  /** Lets virtual time pass until only heartbeats are written. A cluster that keeps writing gets `MAX_SETTLE_TIME`. */
+  async settle(): Promise<void> {
+    const now = async (): Promise<Micros> => (await this.serving.session.status()).now;
+    const limit = (await now()) + MAX_SETTLE_TIME;
+    while ((await now()) < Math.min(limit, this.#lastWrite + QUIET_TIME)) await this.passTime(SECOND);
+  }
+
+  #see(batch: readonly TraceEvent[]): void {
+    this.view.fold(batch);
+    for (const event of batch) {
+      if (event.kind !== 'note' || event.note.type !== 'etcd.apply') continue;
+      if (event.note.changes.some(({ key }) => !HEARTBEAT.test(key))) this.#lastWrite = event.at;
+    }
   }
 
   #environment(): NodeJS.ProcessEnv {

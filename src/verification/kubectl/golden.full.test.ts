@@ -19,7 +19,7 @@ import {
 } from '../../cli/kubectl/golden-score.testing.ts';
 import { defaultTopology } from '../../cluster/topology.ts';
 import { SECOND } from '../../sim/env.ts';
-import { realKubectl } from '../../gateway/clients.testing.ts';
+import { realKubectl, withLongDeadline } from '../../gateway/clients.testing.ts';
 import { programs } from '../../cluster/programs.ts';
 import { HttpsClient } from '../../gateway/https-client.testing.ts';
 import { startServing, type Serving } from '../../gateway/serving.ts';
@@ -59,10 +59,11 @@ class Replay {
 
   run(recorded: { readonly argv: readonly string[]; readonly stdin?: string }): Promise<GoldenResult> {
     const { argv, stdin = '' } = withImages(recorded);
+    const words = argv[1] === 'wait' ? argv.slice(1).map(withLongDeadline) : argv.slice(1);
     const env = { PATH: process.env['PATH'], HOME: this.folder, KUBECONFIG: this.kubeconfig, GOGC: 'off' };
     return new Promise((resolve) => {
       const options = { env, cwd: this.folder, timeout: 60_000, maxBuffer: 16 * 1024 * 1024 };
-      const child = execFile(realKubectl ?? '', argv.slice(1), options, (error, stdout, stderr) => {
+      const child = execFile(realKubectl ?? '', words, options, (error, stdout, stderr) => {
         const exit = error === null ? 0 : typeof error.code === 'number' ? error.code : 255;
         resolve({ stdout: this.asRecorded(stdout), stderr: this.asRecorded(stderr), exit });
       });
@@ -111,12 +112,7 @@ describe.skipIf(realKubectl === undefined)('real kubectl', () => {
     const scored: Scored[] = [];
     for (const step of parseSteps(readFileSync(new URL(`${name}.jsonl`, GOLDEN), 'utf8'))) {
       if ('setup' in step) await replay.setup(step.setup);
-      else {
-        const first = score(step, await replay.run(step), kinds);
-        // The real client's short deadlines run on the wall clock. A wait changes nothing, so it gets a second try.
-        const repeats = !first.exact && step.argv[1] === 'wait';
-        scored.push(repeats ? score(step, await replay.run(step), kinds) : first);
-      }
+      else scored.push(score(step, await replay.run(step), kinds));
     }
     report(`${name}-real`, missesOf(scored));
     judge(name, 'real kubectl', scored);

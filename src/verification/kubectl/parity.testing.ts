@@ -1,7 +1,8 @@
 // Compares the page's kubectl with the real one on the same cluster: output and exit code, byte for byte.
 import { readdirSync, readFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { Bench, realKubectl } from '../../gateway/clients.testing.ts';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { skipOnWindows } from '../../lib/posix.testing.ts';
+import { Bench, realKubectl, withLongDeadline } from '../../gateway/clients.testing.ts';
 
 const linesOf = (file: string): readonly string[] =>
   readFileSync(new URL(file, import.meta.url), 'utf8')
@@ -16,14 +17,24 @@ const TWINS = { real: { NS: 'twin-a', NODE: 'worker-1' }, ours: { NS: 'twin-b', 
 /** The lines run outside of the home directory, so a path that starts there fails. verbs.txt runs inside of it. */
 const ENTER = 'mkdir -p course/lab; cd course/lab';
 
-/** Lines that change nothing. They are repeated, because a pod's state can change between the two answers. */
+/** Lines that only show the cluster's current state. */
 const READS = /^kubectl (?:get|describe|logs|events|top)\b/;
-/** Lines with a deadline of a few seconds. They are repeated, because the real client runs against the wall clock. */
-const HURRIED = /^timeout \d |^kubectl (?:wait|scale) .*--timeout=[1-9]s| & sleep \d;/;
-/** Copies from a pod. They are repeated, because the real client exits at the archive's end, and may lose tar's warning. */
-const DOWNLOADS = /^kubectl cp \S+:/;
-/** Longer than the 20 s for which `kubectl logs` waits for a pod. */
-const READ_TIMEOUT_MS = 40_000;
+const WAITS = /^kubectl (?:wait|scale) /;
+/** The real `kubectl cp` exits at the end of the archive, and may not have printed this warning by then. */
+const TAR_WARNING = /^tar: [Rr]emoving leading .*\n/m;
+
+/** Replaces `timeout` for the real client: the seconds count from a watch's first output, however long the client takes to start. */
+const TIMEOUT = `timeout() {
+  local out=$(mktemp); "\${@:2}" > "$out" 2>&1 &
+  until [[ -s $out || $* == *--watch-only* ]]; do sleep 0.1; done
+  sleep "$1"; kill $!; cat "$out"; rm "$out"
+}`;
+
+/** The cluster goes on while the real client reads it, so its answer must equal ours from just before or from just after. */
+export async function expectSameRead(ours: () => Promise<string>, real: () => Promise<string>): Promise<void> {
+  const [before, expected] = [await ours(), await real()];
+  expect(before === expected ? before : await ours()).toBe(expected);
+}
 
 /** Runs the lines of all matching files, one after the other, on one cluster. */
 export function describeParity(named: RegExp): void {
@@ -35,6 +46,7 @@ export function describeParity(named: RegExp): void {
       await bench.serving.session.setSpeed(SPEED);
       await bench.type(ENTER);
     }, 120_000);
+    beforeEach((context) => skipOnWindows(context, 'bash'));
     afterAll(() => bench.stop());
 
     const filled = (line: string, { NS, NODE }: { readonly NS: string; readonly NODE: string }): string =>
@@ -43,16 +55,17 @@ export function describeParity(named: RegExp): void {
     describe.each(files)('%s', (file) => {
       it.each(linesOf(file))('%s', async (line) => {
         const alone = !/\b(?:NS|NODE)\b/.test(line);
-        const compare = async (): Promise<void> => {
-          const theirs = bench.shell(`${ENTER}; ${filled(line, TWINS.real)}`);
-          // Lines for the same objects run one after the other.
-          if (alone) await theirs;
-          const ours = await bench.laptop(filled(line, TWINS.ours));
-          const same = (text: string): string => comparable(text, bench, alone);
-          expect(same(ours)).toBe(same((await theirs).replaceAll(FROM_THE_FUTURE, '0s')));
-        };
-        const repeats = READS.test(line) || HURRIED.test(line) || DOWNLOADS.test(line);
-        await (repeats ? vi.waitFor(compare, { timeout: READ_TIMEOUT_MS, interval: 500 }) : compare());
+        const same = (text: string): string => comparable(text, bench, alone);
+        const realLine = filled(WAITS.test(line) ? withLongDeadline(line) : line, TWINS.real);
+        const real = async (): Promise<string> =>
+          same((await bench.shell(`${TIMEOUT}; ${ENTER}; ${realLine}`)).replaceAll(FROM_THE_FUTURE, '0s'));
+        const ours = async (): Promise<string> => same(await bench.laptop(filled(line, TWINS.ours)));
+        // The two clients created their objects at different moments, so these may still be in different states.
+        if (READS.test(line) || WAITS.test(line) || line.startsWith('timeout ')) await bench.settle();
+        if (READS.test(line)) return expectSameRead(ours, real);
+        // Lines for the same objects run one after the other.
+        const [expected, actual] = alone ? [await real(), await ours()] : await Promise.all([real(), ours()]);
+        expect(TAR_WARNING.test(expected) ? actual : actual.replace(TAR_WARNING, '')).toBe(expected);
       });
     });
   });
@@ -101,7 +114,7 @@ function withoutIdentity(text: string): string {
 }
 
 /** Ages grow between two commands, and their width moves the following columns. */
-function withoutAges(text: string): string {
+export function withoutAges(text: string): string {
   return text
     .split('\n')
     .map((line) =>

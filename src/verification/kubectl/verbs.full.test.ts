@@ -1,7 +1,9 @@
 // Compares the laptop's kubectl with the real one: the same commands, the same cluster, the same output.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { Bench, realKubectl } from '../../gateway/clients.testing.ts';
+import { skipOnWindows } from '../../lib/posix.testing.ts';
+import { expectSameRead, withoutAges } from './parity.testing.ts';
 
 let bench: Bench;
 
@@ -56,26 +58,26 @@ describe('the laptop gives the recorded answers', () => {
 
 /**
  * A line that starts with # is a comment. Each kubectl runs a line with $NS in its own namespace, one after the other. Other lines change
- * nothing and run at the same time.
+ * nothing.
  */
 const live = read('verbs.txt')
   .split('\n')
   .filter((line) => line !== '' && !line.startsWith('#'));
 
 describe.skipIf(realKubectl === undefined)("the laptop gives the real kubectl's answers", () => {
+  beforeEach((context) => skipOnWindows(context, 'bash'));
+
   it.each(live)('%s', async (line) => {
     if (line.includes('$NS')) {
       const theirs = settled(await bench.shell(line.replaceAll('$NS', 'left'))).trimEnd();
       expect(await ours(line.replaceAll('$NS', 'right'))).toBe(theirs);
       return;
     }
-    // An age or a metric can change between the two answers, so the comparison is repeated.
-    await vi.waitFor(
-      async () => {
-        const [theirs, own] = await Promise.all([bench.shell(line), ours(line)]);
-        expect(own).toBe(settled(theirs).trimEnd());
-      },
-      { timeout: 4_000 },
+    // The real client computes the age of an event from the wall clock.
+    const same = (text: string): string => (line.startsWith('kubectl events') ? withoutAges(text) : text);
+    await expectSameRead(
+      async () => same(await ours(line)),
+      async () => same(settled(await bench.shell(line)).trimEnd()),
     );
   });
 });
