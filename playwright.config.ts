@@ -1,8 +1,8 @@
 import { defineConfig } from '@playwright/test';
+import { BROWSER_WORKERS } from './scripts/test/workers.ts';
 
-/** `npm test -- --full` runs every test; `npm test` runs only the main paths. */
+/** `npm test -- --full` runs every test; `npm test` runs only the journeys tagged `@quick`. */
 const full = process.env['FULL_TESTS'] !== undefined;
-const SLOW = full ? [] : [/\.full\.spec\.ts$/];
 
 /** `E2E_PORT` lets several checkouts run their browser tests at the same time. */
 const port = Number(process.env['E2E_PORT'] ?? 4398);
@@ -11,16 +11,17 @@ const REAL_CLIENTS = /real-clients\.spec\.ts$/;
 /** The built page in Chromium. `PAGE` names another address where it is served already. */
 export default defineConfig({
   testDir: 'e2e',
-  ...(full ? {} : { grepInvert: /@full/ }),
+  ...(full ? {} : { grep: /@quick/ }),
   reporter: 'list',
+  reportSlowTests: { max: 10, threshold: 15_000 },
   // Slow machines need minutes for a whole run.
   timeout: 600_000,
-  expect: { timeout: 120_000 },
+  expect: { timeout: 120_000, toPass: { timeout: 120_000 } },
   fullyParallel: false,
-  workers: 2,
+  workers: BROWSER_WORKERS,
   // One page at a time has the gateway: its tests come when no other page is open.
   projects: [
-    { name: 'page', testIgnore: [REAL_CLIENTS, ...SLOW] },
+    { name: 'page', testIgnore: REAL_CLIENTS },
     { name: 'real-clients', testMatch: REAL_CLIENTS, dependencies: ['page'] },
   ],
   use: {

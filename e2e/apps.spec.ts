@@ -1,8 +1,8 @@
 // The Apps view by keyboard, by touch, in both themes and in a large cluster.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, openCluster, run } from './cluster-page.ts';
-import { passTime, resumeRun } from './session.ts';
+import { boxOf, openCluster, openPaused, run } from './cluster-page.ts';
+import { passTime, passTimeUntil, pauseRun } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
 const EXAMPLE = './#example=rolling-update&controlPlanes=1&workers=2&placement=in-thread';
@@ -10,6 +10,7 @@ const EXAMPLE = './#example=rolling-update&controlPlanes=1&workers=2&placement=i
 async function openApps(page: Page): Promise<void> {
   await page.goto(EXAMPLE);
   await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
+  await pauseRun(page);
 }
 
 const view = (page: Page) => page.getByRole('main', { name: 'applications of the cluster' });
@@ -19,6 +20,7 @@ test('the keyboard reaches pods, actions and faults, and the accessibility check
   const terminal = page.locator('.xterm-rows:visible');
   const pods = page.locator('[data-pods]');
   await page.getByRole('button', { name: 'One pod more of shop' }).press('Enter');
+  await passTimeUntil(page.locator('[data-pods][data-shape="running"]').nth(4));
   await expect(terminal).toContainText('kubectl scale deployment/shop --replicas=5');
   await expect(page.locator('[data-pods][data-shape="running"]')).toHaveCount(5);
   await page.keyboard.press('Tab');
@@ -40,12 +42,13 @@ test('the keyboard reaches pods, actions and faults, and the accessibility check
   await page.getByRole('button', { name: 'Set an image' }).press('Enter');
   await page.getByRole('textbox', { name: 'image of nginx' }).fill('nginx:typo; fault power-off cp-1');
   await page.keyboard.press('Enter');
+  await passTimeUntil(terminal.filter({ hasText: 'image updated' }));
   await expect(terminal).toContainText(`kubectl set image deployment/shop 'nginx=nginx:typo; fault power-off cp-1'`);
 
   const worker = page.locator('[data-target="machine:worker-2"]');
   await worker.press('Enter');
   await page.getByRole('button', { name: 'Cordon' }).press('Enter');
-  await expect(worker).toContainText('cordoned');
+  await passTimeUntil(worker.filter({ hasText: 'cordoned' }));
   await page.locator('[data-fault="power-off"]').press('Enter');
   await worker.press('Enter');
   await expect(worker).toHaveAttribute('data-look', 'off');
@@ -74,10 +77,10 @@ test('the keyboard reaches pods, actions and faults, and the accessibility check
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 1024, height: 768 } });
 
-  test('taps scale an application, show the system pods and inject a fault @full', async ({ page }) => {
+  test('taps scale an application, show the system pods and inject a fault', async ({ page }) => {
     await openApps(page);
     await page.getByRole('button', { name: 'One pod fewer of shop' }).tap();
-    await expect(view(page)).toContainText('3 wanted');
+    await passTimeUntil(view(page).filter({ hasText: '3 wanted' }));
     await page.getByRole('button', { name: /^Show \d+ system pods/ }).tap();
     await expect(page.getByRole('region', { name: 'Deployment coredns' })).toBeVisible();
     await page.getByRole('button', { name: /^Namespaces/ }).tap();
@@ -89,8 +92,8 @@ test.describe('on a touch screen', () => {
   });
 });
 
-test('500 pods on 20 workers become counts that fit the window @full', async ({ page }) => {
-  const cluster = await openCluster(page, '#controlPlanes=1&workers=20&placement=in-thread');
+test('500 pods on 20 workers become counts that fit the window', async ({ page }) => {
+  const cluster = await openPaused(page, '#controlPlanes=1&workers=20&placement=in-thread');
   await page.getByRole('tab', { name: 'Apps' }).click();
   await expect(view(page)).toContainText('No application runs here yet');
   await run(cluster, 'kubectl create deployment big --image=nginx --replicas=470');
@@ -101,7 +104,6 @@ test('500 pods on 20 workers become counts that fit the window @full', async ({ 
       .locator('[data-pods][data-shape="running"]')
       .evaluateAll((all) => all.flatMap((one) => one.getAttribute('data-pods')?.split(' ')).length);
   await expect.poll(counted).toBe(500);
-  await resumeRun(page);
   await run(cluster, 'fault power-off worker-7');
   await passTime(page, 5);
   expect(await page.locator('[data-pods]').count()).toBeLessThan(60);
@@ -109,13 +111,13 @@ test('500 pods on 20 workers become counts that fit the window @full', async ({ 
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-large.png` });
 });
 
-test('beside a panel, everything keeps to its box, lines follow the rows, and an outage counts on @full', async ({
+test('beside a panel, everything keeps to its box, lines follow the rows, and an outage counts on', async ({
   page,
 }) => {
   const cluster = await openCluster(page, EXAMPLE.slice(2));
   await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
   await run(cluster, 'kubectl run shop-archive --image=nginx:1.27');
-  await expect(page.locator('[data-key$="/shop-archive"][data-shape="running"]')).toBeVisible();
+  await passTimeUntil(page.locator('[data-key$="/shop-archive"][data-shape="running"]'));
   await passTime(page, 1);
   await page.locator('[data-card="service"] button').first().click();
   await expect(page.getByRole('complementary', { name: 'inspector' })).toBeVisible();
@@ -131,7 +133,6 @@ test('beside a panel, everything keeps to its box, lines follow the rows, and an
   await expect.poll(() => view(page).evaluate(lineOffsetAfterGrowth)).toBeLessThan(2);
 
   // Without machines, no record tells the time.
-  await resumeRun(page);
   for (const host of ['worker-1', 'worker-2', 'cp-1']) await run(cluster, `fault power-off ${host}`);
   await passTime(page, 1);
   for (const name of ['Machines', 'Apps']) {

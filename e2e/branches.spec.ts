@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { instant } from '../src/observe/selectors/time-text.ts';
-import { boxOf, choose, dropFault, openCluster, run, showPanel, SMALL, type ClusterPage } from './cluster-page.ts';
+import { boxOf, choose, dropFault, openPaused, run, showPanel, SMALL, type ClusterPage } from './cluster-page.ts';
 import { autosavesOf, passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -14,7 +14,7 @@ const problems: string[] = [];
 test.beforeAll(async ({ browser }) => {
   page = await (await browser.newContext({ viewport: { width: 1280, height: 720 } })).newPage();
   page.on('pageerror', (error) => problems.push(error.message));
-  cluster = await openCluster(page, SMALL);
+  cluster = await openPaused(page, SMALL);
 });
 
 test.afterEach(() => expect(problems).toEqual([]));
@@ -60,16 +60,14 @@ async function goBack(): Promise<number> {
   return Number(await playhead.getAttribute('aria-valuenow')) * 1_000;
 }
 
-test('Undo goes back before the last action, and again; the run before is kept', async () => {
+test('Undo goes back before the last action, and again; the run before is kept @quick', async () => {
   await run(
     cluster,
     'k create deploy web --image=nginx --replicas=4; k create svc nodeport web --tcp=80 --node-port=30080',
   );
   await passTime(page, 12);
-  await resumeRun(page);
   await run(cluster, 'visit http://10.0.0.21:30080/ every 200ms');
   await passTime(page, 5);
-  await resumeRun(page);
   await run(cluster, 'echo $((6 * 7))-before');
   await dropFault(cluster, 'power-off', worker());
   await expect(worker()).toHaveAttribute('data-state', 'off');
@@ -104,7 +102,7 @@ test('Undo goes back before the last action, and again; the run before is kept',
   expect([await ids(), (await recordingOf(page)).inputs]).toEqual(['A', inputs]);
 });
 
-test('"Without it?" runs the same inputs without a fault and its heal, and compares @full', async () => {
+test('"Without it?" runs the same inputs without a fault and its heal, and compares', async () => {
   await page.getByRole('button', { name: /^Heal/ }).first().click();
   await passTime(page, 15);
   const { until, inputs } = await recordingOf(page);
@@ -145,7 +143,7 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await button('Back to now').click();
 });
 
-test('a dropped fault in the past starts a branch at that moment, and the present stays @full', async () => {
+test('a dropped fault in the past starts a branch at that moment, and the present stays', async () => {
   const present = await recordingOf(page);
   const moment = await goBack();
   await dropFault(cluster, 'power-off', cluster.target('machine:worker-1'));
@@ -158,7 +156,6 @@ test('a dropped fault in the past starts a branch at that moment, and the presen
   // B has given up its session. A replay wakes it, and it goes on.
   await inList('B', 'Show');
   await arrived('B');
-  await resumeRun(page);
   await run(cluster, 'kubectl get node worker-2');
   await expect(cluster.terminal).toContainText(/worker-2\s+Ready/);
   await inList('A', 'Show');
@@ -167,7 +164,7 @@ test('a dropped fault in the past starts a branch at that moment, and the presen
   await expect(page.getByText('differs from its original')).toHaveCount(0);
 });
 
-test('a typed line and a saved file in the past start branches; Esc gives one up @full', async () => {
+test('a typed line and a saved file in the past start branches; Esc gives one up', async () => {
   await resumeRun(page);
   await goBack();
   await run(cluster, 'fault pause worker-1');
@@ -193,7 +190,7 @@ test('a typed line and a saved file in the past start branches; Esc gives one up
   await page.getByRole('tab', { name: 'Terminal 1' }).click();
 });
 
-test('a key and a button of the Apps view act in the past, and a branch can be checked whole @full', async () => {
+test('a key and a button of the Apps view act in the past, and a branch can be checked whole', async () => {
   await goBack();
   await cluster.target('machine:worker-1').focus();
   await page.keyboard.press('o');
@@ -219,7 +216,7 @@ test('a key and a button of the Apps view act in the past, and a branch can be c
   await inList('F', 'Delete', 'Delete F');
 });
 
-test('the dashboard starts the sixth branch, and a seventh is refused @full', async () => {
+test('the dashboard starts the sixth branch, and a seventh is refused', async () => {
   await page.getByRole('slider', { name: 'playhead' }).press('Home');
   await page.getByRole('tab', { name: 'Dashboard' }).click();
   await button('Use it in a new branch from this moment').click();
@@ -234,7 +231,7 @@ test('the dashboard starts the sixth branch, and a seventh is refused @full', as
   expect(await ids()).toBe('ABCDEF');
 });
 
-test('an autosave and a file keep all branches @full', async () => {
+test('an autosave and a file keep all branches', async () => {
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('calm</b> day')]);
   await page.reload();
   await button('Continue').click();

@@ -1,18 +1,16 @@
 import { readFile } from 'node:fs/promises';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { boxOf, choose, openCluster, run } from './cluster-page.ts';
-import { passTime, resumeRun, statusOf } from './session.ts';
+import { boxOf, choose, openPaused, run } from './cluster-page.ts';
+import { passTime, statusOf } from './session.ts';
 
 test('charts cover the whole run, follow the selection, lead to a moment and compare branches', async ({ page }) => {
-  const cluster = await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
   await run(cluster, 'k create deploy web --image=nginx; k create svc nodeport web --tcp=80 --node-port=30080');
   await passTime(page, 15);
-  await resumeRun(page);
   await run(cluster, 'visit http://10.0.0.21:30080/ every 500ms');
   await passTime(page, 10);
   const { now: served } = await statusOf(page);
-  await resumeRun(page);
   await run(cluster, 'k scale deploy web --replicas=0');
   await passTime(page, 10);
 

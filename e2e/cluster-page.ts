@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { offeredFaults } from '../src/sim/faults/index.ts';
+import { passTimeUntil, pauseRun } from './session.ts';
 
 /** Actions of a person on the page. */
 /** Squares of the user's running pods. Add-ons have pods, too. */
@@ -35,6 +36,13 @@ export async function openCluster(page: Page, hash = '#seed=1'): Promise<Cluster
   };
 }
 
+/** Opens a cluster whose clock the test owns: only `run`, `passTime` and `passTimeUntil` move it. */
+export async function openPaused(page: Page, hash = SMALL): Promise<ClusterPage> {
+  const cluster = await openCluster(page, hash);
+  await pauseRun(page);
+  return cluster;
+}
+
 /** A large cluster boots for minutes on a slow machine. */
 const BOOT_TIMEOUT = 540_000;
 
@@ -42,15 +50,27 @@ const BOOT_TIMEOUT = 540_000;
 export async function booted(page: Page): Promise<void> {
   const status = () =>
     page.evaluate(async () => (await window.kubarium.session()?.status()) ?? { running: false, speed: 0 });
-  await expect.poll(status, { timeout: BOOT_TIMEOUT }).toMatchObject({ running: true, speed: 1 });
+  await expect.poll(status, { timeout: BOOT_TIMEOUT, intervals: [200] }).toMatchObject({ running: true, speed: 1 });
 }
 
-/** Types a command and waits until it has ended. */
-export async function run({ page }: ClusterPage, command: string): Promise<void> {
-  await page.locator('.xterm:visible').click();
-  await page.keyboard.type(command);
+/** Pastes a line into the front terminal and presses Enter. `insertText` would be lost after Escape, because xterm still waits for the key-up. */
+export async function pasteLine(page: Page, line: string): Promise<void> {
+  const terminal = page.locator('.xterm:visible');
+  await terminal.click();
+  await terminal.evaluate((element, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    element.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+  }, line);
   await page.keyboard.press('Enter');
-  await expect(page.locator('[aria-busy]:has(> .xterm:visible)')).toHaveAttribute('aria-busy', 'false');
+}
+
+/** Pastes a command and waits until it has ended. A paused run advances as far as the command needs, and stays paused. */
+export async function run({ page }: ClusterPage, command: string): Promise<void> {
+  const isPaused = await page.evaluate(async () => (await window.kubarium.session()?.status())?.running === false);
+  await pasteLine(page, command);
+  const prompt = page.locator('[aria-busy="false"]:has(> .xterm:visible)');
+  await (isPaused ? passTimeUntil(prompt, 0.2) : expect(prompt).toBeVisible());
 }
 
 /** Drags a fault from the toolbar or its menu onto something on the map. */

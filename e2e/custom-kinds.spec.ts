@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { custom, DEFINE, ODD_POD, OPERATE } from '../src/ui/selectors/custom-kinds.testing.ts';
-import { openCluster, SMALL, type ClusterPage } from './cluster-page.ts';
+import { openCluster, pasteLine, SMALL, type ClusterPage } from './cluster-page.ts';
 import { passTime, resumeRun } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
@@ -23,9 +23,7 @@ async function picture(name: string): Promise<void> {
 /** Long lines go in as one piece. */
 async function enter(...lines: string[]): Promise<void> {
   const mark = `done${Date.now() % 100_000}`;
-  await page.locator('.xterm:visible').click();
-  await page.keyboard.insertText(`${lines.join('; ')}; echo ${mark}$((1 + 1))`);
-  await page.keyboard.press('Enter');
+  await pasteLine(page, `${lines.join('; ')}; echo ${mark}$((1 + 1))`);
   await expect(cluster.terminal).toContainText(`${mark}2`);
 }
 
@@ -73,7 +71,7 @@ test('the dashboard finds a new kind by itself, and lists it with its columns', 
   await expect(inspector()).toContainText('Pod (example.org) in default');
 });
 
-test('the Apps view shows the owner, and Why? names the operator @full', async () => {
+test('the Apps view shows the owner, and Why? names the operator', async () => {
   await tab(/^etcd log/).click();
   await tab('Apps').click();
   await passTime(page, 10);
@@ -93,7 +91,7 @@ test('the Apps view shows the owner, and Why? names the operator @full', async (
   await resumeRun(page);
 });
 
-test('the editor completes, explains and checks a custom kind, but not before its definition @full', async () => {
+test('the editor completes, explains and checks a custom kind, but not before its definition', async () => {
   const marks = page.locator('.monaco-editor :is(.squiggly-warning, .squiggly-error)');
   const head = 'apiVersion: example.org/v1\nkind: Site\nmetadata: { name: shop }\nspec:\n';
   await tab('Editor').click();
@@ -121,7 +119,7 @@ test('the editor completes, explains and checks a custom kind, but not before it
   await expect(marks).toHaveCount(1);
 });
 
-test('the dashboard edits and deletes a custom resource, and forgets a deleted kind @full', async () => {
+test('the dashboard edits and deletes a custom resource, and forgets a deleted kind', async () => {
   const kinds = dashboard().getByRole('combobox', { name: 'kind' });
   await resumeRun(page);
   await tab('Dashboard').click();

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { seal } from '../src/lib/sealed-text.ts';
-import { openCluster, run } from './cluster-page.ts';
+import { openPaused, run } from './cluster-page.ts';
 import { passTime, recordingOf } from './session.ts';
 
 const TITLE = 'One "write" & <its> way';
@@ -59,7 +59,7 @@ test.describe.serial('slides', () => {
   let iframe = '';
 
   test('Share gives an iframe without the keys of the run, and pictures of both views', async ({ page }) => {
-    const cluster = await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
+    const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
     await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
     await passTime(page, 8);
     for (const view of ['Apps', 'Machines']) {
@@ -126,7 +126,7 @@ test.describe.serial('slides', () => {
     ['lanes', /elections/],
     ['charts&charts=deployment/web+pods', /Charts: web.*\d Ready, \d wanted/s],
   ] as const)
-    test(`a frame shows the view ${words} @full`, async ({ page }) => {
+    test(`a frame shows the view ${words}`, async ({ page }) => {
       const frame = await start(page, iframe.replace('view=map', `view=${words}`));
       await expect(frame.getByRole('button', { name: 'From the start' })).toBeVisible();
       await expect(frame.locator('[data-view]')).toContainText(text);
@@ -134,7 +134,7 @@ test.describe.serial('slides', () => {
     });
 });
 
-test('only embed.html may be framed, and a bad address names its cause @full', async ({ page, request, baseURL }) => {
+test('only embed.html may be framed, and a bad address names its cause', async ({ page, request, baseURL }) => {
   const [embed, index] = await Promise.all([request.get('./embed.html'), request.get('./')]);
   expect(await index.text()).toContain('kubarium-door');
   expect(await embed.text()).not.toContain('kubarium-door');
@@ -152,13 +152,13 @@ test('only embed.html may be framed, and a bad address names its cause @full', a
   }
 });
 
-test('a frame sets up an example, whose steps work without a terminal @full', async ({ page, baseURL }) => {
+test('a frame sets up an example, whose steps work without a terminal', async ({ page, baseURL }) => {
   const frame = await start(page, frameOf(`${baseURL}/embed.html#example=self-healing&controlPlanes=1&workers=2`));
   await frame.getByRole('button', { name: 'Delete a pod' }).click();
   await expect(frame.getByRole('region', { name: 'story' })).toContainText(/deleted|replaced/);
 });
 
-test('a frame plays a lesson @full', async ({ page, baseURL }) => {
+test('a frame plays a lesson', async ({ page, baseURL }) => {
   const lesson = seal(await readFile('src/ui/lessons/fixtures/pull-the-plug.md', 'utf8'));
   const frame = await start(page, frameOf(`${baseURL}/embed.html#lesson-text=${lesson}`));
   await expect(frame.getByRole('region', { name: 'lesson' })).toHaveAttribute('data-step', '0');

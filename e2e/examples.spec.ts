@@ -1,14 +1,24 @@
 // The demos, each from its example and by mouse. With PICTURES=folder, each test saves its decisive moment at 960×540, without the sentence.
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { choose, dropFault } from './cluster-page.ts';
-import { passTime, pauseRun } from './session.ts';
+import { dropFault } from './cluster-page.ts';
+import { passTime, statusOf } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
 
-async function open(page: Page, name: string, controlPlanes = 1) {
-  const errors: string[] = [];
+// The examples share a page, because a hub whose code is already compiled boots a cluster much faster.
+let page: Page;
+const errors: string[] = [];
+
+test.beforeAll(async ({ browser }) => {
+  page = await browser.newPage();
   page.on('pageerror', (error) => errors.push(error.message));
+});
+test.afterAll(() => page.close());
+
+async function open(name: string, controlPlanes = 1) {
+  const previous = await page.$('[aria-label="example"]');
   await page.goto(`./#example=${name}&controlPlanes=${controlPlanes}&placement=in-thread`);
+  await previous?.waitForElementState('hidden');
   const steps = page.getByRole('region', { name: 'example' });
   await expect(steps).toHaveAttribute('aria-busy', 'false');
   await passTime(page, 5);
@@ -36,11 +46,9 @@ async function open(page: Page, name: string, controlPlanes = 1) {
     /** Presses "Skip the wait" until the sentence says something. */
     async skipTo(text: RegExp): Promise<void> {
       for (let skips = 0; skips < 6 && !text.test(await story.innerText()); skips++) {
+        const { now } = await statusOf(page);
         await story.getByRole('button', { name: 'Skip the wait' }).click();
-        await story
-          .getByRole('button', { name: 'Stop skipping' })
-          .waitFor({ timeout: 2_000 })
-          .catch(() => undefined);
+        await expect.poll(async () => (await statusOf(page)).now).toBeGreaterThan(now);
         await expect(story.getByRole('button', { name: 'Stop skipping' })).toHaveCount(0);
         await passTime(page, 0.5);
       }
@@ -64,8 +72,8 @@ async function open(page: Page, name: string, controlPlanes = 1) {
   };
 }
 
-test('self-healing: a deleted pod gets a replacement @full', async ({ page }) => {
-  const { pods, press, story, terminal, picture } = await open(page, 'self-healing');
+test('self-healing: a deleted pod gets a replacement', async () => {
+  const { pods, press, story, terminal, picture } = await open('self-healing');
   await pods('running').first().click();
   await press(page.getByRole('group', { name: 'actions' }).getByRole('button', { name: 'Delete' }), 2.5);
   await expect(terminal).toContainText(/kubectl delete pod shop-/);
@@ -78,8 +86,8 @@ test('self-healing: a deleted pod gets a replacement @full', async ({ page }) =>
   await expect(page.locator('[data-pods][data-endpoint="live"]')).toHaveCount(3);
 });
 
-test('rolling update: a broken image stops halfway, and the undo repairs it @full', async ({ page }) => {
-  const { row, pods, step, card, story, picture } = await open(page, 'rolling-update');
+test('rolling update: a broken image stops halfway, and the undo repairs it', async () => {
+  const { row, pods, step, card, story, picture } = await open('rolling-update');
   await step('Roll out nginx:1.28', 4);
   await expect(row('Deployment shop')).toContainText('updating');
   await passTime(page, 45);
@@ -94,8 +102,8 @@ test('rolling update: a broken image stops halfway, and the undo repairs it @ful
   await expect(row('Deployment shop')).toContainText('nginx:1.28 ReplicaSet, revision 4 · 4 of 4 Ready');
 });
 
-test('readiness: a busy pod and a wrong selector leave the Service @full', async ({ page }) => {
-  const { pods, step, card, picture } = await open(page, 'readiness');
+test('readiness: a busy pod and a wrong selector leave the Service', async () => {
+  const { pods, step, card, picture } = await open('readiness');
   await step('Make a pod busy', 5);
   await expect(pods('unready')).toHaveCount(1);
   await expect(pods('unready')).not.toHaveAttribute('data-endpoint');
@@ -110,10 +118,8 @@ test('readiness: a busy pod and a wrong selector leave the Service @full', async
   await expect(card('service')).toContainText('3 endpoints');
 });
 
-test('power off: visitors fail until the cluster notices, and the pods move five minutes later @full', async ({
-  page,
-}) => {
-  const { pods, card, story, terminal, skipTo, picture } = await open(page, 'power-off');
+test('power off: visitors fail until the cluster notices, and the pods move five minutes later', async () => {
+  const { pods, card, story, terminal, skipTo, picture } = await open('power-off');
   const target = (id: string) => page.locator(`[data-target="${id}"]`);
   await dropFault({ page, terminal, target }, 'power-off', target('machine:worker-2'), { x: 0.5, y: 0.1 });
   await expect(target('machine:worker-2')).toHaveAttribute('data-look', 'off');
@@ -130,8 +136,8 @@ test('power off: visitors fail until the cluster notices, and the pods move five
   await picture();
 });
 
-test('etcd: two members elect a leader, and one alone has no quorum @full', async ({ page }) => {
-  const { step, story, picture } = await open(page, 'quorum', 3);
+test('etcd: two members elect a leader, and one alone has no quorum', async () => {
+  const { step, story, picture } = await open('quorum', 3);
   await step('Power off the leader', 5);
   await expect(story).toContainText(/leader|leads/);
   await step('Power off a second member', 15);
@@ -147,8 +153,8 @@ test('etcd: two members elect a leader, and one alone has no quorum @full', asyn
   await expect(strip).toContainText(/etcd 3 of 3, cp-\d leads/);
 });
 
-test('jobs: a Job makes progress, and a CronJob counts down @full', async ({ page }) => {
-  const { row, pods, step, picture } = await open(page, 'jobs');
+test('jobs: a Job makes progress, and a CronJob counts down', async () => {
+  const { row, pods, step, picture } = await open('jobs');
   await expect(row('Job import')).toContainText('0 of 6 done');
   await passTime(page, 48);
   await expect(row('Job import')).toContainText('4 of 6 done');
@@ -162,8 +168,8 @@ test('jobs: a Job makes progress, and a CronJob counts down @full', async ({ pag
   await expect.poll(() => pods('done').count()).toBeGreaterThanOrEqual(7);
 });
 
-test('StatefulSet: a pod on a lost node waits for a person, and its disk follows it @full', async ({ page }) => {
-  const { row, step, story, picture } = await open(page, 'stateful-set');
+test('StatefulSet: a pod on a lost node waits for a person, and its disk follows it', async () => {
+  const { row, step, story, picture } = await open('stateful-set');
   const pod = page.getByRole('button', { name: /^db-1,/ });
   const before = await pod.getAttribute('data-host');
   await step('Power off the node of db-1', 420);
@@ -179,8 +185,8 @@ test('StatefulSet: a pod on a lost node waits for a person, and its disk follows
   await expect(row('StatefulSet db').locator('div', { has: pod }).last()).toContainText('data-db-1');
 });
 
-test('DNS and NetworkPolicy: a policy is a barrier for one caller @full', async ({ page }) => {
-  const { row, step, story, terminal, picture } = await open(page, 'network-policy');
+test('DNS and NetworkPolicy: a policy is a barrier for one caller', async () => {
+  const { row, step, story, terminal, picture } = await open('network-policy');
   await expect(page.locator('[data-call="open"]')).toHaveCount(2);
   await step('Look up the name', 1);
   await expect(terminal).toContainText(/Address: 10\./);
@@ -194,8 +200,8 @@ test('DNS and NetworkPolicy: a policy is a barrier for one caller @full', async 
   await expect(story).toContainText('DNS is down');
 });
 
-test('Ingress: each site reaches its pods through one load balancer @full', async ({ page }) => {
-  const { row, card, step, picture } = await open(page, 'ingress');
+test('Ingress: each site reaches its pods through one load balancer', async () => {
+  const { row, card, step, picture } = await open('ingress');
   await expect(card('balancer')).toContainText('203.0.113.');
   await expect(card('ingress')).toContainText('shop.example → shop blog.example → blog');
   const landed = await page
@@ -214,8 +220,8 @@ test('Ingress: each site reaches its pods through one load balancer @full', asyn
   await picture();
 });
 
-test('autoscaling: a rush of visitors adds pods, and they go again @full', async ({ page }) => {
-  const { row, step, story, picture } = await open(page, 'autoscaling');
+test('autoscaling: a rush of visitors adds pods, and they go again', async () => {
+  const { row, step, story, picture } = await open('autoscaling');
   await passTime(page, 45);
   // A crowded row hides the word "wanted", so the visible text can lack it.
   const wanted = async () => Number(/(\d+) wanted/.exec((await row('Deployment shop').textContent()) ?? '')?.[1]);
@@ -235,35 +241,11 @@ for (const [name, harms, sentence, cures] of [
   ['liveness-rush', { 'Send a rush': 30 }, /probe/i, { 'Make the probe patient': 5, 'Add a pod': 40 }],
   ['retry-storm', { 'Send a rush': 5, 'End the rush': 20 }, /retr/i, { 'Stop the retries': 50 }],
 ] as const)
-  test(`${name}: the steps overload the shop and cure it @full`, async ({ page }) => {
-    const { step, story, picture } = await open(page, name);
+  test(`${name}: the steps overload the shop and cure it`, async () => {
+    const { step, story, picture } = await open(name);
     for (const [label, seconds] of Object.entries(harms)) await step(label, seconds);
     await expect.poll(async () => (await passTime(page, 2), story.innerText())).toMatch(sentence);
     await picture();
     for (const [label, seconds] of Object.entries(cures)) await step(label, seconds);
     await expect.poll(async () => (await passTime(page, 5), story.innerText())).toMatch(/All is well/);
   });
-
-test('an address without parameters opens a shop with visitors and one invitation', async ({ page }) => {
-  await page.goto('./');
-  const line = page.getByRole('region', { name: 'example' });
-  await expect(line).toContainText('Drag Power off onto worker-2.');
-  await expect(page.getByRole('tab', { name: 'Machines' })).toHaveAttribute('aria-selected', 'true');
-  await expect(page.getByRole('region', { name: 'story' })).toContainText(/served/);
-  await expect(page.getByRole('group', { name: 'visits' })).toHaveText(/^[1-9]\d* served0 failed$/);
-  await expect(page.getByRole('region', { name: 'etcd log' })).not.toContainText('apiservices');
-  const controls = page.locator(
-    ':is(button, a, input, select, [role=slider]):visible:not(main *, .xterm *, #timeline-tools *)',
-  );
-  expect(await controls.count()).toBeLessThanOrEqual(30);
-  await pauseRun(page);
-  if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/opening.png` });
-  await page.getByRole('button', { name: 'Examples', exact: true }).click();
-  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(15);
-  if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/dialog.png` });
-  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-  await choose(page, 'Empty cluster');
-  await expect(line).toHaveCount(0);
-  await expect(page.locator('[data-key^="/registry/pods/default/"]')).toHaveCount(0);
-  expect(page.url()).toMatch(/#seed=1$/);
-});

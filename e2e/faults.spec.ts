@@ -51,7 +51,7 @@ test('a clicked fault waits for a target, says so, and is put on the machine tha
   await expect(page.getByText('Esc to cancel')).toHaveCount(0);
 });
 
-test('a heal says what is true now, and what is still broken @full', async () => {
+test('a heal says what is true now, and what is still broken', async () => {
   await dropFault(cluster, 'power-off', machine('worker-1'));
   await expect(machine('worker-1')).toHaveAttribute('data-state', 'off');
   await page.getByRole('button', { name: 'Heal: worker-2 is powered off' }).click();
@@ -63,7 +63,7 @@ test('a heal says what is true now, and what is still broken @full', async () =>
   await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
 });
 
-test('a heal also repairs a fault that the page does not show yet @full', async () => {
+test('a heal also repairs a fault that the page does not show yet', async () => {
   await page.evaluate(async () => {
     await window.kubarium.session()?.input({ kind: 'fault', command: 'power-off worker-2' });
     // Any other key ends the wait for a word.
@@ -74,13 +74,13 @@ test('a heal also repairs a fault that the page does not show yet @full', async 
   await expect(toast('Nothing is broken')).toBeVisible();
 });
 
-test('a fault that makes no sense on a target is refused with the reason @full', async () => {
+test('a fault that makes no sense on a target is refused with the reason', async () => {
   await dropFault(cluster, 'torn-write', machine('worker-1'));
   await expect(toast('No etcd runs on worker-1, and nothing else there waits for the disk.')).toBeVisible();
   await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
 });
 
-test('the keyboard arms a fault, previews it on each stop and puts it there @full', async () => {
+test('the keyboard arms a fault, previews it on each stop and puts it there', async () => {
   await page
     .getByRole('button', { name: 'Reality' })
     .or(page.getByRole('tab', { name: 'Reality' }))
@@ -96,7 +96,7 @@ test('the keyboard arms a fault, previews it on each stop and puts it there @ful
   await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
 });
 
-test('the terminal lists the faults with the same words, and the page says what became true @full', async () => {
+test('the terminal lists the faults with the same words, and the page says what became true', async () => {
   const type = async (line: string): Promise<void> => {
     await page.locator('.xterm:visible').click();
     await page.keyboard.type(`${line}\n`);
@@ -114,7 +114,7 @@ test('the terminal lists the faults with the same words, and the page says what 
   await expect(toast('kubelet on worker-1 runs again. Everything is healed.')).toBeVisible();
 });
 
-test('touch: a tap arms, a tap on the map injects @full', async ({ browser }) => {
+test('touch: a tap arms, a tap on the map injects', async ({ browser }) => {
   await page.close();
   const context = await browser.newContext({ hasTouch: true, viewport: { width: 1280, height: 800 } });
   const touched = await openCluster(await context.newPage(), SMALL);

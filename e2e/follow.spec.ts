@@ -1,10 +1,10 @@
 // "Follow my command": one sentence for each hop, with the map at its moment.
 import { expect, test } from '@playwright/test';
-import { openCluster, run, RUNNING_PODS, SMALL } from './cluster-page.ts';
-import { passTime, resumeRun } from './session.ts';
+import { openPaused, run, RUNNING_PODS, SMALL } from './cluster-page.ts';
+import { passTime } from './session.ts';
 
 test('a user steps through the chain of a command with buttons and keys', async ({ page }) => {
-  const cluster = await openCluster(page, SMALL);
+  const cluster = await openPaused(page, SMALL);
   const start = page.getByRole('button', { name: 'Follow my command' });
   const bar = page.getByRole('group', { name: 'Follow my command' });
   const sentence = bar.getByRole('status');
@@ -41,7 +41,6 @@ test('a user steps through the chain of a command with buttons and keys', async 
   await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
   await expect(start).toBeFocused();
 
-  await resumeRun(page);
   await run(cluster, 'kubectl get pod nope');
   await start.click();
   await expect(sentence).toContainText('kubectl sends GET');

@@ -56,7 +56,7 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
   expect(problems).toEqual([]);
 });
 
-test('a learner plays the lesson on a canary release @full', async ({ page }) => {
+test('a learner plays the lesson on a canary release', async ({ page }) => {
   const lesson = new LessonPage(page);
   await lesson.open('canary');
   for (const [step, guess] of ([/more specific/, 30, /small part/, undefined, undefined] as const).entries()) {
@@ -64,6 +64,7 @@ test('a learner plays the lesson on a canary release @full', async ({ page }) =>
     await picture(page, `lesson-${step}-before`);
     if (guess !== undefined) await lesson.answer(guess);
     await lesson.press('Show me');
+    await page.evaluate(() => window.kubarium.session()?.setSpeed(10));
     await lesson.waitFor('reveal');
     await picture(page, `lesson-${step}-after`);
     if (step < 4) await lesson.press('Next');

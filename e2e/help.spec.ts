@@ -1,13 +1,11 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { openCluster, SMALL } from './cluster-page.ts';
-import { pauseRun } from './session.ts';
+import { openPaused, SMALL } from './cluster-page.ts';
 
 test('Help loads on demand, shows the manual and follows its links', async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => loaded.push(request.url()));
-  await openCluster(page, SMALL);
-  await pauseRun(page);
+  await openPaused(page, SMALL);
   const isLoaded = (): boolean => loaded.some((url) => url.includes('help-dialog'));
   expect(isLoaded()).toBe(false);
 

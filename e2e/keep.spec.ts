@@ -63,7 +63,7 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
   await expect(second.terminal).toContainText('my-draft');
 });
 
-test('the terminal takes pasted text and endless output, and files come and go @full', async ({ page, context }) => {
+test('the terminal takes pasted text and endless output, and files come and go', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const cluster = await openCluster(page, TINY);
   const { terminal } = cluster;
@@ -121,7 +121,7 @@ test('the terminal takes pasted text and endless output, and files come and go @
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('"isClosed":true')]);
 });
 
-test('a pasted link opens, its replay can pause and end, and a hub that hangs is replaced @full', async ({ page }) => {
+test('a pasted link opens, its replay can pause and end, and a hub that hangs is replaced', async ({ page }) => {
   const cluster = await openCluster(page, TINY);
   const endless = recording(9e15, [line(1_000_000, 'echo early'), line(8e15, 'echo late')]);
   await page.evaluate((hash) => (location.hash = hash), `run=${deflateRawSync(endless).toString('base64url')}`);
@@ -153,7 +153,7 @@ test('a pasted link opens, its replay can pause and end, and a hub that hangs is
   await expect(cluster.terminal).not.toContainText('culprit');
 });
 
-test('the page says that the storage is full, and warns before the user leaves @full', async ({ page }) => {
+test('the page says that the storage is full, and warns before the user leaves', async ({ page }) => {
   await page.addInitScript(() => {
     IDBObjectStore.prototype.put = () => {
       throw new DOMException('full', 'QuotaExceededError');

@@ -1,7 +1,8 @@
 // The page's frame at every size, on one page that stays open from test to test.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, choose, openCluster, run, RUNNING_PODS, smallTargets, type ClusterPage } from './cluster-page.ts';
+import { boxOf, choose, openPaused, run, RUNNING_PODS, smallTargets, type ClusterPage } from './cluster-page.ts';
+import { passTime } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
 
@@ -11,7 +12,7 @@ let page: Page;
 test.beforeAll(async ({ browser }) => {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 } });
   page = await context.newPage();
-  cluster = await openCluster(page, '#placement=in-thread');
+  cluster = await openPaused(page, '#placement=in-thread');
 });
 
 test.afterAll(() => page.close());
@@ -65,7 +66,7 @@ test('panels are resized by mouse and keyboard, collapse and come back', async (
   await expect(dock).toBeVisible();
 });
 
-test('Present shows the picture and the sentence; a fault, the selection and the clock stay usable @full', async () => {
+test('Present shows the picture and the sentence; a fault, the selection and the clock stay usable', async () => {
   const before = await boxOf(map());
   await page.getByRole('tab', { name: 'Present' }).click();
   await expect(page.getByRole('region', { name: 'dock' })).toBeHidden();
@@ -85,10 +86,11 @@ test('Present shows the picture and the sentence; a fault, the selection and the
   expect(await boxOf(map())).toEqual(before);
 });
 
-test('the etcd log hides lease renewals, and one click finds your last write @full', async () => {
+test('the etcd log hides lease renewals, and one click finds your last write', async () => {
   const log = page.getByRole('region', { name: 'etcd log' });
   const renewal = log.getByRole('row').filter({ hasText: /Lease .* renewed/ });
   await run(cluster, 'kubectl create deployment many --image=nginx --replicas=12');
+  await passTime(page, 15);
   // By then its pods have written more than the log shows.
   await expect(page.locator(RUNNING_PODS)).toHaveCount(12);
   await expect(renewal).toHaveCount(0);
@@ -113,7 +115,7 @@ test('the etcd log hides lease renewals, and one click finds your last write @fu
   await page.getByRole('button', { name: 'Your last write' }).click();
 });
 
-test('events and beliefs are readable at 1280, with names instead of ids @full', async () => {
+test('events and beliefs are readable at 1280, with names instead of ids', async () => {
   await page.getByRole('tablist', { name: 'records' }).getByRole('tab', { name: 'Events' }).click();
   const message = page.getByRole('region', { name: 'events' }).getByRole('cell').nth(3);
   expect((await boxOf(message)).width).toBeGreaterThan(300);
@@ -132,7 +134,7 @@ test('events and beliefs are readable at 1280, with names instead of ids @full',
   await page.getByRole('tablist', { name: 'records' }).getByRole('tab', { name: 'etcd log' }).click();
 });
 
-test('the timeline is one line with flags, and expands to all lanes @full', async () => {
+test('the timeline is one line with flags, and expands to all lanes', async () => {
   const timeline = page.getByRole('region', { name: 'timeline' });
   await expect(timeline.locator('[data-kind="fault"]')).toHaveCount(1);
   await expect(timeline.getByText('elections')).toHaveCount(0);
@@ -142,7 +144,7 @@ test('the timeline is one line with flags, and expands to all lanes @full', asyn
   expect((await boxOf(timeline)).height).toBeLessThan(40);
 });
 
-test('the editor fills the window, and Escape gives the map back @full', async () => {
+test('the editor fills the window, and Escape gives the map back', async () => {
   await page.getByRole('tab', { name: 'Editor' }).click();
   await choose(page, 'Enlarge', 'More terminals');
   const editor = page.locator('.monaco-editor').first();
@@ -178,7 +180,7 @@ test('Work has the editor beside the terminal, which never both clips and wraps 
 const SIZES = ['1024x768', '1280x720', '1920x1080', '853x480', '683x512', '390x844'];
 
 for (const theme of ['light', 'dark'])
-  test(`nothing is cut, nothing scrolls at any size, and the page passes the accessibility rules, ${theme}${theme === 'dark' ? ' @full' : ''}`, async () => {
+  test(`nothing is cut, nothing scrolls at any size, and the page passes the accessibility rules, ${theme}${theme === 'dark' ? '' : ''}`, async () => {
     if (theme === 'dark') await choose(page, 'Use the dark theme');
     // Each theme tries another layout.
     await page.getByRole('tab', { name: theme === 'dark' ? 'Work' : 'Explore' }).click();
@@ -222,7 +224,7 @@ function cutAt(of: Page): Promise<string[]> {
   });
 }
 
-test('the page remembers its layout and panels, and damaged memories do no harm @full', async () => {
+test('the page remembers its layout and panels, and damaged memories do no harm', async () => {
   await page.reload();
   await expect(page.getByRole('tab', { name: 'Work' })).toHaveAttribute('aria-selected', 'true');
   await page.getByRole('tab', { name: 'Explore' }).click();
@@ -235,9 +237,12 @@ test('the page remembers its layout and panels, and damaged memories do no harm 
   await expect(edge('Timeline')).not.toHaveAttribute('aria-valuetext', 'collapsed');
 });
 
-test('the page follows the theme of the system until the user chooses one @full', async () => {
+test('the page follows the theme of the system until the user chooses one', async () => {
   const shown = page.locator('html');
   await page.evaluate(() => localStorage.removeItem('kubarium.theme'));
+  await page.emulateMedia({ colorScheme: 'light' });
+  await page.reload();
+  await expect(shown).toHaveAttribute('data-theme', 'light');
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
     await expect(shown).toHaveAttribute('data-theme', colorScheme);

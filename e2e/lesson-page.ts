@@ -1,5 +1,6 @@
 // Actions of a learner in a lesson. They use only what the page shows.
 import { expect, type Locator, type Page } from '@playwright/test';
+import { pasteLine } from './cluster-page.ts';
 
 export type Stage = 'boot' | 'setup' | 'failed' | 'predict' | 'act' | 'reveal' | 'trial' | 'end';
 
@@ -72,9 +73,7 @@ export class LessonPage {
 
   /** Types a line into the front terminal. `waits`: until the command has ended. */
   async type(line: string, waits = true): Promise<void> {
-    await this.page.locator('.xterm:visible').click();
-    await this.page.keyboard.insertText(line);
-    await this.page.keyboard.press('Enter');
+    await pasteLine(this.page, line);
     if (waits)
       await expect(this.page.locator('[aria-busy]:has(> .xterm:visible)')).toHaveAttribute('aria-busy', 'false');
   }

@@ -29,7 +29,7 @@ const PANEL = 'section[aria-label="lesson"]';
 const faultsOf = async (page: Page): Promise<number> =>
   (await recordingOf(page)).inputs.filter(({ kind }) => kind === 'fault').length;
 
-test('a learner predicts, acts, sees guess and fact, and keeps the progress', async ({ page }) => {
+test('a learner predicts, acts, sees guess and fact, and keeps the progress @quick', async ({ page }) => {
   const lesson = new LessonPage(page);
   const { panel, story, terminal } = lesson;
   const target = (id: string) => page.locator(`[data-target="${id}"]`);
@@ -112,7 +112,7 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress', as
   expect(lesson.problems).toEqual([]);
 });
 
-test('an exercise hides its diagnosis, refuses a dodge, and has variants @full', async ({ page }) => {
+test('an exercise hides its diagnosis, refuses a dodge, and has variants', async ({ page }) => {
   await page.addInitScript((text) => localStorage.setItem('kubarium.progress-1', text), fixture('progress-1.json'));
   const loaded: string[] = [];
   page.on('request', (request) => loaded.push(request.url()));
@@ -161,7 +161,7 @@ test('an exercise hides its diagnosis, refuses a dodge, and has variants @full',
   expect(lesson.problems).toEqual([]);
 });
 
-test('a teacher writes, checks and previews a lesson, and a learner tries it differently @full', async ({ page }) => {
+test('a teacher writes, checks and previews a lesson, and a learner tries it differently', async ({ page }) => {
   const lesson = new LessonPage(page);
   const { panel } = lesson;
   const text = fixture('pull-the-plug.md');
@@ -316,7 +316,7 @@ fault clock-skew worker-1 +2s
 wait configmap/never
 ~~~`;
 
-test('an exercise marks no fault, and never says that all is well @full', async ({ page }) => {
+test('an exercise marks no fault, and never says that all is well', async ({ page }) => {
   const lesson = new LessonPage(page);
   await page.goto(`./#${fragmentOf({ text: SKEWED })}&placement=in-thread`);
   await lesson.ready();
@@ -331,7 +331,7 @@ test('an exercise marks no fault, and never says that all is well @full', async 
   await expect(clues).toHaveCount(2);
 });
 
-test('a beginner types a manifest key by key @full', async ({ page }) => {
+test('a beginner types a manifest key by key', async ({ page }) => {
   const lesson = new LessonPage(page);
   await lesson.open('first-pod');
   for (let step = 0; step < 2; step++) {
@@ -399,7 +399,7 @@ async function drop(page: Page, text: string): Promise<void> {
   }, text);
 }
 
-test('a foreign lesson runs no code, sends no request, and gets no gateway @full', async ({ page }) => {
+test('a foreign lesson runs no code, sends no request, and gets no gateway', async ({ page }) => {
   await page.context().route('https://**', (route) => route.abort());
   const lesson = new LessonPage(page);
   const { panel } = lesson;

@@ -1,6 +1,7 @@
 // The map and the inspector beside it, on one page that stays open from test to test.
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { boxOf, openCluster, run, RUNNING_PODS, showPanel, SMALL, type ClusterPage } from './cluster-page.ts';
+import { passTime, resumeRun } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
 
@@ -63,7 +64,7 @@ test('one click selects machines, components, links and everything around the cl
   await expect(title()).toHaveText('worker-2');
 });
 
-test('a selected workload frames its pods, and the dashboard finds it @full', async () => {
+test('a selected workload frames its pods, and the dashboard finds it', async () => {
   await run(cluster, 'kubectl create deployment site --image=nginx --replicas=3');
   await run(cluster, 'kubectl run alone --image=nginx');
   await page.getByRole('tab', { name: 'Dashboard' }).click();
@@ -97,7 +98,7 @@ test('a selected workload frames its pods, and the dashboard finds it @full', as
   await page.getByRole('tab', { name: 'etcd log' }).click();
 });
 
-test('the click that opens the inspector moves nothing under the pointer, and fingers have 24 px @full', async () => {
+test('the click that opens the inspector moves nothing under the pointer, and fingers have 24 px', async () => {
   await run(cluster, 'kubectl create deployment shop --image=nginx --replicas=8');
   await expect(page.locator(RUNNING_PODS)).toHaveCount(8);
   // `last`: the last pod that the inspector does not cover.
@@ -127,7 +128,7 @@ test('the click that opens the inspector moves nothing under the pointer, and fi
   }
 });
 
-test('a rollout shows two colours and its trouble in words, and the next selection keeps nothing of it @full', async () => {
+test('a rollout shows two colours and its trouble in words, and the next selection keeps nothing of it', async () => {
   await map()
     .getByRole('button', { name: /^shop, / })
     .first()
@@ -150,7 +151,7 @@ test('a rollout shows two colours and its trouble in words, and the next selecti
   await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
 });
 
-test('a switch shows all traffic, and no packet covers text @full', async () => {
+test('a switch shows all traffic, and no packet covers text', async () => {
   await page.getByLabel('All traffic').check();
   await page.locator('.xterm:visible').click();
   await page.keyboard.type('kubectl get --raw /version\n');
@@ -164,7 +165,7 @@ test('a switch shows all traffic, and no packet covers text @full', async () => 
   await expect.poll(async () => (await map().evaluate(paintedText)).anywhere).toBe(false);
 });
 
-test('the keyboard reaches and selects every part, and each has a name @full', async () => {
+test('the keyboard reaches and selects every part, and each has a name', async () => {
   const targets = await map()
     .locator('[data-target]:not([data-shape])')
     .evaluateAll((all) => all.map((one) => [one.getAttribute('data-target'), one.getAttribute('aria-label')]));
@@ -182,7 +183,7 @@ test('the keyboard reaches and selects every part, and each has a name @full', a
   }
 });
 
-test('a zoomed map is reset by a button and a key, and fits again after a resize @full', async () => {
+test('a zoomed map is reset by a button and a key, and fits again after a resize', async () => {
   const view = () => map().locator('.react-flow__viewport').getAttribute('style');
   const reset = page.getByRole('button', { name: /^Reset view/ });
   const fitted = await view();
@@ -205,7 +206,7 @@ test('a zoomed map is reset by a button and a key, and fits again after a resize
   await expect.poll(view).toBe(fitted);
 });
 
-test('a request to worker-1 that ends on worker-2 is drawn through worker-1 @full', async () => {
+test('a request to worker-1 that ends on worker-2 is drawn through worker-1', async () => {
   await run(
     cluster,
     `kubectl run web --image=nginx --port=80 --overrides='{"spec":{"nodeName":"worker-2"}}' && kubectl expose pod web --type=NodePort`,
@@ -224,13 +225,16 @@ test('a request to worker-1 that ends on worker-2 is drawn through worker-1 @ful
       card,
     );
   expect(await isCrossed()).toBe(false);
-  await expect(async () => {
-    await page.getByRole('button', { name: 'Open', exact: true }).click();
-    await expect.poll(isCrossed, { timeout: 4_000 }).toBe(true);
-  }).toPass();
+  // kube-proxy needs up to a second to learn the endpoint. A frame can miss one dot, so the requests repeat.
+  await passTime(page, 2);
+  await resumeRun(page);
+  await page.getByLabel('how often').selectOption('every 500 ms');
+  await page.getByRole('button', { name: 'Open', exact: true }).click();
+  await expect.poll(isCrossed).toBe(true);
+  await page.getByRole('list', { name: 'regular visits' }).getByRole('button', { name: 'Stop' }).click();
 });
 
-test('Reality shows what runs, although the API has forgotten it; Belief shows the API @full', async () => {
+test('Reality shows what runs, although the API has forgotten it; Belief shows the API', async () => {
   await page.evaluate(() => window.kubarium.session()?.input({ kind: 'fault', command: 'pause worker-2/kubelet' }));
   await run(cluster, 'kubectl delete pod web --force --grace-period=0');
   await run(cluster, 'clear');

@@ -12,7 +12,7 @@ import {
   type ClusterPage,
 } from './cluster-page.ts';
 import { replayInNode } from './replay.ts';
-import { recordingOf, statusOf } from './session.ts';
+import { passTime, recordingOf, resumeRun, statusOf } from './session.ts';
 
 test.describe('a highly available cluster', () => {
   test.describe.configure({ mode: 'serial' });
@@ -20,7 +20,7 @@ test.describe('a highly available cluster', () => {
   let cluster: ClusterPage;
   test.afterAll(() => cluster?.page.close());
 
-  test('a damaged link gets a helpful message, and the next click starts a cluster', async ({ browser }) => {
+  test('a damaged link gets a helpful message, and the next click starts a cluster @quick', async ({ browser }) => {
     const page = await browser.newPage();
     await page.goto('./#run=damaged');
     await expect(page.getByRole('alert')).toContainText('The link is damaged');
@@ -30,7 +30,7 @@ test.describe('a highly available cluster', () => {
     cluster = await openCluster(page, '#placement=workers');
   });
 
-  test("a highly available cluster boots in the tab and runs the editor's manifest", async () => {
+  test("a highly available cluster boots in the tab and runs the editor's manifest @quick", async () => {
     const { page } = cluster;
     for (const host of ['cp-1', 'cp-2', 'cp-3', 'worker-1', 'worker-2', 'worker-3'])
       await expect(cluster.target(`machine:${host}`)).toHaveAttribute('data-state', 'on');
@@ -51,11 +51,11 @@ test.describe('a highly available cluster', () => {
     await run(cluster, 'kubectl wait --for=condition=available deployment/web');
     await showPanel(page, 'Internet');
     await page.getByLabel('address').fill('http://10.0.0.21:30080/');
-    // kube-proxy may need a second to learn the endpoints.
-    await expect(async () => {
-      await page.getByRole('button', { name: 'Open', exact: true }).click();
-      await expect(page.getByText('Welcome to nginx!').first()).toBeVisible({ timeout: 3_000 });
-    }).toPass();
+    // kube-proxy needs up to a second to learn the endpoints.
+    await passTime(page, 2);
+    await resumeRun(page);
+    await page.getByRole('button', { name: 'Open', exact: true }).click();
+    await expect(page.getByText('Welcome to nginx!').first()).toBeVisible();
 
     await page.getByLabel('how often').selectOption('every 500 ms');
     await page.getByRole('button', { name: 'Open', exact: true }).click();
@@ -74,7 +74,7 @@ test.describe('a highly available cluster', () => {
     await expect(page.getByText(/^\d+ checks pass$/)).toBeVisible();
   });
 
-  test('kubectl applies a manifest from GitHub @full', async () => {
+  test('kubectl applies a manifest from GitHub', async () => {
     const { page } = cluster;
     const place = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/far.yaml';
     const headers = { 'access-control-allow-origin': '*' };
@@ -84,7 +84,7 @@ test.describe('a highly available cluster', () => {
     await expect(cluster.terminal).toContainText('namespace/far created');
   });
 
-  test('everything can be done with the keyboard @full', async () => {
+  test('everything can be done with the keyboard', async () => {
     const { page } = cluster;
     await cluster.target('machine:worker-1').focus();
     // Two quick presses cancel each other, although the page learns of the first one later.
@@ -111,7 +111,7 @@ test.describe('a highly available cluster', () => {
     await expect(page.getByRole('button', { name: /^Heal:/ })).toHaveCount(0);
   });
 
-  test('input never becomes markup @full', async () => {
+  test('input never becomes markup', async () => {
     const { page } = cluster;
     await showPanel(page, 'Internet');
     await page.getByLabel('how often').selectOption({ index: 0 });
@@ -121,14 +121,16 @@ test.describe('a highly available cluster', () => {
     await expect(page.locator('img')).toHaveCount(0);
   });
 
-  test('a recording of all this and of six faults at arbitrary times replays in Node to the same hash @full', async () => {
+  test('a recording of all this and of six faults replays in Node to the same hash', async () => {
     const { page } = cluster;
     // The API server's worker fetches these texts at first use. This must not change the run.
     await run(cluster, 'kubectl explain deployment.spec.strategy.type | grep enum');
     await expect(cluster.terminal).toContainText('Possible enum values:');
     await sixFaults(cluster);
+    await resumeRun(page);
     await setSpeed(page, '10×');
-    await page.waitForTimeout(1_500);
+    const { now } = await statusOf(page);
+    await expect.poll(async () => (await statusOf(page)).now).toBeGreaterThan(now + 10_000_000);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeVisible();
     expect((await statusOf(page)).placement).toBe('workers');
@@ -142,7 +144,6 @@ test.describe('a highly available cluster', () => {
   });
 });
 
-/** The user drops faults at varying times, so each test run differs. */
 async function sixFaults(cluster: ClusterPage): Promise<void> {
   const { page, target } = cluster;
   for (const [fault, onto] of [
@@ -153,13 +154,13 @@ async function sixFaults(cluster: ClusterPage): Promise<void> {
     ['loss', 'machine:worker-1'],
     ['partition', 'machine:cp-2'],
   ] as const) {
-    await page.waitForTimeout(Math.random() * 700);
+    await passTime(page, 0.35);
     await dropFault(cluster, fault, target(onto), { x: 0.5, y: 0.5 });
     await expect(page.getByText(`fault ${fault}`).first()).toBeAttached();
   }
 }
 
-test('a dragged fault cuts the power, Heal restores it, and the timeline shows the past @full', async ({ page }) => {
+test('a dragged fault cuts the power, Heal restores it, and the timeline shows the past', async ({ page }) => {
   const cluster = await openCluster(page, SMALL);
   const machine = cluster.target('machine:worker-2');
   await dropFault(cluster, 'power-off', machine);
@@ -182,7 +183,7 @@ test('a dragged fault cuts the power, Heal restores it, and the timeline shows t
   await expect(cluster.target('component:worker-2/kubelet')).toHaveAttribute('data-state', 'running');
 });
 
-test('pulling a machine away cuts it off, and Escape cancels @full', async ({ page }) => {
+test('pulling a machine away cuts it off, and Escape cancels', async ({ page }) => {
   const cluster = await openCluster(page, SMALL);
   const box = await boxOf(cluster.target('machine:worker-2'));
   const lift = async (): Promise<void> => {
@@ -204,7 +205,7 @@ test('pulling a machine away cuts it off, and Escape cancels @full', async ({ pa
   await expect(page.locator('[data-cut]').first()).toBeAttached();
 });
 
-test('commands typed during a pause run afterwards @full', async ({ page }) => {
+test('commands typed during a pause run afterwards', async ({ page }) => {
   const cluster = await openCluster(page, SMALL);
   await run(cluster, 'kubectl get nodes');
   await expect(cluster.terminal).toContainText('worker-2');

@@ -56,7 +56,7 @@ test('the past is a recorded broadcast: it replays and steps while the cluster g
   expect((await statusOf(page)).speed).toBe(1);
 });
 
-test('lines typed while a command runs are run when it ends; a paused run says so @full', async () => {
+test('lines typed while a command runs are run when it ends; a paused run says so', async () => {
   await page.locator('.xterm:visible').click();
   await type('sleep 2');
   await type('echo $((40 + 2))');
@@ -73,7 +73,7 @@ test('lines typed while a command runs are run when it ends; a paused run says s
   await expect(page.getByText('The run is paused')).toHaveCount(0);
 });
 
-test('the keyboard leaves terminal and editor with Escape, and reaches the etcd log @full', async () => {
+test('the keyboard leaves terminal and editor with Escape, and reaches the etcd log', async () => {
   await page.locator('.xterm:visible').click();
   await expect(page.getByText('Esc leaves')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -92,7 +92,7 @@ test('the keyboard leaves terminal and editor with Escape, and reaches the etcd 
 
 const isFocused = (element: Element): boolean => element === document.activeElement;
 
-test('a damaged file is refused inside the dialog, and the run goes on @full', async () => {
+test('a damaged file is refused inside the dialog, and the run goes on', async () => {
   const before = await statusOf(page);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from('{"format":') };
@@ -102,7 +102,7 @@ test('a damaged file is refused inside the dialog, and the run goes on @full', a
   await expect.poll(async () => (await statusOf(page)).now).toBeGreaterThan(before.now);
 });
 
-test('a run in which somebody typed exit replays, with the commands and their outputs @full', async () => {
+test('a run in which somebody typed exit replays, with the commands and their outputs', async () => {
   await choose(page, 'New terminal', 'More terminals');
   await run(cluster, 'echo $((6 * 7)) from the second');
   await page.getByRole('tab', { name: 'Terminal 1' }).click();

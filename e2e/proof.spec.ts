@@ -1,7 +1,7 @@
 // "Prove it": a worker of its own runs the cluster again without some actions.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { openCluster, run } from './cluster-page.ts';
+import { openPaused, run } from './cluster-page.ts';
 import { passTime, statusOf } from './session.ts';
 
 const CORDON = 'kubectl cordon worker-1';
@@ -11,7 +11,7 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const cluster = await openCluster(page, '#controlPlanes=1&workers=1&cloud=false&placement=in-thread');
+  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&cloud=false&placement=in-thread');
   for (const line of ['kubectl get nodes', CORDON, 'kubectl run web --image=nginx', 'kubectl get pods'])
     await run(cluster, line);
   await passTime(page, 1);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { choose, openCluster, run, smallTargets, type ClusterPage } from './cluster-page.ts';
+import { choose, openPaused, run, smallTargets, type ClusterPage } from './cluster-page.ts';
 import { passTime } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -27,7 +27,7 @@ test.beforeAll(async ({ browser }) => {
   page = await (
     await browser.newContext({ viewport: { width: 1280, height: 720 }, serviceWorkers: 'block' })
   ).newPage();
-  cluster = await openCluster(page, '#workers=2&placement=in-thread');
+  cluster = await openPaused(page, '#workers=2&placement=in-thread');
   inspector = page.getByRole('complementary', { name: 'inspector' });
   answer = inspector.getByRole('region', { name: 'answer' });
   rows = inspector.getByRole('list', { name: /recorded causes|path of the request/ }).getByRole('listitem');
@@ -79,7 +79,7 @@ test('each of the fourteen questions has its answer after two clicks, in at most
   }
 });
 
-test('"?" lists the questions of the selection, and a step shows its moment, its place and its entry @full', async () => {
+test('"?" lists the questions of the selection, and a step shows its moment, its place and its entry', async () => {
   await page.keyboard.press('Escape');
   await page.locator('[data-target^="pod:"][data-key^="/registry/pods/default/web-"]').first().click();
   await inspector.getByRole('tab', { name: 'YAML' }).click();
@@ -105,7 +105,7 @@ test('"?" lists the questions of the selection, and a step shows its moment, its
   await expect(page.locator('[data-hop]')).toHaveCount(0);
 });
 
-test('a write, an election and a visit have diagrams, with keys and a file @full', async () => {
+test('a write, an election and a visit have diagrams, with keys and a file', async () => {
   const spoken = page.locator('[data-records]').getByRole('status');
   await ask('Why 503');
   await inspector.getByRole('button', { name: 'Diagram of the visit' }).click();
@@ -144,7 +144,7 @@ test('a write, an election and a visit have diagrams, with keys and a file @full
   await expect(outside.locator('[data-step] circle').first()).toHaveCSS('stroke', 'rgb(0, 90, 141)');
 });
 
-test('an answer opens a branch without its cause, and a prediction can be tried in one @full', async () => {
+test('an answer opens a branch without its cause, and a prediction can be tried in one', async () => {
   await ask('What happens if I kill it');
   await inspector.getByRole('button', { name: 'Try it in a branch' }).click();
   await expect(page.getByRole('button', { name: 'Heal: worker-1 is powered off' })).toBeVisible();

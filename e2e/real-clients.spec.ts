@@ -16,6 +16,7 @@ const kubectlPath = process.env['KUBECTL'] ?? join(clients, 'kubectl');
 
 const THREE_WORKERS = '#controlPlanes=1&workers=3&placement=in-thread';
 
+test.skip(process.platform === 'win32', 'needs sh and file modes, which Windows lacks');
 test.skip(() => !existsSync(kubectlPath), 'real kubectl is not here: node scripts/test/real-clients.mjs');
 
 interface Printed {
@@ -73,7 +74,7 @@ async function showsRealCluster(context: BrowserContext, kubeconfig: string): Pr
   proxy.close();
 }
 
-test('a real kubectl changes the cluster in the page, and the recording replays without it', async ({
+test('a real kubectl changes the cluster in the page, and the recording replays without it @quick', async ({
   page,
   context,
 }) => {
@@ -125,7 +126,7 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
   expect(replayInNode(recording, 'pool')).toMatchObject({ hash: recording.hash, same: true, placement: 'pool' });
 });
 
-test('one page has the gateway at a time: another page can take it, and gives it back when it closes @full', async ({
+test('one page has the gateway at a time: another page can take it, and gives it back when it closes', async ({
   page,
   context,
 }) => {
@@ -162,7 +163,7 @@ test('one page has the gateway at a time: another page can take it, and gives it
   });
 });
 
-test('a new run gets the gateway, and a run without a gateway says so @full', async ({ page }) => {
+test('a new run gets the gateway, and a run without a gateway says so', async ({ page }) => {
   await openCluster(page, SMALL);
   const shell = new Shell(await connectDialog(page, 'yours'));
   await page.keyboard.press('Escape');
@@ -187,7 +188,7 @@ test('a new run gets the gateway, and a run without a gateway says so @full', as
   await expect(page.locator('[data-gateway="without"]')).toBeVisible();
 });
 
-test('a real kubectl reaches the shown branch @full', async ({ page }) => {
+test('a real kubectl reaches the shown branch', async ({ page }) => {
   await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
   const shell = new Shell(await connectDialog(page, 'yours'));
   await page.keyboard.press('Escape');

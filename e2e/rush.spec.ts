@@ -2,6 +2,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { LessonPage } from './lesson-page.ts';
 import { passTime, recordingOf } from './session.ts';
+import { pasteLine } from './cluster-page.ts';
 
 const VISIT = 'visit http://10.0.0.21:30080/';
 const SHOP = [
@@ -18,9 +19,7 @@ test('the slider starts a rush, and the pod shows that it is at its limit', asyn
   const { problems } = new LessonPage(page);
   await page.goto('./#controlPlanes=1&workers=1&placement=in-thread');
   await page.locator('[data-story=calm]').waitFor();
-  await page.locator('.xterm').first().click();
-  await page.keyboard.insertText(SHOP);
-  await page.keyboard.press('Enter');
+  await pasteLine(page, SHOP);
   await page.getByRole('tab', { name: 'Apps' }).click();
   const card = page.locator('[data-card="visitors"]');
   const slider = card.getByRole('slider');

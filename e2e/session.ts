@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import type { Recording, Session, SessionStatus, WorkerStatus } from '../src/sim/session.ts';
 import type { Branches } from '../src/ui/session/branches/branches.ts';
 
@@ -36,10 +36,23 @@ export function resumeRun(page: Page): Promise<void> {
 }
 
 /** Lets exactly so many virtual seconds pass, however slow the machine is, and pauses the run. */
-export async function passTime(page: Page, seconds: number): Promise<void> {
-  await pauseRun(page);
-  const until = (await statusOf(page)).now + seconds * 1_000_000;
-  await page.evaluate((at) => window.kubarium.session()?.runUntil(at), until);
+export function passTime(page: Page, seconds: number): Promise<void> {
+  return page.evaluate(async (duration) => {
+    const session = window.kubarium.session();
+    if (session === undefined) throw new Error('no run is open');
+    await session.pause();
+    await session.runUntil((await session.status()).now + duration);
+  }, seconds * 1_000_000);
+}
+
+/** Lets virtual time pass in steps of so many seconds until the page shows the element. */
+export async function passTimeUntil(element: Locator, seconds = 1): Promise<void> {
+  const isShownAfterStep = async (): Promise<boolean> => {
+    if (await element.first().isVisible()) return true;
+    await passTime(element.page(), seconds);
+    return false;
+  };
+  await expect.poll(isShownAfterStep, { message: `${element} appears`, intervals: [50] }).toBe(true);
 }
 
 export function terminateWorker(page: Page, worker: string): Promise<void> {

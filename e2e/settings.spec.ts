@@ -1,14 +1,15 @@
 import { expect, test } from '@playwright/test';
-import { openCluster, run, SMALL } from './cluster-page.ts';
+import { openPaused, run, SMALL } from './cluster-page.ts';
 import { passTime } from './session.ts';
 
 test('the page says that a component ignores a setting', async ({ page }) => {
-  const cluster = await openCluster(page, SMALL);
+  const cluster = await openPaused(page, SMALL);
   const story = page.getByRole('region', { name: 'story' });
   await run(
     cluster,
     `ssh worker-1 'echo readOnlyPort: 10255 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'`,
   );
+  await passTime(page, 2);
   await expect(story).toContainText('kubelet ignores "readOnlyPort: 10255" in its configuration file.');
 
   await run(

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { openCluster, run } from './cluster-page.ts';
+import { openPaused, run } from './cluster-page.ts';
 import { autosavesOf, passTime, pauseRun } from './session.ts';
 
 const TINY = '#controlPlanes=1&workers=1&placement=in-thread';
@@ -34,7 +34,7 @@ test.describe.serial('a shared run', () => {
     text.replace(/"build": ?"\w+"/, '"build":"ffffffff"').replace(/"hash": ?"\w+"/, '"hash":"ff"');
 
   test('Share makes a link and a file with the title, the moment and the view', async () => {
-    const cluster = await openCluster(page, TINY);
+    const cluster = await openPaused(page, TINY);
     await run(cluster, 'kubectl delete pod x');
     await passTime(page, 4);
     await cluster.target('component:worker-1/kubelet').click();
@@ -61,7 +61,7 @@ test.describe.serial('a shared run', () => {
     });
   });
 
-  test('an autosave of another build continues, and its successor replaces it @full', async () => {
+  test('an autosave of another build continues, and its successor replaces it', async () => {
     await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('"status":1')]);
     await page.goto('./icon.svg');
     const [saved = ''] = await autosavesOf(page);
@@ -84,7 +84,7 @@ test.describe.serial('a shared run', () => {
     await pauseRun(page);
   });
 
-  test('a cut link says so, and opens nothing @full', async () => {
+  test('a cut link says so, and opens nothing', async () => {
     await page.goto('about:blank');
     await page.goto(link.slice(0, -20));
     await expect(page.getByRole('alert')).toContainText('This link lost its end on the way');
@@ -103,7 +103,7 @@ test.describe.serial('a shared run', () => {
     await expect(clockOf(page)).toHaveAttribute('title', 'virtual time');
   });
 
-  test('a recording of another build tells the same story @full', async () => {
+  test('a recording of another build tells the same story', async () => {
     await openFile(ofAnotherBuild(file));
     await expect(cardOf(page)).toContainText('The replay tells the same story.');
     await button(page, 'Go to the moment').click();
@@ -111,7 +111,7 @@ test.describe.serial('a shared run', () => {
     await expect(clockOf(page)).toHaveText(moment);
   });
 
-  test('a recording of another build names its first difference, and leads there @full', async () => {
+  test('a recording of another build names its first difference, and leads there', async () => {
     await openFile(ofAnotherBuild(file).replace('"status": 1', '"status": 0'));
     const difference = page.getByRole('alert', { name: 'The replay differs' });
     const go = difference.getByRole('button', { name: /^Go to \d:\d\d$/ });
@@ -123,7 +123,7 @@ test.describe.serial('a shared run', () => {
     await expect(clockOf(page)).toContainText(time);
   });
 
-  test('a link with #run= opens, and a run that is too long for a link is offered as a file @full', async () => {
+  test('a link with #run= opens, and a run that is too long for a link is offered as a file', async () => {
     const noise = Array.from({ length: 700 }, (_, n) => ((n * n * n * 7_919) % 999_983).toString(36)).join('');
     const text = JSON.stringify({ session: 1, kind: 'line', text: `echo from-an-old-link # ${noise}` });
     const old = {

@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
-import { openCluster, run, SMALL } from './cluster-page.ts';
-import { passTime, statusOf } from './session.ts';
+import { openPaused, run, SMALL } from './cluster-page.ts';
+import { passTime, passTimeUntil, statusOf } from './session.ts';
 
 const SECOND = 1_000_000;
 
@@ -22,11 +22,11 @@ async function skipAndPress(page: Page, label: string): Promise<void> {
 }
 
 test('the large sentence follows a lost worker, and skips its waits', async ({ page }) => {
-  const cluster = await openCluster(page, SMALL);
+  const cluster = await openPaused(page, SMALL);
   const story = page.getByRole('region', { name: 'story' });
   const skip = story.getByRole('button', { name: 'Skip the wait' });
   await run(cluster, 'kubectl create deployment shop --image=nginx --replicas=4');
-  await expect(story).toContainText('All is well. The cluster has 3 nodes and runs 4 Ready pods.');
+  await passTimeUntil(story.filter({ hasText: 'All is well. The cluster has 3 nodes and runs 4 Ready pods.' }));
   await run(cluster, 'fault power-off worker-2');
   await passTime(page, 1);
   const lostAt = (await statusOf(page)).now;

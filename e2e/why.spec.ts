@@ -1,7 +1,7 @@
 // "Why?" on one page: the answer first, then recorded causes, and no leader without a valid lease.
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { openCluster, run, type ClusterPage } from './cluster-page.ts';
-import { passTime, resumeRun } from './session.ts';
+import { openPaused, run, type ClusterPage } from './cluster-page.ts';
+import { passTime, passTimeUntil } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
 
@@ -13,7 +13,7 @@ let causes: Locator;
 
 test.beforeAll(async ({ browser }) => {
   page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-  cluster = await openCluster(page, '#workers=1&placement=in-thread');
+  cluster = await openPaused(page, '#workers=1&placement=in-thread');
   inspector = page.getByRole('complementary', { name: 'inspector' });
   answer = inspector.getByRole('region', { name: 'answer' });
   causes = inspector.getByRole('list', { name: 'recorded causes' });
@@ -47,20 +47,17 @@ test('a pod that cannot start shows the reason first and its causes without scro
   }
   const story = page.getByRole('region', { name: 'story' });
   for (const place of [answer, story]) await expect(place).toContainText(/Kubarium cannot know.*Use a stand-in/);
-  await resumeRun(page);
   await story.getByRole('button', { name: 'Use a stand-in' }).click();
-  await expect(page.locator('.xterm-rows:visible')).toContainText(/\$ stand-in nginxx.*serves a stand-in/);
+  await passTimeUntil(cluster.terminal.filter({ hasText: /\$ stand-in nginxx.*serves a stand-in/ }), 0.2);
   await passTime(page, 45);
   await expect(inspector).toContainText('Kubarium does not run this program.');
-  await resumeRun(page);
 });
 
-test('a stand-in says so, and a new pod with its name has a story of its own @full', async () => {
+test('a stand-in says so, and a new pod with its name has a story of its own', async () => {
   await run(cluster, 'kubectl run twin --image=adminer:4.8.1');
   await passTime(page, 10);
   await choosePod('twin');
   await expect(inspector).toContainText('Kubarium does not run this program. A stand-in answers on port 8080.');
-  await resumeRun(page);
   await run(cluster, 'kubectl delete pod twin --now');
   await run(cluster, 'kubectl run twin --image=nginx');
   await passTime(page, 5);
@@ -68,10 +65,9 @@ test('a stand-in says so, and a new pod with its name has a story of its own @fu
   await choosePod('twin');
   await expect(inspector).toContainText('Kubarium runs a model of nginx.');
   await expect(causes.getByRole('listitem').last()).toContainText('you typed kubectl run twin --image=nginx');
-  await resumeRun(page);
 });
 
-test('a new pod on a healed machine traces back to the command that made it @full', async () => {
+test('a new pod on a healed machine traces back to the command that made it', async () => {
   await fault('power-off worker-1');
   await passTime(page, 60);
   await cluster.target('machine:worker-1').getByText('worker-1', { exact: true }).click();
@@ -79,17 +75,15 @@ test('a new pod on a healed machine traces back to the command that made it @ful
   await expect(answer).toContainText('worker-1 has no power');
   await fault('heal all');
   await passTime(page, 20);
-  await resumeRun(page);
   await run(cluster, `kubectl run test --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'`);
   await passTime(page, 20);
   await choosePod('test');
   await expect(answer).toContainText('It runs on worker-1.');
   await expect(causes.getByRole('listitem').last()).toContainText('you typed kubectl run test');
   await expect(causes).not.toContainText('heal');
-  await resumeRun(page);
 });
 
-test('no scheduler or controller manager keeps its crown once its lease has expired @full', async () => {
+test('no scheduler or controller manager keeps its crown once its lease has expired', async () => {
   const crowns = page.locator('[data-target$="/kube-scheduler"][data-leads="true"]');
   await expect(crowns).toHaveCount(1);
   const leader = /cp-\d/.exec((await crowns.getAttribute('data-target')) ?? '')?.[0] ?? '';

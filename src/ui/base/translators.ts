@@ -1,7 +1,7 @@
 // A browser's translator replaces, merges and moves the nodes that React has made. React then throws when it removes one, or it writes new
 // text into a node that is no longer in the document. So the page puts React's own nodes back, and the translator translates them again.
 
-/** The fields of React's private tree that the repair reads. e2e/translation.full.spec.ts fails if a new React changes them. */
+/** The fields of React's private tree that the repair reads. e2e/translation.spec.ts fails if a new React changes them. */
 interface Fiber {
   readonly stateNode: unknown;
   readonly memoizedProps: unknown;

@@ -1,25 +1,26 @@
 import { expect, test } from '@playwright/test';
-import { openCluster, run, setSpeed } from './cluster-page.ts';
+import { openPaused, run } from './cluster-page.ts';
+import { passTime, passTimeUntil } from './session.ts';
 
 test('the page replaces an etcd member that lost its data, and the new one votes', async ({ page }) => {
-  const cluster = await openCluster(page, '#workers=1&placement=in-thread');
+  const cluster = await openPaused(page, '#workers=1&placement=in-thread');
   const member = page.getByRole('columnheader', { name: 'cp-3' });
-  const role = (expected: RegExp): Promise<void> => expect(member).toHaveAttribute('data-role', expected);
+  const role = (expected: string): Promise<void> =>
+    passTimeUntil(member.and(page.locator(`[data-role*="${expected}"]`)));
   const change = (action: string): Promise<string[]> =>
     page.getByRole('combobox', { name: 'Change a member' }).selectOption(`cp-3: ${action}`);
   // A low log hides its tools.
   await page.getByRole('separator', { name: 'Terminal' }).press('End');
-  await role(/leader|follower/);
+  await expect(member).toHaveAttribute('data-role', /leader|follower/);
   await run(cluster, 'ssh cp-3 rm -rf /var/lib/etcd/member');
   await run(cluster, 'fault kill cp-3/etcd');
-  await setSpeed(page, '10×');
-  await role(/not running/);
+  await role('not running');
   // etcd accepts a new member after all members have been connected for five seconds.
-  await run(cluster, 'sleep 10');
+  await passTime(page, 10);
   await change('replace');
-  await role(/learner/);
+  await role('learner');
   await change('promote');
-  await role(/follower/);
+  await role('follower');
   await run(cluster, 'etcdctl endpoint health --cluster');
   await expect(cluster.terminal).toContainText('10.0.0.13:2379 is healthy');
 });

@@ -42,10 +42,10 @@ for (const [placement, options] of [
     await webkit.goto(new URL(`#controlPlanes=1&workers=2${options}`, baseURL));
     await expect.poll(statusOf(webkit), SLOWLY).toMatchObject({ running: true, speed: 1 });
     await runCommand(webkit, 'kubectl get nodes', /worker-2\s+Ready/);
-    // A paused run leaves the workers time to catch up, also on a busy computer.
-    await webkit.evaluate(() => window.kubarium.session()?.pause());
+    // A slow run leaves the workers time to catch up, also on a busy computer.
+    await webkit.evaluate(() => window.kubarium.session()?.setSpeed(0.1));
     await expect.poll(statusOf(webkit), SLOWLY).toMatchObject({ placement });
-    await webkit.evaluate(() => window.kubarium.session()?.resume());
+    await webkit.evaluate(() => window.kubarium.session()?.setSpeed(1));
     // The code for this command loads late, in the workers of the laptop and of the API server.
     await runCommand(webkit, 'clear; kubectl explain pod.spec.nodeName', /assign-pod-node/);
 

@@ -23,6 +23,7 @@ import { waitForOutput } from './processes.ts';
 
 const checkout = process.cwd();
 const kubectl = process.env['KUBECTL'] ?? resolve('.cache/clients/kubectl');
+test.skip(process.platform === 'win32', 'needs sh, symlinks and SIGINT, which Windows lacks');
 test.skip(() => !existsSync(kubectl), 'real kubectl is not here: node scripts/test/real-clients.mjs');
 
 /** A user's shell has none of the variables that npm sets for its scripts. */

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { openCluster, run } from './cluster-page.ts';
+import { openPaused, run } from './cluster-page.ts';
 
 const TINY = '#controlPlanes=1&workers=0&placement=in-thread';
 const PROGRESS = 'src/ui/lessons/fixtures/progress-1.json';
@@ -34,7 +34,7 @@ const drop = (page: Page, text: string): Promise<void> =>
 
 test('the page asks for persistent storage with the first work, and tells a refusal once', async ({ page }) => {
   const requests = await answerWith(page, false);
-  const cluster = await openCluster(page, TINY);
+  const cluster = await openPaused(page, TINY);
   expect(await requests()).toBe(0);
   await run(cluster, 'echo my-work');
   await cardOf(page).getByRole('button', { name: 'Saved runs' }).click();

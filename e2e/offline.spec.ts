@@ -8,15 +8,24 @@ import { serveDist } from './serve-dist.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-/** Chromium lets an update wait for up to five minutes while the old service worker is busy. */
-const UPDATE_TIMEOUT = 360_000;
-
 /** Names the caches once the newest service worker is in charge. */
 const keptBuilds = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {
     const { active, installing, waiting } = (await navigator.serviceWorker.getRegistration()) ?? {};
     return active?.state === 'activated' && !installing && !waiting ? caches.keys() : [];
   });
+
+/** Chromium can let an update wait for five minutes while the old service worker is alive, so the test stops that worker. */
+async function untilUpdated(page: Page): Promise<void> {
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('ServiceWorker.enable');
+  const builds = async (): Promise<string[]> => {
+    const isWaiting = await page.evaluate(async () => Boolean((await navigator.serviceWorker.ready).waiting));
+    if (isWaiting) await devTools.send('ServiceWorker.stopAllWorkers');
+    return keptBuilds(page);
+  };
+  await expect.poll(builds, { timeout: 360_000 }).toHaveLength(2);
+}
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const choiceOf = (page: Page) => page.getByRole('region', { name: 'Offline use', exact: true });
@@ -31,9 +40,11 @@ async function openChoice(page: Page): Promise<void> {
 
 async function isWhole(page: Page): Promise<void> {
   await openChoice(page);
-  // An update that has no new file may be whole already.
-  await button(page, 'Keep it now').evaluateAll((all: HTMLElement[]) => all[0]?.click());
+  await button(page, 'Keep it now').click();
+  // The button disables itself and loses the focus. Escape must still close the dialog.
+  await expect(page.locator('dialog :focus')).toHaveCount(0);
   await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
   await choose(page, 'Files');
   await expect(page.getByText('Offline use: all of Kubarium is ready.')).toBeVisible({ timeout: 200_000 });
   await page.keyboard.press('Escape');
@@ -105,7 +116,7 @@ test('after the first visit the page boots a cluster without a server, and a new
     await page.reload();
     await expect(page).toHaveTitle('New Kubarium');
     await isReady(page);
-    await expect.poll(() => keptBuilds(page), { timeout: UPDATE_TIMEOUT }).toHaveLength(2);
+    await untilUpdated(page);
 
     await test.step('an update obeys a refusal, and the whole build serves offline visits meanwhile', async () => {
       expect(await page.evaluate(() => caches.match('assets/added.js').then(Boolean))).toBe(false);

@@ -13,7 +13,7 @@ import {
   showPanel,
   type ClusterPage,
 } from './cluster-page.ts';
-import { statusOf, terminateWorker, workersOf } from './session.ts';
+import { passTime, passTimeUntil, resumeRun, statusOf, terminateWorker, workersOf } from './session.ts';
 
 let cluster: ClusterPage;
 let page: Page;
@@ -102,12 +102,10 @@ test("the editor's Deployment runs on several machines, answers visitors and log
   await page.getByLabel('address').fill('http://10.0.0.22:30080/');
   const pages = page.getByText('Welcome to nginx!');
   const open = page.getByRole('button', { name: 'Open', exact: true });
-  // kube-proxy may need a second to learn the last endpoint.
-  await expect(async () => {
-    await open.click();
-    await expect(pages.first()).toBeVisible({ timeout: 2_000 });
-  }).toPass();
-  for (let visit = 1; visit <= 8; visit++) {
+  // kube-proxy needs up to a second to learn the last endpoint.
+  await passTime(page, 2);
+  await resumeRun(page);
+  for (let visit = 1; visit <= 9; visit++) {
     const before = await pages.count();
     await open.click();
     await expect(pages).toHaveCount(before + 1);
@@ -125,7 +123,9 @@ test('an etcd member fails with its worker, and its kubelet restarts it', async 
   const id = /[0-9a-f]{64}/.exec(await printed('ssh cp-3 crictl ps --name etcd -q'))?.[0] ?? '';
   await terminateWorker(page, `cp-3/${id}`);
   await expect(component('cp-3/etcd')).toHaveAttribute('data-state', 'exited');
-  await expect(component('cp-3/etcd')).toHaveAttribute('data-state', 'running');
+  await passTimeUntil(component('cp-3/etcd').and(page.locator('[data-state="running"]')));
+  await passTime(page, 10);
+  await resumeRun(page);
   await expect.poll(restarts).toBe(before + 1);
 });
 
@@ -203,8 +203,8 @@ test('speeds, pause and step', async () => {
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeVisible();
   const paused = await statusOf(page);
-  await page.waitForTimeout(300);
-  expect((await statusOf(page)).now).toBe(paused.now);
+  await setSpeed(page, '1×');
+  expect(await statusOf(page)).toMatchObject({ now: paused.now, running: false });
   await page.getByRole('button', { name: 'Step forward' }).click();
   await expect.poll(async () => (await statusOf(page)).events).toBeGreaterThan(paused.events);
   const stepped = await statusOf(page);

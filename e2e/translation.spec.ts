@@ -1,6 +1,6 @@
 // The page under a browser's translator.
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { dropFault, openCluster } from './cluster-page.ts';
+import { dropFault, openCluster, pasteLine } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { passTime, statusOf } from './session.ts';
 import { startTranslator, wronglyTranslated } from './translator.ts';
@@ -51,9 +51,7 @@ test('a translated lesson works from the guess to Why?', async ({ page }) => {
 test('translated panels and dialogs stay current, and keep names and code', async ({ page }) => {
   const { target, terminal } = await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
   await page.evaluate(startTranslator, 'merge' as const);
-  await page.locator('.xterm:visible').click();
-  await page.keyboard.insertText('kubectl create deployment web --image=nginx');
-  await page.keyboard.press('Enter');
+  await pasteLine(page, 'kubectl create deployment web --image=nginx');
   await expect(terminal).toContainText('deployment.apps/web created');
   await page.locator('[data-shape="running"][data-key^="/registry/pods/default/web"]').click();
   const inspector = page.getByRole('complementary', { name: 'inspector' });

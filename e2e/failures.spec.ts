@@ -1,7 +1,7 @@
 // Nothing fails in silence, and each part fails alone. With PICTURES=folder, the tests save screenshots.
 import { readFileSync } from 'node:fs';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { booted, choose, openCluster, run, showPanel } from './cluster-page.ts';
+import { booted, choose, openCluster, pasteLine, run, showPanel } from './cluster-page.ts';
 import { passTime, resumeRun, statusOf } from './session.ts';
 
 const TINY = '#controlPlanes=1&workers=1&placement=in-thread';
@@ -71,10 +71,8 @@ test('values of a wrong shape harm no view, and an error of a reader is named on
     page.getByRole('region', { name: 'dashboard' }).getByRole('cell', { name: 'z', exact: true }),
   ).toBeAttached();
   await tab(page, 'etcd log').click();
-  await page.locator('.xterm:visible').click();
   const lines = Object.entries(WRONG).map(([key, value]) => `etcdctl put /registry/${key} '${value}'`);
-  await page.keyboard.insertText(`${lines.join('; ')}; echo stored$((1 + 1))`);
-  await page.keyboard.press('Enter');
+  await pasteLine(page, `${lines.join('; ')}; echo stored$((1 + 1))`);
   await expect(cluster.terminal).toContainText('stored2');
   await passTime(page, 5);
   const visit = async (): Promise<void> => {
@@ -167,9 +165,7 @@ test('each panel fails alone and comes back, and the last boundary offers the ru
   await button(page, 'Try again').click();
   await button(page.getByRole('dialog', { name: 'Your files' }), 'Close').click();
 
-  await page.locator('.xterm:visible').click();
-  await page.keyboard.insertText('echo kept$((1 + 1))');
-  await page.keyboard.press('Enter');
+  await pasteLine(page, 'echo kept$((1 + 1))');
   await expect(page.locator('.xterm-rows:visible')).toContainText('kept2');
   const select = (key: unknown) =>
     page.evaluate(async (chosen) => {

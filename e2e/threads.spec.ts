@@ -8,13 +8,12 @@ import { passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.
 const SMALLEST = '#controlPlanes=1&workers=1';
 const threads = (page: Page) => page.getByRole('banner').getByText(/^\d+ threads?$/);
 
-/** A paused run leaves the workers time to catch up, also on a busy computer. */
+/** A slow run leaves the workers time to catch up, even on a busy computer. */
 async function untilWorkersLead(page: Page): Promise<void> {
-  const { events } = await statusOf(page);
+  await page.evaluate(() => window.kubarium.session()?.setSpeed(0.1));
   await resumeRun(page);
-  await expect.poll(async () => (await statusOf(page)).events).toBeGreaterThan(events);
-  await pauseRun(page);
   await expect.poll(async () => (await statusOf(page)).placement, { timeout: 300_000 }).toBe('workers');
+  await page.evaluate(() => window.kubarium.session()?.setSpeed(1));
   // A pause tells the page the status.
   await pauseRun(page);
   await expect(threads(page)).toHaveText(/^\d\d threads$/);
@@ -74,8 +73,6 @@ test('if a worker cannot be loaded, the page says so and goes on in one thread',
   await booted(page);
   await choose(page, 'Threads');
   const status = page.getByRole('dialog').getByRole('status');
-  await expect(status).toContainText(/Web Workers repeat the run|A worker failed/);
-  await pauseRun(page);
   await expect(status).toContainText('A worker failed');
   served.pause(false);
   await page.getByRole('button', { name: 'Start the workers' }).click();

@@ -1,12 +1,12 @@
 // The logs of the control plane and of the machines: the page, kubectl and crictl show the same lines.
 import { expect, test } from '@playwright/test';
-import { openCluster, run, SMALL, type ClusterPage } from './cluster-page.ts';
+import { openPaused, run, SMALL, type ClusterPage } from './cluster-page.ts';
 
 test.describe.serial('logs', () => {
   let cluster: ClusterPage;
 
   test.beforeAll(async ({ browser }) => {
-    cluster = await openCluster(await browser.newPage(), SMALL);
+    cluster = await openPaused(await browser.newPage(), SMALL);
   });
 
   test.afterAll(() => cluster.page.close());
