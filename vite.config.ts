@@ -13,6 +13,7 @@ import { lessonHeaders } from './scripts/plugins/lesson-headers.mjs';
 import { nodeGuest } from './scripts/plugins/node-guest.mjs';
 import { workerEntries } from './scripts/plugins/worker-entries.mjs';
 import { addLicenses, collectLicenses } from './scripts/plugins/worker-licenses.mjs';
+import { UNIT_WORKERS } from './scripts/test/workers.ts';
 import { GatewayNames } from './src/api/protocols/page-gateway.ts';
 import { isolation } from './src/gateway/isolation.ts';
 import { gatewayPlugin } from './src/gateway/vite-gateway.ts';
@@ -42,6 +43,12 @@ const LONGEST = [
   'gateway',
   'clients',
   'behaviour',
+  'golden',
+  'recordings',
+  'outages',
+  'limits',
+  'drill',
+  'etcd-run',
 ];
 
 /** Starts the longest tests first. Otherwise, one of them would run alone at the end. */
@@ -157,8 +164,10 @@ export default defineConfig({
     server: { deps: { external: [/\/\.cache\/tests\/shared\//] } },
     testTimeout: 240_000,
     hookTimeout: 240_000,
-    // Some files wait for real clients while others compute. Modules keep no state between tests.
-    maxWorkers: 3,
+    // A poll waits for a state, so its limit only has to end a test that is stuck.
+    expect: { poll: { timeout: 60_000 } },
+    maxWorkers: UNIT_WORKERS,
+    // Modules keep no state between tests.
     isolate: false,
     // Most objects of a run live briefly.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],

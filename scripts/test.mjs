@@ -1,7 +1,6 @@
 // `npm test [-- [--full] [CHECK …] [FILE …]]`: installs what the checks need, then runs them, cheapest first. The last line counts them.
-// `--full` adds the slow tests (`*.full.test.ts`, `*.full.spec.ts`, browser tests with `@full` in their title), the format, all rules of
-// hooks, and more random runs.
-// With files, the checks `unit` and `browser` run only these.
+// It stops after the first stage that fails. `--full` adds `*.full.test.ts`, the browser tests without `@quick` in their title, the format,
+// all rules of hooks, and more random runs. With files, the checks `unit` and `browser` run every test in these and no others.
 import { readFileSync, statSync } from 'node:fs';
 import { setPriority } from 'node:os';
 import { join } from 'node:path';
@@ -18,7 +17,11 @@ realClients();
 const full = process.argv.includes('--full');
 const words = process.argv.slice(2).filter((word) => word !== '--full');
 const files = words.filter((word) => /[./]/.test(word));
-const env = { ...process.env, CHROMIUM: ensureHeadlessChromium(), ...(full ? { FULL_TESTS: '1' } : {}) };
+const env = {
+  ...process.env,
+  CHROMIUM: ensureHeadlessChromium(),
+  ...(full || files.length > 0 ? { FULL_TESTS: '1' } : {}),
+};
 const wantsBrowser = words.length === files.length || words.includes('browser');
 if (full && wantsBrowser) Object.assign(env, { FIREFOX: ensureFirefox(), WEBKIT_DRIVER: ensureWebKit() });
 const bin = (...path) => join(root, 'node_modules', ...path);
@@ -45,13 +48,13 @@ const FIRST_LOAD_LIMIT = 340 * 1024;
 const WORKER_LIMIT = 200 * 1024;
 
 /** Random runs on every core. `npm run fuzz` runs more and shrinks failures. */
-const SEEDS = ['--seeds', full ? '10' : '2', '--minutes', full ? '10' : '4', '--etcd', '0', '--shrink', '0'];
+const SEEDS = ['--seeds', full ? '10' : '1', '--minutes', full ? '10' : '4', '--etcd', '0', '--shrink', '0'];
 
 /** Files that have not changed need no second check. */
 const cachedIn = (name) => ['--cache', '--cache-strategy', 'content', '--cache-location', join('.cache', name)];
 
 async function unit() {
-  const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'test', 'skipped-tests.mjs')}`];
+  const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'test', 'summary.mjs')}`];
   env.TEST_BUNDLES = await bundleTests();
   const names = files.map((file) => file.replace(/^src\//, '').replace(/\.tsx?$/, ''));
   return node(bin('vitest', 'vitest.mjs'), 'run', ...reporters, ...names)();
@@ -97,11 +100,11 @@ const groups = [
     ],
     ['build', () => (ensureBuild(), true)],
   ],
-  [['unit', unit]],
   [
     ['sizes', sizes],
     ['late modules', node(join('scripts', 'test', 'late-modules.mjs'))],
   ],
+  [['unit', unit]],
   [
     ['seeds', seeds],
     ['browser', node(bin('@playwright', 'test', 'cli.js'), 'test', ...files)],
@@ -126,6 +129,8 @@ for (const group of groups) {
   if (wanted.length === 0) continue;
   console.log(`\n── ${wanted.map(([name]) => name).join(', ')} ──`);
   await Promise.all(wanted.map(run));
+  if (failed > 0) break;
 }
-console.log(`\n${passed} passed, ${failed} failed`);
+const notRun = groups.flat().filter(isWanted).length - passed - failed;
+console.log(`\n${passed} passed, ${failed} failed${notRun > 0 ? `, ${notRun} not run` : ''}`);
 process.exitCode = failed > 0 ? 1 : 0;

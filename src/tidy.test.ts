@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, normalize, relative } from 'node:path';
+import { dirname, join, normalize, relative as nativeRelative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+
+const relative = (from: string, to: string): string => nativeRelative(from, to).replaceAll('\\', '/');
 
 const BASE = ['lib', 'sim', 'api', 'client', 'unix'];
 /** Commands are no programs: they run in the process of a shell, on the laptop, on a machine or in a container. */

@@ -4,6 +4,7 @@ import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { skipOnWindows } from '../lib/posix.testing.ts';
 import { kubeconfigCommand } from '../gateway/kubeconfig.ts';
 import { listenLocally } from '../gateway/listen.ts';
 import { createPageServer } from '../gateway/page-server.ts';
@@ -95,7 +96,8 @@ describe('the command kubarium', () => {
     expect(spawnSync(process.execPath, ['-e', script], { encoding: 'utf8' })).toMatchObject({ status, stderr });
   });
 
-  it('prints a line that a shell reads as the same path', () => {
+  it('prints a line that a shell reads as the same path', (context) => {
+    skipOnWindows(context, 'sh');
     const file = "/my files/o'brien/$HOME";
     const script = `${kubeconfigCommand(file)}; printf %s "$KUBECONFIG"`;
     expect(spawnSync('sh', ['-c', script], { encoding: 'utf8' }).stdout).toBe(file);

@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { runDrill, type DrillJob, type DrillJobResult } from './drill.ts';
 import type { FailurePlan } from './job-data.ts';
 import { FAILURE_NAMES, type DrillProgress, type FailureName } from './result.ts';
+import { runJob } from './job.ts';
+import { shopFiles } from './shop.testing.ts';
 
 const head = { name: 'shop', setting: '', assumptions: [] };
 const settings = { workers: 6, zones: 3, skip: [] };
@@ -20,6 +22,13 @@ async function run({ target }: DrillJob): Promise<DrillJobResult> {
   const entries = ['a', 'b', 'c'].map((name) => ({ ...common, name, survived: name !== target?.label }));
   return { head, planned: { application, plans }, verdict: { ...common, entries, survived: !target?.label } };
 }
+
+it('drills a rollout in a simulated cluster, and fails only the Deployment without a preStop hook', async () => {
+  const files = { ...shopFiles(), ...shopFiles({ name: 'abrupt', container: { lifecycle: undefined } }) };
+  const { failures } = await runDrill({ files, only: ['rollout'] }, runJob);
+  const verdicts = failures[0]?.entries.map(({ name, survived }) => [name.split(/[/:]/)[1], survived]);
+  expect(Object.fromEntries(verdicts ?? [])).toEqual({ shop: true, abrupt: false });
+});
 
 describe('the runs of a drill', () => {
   it('reports the worst run of each failure and of each entry', async () => {

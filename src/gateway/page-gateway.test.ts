@@ -3,6 +3,7 @@ import { createServer, request as ask, type IncomingMessage, type Server } from 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { skipOnWindows } from '../lib/posix.testing.ts';
 import { WebSocket } from 'ws';
 import { GatewayNames as Names, parseToPage, type GatewayPki, type ToPage } from '../api/protocols/page-gateway.ts';
 import { HttpsClient } from './https-client.testing.ts';
@@ -278,7 +279,8 @@ describe('what the page is told', () => {
     await expect(watch.text()).rejects.toThrow();
   });
 
-  it('the kubeconfig is its owner’s only, whatever was there before', async () => {
+  it('the kubeconfig is its owner’s only, whatever was there before', async (context) => {
+    skipOnWindows(context, 'file modes');
     expect(statSync(kubeconfig).mode & 0o777).toBe(0o600);
     const before = join(mkdtempSync(join(tmpdir(), 'kubarium-page-')), 'kubeconfig');
     writeFileSync(before, 'old');

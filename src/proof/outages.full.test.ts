@@ -8,7 +8,7 @@ const SURE = { ways: [], doubts: [] };
 const podKeys = ({ cluster }: Outage): string[] =>
   podsOf(cluster.view, 'default').map(({ metadata }) => `/registry/pods/default/${metadata.name}`);
 
-// outages.test.ts has two more outages.
+// outages.test.ts has one more outage.
 describe('the proof of an outage among harmless actions', () => {
   it('finds two faults that are needed together', async () => {
     const outage = new Outage({ etcd: 'external', etcdMembers: 3, workers: 1 });
@@ -19,6 +19,19 @@ describe('the proof of an outage among harmless actions', () => {
       causes: ['fault power-off etcd-1', 'fault pause etcd-2'],
       scene: [],
       ...SURE,
+    });
+  });
+
+  it('finds two faults that are each enough', async () => {
+    const faults = ['power-off worker-1', 'partition internet | worker-1'];
+    const outage = await new Outage().play(CREATE, EXPOSE, 8, VISIT, 3, ...faults.map((one) => `!${one}`), 12);
+    const causes = faults.map((one) => `fault ${one}`);
+    expect(told(await outage.prove((at) => ({ kind: 'visits', at })))).toEqual({
+      effect: 'visits fail',
+      causes,
+      scene: [CREATE, EXPOSE, VISIT],
+      ways: causes.map((one) => [one]),
+      doubts: [],
     });
   });
 

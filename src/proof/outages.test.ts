@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CREATE, EXPOSE, Outage, SERVICE, told, VISIT } from './outages.testing.ts';
+import { CREATE, EXPOSE, Outage, SERVICE, told } from './outages.testing.ts';
 import type { Progress } from './proof.ts';
 
 const SCALE = 'kubectl scale deployment web --replicas=0';
@@ -31,18 +31,5 @@ describe('the proof of an outage among harmless actions', () => {
 
     const absent = await outage.prove((at) => ({ kind: 'symptom', key: '/registry/services/specs/default/none', at }));
     expect(absent).toMatchObject({ reference: undefined, needed: [], doubts: ['not-shown'] });
-  });
-
-  it('finds two faults that are each enough', async () => {
-    const faults = ['power-off worker-1', 'partition internet | worker-1'];
-    const outage = await new Outage().play(CREATE, EXPOSE, 8, VISIT, 3, ...faults.map((one) => `!${one}`), 12);
-    const causes = faults.map((one) => `fault ${one}`);
-    expect(told(await outage.prove((at) => ({ kind: 'visits', at })))).toEqual({
-      effect: 'visits fail',
-      causes,
-      scene: [CREATE, EXPOSE, VISIT],
-      ways: causes.map((one) => [one]),
-      doubts: [],
-    });
   });
 });

@@ -16,7 +16,7 @@ describe('tar', () => {
 
   it("writes archives that the system's tar reads", () => {
     const listed = execFileSync('tar', ['tf', '-'], { input: packTar(ENTRIES), encoding: 'utf8' });
-    expect(listed.trimEnd().split('\n')).toEqual(ENTRIES.map(({ name }) => name));
+    expect(listed.trimEnd().split(/\r?\n/)).toEqual(ENTRIES.map(({ name }) => name));
   });
 
   it('rejects other files', () => {

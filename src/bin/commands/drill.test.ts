@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { marked } from 'marked';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
+import { skipOnWindows } from '../../lib/posix.testing.ts';
 import { readApplication } from '../../drill/application/read.ts';
 import type { DrillInput, FailureResult } from '../../drill/result.ts';
 import { shopFiles } from '../../drill/shop.testing.ts';
@@ -64,7 +65,8 @@ it('prints JSON also for a missing file', async () => {
   await expect(command([SHOP, '--only=zoen'])).rejects.toThrow('unknown failure "zoen"');
 });
 
-it('reads the base and the files that an overlay names', async () => {
+it('reads the base and the files that an overlay names', async (context) => {
+  skipOnWindows(context, 'unprivileged symlinks');
   save('base/kustomization.yaml', 'resources: [shop.yaml]');
   save('prod/.env', 'A=1');
   save('prod/site.conf', 'text');

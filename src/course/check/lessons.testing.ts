@@ -8,7 +8,7 @@ export const FILES = readdirSync(FOLDER)
   .filter((name) => name.endsWith('.md'))
   .sort();
 /** These run with every `npm test`. The others need `--full`. */
-export const QUICK = ['10-it-comes-back.md', '71-no-answer.md'];
+export const QUICK = ['10-it-comes-back.md'];
 const SHARES = 3;
 /** Milliseconds. The final task runs a whole drill. */
 const TIMEOUT = 600_000;

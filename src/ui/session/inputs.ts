@@ -11,7 +11,7 @@ export interface ProvidedImage {
 
 /**
  * Every input that the page can give to a run. A recording holds them, and a replay must come out the same:
- * inputs.test.ts makes each of them.
+ * inputs.full.test.ts makes each of them.
  */
 export const inputs = {
   /** The words that follow `fault` in a terminal. */

@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { runTranscript } from '../../lib/datadriven.ts';
 import { Scenario } from './scenario.ts';
 
-/** Runs the transcripts of a folder. The slow ones (`*.full.txt`) run only with `npm test -- --full`. */
-export function describeScenarios(folder: string): void {
-  const isWanted = (name: string): boolean => !name.endsWith('.full.txt') || process.env['FULL_TESTS'] !== undefined;
-  const files = readdirSync(folder).filter((name) => name.endsWith('.txt') && isWanted(name));
+/** Runs the transcripts of a folder with `npm test -- --full`, and otherwise only the `quick` one. */
+export function describeScenarios(folder: string, quick: string): void {
+  const files =
+    process.env['FULL_TESTS'] === undefined ? [quick] : readdirSync(folder).filter((name) => name.endsWith('.txt'));
   describe(`scenarios: ${basename(folder)}`, () => {
     it.each(files.sort())('%s matches its transcript', async (file) => {
       const scenario = new Scenario();

@@ -116,5 +116,5 @@ test('the standby yields to a busy run, goes on forward, starts anew backward, a
   aim(4 * SECOND);
   await ready();
   expect(standby.take(all.slice(1), 9 * SECOND)).toBeUndefined();
-  await vi.waitFor(() => expect([state, hub.runs]).toEqual(['none', 0]));
+  await vi.waitFor(() => expect([state, hub.runs]).toEqual(['none', 0]), 30_000);
 });

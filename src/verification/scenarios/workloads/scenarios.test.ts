@@ -1,3 +1,3 @@
 import { describeScenarios } from '../scenarios.testing.ts';
 
-describeScenarios(import.meta.dirname);
+describeScenarios(import.meta.dirname, 'pod-failures.txt');

@@ -1,5 +1,6 @@
 // The same programs run in QuickJS and in the Node that runs the tests.
 import { describe, expect, it } from 'vitest';
+import { skipOnWindows } from '../../../lib/posix.testing.ts';
 import { nodeContainer, realNode, runContainers, runNode, type NodeRun } from './run-node.testing.ts';
 
 type Case = readonly [title: string, source: string, run?: NodeRun];
@@ -277,7 +278,8 @@ const CASES: readonly Case[] = [
 
 describe('node gives the output and the exit code of the real one', () => {
   for (const [title, source, run] of CASES)
-    it(title, async () => {
+    it(title, async (context) => {
+      skipOnWindows(context, 'POSIX paths and file modes');
       const [ours, real] = [await runNode(source, run), realNode(source, run)];
       expect({ stdout: ours.stdout, code: ours.code }, ours.stderr).toEqual({ stdout: real.stdout, code: real.code });
       expect(real.stdout !== '' || real.code !== 0).toBe(true);

@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { skipOnWindows } from '../lib/posix.testing.ts';
 import { parseRecording } from '../recording/recording.ts';
 import { HttpsClient } from './https-client.testing.ts';
 import { listenLocally } from './listen.ts';
@@ -54,7 +55,8 @@ class Serve {
 beforeAll(() => void spawnSync(process.execPath, [...RUN, '--none']), 120_000);
 
 describe('npm run serve', () => {
-  it('prints a JSON line when the cluster is ready, ends cleanly on SIGTERM and saves its recording', async () => {
+  it('prints a JSON line when the cluster is ready, ends cleanly on SIGTERM and saves its recording', async (context) => {
+    skipOnWindows(context, 'file modes and SIGTERM');
     const [kubeconfig, recording] = [join(folder, 'kubeconfig'), join(folder, 'run.kubarium.json')];
     const flags = ['--kubeconfig', kubeconfig, '--recording', recording, '--speed', 'max', '--token', 'abc'];
     const serve = new Serve(...SMALL, ...flags);
@@ -82,7 +84,8 @@ describe('npm run serve', () => {
     expect(saved).not.toContain('abcdef');
   }, 60_000);
 
-  it('ends at once during the boot', async () => {
+  it('ends at once during the boot', async (context) => {
+    skipOnWindows(context, 'SIGTERM');
     const serve = new Serve('--workers', '200', '--kubeconfig', join(folder, 'early'));
     await serve.said('booting');
     serve.child.kill('SIGTERM');

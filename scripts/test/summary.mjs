@@ -1,0 +1,21 @@
+// A Vitest reporter. It lists the slowest files, and each skipped test with its reason.
+
+const MAX_SLOW_FILES = 10;
+const DEFAULT_REASON = 'needs third-party data (KUBARIUM_TEST_DATA) or real clients (KUBECTL, HELM)';
+
+const sourceOf = (module) => module.relativeModuleId.replace(/^\.cache\/tests\/(.*)\.js$/, 'src/$1.ts');
+const secondsOf = (module) => (module.diagnostic().collectDuration + module.diagnostic().duration) / 1_000;
+
+export default class Summary {
+  onTestRunEnd(modules) {
+    console.log('Slowest files:');
+    for (const module of modules.toSorted((a, b) => secondsOf(b) - secondsOf(a)).slice(0, MAX_SLOW_FILES))
+      console.log(`${secondsOf(module).toFixed(1).padStart(7)} s  ${sourceOf(module)}`);
+
+    const skipped = modules.flatMap((module) => [...module.children.allTests('skipped')]);
+    if (skipped.length === 0) return;
+    console.log(`Skipped ${skipped.length} tests (see "Skipped tests" in CONTRIBUTING.md):`);
+    for (const test of skipped)
+      console.log(`  ${sourceOf(test.module)}: ${test.fullName}: ${test.result().note ?? DEFAULT_REASON}`);
+  }
+}
