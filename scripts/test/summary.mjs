@@ -1,4 +1,4 @@
-// A Vitest reporter. It lists the slowest files, and each skipped test with its reason.
+// A Vitest reporter. It ends the log with the slowest files, the failed files, and each skipped test with its reason.
 
 const MAX_SLOW_FILES = 10;
 const DEFAULT_REASON = 'needs third-party data (KUBARIUM_TEST_DATA) or real clients (KUBECTL, HELM)';
@@ -11,6 +11,7 @@ export default class Summary {
     console.log('Slowest files:');
     for (const module of modules.toSorted((a, b) => secondsOf(b) - secondsOf(a)).slice(0, MAX_SLOW_FILES))
       console.log(`${secondsOf(module).toFixed(1).padStart(7)} s  ${sourceOf(module)}`);
+    for (const module of modules.filter((each) => !each.ok())) console.log(`Failed: ${sourceOf(module)}`);
 
     const skipped = modules.flatMap((module) => [...module.children.allTests('skipped')]);
     if (skipped.length === 0) return;
