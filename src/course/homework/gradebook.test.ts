@@ -44,7 +44,7 @@ describe('the gradebook', () => {
       'all.zip/again.json: The file repeats all.zip/one/a.json.',
       'all.zip/inner.zip: The file is a ZIP inside a ZIP. Unpack it first.',
       'all.zip/empty.json: The hand-in is empty.',
-      'cut.zip: The rest of this ZIP was not read: invalid zip data.',
+      'cut.zip: This ZIP was not read: its list of files is missing or damaged, so the download may be incomplete.',
     ]);
   });
 

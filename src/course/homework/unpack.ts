@@ -1,15 +1,17 @@
 // Turns the files that a teacher gives into texts. Each of them may be a ZIP, and may be hostile.
 import { concatBytes } from '@noble/hashes/utils.js';
-import { Inflate, Unzip, UnzipPassThrough } from 'fflate';
+import { Inflate } from 'fflate';
 import { decodeText } from '../../lib/decode-text.ts';
 import { HomeworkError } from './fields.ts';
 import { MAX_HAND_IN } from './hand-in.ts';
+import { zipEntries, type ZipEntry } from './zip-directory.ts';
 
 /** Bytes of a ZIP, both packed and unpacked. */
 export const MAX_ZIP = 200_000_000;
 export const MAX_ZIP_FILES = 2_000;
 /** DEFLATE makes at most 4 MB of this many bytes. */
 const PIECE = 4_096;
+const STORED = 0;
 const DEFLATE = 8;
 const TOO_LARGE = `The file is larger than ${MAX_HAND_IN / 1e6} MB.`;
 
@@ -47,38 +49,29 @@ function textOf(file: string, bytes: Uint8Array): Unpacked {
   return { file, text: decodeText(bytes) };
 }
 
-/** Leaves the data packed, so that `inflate` can stop in the middle of a file. */
-class KeepPacked extends UnzipPassThrough {
-  static override compression = DEFLATE;
-}
-
 function unzip(name: string, bytes: Uint8Array): Unpacked[] {
   const found: Unpacked[] = [];
   const budget = { bytes: MAX_ZIP, files: MAX_ZIP_FILES };
-  const reader = new Unzip((entry) => {
-    if (budget.bytes < 0 || --budget.files < 0)
-      throw new HomeworkError(`it has more than ${MAX_ZIP_FILES} files or ${MAX_ZIP / 1e6} MB`);
-    const file = `${name}/${entry.name}`;
-    if (entry.compression !== 0 && entry.compression !== DEFLATE)
-      return void found.push({ file, problem: 'The ZIP packs this file with an unknown method.' });
-    const pieces: Uint8Array[] = [];
-    entry.ondata = (error, piece, isLast) => {
-      if (error !== null) throw error;
-      pieces.push(piece);
-      if (!isLast || isClutter(entry.name)) return;
-      const data = concatBytes(...pieces);
-      budget.bytes -= data.length;
-      found.push(entry.compression === DEFLATE ? inflate(file, data, budget) : textOf(file, data));
-    };
-    entry.start();
-  });
-  reader.register(KeepPacked);
   try {
-    reader.push(bytes, true);
+    for (const entry of zipEntries(bytes)) {
+      if (budget.bytes < 0 || --budget.files < 0)
+        throw new HomeworkError(`it has more than ${MAX_ZIP_FILES} files or ${MAX_ZIP / 1e6} MB`);
+      if (!isClutter(entry.name)) found.push(extract(`${name}/${entry.name}`, entry, budget));
+    }
   } catch (error) {
-    found.push({ file: name, problem: `The rest of this ZIP was not read: ${messageOf(error)}.` });
+    const part = found.length > 0 ? 'The rest of this ZIP' : 'This ZIP';
+    found.push({ file: name, problem: `${part} was not read: ${messageOf(error)}.` });
   }
   return found.length > 0 ? found : [{ file: name, problem: 'The ZIP has no files.' }];
+}
+
+function extract(file: string, { method, isEncrypted, data }: ZipEntry, budget: { bytes: number }): Unpacked {
+  if (isEncrypted) return { file, problem: 'The file has a password.' };
+  if (data === undefined) return { file, problem: 'The file is damaged.' };
+  budget.bytes -= data.length;
+  if (method === STORED) return textOf(file, data);
+  if (method === DEFLATE) return inflate(file, data, budget);
+  return { file, problem: 'The ZIP packs this file with an unknown method.' };
 }
 
 /** Counts the bytes, because a ZIP can lie about its sizes. */
@@ -94,7 +87,7 @@ function inflate(file: string, data: Uint8Array, budget: { bytes: number }): Unp
       stream.push(data.subarray(start, start + PIECE), start + PIECE >= data.length);
     return size > MAX_HAND_IN ? { file, problem: TOO_LARGE } : textOf(file, concatBytes(...pieces));
   } catch (error) {
-    return { file, problem: `The file is damaged or has a password: ${messageOf(error)}.` };
+    return { file, problem: `The file is damaged: ${messageOf(error)}.` };
   } finally {
     budget.bytes -= size;
   }
