@@ -33,6 +33,7 @@ import { checkLesson } from '../../course/check/check.ts';
 import { GATEWAY_LIMITS, UNREAD_LIMIT } from '../../gateway/gateway-server.ts';
 import { BODY_LIMIT } from '../../gateway/request-body.ts';
 import { CATALOGUE } from '../../images/catalogue.ts';
+import { MAX_TRIES } from '../../images/web/ingress-nginx/retries.ts';
 import { MOST_DOCUMENTS } from '../../images/data/data-services/elasticsearch.ts';
 import { MOST_POINTS } from '../../images/monitoring/prometheus/series.ts';
 import { must } from '../../lib/assert.ts';
@@ -101,6 +102,7 @@ const LIMITS = [
   ['jq', `${count(JQ_STEPS)} steps`],
   ['Function of awk', `${count(AWK_STEPS)} steps`],
   ['Concurrent requests of `hey` and `ab`', count(MAX_WORKERS)],
+  ['ingress-nginx', `tries a request ${MAX_TRIES} times at most`],
   ['Elasticsearch', `keeps the newest ${count(MOST_DOCUMENTS)} documents of an index`],
   ['Prometheus', `keeps the newest ${count(MOST_POINTS)} to ${count(2 * MOST_POINTS)} values of a series`],
   ['Download', `${download.MAX_MB} MB, ${download.TIMEOUT_SECONDS} s of real time`],

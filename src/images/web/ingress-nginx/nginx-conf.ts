@@ -1,6 +1,7 @@
 // The text of /etc/nginx/nginx.conf. People read it to see what the controller has understood. Models nginx.tmpl.
 import type { Location, Server } from './configuration.ts';
 import type { Configuration } from './proxy.ts';
+import { retryConditions } from './retries.ts';
 import { isOn, listOf } from './settings.ts';
 
 const block = (head: string, lines: readonly string[]): readonly string[] => [
@@ -124,7 +125,8 @@ function locationBlock(location: Location): readonly string[] {
     '',
     `proxy_connect_timeout                   ${settings['proxy-connect-timeout'] ?? ''}s;`,
     `proxy_read_timeout                      ${settings['proxy-read-timeout'] ?? ''}s;`,
-    'proxy_next_upstream                     error timeout;',
+    `proxy_next_upstream                     ${retryConditions(settings).join(' ')};`,
+    `proxy_next_upstream_timeout             ${settings['proxy-next-upstream-timeout'] ?? '0'};`,
     `proxy_next_upstream_tries               ${settings['proxy-next-upstream-tries'] ?? ''};`,
     '',
     ...(settings['configuration-snippet'] ?? '').split('\n').filter((line) => line.trim() !== ''),

@@ -15,6 +15,7 @@ import { clientHeaders, refuseClient } from './clients.ts';
 import { find, rewritten, type Backend, type Canary, type Location, type Servers } from './configuration.ts';
 import { errorPage, type HttpReply } from './pages.ts';
 import { corsHeaders, redirect, toOtherHost } from './redirects.ts';
+import { shouldRetry, type Attempt } from './retries.ts';
 import {
   bytesOf,
   DEFAULTS,
@@ -223,15 +224,16 @@ export class Proxy {
     return chosen?.backend ?? backend;
   }
 
-  /** Tries one endpoint after another, as `proxy_next_upstream error timeout` does. */
+  /** Tries one endpoint after another, as far as the settings allow. */
   async #try(visit: Visit, backend: Backend, path: string, headers: Settings, sticky?: string): Promise<HttpReply> {
     const { env } = this.#task;
     const { method, body } = visit.request;
     const settings = visit.location?.settings ?? this.configuration.settings;
-    const tries = numberOf(settings, 'proxy-next-upstream-tries') ?? 3;
-    let failure = 502;
-    for (let i = 0; i < tries; i++) {
-      const address = this.#next(backend, i === 0 ? sticky : undefined);
+    const firstStarted = env.uptime();
+    for (let tries = 1; ; tries++) {
+      const retries = (outcome: Attempt['outcome'], wasSent: boolean): boolean =>
+        shouldRetry(settings, { outcome, method, wasSent, tries, elapsed: env.uptime() - firstStarted });
+      const address = this.#next(backend, tries === 1 ? sticky : undefined);
       const started = env.uptime();
       const [name = '', port = '80'] = address.split(':');
       const ip = await findHost(this.#task, name);
@@ -248,19 +250,17 @@ export class Proxy {
       try {
         const answer: HttpResponse = await client.request({ method, path, headers, body });
         visit.tries.push({ address: `${ip}:${port}`, length: answer.body.length, took: took(), status: answer.status });
-        return answer;
+        if (!retries(`http_${answer.status}`, true)) return answer;
       } catch (error) {
         if (!(error instanceof RpcFailure)) throw error;
-        failure = error.reason === 'timeout' ? 504 : 502;
+        const failure = error.reason === 'timeout' ? 504 : 502;
         visit.tries.push({ address: `${ip}:${port}`, length: 0, took: took(), status: failure });
         this.#explain(visit, failureText(error), `http://${ip}:${port}${path}`);
-        // The endpoint may have carried it out already.
-        if (!error.definite && !/^(GET|HEAD|PUT|DELETE|OPTIONS)$/.test(method)) break;
+        if (!retries(error.reason === 'timeout' ? 'timeout' : 'error', !error.definite)) return this.#error(failure);
       } finally {
         client.close();
       }
     }
-    return this.#error(failure);
   }
 
   /** A line of the error log. */

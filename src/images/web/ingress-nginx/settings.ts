@@ -42,6 +42,7 @@ const GLOBAL = new Set([
   'allow-snippet-annotations',
   'annotations-risk-level',
   'log-format-upstream',
+  'retry-non-idempotent',
   'server-tokens',
   'use-forwarded-headers',
 ]);
