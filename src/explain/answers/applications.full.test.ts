@@ -224,7 +224,9 @@ it('budgets, settings, claims and CronJobs say what they do now', async () => {
   await cluster.type('kubectl create cronjob tick --image=busybox --schedule="0 0 1 1 *" -- true');
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   await apply('v1', 'PersistentVolumeClaim', 'data', { ...claim, storageClassName: 'nowhere' });
+  await apply('policy/v1', 'PodDisruptionBudget', 'bare', { selector: { matchLabels: { app: 'shop' } } });
   await wait(2);
+  expect(answer(object('poddisruptionbudgets/bare'))).toContain('sets neither minAvailable nor maxUnavailable');
   expect(answer(object('poddisruptionbudgets/keep'))).toMatch(
     /^It allows 1 eviction now: 2 of 2 pods are healthy, and 1 must stay\./,
   );

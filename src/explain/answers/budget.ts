@@ -31,6 +31,8 @@ export function answerOfBudget(world: World, stored: StoredObject): Answer {
       says: `It protects nothing: it counts no pod${selector === '' ? '' : ` with ${selector}`}.`,
       missing: late,
     };
+  if (spec?.minAvailable === undefined && spec?.maxUnavailable === undefined)
+    return { bad: true, says: 'It allows no eviction, because it sets neither minAvailable nor maxUnavailable.' };
   const allows = disruptionsAllowed === 0 ? 'no eviction' : counted(disruptionsAllowed, 'eviction');
   return {
     bad: currentHealthy < desiredHealthy,

@@ -65,7 +65,9 @@ function metricText(metric: MetricSpec, status: MetricStatus | undefined): strin
 }
 
 function budgetNote({ key, object: { spec, status } }: Entry<'poddisruptionbudgets'>): Note {
-  const rule = spec?.minAvailable === undefined ? `at most ${spec?.maxUnavailable} down` : `keep ${spec.minAvailable}`;
+  let rule = 'only a selector';
+  if (spec?.minAvailable !== undefined) rule = `keep ${spec.minAvailable}`;
+  if (spec?.maxUnavailable !== undefined) rule = `at most ${spec.maxUnavailable} down`;
   const allowed = status?.disruptionsAllowed ?? 0;
   return { key, text: `Budget: ${rule} · ${allowed === 0 ? 'none' : allowed} may go`, bad: false, plain: 'Budget' };
 }

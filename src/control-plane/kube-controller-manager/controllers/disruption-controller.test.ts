@@ -46,3 +46,8 @@ test.each(['ReplicaSet', 'ReplicationController', 'StatefulSet'])('counts the re
 test('needs no scale of a custom kind for a number in minAvailable', () => {
   expect(statusFor('Tree', { minAvailable: 1 }, 'garden.example.org/v1')).toMatchObject({ disruptionsAllowed: 1 });
 });
+
+test('allows no disruptions if it has only a selector', () => {
+  expect(statusFor('ReplicaSet', {})).toMatchObject({ expectedPods: 0, currentHealthy: 2, disruptionsAllowed: 0 });
+  expect(statusFor('ReplicaSet', { minAvailable: 0 })).toMatchObject({ expectedPods: 2, disruptionsAllowed: 2 });
+});

@@ -139,7 +139,9 @@ function targetOf(
   if (typeof minAvailable === 'string') {
     return { expected, desired: scaledValue(minAvailable, expected, true) ?? 0 };
   }
-  return { expected: pods.length, desired: minAvailable ?? 0 };
+  // With neither field, no Pods are expected, and that allows no disruptions.
+  if (minAvailable === undefined) return { expected: 0, desired: 0 };
+  return { expected: pods.length, desired: minAvailable };
 }
 
 /** A budget in percent or of unavailable pods depends on how many pods there should be. */
