@@ -82,6 +82,23 @@ describe('an ordinary Dockerfile', () => {
   )('starts from %s', async (image) => expect(await outcome(`FROM ${image}`)).toBe(''));
 });
 
+describe('a step with a command that is not simulated', () => {
+  const afterStep = (image: string, step: string): Promise<string> =>
+    outcome(`FROM ${image} ;; COPY --chmod=644 ok.sh / ;; RUN ${step} ;; RUN /ok.sh`, FILES);
+
+  it.each([
+    ['python:3.12-slim', 'pip install flask && chmod +x ok.sh'],
+    ['python:3.12-slim', 'set -e; pip install uv; uv sync; chmod 755 ok.sh'],
+    ['golang', 'go build -o app . && mv app /bin/ && chmod +x /ok.sh'],
+    ['node:22', 'npm pack && chmod +x ok.sh'],
+  ])('keeps its chmod in %s: %s', async (image, step) => expect(await afterStep(image, step)).toMatch(/^mine\n/));
+
+  it('does not hide a forgotten chmod', async () => {
+    const step = 'pip install flask && touch other && chmod +x other';
+    expect(await afterStep('python:3.12-slim', step)).toContain('Permission denied');
+  });
+});
+
 describe('a mistake', () => {
   it.each([
     ['RUN ./crlf.sh', /not found.*code: 127/s],

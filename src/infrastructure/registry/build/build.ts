@@ -31,6 +31,7 @@ import { DockerfileError, expand, neededFor, pairsOf, parseDockerfile, type Inst
 import { bindMounts, copyFiles, type Sources } from './copy.ts';
 import {
   asOwner,
+  assumeExecutable,
   BuildError,
   filesIn,
   knowsAccounts,
@@ -305,6 +306,7 @@ class Builder implements Sources {
     });
     const code = await runTask(task, found.command);
     if (code !== 0) fail(code);
+    if (code !== 0 && /\bchmod\b/.test(line)) assumeExecutable(stage);
     // Installed packages belong to the image.
     for (const name of Object.keys(context.commands))
       if (!Object.hasOwn(stage.context.commands, name) && !name.includes('/'))

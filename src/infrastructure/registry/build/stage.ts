@@ -64,6 +64,15 @@ export function filesIn({ context: { env }, root }: Stage): readonly (readonly [
   return env.disk.list(`${root}/`).map((path) => [path.slice(root.length), env.disk.read(path) ?? ''] as const);
 }
 
+/** For a step that may have stopped before its `chmod`: there is no longer any evidence that a script lacks its execute bit. */
+export function assumeExecutable(stage: Stage): void {
+  const { fs } = stage.context;
+  for (const [path] of filesIn(stage)) {
+    const mode = fs.isFile(path) ? fs.knownMode(path) : undefined;
+    if (mode !== undefined) fs.change(path, { mode: mode | 0o111 });
+  }
+}
+
 export function makeParents(fs: FileSystem, path: string, owner?: Owner): void {
   const folders = path.split('/').slice(1, -1);
   for (let i = 1; i <= folders.length; i++) {
