@@ -12,11 +12,12 @@ const OPTIONS: Readonly<
   Record<string, { readonly known: string; readonly ignored?: string; readonly refused?: string }>
 > = {
   build: {
+    // BuildKit itself ignores the options from `memory` on.
     known:
-      'tag|t= file|f= target= build-arg= iidfile= quiet|q push load pull no-cache no-cache-filter= rm force-rm compress debug|D cache-from= label= network= platform= progress= provenance= sbom= builder=',
+      'tag|t= file|f= target= build-arg= iidfile= quiet|q push load pull no-cache no-cache-filter= rm force-rm compress debug|D cache-from= label= network= platform= progress= provenance= sbom= builder= memory|m= memory-swap= cpu-shares|c= cpu-period= cpu-quota= cpuset-cpus= cpuset-mems= isolation= security-opt=',
     ignored:
-      'add-host= allow= annotation= attest= build-context= cache-to= cgroup-parent= memory|m= metadata-file= output|o= policy= resource= secret= shm-size= squash ssh= ulimit=',
-    refused: 'call= check',
+      'add-host= allow= annotation= attest= build-context= cache-to= cgroup-parent= disable-content-trust metadata-file= output|o= policy= resource= secret= shm-size= squash ssh= ulimit=',
+    refused: 'call= check print=',
   },
   images: { known: 'quiet|q all|a', ignored: 'digests no-trunc tree filter|f= format=' },
   ps: { known: 'quiet|q all|a filter|f= last|n= latest|l no-trunc', ignored: 'format= size|s' },

@@ -82,6 +82,7 @@ it.each([
   ['nc -lkp 80', '-lkp 80'],
   ['sort --rev', '-r'],
   ['ssh -o BatchMode=yes cp-1 -t ls -j', 'cp-1 ls -j'],
+  ['tar -xSf a --numeric-owner --warning=no-timestamp --no-xattrs -b 20', '-x -f a'],
 ])('passes on %s', (line, args) => {
   expect(read(line)).toEqual({ kind: 'runs', args: args.split(' '), ignored: [] });
 });

@@ -67,7 +67,19 @@ export const UTILITIES: Usages = {
   sysctl: { reads: 'a e n N p q w system', skips: 'o x', splits: true },
   tac: {},
   tail: { reads: 'c f F n q s', skips: 'retry', warns: 'v' },
-  tar: { reads: 'c C f h m o p t v x z', skips: 'no-same-owner no-same-permissions overwrite' },
+  tar: {
+    reads: 'c C f h m o p t v x z',
+    // These make no difference to the names and contents in an archive, which is all that ours holds.
+    skips: `acls anchored atime-preserve b B check-device delay-directory-restore force-local H hard-dereference hole-detection i
+      ignore-command-error l n no-acls no-anchored no-auto-compress no-check-device no-delay-directory-restore no-ignore-case
+      no-ignore-command-error no-null no-overwrite-dir no-same-owner no-same-permissions no-seek no-selinux no-unquote
+      no-verbatim-files-from no-wildcards no-wildcards-match-slash no-xattrs null numeric-owner old-archive overwrite overwrite-dir
+      pax-option posix record-size recursion restrict s S selinux sort sparse-version U unquote verbatim-files-from W warning xattrs
+      xattrs-exclude xattrs-include`,
+    warns: `a checkpoint clamp-mtime full-time group group-map ignore-case ignore-failed-read keep-directory-symlink mode mtime
+      no-quote-chars one-file-system owner owner-map quote-chars quoting-style R same-owner show-omitted-dirs
+      show-transformed-names totals utc wildcards wildcards-match-slash`,
+  },
   tee: { reads: 'a', skips: 'i p output-error' },
   timeout: { reads: 'k s t', skips: 'f', warns: '*', ownOperands: 0 },
   touch: { skips: 'a f m', warns: '*' },
