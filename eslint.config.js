@@ -42,6 +42,17 @@ export default tseslint.config(
     extends: [tseslint.configs.strict],
     rules: { eqeqeq: 'error' },
   },
+  {
+    files: ['src/**/*.{ts,tsx}'],
+    // The drill edits users' files in place, for which it needs the library's source positions.
+    ignores: ['**/*.test.ts', 'src/drill/proposals/edit-document.ts'],
+    rules: {
+      'no-restricted-imports': [
+        'error',
+        { patterns: [{ regex: '^yaml$|lib/yaml/(?!index|block)', message: 'Use lib/yaml/index.ts.' }] },
+      ],
+    },
+  },
   { files: ['src/ui/**/*.{ts,tsx}'], plugins: { 'react-hooks': hooks }, rules: hookRules },
   { files: ['*.config.ts', '*.config.js'], rules: { 'no-restricted-syntax': 'off' } },
 );

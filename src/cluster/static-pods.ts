@@ -1,7 +1,7 @@
 import { Cloud, CLOUD_CONFIG } from '../api/protocols/cloud.ts';
 import { APISERVER_ETCD_CLIENT, ETCD_PKI_DIRECTORY } from '../api/etcd-pki.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
-import { writeBlockYaml } from '../lib/block-yaml.ts';
+import { writeBlockYaml } from '../lib/yaml/block.ts';
 import { sortBy } from '../lib/order.ts';
 import { etcdMachines, hasNetworkAgent, isLarge, podCidrOf, type Machine, type Topology } from './topology.ts';
 

@@ -1,5 +1,5 @@
 // Pods of other applications, which make some machines less attractive to the scheduler.
-import { emitYaml } from '../cli/text/yaml-emit.ts';
+import { emitYaml } from '../lib/yaml/index.ts';
 import type { DrillRun } from './drill-run.ts';
 
 const NAME = 'drill-filler';

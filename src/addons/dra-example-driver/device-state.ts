@@ -1,4 +1,4 @@
-import { stringify } from 'yaml';
+import { emitYaml } from '../../lib/yaml/index.ts';
 import type { CdiSpec, PreparedDevice } from '../../api/protocols/dra.ts';
 import type { DeviceAllocationResult, ResourceClaim } from '../../api/types.gen.ts';
 import type { Disk } from '../../sim/env.ts';
@@ -63,7 +63,7 @@ export class DeviceState {
   }
 
   #describe(id: string, devices: CdiSpec['devices']): void {
-    this.#disk.write(this.#path(id), stringify({ cdiVersion: '0.3.0', containerEdits: {}, devices, kind: this.#kind }));
+    this.#disk.write(this.#path(id), emitYaml({ cdiVersion: '0.3.0', containerEdits: {}, devices, kind: this.#kind }));
   }
 
   #save(): void {

@@ -5,8 +5,7 @@ import type { KubeConfig, KubeConfigFile } from './io.ts';
 import { str } from './object.ts';
 import type { Obj } from './server.ts';
 import { goQuote } from '../text/go-quote.ts';
-import { emitYaml } from '../text/yaml-emit.ts';
-import { parseYaml } from '../../lib/yaml-parse.ts';
+import { emitYaml, parseYaml } from '../../lib/yaml/index.ts';
 
 type Entries = Readonly<Record<string, Obj>>;
 type Section = 'clusters' | 'contexts' | 'users';

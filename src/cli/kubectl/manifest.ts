@@ -6,7 +6,7 @@ import type { JsonObject } from '../../lib/json.ts';
 import { sortedStrings } from '../../lib/order.ts';
 import { GoJsonError, parseGoJsonStream } from '../text/go-json-parse.ts';
 import { goQuote } from '../text/go-quote.ts';
-import { YamlError, parseYaml, splitYamlDocuments } from '../../lib/yaml-parse.ts';
+import { YamlError, parseYaml, splitYamlDocuments } from '../../lib/yaml/index.ts';
 import { metadataProblem } from './check-metadata.ts';
 import { CliError } from './errors.ts';
 import type { KubectlIo } from './io.ts';

@@ -1,7 +1,6 @@
 import { prettyJson } from '../../lib/go-json.ts';
 import { isObject } from '../../lib/json.ts';
-import { emitKyaml } from '../text/kyaml.ts';
-import { emitYaml } from '../text/yaml-emit.ts';
+import { emitKyaml, emitYaml } from '../../lib/yaml/index.ts';
 import type { Context } from './command.ts';
 import { parseColumnsTemplate, parseCustomColumns } from './custom-columns.ts';
 import type { CustomColumn } from './custom-columns.ts';

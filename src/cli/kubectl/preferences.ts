@@ -1,6 +1,5 @@
 // The user's preferences: default values of flags, and aliases. Models kubectl/pkg/kuberc.
-import { emitYaml } from '../text/yaml-emit.ts';
-import { parseYaml } from '../../lib/yaml-parse.ts';
+import { emitYaml, parseYaml } from '../../lib/yaml/index.ts';
 import { PlainError } from './errors.ts';
 import type { ParsedFlags } from './flags.ts';
 import type { KubectlIo } from './io.ts';

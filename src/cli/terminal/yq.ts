@@ -1,8 +1,8 @@
 import { limited } from '../../lib/limits.ts';
-import { stringify } from 'yaml';
-import { isObject, type Json } from '../../lib/json.ts';
-import { parseYaml, splitYamlDocuments, YamlError } from '../../lib/yaml-parse.ts';
+import { isObject, isTooDeep, readJson, type Json } from '../../lib/json.ts';
+import { emitYaml, parseYaml, splitYamlDocuments, YamlError } from '../../lib/yaml/index.ts';
 import { evaluate } from '../../unix/commands/jq/evaluate.ts';
+import { jsonStream } from '../../unix/commands/jq/json-stream.ts';
 import { parse, SyntaxProblem } from '../../unix/commands/jq/parser.ts';
 import { JqError } from '../../unix/commands/jq/values.ts';
 import { parseOptions } from '../../unix/commands/options.ts';
@@ -24,6 +24,7 @@ export const yq: Command = checked('yq', async (task) => {
   // The expression may be missing: `yq file.yaml`.
   const isFile = (name = ''): boolean => task.fs.kind(task.path(name)) === 'file';
   const expression = operands.length === 0 || (operands.length === 1 && isFile(operands[0])) ? '.' : operands.shift();
+  const inputFormat = /^=?j/.test(values.get('p') ?? '') ? 'json' : 'yaml';
   const asJson = flags.has('j') || /^=?j/.test(values.get('o') ?? '');
   if (/^=?[^=ajy]/.test(values.get('o') ?? '') || /^=?[^=ajy]/.test(values.get('p') ?? ''))
     return refuse(task, 'other formats than YAML and JSON');
@@ -32,7 +33,7 @@ export const yq: Command = checked('yq', async (task) => {
     const variables = { ENV: Object.fromEntries(task.vars) };
     for (const name of operands.length === 0 ? [undefined] : operands) {
       const out: string[] = [];
-      for (const document of flags.has('n') ? [null] : await documentsOf(task, name)) {
+      for (const document of flags.has('n') ? [null] : await documentsOf(task, name, inputFormat)) {
         let [shown, steps] = ['', 0];
         for (const value of evaluate(filter, document, variables, (spent) => (steps = spent))) {
           const part = asJson ? `${JSON.stringify(value, null, 2)}\n` : yamlOf(value);
@@ -47,7 +48,13 @@ export const yq: Command = checked('yq', async (task) => {
     }
     return 0;
   } catch (error) {
-    if (!(error instanceof SyntaxProblem || error instanceof JqError || error instanceof YamlError)) throw error;
+    if (!(
+      error instanceof SyntaxProblem ||
+      error instanceof JqError ||
+      error instanceof YamlError ||
+      error instanceof SyntaxError
+    ))
+      throw error;
     const missing = missingFunction('yq', error.message);
     if (missing !== undefined) return refuse(task, missing);
     await task.printError(`Error: ${error.message}\n`);
@@ -55,15 +62,18 @@ export const yq: Command = checked('yq', async (task) => {
   }
 });
 
-async function documentsOf(task: Task, name: string | undefined): Promise<readonly Json[]> {
+async function documentsOf(task: Task, name: string | undefined, format: 'json' | 'yaml'): Promise<readonly Json[]> {
   const text =
     name === undefined || name === '-' ? await task.wait(readAll(task.stdin)) : task.fs.read(task.path(name));
+  const isShallow = !isTooDeep(text);
+  if (format === 'json' && isShallow) return [...jsonStream(text)];
+  // The real yq also reads JSON as YAML, but Kubernetes' YAML reader rejects some of JSON's escapes.
   return splitYamlDocuments(text)
     .filter((part) => part.trim() !== '')
-    .map((part) => parseYaml(part) as Json);
+    .map((part) => ((isShallow ? readJson(part) : undefined) ?? parseYaml(part)) as Json);
 }
 
 function yamlOf(value: Json): string {
-  if (isObject(value) || Array.isArray(value)) return stringify(value, { lineWidth: 0 });
+  if (isObject(value) || Array.isArray(value)) return emitYaml(value, 'editor');
   return `${String(value)}\n`;
 }

@@ -4,8 +4,7 @@ import { parseGoJson } from './go-json-parse.ts';
 import { goValue } from '../../lib/go-value.ts';
 import { DESCRIBE_TABS, GET_TABS, tabulate, Tabwriter } from './tabwriter.ts';
 import { unifiedDiff } from '../../lib/unified-diff.ts';
-import { emitYaml } from './yaml-emit.ts';
-import { parseYaml, splitYamlDocuments } from '../../lib/yaml-parse.ts';
+import { emitYaml, parseYaml, splitYamlDocuments } from '../../lib/yaml/index.ts';
 
 describe('tabwriter', () => {
   it('pads cells by three and ignores the last cell of a line', () => {

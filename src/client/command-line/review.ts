@@ -8,7 +8,7 @@ import { KNOWN_FLAGS } from './known-flags.ts';
 import { missingFile } from './missing-file.ts';
 import { hasType, isSimulated, klog, reportIgnored, type Setting, type Settings } from './settings.ts';
 
-export { readYaml } from '../../lib/read-yaml.ts';
+export { readYaml } from '../../lib/yaml/index.ts';
 
 /** Returns false if the component must not start. It has then printed the reason. */
 export function review(env: Env, settings: Settings, given: readonly Setting[], strays: readonly string[]): boolean {

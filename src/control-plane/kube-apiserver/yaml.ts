@@ -1,7 +1,5 @@
 // Reads and writes YAML. The server loads this file when a request mentions YAML, because most clients use JSON.
-import { stringify } from 'yaml';
-import { parseYaml as parseDocument, repeatedKeys, YamlError } from '../../lib/yaml-parse.ts';
-import { sortKeys } from '../../lib/json.ts';
+import { emitYaml, parseYaml as parseDocument, repeatedKeys, YamlError } from '../../lib/yaml/index.ts';
 import { plainJson, type ParsedYaml } from './plain-json.ts';
 
 export function parseYaml(text: string): ParsedYaml {
@@ -15,10 +13,7 @@ export function parseYaml(text: string): ParsedYaml {
   }
 }
 
-/** As sigs.k8s.io/yaml prints it: sorted keys, no folded lines, unindented lists. */
-export function toYaml(value: unknown): string {
-  return stringify(sortKeys(value), { indentSeq: false, lineWidth: 0, aliasDuplicateObjects: false, version: '1.1' });
-}
+export const toYaml = emitYaml;
 
 /** The text must be valid. */
 export function repeatedYamlKeys(text: string): string[] {

@@ -1,4 +1,4 @@
-import { emitYaml } from '../../cli/text/yaml-emit.ts';
+import { emitYaml } from '../../lib/yaml/index.ts';
 
 export const SHOP_IMAGE = 'registry.example.com/team/shop:1.0';
 

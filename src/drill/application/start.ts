@@ -2,7 +2,7 @@ import { isPodReady } from '../../api/pods.ts';
 import { keyOf, kindOf } from '../../api/scheme.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { num } from '../../cli/kubectl/object.ts';
-import { emitYaml } from '../../cli/text/yaml-emit.ts';
+import { emitYaml } from '../../lib/yaml/index.ts';
 import { answerOfPod } from '../../explain/answers/pod.ts';
 import { answerOfWorkload } from '../../explain/answers/workload.ts';
 import { must } from '../../lib/assert.ts';

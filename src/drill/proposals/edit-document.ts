@@ -4,7 +4,7 @@ import type { Node, Pair, YAMLMap, YAMLSeq } from 'yaml';
 import { at } from '../../cli/kubectl/object.ts';
 import { normalText } from '../../lib/decode-text.ts';
 import { deepEqual, isObject, readJson, type Json } from '../../lib/json.ts';
-import { parseYaml, YamlError } from '../../lib/yaml-parse.ts';
+import { parseYaml, YamlError } from '../../lib/yaml/index.ts';
 
 export interface FieldChange {
   /** The length of a list, as an index, adds an item. */

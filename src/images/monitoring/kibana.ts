@@ -3,7 +3,7 @@ import { isObject, readJson } from '../../lib/json.ts';
 import { escapeHtml } from '../../lib/html-text.ts';
 import { formatNanoTime } from '../../lib/time.ts';
 import { parseUrl } from '../../lib/url.ts';
-import { parseYaml, YamlError } from '../../lib/yaml-parse.ts';
+import { parseYaml, YamlError } from '../../lib/yaml/index.ts';
 import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command, Task } from '../../unix/task.ts';

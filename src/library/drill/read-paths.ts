@@ -4,7 +4,7 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { KUSTOMIZATIONS } from '../../cli/kubectl/kustomize/kustomization.ts';
 import type { DrillFiles, DrillInput } from '../../drill/result.ts';
 import { decodeText } from '../../lib/decode-text.ts';
-import { parseYaml, YamlError } from '../../lib/yaml-parse.ts';
+import { parseYaml, YamlError } from '../../lib/yaml/index.ts';
 
 const MAX_FILES = 2_000;
 const MAX_MEGABYTES = 32;

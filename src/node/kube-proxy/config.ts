@@ -2,7 +2,7 @@ import { ClusterDefaults } from '../../api/ports.ts';
 import type { Settings } from '../../client/command-line/settings.ts';
 import { DurationError, parseDuration } from '../../lib/duration.ts';
 import { isObject } from '../../lib/json.ts';
-import { readYaml } from '../../lib/read-yaml.ts';
+import { readYaml } from '../../lib/yaml/index.ts';
 import { SECOND, type Disk, type Micros } from '../../sim/env.ts';
 
 export const SETTINGS: Settings = {

@@ -8,7 +8,7 @@ import { createInformers } from '../../client/informers.ts';
 import { EndpointSlices, Nodes, Services } from '../../client/resources.ts';
 import { logError, logInfo } from '../../client/klog.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
-import { readYaml } from '../../lib/read-yaml.ts';
+import { readYaml } from '../../lib/yaml/index.ts';
 import { MINUTE, SECOND, type Env, type Micros } from '../../sim/env.ts';
 import { readConfig, SETTINGS } from './config.ts';
 import { CANARY, changesOf, ruleSet, type RuleSet } from './rules.ts';

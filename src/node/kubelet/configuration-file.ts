@@ -1,7 +1,7 @@
 // Models pkg/kubelet/kubeletconfig/configfiles: the file that `--config` names.
 import { isObject } from '../../lib/json.ts';
 import type { Flags } from '../../lib/flags.ts';
-import { readYaml } from '../../lib/read-yaml.ts';
+import { readYaml } from '../../lib/yaml/index.ts';
 import type { Disk } from '../../sim/env.ts';
 
 /** The file's fields and the flags that do the same. Upstream has no flag for some of them. */

@@ -18,7 +18,7 @@ import { admit, admitSysctls } from './admission.ts';
 import { Allocations } from './allocation.ts';
 import { BackOff } from './back-off.ts';
 import { checked } from '../../client/command-line/checked.ts';
-import { readYaml } from '../../lib/read-yaml.ts';
+import { readYaml } from '../../lib/yaml/index.ts';
 import { keepCertificate } from './certificates/keep.ts';
 import { parseConfig, type KubeletConfig } from './config.ts';
 import { ConfigurationError } from './configuration-file.ts';

@@ -5,7 +5,7 @@ import { logError } from '../../client/klog.ts';
 import { scanJson } from '../../api/json-scan.ts';
 import { isObject } from '../../lib/json.ts';
 import { formatNanoTime } from '../../lib/time.ts';
-import { readYaml } from '../../lib/read-yaml.ts';
+import { readYaml } from '../../lib/yaml/index.ts';
 import { SECOND, type Env } from '../../sim/env.ts';
 import { ANNOTATION, messageOf, uidOf } from './format.ts';
 

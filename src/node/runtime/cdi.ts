@@ -1,5 +1,5 @@
 // Devices that are described by files. Models tags.cncf.io/container-device-interface.
-import { readYaml } from '../../lib/read-yaml.ts';
+import { readYaml } from '../../lib/yaml/index.ts';
 import { CDI_DIRECTORIES, type CdiSpec } from '../../api/protocols/dra.ts';
 import type { Disk } from '../../sim/env.ts';
 import { CriFailure } from './cri-error.ts';

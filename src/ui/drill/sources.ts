@@ -1,13 +1,12 @@
 // The files of a drill: from the user's computer, from the laptop, or from the objects of the present cluster.
-import { stringify } from 'yaml';
 import { manifestOfObject, withoutKeys } from '../../drill/own-objects.ts';
 import type { DrillFiles } from '../../drill/result.ts';
 import { isObject } from '../../lib/json.ts';
-import { parseYaml, splitYamlDocuments, YamlError } from '../../lib/yaml-parse.ts';
+import { emitYaml, parseYaml, splitYamlDocuments, YamlError } from '../../lib/yaml/index.ts';
 import type { Stored } from '../../observe/store/stored.ts';
 import type { Files } from '../session/laptop-files.ts';
 
-const yamlOf = (value: unknown): string => stringify(value, { version: '1.1', lineWidth: 0 });
+const yamlOf = (value: unknown): string => emitYaml(value, 'editor');
 
 /** Leaves out binary files, and the folder that holds all others. */
 export function pickedManifests(picked: Files): DrillFiles {

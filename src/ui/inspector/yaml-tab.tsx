@@ -1,5 +1,5 @@
 import { useMemo, type ReactNode } from 'react';
-import { stringify } from 'yaml';
+import { emitYaml } from '../../lib/yaml/index.ts';
 import { parseJson } from '../../lib/json-int64.ts';
 import { isObject, isTooDeep, readJson } from '../../lib/json.ts';
 import type { Subject } from '../../explain/subject.ts';
@@ -22,5 +22,5 @@ function textOf({ value, revision }: StoredObject): string {
   const object = isTooDeep(value) || readJson(value) === undefined ? undefined : parseJson(value);
   if (!isObject(object) || !isObject(object['metadata'])) return value;
   const { managedFields: _, ...metadata } = object['metadata'];
-  return stringify({ ...object, metadata: { ...metadata, resourceVersion: String(revision) } }, { lineWidth: 0 });
+  return emitYaml({ ...object, metadata: { ...metadata, resourceVersion: String(revision) } }, 'editor');
 }

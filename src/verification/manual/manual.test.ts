@@ -41,7 +41,7 @@ import { MAX_DEPTH, MAX_ITEMS, MAX_TEXT_LENGTH, MEBIBYTE } from '../../lib/limit
 import { MAX_STEPS as BACKTRACK_STEPS } from '../../lib/regexp-backtrack.ts';
 import { MAX_PATTERN_LENGTH } from '../../lib/regexp.ts';
 import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
-import { MAX_ALIASES, MAX_LENGTH as YAML_LENGTH } from '../../lib/yaml-limits.ts';
+import { MAX_ALIASES, MAX_LENGTH as YAML_LENGTH } from '../../lib/yaml/index.ts';
 import { SETTINGS as PROXY } from '../../node/kube-proxy/config.ts';
 import { SETTINGS as KUBELET } from '../../node/kubelet/settings.ts';
 import { MAX_THREADS } from '../../oci/custom-image.ts';

@@ -3,7 +3,7 @@ import type { Command, Context } from '../command.ts';
 import { CliError } from '../errors.ts';
 import { dump } from './cluster-info/dump.ts';
 import { labelsOf, list, nameOf, namespaceOf, str } from '../object.ts';
-import { emitYaml } from '../../text/yaml-emit.ts';
+import { emitYaml } from '../../../lib/yaml/index.ts';
 import { goJson } from '../../../lib/go-json.ts';
 import type { Obj } from '../server.ts';
 

@@ -11,7 +11,7 @@ import { nameOf, record, str, withoutManagedFields } from '../object.ts';
 import { filesGiven, select } from '../selection.ts';
 import type { Target } from '../selection.ts';
 import type { Obj } from '../server.ts';
-import { emitYaml } from '../../text/yaml-emit.ts';
+import { emitYaml } from '../../../lib/yaml/index.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
 import { allowedKinds, PRUNE_FLAGS, toPrune } from './apply/prune.ts';
 

@@ -4,7 +4,7 @@ import { buildKustomization } from '../kustomize/build.ts';
 import type { Files } from '../io.ts';
 import { nameOf, namespaceOf, str } from '../object.ts';
 import type { Obj } from '../server.ts';
-import { emitYaml } from '../../text/yaml-emit.ts';
+import { emitYaml } from '../../../lib/yaml/index.ts';
 
 /** Models kustomize/kubectl.go without plugins, helm and containers. */
 export const kustomize: Command = {
@@ -50,7 +50,7 @@ export const kustomize: Command = {
     if (more.length > 0) throw new CliError('specify one path to kustomization.yaml');
     const restricted = context.flags.string('load-restrictor') !== 'LoadRestrictionsNone';
     const objects = await buildKustomization(context.io, directory, restricted);
-    const text = objects.map(emitYaml).join('---\n');
+    const text = objects.map((object) => emitYaml(object)).join('---\n');
     const output = context.flags.string('output');
     if (output === '') context.out(text);
     else if (context.io.files.list(output) === undefined) context.io.files.write(output, text);

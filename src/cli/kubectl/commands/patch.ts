@@ -15,7 +15,7 @@ import { RECORD_FLAG, recordCause } from '../record.ts';
 import { fileTargets, select, visit } from '../selection.ts';
 import type { Target } from '../selection.ts';
 import type { Obj } from '../server.ts';
-import { parseYaml, YamlError } from '../../../lib/yaml-parse.ts';
+import { parseYaml, YamlError } from '../../../lib/yaml/index.ts';
 import { goQuote } from '../../text/go-quote.ts';
 
 const TYPES: Readonly<Record<string, string>> = {

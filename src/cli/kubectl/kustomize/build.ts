@@ -1,8 +1,7 @@
 import { loadRegexps } from '../../../lib/late-regexp.ts';
 import { isObject } from '../../../lib/json.ts';
 import { compareStrings } from '../../../lib/order.ts';
-import { emitYaml } from '../../text/yaml-emit.ts';
-import { parseNewerYaml } from '../../../lib/yaml-parse.ts';
+import { emitYaml, parseNewerYaml } from '../../../lib/yaml/index.ts';
 import { hashed } from '../append-hash.ts';
 import { CliError } from '../errors.ts';
 import { parseManifest, flatten } from '../manifest.ts';

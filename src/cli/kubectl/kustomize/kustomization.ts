@@ -1,5 +1,5 @@
 import { isObject } from '../../../lib/json.ts';
-import { parseYaml, YamlError } from '../../../lib/yaml-parse.ts';
+import { parseYaml, YamlError } from '../../../lib/yaml/index.ts';
 import { CliError } from '../errors.ts';
 import type { Obj } from '../server.ts';
 

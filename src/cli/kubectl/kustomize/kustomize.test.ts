@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseYaml, splitYamlDocuments } from '../../../lib/yaml-parse.ts';
+import { parseYaml, splitYamlDocuments } from '../../../lib/yaml/index.ts';
 import { FakeTerminal } from '../fake-server.testing.ts';
 import { str } from '../object.ts';
 

@@ -5,7 +5,7 @@ import { applyStrategicPatch } from '../../../api/patch/strategic.ts';
 import { gvkOf } from '../../../api/scheme.ts';
 import { isBuiltIn } from '../built-in.ts';
 import { matchesLabels, parseSelector } from '../../../api/selector.ts';
-import { parseNewerYaml, parseYaml, splitYamlDocuments } from '../../../lib/yaml-parse.ts';
+import { parseNewerYaml, parseYaml, splitYamlDocuments } from '../../../lib/yaml/index.ts';
 import { CliError } from '../errors.ts';
 import { annotationsOf, bool, labelsOf, nameOf, namespaceOf, str, withValue } from '../object.ts';
 import type { Obj } from '../server.ts';

@@ -1,5 +1,5 @@
 import { isObject } from '../../../lib/json.ts';
-import { parseYaml, splitYamlDocuments, YamlError } from '../../../lib/yaml-parse.ts';
+import { parseYaml, splitYamlDocuments, YamlError } from '../../../lib/yaml/index.ts';
 import { DAY, HOUR, MINUTE } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { refuse } from '../../../unix/commands/refuse.ts';

@@ -5,7 +5,7 @@ import type { FlagSpec, ParsedFlags } from '../../kubectl/flags.ts';
 import { fieldNamed, KUSTOMIZATIONS, parseKustomization } from '../../kubectl/kustomize/kustomization.ts';
 import { list, strings } from '../../kubectl/object.ts';
 import type { Obj } from '../../kubectl/server.ts';
-import { emitYaml } from '../../text/yaml-emit.ts';
+import { emitYaml } from '../../../lib/yaml/index.ts';
 
 /** A subcommand that changes the kustomization of the working directory. */
 export interface Edit {

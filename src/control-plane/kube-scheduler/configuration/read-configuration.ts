@@ -1,7 +1,7 @@
 // The scheduler loads this file only with the flag --config, because it needs the YAML parser.
 import type { Flags } from '../../../lib/flags.ts';
 import { isObject } from '../../../lib/json.ts';
-import { readYaml } from '../../../lib/read-yaml.ts';
+import { readYaml } from '../../../lib/yaml/index.ts';
 import type { Disk } from '../../../sim/env.ts';
 import type { PluginArgs } from '../framework.ts';
 import { DEFAULT_PROFILE, isPoint, ProfileError, type PluginSet, type Profile } from './profile.ts';

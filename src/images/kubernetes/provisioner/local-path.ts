@@ -5,7 +5,7 @@ import { requestedSize, sizeOf } from '../../../api/volume-binding.ts';
 import { ApiError, type Client } from '../../../client/client.ts';
 import { errorText } from '../../../client/request-failure.ts';
 import { ConfigMaps, Nodes, Pods } from '../../../client/resources.ts';
-import { readYaml } from '../../../lib/read-yaml.ts';
+import { readYaml } from '../../../lib/yaml/index.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Task } from '../../../unix/task.ts';

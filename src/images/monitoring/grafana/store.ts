@@ -1,5 +1,5 @@
 import { isObject, readJson } from '../../../lib/json.ts';
-import { parseYaml, YamlError } from '../../../lib/yaml-parse.ts';
+import { parseYaml, YamlError } from '../../../lib/yaml/index.ts';
 import type { Task } from '../../../unix/task.ts';
 import { list, record, type Config } from '../../common/config-values.ts';
 import { filesLike } from '../../common/files-like.ts';

@@ -1,6 +1,6 @@
 // Elastic's log collector Filebeat.
 import { formatNanoTime } from '../../../lib/time.ts';
-import { parseYaml, YamlError } from '../../../lib/yaml-parse.ts';
+import { parseYaml, YamlError } from '../../../lib/yaml/index.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';

@@ -1,6 +1,6 @@
 // The rules of prometheus-adapter: which series are metrics of which objects. Models prometheus-adapter/pkg/{config,naming}.
 import type { Regexp } from '../../../lib/regexp.ts';
-import { parseYaml } from '../../../lib/yaml-parse.ts';
+import { parseYaml } from '../../../lib/yaml/index.ts';
 import { list, record, type Config } from '../../common/config-values.ts';
 import { NAME, regexp, type Labels } from './labels.ts';
 

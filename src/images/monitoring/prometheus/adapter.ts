@@ -13,7 +13,7 @@ import { isObject, readJson } from '../../../lib/json.ts';
 import { sortedStrings } from '../../../lib/order.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { parseUrl } from '../../../lib/url.ts';
-import { YamlError } from '../../../lib/yaml-parse.ts';
+import { YamlError } from '../../../lib/yaml/index.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
 import type { Command, Task } from '../../../unix/task.ts';

@@ -1,5 +1,5 @@
 // Reads prometheus.yml. Models config/config.go.
-import { parseYaml, YamlError } from '../../../lib/yaml-parse.ts';
+import { parseYaml, YamlError } from '../../../lib/yaml/index.ts';
 import { MINUTE, SECOND, type Micros } from '../../../sim/env.ts';
 import type { Task } from '../../../unix/task.ts';
 import { list, record, texts, type Config } from '../../common/config-values.ts';

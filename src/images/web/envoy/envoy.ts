@@ -1,5 +1,5 @@
 // The proxy Envoy. A file or a control plane such as Contour configures it.
-import { parseNewerYaml } from '../../../lib/yaml-parse.ts';
+import { parseNewerYaml } from '../../../lib/yaml/index.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { uuidText } from '../../../lib/uuid.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';

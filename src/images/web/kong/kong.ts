@@ -2,7 +2,7 @@
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { isObject } from '../../../lib/json.ts';
 import { md5 } from '../../../lib/md5.ts';
-import { parseNewerYaml } from '../../../lib/yaml-parse.ts';
+import { parseNewerYaml } from '../../../lib/yaml/index.ts';
 import { formatHttpDate } from '../../../lib/time.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import { MILLISECOND, SECOND } from '../../../sim/env.ts';

@@ -1,4 +1,4 @@
-import { parseNewerYaml } from '../../../lib/yaml-parse.ts';
+import { parseNewerYaml } from '../../../lib/yaml/index.ts';
 import type { Task } from '../../../unix/task.ts';
 
 /** Traefik's static configuration: `entrypoints.web.address` → `:80`. Names are in lower case. */

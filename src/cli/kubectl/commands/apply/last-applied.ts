@@ -1,6 +1,6 @@
 // Models kubectl/pkg/cmd/apply/apply_{view,set,edit}_last_applied.go.
 import { deepEqual } from '../../../../lib/json.ts';
-import { emitYaml } from '../../../text/yaml-emit.ts';
+import { emitYaml } from '../../../../lib/yaml/index.ts';
 import { compactJson, prettyJson } from '../../../../lib/go-json.ts';
 import { LAST_APPLIED, lastApplied } from '../../apply-object.ts';
 import type { Command, Context } from '../../command.ts';

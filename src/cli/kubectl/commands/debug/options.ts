@@ -3,7 +3,7 @@ import type { Context } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import type { Obj } from '../../server.ts';
 import { goQuote } from '../../../text/go-quote.ts';
-import { parseYaml } from '../../../../lib/yaml-parse.ts';
+import { parseYaml } from '../../../../lib/yaml/index.ts';
 import type { Keep, Profile } from './profiles.ts';
 import { profileNamed } from './profiles.ts';
 import { filesGiven } from '../../selection.ts';

@@ -1,5 +1,5 @@
-import { int64, type Int64 } from './json-int64.ts';
-import { parseTime } from './time.ts';
+import { int64, type Int64 } from '../json-int64.ts';
+import { parseTime } from '../time.ts';
 
 /** How go-yaml v2 reads a plain scalar: YAML 1.1's booleans, nulls and numbers. Models goyaml.v2/resolve.go. */
 export type PlainValue =

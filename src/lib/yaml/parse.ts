@@ -1,11 +1,11 @@
 // Kubernetes reads YAML with go-yaml v2, which accepts other texts than the specification does. So Kubarium has a reader of its own.
-import { base64ToText } from './base64.ts';
-import { normalText } from './decode-text.ts';
-import { isObject, setOwn } from './json.ts';
-import { errorAt, YamlError } from './yaml-cursor.ts';
-import { parseChecked } from './yaml-limits.ts';
-import { resolvePlain } from './yaml-scalar.ts';
-import type { YamlNode, YamlPair } from './yaml-tree.ts';
+import { base64ToText } from '../base64.ts';
+import { normalText } from '../decode-text.ts';
+import { isObject, setOwn } from '../json.ts';
+import { errorAt, YamlError } from './cursor.ts';
+import { parseChecked } from './limits.ts';
+import { resolvePlain } from './scalar.ts';
+import type { YamlNode, YamlPair } from './tree.ts';
 
 export { YamlError };
 

@@ -1,5 +1,5 @@
-import { isObject } from '../../lib/json.ts';
-import { sortedKeys } from '../../lib/order.ts';
+import { isObject } from '../json.ts';
+import { sortedKeys } from '../order.ts';
 
 /** YAML with braces and quotes, which is safe to copy anywhere. Models sigs.k8s.io/yaml/kyaml. `sorted`: sort keys as in maps. */
 export function emitKyaml(value: unknown, sorted = true): string {

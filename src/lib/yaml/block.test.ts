@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { writeBlockYaml, writtenValue } from './block-yaml.ts';
+import { writeBlockYaml, writtenValue } from './block.ts';
 
 const POD = {
   kind: 'Pod',

@@ -1,6 +1,6 @@
-import { limitText, MAX_DEPTH } from './limits.ts';
-import { errorAt, type YamlError } from './yaml-cursor.ts';
-import { YamlTokens, type TokenKind } from './yaml-tokens.ts';
+import { limitText, MAX_DEPTH } from '../limits.ts';
+import { errorAt, type YamlError } from './cursor.ts';
+import { YamlTokens, type TokenKind } from './tokens.ts';
 
 /** `node` is absent while the reader is inside of it. */
 interface Anchor {

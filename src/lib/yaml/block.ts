@@ -1,5 +1,5 @@
 // Writes YAML of the form that kubeadm writes. The page needs this before it shows a cluster, so it does not load a library for all of YAML.
-import { stableStringify } from './json.ts';
+import { stableStringify } from '../json.ts';
 
 type Value = string | number | boolean | null | readonly Value[] | { readonly [key: string]: Value };
 

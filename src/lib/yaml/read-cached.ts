@@ -1,6 +1,6 @@
-import { writtenValue } from './block-yaml.ts';
-import { memoize } from './memoize.ts';
-import { parseYaml } from './yaml-parse.ts';
+import { writtenValue } from './block.ts';
+import { memoize } from '../memoize.ts';
+import { parseYaml } from './parse.ts';
 
 /**
  * Reads a YAML text. Machines of one thread often read the same file, so the thread reads it once. Callers must not change the value. Throws

@@ -1,32 +1,48 @@
-import { isObject } from '../../lib/json.ts';
-import { plainIsString } from '../../lib/yaml-scalar.ts';
+import { isObject } from '../json.ts';
+import { plainIsString } from './scalar.ts';
 
-/** Prints data as sigs.k8s.io/yaml does: sorted keys, unindented sequences, lines folded after 80 columns. Models goyaml.v2's emitter. */
-export function emitYaml(value: unknown): string {
-  const emitter = new Emitter();
+interface Style {
+  readonly sortsKeys: boolean;
+  readonly listIndent: number;
+  /** Text is folded at the first space after this column. */
+  readonly width: number;
+}
+
+const STYLES = {
+  /** As sigs.k8s.io/yaml prints it. */
+  kubectl: { sortsKeys: true, listIndent: 0, width: 80 },
+  /** As people and yq write it. */
+  editor: { sortsKeys: false, listIndent: 2, width: Infinity },
+} satisfies Record<string, Style>;
+
+/** Prints data so that Kubernetes reads the same data back. Models goyaml.v2's emitter. */
+export function emitYaml(value: unknown, style: keyof typeof STYLES = 'kubectl'): string {
+  const emitter = new Emitter(STYLES[style]);
   emitter.node(value, -1, 'root');
   return emitter.finish();
 }
 
-const BEST_WIDTH = 80;
-
 type Place = 'root' | 'value' | 'item';
 
 class Emitter {
+  private readonly style: Style;
   private out = '';
   private column = 0;
 
+  constructor(style: Style) {
+    this.style = style;
+  }
+
   finish(): string {
-    return this.out.endsWith('\n') ? this.out : `${this.out}\n`;
+    return `${this.out}\n`;
   }
 
   /** `indent`: indentation of the parent collection, -1 at the root. */
   node(value: unknown, indent: number, place: Place): void {
     if (Array.isArray(value) && value.length > 0) return this.sequence(value, indent, place);
     if (isObject(value)) {
-      const keys = Object.keys(value)
-        .filter((key) => value[key] !== undefined)
-        .sort(compareYamlKeys);
+      const keys = Object.keys(value).filter((key) => value[key] !== undefined);
+      if (this.style.sortsKeys) keys.sort(compareYamlKeys);
       if (keys.length > 0) return this.mapping(value, keys, indent, place);
     }
     if (place === 'value' || place === 'item') this.put(place === 'value' ? ' ' : '');
@@ -34,7 +50,7 @@ class Emitter {
   }
 
   private sequence(items: readonly unknown[], indent: number, place: Place): void {
-    const own = place === 'root' ? 0 : place === 'value' ? indent : indent + 2;
+    const own = place === 'root' ? 0 : place === 'value' ? indent + this.style.listIndent : indent + 2;
     items.forEach((item, index) => {
       if (!(index === 0 && place === 'item') && !(index === 0 && place === 'root')) this.newline(own);
       this.put('- ');
@@ -81,7 +97,7 @@ class Emitter {
     for (let i = 0; i < text.length; i++) {
       const char = text[i] ?? '';
       const inside = !quoted || (i > 0 && i < text.length - 1);
-      if (char === ' ' && !key && !spaces && this.column > BEST_WIDTH && inside && text[i + 1] !== ' ')
+      if (char === ' ' && !key && !spaces && this.column > this.style.width && inside && text[i + 1] !== ' ')
         this.newline(indent);
       else this.put(char);
       spaces = char === ' ';
@@ -93,7 +109,8 @@ class Emitter {
     let spaces = false;
     const chars = [...text];
     chars.forEach((char, i) => {
-      const canBreak = char === ' ' && !key && !spaces && this.column > BEST_WIDTH && i > 0 && i < chars.length - 1;
+      const canBreak =
+        char === ' ' && !key && !spaces && this.column > this.style.width && i > 0 && i < chars.length - 1;
       if (canBreak) {
         this.newline(indent);
         if (chars[i + 1] === ' ') this.put('\\');

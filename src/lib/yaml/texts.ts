@@ -1,5 +1,5 @@
 // Reads the three styles of YAML's scalars. `parent` is the column of the block collection around the scalar, or -1.
-import type { YamlCursor } from './yaml-cursor.ts';
+import type { YamlCursor } from './cursor.ts';
 
 const BLANKS = /[ \t\n]*/y;
 

@@ -1,7 +1,7 @@
-import { normalText } from './decode-text.ts';
-import { limitText, MAX_DEPTH, MAX_TEXT_LENGTH, MEBIBYTE } from './limits.ts';
-import { errorAt } from './yaml-cursor.ts';
-import { tooDeep, yamlTree, type YamlNode } from './yaml-tree.ts';
+import { normalText } from '../decode-text.ts';
+import { limitText, MAX_DEPTH, MAX_TEXT_LENGTH, MEBIBYTE } from '../limits.ts';
+import { errorAt } from './cursor.ts';
+import { tooDeep, yamlTree, type YamlNode } from './tree.ts';
 
 export const MAX_LENGTH = 8 * MEBIBYTE;
 export const MAX_ALIASES = 10_000;

@@ -1,5 +1,5 @@
-import { YamlCursor } from './yaml-cursor.ts';
-import { blockText, plainText, quotedText } from './yaml-texts.ts';
+import { YamlCursor } from './cursor.ts';
+import { blockText, plainText, quotedText } from './texts.ts';
 
 const SIGNS = ['[', ']', '{', '}', ',', '-', '?', ':'] as const;
 type Sign = (typeof SIGNS)[number];
