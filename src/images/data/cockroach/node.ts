@@ -27,6 +27,7 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'column count': () => 'INSERT has more expressions than target columns',
   'database exists': (name) => `database "${name}" already exists`,
   'division by zero': () => 'division by zero',
+  'out of range': () => 'integer out of range',
   'duplicate key': (key, place) =>
     `duplicate key value violates unique constraint "${place.split('.')[2] ?? ''}"\nDETAIL: Key (${place.split('.')[1] ?? ''})=(${key}) already exists.`,
   'no column': (name) => `column "${name}" does not exist`,

@@ -3,6 +3,7 @@ export type SqlProblem =
   | 'column count'
   | 'database exists'
   | 'division by zero'
+  | 'out of range'
   | 'duplicate key'
   | 'no column'
   | 'no database'

@@ -76,6 +76,20 @@ describe.each([
     ['CREATE INDEX i ON t (none)', 'no column: none'],
     ['CREATE INDEX i ON none (id)', 'no table: none'],
     ['SELECT 1 WHERE 1 = 2', '[]'],
+    ['SELECT 9007199254740991 + 2, -9007199254740993 % 10', '[["9007199254740993",-3]]'],
+    [
+      'SELECT 1700000000123 * 1000001, 100000000000000000000000 - 1',
+      '[["1700001700123000123","99999999999999999999999"]]',
+    ],
+    ['SELECT 9223372036854775807 + 1', 'out of range: (9223372036854775807 + 1)'],
+    [
+      'CREATE TABLE u (a bigint); INSERT INTO u VALUES (9223372036854775806), (1); UPDATE u SET a = a + 1; SELECT SUM(a) FROM u',
+      '[["9223372036854775809"]]',
+    ],
+    [
+      'CREATE TABLE u (a numeric(30)); INSERT INTO u VALUES (9223372036854775807); SELECT a * 2 FROM u',
+      '[["18446744073709551614"]]',
+    ],
     ["SET client_encoding = 'UTF8'", 'SET'],
     ['SELEC 1', 'syntax: SELEC 1'],
   ])('obeys %s', (sql, result) => expect(run(standard, sql)).toBe(result));

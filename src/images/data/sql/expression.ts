@@ -2,18 +2,7 @@ import { byteLength } from '../../../lib/byte-text.ts';
 import { checkDepth, deeper, limited } from '../../../lib/limits.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { SqlError, type Cursor } from './cursor.ts';
-import {
-  booleanOf,
-  calculate,
-  compare,
-  exactInteger,
-  isHuge,
-  like,
-  numberOf,
-  order,
-  type Cell,
-  type Dialect,
-} from './operators.ts';
+import { booleanOf, calculate, compare, like, numberOf, order, type Cell, type Dialect } from './operators.ts';
 import { isKnownType, readType, stored } from './types.ts';
 
 export type { Cell };
@@ -88,7 +77,9 @@ const COMPARISONS: Readonly<Record<string, (order: number) => boolean>> = {
 type Aggregate = (dialect: Dialect, values: readonly Cell[], type?: 'float') => Cell;
 
 const sum: Aggregate = (dialect, values, type) =>
-  values.length === 0 ? null : values.reduce((total, value) => calculate(dialect, '+', total, value, type), 0);
+  values.length === 0
+    ? null
+    : values.reduce((total, value) => calculate(dialect, '+', total, value, type ?? 'decimal'), 0);
 
 const AGGREGATES: Readonly<Record<string, Aggregate>> = {
   AVG: (dialect, values, type) => calculate(dialect, '/', sum(dialect, values, type), values.length, type ?? 'decimal'),
@@ -170,7 +161,9 @@ export function expressionReader(cursor: Cursor, scope: Scope, kind?: 'operand')
     const token = cursor.take();
     if (token.kind === 'text') return constant(token.text);
     if (token.kind === 'number')
-      return constant(token.text.includes('.') || isHuge(token.text) ? token.text : exactInteger(Number(token.text)));
+      return constant(
+        token.text.includes('.') || !Number.isSafeInteger(Number(token.text)) ? token.text : Number(token.text),
+      );
     if (token.text === '(') {
       const inner = either();
       cursor.expect(')');

@@ -61,6 +61,7 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'column count': () => ['1136 (21S01)', "Column count doesn't match value count at row 1"],
   'database exists': (name) => ['1007 (HY000)', `Can't create database '${name}'; database exists`],
   'division by zero': () => ['1365 (22012)', 'Division by 0'],
+  'out of range': (expression) => ['1690 (22003)', `BIGINT value is out of range in '${expression}'`],
   'duplicate key': (key, place) => {
     const [table = '', , constraint = ''] = place.split('.');
     return ['1062 (23000)', `Duplicate entry '${key}' for key '${table}.${constraint}'`];

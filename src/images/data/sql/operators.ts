@@ -15,7 +15,7 @@ export const isDecimal = (cell: Cell): boolean => typeof cell === 'string' && /^
 
 /** Integers above 2^53 are texts for the same reason. */
 export const isHuge = (cell: Cell): boolean =>
-  typeof cell === 'string' && /^-?\d{16,20}$/.test(cell) && !Number.isSafeInteger(Number(cell));
+  typeof cell === 'string' && /^-?\d{16,1000}$/.test(cell) && !Number.isSafeInteger(Number(cell));
 
 /** MySQL reads the start of a text as a number. The others refuse a text that is no number. */
 export function numberOf(dialect: Dialect, value: Value): number {
@@ -31,10 +31,7 @@ export function booleanOf(text: string): 't' | 'f' | undefined {
   return /^(?:f|false|n|no|off|0)$/i.test(text) ? 'f' : undefined;
 }
 
-export function exactInteger(value: number): number {
-  if (!Number.isSafeInteger(value)) throw new SqlError('not simulated', 'integers above 2^53');
-  return value;
-}
+const integerCell = (value: bigint): Value => (Number.isSafeInteger(Number(value)) ? Number(value) : String(value));
 
 export function compare(dialect: Dialect, left: Value, right: Value): number {
   if (isHuge(left) && isHuge(right)) return Math.sign(Number(BigInt(left) - BigInt(right)));
@@ -71,7 +68,7 @@ function scaled(value: Value, scale: number): bigint {
 }
 
 function cellOf(digits: bigint, scale: number): Value {
-  if (scale === 0) return exactInteger(Number(digits));
+  if (scale === 0) return integerCell(digits);
   const text = String(abs(digits)).padStart(scale + 1, '0');
   return `${digits < 0n ? '-' : ''}${text.slice(0, -scale)}.${text.slice(-scale)}`;
 }
@@ -98,23 +95,27 @@ function quotient(dialect: Dialect, a: Value, b: Value): Value {
   return cellOf((longer + (longer < 0n ? -5n : 5n)) / 10n, scale);
 }
 
-const isExact = (value: Value): boolean => isDecimal(value) || Number.isSafeInteger(value);
+const isExact = (value: Value): boolean => isDecimal(value) || isHuge(value) || Number.isSafeInteger(value);
+const isInt64 = (value: bigint): boolean => BigInt.asIntN(64, value) === value;
 
 /** `+ - * / %`. `type` says if an operand is of another type than its value shows. */
 export function calculate(dialect: Dialect, sign: string, left: Cell, right: Cell, type?: 'float' | 'decimal'): Cell {
   if (left === null || right === null) return null;
-  if (isHuge(left) || isHuge(right)) throw new SqlError('not simulated', 'arithmetic with integers above 2^53');
   const [x, y] = [numberOf(dialect, left), numberOf(dialect, right)];
-  const [a, b] = [isDecimal(left) ? left : x, isDecimal(right) ? right : y];
+  const [a, b] = [isExact(left) ? left : x, isExact(right) ? right : y];
   if (y === 0 && (sign === '/' || sign === '%')) {
     if (dialect === 'mysql') return null;
     throw new SqlError('division by zero');
   }
-  if (type === 'float' || !isExact(a) || !isExact(b))
+  // A NUMERIC column without a scale counts as float, but must not lose the digits of a large integer.
+  if ((type === 'float' && !isHuge(a) && !isHuge(b)) || !isExact(a) || !isExact(b))
     return { '+': x + y, '-': x - y, '*': x * y, '/': x / y }[sign] ?? x % y;
   const scale = Math.max(scaleOf(a), scaleOf(b));
-  if (sign === '*') return cellOf(scaled(a, scaleOf(a)) * scaled(b, scaleOf(b)), scaleOf(a) + scaleOf(b));
-  if (sign === '/' && (dialect !== 'postgres' || scale > 0 || type === 'decimal')) return quotient(dialect, a, b);
+  if (sign === '*' && scale > 0) return cellOf(scaled(a, scaleOf(a)) * scaled(b, scaleOf(b)), scaleOf(a) + scaleOf(b));
+  if (sign === '/' && (dialect !== 'postgres' || scale > 0 || type !== undefined)) return quotient(dialect, a, b);
   const [m, n] = [scaled(a, scale), scaled(b, scale)];
-  return cellOf(sign === '+' ? m + n : sign === '-' ? m - n : sign === '/' ? m / n : m % n, scale);
+  const result = { '+': m + n, '-': m - n, '*': m * n }[sign] ?? (sign === '/' ? m / n : m % n);
+  if (type === undefined && scale === 0 && isInt64(m) && isInt64(n) && !isInt64(result))
+    throw new SqlError('out of range', `(${m} ${sign} ${n})`);
+  return cellOf(result, scale);
 }

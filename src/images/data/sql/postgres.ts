@@ -26,6 +26,7 @@ const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: stri
   'column count': () => 'INSERT has more target columns than expressions',
   'database exists': (name) => `database "${name}" already exists`,
   'division by zero': () => 'division by zero',
+  'out of range': () => 'bigint out of range',
   'duplicate key': (key, place) => {
     const [, name = '', constraint = ''] = place.split('.');
     return `duplicate key value violates unique constraint "${constraint}"\nDETAIL:  Key (${name})=(${key}) already exists.`;

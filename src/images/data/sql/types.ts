@@ -31,6 +31,7 @@ export function stored({ name, type, standard = false }: Typed, cell: Cell): Cel
   const wrong = (): SqlError => new SqlError('wrong value', text, `${name} ${type}`);
   if (INTEGER.test(type) || FRACTION.test(type)) {
     if (standard && FRACTION.test(type) && /^(?:NaN|-?Infinity)$/.test(text)) return text;
+    if (isHuge(text) && /^(?:decimal|numeric)(?!.*, *[1-9])/.test(type)) return text;
     if (isHuge(text) && fits(type, Number(text.slice(0, -4)) * 10_000, standard)) return text;
     if (!/^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?\s*$/i.test(text)) throw wrong();
     const digits = /^(?:decimal|numeric)\s*\(\s*\d+\s*,\s*(\d\d?)\s*\)/.exec(type)?.[1];
