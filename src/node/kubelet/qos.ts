@@ -1,8 +1,8 @@
 // Turns a pod's class of service into settings of the kernel. Models pkg/kubelet/qos.
-import { qosClass } from '../../api/pods.ts';
+import { podRequests, qosClass } from '../../api/pods.ts';
 import type { CgroupParent } from '../../api/protocols/cri.ts';
 import { quantityValue } from '../../api/quantity.ts';
-import type { Container, Pod } from '../../api/types.gen.ts';
+import type { Container, Pod, PodSpec } from '../../api/types.gen.ts';
 import { MEMORY_SIZE } from '../../sim/hardware.ts';
 import { requestsOf } from './admission.ts';
 import { isRestartableInit, uidOf } from './format.ts';
@@ -22,6 +22,15 @@ export function oomScoreAdj({ spec }: Pod, container: Container): number {
   const requestOf = ({ resources }: Container): number => quantityValue(resources?.requests?.['memory'] ?? '0');
   // A sidecar must not die before the containers that it serves.
   const least = isRestartableInit(container) ? Math.min(...spec.containers.map(requestOf)) : 0;
-  const score = 1_000 - Math.floor((1_000 * Math.max(least, requestOf(container))) / MEMORY_SIZE);
+  const request = Math.max(least, requestOf(container)) + podLevelShare(spec);
+  const score = 1_000 - Math.floor((1_000 * request) / MEMORY_SIZE);
   return Math.min(BEST_EFFORT - 1, Math.max(1_000 + GUARANTEED, score));
+}
+
+/** The part of a Pod-level memory request that no container claims is divided equally among them. */
+function podLevelShare({ resources, overhead: _, ...spec }: PodSpec): number {
+  const request = quantityValue(resources?.requests?.['memory'] ?? '0');
+  if (request === 0) return 0;
+  const unclaimed = request - (podRequests(spec)['memory'] ?? 0);
+  return Math.trunc(unclaimed / (spec.containers.length + (spec.initContainers?.length ?? 0)));
 }
