@@ -117,7 +117,9 @@ export class GatewayProxy {
         `The request has passed ${MAX_HOPS} proxies, so the routes may form a loop`,
       );
     const { name, port = 0 } = backend.reference;
-    const server = this.#turns.next(`${backend.service}:${port}`, backend.servers);
+    // With one rotation per Service, clients that alternate between two routes would each stick to one Pod.
+    const rotation = JSON.stringify([site.port, found.host, match, backend.service, port]);
+    const server = this.#turns.next(rotation, backend.servers);
     if (server === undefined) return failure(503, 'no-endpoints', `The Service ${name} has no ready endpoint`);
     const [ip = '', target = ''] = server.split(':');
     const answer = await ask(this.#task, ip, target, filterRequest(forwarded(exchange, site), match, filters), timeout);
