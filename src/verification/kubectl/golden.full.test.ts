@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, it } from 'vitest';
+import { afterAll, beforeAll, describe, it, onTestFailed } from 'vitest';
 import { GOLDEN, judge, report } from '../../api/golden-scores.testing.ts';
 import { TOPOLOGY, withMachines } from '../../cli/kubectl/golden-cluster.testing.ts';
 import { servedBy, type ServedKinds } from '../../api/golden-kinds.testing.ts';
@@ -26,6 +26,10 @@ import { startServing, type Serving } from '../../gateway/serving.ts';
 
 /** The cluster's clock runs faster than this machine's, so that the commands wait less. */
 const SPEED = 4;
+/** The command after a `--wait=false` must find the deletion still in progress, however slowly the real client starts. */
+const NEARLY_PAUSED = 0.05;
+
+type Command = { readonly argv: readonly string[]; readonly stdin?: string };
 
 class Replay {
   private readonly folder = mkdtempSync(join(tmpdir(), 'kubarium-golden-'));
@@ -57,7 +61,16 @@ class Replay {
     );
   }
 
-  run(recorded: { readonly argv: readonly string[]; readonly stdin?: string }): Promise<GoldenResult> {
+  async run(recorded: Command): Promise<GoldenResult> {
+    const { session } = this.serving;
+    const returnsEarly = recorded.argv.includes('--wait=false');
+    if (returnsEarly) await session.setSpeed(NEARLY_PAUSED);
+    const result = await this.execute(recorded);
+    if (!returnsEarly) await session.setSpeed(SPEED);
+    return result;
+  }
+
+  private execute(recorded: Command): Promise<GoldenResult> {
     const { argv, stdin = '' } = withImages(recorded);
     const words = argv[1] === 'wait' ? argv.slice(1).map(withLongDeadline) : argv.slice(1);
     const env = { PATH: process.env['PATH'], HOME: this.folder, KUBECONFIG: this.kubeconfig, GOGC: 'off' };
@@ -110,6 +123,7 @@ describe.skipIf(realKubectl === undefined)('real kubectl', () => {
 
   it.each(STORIES)("gets the recorded cluster's answers: %s", async (name) => {
     const scored: Scored[] = [];
+    onTestFailed(() => console.error(missesOf(scored).join('\n')));
     for (const step of parseSteps(readFileSync(new URL(`${name}.jsonl`, GOLDEN), 'utf8'))) {
       if ('setup' in step) await replay.setup(step.setup);
       else scored.push(score(step, await replay.run(step), kinds));
