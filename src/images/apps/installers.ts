@@ -2,12 +2,12 @@
 import type { Command, Task } from '../../unix/task.ts';
 import { notRun } from '../stand-in/program.ts';
 
-/** Scripts of pods continue after these well-known packages, so that a stand-in can replace their server. */
+/** Builds and scripts of pods continue after these well-known packages, so that a stand-in can replace their server. */
 const PYPI =
   'aiohttp boto3 bottle celery django fastapi flask flask-cors flask-sqlalchemy gunicorn httpx jinja2 kafka-python kubernetes mysql-connector-python numpy pandas pika pip prometheus-client psutil psycopg2 psycopg2-binary pydantic pymongo pymysql python-dotenv pyyaml redis requests setuptools sqlalchemy streamlit tornado uvicorn waitress werkzeug wheel';
 
 export async function skipInstallation(task: Task, names: readonly string[], known: string): Promise<number> {
-  if (task.context.onNotExecuted !== undefined) return notRun(task);
+  task.context.onNotExecuted?.(`Kubarium does not run "${task.name}"`);
   const unknown = names.filter((name) => !known.split(' ').includes(name));
   const text =
     unknown.length === 0

@@ -14,11 +14,11 @@ import { execInPlace, untilSignalled } from '../common/server.ts';
 import { NOT_RUN, noticeOf, STAND_IN_ENTRYPOINT } from '../../oci/stand-in-notice.ts';
 import { standInPorts } from './ports.ts';
 
-/** Fails and says why. A build marks the step as not executed instead, and goes on with the commands after `&&`. */
+/** Fails and says why. A build learns that its step was not executed. */
 export const notRun: Command = async (task) => {
   task.context.onNotExecuted?.(`Kubarium does not run "${task.name}"`);
   await task.printError(`${task.name}: ${NOT_RUN} A stand-in cannot tell its result.\n`);
-  return task.context.onNotExecuted === undefined ? 1 : 0;
+  return 1;
 };
 
 /** Whether the container's own command started the task. `kubectl exec`, probes and builds start other tasks. */
