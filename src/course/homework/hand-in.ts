@@ -24,6 +24,8 @@ export interface Work {
   readonly hints: Readonly<Record<number, number>>;
   /** The indexes of the steps for which Show me ran. */
   readonly shown: readonly number[];
+  /** How far the student's page says they got. It can confirm "not solved", but never earns credit. */
+  readonly place?: { readonly steps: number; readonly stepsDone: number };
 }
 
 export interface HandIn {
@@ -67,13 +69,15 @@ export function parseHandIn(text: string): HandIn {
 export function parseWork(value: unknown, what = 'The work'): Work {
   const bad = (reason: string) => new HomeworkError(`${what} is damaged: ${reason}.`);
   if (!isObject(value)) throw bad('it is not an object');
-  const { lessonHash, guesses, hints, shown } = value;
+  const { lessonHash, guesses, hints, shown, place } = value;
+  const { steps, stepsDone } = isObject(place) ? place : { steps: undefined, stepsDone: undefined };
+  const progress = isCount(steps) && isCount(stepsDone) ? { place: { steps, stepsDone } } : {};
   if (typeof lessonHash !== 'string' || !/^[0-9a-f]{16}$/.test(lessonHash)) throw bad('"lessonHash" is not a hash');
   if (!isList(guesses, isGuess)) throw bad('"guesses" does not list names with guesses');
   if (!isHints(hints)) throw bad('"hints" does not give a count for each step');
   if (!isList(shown, isCount)) throw bad('"shown" does not list steps');
   try {
-    return { lessonHash, recording: parseRecording(value['recording']), guesses, hints, shown };
+    return { lessonHash, recording: parseRecording(value['recording']), guesses, hints, shown, ...progress };
   } catch (error) {
     if (!(error instanceof RecordingError)) throw error;
     throw new HomeworkError(`${what} is damaged. ${error.message.replace(/ Export the run again.*/, '')}`);

@@ -48,7 +48,10 @@ export async function gradeWork(task: Task, maxRun: Micros = MAX_RUN): Promise<G
     while (!isSolved(judge) && replay.cluster.now < end) await replay.runTo(Math.min(end, replay.cluster.now + SECOND));
     if (awaitsDrill(judge)) await drillNow(judge);
     const grade = gradeOf(judge, task, start.at);
-    const doubt = ageOf(task) ?? failure ?? (judge.errors.size > 0 ? 'A query of the lesson has failed.' : undefined);
+    // Another version leaves no doubt if the student's own page got exactly as far.
+    const age =
+      work.place?.stepsDone === stepsDone(judge) && work.place.steps === lesson.steps.length ? undefined : ageOf(task);
+    const doubt = age ?? failure ?? (judge.errors.size > 0 ? 'A query of the lesson has failed.' : undefined);
     if (grade.kind !== 'unsolved' || doubt === undefined) return grade;
     return { ...grade, kind: 'uncheckable', detail: `${doubt} The replay does not solve the lesson.` };
   } catch (error) {

@@ -10,7 +10,7 @@ import { messageOf } from '../session/messages.ts';
 const STORE = 'hand-ins';
 
 export interface Work extends file.Work {
-  /** For `readPlace`, and for the student's list. The grader reads none of it. */
+  /** For `readPlace`, and for the student's list. The grader reads only these two counts. */
   readonly place?: { readonly steps: number; readonly stepsDone: number };
 }
 

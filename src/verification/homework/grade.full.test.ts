@@ -70,6 +70,7 @@ describe('the grader', () => {
     expect(await resultOf(workWith({}), stricter)).toMatch(/^not checkable \(.*another version of the lesson/);
     const older = workWith({ build: 'abc', inputs: without('copy') });
     expect(await resultOf(older)).toMatch(/^not checkable \(.*another version of Kubarium/);
+    expect(await resultOf({ ...older, place: { steps: 2, stepsDone: 2 } })).toMatch(/^not checkable/);
   });
 
   it('never fails a student because a query of the lesson fails', async () => {
