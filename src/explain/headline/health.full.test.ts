@@ -141,3 +141,9 @@ it('blames an apply that resets the replicas of an autoscaled Deployment', async
     await watched.cluster.runFor(SECOND);
   }
 });
+
+it('tells the start of the add-ons without their False conditions', async () => {
+  const run = new Watched({ controlPlanes: 1, workers: 1 });
+  await run.until(/^The add-on metrics-server is starting/, 30);
+  expect((await run.until(/reports|^All is well/, 90)).says).toMatch(/^All is well/);
+});

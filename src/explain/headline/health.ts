@@ -1,11 +1,11 @@
 // The checks that the cluster has to pass before the status line may sound healthy.
 import { diagnoseConnection, refusalOf } from '../../observe/diagnosis/connection.ts';
-import { concernsOf, type Concern } from '../../observe/diagnosis/health.ts';
+import { concernOf, concernsOf, type Concern } from '../../observe/diagnosis/health.ts';
 import { diagnoseService } from '../../observe/diagnosis/service.ts';
 import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import { routerOf, type Trip } from '../../observe/model/trips.ts';
 import { kindText, nameIn, objectOf, partsOfKey, PREFIX } from '../../observe/store/stored.ts';
-import { SECOND } from '../../sim/env.ts';
+import { MINUTE, SECOND } from '../../sim/env.ts';
 import { answerOfWrites } from '../answers/reported.ts';
 import { causesOfConnection } from '../causes/request.ts';
 import { originOf } from '../questions/steps.ts';
@@ -15,16 +15,33 @@ import { object, quoted, Rank, type Headline, type Moment } from './headline.ts'
 /** Replaces a reassuring headline if the evidence doesn't support it. */
 export function verified(moment: Moment, headline: Headline): Headline {
   if (headline.bad || headline.rank > Rank.progress) return headline;
-  const concerns = concernsOf(moment.world, moment.epoch);
   if (headline.rank === Rank.progress) {
     // Work in progress stays on the line unless that very object is stuck. A Job can run for hours, so it yields to failing connections too.
     const key = headline.subject && 'key' in headline.subject ? headline.subject.key : undefined;
-    const own = concerns.find(({ stored, bad }) => bad && stored.key === key);
-    return own ? ofConcern(own) : ((headline.topic === 'job' ? ofConnections(moment) : undefined) ?? headline);
+    const stored = moment.world.objects.get(key ?? '');
+    const own = stored && concernOf(moment.world, stored, moment.epoch);
+    return own?.bad ? ofConcern(own) : ((headline.topic === 'job' ? ofConnections(moment) : undefined) ?? headline);
   }
+  const concerns = concernsOf(moment.world, moment.epoch);
   const [first] = concerns;
   const problem = ofWrites(moment) ?? (first?.bad ? ofConcern(first) : ofConnections(moment));
-  return problem ?? (first && headline.topic === 'calm' ? ofConcern(first) : headline);
+  return (
+    problem ?? (first && headline.topic === 'calm' ? (ofStartingAddOn(moment, concerns) ?? ofConcern(first)) : headline)
+  );
+}
+
+/** A new cluster's add-ons report False conditions for a while, which would read like an outage. */
+function ofStartingAddOn({ now }: Moment, concerns: readonly Concern[]): Headline | undefined {
+  const addOn = concerns.find(
+    ({ stored }) => stored.key.startsWith(`${PREFIX.deployments}kube-system/`) && now - stored.createdAt < MINUTE,
+  );
+  return (
+    addOn && {
+      ...ofConcern(addOn),
+      says: `The add-on ${nameIn(addOn.stored.key)} is starting.`,
+      more: `It ${addOn.state}.`,
+    }
+  );
 }
 
 function ofWrites(moment: Moment): Headline | undefined {
