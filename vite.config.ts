@@ -13,7 +13,7 @@ import { lessonHeaders } from './scripts/plugins/lesson-headers.mjs';
 import { nodeGuest } from './scripts/plugins/node-guest.mjs';
 import { workerEntries } from './scripts/plugins/worker-entries.mjs';
 import { addLicenses, collectLicenses } from './scripts/plugins/worker-licenses.mjs';
-import { UNIT_WORKERS } from './scripts/test/workers.ts';
+import { UNIT_WORKERS, V8_FLAGS } from './scripts/test/workers.ts';
 import { GatewayNames } from './src/api/protocols/page-gateway.ts';
 import { isolation } from './src/gateway/isolation.ts';
 import { gatewayPlugin } from './src/gateway/vite-gateway.ts';
@@ -169,8 +169,7 @@ export default defineConfig({
     maxWorkers: UNIT_WORKERS,
     // Modules keep no state between tests.
     isolate: false,
-    // Most objects of a run live briefly.
-    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
+    execArgv: V8_FLAGS,
     sequence: { sequencer: LongestFirst },
   },
 });

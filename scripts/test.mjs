@@ -37,7 +37,13 @@ const IDLE = 19;
 
 /** The browser tests often wait for the cluster's clock. The random runs take only the time that they leave. */
 function seeds() {
-  const child = start([join('scripts', 'run.mjs'), 'src/bin/fuzz.ts', ...SEEDS]);
+  const child = start([
+    '--single-threaded-gc',
+    '--no-flush-bytecode',
+    join('scripts', 'run.mjs'),
+    'src/bin/fuzz.ts',
+    ...SEEDS,
+  ]);
   setPriority(child.pid, IDLE);
   return passes(child);
 }
