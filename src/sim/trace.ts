@@ -273,6 +273,7 @@ export type TraceNote =
     }
   /** An API server has answered a get or a list. */
   | { readonly type: 'api.read'; readonly took: Micros }
+  | StagesNote
   | AdmissionNote
   /** The last version of a kind that a client has seen. `filter`: its selectors, if it watches only a part. */
   | {
@@ -299,6 +300,12 @@ export type TraceNote =
       readonly uid: string;
       readonly node?: string;
       readonly verdicts: readonly SchedulerVerdict[];
+      readonly resources?: readonly ResourceNote[];
+      /** No node fits, so the scheduler will delete these Pods to make room. */
+      readonly preemption?: {
+        readonly node: string;
+        readonly victims: readonly { readonly pod: string; readonly priority: number }[];
+      };
       readonly message?: string;
     }
   // controllers and nodes
@@ -307,6 +314,8 @@ export type TraceNote =
       readonly controller: string;
       readonly key: string;
       readonly writes: number;
+      /** Absent if the pass changed nothing but its own object's status. */
+      readonly detail?: ReconcileDetail;
       readonly error?: string;
     }
   /** An autoscaler has chosen a number of replicas. */
@@ -353,6 +362,7 @@ export type TraceNote =
   | {
       readonly type: 'probe';
       readonly pod: string;
+      readonly uid: string;
       readonly container: string;
       readonly probe: 'liveness' | 'readiness' | 'startup';
       readonly result: 'success' | 'failure';
@@ -389,6 +399,7 @@ export type TraceNote =
       /** Common name of the server's certificate. */
       readonly certificate?: string;
     }
+  | PodStepNote
   | RouteNote
   | WorkNote
   /** Everybody who visits the cluster regularly, after each change. `every` and `timeout`: milliseconds. */
@@ -412,6 +423,70 @@ export type TraceNote =
   | { readonly type: 'balancer.backend'; readonly backend: string; readonly healthy: boolean }
   /** A load balancer of the cloud has checked a machine. */
   | { readonly type: 'cloud.backend'; readonly balancer: string; readonly backend: string; readonly healthy: boolean };
+
+/** A kubelet has begun a step for a Pod. Capitalized steps are CRI calls, and one that fails is noted again with its error. */
+export interface PodStepNote {
+  readonly type: 'pod.step';
+  readonly pod: string;
+  readonly uid: string;
+  readonly step:
+    | 'RunPodSandbox'
+    | 'PullImage'
+    | 'CreateContainer'
+    | 'StartContainer'
+    | 'back-off'
+    | 'preStop'
+    | 'StopContainer'
+    | 'StopPodSandbox';
+  readonly container?: string;
+  /** The image to pull, or the reason for a back-off or a stop. */
+  readonly detail?: string;
+  readonly error?: string;
+  /** The length of a back-off, or what is left of the grace period. */
+  readonly wait?: Micros;
+}
+
+export interface Comparison {
+  readonly what: string;
+  readonly desired: number | string;
+  readonly current: number | string;
+}
+
+/** One pass of a control loop. */
+export interface ReconcileDetail {
+  /** The watch events since the key's last pass. Without any, a timer, a retry or the previous pass queued it. */
+  readonly events: { readonly first: readonly string[]; readonly count: number };
+  readonly compared: readonly Comparison[];
+  /** The changes that succeeded. */
+  readonly actions: { readonly first: readonly string[]; readonly count: number };
+}
+
+export type RequestStage = 'authenticate' | 'flow-control' | 'authorize' | 'mutate' | 'validate' | 'admit';
+
+export interface StageRecord {
+  readonly stage: RequestStage;
+  /** What the stage found or did, each as `label: value`. */
+  readonly facts: readonly string[];
+}
+
+/** An API server has responded to a request, after running exactly these stages. */
+export interface StagesNote {
+  readonly type: 'api.stages';
+  readonly verb: string;
+  /** With the subresource: `pods/binding`. */
+  readonly resource: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly user: string;
+  /** The program in the User-Agent header. */
+  readonly client: string;
+  readonly code: number;
+  readonly took: Micros;
+  readonly stages: readonly StageRecord[];
+  readonly error?: string;
+  /** Absent for errors outside these stages, such as NotFound, a conflict or a failure of etcd. */
+  readonly rejectedBy?: { readonly stage: RequestStage; readonly plugin?: string };
+}
 
 /** A webhook or a policy has judged a request. */
 export interface AdmissionNote {
@@ -500,6 +575,14 @@ export interface ScaleArithmetic {
   readonly guessed?: number;
   /** The metric asks for no change: the value is close to the target, or the guesses make the direction uncertain. */
   readonly kept?: 'close' | 'uncertain';
+}
+
+/** One resource in a scheduling cycle. CPU is in millicores, and memory in bytes. */
+export interface ResourceNote {
+  readonly name: string;
+  /** What the Pod being scheduled requests. */
+  readonly request: number;
+  readonly nodes: Readonly<Record<string, { readonly requested: number; readonly allocatable: number }>>;
 }
 
 export interface SchedulerVerdict {

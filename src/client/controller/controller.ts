@@ -8,6 +8,7 @@ import type { KubeObject } from '../../api/types.gen.ts';
 import type { Flags } from '../../lib/flags.ts';
 import type { Env, Micros } from '../../sim/env.ts';
 import type { Cache } from './cache.ts';
+import type { Comparison } from '../../sim/trace.ts';
 
 /** A part of a controller manager that starts when it becomes the leader. `controller()` creates most of them from a Controller. */
 export interface ControllerProgram {
@@ -52,6 +53,8 @@ export interface Controller<T extends KubeObject, M> {
   /** The place in upstream's code that logs a failure. Absent: upstream logs none at its default level. */
   readonly failureSource?: string;
   reconcile(request: Request<T, M>): Plan<M>;
+  /** Sums up what `reconcile` has compared, for the trace. */
+  compare?(request: Request<T, M>, plan: Plan<M>): readonly Comparison[];
 }
 
 export interface Watch {
@@ -125,6 +128,8 @@ export type Write = (
     }
   /** Changes something outside of the API. Returns further writes that depend on the result. */
   | { readonly do: 'call'; readonly call: () => Promise<readonly Write[]> }
+  /** Tells the trace what a `call` has compared or changed. */
+  | { readonly do: 'note'; readonly action?: string; readonly compared?: readonly Comparison[] }
   /** Asks the server, because the cache may be too old. Without a name, it finds all objects of the namespace. */
   | {
       readonly do: 'read';

@@ -6,6 +6,7 @@ import type { Resource } from '../resources.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
 import type { ControllerContext, Write } from './controller.ts';
 import { isGone } from './refusals.ts';
+import { actionText } from './reconcile-note.ts';
 
 /** A change that the cache must show before the controller handles its key again. */
 interface Expectation {
@@ -25,7 +26,11 @@ export interface Performer {
  * Performs a controller's writes and stops it from acting on a cache that is older than them. Upstream's ControllerExpectations count
  * objects. This waits for the written resourceVersion.
  */
-export function createPerformer(context: ControllerContext, recorder: EventRecorder): Performer {
+export function createPerformer(
+  context: ControllerContext,
+  recorder: EventRecorder,
+  onNote?: (key: Key, note: Omit<Write & { readonly do: 'note' }, 'do'>) => void,
+): Performer {
   const { env, client, informers } = context;
   const expected = new Map<Key, Expectation[]>();
   const wakers = new Map<Key, () => void>();
@@ -86,6 +91,7 @@ export function createPerformer(context: ControllerContext, recorder: EventRecor
         if (write.do === 'all') return performAll(key, write);
         if (write.do === 'read') return readAndDecide(key, write);
         if (write.do === 'call') return callAndGoOn(key, write);
+        if (write.do === 'note') return onNote?.(key, write);
         if (write.do !== 'event') return performOne(key, write);
         recorder.event(write.about, write.type, write.reason, write.message);
         return undefined;
@@ -146,6 +152,7 @@ export function createPerformer(context: ControllerContext, recorder: EventRecor
       if (error instanceof RpcFailure && !error.definite) await hold(key, write);
       throw error;
     }
+    onNote?.(key, { action: actionText(write, write.do === 'evict' ? 'Pod' : write.resource.kind, stored) });
     if (stored === undefined || write.done === undefined) return;
     const more = write.done(stored);
     await env.because(cause, () => perform(key, more));
@@ -234,7 +241,7 @@ export function createPerformer(context: ControllerContext, recorder: EventRecor
 const HOLD_DELAY = 100_000;
 const MAX_HOLD_DELAY = 10_000_000;
 
-type SingleWrite = Exclude<Write, { readonly do: 'event' | 'all' | 'read' | 'call' }>;
+type SingleWrite = Exclude<Write, { readonly do: 'event' | 'all' | 'read' | 'call' | 'note' }>;
 
 const GONE: KubeObject = { apiVersion: '', kind: '', metadata: { name: '' } };
 

@@ -7,8 +7,10 @@ import type { Resource } from '../resources.ts';
 import { createWorkQueue } from '../work-queue.ts';
 import { controllerOf } from '../../api/owner-references.ts';
 import { keyOf } from './controller.ts';
-import type { Controller, ControllerContext, ControllerProgram } from './controller.ts';
+import type { Controller, ControllerContext, ControllerProgram, Request, Write } from './controller.ts';
 import { createPerformer } from './perform.ts';
+import { firstComparisons, Samples, watchEventText } from './reconcile-note.ts';
+import type { Comparison, ReconcileDetail } from '../../sim/trace.ts';
 
 /** Upstream's default for `--concurrent-*-syncs`. */
 const WORKERS = 5;
@@ -22,14 +24,26 @@ function start<T extends KubeObject, M>(spec: Controller<T, M>, context: Control
   const { env, informers, cache, flags } = context;
   const { batch = 0 } = spec;
   const memories = new Map<Key, M>();
-  const performer = createPerformer(context, context.recorder(spec.component ?? spec.name));
+  const watchEvents = new Samples();
+  const actions = new Samples();
+  /** Of the passes that are running and do more than report a status. */
+  const comparisons = new Map<Key, readonly Comparison[]>();
+  const performer = createPerformer(
+    context,
+    context.recorder(spec.component ?? spec.name),
+    (key, { action, compared }) => {
+      if (action !== undefined) actions.add(key, action);
+      if (compared !== undefined) comparisons.set(key, compared);
+    },
+  );
   const own = spec.reconciles === undefined ? undefined : informers.for(spec.reconciles);
   const { name, workers = WORKERS, retry } = spec;
   const queue = createWorkQueue(env, { name, workers, work, ...(retry === undefined ? {} : { retry }) });
 
   async function work(key: Key): Promise<void> {
     if (!performer.isCurrent(key, () => queue.add(key))) return;
-    const plan = spec.reconcile({
+    const events = watchEvents.take(key);
+    const request: Request<T, M> = {
       key,
       object: own?.get(key),
       cache,
@@ -39,25 +53,39 @@ function start<T extends KubeObject, M>(spec: Controller<T, M>, context: Control
       flags,
       fileOf: (flag) => env.disk.read(flags.get(flag) ?? ''),
       aliasOf: (hash) => aliasOf(env.choices, hash),
-    });
+    };
+    const plan = spec.reconcile(request);
+    if (!plan.writes.every(isReport)) comparisons.set(key, firstComparisons(spec.compare?.(request, plan)));
     if (plan.memory === undefined) memories.delete(key);
     else memories.set(key, plan.memory);
     if (plan.again !== undefined) queue.addAfter(key, plan.again);
     for (const { source, message, values } of plan.logs ?? [])
       logInfo(env, source, message, { logger: spec.name, ...values });
-    if (plan.writes.length > 0) await perform(key, plan.writes);
+    if (plan.writes.length > 0) await perform(key, plan.writes, events);
   }
 
-  async function perform(key: Key, writes: Parameters<typeof performer.perform>[1]): Promise<void> {
+  function isReport(write: Write): boolean {
+    return (
+      write.do === 'event' ||
+      ('subresource' in write && write.subresource === 'status' && write.resource === spec.reconciles)
+    );
+  }
+
+  async function perform(key: Key, writes: readonly Write[], events: ReconcileDetail['events']): Promise<void> {
     const note = { type: 'reconcile', controller: spec.name, key, writes: writes.length } as const;
+    const takeDetail = (hasFailed: boolean): { readonly detail: ReconcileDetail } | undefined => {
+      const [compared, done] = [comparisons.get(key), actions.take(key)];
+      comparisons.delete(key);
+      return compared && (hasFailed || done.count > 0) ? { detail: { events, compared, actions: done } } : undefined;
+    };
     try {
       await performer.perform(key, writes);
-      env.trace(note);
+      env.trace({ ...note, ...takeDetail(false) });
       // The writes return through the informers. Then the controller continues with the key.
       if (performer.isHolding(key)) queue.add(key);
     } catch (error) {
       const reason = errorText(error);
-      env.trace({ ...note, error: reason });
+      env.trace({ ...note, ...takeDetail(true), error: reason });
       if (spec.failureSource !== undefined) {
         const failure = `sync "${key}" failed with ${reason}`;
         logError(env, spec.failureSource, 'Unhandled Error', failure, { logger: 'UnhandledError' });
@@ -67,18 +95,23 @@ function start<T extends KubeObject, M>(spec: Controller<T, M>, context: Control
   }
 
   function wakeOn(
-    informer: Informer<KubeObject>,
+    resource: Resource,
     keys: (object?: KubeObject, old?: KubeObject) => readonly Key[],
     delay = 0,
   ): void {
-    informer.onChange((object, old) => {
-      for (const key of keys(object, old)) queue.addAfter(key, delay);
+    informers.for(resource).onChange((object, old) => {
+      for (const key of keys(object, old)) {
+        watchEvents.add(key, watchEventText(resource.kind, object, old));
+        queue.addAfter(key, delay);
+      }
     });
   }
 
   function onOwnChange(object: T | undefined, old: T | undefined): void {
     const sameSpec = object !== undefined && object.metadata.generation === old?.metadata.generation;
-    queue.addAfter(keyOf(object ?? (old as T)), sameSpec ? batch : 0);
+    const key = keyOf(object ?? (old as T));
+    watchEvents.add(key, watchEventText(spec.reconciles?.kind ?? '', object, old));
+    queue.addAfter(key, sameSpec ? batch : 0);
   }
 
   for (const resource of spec.reads ?? []) informers.for(resource);
@@ -92,10 +125,9 @@ function start<T extends KubeObject, M>(spec: Controller<T, M>, context: Control
   let missing = 0;
   const go = (): void => {
     own?.onChange(onOwnChange);
-    for (const resource of spec.owns ?? [])
-      wakeOn(informers.for(resource), (object, old) => ownerKeys(spec, object, old), batch);
+    for (const resource of spec.owns ?? []) wakeOn(resource, (object, old) => ownerKeys(spec, object, old), batch);
     for (const watch of spec.watches ?? []) {
-      wakeOn(informers.for(watch.resource), (object, old) => watch.keys(object, old, cache));
+      wakeOn(watch.resource, (object, old) => watch.keys(object, old, cache));
     }
     if (own === undefined) queue.add('');
   };

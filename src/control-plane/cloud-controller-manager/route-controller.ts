@@ -39,7 +39,11 @@ async function compare(cloud: CloudClient, nodes: readonly Node[], now: Micros):
     if (present.has(routeOf(node))) return withCondition(node, true, now);
     return [{ do: 'call', call: () => create(cloud, node, now) }];
   });
-  return [{ do: 'all', writes: [...deletions, ...creations] }];
+  const desired = nodes.filter((node) => node.spec.podCIDR !== undefined).length;
+  return [
+    { do: 'note', compared: [{ what: 'cloud routes, one for each node', desired, current: items.length }] },
+    { do: 'all', writes: [...deletions, ...creations] },
+  ];
 }
 
 /** Undefined: the cloud does not answer, so the controller waits for the next period. */
@@ -58,7 +62,7 @@ function routeOf({ metadata, spec }: Node): string {
 
 async function remove(cloud: CloudClient, name: string): Promise<readonly Write[]> {
   await cloud.send('DELETE', `routes/${name}`);
-  return [];
+  return [{ do: 'note', action: `cloud API: delete route ${name}` }];
 }
 
 async function create(cloud: CloudClient, node: Node, now: Micros): Promise<readonly Write[]> {
@@ -66,7 +70,7 @@ async function create(cloud: CloudClient, node: Node, now: Micros): Promise<read
   const destination = node.spec.podCIDR ?? '';
   try {
     await cloud.send('PUT', `routes/kubernetes-${uid}`, { destination, instance: name });
-    return withCondition(node, true, now);
+    return [{ do: 'note', action: `cloud API: route ${destination} to ${name}` }, ...withCondition(node, true, now)];
   } catch (error) {
     if (!isCloudFailure(error)) throw error;
     const message = `Could not create route ${uid} ${destination} for node ${name}: ${error.message}`;

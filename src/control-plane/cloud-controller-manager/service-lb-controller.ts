@@ -12,6 +12,8 @@ import { deepEqual } from '../../lib/json.ts';
 import { SECOND } from '../../sim/env.ts';
 import { changeOf } from './changes.ts';
 import { balancerName, desiredBalancer, isBackend, wantsLoadBalancer } from './desired-balancer.ts';
+import { Samples, watchEventText } from '../../client/controller/reconcile-note.ts';
+import type { Comparison } from '../../sim/trace.ts';
 
 /** The Service keeps its object until its load balancer is deleted. */
 const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';
@@ -29,6 +31,8 @@ class ServiceController {
   readonly #queue: WorkQueue;
   /** The load balancer that the cloud has accepted for each Service. */
   readonly #synced = new Map<Key, LoadBalancer>();
+  readonly #watchEvents = new Samples();
+  readonly #actions = new Samples();
 
   constructor(context: ControllerContext, cloud: CloudClient) {
     this.#context = context;
@@ -51,26 +55,59 @@ class ServiceController {
           if (service === undefined || !(wantsLoadBalancer(service) || hasFinalizer(service))) return;
           const change = old === undefined ? undefined : changeOf(old, service);
           if (change !== undefined) this.#event(service, change.field, change.text);
+          this.#watchEvents.add(keyOf(service), watchEventText('Service', service, old));
           this.#queue.add(keyOf(service));
         });
         nodes.onChange((node, old) => {
-          if (isBackend(node) !== isBackend(old)) for (const key of this.#synced.keys()) this.#queue.add(key);
+          if (isBackend(node) === isBackend(old)) return;
+          for (const key of this.#synced.keys()) {
+            this.#watchEvents.add(key, watchEventText('Node', node, old));
+            this.#queue.add(key);
+          }
         });
       }),
     );
   }
 
   async #sync(key: Key): Promise<void> {
+    const events = this.#watchEvents.take(key);
     const service = this.#context.informers.for(Services).get(key);
     if (service === undefined) return void this.#synced.delete(key);
     const isWanted = wantsLoadBalancer(service) && service.metadata.deletionTimestamp === undefined;
     if (!isWanted && !hasFinalizer(service)) return;
+    const compared = this.#compare(key, service, isWanted);
+    const note = (failure?: { readonly error: string }): void => {
+      const actions = this.#actions.take(key);
+      if (actions.count > 0 || failure)
+        this.#context.env.trace({
+          type: 'reconcile',
+          controller: 'service-lb-controller',
+          key,
+          writes: actions.count,
+          detail: { events, compared, actions },
+          ...failure,
+        });
+    };
     try {
       await (isWanted ? this.#ensure(key, service) : this.#delete(key, service));
+      note();
     } catch (error) {
+      note({ error: errorText(error) });
       if (isCloudFailure(error)) this.#tellFailure(key, service, isWanted, errorText(error));
       throw error;
     }
+  }
+
+  #compare(key: Key, { status }: Service, isWanted: boolean): Comparison[] {
+    const balancers = {
+      what: 'cloud load balancers',
+      desired: Number(isWanted),
+      current: status?.loadBalancer?.ingress?.length ?? 0,
+    };
+    const known = this.#synced.get(key);
+    if (known === undefined || !isWanted) return [balancers];
+    const desired = this.#context.informers.for(Nodes).list().filter(isBackend).length;
+    return [balancers, { what: 'nodes behind it', desired, current: known.hosts.length }];
   }
 
   #tellFailure(key: Key, service: Service, isWanted: boolean, reason: string): void {
@@ -89,6 +126,7 @@ class ServiceController {
     if (known !== undefined && deepEqual({ ...known, hosts: [] }, { ...desired, hosts: [] })) {
       await this.#cloud.send('PUT', path, desired);
       this.#synced.set(key, desired);
+      this.#actions.add(key, 'cloud API: update the load balancer’s nodes');
       if (nodes.length === 0) this.#warnWithoutNodes(service);
       else this.#event(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts');
       return;
@@ -100,6 +138,7 @@ class ServiceController {
     // The API answers with the LoadBalancer.
     const { ip } = (await this.#cloud.send('PUT', path, desired)) as LoadBalancer;
     this.#synced.set(key, desired);
+    this.#actions.add(key, `cloud API: set up load balancer ${ip}`);
     this.#event(service, 'EnsuredLoadBalancer', 'Ensured load balancer');
     if (service.status?.loadBalancer?.ingress?.[0]?.ip !== ip)
       await this.#patch(service, { status: { loadBalancer: { ingress: [{ ip, ipMode: 'VIP' }] } } });
@@ -109,6 +148,7 @@ class ServiceController {
     this.#event(service, 'DeletingLoadBalancer', 'Deleting load balancer');
     await this.#cloud.send('DELETE', `load-balancers/${balancerName(service)}`);
     this.#synced.delete(key);
+    this.#actions.add(key, 'cloud API: delete the load balancer');
     const finalizers = (service.metadata.finalizers ?? []).filter((one) => one !== FINALIZER);
     await this.#patch(service, { metadata: { finalizers }, status: { loadBalancer: null } });
     this.#event(service, 'DeletedLoadBalancer', 'Deleted load balancer');
@@ -118,6 +158,10 @@ class ServiceController {
     const { name, namespace } = metadata;
     const type = 'application/merge-patch+json';
     await this.#context.client.patch(Services, name, namespace, type, patch, { subresource: 'status' });
+    this.#actions.add(
+      `${namespace}/${name}`,
+      `patch ${'status' in patch ? 'status' : 'finalizers'} of Service ${name}`,
+    );
   }
 
   #warnWithoutNodes(service: Service): void {

@@ -3,6 +3,7 @@ import type { User } from './auth.ts';
 import type { Accepted } from './negotiate.ts';
 import type { RequestInfo } from './request-info.ts';
 import type { Yaml } from './plain-json.ts';
+import type { StageRecorder } from './stage-recorder.ts';
 
 /** The context of a write: the user, the field manager and the warnings. */
 export type WriteContext = Pick<RequestContext, 'user' | 'manager' | 'warnings' | 'audit'> | RequestContext;
@@ -15,6 +16,7 @@ export interface RequestContext {
   readonly user: User;
   readonly accepted: Accepted;
   readonly userAgent: string;
+  readonly stages: StageRecorder;
   /** The owner of the written fields. */
   readonly manager: string;
   /** Texts for `Warning` headers, in order. */

@@ -46,6 +46,7 @@ import { yamlOfJson, type Yaml } from './plain-json.ts';
 import { isCustomPath } from './registry.ts';
 import { requestInfoOf } from './request-info.ts';
 import { respondError, respondForbidden, respondPlain, respondPretty } from './respond.ts';
+import { StageRecorder } from './stage-recorder.ts';
 import { storageError } from './storage/errors.ts';
 import { EtcdFailure } from './storage/etcd-client.ts';
 import { handleBinding } from './subresources/binding.ts';
@@ -81,6 +82,7 @@ function handle(server: Server, given: Exchange, yaml?: Yaml): void {
   const auditId = server.auditIds.next(headers['audit-id']);
   const answers = oneAnswer(exchange, { 'audit-id': auditId });
   const who = identify(server, exchange);
+  const stages = new StageRecorder(info, who.user.name, userAgent);
   const ctx: RequestContext = {
     exchange: answers.exchange,
     info,
@@ -88,6 +90,7 @@ function handle(server: Server, given: Exchange, yaml?: Yaml): void {
     user: who.user,
     accepted: accepted ?? PLAIN,
     userAgent,
+    stages,
     manager: managerOf(query, userAgent),
     warnings: [],
     ...(yaml === undefined ? {} : { yaml }),
@@ -96,11 +99,15 @@ function handle(server: Server, given: Exchange, yaml?: Yaml): void {
   audit?.begin(ctx, auditId);
   const started = server.env.uptime();
   answers.onAnswer((code, body) => note(server, ctx, code, started, body));
+  stages.enter('authenticate');
   if (who.refuse !== undefined) {
     who.refuse(ctx);
     return;
   }
+  stages.add(`${'impersonate-user' in headers ? 'impersonated user' : 'user'}: ${who.user.name}`);
+  stages.add(`groups: ${who.user.groups.join(', ')}`);
   if (isStreaming(info)) return authorizeAndServe(server, ctx, answers, accepted !== undefined);
+  stages.enter('flow-control');
   server.admittance(server, ctx, answers, () => {
     answers.work = (bytes, send) => server.work.answer(ctx, bytes, send);
     authorizeAndServe(server, ctx, answers, accepted !== undefined);
@@ -110,6 +117,9 @@ function handle(server: Server, given: Exchange, yaml?: Yaml): void {
 function authorizeAndServe(server: Server, ctx: RequestContext, answers: Answers, acceptable: boolean): void {
   const { info, user } = ctx;
   const verdict = server.authorizer.authorize(user, info);
+  ctx.stages.enter('authorize');
+  if (verdict.allowed && !ctx.stages.isRoutine && info.isResourceRequest)
+    ctx.stages.add(server.rbac.reasonFor(user, info));
   if (ctx.audit !== undefined) {
     ctx.audit.annotate('authorization.k8s.io/decision', verdict.allowed ? 'allow' : 'forbid');
     ctx.audit.annotate('authorization.k8s.io/reason', server.rbac.reasonFor(user, info));
@@ -157,6 +167,7 @@ async function serveWithKinds(
 function serve(server: Server, ctx: RequestContext, answers: Answers, acceptable: boolean): void {
   const { info, exchange } = ctx;
   const { body } = exchange.request;
+  ctx.stages.pass();
   if (needsCustomKinds(server, ctx))
     return run(server, ctx, answers, () => serveWithKinds(server, ctx, answers, acceptable));
   if (!info.isResourceRequest) {
@@ -354,11 +365,14 @@ const MUTATING = new Set(['create', 'update', 'patch', 'delete', 'deletecollecti
 
 function note(
   server: Server,
-  { info, user, exchange }: RequestContext,
+  { info, user, exchange, stages }: RequestContext,
   code: number,
   started: number,
   body = '',
 ): void {
+  // With bad credentials, kubectl gets no further than discovery.
+  const staged = (info.isResourceRequest || code === 401) && stages.note(code, server.env.uptime() - started, body);
+  if (staged) server.env.trace(staged);
   if (!info.isResourceRequest) return;
   const { verb, group, version, resource, subresource } = info;
   const scope = info.name !== '' || verb === 'create' ? 'resource' : info.namespace !== '' ? 'namespace' : 'cluster';

@@ -105,7 +105,7 @@ export interface AdmissionAttributes {
   /** Plugins add annotations. */
   readonly audit?: AuditRecord | undefined;
   /** Webhooks and policies see the options in the URL, and those of a deletion. */
-  readonly request?: Pick<RequestContext, 'info' | 'query'> | undefined;
+  readonly request?: Pick<RequestContext, 'info' | 'query' | 'stages'> | undefined;
   readonly deletion?: DeleteRequest;
   /** Another request has led to this one, as an eviction leads to a deletion. Webhooks and policies do not see it. */
   readonly isSideEffect?: boolean;

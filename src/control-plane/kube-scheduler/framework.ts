@@ -69,7 +69,7 @@ export interface FailedCycle {
  * runs. `clears`: the pod loses the node for which it waited.
  */
 export type PostFilterResult =
-  | { readonly kind: 'nominated'; readonly node: string }
+  | { readonly kind: 'nominated'; readonly node: string; readonly victims: readonly Pod[] }
   | { readonly kind: 'unschedulable' | 'error'; readonly message: string; readonly clears?: boolean };
 
 /** Arguments of a plugin in the scheduler's configuration file. */

@@ -100,6 +100,7 @@ export function movePod(
 export interface PostFiltered {
   /** The node on which the pod waits from now on. Empty: it waits on none. Absent: this does not change. */
   readonly nominated?: string;
+  readonly victims?: readonly Pod[];
   /** The text for the pod's condition. */
   readonly message: string;
 }
@@ -110,7 +111,7 @@ export function runPostFilters(pod: Pod, failed: FailedCycle, plugins: readonly 
   for (const plugin of plugins) {
     const result = plugin.postFilter?.(pod, failed);
     if (result === undefined) continue;
-    if (result.kind === 'nominated') return { nominated: result.node, message: '' };
+    if (result.kind === 'nominated') return { nominated: result.node, victims: result.victims, message: '' };
     if (result.kind === 'error') return { message: result.message };
     messages.push(result.message);
     clears ||= result.clears === true;

@@ -2,7 +2,9 @@ import { logError } from '../../client/klog.ts';
 import { bindingCycle } from './binding-cycle.ts';
 import { CycleState } from './cycle-state.ts';
 import type { Parts } from './parts.ts';
-import { keyOf, uidOf } from './pods.ts';
+import type { ResourceNote } from '../../sim/trace.ts';
+import { keyOf, priorityOf, uidOf } from './pods.ts';
+import { resourceNotes } from './resource-note.ts';
 import { rejectAssumed } from './reject-assumed.ts';
 import { reportFailure } from './report-failure.ts';
 import { PluginError, runPermit, runPostFilters, runReserve, type PostFiltered } from './run-plugins.ts';
@@ -20,8 +22,9 @@ export function schedulingCycle(parts: Parts, entry: QueuedPod, start: number): 
   const snapshot = nominator.addTo(cache.snapshot(), pod);
   const outcome = attempt(parts, entry, () => schedulePod(pod, snapshot, plugins, env.choices, start, cycle));
   if (outcome === undefined) return 0;
+  const resources = resourceNotes(pod, snapshot);
   if (outcome.kind === 'fits') {
-    reserve(parts, entry, outcome, cycle);
+    reserve(parts, entry, outcome, cycle, resources);
     return outcome.examined;
   }
   const { rejections, filters, verdicts } = outcome;
@@ -30,7 +33,9 @@ export function schedulingCycle(parts: Parts, entry: QueuedPod, start: number): 
     total === 0 ? { message: '' } : runPostFilters(pod, { snapshot, rejections, cycle, filters }, plugins);
   const fit = fitMessage(total, rejections, outcome.preFilter);
   const message = after.message === '' ? fit : `${fit} ${after.message}`;
-  env.trace({ type: 'schedule', pod: keyOf(pod), uid: uidOf(pod), verdicts, message });
+  const victims = after.victims?.map((victim) => ({ pod: keyOf(victim), priority: priorityOf(victim) }));
+  const preempted = victims && { preemption: { node: after.nominated ?? '', victims } };
+  env.trace({ type: 'schedule', pod: keyOf(pod), uid: uidOf(pod), verdicts, resources, message, ...preempted });
   queue.reject(entry, outcome.guilty, env.uptime());
   reportFailure(parts, pod, 'Unschedulable', message, after.nominated);
   return outcome.examined;
@@ -51,7 +56,13 @@ function attempt<T>(parts: Parts, entry: QueuedPod, schedule: () => T): T | unde
   }
 }
 
-function reserve(parts: Parts, entry: QueuedPod, outcome: Outcome & { kind: 'fits' }, cycle: CycleState): void {
+function reserve(
+  parts: Parts,
+  entry: QueuedPod,
+  outcome: Outcome & { kind: 'fits' },
+  cycle: CycleState,
+  resources: readonly ResourceNote[],
+): void {
   const { env, cache, nominator, plugins } = parts;
   const { pod } = entry;
   const { node, verdicts } = outcome;
@@ -72,7 +83,7 @@ function reserve(parts: Parts, entry: QueuedPod, outcome: Outcome & { kind: 'fit
     to: node,
   });
   env.because(cause, () => {
-    env.trace({ type: 'schedule', pod: keyOf(pod), uid: uidOf(pod), node, verdicts });
+    env.trace({ type: 'schedule', pod: keyOf(pod), uid: uidOf(pod), node, verdicts, resources });
     env.spawn(() => bindingCycle(parts, entry, node, cycle, permit));
   });
 }

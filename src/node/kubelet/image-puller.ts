@@ -10,6 +10,7 @@ import type { KubeletConfig } from './config.ts';
 import { RuntimeFailure, UNLIMITED, type CriClient } from './cri-client.ts';
 import { containerRef, uidOf } from './format.ts';
 import { PullRecords } from './pull-records.ts';
+import { noteStep } from './step-note.ts';
 
 export type PullOutcome =
   | { readonly image: string }
@@ -115,6 +116,7 @@ export class ImagePuller {
     try {
       if (!this.#mayPull()) throw new RuntimeFailure('Unknown', 'pull QPS exceeded');
       const pull = { image, ...(auth === undefined ? {} : { auth }) };
+      noteStep(this.#env, pod, 'PullImage', { container: container.name, detail: name });
       const { imageRef } = await this.#cri.call('pullImage', pull, UNLIMITED);
       this.#records.add(imageRef, image, auth);
     } catch (error) {
@@ -122,6 +124,12 @@ export class ImagePuller {
       const text = error.code === 'Unknown' ? error.message : error.rpcText;
       this.#recorder.event(ref, 'Warning', 'Failed', `Failed to pull image ${quote(name)}: ${text}`);
       this.#backOff.next(key, this.#env.now());
+      noteStep(this.#env, pod, 'PullImage', { container: container.name, detail: name, error: text });
+      noteStep(this.#env, pod, 'back-off', {
+        container: container.name,
+        detail: 'ImagePullBackOff',
+        wait: this.#backOff.get(key),
+      });
       this.#lastError.set(key, `ErrImagePull: ${text}`);
       return { reason: 'ErrImagePull', message: text };
     } finally {

@@ -216,6 +216,7 @@ export class Probes {
       if (worker.stopped) break;
       this.#env.trace({
         type: 'probe',
+        uid: pod.metadata.uid ?? '',
         pod: podPath(pod),
         container: container.name,
         probe: kind,

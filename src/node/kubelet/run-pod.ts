@@ -26,6 +26,7 @@ import {
 import { runHook } from './hooks.ts';
 import type { SyncResult } from './pod-workers.ts';
 import { handlerOf, RuntimeClassError } from './runtime-class.ts';
+import { noteStep } from './step-note.ts';
 import { mountedImages } from './volumes/image.ts';
 import { findContainer, podIpOf, restartCountOf, type RuntimeStatus } from './runtime-status.ts';
 
@@ -90,12 +91,14 @@ async function ensureSandbox(
   const config = sandboxConfig(kubelet, pod, actions.attempt);
   try {
     const handler = await handlerOf(kubelet, pod);
+    noteStep(kubelet.env, pod, 'RunPodSandbox');
     const { podSandboxId } = await kubelet.cri.call('runPodSandbox', { config, ...handler });
     const { status: created } = await kubelet.cri.call('podSandboxStatus', { podSandboxId });
     return { id: podSandboxId, ip: created.ip ?? nodeIp, attempt: actions.attempt };
   } catch (error) {
     if (!(error instanceof RuntimeFailure) && !(error instanceof RuntimeClassError)) throw error;
     const cause = error instanceof RuntimeFailure ? error.rpcText : error.message;
+    if (error instanceof RuntimeFailure) noteStep(kubelet.env, pod, 'RunPodSandbox', { error: cause });
     kubelet.recorder.event(podRef(pod), 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${cause}`);
     return { error: `failed to "CreatePodSandbox" for "${podText(pod)}": ${cause}` };
   }
@@ -140,6 +143,7 @@ function inBackOff(kubelet: Kubelet, pod: Pod, container: Container, status: Run
     `Back-off restarting failed container ${container.name} in pod ${podText(pod)}`,
   );
   const delay = restartBackOff.get(key);
+  noteStep(kubelet.env, pod, 'back-off', { container: container.name, detail: 'CrashLoopBackOff', wait: delay });
   const message = `back-off ${formatDuration(delay)} restarting failed container=${container.name} pod=${podText(pod)}`;
   return { reason: 'CrashLoopBackOff', message, backOff: true };
 }
@@ -176,6 +180,7 @@ async function startContainer(
   try {
     const facts = { podIp: sandbox.ip, hostIp: kubelet.config.nodeIp };
     const wanted = await containerConfig(kubelet, pod, container, image, restartCount, facts, config);
+    noteStep(env, pod, 'CreateContainer', { container: container.name });
     ({ containerId } = await cri.call('createContainer', {
       podSandboxId: sandbox.id,
       config: wanted,
@@ -183,15 +188,20 @@ async function startContainer(
     }));
   } catch (error) {
     if (error instanceof ConfigError) return failed('CreateContainerConfigError', error.message);
-    if (error instanceof RuntimeFailure) return failed('CreateContainerError', error.message);
+    if (error instanceof RuntimeFailure) {
+      noteStep(env, pod, 'CreateContainer', { container: container.name, error: error.message });
+      return failed('CreateContainerError', error.message);
+    }
     if (error instanceof Error) return failed('CreateContainerConfigError', messageOf(error));
     throw error;
   }
   recorder.event(ref, 'Normal', 'Created', 'Container created');
   try {
+    noteStep(env, pod, 'StartContainer', { container: container.name });
     await cri.call('startContainer', { containerId });
   } catch (error) {
     if (!(error instanceof RuntimeFailure)) throw error;
+    noteStep(env, pod, 'StartContainer', { container: container.name, error: error.message });
     return failed('RunContainerError', error.message);
   }
   recorder.event(ref, 'Normal', 'Started', 'Container started');
@@ -244,6 +254,7 @@ export async function killContainer(
     recorder.event(containerRef(pod, container), 'Normal', 'Killing', kill.message);
   const hook = container?.lifecycle?.preStop;
   if (hook !== undefined && pod !== undefined && container !== undefined && grace > 0) {
+    noteStep(env, pod, 'preStop', { container: kill.name, wait: grace * SECOND });
     const began = env.uptime();
     const problem = await raceWithTimeout(
       kubelet,
@@ -262,6 +273,7 @@ export async function killContainer(
     gracePeriod: grace,
   });
   try {
+    noteStep(env, pod, 'StopContainer', { container: kill.name, detail: kill.message, wait: grace * SECOND });
     await cri.call('stopContainer', { containerId: id, timeout: grace }, UNLIMITED);
   } catch (error) {
     if (!(error instanceof RuntimeFailure)) throw error;
@@ -325,8 +337,8 @@ export async function killPod(
   for (const name of [...sidecars].reverse())
     for (const container of running) if (nameOf(container) === name) await stop(container);
   for (const sandbox of status.sandboxes) {
-    if (sandbox.state === 'SANDBOX_READY')
-      await kubelet.cri.call('stopPodSandbox', { podSandboxId: sandbox.id }, UNLIMITED);
+    if (sandbox.state === 'SANDBOX_READY') noteStep(kubelet.env, pod, 'StopPodSandbox');
+    await kubelet.cri.call('stopPodSandbox', { podSandboxId: sandbox.id }, UNLIMITED);
   }
 }
 

@@ -100,6 +100,32 @@ function appended(member: MemberState, entries: readonly RaftEntryNote[]): Membe
   return { ...member, first, terms };
 }
 
+/** A member has dropped the end of its log, from `index` on, because it conflicts with the leader's. */
+export interface Overwrite {
+  readonly at: number;
+  readonly host: string;
+  readonly index: number;
+  /** The terms of the dropped entries. */
+  readonly terms: readonly number[];
+}
+
+export function overwriteBy(
+  entries: readonly RaftEntryNote[],
+  member: MemberState | undefined,
+  at: number,
+): Overwrite | undefined {
+  if (member === undefined) return undefined;
+  const conflict = entries.find(({ index, term }) => (termAt(member, index) ?? term) !== term);
+  return (
+    conflict && {
+      at,
+      host: member.host,
+      index: conflict.index,
+      terms: member.terms.slice(conflict.index - member.first),
+    }
+  );
+}
+
 export function termAt(member: MemberState, index: number): number | undefined {
   return member.terms[index - member.first];
 }

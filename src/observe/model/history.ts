@@ -15,6 +15,7 @@ import type {
 } from '../../sim/trace.ts';
 import { isCommand, noteWrite, type Command } from './commands.ts';
 import { createChains, foldChains, foldWrite, type CommandChains } from './command-chains.ts';
+import { overwriteBy, type Overwrite } from './fold-raft.ts';
 import { keepCause, MAX_VISITS } from './kept-causes.ts';
 import { createKeptRecords, keepNote, keepPacket, type KeptRecords } from './kept-records.ts';
 import { createLoadHistory, keepLoad, type LoadHistory } from './load-history.ts';
@@ -47,6 +48,7 @@ export interface History extends KeptRecords, LoadHistory {
   readonly losses: Ring<Loss>;
   readonly faults: Ring<FaultSpan>;
   readonly elections: Ring<ElectionSpan>;
+  readonly overwrites: Ring<Overwrite>;
   readonly notices: Ring<Notice>;
   readonly requests: Ring<ApiRequest>;
   /** Writes that an API server has refused. */
@@ -151,6 +153,7 @@ export function createHistory(): History {
     losses: createRing(6_000),
     faults: createRing(500),
     elections: createRing(500),
+    overwrites: createRing(500),
     notices: createRing(1_000),
     requests: createRing(2_000),
     refusals: createRing(20_000),
@@ -225,15 +228,10 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
     case 'etcd.restored':
       return foldApply(history, world, event, note);
     case 'schedule': {
-      const { pod, uid, verdicts } = note;
-      const node = note.node === undefined ? {} : { node: note.node };
-      const message = note.message === undefined ? {} : { message: note.message };
-      const before = history.schedules.get(uid) ?? [];
-      const all = [
-        ...before.slice(-19),
-        { at: event.at, source: event.source, pod, uid, verdicts, ...node, ...message, ...cause },
-      ];
-      remember(history.schedules, uid, all, KEPT_SCHEDULES);
+      const { type: _, ...decision } = note;
+      const before = history.schedules.get(note.uid) ?? [];
+      const all = [...before.slice(-19), { at: event.at, source: event.source, ...decision, ...cause }];
+      remember(history.schedules, note.uid, all, KEPT_SCHEDULES);
       return;
     }
     case 'autoscale': {
@@ -244,6 +242,11 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
     case 'admission':
       foldAdmission(history.admissions, { ...note, at: event.at, source: event.source, ...cause });
       return;
+    case 'raft.append': {
+      const overwrite = overwriteBy(note.entries, world.members.get(hostOf(event.source)), event.at);
+      if (overwrite !== undefined) push(history.overwrites, overwrite);
+      return;
+    }
     case 'raft.role':
       foldElection(history, event.at, hostOf(event.source), note);
       return;

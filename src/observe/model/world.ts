@@ -3,7 +3,7 @@ import type { Action } from '../../sim/action.ts';
 import type { Json, Micros, ProcessId } from '../../sim/env.ts';
 import type { GroupLoad } from '../../sim/load-records.ts';
 import type { Outage } from '../../sim/faults/outage.ts';
-import type { EtcdMemberNote, NodeUsage, RaftEntryNote, SchedulerVerdict, TraceNote } from '../../sim/trace.ts';
+import type { EtcdMemberNote, NodeUsage, RaftEntryNote, TraceNote } from '../../sim/trace.ts';
 
 export type { StoredObject };
 
@@ -199,14 +199,9 @@ export interface Cause {
   readonly source: string;
 }
 
-export interface Schedule {
+export interface Schedule extends Omit<Extract<TraceNote, { type: 'schedule' }>, 'type'> {
   readonly at: Micros;
   readonly source: string;
-  readonly pod: string;
-  readonly uid: string;
-  readonly node?: string;
-  readonly verdicts: readonly SchedulerVerdict[];
-  readonly message?: string;
   readonly cause?: string;
 }
 

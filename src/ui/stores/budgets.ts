@@ -85,7 +85,7 @@ export function beyond<T>(items: readonly T[], sizeOf: (item: T) => number, budg
 const bytesOfWrite = ({ value = '' }: { readonly value?: string }): number => RECORD_BYTES + value.length;
 const bytesOfDial = ({ rules }: Pick<DialRecord, 'rules'>): number => 2 * RECORD_BYTES * (1 + rules.length);
 const bytesOfLine = ({ text }: { readonly text: string }): number => RECORD_BYTES + text.length;
-const bytesOfSchedule = ({ verdicts }: Pick<Schedule, 'verdicts'>): number => RECORD_BYTES * (1 + 2 * verdicts.length);
+const bytesOfSchedule = ({ verdicts }: Pick<Schedule, 'verdicts'>): number => RECORD_BYTES * (1 + 3 * verdicts.length);
 const valuesOf = (json: Json): Json[] => (typeof json === 'object' && json !== null ? Object.values(json) : []);
 
 function total<T>(items: readonly T[], sizeOf: (item: T) => number): number {

@@ -72,6 +72,7 @@ export function historyAt(history: History, at: Micros): History {
   const { causes, joins, byRevision, chains } = history;
   const byKey = once(() => cutLists(history.byKey, at));
   const schedules = once(() => cutLists(history.schedules, at));
+  const lifecycles = once(() => cutLists(history.lifecycles, at));
   const outputs = once(() => new Map([...history.outputs].map(([process, lines]) => [process, cut(lines, at)])));
   return {
     causes,
@@ -87,6 +88,9 @@ export function historyAt(history: History, at: Micros): History {
     electionPackets: cut(history.electionPackets, at),
     roles: cut(history.roles, at),
     proposals: cut(history.proposals, at),
+    reconciles: cutLists(history.reconciles, at),
+    userRequests: cut(history.userRequests, at),
+    componentRequests: cut(history.componentRequests, at),
     answers: cut(history.answers, at),
     loads: cut(history.loads, at),
     works: cut(history.works, at),
@@ -107,6 +111,7 @@ export function historyAt(history: History, at: Micros): History {
     },
     faults: cutSpans(history.faults, at),
     elections: cutSpans(history.elections, at),
+    overwrites: cut(history.overwrites, at),
     notices: cut(history.notices, at),
     writes: new Map([...history.writes].filter(([bucket]) => bucket * WRITE_BUCKET <= at)),
     visits: new Map([...history.visits].filter(([bucket]) => bucket * WRITE_BUCKET <= at)),
@@ -116,6 +121,9 @@ export function historyAt(history: History, at: Micros): History {
     },
     get schedules() {
       return schedules();
+    },
+    get lifecycles() {
+      return lifecycles();
     },
     get outputs() {
       return outputs();

@@ -11,12 +11,19 @@ export async function admit(
   old?: KubeObject,
   plugins = server.admission,
 ): Promise<KubeObject> {
+  const stages = attributes.request?.stages;
+  if (stages) stages.name ||= attributes.name;
+  stages?.enter('mutate');
   let current = object;
   for (const plugin of plugins) {
     if (plugin.admit === undefined) continue;
+    stages?.runPlugin(plugin.name);
     const outcome = plugin.admit(server, attributes, current, old);
-    current = outcome instanceof Promise ? await outcome : outcome;
+    const next = outcome instanceof Promise ? await outcome : outcome;
+    if (next !== current) stages?.addChanges(plugin.name, current, next);
+    current = next;
   }
+  stages?.pass();
   return current;
 }
 
@@ -28,10 +35,15 @@ export async function checkAdmission(
   old: KubeObject | undefined,
   plugins = server.admission,
 ): Promise<void> {
+  const stages = attributes.request?.stages;
+  if (stages && attributes.operation === 'CREATE') stages.name ||= attributes.name;
+  stages?.enter('admit');
   for (const plugin of plugins) {
+    stages?.runPlugin(plugin.name);
     const outcome = plugin.validate?.(server, attributes, object, old);
     if (outcome instanceof Promise) await outcome;
   }
+  stages?.pass();
 }
 
 /** Both phases for a request that stores no object of its own: a binding, an eviction or a connection. */

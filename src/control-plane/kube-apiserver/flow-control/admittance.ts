@@ -33,6 +33,8 @@ export function createAdmittance(
   return (server, ctx, answering, goOn) => {
     const flow = flowControl.classify(ctx.user, ctx.info);
     if (flow === undefined) return goOn();
+    ctx.stages.add(`FlowSchema: ${flow.schema.metadata.name}`);
+    ctx.stages.add(`priority level: ${flow.level.metadata.name}`);
     answering.headers = Object.assign({}, answering.headers, flow.headers);
     const seat: { leave?: () => void } = {};
     answering.onAnswer(() => seat.leave?.());

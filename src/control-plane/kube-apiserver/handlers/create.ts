@@ -112,6 +112,8 @@ async function createNamed(
   const { dryRun } = attributes;
   const plain = prepareForCreate(kind, object);
   const prepared = rules.stamp?.(plain, formatTime(server.env.now()), attributes.user) ?? plain;
+  if (isFirst) attributes.request?.stages.enter('validate');
+  else if (attributes.request) attributes.request.stages.name = prepared.metadata.name;
   reject(validateCreate(kind, prepared) ?? validatePrivileged(server, kind, prepared));
   const reservation = await rules.reserveForCreate?.(server, prepared, dryRun);
   const complete = reservation?.object ?? prepared;

@@ -60,6 +60,7 @@ export async function deleteObject(
 ): Promise<Deleted> {
   const { kind } = resource;
   const key = keyOf(kind, namespace, name);
+  const { info, query, stages } = ctx;
   const attributes: AdmissionAttributes = {
     operation: 'DELETE',
     kind,
@@ -71,6 +72,7 @@ export async function deleteObject(
     warnings: ctx.warnings ?? [],
     audit: ctx.audit,
     deletion: options,
+    request: info && query && stages && { info, query, stages },
     isSideEffect: ctx.info?.subresource !== '',
   };
   const deletion = new Deletion(server, resource, name, options);

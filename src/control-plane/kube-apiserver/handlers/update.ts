@@ -191,6 +191,7 @@ class Update {
     this.#authorize(admitted, current);
     this.#checkVersion(admitted, current);
     const prepared = this.#prepare(admitted, current);
+    if ('stages' in this.#ctx) this.#ctx.stages.enter('validate');
     const complete = await this.#reserve(prepared, current);
     reject(rulesOfUpdate(this.#plan.subresource).validate(kind, complete, current));
     if (this.#plan.subresource !== 'status') reject(validatePrivileged(this.#server, kind, complete));
@@ -223,6 +224,7 @@ class Update {
       resourceVersion: undefined,
     });
     const prepared = prepareForCreate(kind, identified);
+    attributes.request?.stages.enter('validate');
     reject(validateCreate(kind, prepared) ?? validatePrivileged(this.#server, kind, prepared));
     this.reservation = await this.#resource.rules.reserveForCreate?.(this.#server, prepared, this.#plan.dryRun);
     const complete = this.reservation?.object ?? prepared;

@@ -48,6 +48,7 @@ import {
 import type { Sets } from '../deployment-status.ts';
 import { isGone, isNamespaceTerminating } from '../../../client/controller/refusals.ts';
 import { controller } from '../../../client/controller/run-controller.ts';
+import { compareDeployment } from '../comparisons.ts';
 
 const UNLIMITED_HISTORY = 2_147_483_647;
 
@@ -62,6 +63,7 @@ export const deploymentController = controller({
     },
     { resource: Pods, keys: (pod, old, cache) => (pod === undefined ? recreatesWithout(old, cache) : []) },
   ],
+  compare: compareDeployment,
   reconcile: reconcileDeployment,
 });
 

@@ -7,6 +7,7 @@ import { MANAGED_BY, SERVICE_NAME, planSlices } from '../endpoint-slices.ts';
 import { controller } from '../../../client/controller/run-controller.ts';
 import { hasSelector, selectedPods, servicesOfPod, triggerTime } from '../service-pods.ts';
 import type { TriggerTimes } from '../service-pods.ts';
+import { compareEndpoints } from '../comparisons.ts';
 
 export const endpointSliceController = controller({
   name: 'endpointslice-controller',
@@ -17,6 +18,7 @@ export const endpointSliceController = controller({
     { resource: EndpointSlices, keys: servicesOfSlice },
   ],
   reads: [Nodes],
+  compare: compareEndpoints,
   reconcile: reconcileEndpointSlices,
 });
 

@@ -27,6 +27,7 @@ import {
 } from './job/job-pods.ts';
 import { condition, limitsIndexes, outcomeOf, stateOf, untilDeadline, type JobState } from './job/job-state.ts';
 import { track } from './job/job-status.ts';
+import { compareJob } from '../comparisons.ts';
 
 /** Most pods created or deleted in one pass. */
 const BURST = 500;
@@ -41,6 +42,7 @@ export const jobController = controller({
   owns: [Pods],
   batch: BATCH,
   retry: { first: SECOND, longest: MINUTE },
+  compare: compareJob,
   reconcile: reconcileJob,
 });
 

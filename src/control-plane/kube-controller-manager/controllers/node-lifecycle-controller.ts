@@ -21,6 +21,7 @@ import { conditionTaints } from './node-condition-taints.ts';
 import { zoneLogs } from '../zone-logs.ts';
 import { intervalFor, zoneOf, zoneState } from '../zone-state.ts';
 import type { EvictionLimits, Zone } from '../zone-state.ts';
+import type { Comparison } from '../../../sim/trace.ts';
 
 const TAINTING_PERIOD: Micros = 100 * MILLISECOND;
 const NODE_LEASES = 'kube-node-lease';
@@ -33,6 +34,7 @@ const monitor = controller({
   component: 'node-controller',
   reads: [Nodes, Leases, Pods],
   workers: 1,
+  compare: compareHeartbeats,
   reconcile: monitorNodes,
 });
 
@@ -90,6 +92,20 @@ export function monitorNodes(request: Request<never, Monitor>): Plan<Monitor> {
     logs: [...pass.logs, ...zoneLogs(before.zones, pass.zones)],
     again: Math.min(Math.max(0, memory.nextPass - request.uptime), ...due),
   };
+}
+
+/** The nodes whose heartbeat is overdue, the most recent first. */
+function compareHeartbeats({ flags, uptime }: Request<never, Monitor>, { memory }: Plan<Monitor>): Comparison[] {
+  const grace = optionsFrom(flags).grace.monitor;
+  return [...(memory?.nodes ?? [])]
+    .map(([name, { health }]) => ({ name, age: uptime - health.probedAt }))
+    .filter(({ age }) => age >= grace)
+    .sort((a, b) => a.age - b.age)
+    .map(({ name, age }) => ({
+      what: `time since the last heartbeat of ${name}`,
+      desired: `under ${grace / SECOND} s`,
+      current: `${Math.floor(age / SECOND)} s`,
+    }));
 }
 
 /** A refusal for one node must not delay the others. */

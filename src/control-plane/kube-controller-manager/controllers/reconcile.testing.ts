@@ -37,6 +37,8 @@ export function tell(write: Write): readonly string[] {
   switch (write.do) {
     case 'all':
       return write.writes.flatMap(tell);
+    case 'note':
+      return [];
     case 'call':
       return ['call'];
     case 'read':

@@ -15,6 +15,7 @@ import { NOTHING, updateStatus } from '../../../client/controller/controller.ts'
 import type { Plan, Request, Write } from '../../../client/controller/controller.ts';
 import { createPod, deletePod, nextAvailability, podFromTemplate } from '../../../client/controller/pod-control.ts';
 import { controller } from '../../../client/controller/run-controller.ts';
+import { compareReplicaSet } from '../comparisons.ts';
 
 /** Most pods created or deleted in one pass. */
 const BURST = 500;
@@ -30,6 +31,7 @@ export const replicaSetController = controller({
       keys: (pod, _old, cache) => adopters(cache, ReplicaSets, (rs) => labelSelector(rs.spec.selector), pod),
     },
   ],
+  compare: compareReplicaSet,
   reconcile: reconcileReplicaSet,
 });
 

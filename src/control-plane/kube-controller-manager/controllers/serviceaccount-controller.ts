@@ -18,6 +18,13 @@ export const serviceAccountController = controller({
         object === undefined && old?.metadata.name === DEFAULT ? [old.metadata.namespace ?? ''] : [],
     },
   ],
+  compare: ({ key, cache }) => [
+    {
+      what: `ServiceAccount ${DEFAULT}`,
+      desired: 'exists',
+      current: cache.get(ServiceAccounts, `${key}/${DEFAULT}`) ? 'exists' : 'missing',
+    },
+  ],
   reconcile: reconcileServiceAccount,
 });
 

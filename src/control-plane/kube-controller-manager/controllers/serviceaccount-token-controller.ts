@@ -9,6 +9,7 @@ import { controller } from '../../../client/controller/run-controller.ts';
 import { Secrets, ServiceAccounts } from '../../../client/resources.ts';
 import { utf8Bytes } from '../../../lib/fnv.ts';
 import { deepEqual } from '../../../lib/json.ts';
+import type { Comparison } from '../../../sim/trace.ts';
 
 const TYPE = 'kubernetes.io/service-account-token';
 const ACCOUNT_NAME = 'kubernetes.io/service-account.name';
@@ -33,6 +34,7 @@ export const serviceAccountTokenController: ControllerProgram = {
         },
       },
     ],
+    compare: compareToken,
     reconcile: reconcileToken,
   }),
   // The other accounts get their tokens only later.
@@ -42,6 +44,19 @@ export const serviceAccountTokenController: ControllerProgram = {
 /** The account that a token is for. Undefined: the Secret contains something else. */
 function accountOf({ type, metadata }: Secret): string | undefined {
   return type === TYPE ? metadata.annotations?.[ACCOUNT_NAME] : undefined;
+}
+
+function compareToken({ object: secret, cache }: Request<Secret, undefined>): Comparison[] {
+  if (secret === undefined) return [];
+  const account = cache.get(ServiceAccounts, `${secret.metadata.namespace}/${accountOf(secret)}`);
+  return [
+    {
+      what: `ServiceAccount ${accountOf(secret)}`,
+      desired: 'exists',
+      current: account && isFor(secret, account) ? 'exists' : 'missing',
+    },
+    { what: 'token in the Secret', desired: 'exists', current: secret.data?.['token'] ? 'exists' : 'missing' },
+  ];
 }
 
 export function reconcileToken({ object: secret, cache, fileOf }: Request<Secret, undefined>): Plan {

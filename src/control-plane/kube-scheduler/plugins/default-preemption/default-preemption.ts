@@ -32,7 +32,7 @@ export function defaultPreemption(handle: Handle, args?: PluginArgs): SchedulerP
           for (const victim of victims) await ignoreFailure(evict(handle, victim, pod, node));
         }),
       );
-      return { kind: 'nominated', node };
+      return { kind: 'nominated', node, victims };
     },
   };
 }
