@@ -179,12 +179,21 @@ async function drill(studio) {
   await studio.picture('drill');
 }
 
+async function inside(studio) {
+  await studio.open('example=opening');
+  await studio.press('Inside', 'tab');
+  await studio.press('Scheduler', 'tab');
+  await studio.pass(40);
+  await studio.type('kubectl create deployment web --image=nginx --replicas=3');
+  await studio.pass(30);
+  await studio.picture('inside-scheduler');
+}
+
 export const SCENES = {
   ...Object.fromEntries(
-    Object.entries({ outage, rush, quorum, tools, lesson, phone, operator, canary, drill }).map(([name, play]) => [
-      name,
-      { play },
-    ]),
+    Object.entries({ outage, rush, quorum, tools, lesson, phone, operator, canary, drill, inside }).map(
+      ([name, play]) => [name, { play }],
+    ),
   ),
   poll: { play: poll, flags: '--class --class-address 127.0.0.1 --class-port 0' },
 };

@@ -1,5 +1,6 @@
 // A lesson as the parser returns it: plain data. docs/lesson-format.md describes the text.
 // Strings may contain placeholders (`{{name}}`), which the judge fills.
+import type { CutawayName } from '../observe/model/cutaways.ts';
 import type { FailureName } from '../drill/result.ts';
 import type { JsonObject, Micros } from '../sim/env.ts';
 import type { Recording } from '../sim/session.ts';
@@ -93,6 +94,8 @@ export interface Show {
   readonly kind: 'show';
   readonly line: number;
   readonly view?: 'machines' | 'apps';
+  /** Opens a cutaway in place of the map. */
+  readonly inside?: CutawayName | 'off';
   /** Words for `Judge.target`. */
   readonly select?: string;
   readonly tab?: 'why' | 'yaml' | 'events' | 'logs' | 'belief' | 'rules';

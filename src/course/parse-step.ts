@@ -1,3 +1,4 @@
+import { CUTAWAY_NAMES } from '../observe/model/cutaways.ts';
 import { checkedChoice } from '../observe/series/choice.ts';
 import { fieldOf, statementsOf, textOfRows, type Block } from './blocks.ts';
 import { oneOf } from './header.ts';
@@ -27,6 +28,7 @@ const SHOW: Readonly<Record<string, (text: string) => Partial<Show>>> = {
   diagnosis: (text) => ({ diagnosis: oneOf(['on', 'off'])(text) }),
   charts: (text) => ({ charts: checkedChoice(text) }),
   editor: (editor) => ({ editor }),
+  inside: (text) => ({ inside: oneOf([...CUTAWAY_NAMES, 'off'])(text) }),
   follow: (text) => ({ follow: oneOf(['on', 'off'])(text) }),
 };
 

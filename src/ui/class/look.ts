@@ -7,7 +7,7 @@ import type { ViewState } from '../stores/view-store.ts';
 
 type Shared = Pick<
   ViewState,
-  'mode' | 'namespaces' | 'selected' | 'tab' | 'belief' | 'believer' | 'allTraffic' | 'details'
+  'mode' | 'inside' | 'namespaces' | 'selected' | 'tab' | 'belief' | 'believer' | 'allTraffic' | 'details'
 >;
 
 interface TeacherLook {
@@ -22,12 +22,22 @@ interface TeacherLook {
 export function lookOf({ view, trace }: Run, withView: boolean): Look {
   const { veil } = useGuide.getState();
   if (!withView) return { veil };
-  const { mode, namespaces, selected, tab, belief, believer, allTraffic = false, details = false } = view.getState();
+  const {
+    mode,
+    inside,
+    namespaces,
+    selected,
+    tab,
+    belief,
+    believer,
+    allTraffic = false,
+    details = false,
+  } = view.getState();
   const shown = trace.getState();
   const at = isPast(shown) ? { at: shown.status.now } : {};
   return {
     veil,
-    view: { mode, namespaces, selected, tab, belief, believer, allTraffic, details },
+    view: { mode, inside, namespaces, selected, tab, belief, believer, allTraffic, details },
     ...at,
   } satisfies TeacherLook;
 }

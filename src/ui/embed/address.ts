@@ -1,6 +1,7 @@
 // Reads the address of embed.html.
 import type { Recording } from '../../sim/session.ts';
-import { exampleNamed, EXAMPLES, type Example } from '../examples/examples.ts';
+import { exampleNamed, EXAMPLES, OPENING, type Example } from '../examples/examples.ts';
+import { insideOfAddress, type Inside } from '../../observe/model/cutaways.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import { checkedChoice } from '../../observe/series/choice.ts';
 import { recordingInLink } from '../share/run-link.ts';
@@ -19,6 +20,7 @@ export interface Embedded {
   readonly summary: string;
   /** Undefined: the picture of the cluster that the source chooses. */
   readonly view: EmbedView | undefined;
+  readonly inside: Inside | undefined;
   /** The subject of the view `why`, such as `node worker-2`. */
   readonly about: string | undefined;
   /** `off`, or words for `choiceOf`. Undefined: the source chooses. */
@@ -36,6 +38,7 @@ export async function readAddress({ search, hash }: Address): Promise<Embedded> 
     ...(await readSource(new URLSearchParams(hash.slice(1)))),
     view,
     charts,
+    inside: insideOfAddress(words),
     about: words.get('about') ?? undefined,
   };
 }
@@ -50,7 +53,7 @@ async function readSource(words: URLSearchParams): Promise<Pick<Embedded, 'sourc
     const { title, summary } = (await import('./lesson-header.ts')).lessonHeader(words);
     return { source: { kind: 'lesson' }, title, summary };
   }
-  const name = words.get('example');
+  const name = words.get('example') ?? (words.has('inside') ? OPENING.name : null);
   if (name === null) throw new Error('The address needs #r=…, #run=…, #example=NAME or #lesson=NAME.');
   const example = exampleNamed(name);
   if (example === undefined)

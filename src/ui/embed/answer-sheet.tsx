@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react';
 import app from '../widgets/app.module.css';
 import { explain, explainWords, type Facts } from '../../explain/questions/index.ts';
 import { subjectOf } from '../../explain/subject.ts';
-import { Unveiled } from '../inspector/unveiled.tsx';
+import { Unveiled } from '../widgets/unveiled.tsx';
 import { SpaceTimeDiagram } from '../space-time/diagram.tsx';
 import { ExplanationOf } from '../why/explanation.tsx';
 import { useFacts } from '../why/use-facts.ts';

@@ -45,6 +45,7 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
   );
   // A recording brings its own view when it is ready.
   useEffect(() => chooseCharts(run, embedded), [run, embedded, isReady]);
+  useEffect(() => chooseCutaway(run, embedded), [run, embedded, isReady]);
   useEffect(() => refuseDialogs(run), [run]);
   useEffect(() => (hasLesson ? undefined : typeWithoutScreen(run)), [run, hasLesson]);
   return (
@@ -91,6 +92,11 @@ function chooseCharts(run: Run, { view = 'map', charts }: Embedded): void {
   const { charts: own, set } = run.view.getState();
   const words = charts ?? (view === 'charts' ? (own ?? 'on') : view === 'map' || view === 'apps' ? own : undefined);
   set({ charts: words === 'off' ? undefined : words });
+}
+
+/** Leaves an open one alone, because the viewer may be stepping through it. */
+function chooseCutaway({ view }: Run, { inside }: Embedded): void {
+  if (inside && view.getState().inside?.view !== inside.view) view.getState().set({ inside });
 }
 
 function refuseDialogs(run: Run): () => void {

@@ -61,8 +61,9 @@ async function open(page: Page, { source, view }: Embedded): Promise<void> {
   // The audience hears only of a difference.
   run.view.getState().set({ toast: undefined });
   showMoment(run, recording);
+  const { inside } = run.view.getState();
   // Beside a picture, the selection would open the inspector.
-  run.view.getState().set(view === 'why' || view === 'space-time' ? {} : { mode, selected: undefined });
+  run.view.getState().set(view === 'why' || view === 'space-time' ? {} : { mode, inside, selected: undefined });
 }
 
 function Frame({ embedded }: { readonly embedded: Embedded }): ReactNode {

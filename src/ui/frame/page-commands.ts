@@ -1,6 +1,7 @@
 import { isIn } from '../commands/keyboard.ts';
 import { useCommands, type Command } from '../commands/registry.ts';
 import { useShortcuts } from '../commands/shortcuts.ts';
+import { leaveCutaway, lookInside } from '../inside/open.ts';
 import { moveCamera } from '../machines/camera.ts';
 import { showBelief, showNextBelief } from '../machines/show-belief.ts';
 import { PALETTE_COMMANDS } from '../palette/palette-commands.ts';
@@ -48,9 +49,18 @@ const VIEW: readonly Command[] = [
     name: 'Switch between Machines and Apps',
     key: 'G',
     act({ run }) {
-      const { mode, set } = run.view.getState();
+      const { mode, inside, set } = run.view.getState();
       set({ mode: mode === 'apps' ? 'machines' : 'apps' });
-      return () => set({ mode });
+      return () => set({ mode, inside });
+    },
+  },
+  {
+    name: 'Look inside a component',
+    key: 'I',
+    act({ run }) {
+      const { inside, selected, set } = run.view.getState();
+      lookInside(run);
+      return () => set({ inside, selected });
     },
   },
   {
@@ -89,12 +99,13 @@ const VIEW: readonly Command[] = [
     },
   },
   {
-    name: 'Leave a large pane, the past or the selection',
+    name: 'Leave a large pane, the past, the selection or a cutaway',
     key: 'Escape',
     act({ run }) {
-      const { large, largeLeft, set } = run.view.getState();
+      const { large, largeLeft, inside, selected, set } = run.view.getState();
       if (large || largeLeft) set({ large: false, largeLeft: false });
       else if (isPast(run.trace.getState())) run.playhead.backToNow();
+      else if (inside !== undefined && selected === undefined) leaveCutaway(run);
       else closeInspector(run);
     },
   },

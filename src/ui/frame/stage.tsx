@@ -1,12 +1,15 @@
 import { type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { useView } from '../session/use-run.ts';
+import { OPENING } from '../examples/examples.ts';
 import { ClusterMap } from '../machines/cluster-map.tsx';
 import { useIsPhone } from '../widgets/panes/phone.ts';
+import { useDoubleClick } from '../inside/open.ts';
 import css from './stage.module.css';
 
 const AppsView = late(async () => (await import('../apps/apps-view.tsx')).AppsView);
 const MachineStack = late(async () => (await import('../machines/machine-stack.tsx')).MachineStack);
+const Cutaway = late(async () => (await import('../inside/cutaway.tsx')).Cutaway);
 const ExampleSteps = late(async () => (await import('../examples/example-steps.tsx')).ExampleSteps);
 
 /** The picture of the cluster, by machines or by applications. The steps of an example stand above it. */
@@ -14,17 +17,20 @@ export function Stage({ isHidden = false }: { readonly isHidden?: boolean }): Re
   const mode = useView((view) => view.mode);
   const isPhone = useIsPhone();
   const example = useView((view) => view.example);
+  const inside = useView((view) => view.inside?.view);
+  const map = mode === 'apps' ? <AppsView /> : isPhone ? <MachineStack /> : <ClusterMap />;
+  useDoubleClick();
   return (
     <div className={css.stage} hidden={isHidden}>
-      {example !== undefined && (
+      {example !== undefined && (inside === undefined || example.name !== OPENING.name) && (
         <div className={css.steps}>
           <Boundary part="The list of steps">
             <ExampleSteps {...example} />
           </Boundary>
         </div>
       )}
-      <Boundary key={mode} part="This view" area="map">
-        {mode === 'apps' ? <AppsView /> : isPhone ? <MachineStack /> : <ClusterMap />}
+      <Boundary key={inside ? 'inside' : mode} part="This view" area="map">
+        {inside === undefined ? map : <Cutaway name={inside} />}
       </Boundary>
     </div>
   );

@@ -2,6 +2,7 @@ import '../base/tokens.css';
 import '../base/base.css';
 import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { insideOfAddress } from '../../observe/model/cutaways.ts';
 import { exampleNamed, EXAMPLES, OPENING } from '../examples/examples.ts';
 import type { Branches } from '../session/branches/branches.ts';
 import { takeOffer } from '../session/gateway.ts';
@@ -84,19 +85,27 @@ async function openAddress(page: Page): Promise<void> {
       if (page.state.getState().run !== undefined) return;
       words.delete('drill');
     }
-    if (words.has('r') || words.has('run'))
-      return await (await import('../share/open-shared.ts')).openLink(page, words);
+    const inside = insideOfAddress(words);
+    const showInside = (): void => inside && page.state.getState().run?.view.getState().set({ inside });
+    words.delete('inside');
+    // On its own, it opens the view of the cluster that is already running.
+    if (inside && words.size === 0 && page.state.getState().run?.state.getState().session) return showInside();
+    if (words.has('r') || words.has('run')) {
+      await (await import('../share/open-shared.ts')).openLink(page, words);
+      return showInside();
+    }
     if (words.has('lesson') || words.has('lesson-text'))
       return await (await import('../lessons/open-lesson.ts')).openLessonAddress(page, location.hash);
     if (words.has('assignment') || words.has('homework'))
       return await (await import('../homework/open-assignment.ts')).openHomeworkAddress(page, words);
     const options = optionsFromUrl(location.hash, page.hasGateway);
     const name = words.size === 0 ? OPENING.name : words.get('example');
-    if (name === null) return void (await page.open(options));
-    const example = exampleNamed(name);
-    if (example === undefined)
+    const example = name === null ? undefined : exampleNamed(name);
+    if (name !== null && example === undefined)
       throw new Error(`example must be one of ${EXAMPLES.map((one) => one.name).join(', ')}: got ${name}`);
-    await openExample(page, options, example);
+    const opening = example === undefined ? page.open(options) : openExample(page, options, example);
+    showInside();
+    await opening;
   } catch (error) {
     const { run } = page.state.getState();
     if (run?.state.getState().session !== undefined)

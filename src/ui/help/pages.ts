@@ -12,7 +12,7 @@ const PICTURES = import.meta.glob<string>('../../../docs/pictures/*.png', {
 export const pictureOf = (href: string): string | undefined => PICTURES[`../../../docs/${href}`];
 
 const ORDER =
-  'page branches why drills lessons lesson-format teaching homework curricula class faults load charts terminal gateway-api images image-list javascript extending admission saved-runs real-clients limits settings performance';
+  'page cutaways branches why drills lessons lesson-format teaching homework curricula class faults load charts terminal gateway-api images image-list javascript extending admission saved-runs real-clients limits settings performance';
 
 export interface HelpPage {
   /** The file in docs/. */

@@ -13,13 +13,15 @@ import { useTick, useWorld } from '../session/use-world.ts';
 import { targetId, type InspectorTab } from '../stores/view-store.ts';
 import { eventsOf } from '../records/event-list.tsx';
 import { PodMark } from '../machines/pod-mark.tsx';
+import { LookInside } from '../inside/look-inside.tsx';
+import { cutawayOf } from '../inside/open.ts';
 import { WhyTab } from './why-tab.tsx';
 import { Facts } from './facts.tsx';
 import { Load } from './load.tsx';
 import { Simulation } from './simulation.tsx';
 import { BeliefTab, EventsTab, LogsTab, RulesTab } from './tabs.tsx';
 import css from '../widgets/details.module.css';
-import { Unveiled } from './unveiled.tsx';
+import { Unveiled } from '../widgets/unveiled.tsx';
 
 const Actions = late(async () => (await import('./actions.tsx')).Actions);
 
@@ -85,6 +87,7 @@ export function Inspector(): ReactNode {
           </h2>
           <p>{subject.under}</p>
         </div>
+        <LookInside inside={cutawayOf(subject.target)} />
         <CloseInspector />
       </header>
       <FaultActions target={subject.target} />

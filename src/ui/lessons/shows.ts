@@ -6,8 +6,9 @@ import type { Run } from '../session/run.ts';
 /** Changes the page as a lesson's `show` block says. The caller sets the speed. */
 export function applyShow(run: Run, judge: Judge, show: Show): void {
   const { set } = run.view.getState();
-  const { view, select, tab, records, belief, traffic, details, charts, editor, follow } = show;
+  const { view, inside, select, tab, records, belief, traffic, details, charts, editor, follow } = show;
   if (view !== undefined) set({ mode: view });
+  if (inside !== undefined) set({ inside: inside === 'off' ? undefined : { view: inside } });
   if (belief === 'on') showBelief(run);
   else if (belief === 'off') set({ belief: false });
   else if (belief !== undefined) {

@@ -1,6 +1,7 @@
 // The part of the view that links and files carry.
 import { isObject } from '../../lib/json.ts';
 import type { JsonObject } from '../../sim/env.ts';
+import { CUTAWAY_NAMES } from '../../observe/model/cutaways.ts';
 import type { DiagramOf, Target } from '../../observe/model/target.ts';
 import type { InspectorTab, Mode, RightTab, ViewState } from '../stores/view-store.ts';
 
@@ -9,12 +10,12 @@ const TABS: readonly InspectorTab[] = ['why', 'yaml', 'events', 'logs', 'belief'
 const RECORDS: readonly RightTab[] = ['etcd', 'dashboard', 'messages', 'events', 'invariants', 'internet'];
 
 export type SharedView = Partial<
-  Pick<ViewState, 'mode' | 'tab' | 'right' | 'selected' | 'asked' | 'diagram' | 'charts'>
+  Pick<ViewState, 'mode' | 'inside' | 'tab' | 'right' | 'selected' | 'asked' | 'diagram' | 'charts'>
 >;
 
-export function viewJson({ mode, tab, right, selected, asked, diagram, charts }: SharedView): JsonObject {
+export function viewJson({ mode, inside, tab, right, selected, asked, diagram, charts }: SharedView): JsonObject {
   // The copy has no undefined members.
-  const copy: JsonObject = JSON.parse(JSON.stringify({ mode, tab, right, selected, asked, diagram, charts }));
+  const copy: JsonObject = JSON.parse(JSON.stringify({ mode, inside, tab, right, selected, asked, diagram, charts }));
   return copy;
 }
 
@@ -28,6 +29,7 @@ export function parseView(view: JsonObject = {}): SharedView {
     ...(tab && { tab }),
     ...(right && { right }),
     ...(isText(view['charts']) && { charts: view['charts'] }),
+    inside: parseInside(view['inside']),
     selected: parseTarget(view['selected']),
     asked: parseQuestion(view['asked']),
     diagram: parseDiagram(view['diagram']),
@@ -35,6 +37,13 @@ export function parseView(view: JsonObject = {}): SharedView {
 }
 
 const isText = (member: unknown): member is string => typeof member === 'string';
+
+function parseInside(value: unknown): ViewState['inside'] {
+  if (!isObject(value)) return undefined;
+  const { subject, step } = value;
+  const view = CUTAWAY_NAMES.find((name) => name === value['view']);
+  return view && { view, ...(isText(subject) && { subject }), ...(typeof step === 'number' && { step }) };
+}
 
 function parseQuestion(value: unknown): ViewState['asked'] {
   if (!isObject(value)) return undefined;

@@ -19,7 +19,7 @@ export function Slides({ title }: { readonly title: string }): ReactNode {
     setMade({ text: iframeText(recording, view), view, title, hasKeys: needsItsKeys(recording) });
   };
   const savePicture = async (): Promise<void> => {
-    const map = document.querySelector<HTMLElement>('main[aria-label$="of the cluster"]');
+    const map = document.querySelector<HTMLElement>('main[aria-label$="of the cluster"], [data-cutaway]');
     if (map === null) throw new Error('The page shows no map at the moment.');
     download(`kubarium-${run.view.getState().mode}.png`, await pictureOf(map), 'image/png');
   };

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand';
+import type { Inside } from '../../observe/model/cutaways.ts';
 import type { FollowStep } from '../../observe/model/follow-step.ts';
 import type { DiagramOf, Target } from '../../observe/model/target.ts';
 
@@ -33,6 +34,8 @@ export interface Pull {
 
 export interface ViewState {
   readonly mode: Mode;
+  /** The cutaway that takes the place of the map. Setting `mode` closes it. */
+  readonly inside?: Inside | undefined;
   /** The namespaces that the user has shown or hidden in the Apps view. */
   readonly namespaces: Readonly<Record<string, boolean>>;
   /** The example whose steps the page offers. `isReady`: its set-up has ended. */
@@ -124,7 +127,7 @@ export function createViewStore(before?: ViewState): ViewStore {
     edited: false,
     belief: false,
     said: '',
-    set: (change) => set({ ...frontAfter(change), ...change }),
+    set: (change) => set({ ...frontAfter(change), ...(change.mode && { inside: undefined }), ...change }),
     select: (target) => set(target === undefined ? { selected: undefined } : { selected: target }),
     say: (text) => set({ said: text }),
   }));

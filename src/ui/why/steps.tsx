@@ -4,6 +4,7 @@ import { shownRows } from '../../explain/questions/rows.ts';
 import type { Step } from '../../explain/why.ts';
 import { instant, span } from '../../observe/selectors/time-text.ts';
 import chain from '../widgets/details.module.css';
+import { LookInside } from '../inside/look-inside.tsx';
 import { Verdicts } from './verdicts.tsx';
 import type { Held } from './use-facts.ts';
 import css from './why.module.css';
@@ -87,6 +88,7 @@ function StepLine({
             {schedule.verdicts.length} nodes fit
           </summary>
           <Verdicts schedule={schedule} />
+          <LookInside inside={{ view: 'scheduler', subject: schedule.uid }} label="Look inside the scheduler" />
         </details>
       )}
     </>

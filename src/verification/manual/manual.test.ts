@@ -135,6 +135,7 @@ function parameters(): string {
     ['`cloud`', '`false`: Services get no load balancers', '`true`'],
     ['`placement`', '`workers`, `pool` (machines share workers) or `in-thread`', '[automatic](performance.md#threads)'],
     ['`example`', 'the name of an [example](teaching.md#the-examples)', ''],
+    ['`inside`', 'the name of a [cutaway](cutaways.md)', ''],
     ['`lesson`', 'the name of a [lesson](lessons.md#the-course), which takes only `seed` and `placement`', ''],
     ['`lesson-text`', 'the text of a [shared lesson](lessons.md#write-a-lesson)', ''],
     ['`assignment`, `homework`', "an [assignment](homework.md), or a student's own work on one in this browser", ''],

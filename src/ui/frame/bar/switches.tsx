@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react';
-import { useRun, useView } from '../../session/use-run.ts';
+import { useIsUntouched, useRun, useView } from '../../session/use-run.ts';
 import type { Mode } from '../../stores/view-store.ts';
 import { showBelief } from '../../machines/show-belief.ts';
 import { chooseLayout, useLayout, type Layout } from '../../widgets/panes/frame-store.ts';
 import { TabList, type Tab } from '../../widgets/tab-list.tsx';
+import { OPENING } from '../../examples/examples.ts';
+import { lookInside } from '../../inside/open.ts';
 import css from './bar.module.css';
 
 const LAYOUTS: readonly Tab<Layout>[] = [
@@ -16,7 +18,7 @@ export function LayoutSwitch(): ReactNode {
   return <TabList label="layout" className={css.switch} tabs={LAYOUTS} chosen={useLayout()} choose={chooseLayout} />;
 }
 
-const MODES: readonly Tab<Mode>[] = [
+const MODES: readonly Tab<Mode | 'inside'>[] = [
   {
     value: 'machines',
     children: 'Machines',
@@ -29,14 +31,15 @@ const MODES: readonly Tab<Mode>[] = [
     title: 'The applications, their pods and their visitors',
     'aria-keyshortcuts': 'G',
   },
+  { value: 'inside', children: 'Inside', title: 'Open a component and watch it work', 'aria-keyshortcuts': 'I' },
 ];
 
 export function ModeSwitch(): ReactNode {
-  const shown = useView((view) => view.mode);
-  const set = useView((view) => view.set);
-  return (
-    <TabList label="picture" className={css.switch} tabs={MODES} chosen={shown} choose={(mode) => set({ mode })} />
-  );
+  const shown = useView((view) => (view.inside ? 'inside' : view.mode));
+  const run = useRun();
+  const choose = (mode: Mode | 'inside'): void =>
+    mode === 'inside' ? lookInside(run) : run.view.getState().set({ mode });
+  return <TabList label="picture" className={css.switch} tabs={MODES} chosen={shown} choose={choose} />;
 }
 
 export function BeliefSwitch(): ReactNode {
@@ -44,6 +47,11 @@ export function BeliefSwitch(): ReactNode {
   const belief = useView((view) => view.belief);
   const believer = useView((view) => view.believer);
   const set = useView((view) => view.set);
+  const isInside = useView((view) => view.inside !== undefined);
+  // On the first screen nothing has failed yet, so both would look the same.
+  const isOpening = useView((view) => view.example?.name === OPENING.name);
+  const isFirstScreen = useIsUntouched() && isOpening && !belief;
+  if (isInside || isFirstScreen) return null;
   const whose =
     belief && believer !== undefined ? `: ${believer.program.replace(/^kube-/, '')} on ${believer.host}` : '';
   return (

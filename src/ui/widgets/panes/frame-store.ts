@@ -114,9 +114,10 @@ export function useFrame(): Frame {
     isWork && view.edited ? 'editor' : !isWork || view.isSplit ? 'records' : undefined,
   );
   const needsHeight = useView((view) => view.left.kind === 'editor' || view.right === 'dashboard');
+  const hasCutaway = useView((view) => view.inside !== undefined);
   const charts = useView((view) => view.charts);
   return useMemo(() => {
-    const scene = { isWork, hasLesson, hasInspector, side, needsHeight, charts };
+    const scene = { isWork, hasLesson, hasInspector, side, needsHeight, hasCutaway, charts };
     return isPhone ? phoneFrameOf(size, choice, scene, tab) : frameOf(size, choice, scene);
-  }, [size, choice, isPhone, tab, isWork, hasLesson, hasInspector, side, needsHeight, charts]);
+  }, [size, choice, isPhone, tab, isWork, hasLesson, hasInspector, side, needsHeight, hasCutaway, charts]);
 }

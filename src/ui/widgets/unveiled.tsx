@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { askForDiagnosis, useVeil } from '../stores/guide.ts';
-import css from '../widgets/details.module.css';
+import css from './details.module.css';
 
 /** Hides an explanation while a learner must predict, or must find a fault. */
 export function Unveiled({ children }: { readonly children: ReactNode }): ReactNode {

@@ -1,0 +1,71 @@
+// The cutaways as a user reaches and operates them. src/ui/inside/models.full.test.ts checks what they say.
+import { readFileSync } from 'node:fs';
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test, type Page } from '@playwright/test';
+import { dropFault, openPaused, run, SMALL } from './cluster-page.ts';
+import { passTime } from './session.ts';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const region = (page: Page, name: string) => page.getByRole('region', { name: `Inside ${name}` });
+
+async function expectAccessible(page: Page): Promise<void> {
+  const { violations } = await new AxeBuilder({ page }).include('main').analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+}
+
+test('cutaways open, step, take faults, and are saved and shared', async ({ page }) => {
+  const cluster = await openPaused(page, `${SMALL}&inside=apiserver`);
+  const caption = page.locator('figcaption');
+  await run(cluster, 'kubectl get secrets --as="<b>ci</b>"');
+  await expect(region(page, 'the API server')).toContainText('User "<b>ci</b>" cannot list');
+  await expect(page.getByText('did not run')).toHaveCount(3);
+  await expectAccessible(page);
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as SVG').click()]);
+  const svg = readFileSync(await download.path(), 'utf8');
+  expect(svg).toContain('>&lt;b&gt;ci&lt;/b&gt;</text>');
+  expect(svg).not.toMatch(/foreignObject|var\(/);
+
+  await page.keyboard.press('Escape');
+  await cluster.target('component:cp-1/etcd').click();
+  await button(page, 'Look inside').click();
+  await expect(region(page, 'etcd').getByRole('button', { name: /^cp-1: leader/ })).toBeVisible();
+  await expectAccessible(page);
+
+  await button(page, 'Cluster').click();
+  await run(cluster, 'kubectl run web --image=nginx');
+  await passTime(page, 1);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('i');
+  for (const [tab, name, text] of [
+    ['Controllers', 'the controllers', 'desired'],
+    ['Node', 'a node', 'RunPodSandbox'],
+    ['Network', 'the network', 'No request'],
+  ] as const) {
+    await page.getByRole('tab', { name: tab, exact: true }).click();
+    await expect(region(page, name)).toContainText(text);
+    await expectAccessible(page);
+  }
+
+  await page.getByRole('tab', { name: 'Machines' }).click();
+  const scheduler = cluster.target('component:cp-1/kube-scheduler');
+  await scheduler.dblclick();
+  await expect(caption).toContainText('web was bound to worker-');
+  await expectAccessible(page);
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('ArrowLeft');
+  await expect(caption).toContainText('2 of 3 checked nodes');
+
+  // A Pod that the user is stepping through stays on the screen.
+  await dropFault(cluster, 'pause', scheduler);
+  await run(cluster, 'kubectl run late --image=nginx');
+  await expect(page.getByRole('group', { name: 'Waiting' })).toContainText('late');
+  await expect(caption).toContainText('2 of 3 checked nodes');
+  await button(page, 'Share').click();
+  await button(page, 'Copy a link').click();
+  const { hash } = new URL(await page.getByLabel('link to this run').inputValue());
+  await page.goto('about:blank');
+  await page.goto(`./${hash}`);
+  await expect(caption).toContainText('2 of 3 checked nodes');
+  await page.getByLabel('subject').selectOption('');
+  await expect(caption).toContainText('late is waiting for the scheduler. No scheduler is working');
+});

@@ -1,0 +1,72 @@
+import { useEffect, useRef, type ComponentType, type ReactNode } from 'react';
+import { CUTAWAY_NAMES, type CutawayName } from '../../observe/model/cutaways.ts';
+import { Consequence } from '../machines/consequence.tsx';
+import { useRun } from '../session/use-run.ts';
+import { Boundary, late } from '../widgets/boundary.tsx';
+import { TabList } from '../widgets/tab-list.tsx';
+import { Unveiled } from '../widgets/unveiled.tsx';
+import { leaveCutaway, lookInside } from './open.ts';
+import css from './parts/frame.module.css';
+
+const VIEWS: Readonly<Record<CutawayName, { tab: string; title: string; View: ComponentType }>> = {
+  apiserver: {
+    tab: 'API server',
+    title: 'Inside the API server',
+    View: late(async () => (await import('./apiserver/view.tsx')).ApiServerView),
+  },
+  etcd: { tab: 'etcd', title: 'Inside etcd', View: late(async () => (await import('./etcd/view.tsx')).EtcdView) },
+  controllers: {
+    tab: 'Controllers',
+    title: 'Inside the controllers',
+    View: late(async () => (await import('./controllers/view.tsx')).ControllersView),
+  },
+  node: { tab: 'Node', title: 'Inside a node', View: late(async () => (await import('./node/view.tsx')).NodeView) },
+  network: {
+    tab: 'Network',
+    title: 'Inside the network',
+    View: late(async () => (await import('./network/view.tsx')).NetworkView),
+  },
+  scheduler: {
+    tab: 'Scheduler',
+    title: 'Inside the scheduler',
+    View: late(async () => (await import('./scheduler/view.tsx')).SchedulerView),
+  },
+};
+
+const TABS = CUTAWAY_NAMES.map((value) => ({ value, children: VIEWS[value].tab }));
+
+/** One component from the inside, in place of the map. */
+export function Cutaway({ name }: { readonly name: CutawayName }): ReactNode {
+  const run = useRun();
+  const pane = useRef<HTMLElement>(null);
+  const { title, View } = VIEWS[name];
+  // The control that opened the view is usually gone. An embed mustn't take the focus from its host page.
+  useEffect(() => {
+    if (document.hasFocus() && document.activeElement === document.body) pane.current?.focus();
+  }, []);
+  return (
+    <main className={css.pane}>
+      <section ref={pane} className={css.cutaway} aria-label={title} tabIndex={-1}>
+        <nav className={css.breadcrumb} aria-label="breadcrumb">
+          <button type="button" aria-keyshortcuts="Escape" onClick={() => leaveCutaway(run)}>
+            Cluster
+          </button>
+          <span aria-hidden="true">›</span>
+          <TabList
+            label="component"
+            className={css.tabs}
+            tabs={TABS}
+            chosen={name}
+            choose={(view) => lookInside(run, { view })}
+          />
+        </nav>
+        <Boundary key={name} part="This view" area="map">
+          <Unveiled>
+            <View />
+          </Unveiled>
+        </Boundary>
+        <Consequence pane={pane} />
+      </section>
+    </main>
+  );
+}

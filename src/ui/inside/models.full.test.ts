@@ -1,0 +1,311 @@
+// Each cutaway's model is compared with what kubectl, etcdctl, crictl or iptables-save says about the same cluster.
+import { beforeAll, describe, expect, it } from 'vitest';
+import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
+import { addressOf } from '../../observe/model/trips.ts';
+import { podSpec, Watched } from '../../explain/headline/watched.testing.ts';
+import { must } from '../../lib/assert.ts';
+import { SECOND } from '../../sim/env.ts';
+import { worldAt } from '../stores/journal.ts';
+import { pictureAt } from '../stores/past.ts';
+import { apiStory } from './apiserver/model.ts';
+import { membersAt, tallyAt } from './etcd/members.ts';
+import { etcdStory } from './etcd/model.ts';
+import { controllersStory } from './controllers/model.ts';
+import { networkStory } from './network/model.ts';
+import { podAt, serviceRulesOf } from './network/route.ts';
+import { containersOf } from './node/containers.ts';
+import { nodeStory } from './node/model.ts';
+import { schedulerStory } from './scheduler/model.ts';
+
+let run: Watched;
+beforeAll(async () => void (run = await Watched.boot({ controlPlanes: 3, workers: 2 })), 120_000);
+
+const type = (line: string) => run.cluster.type(line);
+const wait = (seconds: number) => run.cluster.runFor(seconds * SECOND);
+const get = async (what: string) => JSON.parse(await type(`kubectl get ${what} -o json`));
+const pod = (name: string, cpu: string, more = {}) => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name },
+  spec: podSpec({ resources: { requests: { cpu } } }, more),
+});
+
+describe('the API server', () => {
+  const shown = () => must(apiStory(run.model, undefined).subject).request;
+  const stages = () =>
+    shown()
+      .stages.map(({ stage }) => stage)
+      .join(' ');
+
+  it('shows what admission added, the revision and the watchers', async () => {
+    const created = JSON.parse(await type('kubectl run web --image=nginx -o json'));
+    await wait(1);
+    const { write, watchers } = apiStory(run.model, undefined);
+    expect(stages()).toBe('authenticate flow-control authorize mutate validate admit');
+    expect(shown().stages[3].facts).toContain('DefaultTolerationSeconds: spec.tolerations');
+    expect(created.spec.tolerations).toHaveLength(2);
+    expect(write.revision).toBe(Number(created.metadata.resourceVersion));
+    // A kubelet only watches the Pods that are bound to its node.
+    expect([watchers.has('scheduler'), watchers.has('kubelet')]).toEqual([true, false]);
+  });
+
+  it.each([
+    'label node worker-1 a=b',
+    'create namespace team',
+    'expose pod web --port=80',
+    'create ingress a --rule=/=web:80',
+    'create role a --verb=get --resource=pods',
+  ])('finds the write of kubectl %s', async (command) => {
+    const { metadata } = JSON.parse(await type(`kubectl ${command} -o json`));
+    expect(apiStory(run.model, undefined).write).toMatchObject({ revision: Number(metadata.resourceVersion) });
+  });
+
+  it('shows no write for a dry run, and no mutation for a deletion', async () => {
+    await run.type('kubectl run dry --image=nginx --dry-run=server');
+    expect(apiStory(run.model, undefined)).toMatchObject({ write: undefined, subject: { request: { name: 'dry' } } });
+    await run.type('kubectl delete pod web');
+    expect(stages()).toBe('authenticate flow-control authorize admit');
+  });
+
+  it('names the stage that rejected a request, with the error that kubectl printed', async () => {
+    const webhook = {
+      name: 'dead.example.com',
+      clientConfig: { service: { namespace: 'team', name: 'gone' } },
+      rules: [{ operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['secrets'] }],
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+    };
+    await run.apply({
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: 'MutatingWebhookConfiguration',
+      metadata: { name: 'dead' },
+      webhooks: [webhook],
+    });
+    await run.type('kubectl -n team create quota none --hard=pods=0', 'sleep 1');
+    for (const [command, rejectedBy] of [
+      ['get secrets --as=ci', { stage: 'authorize' }],
+      ['create secret generic a', { stage: 'mutate', plugin: 'MutatingAdmissionWebhook' }],
+      ['create deployment a --image=nginx --replicas=-1', { stage: 'validate' }],
+      ['-n team run a --image=nginx', { stage: 'admit', plugin: 'ResourceQuota' }],
+      ['create namespace team', undefined],
+    ]) {
+      expect(await type(`kubectl ${command}`)).toContain(must(shown().error).slice(-25));
+      expect(shown().rejectedBy, command).toEqual(rejectedBy);
+      expect(shown().stages.at(-1).stage).toBe(rejectedBy?.stage ?? 'admit');
+    }
+  });
+});
+
+describe('the scheduler', () => {
+  const story = () => schedulerStory(run.model, undefined);
+  const outcome = () => must(story().steps.at(-1));
+  const stages = () =>
+    story()
+      .steps.map(({ stage }) => stage)
+      .join(' ');
+  let large = '';
+
+  it('shows the chosen node, and the requests that kubectl describe counts', async () => {
+    await run.apply(pod('resident', '150m', { nodeName: 'worker-1' }));
+    const requested = Number(/^ +cpu +(\d+)m/m.exec(await type('kubectl describe node worker-1'))[1]);
+    const allocatable = 1000 * (await get('node worker-1')).status.allocatable.cpu;
+    large = `${allocatable * 0.6}m`;
+    await run.apply(pod('first', large));
+    await wait(1);
+    expect(stages()).toBe('queue filter score bind');
+    expect(outcome().title).toBe(`first was bound to ${(await get('pod first')).spec.nodeName}.`);
+    expect(outcome().cycle.resources[0].nodes['worker-1']).toEqual({ requested, allocatable });
+  });
+
+  it('has no score for a single candidate, and no binding for a Pending Pod', async () => {
+    await run.apply(pod('second', large));
+    await wait(1);
+    expect(stages()).toBe('queue filter bind');
+    await run.apply(pod('third', large));
+    await wait(1);
+    expect(stages()).toBe('queue filter');
+    expect(await type('kubectl describe pod third')).toContain('2 Insufficient cpu, 3 node(s) had untolerated taint');
+    expect(outcome().rows.map(({ nodes, rejection }) => `${nodes} ${rejection}`)).toEqual([
+      'worker-1 Insufficient cpu',
+      'worker-2 Insufficient cpu',
+      'cp-1,cp-2,cp-3 untolerated taint control-plane',
+    ]);
+  });
+
+  it('shows the victim of a preemption, but not before it happened', async () => {
+    await run.type('kubectl create priorityclass high --value=1000');
+    const before = run.cluster.now;
+    await run.apply(pod('urgent', large, { priorityClassName: 'high' }));
+    await run.type('kubectl wait --for=condition=PodScheduled pod/urgent');
+    const [event] = (await get('events --field-selector=reason=Preempted')).items;
+    expect(stages()).toBe('queue filter preempt filter bind');
+    expect(outcome().preemption.victims).toEqual([{ pod: `default/${event.involvedObject.name}`, priority: 0 }]);
+    expect(schedulerStory(pictureAt(run.model, before, 1), story().subject.id).steps).toMatchObject([
+      { title: 'This Pod is not on record.' },
+    ]);
+  });
+
+  it('shows a Pod waiting while the leader is paused', async () => {
+    const [leader] = (await get('lease -n kube-system kube-scheduler')).spec.holderIdentity.split('_');
+    run.cluster.fault(`pause ${leader}/kube-scheduler`);
+    await run.apply(pod('late', '1m'));
+    await wait(1);
+    expect(story().steps).toMatchObject([{ stage: 'queue', text: expect.stringContaining(`${leader} is paused`) }]);
+    run.cluster.fault('heal all');
+  });
+});
+
+describe('a node', () => {
+  function shown() {
+    const { pod: latest, subject, steps } = nodeStory({ ...run.model, epoch: DEFAULT_EPOCH }, undefined);
+    return { node: subject.node, steps, containers: containersOf(run.model.world, latest, steps.at(-1).entries) };
+  }
+
+  it('shows the containers that crictl lists, and the probe that fails', async () => {
+    const initContainers = [{ name: 'migrate', image: 'nginx', command: ['true'] }];
+    const main = {
+      command: ['sleep', '999'],
+      readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 },
+      livenessProbe: { exec: { command: ['true'] }, periodSeconds: 1 },
+      lifecycle: { preStop: { sleep: { seconds: 2 } } },
+    };
+    await run.type('kubectl delete pods --all');
+    await run.apply({ ...pod('site', '0'), spec: podSpec(main, { initContainers, terminationGracePeriodSeconds: 5 }) });
+    await wait(10);
+    const { node, steps, containers } = shown();
+    const listing = await type(`ssh ${node} sudo crictl ps -a | grep site`);
+    expect(containers.map(({ state }) => state)).toEqual(['exited', 'running']);
+    for (const { state, spec } of containers) expect(listing).toMatch(new RegExp(`${state} +${spec.name}`, 'i'));
+    expect(containers[1].probes.map(({ passes }) => passes)).toEqual([true, false]);
+    expect(await type('kubectl describe pod site')).toContain(containers[1].probes[1].text);
+    expect(steps.filter(({ current }) => current?.type === 'probe')).toHaveLength(2);
+  });
+
+  it('splits a slow termination into the hook and the rest of the grace period', async () => {
+    await run.type('kubectl delete pod site');
+    expect(shown().containers[1]).toMatchObject({
+      summary: expect.stringContaining('code 137'),
+      waits: [
+        { label: expect.stringMatching(/^preStop hook: 2\ss of 5\ss/) },
+        { label: expect.stringMatching(/within 3\ss, so SIGKILL/) },
+      ],
+    });
+  });
+
+  it('shows the back-off that the events report', async () => {
+    await run.type('kubectl run crash --image=nginx --command -- false');
+    await wait(8);
+    expect(await type('kubectl get events')).toContain('Back-off restarting failed container crash');
+    expect(shown().containers[0].waits).toMatchObject([
+      { length: 10 * SECOND, label: expect.stringContaining('CrashLoopBackOff') },
+    ]);
+    await run.type('kubectl delete pod crash');
+  });
+});
+
+describe('the controllers', () => {
+  const detailOf = (id?: string) => controllersStory(run.model, id).pass.detail;
+  const names = async () => (await get('pods -l app=shop')).items.map(({ metadata }) => metadata.name);
+
+  it('shows why a deleted Pod returns, rather than the endpoints that follow', async () => {
+    await run.type(
+      'kubectl create deployment shop --image=nginx --replicas=2',
+      'kubectl expose deployment shop --port=80',
+      'kubectl rollout status deployment shop',
+    );
+    expect(detailOf('deployment-controller').actions.count).toBeGreaterThan(0);
+    const before = await names();
+    await run.type(`kubectl delete pod ${before[0]}`, 'sleep 3');
+    expect(detailOf()).toMatchObject({
+      events: { first: [`Pod ${before[0]} marked for deletion`] },
+      compared: [{ desired: 2, current: 1 }],
+      actions: {
+        first: expect.arrayContaining([`create Pod ${(await names()).find((name) => !before.includes(name))}`]),
+      },
+    });
+  });
+
+  it('shows no pass for a replica that doesn’t hold the Lease', async () => {
+    const [leader] = (await get('lease -n kube-system kube-controller-manager')).spec.holderIdentity.split('_');
+    expect(
+      ['cp-1', 'cp-2', 'cp-3'].filter((host) => controllersStory(run.model, `${host}/kube-controller-manager`).pass),
+    ).toEqual([leader]);
+  });
+});
+
+describe('the network', () => {
+  async function request() {
+    await type('kubectl exec client -- curl -s -m 1 shop');
+    const { steps } = networkStory(run.model, undefined);
+    const { at, hop } = steps.at(-1);
+    const world = worldAt(run.model.journal, at);
+    return { steps, rules: serviceRulesOf(world, hop.trip), target: podAt(world, addressOf(hop.trip)) };
+  }
+
+  it('shows the endpoints of iptables-save, the Pod that logged the request, and then a stale rule', async () => {
+    await run.type('kubectl run client --image=nginx', 'kubectl wait --for=condition=Ready pod/client');
+    const { steps, rules, target } = await request();
+    expect(steps.map(({ stage }) => stage)).toEqual(['dns', 'connect', 'rules', 'arrive']);
+    const saved = await type(`ssh ${rules.host} sudo iptables-save`);
+    expect(rules.endpoints).toEqual(
+      [...saved.matchAll(/default\/shop".*--to-destination (\S+)/g)].map(([, address]) => address).sort(),
+    );
+    expect(await type(`kubectl logs ${target.pod.split('/')[1]}`)).toContain('curl/');
+    run.cluster.fault(`pause ${rules.host}/kube-proxy`);
+    await run.type('kubectl scale deployment shop --replicas=0', 'sleep 3');
+    expect(await request()).toMatchObject({
+      rules: { endpoints: { length: 2 }, published: [] },
+      target: { state: 'gone' },
+    });
+    run.cluster.fault('heal all');
+  });
+});
+
+describe('etcd', () => {
+  const outcome = () => must(etcdStory(run.model, undefined).steps.at(-1));
+  const worldOf = ({ at }) => (at === undefined ? run.model.world : worldAt(run.model.journal, at));
+
+  async function leaderByEtcdctl() {
+    const statuses = JSON.parse(await type('etcdctl endpoint status --cluster -w json'));
+    const { members } = JSON.parse(await type('etcdctl member list -w json'));
+    const { leader, raftTerm } = statuses[0].Status;
+    const { name, clientURLs } = members.find(({ ID }) => ID === leader);
+    return { host: name, url: clientURLs[0], term: raftTerm };
+  }
+
+  it('commits a write only when a majority has it on disk', async () => {
+    await run.type('kubectl create configmap note');
+    const { steps } = etcdStory(run.model, undefined);
+    expect(steps[0]).toMatchObject({
+      actor: (await leaderByEtcdctl()).host,
+      entry: { text: expect.stringContaining('default/note') },
+    });
+    expect(tallyAt(worldOf(steps[0]), steps[0]).count).toBe(0);
+    expect(tallyAt(worldOf(steps[2]), steps[2]).count).toBeGreaterThanOrEqual(2);
+  });
+
+  it('shows an election, and the entry that the isolated leader loses', async () => {
+    const old = await leaderByEtcdctl();
+    const others = ['cp-1', 'cp-2', 'cp-3'].filter((host) => host !== old.host);
+    run.cluster.fault(`partition ${old.host} | ${others.join(' ')}`);
+    expect(await type(`etcdctl --endpoints=${old.url} put lost 1`)).toContain('Error');
+    const election = etcdStory(run.model, undefined).steps;
+    run.cluster.fault('heal all');
+    await wait(10);
+    const { host, term } = await leaderByEtcdctl();
+    expect(election.map(({ messages }) => messages.pairs.length > 0)).toEqual([true, true, true]);
+    expect(election[2]).toMatchObject({ title: `${host} was elected leader of term ${term}.`, votes: { length: 2 } });
+    const step = outcome();
+    const { cells } = membersAt(worldOf(step), step).find((member) => member.host === old.host);
+    expect(step.entry.text).toContain('lost');
+    expect(cells.find(({ index }) => index === step.entry.index)).toMatchObject({ lostTerm: old.term, term });
+    expect(await type('etcdctl get lost')).toBe('');
+  });
+
+  it('leaves an old episode when the quorum is lost', async () => {
+    for (const host of ['cp-1', 'cp-2']) run.cluster.fault(`power-off ${host}`);
+    expect(await type('etcdctl put a 1')).toContain('Error');
+    expect(outcome().title).toContain('no quorum');
+    expect(tallyAt(run.model.world, outcome())).toMatchObject({ count: 1, needed: 2 });
+  });
+});

@@ -1,0 +1,31 @@
+import type { ReactNode } from 'react';
+import { useWorld } from '../../session/use-world.ts';
+import { instancesOf } from './outage.ts';
+import css from './shapes.module.css';
+import { TargetButton } from './shapes.tsx';
+
+interface Props {
+  readonly program: string;
+  /** What to call a running replica that isn't the leader. */
+  readonly idle: string;
+}
+
+/** A component's replicas as they are now, whichever step is shown. Faults can be dropped on them. */
+export function Instances({ program, idle }: Props): ReactNode {
+  const world = useWorld('machines');
+  return (
+    <div className={css.instances} role="group" aria-label={program}>
+      <small>{`${program} now`}</small>
+      {instancesOf(world, program).map(({ host, isLeader, outage }) => (
+        <TargetButton
+          key={host}
+          target={{ kind: 'component', host, program }}
+          data-down={outage}
+          data-leader={isLeader}
+        >
+          {`${host}: ${isLeader && outage ? 'leader, ' : ''}${outage ?? (isLeader ? 'leader' : idle)}`}
+        </TargetButton>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,26 @@
+import { leaseHolder, processOf } from '../../../observe/model/leaders.ts';
+import type { World } from '../../../observe/model/world.ts';
+
+export type Outage = 'powered off' | 'paused' | 'not running';
+
+/** Undefined: the program is running on this machine. */
+export function outageOf(world: World, host: string, program: string): Outage | undefined {
+  const machine = world.machines.get(host)?.state;
+  const process = processOf(world, host, program)?.state ?? 'exited';
+  if (machine === 'off') return 'powered off';
+  if (process === 'exited') return 'not running';
+  return machine === 'paused' || process === 'paused' ? 'paused' : undefined;
+}
+
+export interface Instance {
+  readonly host: string;
+  readonly isLeader: boolean;
+  readonly outage: Outage | undefined;
+}
+
+/** The replicas of a control plane component. */
+export function instancesOf(world: World, program: string): Instance[] {
+  const leader = leaseHolder(world, program);
+  const hosts = [...world.machines.keys()].filter((host) => processOf(world, host, program) !== undefined);
+  return hosts.sort().map((host) => ({ host, isLeader: host === leader, outage: outageOf(world, host, program) }));
+}

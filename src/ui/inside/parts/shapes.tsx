@@ -1,0 +1,67 @@
+import type { ComponentProps, ReactNode } from 'react';
+import type { Target } from '../../../observe/model/target.ts';
+import { useChoose } from '../../apps/choose.ts';
+import { targetId } from '../../stores/view-store.ts';
+import css from './shapes.module.css';
+
+/** `current`: the step is about this part. `skipped`: the subject hasn't reached it. */
+export type Tone = 'plain' | 'current' | 'failed' | 'skipped';
+
+export function Card({
+  tone = 'plain',
+  className = '',
+  ...rest
+}: ComponentProps<'div'> & { readonly tone?: Tone }): ReactNode {
+  return <div className={`${css.card} ${className}`} data-tone={tone} {...rest} />;
+}
+
+interface HeadingProps {
+  readonly title: string;
+  readonly question?: string;
+  readonly isCurrent?: boolean;
+}
+
+export function Heading({ title, question, isCurrent }: HeadingProps): ReactNode {
+  return (
+    <h2 className={css.heading} aria-current={isCurrent ? 'step' : undefined}>
+      {title} <small>{question}</small>
+    </h2>
+  );
+}
+
+/** Points to the next stage. It keeps its place while that stage hasn't been reached. */
+export function Arrow({ tone }: { readonly tone: Tone }): ReactNode {
+  return (
+    <svg className={css.arrow} data-tone={tone} viewBox="0 0 24 12" aria-hidden="true">
+      <path d="M1 4.8h13V1l9 5-9 5V7.2H1z" />
+    </svg>
+  );
+}
+
+/** A part of the cluster that can be selected and that takes faults, as on the map. */
+export function TargetButton({ target, ...rest }: ComponentProps<'button'> & { readonly target: Target }): ReactNode {
+  return <button {...useChoose(target)} data-target={targetId(target)} {...rest} />;
+}
+
+export interface Segment {
+  readonly value: number;
+  /** The name of a colour token. */
+  readonly colour: string;
+  readonly label?: string;
+}
+
+/** A stacked bar. Segments that add up to more than `total` shrink to fit. */
+export function Bar({ segments, total }: { readonly segments: readonly Segment[]; readonly total: number }): ReactNode {
+  return (
+    <span className={css.bar} aria-hidden="true">
+      {segments.map(
+        ({ value, colour, label }, index) =>
+          value > 0 && (
+            <span key={index} style={{ width: `${(100 * value) / (total || value)}%`, background: `var(--${colour})` }}>
+              {label}
+            </span>
+          ),
+      )}
+    </span>
+  );
+}
