@@ -171,7 +171,9 @@ function causesOfRemoval(facts: Facts, sandbox: SandboxState | undefined, servic
   const pod = write && podAt(facts, sandbox, write.at);
   if (write === undefined || pod === undefined) return stepsToWrite(facts, write);
   const steps = causesOfDeletion(facts, write, pod);
-  return originOf(facts.history, steps) ? steps : [...stoppedBy(facts, pod, write.at), ...steps];
+  if (originOf(facts.history, steps)) return steps;
+  const ownFailure = (): Step[] => (pod.metadata?.deletionTimestamp ? [] : causesOfPod(facts, pod, write.at));
+  return [...or(stoppedBy(facts, pod, write.at), ownFailure), ...steps];
 }
 
 /** A rollout deletes an old pod when a new one gets Ready. The recorded chain then starts at a probe. */

@@ -10,3 +10,7 @@ it.each([9, 10, 26, 29])(
     expect(await prove()).toBe(true);
   },
 );
+
+it('keeps naming a liveness probe while a rule still leads to the container that it killed', async () => {
+  expect(await hideCause(1039)).toMatchObject({ kind: 'liveness', isNamed: true, blamed: [] });
+});
