@@ -32,16 +32,17 @@ export function verified(moment: Moment, headline: Headline): Headline {
 
 /** A new cluster's add-ons report False conditions for a while, which would read like an outage. */
 function ofStartingAddOn({ now }: Moment, concerns: readonly Concern[]): Headline | undefined {
-  const addOn = concerns.find(
-    ({ stored }) => stored.key.startsWith(`${PREFIX.deployments}kube-system/`) && now - stored.createdAt < MINUTE,
-  );
-  return (
-    addOn && {
-      ...ofConcern(addOn),
-      says: `The add-on ${nameIn(addOn.stored.key)} is starting.`,
-      more: `It ${addOn.state}.`,
-    }
-  );
+  for (const concern of concerns) {
+    const { key, createdAt } = concern.stored;
+    const isMetricsApi = nameIn(key) === 'v1beta1.metrics.k8s.io';
+    if (now - createdAt < MINUTE && (isMetricsApi || key.startsWith(`${PREFIX.deployments}kube-system/`)))
+      return {
+        ...ofConcern(concern),
+        says: `The add-on ${isMetricsApi ? 'metrics-server' : nameIn(key)} is starting.`,
+        more: '',
+      };
+  }
+  return undefined;
 }
 
 function ofWrites(moment: Moment): Headline | undefined {
