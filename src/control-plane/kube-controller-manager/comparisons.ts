@@ -1,5 +1,5 @@
 // Desired against current state, as each controller's own cache shows it. Only the cutaway uses these figures.
-import { isPodActive, isPodReady } from '../../api/pods.ts';
+import { isPodActive, isPodReady, isPodTerminal } from '../../api/pods.ts';
 import { labelSelector } from '../../api/selector.ts';
 import type { Deployment, Job, ReplicaSet, Service } from '../../api/types.gen.ts';
 import { claim } from '../../client/controller/adoption.ts';
@@ -38,9 +38,7 @@ export function compareJob({ object: job, cache, now }: Seen<Job>): Comparison[]
 export function compareEndpoints({ object: service, cache }: Seen<Service>): Comparison[] {
   if (service === undefined) return [];
   const { name, namespace } = service.metadata;
-  const pods = selectedPods(service, cache).filter(
-    (pod) => pod.status?.podIP && !['Succeeded', 'Failed'].includes(pod.status.phase ?? ''),
-  );
+  const pods = selectedPods(service, cache).filter((pod) => pod.status?.podIP && !isPodTerminal(pod));
   const ready = pods.filter(
     (pod) => service.spec.publishNotReadyAddresses === true || (isPodReady(pod) && isPodActive(pod)),
   );

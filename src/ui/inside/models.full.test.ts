@@ -192,6 +192,15 @@ describe('a node', () => {
     });
   });
 
+  it('claims no exit or SIGKILL that the trace lacks', () => {
+    const stop = { type: 'pod.step', step: 'StopContainer', container: 'main', wait: 5 * SECOND };
+    const [{ waits }] = containersOf(run.model.world, pod('lost', '0'), [
+      { ...stop, at: 0 },
+      { ...stop, at: SECOND },
+    ]);
+    expect(waits.map(({ label }) => label)).toEqual(Array(2).fill(expect.stringContaining('no exit on record')));
+  });
+
   it('shows the back-off that the events report', async () => {
     await run.type('kubectl run crash --image=nginx --command -- false');
     await wait(8);
@@ -258,6 +267,14 @@ describe('the network', () => {
       target: { state: 'gone' },
     });
     run.cluster.fault('heal all');
+  });
+
+  it('counts a terminating endpoint that still serves when none is ready', async () => {
+    const spec = podSpec({ lifecycle: { preStop: { sleep: { seconds: 20 } } } }, { terminationGracePeriodSeconds: 30 });
+    await run.apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'last', labels: { app: 'shop' } }, spec });
+    await run.type('kubectl wait --for=condition=Ready pod/last', 'kubectl delete pod last --wait=false', 'sleep 3');
+    const { podIP } = (await get('pod last')).status;
+    expect((await request()).rules).toMatchObject({ endpoints: [`${podIP}:80`], published: [podIP] });
   });
 });
 

@@ -55,7 +55,7 @@ export const STAGES: readonly StageText[] = [
     id: 'admit',
     label: 'Admit',
     noun: 'Validating admission',
-    passed: 'policies met',
+    passed: 'admitted',
     question: 'Do the cluster’s policies accept it?',
     explanation: 'Pod Security, admission policies, webhooks and quotas can each reject it.',
   },

@@ -13,7 +13,7 @@ export interface ServiceRules {
   readonly entrance: 'ClusterIP' | 'NodePort' | 'external IP' | undefined;
   /** The addresses that the node's rules choose from. */
   readonly endpoints: readonly string[];
-  /** The ready IPs in the API, which the rules should match. */
+  /** The ready IPs in the API, which the rules should match. Without any, kube-proxy uses terminating Pods that still serve. */
   readonly published: readonly string[];
 }
 
@@ -28,14 +28,18 @@ export function serviceRulesOf(world: World, trip: Trip): ServiceRules | undefin
   const rules = tables?.['nat']?.[chains.findLast((chain) => chain.startsWith('KUBE-SV')) ?? '']?.rules ?? [];
   const slices = storedUnder(world, PREFIX.endpointslices)
     .map((stored) => readAs('endpointslices', stored))
-    .filter(({ metadata }) => metadata?.namespace === namespace);
+    .filter(
+      ({ metadata }) => metadata?.namespace === namespace && metadata?.labels?.['kubernetes.io/service-name'] === name,
+    );
+  const ready = readyIn(slices);
+  const serving = slices.flatMap(({ endpoints }) => endpoints ?? []).filter(({ conditions }) => conditions?.serving);
   const external = chains.includes('KUBE-NODEPORTS') ? 'NodePort' : 'external IP';
   return {
     host,
     service,
     entrance: router && (chains.some((chain) => chain.startsWith('KUBE-EXT')) ? external : 'ClusterIP'),
     endpoints: [...new Set(rules.flatMap(({ comment }) => comment?.split(' -> ')[1] ?? []))],
-    published: readyIn(slices).flatMap((endpoint) => (endpoint.service === name ? endpoint.addresses : [])),
+    published: (ready.length > 0 ? ready : serving).flatMap(({ addresses }) => addresses),
   };
 }
 

@@ -93,12 +93,14 @@ function waitsOf(entries: readonly LifecycleEntry[], now: Micros): ContainerView
     if (step === 'back-off')
       return { elapsed, length, label: `${entry.detail}: retrying after at least ${seconds(length)}` };
     if (step === 'preStop') return { elapsed, length, label: `preStop hook: ${progress} grace period` };
-    const ending =
-      next === undefined
-        ? `no exit yet, SIGKILL in ${seconds(length - elapsed)}`
-        : elapsed < length
-          ? `exited after ${seconds(elapsed)}`
-          : `no exit within ${seconds(length)}, so SIGKILL`;
-    return { elapsed, length, label: `stop signal (normally SIGTERM) sent: ${ending}` };
+    return { elapsed, length, label: `stop signal (normally SIGTERM) sent: ${stopResult(next, elapsed, length)}` };
   });
+}
+
+function stopResult(next: LifecycleEntry | undefined, elapsed: Micros, grace: Micros): string {
+  if (next?.type === 'container')
+    return elapsed < grace ? `exited after ${seconds(elapsed)}` : `no exit within ${seconds(grace)}, so SIGKILL`;
+  return next === undefined && elapsed < grace
+    ? `no exit yet, SIGKILL in ${seconds(grace - elapsed)}`
+    : 'no exit on record';
 }

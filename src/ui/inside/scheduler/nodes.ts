@@ -1,5 +1,5 @@
 // One scheduling cycle as rows of nodes. Large clusters are summarized, so that the rows fit on a slide.
-import { isTolerated } from '../../../api/taints.ts';
+import { untoleratedTaint } from '../../../api/taints.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import type { Schedule } from '../../../observe/model/world.ts';
 import { objectAt, type Observed } from '../../../observe/model/writes.ts';
@@ -54,8 +54,10 @@ function rejectionOf(
   const zone = node?.metadata?.labels?.['topology.kubernetes.io/zone'];
   const hasClaim = pod.spec?.volumes?.some((volume) => volume.persistentVolumeClaim);
   if (plugin !== 'TaintToleration') return zone && hasClaim ? `zone ${zone}: ${text}` : text;
-  const taint = node?.spec?.taints?.find(
-    (each) => each.effect !== 'PreferNoSchedule' && !isTolerated(each, pod.spec?.tolerations),
+  const taint = untoleratedTaint(
+    node?.spec?.taints,
+    pod.spec?.tolerations,
+    ({ effect }) => effect !== 'PreferNoSchedule',
   );
   return taint ? `untolerated taint ${taint.key.replace(/^[\w.-]*kubernetes\.io\//, '')}` : text;
 }
