@@ -41,6 +41,9 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        // Every core is busy, so parallel garbage collection only adds overhead. A test's page lives too briefly to repay the top
+        // optimizing compiler, or the collections of a heap that starts small.
+        '--js-flags=--single-threaded-gc --no-flush-bytecode --max-opt=2 --min-semi-space-size=32 --initial-old-space-size=400',
       ],
     },
   },
