@@ -10,20 +10,29 @@ import { quote } from './status.ts';
 /** JSON that does not fit its type. The message is Go's. */
 export class DecodeError extends Error {
   override readonly name = 'DecodeError';
+  /** The field that has the wrong value. */
+  path: readonly (string | number)[] = [];
 }
 
 export interface Decoded {
   readonly value: Record<string, unknown>;
   /** Paths of unknown members, in the order of the document. */
   readonly unknown: readonly string[];
+  /** Paths of members whose feature gate is off. */
+  readonly dropped?: readonly string[];
 }
 
 /** Decodes a value as the named type. Members that `stored` also has are already decoded. Throws DecodeError. */
 export function decode(type: string, value: unknown, stored?: object): Decoded {
   const decoder = new Decoder();
-  const result = decoder.struct(type, value, stored as Readonly<Record<string, unknown>> | undefined);
-  if (decoder.firstError !== undefined) throw new DecodeError(decoder.firstError);
-  return { value: result as Record<string, unknown>, unknown: decoder.unknown };
+  let result: unknown;
+  try {
+    result = decoder.struct(type, value, stored as Readonly<Record<string, unknown>> | undefined);
+  } catch (error) {
+    throw error instanceof DecodeError ? decoder.located(error) : error;
+  }
+  if (decoder.firstError !== undefined) throw decoder.firstError;
+  return { value: result as Record<string, unknown>, unknown: decoder.unknown, dropped: decoder.dropped };
 }
 
 /** Go's nil. */
@@ -71,9 +80,15 @@ type Step = Member | number | string;
 
 class Decoder {
   readonly unknown: string[] = [];
+  readonly dropped: string[] = [];
   /** Go reports the first mismatch but continues to decode. An error of a type's own decoder ends decoding at once. */
-  firstError: string | undefined;
+  firstError: DecodeError | undefined;
   readonly #path: Step[] = [];
+
+  located(error: DecodeError): DecodeError {
+    error.path = this.#path.map((step) => (isMember(step) ? step.field.name : step));
+    return error;
+  }
 
   struct(type: string, value: unknown, stored?: Readonly<Record<string, unknown>>): unknown {
     if (!isObject(value)) return this.#mismatch(value, goTypeName(type));
@@ -85,7 +100,10 @@ class Decoder {
         this.unknown.push(pathText([...this.#path, name]));
         continue;
       }
-      if (disabled.includes(name)) continue;
+      if (disabled.includes(name)) {
+        this.dropped.push(pathText([...this.#path, name]));
+        continue;
+      }
       const inner = value[name];
       if (typeof inner === 'object' && inner !== null && inner === stored?.[name]) {
         result[name] = inner;
@@ -166,7 +184,9 @@ class Decoder {
     const result: Record<string, unknown> = {};
     for (const key of Object.keys(value)) {
       const item = value[key];
-      const decoded = of.form === 'quantity' && item !== null ? quantity(item, true) : this.#at(key, of, item);
+      this.#path.push(key);
+      const decoded = of.form === 'quantity' && item !== null ? quantity(item, true) : this.#value(of, item);
+      this.#path.pop();
       setOwn(result, key, decoded === ABSENT ? zeroOf(of) : decoded);
     }
     return result;
@@ -205,7 +225,9 @@ class Decoder {
     const fields = this.#path.filter(isMember);
     const last = fields.at(-1);
     const where = last === undefined ? 'Go value' : `Go struct field ${goName(last.type)}.${pathText(fields)}`;
-    this.firstError ??= `json: cannot unmarshal ${found} into ${where} of type ${goTypeName}`;
+    this.firstError ??= this.located(
+      new DecodeError(`json: cannot unmarshal ${found} into ${where} of type ${goTypeName}`),
+    );
     return ABSENT;
   }
 }

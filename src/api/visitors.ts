@@ -59,7 +59,7 @@ export const MAX_RETRIES = 10;
 /** Milliseconds. */
 export const MAX_TIMEOUT = 60_000;
 export const DEFAULT_TIMEOUT = 10_000;
-export const MOST_VISITORS = 20;
+export const MOST_VISITORS = 100;
 
 /** Undefined: not an input for visitors. */
 export function parseVisitorsInput(text: string): VisitorsInput | undefined {

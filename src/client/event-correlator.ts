@@ -8,7 +8,7 @@ const CACHE_LIMIT = 4096;
 const MAX_SIMILAR = 10;
 const SIMILAR_INTERVAL: Micros = 10 * MINUTE;
 const SPAM_BURST = 25;
-/** After the burst, one further event per object and source is allowed in this time. */
+/** After the burst, one further event per object, source and type is allowed in this time. */
 const SPAM_REFILL: Micros = 300 * SECOND;
 
 export interface Correlator {
@@ -100,14 +100,13 @@ function remember<T>(map: Map<string, T>, key: string, value: T): void {
 
 function spamKey(event: Event): string {
   const { kind, namespace, name, uid, apiVersion } = event.involvedObject;
-  return [event.source?.component, event.source?.host, kind, namespace, name, uid, apiVersion].join('\n');
+  return [event.source?.component, event.source?.host, kind, namespace, name, uid, apiVersion, event.type].join('\n');
 }
 
 function aggregateKey(event: Event): string {
   return [
     spamKey(event),
     event.involvedObject.fieldPath,
-    event.type,
     event.reason,
     event.reportingComponent,
     event.reportingInstance,

@@ -235,9 +235,11 @@ function placeFlags({ zone = '' }: Machine, { cloud, zones }: Topology): readonl
 }
 
 export function workerHost(machine: Machine, topology: Topology): HostSpec {
+  const size = topology.workerSize;
+  const capacity = size ? [`--capacity-cpu=${size.cpus}`, `--capacity-memory=${size.memoryGi}Gi`] : [];
   const files = {
     [KUBELET_CONFIG]: kubeletConfiguration(topology),
-    ...kubeletUnit(machine, placeFlags(machine, topology)),
+    ...kubeletUnit(machine, [...placeFlags(machine, topology), ...capacity]),
   };
   return connected({ ...machine, role: 'worker', init: [sshd, containerd, kubelet], files }, topology);
 }

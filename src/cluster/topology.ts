@@ -1,5 +1,6 @@
 import { Cloud } from '../api/protocols/cloud.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
+import { isObject } from '../lib/json.ts';
 import type { JsonObject } from '../sim/env.ts';
 
 /** The user's choices about a cluster. Recordings and share links contain them. */
@@ -32,6 +33,8 @@ export interface Topology {
    * can forge them.
    */
   readonly secret: string;
+  /** The capacity that workers report to the scheduler. It does not change the simulated hardware. */
+  readonly workerSize?: { readonly cpus: number; readonly memoryGi: number };
 }
 
 export const defaultTopology: Topology = {
@@ -84,7 +87,16 @@ export function parseTopology(value: JsonObject): Topology {
     zones: oneOfNumbers(value, 'zones'),
     door: booleanOr(value, 'door'),
     secret,
+    ...(value['workerSize'] !== undefined && { workerSize: parseWorkerSize(value['workerSize']) }),
   };
+}
+
+function parseWorkerSize(value: unknown): NonNullable<Topology['workerSize']> {
+  const given = isObject(value) ? value : {};
+  const cpus = numberOr(given['cpus'], 0, 'workerSize.cpus');
+  const memoryGi = numberOr(given['memoryGi'], 0, 'workerSize.memoryGi');
+  if (cpus === 0 || memoryGi === 0) throw new Error('workerSize needs cpus and memoryGi of at least 1');
+  return { cpus, memoryGi };
 }
 
 function oneOfNumbers(value: JsonObject, name: 'controlPlanes' | 'etcdMembers' | 'zones'): number {

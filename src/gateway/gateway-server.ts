@@ -53,7 +53,7 @@ export const GATEWAY_LIMITS: GatewayLimits = {
 const SHARED: Refusal = {
   code: 403,
   message:
-    "students have this run's keys, so only the client certificate of the kubeconfig that Kubarium wrote is accepted",
+    "students have this run's keys, so only the client certificate in the kubeconfig that Kubarium wrote is accepted",
 };
 
 /** The way into a run: everything sent becomes an input of the run. */

@@ -126,7 +126,7 @@ export class PageGateway {
     if ((request.url ?? '').split('?')[0] !== Names.path) return false;
     socket.on('error', () => socket.destroy());
     if (!this.isPage(request))
-      reject(socket, 403, statusBody(403, 'forbidden: only a page of this server may hold its gateway'));
+      reject(socket, 403, statusBody(403, 'forbidden: only a page from this server can connect to the gateway'));
     else if (this.#pages.size >= PAGE_LIMIT) reject(socket, 429, statusBody(429, 'too many pages are open'));
     else this.#sockets.handleUpgrade(request, socket, head, (client) => this.#join(client, request));
     return true;

@@ -195,7 +195,7 @@ function parseRaw(bytes: Buffer): Value {
     // Any JSON stays unchanged.
     return JSON.parse(bytes.toString()) as Value;
   } catch {
-    throw new ProtobufError('a raw field is no JSON');
+    throw new ProtobufError('a raw field is not valid JSON');
   }
 }
 

@@ -1,5 +1,6 @@
 import { newSecret } from './guard.ts';
 import { parseTopology, type Topology } from '../cluster/topology.ts';
+import { parseWords, UsageError } from '../lib/node-arguments.ts';
 import type { Speed } from '../sim/session.ts';
 
 export interface ServeOptions {
@@ -65,15 +66,11 @@ export function parseServeOptions(words: readonly string[], command = 'npm run s
 }
 
 function readFlags(words: readonly string[], usage: string): ReadonlyMap<string, string> {
-  const given = new Map<string, string>();
-  for (let i = 0; i < words.length; i++) {
-    const [, name = '', inline] = /^--([^=]+)(?:=(.*))?$/s.exec(words[i] ?? '') ?? [];
-    if (!NAMES.includes(name)) throw new Error(`unknown argument ${words[i] ?? ''}\n${usage}`);
-    const value = inline ?? words[++i];
-    if (value === undefined || value === '') throw new Error(`--${name} needs a value\n${usage}`);
-    given.set(name, value);
+  try {
+    return parseWords(words, { flags: NAMES, operands: [] }).flags;
+  } catch (error) {
+    throw error instanceof UsageError ? new Error(`${error.message}\n${usage}`) : error;
   }
-  return given;
 }
 
 function speedOf(text: string): Speed {

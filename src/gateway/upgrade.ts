@@ -67,7 +67,7 @@ export class Upgrades {
     const offered = protocolsOf(headers);
     const chosen = offered.find((name) => known.includes(name));
     if (headers.upgrade?.toLowerCase() !== 'websocket' || (chosen === undefined && offered.length > 0))
-      return reject(upgrade.socket, 400, statusBody(400, `unable to upgrade: the server speaks ${known.join(', ')}`));
+      return reject(upgrade.socket, 400, statusBody(400, `unable to upgrade: the server supports ${known.join(', ')}`));
     if (chosen !== undefined) headers['sec-websocket-protocol'] = chosen;
     serve(this.#gateway, upgrade, (then) => this.#accept(upgrade, then));
   }
@@ -112,7 +112,7 @@ export class Upgrades {
     const offered = String(upgrade.request.headers['x-stream-protocol-version'] ?? '');
     if (offered.split(',').some((name) => name.trim() === COMMAND_PROTOCOL))
       return serveSpdyCommand(this.#gateway, upgrade);
-    reject(upgrade.socket, 403, statusBody(403, `unable to upgrade: ${COMMAND_PROTOCOL} is spoken here`));
+    reject(upgrade.socket, 403, statusBody(403, `unable to upgrade: the server supports ${COMMAND_PROTOCOL}`));
   }
 
   #accept({ request, socket, head }: Upgrade, then: (client: WebSocket) => void): void {

@@ -34,7 +34,7 @@ function offerGateway(server: ViteDevServer | PreviewServer, read: (url: string)
         gateway = opened;
         config.logger.info(`  ➜  kubectl: ${kubeconfigCommand(opened.kubeconfig)}`);
       },
-      (error: unknown) => config.logger.error(`no gateway for kubectl: ${String(error)}`),
+      (error: unknown) => config.logger.error(`could not start the kubectl gateway: ${String(error)}`),
     );
   });
   httpServer.on('upgrade', (request, socket, head) => gateway?.upgrade(request, socket, head));

@@ -49,8 +49,8 @@ export function unseal(sealed: string, { maxBytes, hasLabel = false, dictionary 
   const count = hasLabel ? 2 : 1;
   const check = (parts[count] ?? '').slice(0, CHECK_LENGTH);
   if (check.length < CHECK_LENGTH)
-    throw new LinkError('This link lost its end on the way', 'Ask the sender for the whole link, or for a file.');
-  const changed = new LinkError('This link was changed on the way', 'Ask the sender for it once more, or for a file.');
+    throw new LinkError('This link is incomplete', 'Ask the sender for the whole link, or for a file.');
+  const changed = new LinkError('This link has been altered', 'Ask the sender for it again, or for a file.');
   const bytes = decodeBytesBase64Url(parts[count - 1] ?? '');
   if (bytes === undefined || check !== checkOf(parts.slice(0, count).join('.'))) throw changed;
   try {

@@ -4,15 +4,15 @@ export type Guard = <T>(part: string, read: () => T) => T | undefined;
 /** Tests want the error itself. */
 export const UNGUARDED: Guard = (_part, read) => read();
 
-/** A reader that throws misses one record. The run and the other readers go on. `tell` hears the first error of each part. */
-export function createGuard(tell: (text: string, error: unknown) => void): Guard {
-  const told = new Set<string>();
+/** A reader that throws misses one record. The run and the other readers go on. `onError` receives the first error of each part. */
+export function createGuard(onError: (text: string, error: unknown) => void): Guard {
+  const reported = new Set<string>();
   return (part, read) => {
     try {
       return read();
     } catch (error) {
-      if (!told.has(part)) tell(`${part} failed and may be incomplete. The cluster is not affected.`, error);
-      told.add(part);
+      if (!reported.has(part)) onError(`${part} failed and may be incomplete. The cluster is not affected.`, error);
+      reported.add(part);
       return undefined;
     }
   };

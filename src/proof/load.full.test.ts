@@ -8,7 +8,7 @@ test('slow visits need both the limit and the rush', async () => {
   const create = 'kubectl create deployment web --image=registry.k8s.io/hpa-example';
   const outage = await new Outage().play(create, limit, EXPOSE, 20, VISIT, 3, RUSH, 5);
   expect(told(await outage.prove((at) => ({ kind: 'visits', slow: true, at })))).toMatchObject({
-    effect: 'visits are slow',
+    effect: 'requests are slow',
     causes: [limit, RUSH],
     doubts: [],
   });

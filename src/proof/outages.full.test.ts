@@ -15,7 +15,7 @@ describe('the proof of an outage among harmless actions', () => {
     await outage.play('!latency laptop balancer 20ms', 'fault power-off etcd-1', 4, '!pause etcd-2', 10);
     const notice = must(outage.notices.find(({ kind }) => kind === 'no-quorum'));
     expect(told(await outage.prove(() => effectOfNotice(notice)))).toEqual({
-      effect: 'etcd has no quorum: nothing can be changed',
+      effect: 'etcd has no quorum, so all writes fail',
       causes: ['fault power-off etcd-1', 'fault pause etcd-2'],
       scene: [],
       ...SURE,
@@ -27,7 +27,7 @@ describe('the proof of an outage among harmless actions', () => {
     const outage = await new Outage().play(CREATE, EXPOSE, 8, VISIT, 3, ...faults.map((one) => `!${one}`), 12);
     const causes = faults.map((one) => `fault ${one}`);
     expect(told(await outage.prove((at) => ({ kind: 'visits', at })))).toEqual({
-      effect: 'visits fail',
+      effect: 'requests are failing',
       causes,
       scene: [CREATE, EXPOSE, VISIT],
       ways: causes.map((one) => [one]),
@@ -41,7 +41,7 @@ describe('the proof of an outage among harmless actions', () => {
     await outage.play(`!${cut}`, 16, 'fault heal 2', 3);
     const proof = await outage.prove((at) => ({ kind: 'visits', at }));
     expect(told(proof)).toEqual({
-      effect: 'visits fail',
+      effect: 'requests are failing',
       causes: [`fault ${cut}`],
       scene: [CREATE, EXPOSE, VISIT],
       ...SURE,
@@ -55,7 +55,7 @@ describe('the proof of an outage among harmless actions', () => {
     const change = `kubectl set image pod/${pod.split('/').at(-1) ?? ''} nginx=nginx:nowhere`;
     await outage.play(change, 5);
     expect(told(await outage.prove((at) => ({ kind: 'symptom', key: pod, at })))).toEqual({
-      effect: 'a pod of web cannot pull its image',
+      effect: 'one of the web Pods cannot pull its image',
       causes: [change],
       scene: [CREATE],
       ...SURE,
@@ -65,7 +65,7 @@ describe('the proof of an outage among harmless actions', () => {
   it('blames an earlier cordon for a Pending pod', async () => {
     const outage = await new Outage().play('kubectl label node worker-1 a=b', 'kubectl cordon worker-1', CREATE, 6);
     expect(told(await outage.prove((at) => ({ kind: 'symptom', key: must(podKeys(outage)[0]), at })))).toEqual({
-      effect: 'a pod of web waits for a node',
+      effect: 'one of the web Pods is waiting to be scheduled',
       causes: ['kubectl cordon worker-1'],
       scene: [CREATE],
       ...SURE,
@@ -117,7 +117,7 @@ describe('the proof of an outage among harmless actions', () => {
       await outage.play(1, 'kubectl get deployments');
     }
     expect(told(await outage.prove((at) => ({ kind: 'deleted', key, at })))).toEqual({
-      effect: `the pod ${key.split('/').at(-1) ?? ''} is deleted`,
+      effect: `Pod ${key.split('/').at(-1) ?? ''} was deleted`,
       causes: ['deleted deployment default/web in the dashboard'],
       scene: [CREATE],
       ...SURE,
@@ -128,7 +128,7 @@ describe('the proof of an outage among harmless actions', () => {
     const select = (app: string): string => `kubectl set selector service web app=${app}`;
     const outage = await new Outage().play(CREATE, EXPOSE, 8, select('old'), 1, select('web'), 3, select('wbe'), 2);
     const proof = await outage.prove((at) => ({ kind: 'symptom', key: '/registry/services/specs/default/web', at }));
-    expect(told(proof)).toMatchObject({ effect: 'the Service web has no endpoints', causes: [select('wbe')], ...SURE });
+    expect(told(proof)).toMatchObject({ effect: 'Service web has no endpoints', causes: [select('wbe')], ...SURE });
     expect(told(proof)['scene']).toEqual([CREATE, EXPOSE, select('web')]);
   });
 });

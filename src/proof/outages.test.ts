@@ -10,7 +10,7 @@ describe('the proof of an outage among harmless actions', () => {
     const effect = (at: number) => ({ kind: 'symptom', key: SERVICE, at }) as const;
     const proof = await outage.prove(effect);
     expect(told(proof)).toEqual({
-      effect: 'the Service web has no endpoints',
+      effect: 'Service web has no endpoints',
       causes: [SCALE],
       scene: [CREATE, EXPOSE],
       ways: [],

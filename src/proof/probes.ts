@@ -73,8 +73,8 @@ function probeObjects(subject: string, cluster: Objects, marks: Marks): Probe {
 }
 
 function probeDeletion(subject: string, marks: Marks): Probe {
-  const name = `${subject.startsWith(PREFIX.pods) ? 'the pod ' : ''}${nameIn(subject)}`;
-  const deleted = { says: `${name} is deleted`, otherwise: `${name} would still be there` };
+  const name = `${subject.startsWith(PREFIX.pods) ? 'Pod ' : ''}${nameIn(subject)}`;
+  const deleted = { says: `${name} was deleted`, otherwise: `${name} would still exist` };
   let hasExisted = false;
   return probeWrites((at, key, value) => {
     if (key !== subject) return;
@@ -89,7 +89,7 @@ function probeDeletion(subject: string, marks: Marks): Probe {
 
 function probeProcess(host: string, program: string | undefined, marks: Marks): Probe {
   const name = program === undefined ? host : `${program} on ${host}`;
-  const down = { says: `${name} does not run`, otherwise: `${name} would run` };
+  const down = { says: `${name} is not running`, otherwise: `${name} would be running` };
   const running = new Set<string>();
   let isOn = false;
   let hasRun = false;
@@ -168,10 +168,10 @@ function topicOf({ subject, text }: Notice): string {
 }
 
 function probeVisits({ url, slow }: Extract<Effect, { kind: 'visits' }>, marks: Marks): Probe {
-  const visits = url === undefined ? 'visits' : `visits to ${url}`;
+  const visits = url === undefined ? 'requests' : `requests to ${url}`;
   const symptom: Symptom = slow
-    ? { kind: 'slow', says: `${visits} are slow`, otherwise: 'no visit would be slow' }
-    : { says: `${visits} fail`, otherwise: 'no visit would fail' };
+    ? { kind: 'slow', says: `${visits} are slow`, otherwise: 'no requests would be slow' }
+    : { says: `${visits} are failing`, otherwise: 'no requests would fail' };
   return {
     reads: ['internet'],
     see(event) {

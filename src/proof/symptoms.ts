@@ -58,11 +58,11 @@ function symptomByKind(cluster: Objects, stored: Stored): Symptom | undefined {
   ): Symptom | undefined =>
     isBad ? { kind, says: `${subject} ${is}`, otherwise: `${subject} would ${otherwise}` } : undefined;
   const lacksPods = (kind: string, ready = 0, wanted = spec?.replicas ?? 1): Symptom | undefined =>
-    when(ready < wanted, `the ${kind} ${name}`, 'lacks Ready pods', 'have its Ready pods') ??
+    when(ready < wanted, `${kind} ${name}`, 'has too few Ready Pods', 'have enough Ready Pods') ??
     when(
       (status.replicas ?? 0) > wanted,
-      `the ${kind} ${name}`,
-      'has not replaced its old pods',
+      `${kind} ${name}`,
+      'has not replaced its old Pods',
       'be up to date',
       'outdated',
     );
@@ -87,16 +87,31 @@ function symptomByKind(cluster: Objects, stored: Stored): Symptom | undefined {
       return lacksPods('DaemonSet', status.numberReady, status.desiredNumberScheduled ?? 0);
     case 'jobs': {
       const fails = (status.failed ?? 0) > 0 || isConditionTrue(status.conditions, 'Failed');
-      return when(fails && !isConditionTrue(status.conditions, 'Complete'), `the Job ${name}`, 'fails', 'not fail');
+      return when(
+        fails && !isConditionTrue(status.conditions, 'Complete'),
+        `Job ${name}`,
+        'is failing',
+        'not be failing',
+      );
     }
     case 'persistentvolumeclaims':
-      return when(status.phase !== 'Bound', `the claim ${name}`, 'is not bound', 'be bound');
+      return when(status.phase !== 'Bound', `PersistentVolumeClaim ${name}`, 'is not bound', 'be bound');
     case 'ingress':
-      return when(!status.loadBalancer?.ingress?.length, `the Ingress ${name}`, 'has no address', 'have an address');
+      return when(!status.loadBalancer?.ingress?.length, `Ingress ${name}`, 'has no address', 'have an address');
     case 'poddisruptionbudgets':
-      return when(!status.disruptionsAllowed, `the budget ${name}`, 'allows no eviction', 'allow an eviction');
+      return when(
+        !status.disruptionsAllowed,
+        `PodDisruptionBudget ${name}`,
+        'allows no evictions',
+        'allow an eviction',
+      );
     case 'horizontalpodautoscalers':
-      return when(!isConditionTrue(status.conditions, 'ScalingActive'), `the autoscaler ${name}`, 'is idle', 'work');
+      return when(
+        !isConditionTrue(status.conditions, 'ScalingActive'),
+        `HorizontalPodAutoscaler ${name}`,
+        'is inactive',
+        'be active',
+      );
     default:
       return undefined;
   }
@@ -108,16 +123,17 @@ function symptomOfPod(stored: Stored, name: string): Symptom | undefined {
   const isOne = name === nameIn(stored.key);
   const told = (is: string, would: string, symptom: string = kind): Symptom => ({
     kind: symptom,
-    says: `${isOne ? 'the pod' : 'a pod of'} ${name} ${is}`,
-    otherwise: isOne ? `the pod ${name} would not ${would}` : `no pod of ${name} would ${would}`,
+    says: isOne ? `Pod ${name} ${is}` : `one of the ${name} Pods ${is}`,
+    otherwise: isOne ? `Pod ${name} would not ${would}` : `no ${name} Pod would ${would}`,
   });
   if (kind === 'succeeded' || kind === 'ready') return undefined;
   if (kind === 'terminating') return told('is Terminating', 'be Terminating');
   if (kind === 'failed') return told('has failed', 'have failed');
-  if (kind === 'unscheduled') return told('waits for a node', 'wait for a node');
+  if (kind === 'unscheduled') return told('is waiting to be scheduled', 'be waiting to be scheduled');
   if (kind === 'no-image') return told('cannot pull its image', 'fail to pull its image');
-  if (statusesOf(pod).some(({ restartCount }) => restartCount > 0)) return told('restarts', 'restart', 'restarts');
-  return told('is not Ready', 'fail to be Ready', 'not-ready');
+  if (statusesOf(pod).some(({ restartCount }) => restartCount > 0))
+    return told('is restarting', 'be restarting', 'restarts');
+  return told('is not Ready', 'be unready', 'not-ready');
 }
 
 function symptomOfService(cluster: Objects, stored: Stored, name: string): Symptom | undefined {
@@ -125,12 +141,12 @@ function symptomOfService(cluster: Objects, stored: Stored, name: string): Sympt
   const { selector = {}, type } = spec ?? {};
   const told = (is: string, would: string, kind: string): Symptom => ({
     kind,
-    says: `the Service ${name} ${is}`,
-    otherwise: `the Service ${name} would ${would}`,
+    says: `Service ${name} ${is}`,
+    otherwise: `Service ${name} would ${would}`,
   });
   if (Object.keys(selector).length > 0 && type !== 'ExternalName' && readyOf(cluster, stored.key) === 0)
     return told('has no endpoints', 'have endpoints', 'no-endpoints');
   if (type === 'LoadBalancer' && !status?.loadBalancer?.ingress?.length)
-    return told('has no external address', 'have an external address', 'no-address');
+    return told('has no external IP', 'have an external IP', 'no-address');
   return undefined;
 }

@@ -454,8 +454,8 @@ export interface Comparison {
 
 /** One pass of a control loop. */
 export interface ReconcileDetail {
-  /** The watch events since the key's last pass. Without any, a timer, a retry or the previous pass queued it. */
-  readonly events: { readonly first: readonly string[]; readonly count: number };
+  /** The watch events since the key's last pass. Without any, a timer, a retry or the previous pass queued it. Absent: not recorded. */
+  readonly events?: { readonly first: readonly string[]; readonly count: number };
   readonly compared: readonly Comparison[];
   /** The changes that succeeded. */
   readonly actions: { readonly first: readonly string[]; readonly count: number };

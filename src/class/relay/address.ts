@@ -39,12 +39,14 @@ export function chooseAddress(wanted: string | undefined, interfaces: Interfaces
   if (wanted === undefined) {
     const [best] = candidates;
     if (best !== undefined) return best.address;
-    throw new Error('this computer is in no network: connect it, or try a class alone with --class-address 127.0.0.1');
+    throw new Error(
+      'this computer is not on a network: connect it, or try a class locally with --class-address 127.0.0.1',
+    );
   }
   const own = Object.values(interfaces).flatMap((all = []) => all.map(({ address }) => address));
   if (own.includes(wanted)) return wanted;
   const choices = [...candidates.map(({ address }) => address), '127.0.0.1'].join(', ');
-  throw new Error(`--class-address must be an address of this computer (${choices}): got ${wanted}`);
+  throw new Error(`--class-address must be one of this computer's addresses (${choices}): got ${wanted}`);
 }
 
 /** The value of the header `Host` that browsers send to this address or name. */

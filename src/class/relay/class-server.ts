@@ -65,7 +65,7 @@ export async function openClass({ site, address, port: wanted, name = address }:
     const [path, query] = url.split('?');
     if (!isOurs(request) || headers.origin !== `http://${headers.host}`) return forbid(socket, 'wrong Host or Origin');
     if (path !== ClassNames.path || protocol !== ClassNames.protocol)
-      return forbid(socket, 'this port has only the class');
+      return forbid(socket, 'this port only serves the class');
     const arrival = { credential, address: request.socket.remoteAddress ?? '', follows: query === 'follow' };
     students.handleUpgrade(request, socket, head, (client) => {
       students.emit('connection', client, request);
@@ -91,7 +91,7 @@ function extrasForTeacher(gateway: PageGateway, teachers: WebSocketServer, relay
     upgrade(request, socket, head) {
       if (request.url !== ClassNames.leadPath) return gateway.upgrade(request, socket, head);
       socket.on('error', () => socket.destroy());
-      if (!gateway.isPage(request)) forbid(socket, 'only a page of this server may lead its class');
+      if (!gateway.isPage(request)) forbid(socket, 'only a page from this server can lead the class');
       else
         teachers.handleUpgrade(request, socket, head, (client) => {
           teachers.emit('connection', client, request);

@@ -22,7 +22,7 @@ describe("the class's address", () => {
     expect(chooseAddress('127.0.0.1', interfaces)).toBe('127.0.0.1');
     for (const wrong of ['0.0.0.0', '192.168.1.24', 'laptop'])
       expect(() => chooseAddress(wrong, interfaces)).toThrow(`(192.168.1.23, 127.0.0.1): got ${wrong}`);
-    expect(() => chooseAddress(undefined, { lo })).toThrow('in no network');
+    expect(() => chooseAddress(undefined, { lo })).toThrow('not on a network');
   });
 
   it('is written as browsers send it', () => {

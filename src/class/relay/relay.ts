@@ -83,7 +83,7 @@ export class Relay {
       case 'step':
         if (!this.#takesSteps) return;
         this.#takesSteps = false;
-        lecture.run?.extend(inputs, valid(parseClock(clock), 'The time of the run is invalid.'), performance.now());
+        lecture.run?.extend(inputs, valid(parseClock(clock), "The run's time is invalid."), performance.now());
         this.#takesSteps = true;
         return;
       case 'look':
@@ -100,7 +100,7 @@ export class Relay {
       case 'lower-hands':
         return this.students.lowerHands();
       default:
-        throw new Error('The server does not know this message. Reload the page.');
+        throw new Error('The server does not recognize this message. Reload the page.');
     }
   }
 

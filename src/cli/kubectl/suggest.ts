@@ -6,7 +6,7 @@ export function similarNames(typed: string, names: readonly string[]): string[] 
   );
 }
 
-function distance(a: string, b: string): number {
+export function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_each, index) => index);
   for (let i = 1; i <= a.length; i++) {
     const next = [i];

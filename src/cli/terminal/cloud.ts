@@ -10,7 +10,7 @@ const USAGE = `Usage:
   cloud machine delete NAME
   cloud machine stop NAME                     the machine keeps its disk
   cloud machine start NAME
-  cloud machine preempt NAME                  the cloud takes it away after a warning of 30 s
+  cloud machine preempt NAME                  the cloud reclaims it after a 30 s warning
   cloud load-balancer list
   cloud route list                            the cloud's routes to pods
   cloud zone list

@@ -109,11 +109,11 @@ function tool(name: keyof typeof TOOLS): Command {
 
 /** It fits into the page's terminal on a small screen. The palette and the samples use other names. */
 const HELP = `  kubectl create deployment my-app --image=nginx   run a web server
-  kubectl scale deployment my-app --replicas=3     run three copies of it
-  kubectl get pods -o wide                         see where each copy runs
+  kubectl scale deployment my-app --replicas=3     run three replicas
+  kubectl get pods -o wide                         see where each Pod runs
   fault power-off worker-1                         break something, and watch the map
   fault heal all                                   repair everything
-More: visit (open an address), cloud, ssh, etcdctl, minikube, docker, git, curl, jq
+More: visit (send a request), cloud, ssh, etcdctl, minikube, docker, git, curl, jq
 `;
 
 /** Opens a file in the page's editor. */

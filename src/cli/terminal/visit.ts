@@ -14,16 +14,16 @@ import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
 import type { Command, Task } from '../../unix/task.ts';
 
 const USAGE = `Usage:
-  visit URL                   somebody on the internet opens the address
-  visit URL every 500ms       somebody opens it regularly; every ${1000 / MAX_RATE}ms is ${MAX_RATE} visits a second
-  visit tcp://HOST:PORT       somebody only connects
-  visit                       lists the regular visits and counts the answers
-  visit stop URL|all          ends them
-These words can follow the URL too:
-  timeout 2s                  a visitor gives up an attempt after this time (default: ${DEFAULT_TIMEOUT / 1000}s)
-  retries 3                   a visitor repeats a failed attempt at once, up to 3 times (default: 0)
-  via 10.0.0.21               the packets pass this node, so they reach a cluster IP or NAME.NAMESPACE.svc
-The option --resolve HOST:PORT:ADDRESS gives the address of a name that no name server knows.
+  visit URL                   sends one request from the internet
+  visit URL every 500ms       repeats it; every ${1000 / MAX_RATE}ms is ${MAX_RATE} requests per second
+  visit tcp://HOST:PORT       only opens a connection
+  visit                       lists the recurring requests and counts their responses
+  visit stop URL|all          stops them
+More options after the URL:
+  timeout 2s                  gives up on an attempt after this long (default: ${DEFAULT_TIMEOUT / 1000}s)
+  retries 3                   retries a failed request immediately, up to 3 times (default: 0)
+  via 10.0.0.21               routes through this node, to reach a cluster IP or NAME.NAMESPACE.svc
+Use --resolve HOST:PORT:ADDRESS for a hostname that has no DNS record.
 `;
 
 /** Lets people on the internet visit the cluster. */

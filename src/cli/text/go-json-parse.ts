@@ -5,6 +5,8 @@ import { setOwn } from '../../lib/json.ts';
 /** Go's decoder rejects the text. The message is Go's. */
 export class GoJsonError extends Error {
   override readonly name = 'GoJsonError';
+  /** The position of an invalid character. */
+  offset: number | undefined;
 }
 
 /** Reads JSON. Errors have encoding/json's texts. */
@@ -156,6 +158,8 @@ class Reader {
   private bad(context: string): GoJsonError {
     const char = this.text[this.at];
     if (char === undefined) return new GoJsonError('unexpected EOF');
-    return new GoJsonError(`invalid character ${quoteGoChar(char)} ${context}`);
+    const error = new GoJsonError(`invalid character ${quoteGoChar(char)} ${context}`);
+    error.offset = this.at;
+    return error;
   }
 }

@@ -1,6 +1,7 @@
 // Collects what led to each pass of a control loop and what the pass did, for the controllers' cutaway.
 import { conditionOf } from '../../api/conditions.ts';
 import type { KubeObject, Node } from '../../api/types.gen.ts';
+import type { Env } from '../../sim/env.ts';
 import type { Comparison, ReconcileDetail } from '../../sim/trace.ts';
 import type { Key } from '../contract.ts';
 
@@ -36,7 +37,7 @@ export class Samples {
     this.#byKey.set(key, sample);
   }
 
-  take(key: Key): ReconcileDetail['events'] {
+  take(key: Key): ReconcileDetail['actions'] {
     const sample = this.#byKey.get(key) ?? { first: [], count: 0 };
     this.#byKey.delete(key);
     return sample;
@@ -44,3 +45,20 @@ export class Samples {
 }
 
 export const firstComparisons = (all: readonly Comparison[] = []): readonly Comparison[] => all.slice(0, MAX_ITEMS);
+
+/** For a controller with a loop of its own: notes one change, without the watch events that led to it. */
+export function traceChange(
+  env: Env,
+  controller: string,
+  key: Key,
+  action: string,
+  compared: readonly Comparison[] = [],
+): void {
+  env.trace({
+    type: 'reconcile',
+    controller,
+    key,
+    writes: 1,
+    detail: { compared, actions: { first: [action], count: 1 } },
+  });
+}

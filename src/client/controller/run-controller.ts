@@ -71,7 +71,7 @@ function start<T extends KubeObject, M>(spec: Controller<T, M>, context: Control
     );
   }
 
-  async function perform(key: Key, writes: readonly Write[], events: ReconcileDetail['events']): Promise<void> {
+  async function perform(key: Key, writes: readonly Write[], events: ReconcileDetail['actions']): Promise<void> {
     const note = { type: 'reconcile', controller: spec.name, key, writes: writes.length } as const;
     const takeDetail = (hasFailed: boolean): { readonly detail: ReconcileDetail } | undefined => {
       const [compared, done] = [comparisons.get(key), actions.take(key)];

@@ -22,7 +22,7 @@ export function schedulingCycle(parts: Parts, entry: QueuedPod, start: number): 
   const snapshot = nominator.addTo(cache.snapshot(), pod);
   const outcome = attempt(parts, entry, () => schedulePod(pod, snapshot, plugins, env.choices, start, cycle));
   if (outcome === undefined) return 0;
-  const resources = resourceNotes(pod, snapshot);
+  const resources = resourceNotes(pod, snapshot, outcome.verdicts);
   if (outcome.kind === 'fits') {
     reserve(parts, entry, outcome, cycle, resources);
     return outcome.examined;

@@ -7,6 +7,7 @@ import { GRPC_HEALTH, type Visit } from '../apps/service.ts';
 import { untilSignalled } from '../common/server.ts';
 import { SHELL_TOOLS } from '../stand-in/program.ts';
 import { describedAnswer, serveAsDescribed } from './program.ts';
+import { stopsServer } from './stop-commands.ts';
 
 /** The calls of `*` are for visitors. A probe depends on other services only if its own path has calls. */
 function answer({ responses, calls }: CustomImage, visit: Visit) {
@@ -21,5 +22,23 @@ const serve: Command = async (task) => {
   return serveAsDescribed(task, image, { routes: { ...GRPC_HEALTH, '*': (visit) => answer(image, visit) } });
 };
 
-/** Unknown programs succeed, so that a hook such as `drain && sleep 10` takes its time. */
-export const content: ImageContent = { commands: { ...SHELL_TOOLS, [STAND_IN_ENTRYPOINT]: serve, '*': async () => 0 } };
+/** Unknown programs succeed, so that a hook such as `drain && sleep 10` takes its time. No image has one named `sleep 10`. */
+const unknownProgram: Command = async ({ argv }) => (/\s/.test(argv[0] ?? '') ? 127 : 0);
+
+/** The stand-in has neither the name nor the pid file of the real server. */
+const orStop =
+  (command: Command): Command =>
+  async (task) => {
+    if (/\s/.test(task.argv[0] ?? '') || !stopsServer(task.argv.join(' '))) return command(task);
+    for (const other of task.context.tasks.values()) if (other.argv[0] === STAND_IN_ENTRYPOINT) other.signal('TERM');
+    return 0;
+  };
+
+const stoppers = ['*', 'kill', 'pkill', 'killall', 'curl', 'wget'].map((name) => [
+  name,
+  orStop(SHELL_TOOLS[name] ?? unknownProgram),
+]);
+
+export const content: ImageContent = {
+  commands: { ...SHELL_TOOLS, ...Object.fromEntries(stoppers), [STAND_IN_ENTRYPOINT]: serve },
+};

@@ -1,11 +1,15 @@
 /** go-yaml rejects the text. The message is go-yaml's. */
 export class YamlError extends Error {
   override readonly name = 'YamlError';
+  /** Where the parser stopped, counted from 0. The number in the message can differ. */
+  line: number | undefined;
 }
 
 /** go-yaml omits a line with the number 0. */
-export function errorAt(line: number, problem: string): YamlError {
-  return new YamlError(`yaml: ${line === 0 ? '' : `line ${line}: `}${problem}`);
+export function errorAt(line: number, problem: string, actualLine?: number): YamlError {
+  const error = new YamlError(`yaml: ${line === 0 ? '' : `line ${line}: `}${problem}`);
+  error.line = actualLine;
+  return error;
 }
 
 /** A position in a YAML text. Lines and columns count from 0. */
@@ -58,6 +62,6 @@ export class YamlCursor {
 
   /** Errors in tokens count lines from 1, unlike errors in the structure. */
   error(problem: string): YamlError {
-    return errorAt(this.line === 0 ? 0 : this.line + 1, problem);
+    return errorAt(this.line === 0 ? 0 : this.line + 1, problem, this.line);
   }
 }

@@ -2,6 +2,7 @@
 // Only block.ts is imported directly, which keeps the parser out of the page's first load.
 export { emitYaml } from './emit.ts';
 export { emitKyaml } from './kyaml.ts';
-export { MAX_ALIASES, MAX_LENGTH } from './limits.ts';
+export { MAX_ALIASES, MAX_LENGTH, parseChecked } from './limits.ts';
 export { parseNewerYaml, parseYaml, repeatedKeys, splitYamlDocuments, YamlError } from './parse.ts';
 export { readYaml } from './read-cached.ts';
+export type { YamlNode } from './tree.ts';

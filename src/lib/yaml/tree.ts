@@ -49,7 +49,7 @@ class TreeReader {
     const tokens = this.#tokens;
     const { kind, line, text } = tokens.peek();
     if (ends.includes(kind)) return this.#empty();
-    if (this.#took('*')) return { kind: 'alias', line, target: this.#target(text) };
+    if (this.#took('*')) return { kind: 'alias', line, target: this.#target(text, line) };
     const [before, tag, after] = [
       tokens.take('&'),
       tokens.take('!')?.text,
@@ -66,10 +66,10 @@ class TreeReader {
     return anchor.node;
   }
 
-  #target(name: string): YamlNode {
+  #target(name: string, line: number): YamlNode {
     const anchor = this.#anchors.get(name);
-    if (anchor === undefined) throw errorAt(0, `unknown anchor '${name}' referenced`);
-    if (anchor.node === undefined) throw errorAt(0, `anchor '${name}' value contains itself`);
+    if (anchor === undefined) throw errorAt(0, `unknown anchor '${name}' referenced`, line);
+    if (anchor.node === undefined) throw errorAt(0, `anchor '${name}' value contains itself`, line);
     return anchor.node;
   }
 
@@ -124,6 +124,7 @@ class TreeReader {
   }
 
   #missing(what: string): YamlError {
-    return errorAt(this.#tokens.peek().line, `did not find expected ${what}`);
+    const { line } = this.#tokens.peek();
+    return errorAt(line, `did not find expected ${what}`, line);
   }
 }

@@ -36,7 +36,7 @@ describe('conditions', () => {
   });
 
   it.each([
-    ['', 'unknown condition ""; there are: evicted NODE'],
+    ['', 'unknown condition ""; valid conditions: evicted NODE'],
     ['ready-pods', 'usage: ready-pods COUNT'],
     ['ready-pods six', 'usage: ready-pods COUNT'],
     ['not-ready a b', 'usage: not-ready NODE'],

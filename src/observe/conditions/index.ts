@@ -13,7 +13,7 @@ export function parseCondition(text: string): (cluster: Objects) => boolean {
   const [name = '', word, ...rest] = text.trim().split(/\s+/);
   const condition = CONDITIONS.find((one) => one.name === name);
   if (condition === undefined)
-    throw new Error(`unknown condition "${name}"; there are: ${CONDITIONS.map(usageOf).join(', ')}`);
+    throw new Error(`unknown condition "${name}"; valid conditions: ${CONDITIONS.map(usageOf).join(', ')}`);
   if (word === undefined || rest.length > 0 || (condition.takes === 'COUNT' && !/^\d+$/.test(word)))
     throw new Error(`usage: ${usageOf(condition)}`);
   return (cluster) => condition.holds(cluster, word);

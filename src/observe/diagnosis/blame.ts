@@ -63,8 +63,8 @@ export function enderOf(records: Observed, process: ProcessState | undefined): C
   return inOrder([
     isStart ? undefined : recorded,
     shutdown,
-    editorOf(records, process),
-    corrupterOf(records, process),
+    manifestEditOf(records, process),
+    corruptionOf(records, process),
   ]).at(-1);
 }
 
@@ -99,7 +99,7 @@ function shutdownBefore(records: Observed, host: string, since: Micros, to = sin
 }
 
 /** The command that changed a static pod's manifest just before its process ended, or began to fail at its start. */
-function editorOf(records: Observed, { id, host, program, since }: ProcessState): Cause | undefined {
+function manifestEditOf(records: Observed, { id, host, program, since }: ProcessState): Cause | undefined {
   const manifest = `/etc/kubernetes/manifests/${program}.yaml`;
   const edit = lastTyped(records, host, since, (line) => line.includes(manifest) && CHANGES_FILE.test(line));
   const failsAtStart = since - (records.history.outputs.get(id)?.items[0]?.at ?? 0) < SECOND;
@@ -107,7 +107,7 @@ function editorOf(records: Observed, { id, host, program, since }: ProcessState)
 }
 
 /** The fault that damaged the files of which an etcd complained at its end. */
-function corrupterOf(records: Observed, { host, program, since }: ProcessState): Cause | undefined {
+function corruptionOf(records: Observed, { host, program, since }: ProcessState): Cause | undefined {
   if (program !== 'etcd' || !logged(records, host, [program], /\bcrc\b|corrupt/, since - SECOND, since))
     return undefined;
   const { faults, causes } = records.history;
@@ -156,14 +156,14 @@ export function blamedForMember(records: Observed, host: string, from: Micros, t
     blamed(records, { hosts: [member], programs: ['etcd'], peers: [host] }, from, to);
   const own = of(host);
   if (own !== undefined) return [own];
-  return beyondSpare(
+  return causesOfQuorumLoss(
     voters.flatMap((member) => of(member) ?? []),
     voters.length,
   );
 }
 
 /** Takes one cause for each lost member. Returns the one that cost the majority, after the earlier ones that it needed for that. */
-export function beyondSpare(lost: readonly Cause[], members: number): Cause[] {
+export function causesOfQuorumLoss(lost: readonly Cause[], members: number): Cause[] {
   const spare = members - majorityOf(members);
   const sorted = lost.toSorted((a, b) => a.at - b.at);
   const decisive = sorted[spare];

@@ -42,8 +42,8 @@ export type ConnectionReason =
 
 /** It reads the objects as they were at the connection's time, because the cluster may have recovered since. */
 export function diagnoseConnection(run: Observed, trip: Trip): ConnectionReason {
-  const stopper = stopperOf(trip);
-  if (stopper !== undefined) return ofStopper(run, trip, stopper);
+  const blockingRule = stopperOf(trip);
+  if (blockingRule !== undefined) return diagnoseBlocked(run, trip, blockingRule);
   const { at, failed, failedAt = at } = trip;
   const router = routerOf(trip);
   const service = router && serviceOfRule(run, router, at);
@@ -59,9 +59,9 @@ export function diagnoseConnection(run: Observed, trip: Trip): ConnectionReason 
     return { kind: 'stale-rules', host: router.host, service, pod };
   const deletion = pod && !router && (loss?.why ?? 'route') === 'route' ? deletionOf(run, pod, at) : undefined;
   if (deletion !== undefined) return { kind: 'deleted-pod', write: deletion };
-  const isUnled = router === undefined && trip.to === trip.dialled && (loss?.why ?? 'route') === 'route';
-  const unled = isUnled ? ofUnled(run, trip) : undefined;
-  if (unled !== undefined) return unled;
+  const isUnrouted = router === undefined && trip.to === trip.dialled && (loss?.why ?? 'route') === 'route';
+  const unrouted = isUnrouted ? diagnoseUnrouted(run, trip) : undefined;
+  if (unrouted !== undefined) return unrouted;
   if (loss !== undefined) return { kind: 'lost', loss };
   return {
     kind: failed === 'refused' || failed === 'reset' || failed === 'timeout' ? failed : 'unreachable',
@@ -106,14 +106,14 @@ function serviceOfRule(run: Observed, { comment = '' }: RuleHit, at: number): Se
     : diagnoseService(run, { namespace, name, port: port ? { name: port } : undefined }, at);
 }
 
-function ofStopper(run: Observed, { at, dialled }: Trip, hit: RuleHit): ConnectionReason {
+function diagnoseBlocked(run: Observed, { at, dialled }: Trip, hit: RuleHit): ConnectionReason {
   const { host, comment = '' } = hit;
   const service = serviceOfRule(run, hit, at);
   if (service && comment.endsWith(' has no endpoints'))
     return { kind: leadsNowhere(service) ? 'no-endpoints' : 'stale-rules', host, service };
   if (service && comment.endsWith(' has no local endpoints')) return { kind: 'no-local-endpoints', host, service };
   const [, way, namespace = '', name = ''] = /^no policy allows this (\w+) of pod (.+)\/(.+)$/.exec(comment) ?? [];
-  if (way === undefined) return { kind: 'rule', hit, service: service ?? guardedAt(run, dialled, at) };
+  if (way === undefined) return { kind: 'rule', hit, service: service ?? restrictedServiceAt(run, dialled, at) };
   const direction = way === 'ingress' ? 'Ingress' : 'Egress';
   const pod = objectAt(run, 'pods', `${namespace}/${name}`, at);
   const policies = objectsAt(run, 'networkpolicies', `${namespace}/`, at).filter(
@@ -123,7 +123,7 @@ function ofStopper(run: Observed, { at, dialled }: Trip, hit: RuleHit): Connecti
 }
 
 /** The Service at this address, if its load balancer admits only some clients. */
-function guardedAt(run: Observed, dialled: string, at: number): ServiceReason | undefined {
+function restrictedServiceAt(run: Observed, dialled: string, at: number): ServiceReason | undefined {
   const { ip } = partsOfAddress(dialled);
   const { metadata } =
     objectsAt(run, 'services', '', at).find(
@@ -139,8 +139,8 @@ export function isolates({ spec }: Partial<NetworkPolicy>, pod: Partial<Pod>, di
   return matchesLabels(labelSelector(spec.podSelector ?? {}), pod.metadata?.labels);
 }
 
-/** No rule has led the connection on. Its address may still belong to a Service, or may have belonged to one. */
-function ofUnled(run: Observed, { dialled, at, path, failed }: Trip): ConnectionReason | undefined {
+/** No iptables rule forwarded the connection. Its address may still belong to a Service, or may have belonged to one. */
+function diagnoseUnrouted(run: Observed, { dialled, at, path, failed }: Trip): ConnectionReason | undefined {
   const { ip, port } = partsOfAddress(dialled);
   const hasIp = ({ spec, status }: Partial<Service>): boolean =>
     spec?.clusterIP === ip || (status?.loadBalancer?.ingress ?? []).some((one) => one.ip === ip);

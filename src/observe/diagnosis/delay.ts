@@ -1,6 +1,6 @@
 import { Internet } from '../../api/visitors.ts';
 import type { Micros } from '../../sim/env.ts';
-import type { Loss, Visit } from '../model/history.ts';
+import type { Loss, VisitRecord } from '../model/history.ts';
 import { between } from '../model/ring.ts';
 import type { Trip } from '../model/trips.ts';
 import type { Observed } from '../model/writes.ts';
@@ -24,7 +24,7 @@ export interface Timing {
   readonly delay: Delay;
 }
 
-export function diagnoseDelay(run: Observed, visit: Visit): Timing | undefined {
+export function diagnoseDelay(run: Observed, visit: VisitRecord): Timing | undefined {
   const began = visit.at - visit.took;
   const retries = visit.retries?.took ?? 0;
   const last = splitAttempt(run, visit, began + retries, visit.at);
@@ -42,7 +42,7 @@ export function diagnoseDelay(run: Observed, visit: Visit): Timing | undefined {
   };
 }
 
-function delayOf(run: Observed, split: Split, trips: readonly Trip[], visit: Visit): Delay {
+function delayOf(run: Observed, split: Split, trips: readonly Trip[], visit: VisitRecord): Delay {
   const { inner, from, to } = split;
   if (inner !== undefined) return delayOf(run, inner, trips, visit);
   if (!isNetworkSlow(split)) {

@@ -1,7 +1,7 @@
 import type { Observed } from '../model/writes.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Cause } from '../model/world.ts';
-import { beyondSpare, blamedForMember, inOrder } from './blame.ts';
+import { causesOfQuorumLoss, blamedForMember, inOrder } from './blame.ts';
 import { wordsOf } from './evidence.ts';
 import { etcdObstacle, processObstacle, type Hindrance } from './obstacle.ts';
 import { votersOf } from './reach.ts';
@@ -20,7 +20,7 @@ export function diagnoseEtcd(records: Observed): Hindrance | undefined {
     const stopped = voters.filter((host) => processObstacle(world, host, 'etcd') !== undefined);
     const of = (host: string): Cause[] => blamedForMember(records, host, now, now);
     // Either the stopped members explain it alone, or links between the others are cut, too.
-    const causes = beyondSpare(
+    const causes = causesOfQuorumLoss(
       stopped.flatMap((host) => of(host).slice(-1)),
       voters.length,
     );

@@ -30,13 +30,13 @@ export function hinders(records: Observed, fault: FaultSpan, needs: Needs, from:
   const { hosts, programs, peers } = needs;
   const [name, first = '', second = ''] = wordsOf(fault);
   // An election begins after a second of silence. Other clients wait longer.
-  const patience = programs.includes('etcd') ? SECOND : 5 * SECOND;
+  const timeout = programs.includes('etcd') ? SECOND : 5 * SECOND;
   const crosses = (a: string, b: string): boolean =>
     a !== b && hosts.includes(a) && peers.includes(b) && faultsOnLink([fault], a, b).length > 0;
   switch (name) {
     case 'latency': {
       const delay = first.split('+-').reduce((sum, part) => sum + parseMicros(part, 'the latency'), 0);
-      return 2 * delay >= patience && hosts.some((a) => peers.some((b) => crosses(a, b)));
+      return 2 * delay >= timeout && hosts.some((a) => peers.some((b) => crosses(a, b)));
     }
     case 'loss':
       // A single moment stands for one packet, which any share can lose.
@@ -49,14 +49,14 @@ export function hinders(records: Observed, fault: FaultSpan, needs: Needs, from:
     case 'slow': {
       const program = records.world.processes.get(first)?.program ?? first.split('/')[1];
       const isNeeded = hosts.includes(hostOf(first)) && programs.some((one) => one === (program ?? one));
-      return isNeeded && TURNS * parseFloat(second) * MILLISECOND >= patience;
+      return isNeeded && TURNS * parseFloat(second) * MILLISECOND >= timeout;
     }
     case 'slow-disk':
-      return hosts.includes(first) && programs.includes('etcd') && 2 * parseMicros(second, 'the delay') >= patience;
+      return hosts.includes(first) && programs.includes('etcd') && 2 * parseMicros(second, 'the delay') >= timeout;
     case 'full-disk':
       return hosts.includes(first) && logged(records, first, programs, NO_SPACE, fault.at, to) !== undefined;
     case 'clock-skew':
-      return hosts.some((host) => spoilsCertificates(records, fault, host, programs, from, to));
+      return hosts.some((host) => invalidatesCertificates(records, fault, host, programs, from, to));
     default:
       return false;
   }
@@ -81,7 +81,7 @@ export function outlivesCertificates(fault: FaultSpan, at: Micros): boolean {
 }
 
 /** A client has refused a certificate that the right clock would accept, or an API server with a wrong clock has refused the client. */
-function spoilsCertificates(
+function invalidatesCertificates(
   records: Observed,
   fault: FaultSpan,
   client: string,

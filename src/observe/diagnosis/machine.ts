@@ -111,8 +111,8 @@ function withCauses(records: Observed, obstacle: Obstacle, host: string, program
     case 'program': {
       // A leader ends itself when it cannot renew its lease.
       const { since = now } = obstacle;
-      const isDeposed = logged(records, host, [program], /leaderelection lost/i, since - SECOND, since) !== undefined;
-      return by(isDeposed ? blamedForWrite(records, host, program, since - RENEWAL, since) : own(obstacle.program));
+      const lostLease = logged(records, host, [program], /leaderelection lost/i, since - SECOND, since) !== undefined;
+      return by(lostLease ? blamedForWrite(records, host, program, since - RENEWAL, since) : own(obstacle.program));
     }
     case 'no-quorum':
     case 'no-leader':

@@ -77,7 +77,7 @@ export function diagnoseOverload(
   const load = reported.atLimit || reported.starved ? reported : totalLoad([{ ...reported, ...own }]);
   const shortage: Shortage =
     load.starved && load.contended > load.throttled
-      ? ofMachine(run, pod, at)
+      ? diagnoseContention(run, pod, at)
       : { kind: load.atLimit ? 'cpu-limit' : 'busy' };
   const others = objectsAt(run, 'pods', `${pod.metadata?.namespace ?? ''}/${applicationOf(pod)}`, at)
     .filter(
@@ -120,7 +120,7 @@ const isSibling = (a: Partial<Pod>, b: Partial<Pod>): boolean =>
   a.metadata?.namespace === b.metadata?.namespace && applicationOf(a) === applicationOf(b);
 
 /** A neighbour is noisy if its application uses more of the machine than the victim's. */
-function ofMachine(run: Observed, victim: Partial<Pod>, at: Micros): Shortage {
+function diagnoseContention(run: Observed, victim: Partial<Pod>, at: Micros): Shortage {
   const users: { pod: Partial<Pod>; cpu: number }[] = [];
   for (const sandbox of residentsOf(run.world, victim.spec?.nodeName ?? '').sandboxes.slice(-MAX_PODS)) {
     const pod = objectAt(run, 'pods', sandbox.pod, at);

@@ -54,7 +54,8 @@ export function isFailure(
   container: ContainerStatus,
   end: ContainerStateTerminated | undefined,
 ): boolean {
-  if (end === undefined || end.exitCode !== 0) return end !== undefined;
+  if (end === undefined) return false;
+  if (end.exitCode !== 0) return true;
   const shouldRun = spec?.restartPolicy === 'Always' && status?.phase === 'Running' && !metadata?.deletionTimestamp;
   return shouldRun && container.restartCount > 0 && status.containerStatuses?.includes(container) === true;
 }

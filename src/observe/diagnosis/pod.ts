@@ -25,7 +25,7 @@ export function diagnosePod(world: World, pod: Partial<Pod>, clock: Micros): Pod
   const report = reportOf(pod);
   if (report.kind === 'crashed') return probeFailure(world, pod, report.container) ?? report;
   if (report.kind !== 'ready' && report.kind !== 'not-ready' && report.kind !== 'starting') return report;
-  for (const container of statusesOf(pod).filter((one) => isBetweenEnds(one, clock))) {
+  for (const container of statusesOf(pod).filter((one) => isRecentlyRestarted(one, clock))) {
     const isLoop = container.restartCount > 1 && isFailure(pod, container, lastEndOf(container));
     const reason = probeFailure(world, pod, container) ?? (isLoop && crashOf(container));
     if (reason) return reason;
@@ -36,7 +36,7 @@ export function diagnosePod(world: World, pod: Partial<Pod>, clock: Micros): Pod
   return message === undefined ? report : { kind: message.includes('Multi-Attach') ? 'disk-held' : 'blocked', message };
 }
 
-/** A container of this pod runs only between two of its ends. */
+/** Whether a container of this Pod keeps exiting, even if it happens to be running now. */
 export function isRestarting(world: World, key: string, clock: Micros): boolean {
   const pod = readAs('pods', world.pods.get(key));
   // The status line asks about every Pod, and a diagnosis may search all events.
@@ -47,8 +47,8 @@ export function isRestarting(world: World, key: string, clock: Micros): boolean 
 
 const MAX_ATTEMPT = 90 * SECOND;
 
-/** A restarted container counts as cured when it clearly outlives its last attempt. */
-function isBetweenEnds(container: ContainerStatus, clock: Micros): boolean {
+/** A restarted container counts as recovered when it clearly outlives its last attempt. */
+function isRecentlyRestarted(container: ContainerStatus, clock: Micros): boolean {
   const { startedAt = '', finishedAt = '' } = lastEndOf(container) ?? {};
   const [began, ended] = [parseTime(startedAt), parseTime(finishedAt)];
   if (began === undefined || ended === undefined) return false;

@@ -1,7 +1,7 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { isAnswered, outcomeOf } from '../../api/visitors.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import type { History, Loss, Message, Routing, Visit } from '../model/history.ts';
+import type { History, Loss, Message, Routing, VisitRecord } from '../model/history.ts';
 import { nameOfProcess } from '../model/leaders.ts';
 import type { Ring } from '../model/ring.ts';
 import type { Trip } from '../model/trips.ts';
@@ -42,7 +42,7 @@ export type RequestReason =
 
 export interface RequestDiagnosis {
   /** Undefined: it is a call of a pod. */
-  readonly visit: Visit | undefined;
+  readonly visit: VisitRecord | undefined;
   readonly hops: readonly Hop[];
   /** The process that took its last open connection. */
   readonly server: string | undefined;
@@ -55,7 +55,7 @@ export interface RequestDiagnosis {
 }
 
 /** A rush soon displaces the records of a visit, and they are costly to search. */
-const known = new WeakMap<Visit, RequestDiagnosis>();
+const known = new WeakMap<VisitRecord, RequestDiagnosis>();
 
 /** Follows a visit, by its cause, or a connection through the records of its packets. Undefined: the records are gone. */
 export function diagnoseRequest(run: Observed, id: string): RequestDiagnosis | undefined {
@@ -68,7 +68,7 @@ export function diagnoseRequest(run: Observed, id: string): RequestDiagnosis | u
       : history.trips.items.findLast((trip) => trip.cause === id && trip.from.startsWith('internet/'));
   const at = visit?.at ?? first?.at;
   if (at === undefined) return undefined;
-  const hops = first === undefined ? [] : follow(run, first, 0);
+  const hops = first === undefined ? [] : follow(run, first, []);
   const replies = visit
     ? []
     : history.messages.items.filter(({ connection, from }) => connection === id && from === first?.to);
@@ -77,7 +77,7 @@ export function diagnoseRequest(run: Observed, id: string): RequestDiagnosis | u
   const server = hops.findLast(({ failure }) => failure === undefined)?.trip.to;
   const found = { visit, hops, server, status, at, routing: routingOf(history, visit?.cause) };
   const plain = reasonOf(run, found) ?? { kind: visit || replies.length > 0 ? 'answered' : 'connected' };
-  const reason = ofLoad(run, found, plain) ?? plain;
+  const reason = diagnoseLoad(run, found, plain) ?? plain;
   const isFine =
     reason.kind === 'gateway'
       ? reason.routing.result === 'redirected'
@@ -100,17 +100,17 @@ function reasonOf(run: Observed, found: Found): RequestReason | undefined {
   const { trip, failure } = hops.findLast((hop) => hop.failure) ?? {};
   const hasFailed = status === undefined || !isAnswered({ status });
   if (hasFailed && trip && failure) return { kind: 'connection', trip, failure };
-  if (status === undefined) return visit && (ofNames(run, found) ?? ofSilence(run, found));
+  if (status === undefined) return visit && (diagnoseDns(run, found) ?? diagnoseNoResponse(run, found));
   if (routing !== undefined && routing.result !== 'forwarded') {
     const [namespace, name = ''] = routing.backend?.service.split('/') ?? [];
     return { kind: 'gateway', routing, service: namespace ? diagnoseService(run, { namespace, name }, at) : undefined };
   }
-  const own = routing === undefined && (hasFailed || status === 404) ? ofIngress(run, found) : undefined;
-  return own ?? (hasFailed ? (ofNames(run, found) ?? { kind: 'error' }) : undefined);
+  const own = routing === undefined && (hasFailed || status === 404) ? diagnoseIngress(run, found) : undefined;
+  return own ?? (hasFailed ? (diagnoseDns(run, found) ?? { kind: 'error' }) : undefined);
 }
 
-/** Load can stand behind the place where a visit ended. */
-function ofLoad(run: Observed, { visit, hops, at }: Found, plain: RequestReason): RequestReason | undefined {
+/** Checks whether overload is the root cause behind `plain`, the request's immediate result. */
+function diagnoseLoad(run: Observed, { visit, hops, at }: Found, plain: RequestReason): RequestReason | undefined {
   if (visit === undefined || outcomeOf(visit) === 'served') return undefined;
   const { trips, visitPackets } = run.history;
   const lacks = ({ dropped, items }: Ring<{ at: Micros }>): boolean =>
@@ -144,7 +144,7 @@ function absentPods(run: Observed, reason: RequestReason, at: Micros): readonly 
   return end.kind === 'dead-machine' ? [] : pods.filter(({ metadata }) => metadata?.deletionTimestamp === undefined);
 }
 
-function ofNames(run: Observed, { visit, server }: Found): RequestReason | undefined {
+function diagnoseDns(run: Observed, { visit, server }: Found): RequestReason | undefined {
   const { history } = run;
   const search = history.visitPackets.items.filter(
     ({ cause, protocol, from, to }) =>
@@ -162,7 +162,7 @@ function ofNames(run: Observed, { visit, server }: Found): RequestReason | undef
 /** A request has few packets, so a shorter delay cannot make its visitor give up. */
 const MIN_DELAY = SECOND / 2;
 
-function ofSilence(run: Observed, { hops, visit, server }: Found): RequestReason {
+function diagnoseNoResponse(run: Observed, { hops, visit, server }: Found): RequestReason {
   const began = (visit?.at ?? 0) - (visit?.took ?? 0);
   const loss = hops.map(({ trip }) => lossOf(run, trip)).findLast((one) => one && one.at >= began);
   if (loss !== undefined) return { kind: 'lost', loss };
@@ -174,7 +174,7 @@ function ofSilence(run: Observed, { hops, visit, server }: Found): RequestReason
 
 const INGRESS_CONTROLLERS = /ingress|traefik|envoy/;
 
-function ofIngress(run: Observed, { visit, server = '', at }: Found): RequestReason | undefined {
+function diagnoseIngress(run: Observed, { visit, server = '', at }: Found): RequestReason | undefined {
   const names = `${run.world.processes.get(server)?.program ?? ''} ${nameOfProcess(run.world, server)}`;
   if (visit === undefined || !INGRESS_CONTROLLERS.test(names)) return undefined;
   const { metadata, backend, asked } = routeOf(objectsAt(run, 'ingresses', '', at), visit.url);
@@ -190,10 +190,13 @@ function ofIngress(run: Observed, { visit, server = '', at }: Found): RequestRea
 const MAX_DEPTH = 6;
 
 /** One connection, and those that its server opened for the same reason. */
-function follow(run: Observed, trip: Trip, depth: number): Hop[] {
+function follow(run: Observed, trip: Trip, before: readonly Trip[]): Hop[] {
   const failure = trip.failed && diagnoseConnection(run, trip);
-  const further = failure || depth >= MAX_DEPTH || trip.cause === undefined ? [] : furtherTrips(run.history, trip);
-  return [{ trip, failure }, ...further.flatMap((next) => follow(run, next, depth + 1))];
+  const further =
+    failure || before.length >= MAX_DEPTH || trip.cause === undefined ? [] : furtherTrips(run.history, trip);
+  // A Pod can call itself, or call its caller back.
+  const passed = [...before, trip];
+  return [{ trip, failure }, ...further.flatMap((next) => (passed.includes(next) ? [] : follow(run, next, passed)))];
 }
 
 /** Connections of the server for this request. A proxy may use an older connection again, so packets count, too. */

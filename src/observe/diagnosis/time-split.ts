@@ -1,6 +1,6 @@
 // Divides the time of a visit by its packets and by the notes of its servers.
 import { SECOND, type Micros, type ProcessId } from '../../sim/env.ts';
-import type { Message, Visit } from '../model/history.ts';
+import type { Message, VisitRecord } from '../model/history.ts';
 import type { Work } from '../model/load-history.ts';
 import { between } from '../model/ring.ts';
 import type { Trip } from '../model/trips.ts';
@@ -44,7 +44,7 @@ export function isNetworkSlow({ parts, from, to }: Pick<Split, 'parts' | 'from' 
 /** One attempt of a visit. Undefined: it opened no connection, or its records are gone. */
 export function splitAttempt(
   { world, history }: Observed,
-  { cause }: Visit,
+  { cause }: VisitRecord,
   from: Micros,
   to: Micros,
 ): Split | undefined {

@@ -12,7 +12,7 @@ const KEPT: Micros = 90_000_000;
 export const acknowledgedWrites: Invariant = {
   name: 'no acknowledged write lost',
   says: 'When the API confirms that it created or deleted an object, etcd has committed this change.',
-  hears: ['commit', 'api.request'],
+  subscribesTo: ['commit', 'api.request'],
   create() {
     const created = new Map<string, Micros[]>();
     /** The last change of each key. */
@@ -39,7 +39,7 @@ export const acknowledgedWrites: Invariant = {
       if (verb === 'create' && name === undefined) {
         const times = created.get(prefix) ?? [];
         const found = times.findIndex((time) => time >= at - took);
-        if (found < 0) return `POST ${path} was answered ${code}, but nothing was created under ${prefix}`;
+        if (found < 0) return `POST ${path} returned ${code}, but nothing was created under ${prefix}`;
         created.set(prefix, times.toSpliced(found, 1));
       }
       if (verb === 'delete' && name !== undefined) {
@@ -47,7 +47,7 @@ export const acknowledgedWrites: Invariant = {
         // A new object with the same name may exist before the answer arrives. It is not the deleted one.
         const isThatOne = left !== undefined && left.since < at - took;
         if (isThatOne && left.change.object?.metadata.deletionTimestamp === undefined)
-          return `DELETE ${path} was answered ${code}, but the object is as it was`;
+          return `DELETE ${path} returned ${code}, but the object is unchanged`;
       }
       return undefined;
     };

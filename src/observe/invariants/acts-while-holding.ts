@@ -14,17 +14,25 @@ const RENEW_DEADLINE: Micros = 10 * SECOND;
  * A paused process may take an old answer for a renewal when it continues. It then waits for the retry period and gives up after the next
  * deadline. In client-go, as here, it may act meanwhile although another process has the lease.
  */
-const WAKING: Micros = RETRY_PERIOD + RENEW_DEADLINE;
+const RESUME_GRACE: Micros = RETRY_PERIOD + RENEW_DEADLINE;
 /** A starved process handles its timers late but in order. Before the deadline of a renewal, it reads the lease once per retry period. */
 const TRIES = RENEW_DEADLINE / RETRY_PERIOD + 1;
 const KEPT = 2_000;
 
+/**
+ * A process that takes part in leader election:
+ *
+ * - Candidate: `lease` is undefined. It must not act.
+ * - Leader: `lease` is set, and this process was the last to acquire it.
+ * - Stale leader: `lease` is set, but another process has acquired it since. Its writes are tolerated only while it is
+ *   slowed down or has just resumed, and has read the Lease at most TRIES times.
+ */
 interface Elected {
   /** The lease that the process believes to hold. */
   lease: string | undefined;
   /** Packets at the instant of the loss were sent before it, because the trace records notes first. */
   lostAt: Micros;
-  awake: Micros;
+  resumedAt: Micros;
   /** Unsuccessful reads of the lease since another process holds it. */
   tries: number;
 }
@@ -33,7 +41,7 @@ interface Elected {
 export const actsWhileHolding: Invariant = {
   name: 'only the holder acts',
   says: 'A scheduler or controller manager writes only while it holds its lease, and never while another one holds it.',
-  hears: ['host', 'process', 'fault', 'lease', 'request'],
+  subscribesTo: ['host', 'process', 'fault', 'lease', 'request'],
   create(exemptions) {
     const processes = new Map<string, Elected>();
     /** Number of active slow faults by machine. */
@@ -41,12 +49,12 @@ export const actsWhileHolding: Invariant = {
     const holders = new Map<string, string>();
     /** Packets of former holders. A kernel may repeat them even after the process has ended. */
     const sent = new Set<string>();
-    const isExcused = (id: string, { tries, awake }: Elected, now: Micros): boolean =>
-      tries <= TRIES && ((slow.get(hostOf(id)) ?? 0) > 0 || now <= awake + WAKING);
+    const isExempt = (id: string, { tries, resumedAt }: Elected, now: Micros): boolean =>
+      tries <= TRIES && ((slow.get(hostOf(id)) ?? 0) > 0 || now <= resumedAt + RESUME_GRACE);
     exemptions.push({
-      inForce(now) {
+      activeReason(now) {
         for (const [id, process] of processes)
-          if (process.lease !== undefined && holders.get(process.lease) !== id && isExcused(id, process, now))
+          if (process.lease !== undefined && holders.get(process.lease) !== id && isExempt(id, process, now))
             return `A slow or paused process on ${hostOf(id)} has not noticed the loss of its lease.`;
         return undefined;
       },
@@ -76,12 +84,14 @@ export const actsWhileHolding: Invariant = {
       if (sent.has(id)) return undefined;
       sent.add(id);
       if (sent.size > KEPT) sent.delete(sent.values().next().value ?? '');
-      if (reads) process.tries++;
-      if (reads) return undefined;
+      if (reads) {
+        process.tries++;
+        return undefined;
+      }
       if (process.lease === undefined)
         return event.at > process.lostAt ? `${event.from} sent ${text} without holding its lease` : undefined;
       const holder = holders.get(process.lease);
-      return holder !== event.from && !isExcused(event.from, process, event.at)
+      return holder !== event.from && !isExempt(event.from, process, event.at)
         ? `${event.from} sent ${text} though ${holder ?? 'nobody'} holds its lease`
         : undefined;
     };
@@ -91,14 +101,14 @@ export const actsWhileHolding: Invariant = {
 function follow(processes: Map<string, Elected>, event: TraceEvent & { readonly kind: 'process' | 'host' }): void {
   if (event.kind === 'host') {
     if (event.state !== 'resumed') return;
-    for (const [id, process] of processes) if (id.startsWith(`${event.host}/`)) process.awake = event.at;
+    for (const [id, process] of processes) if (id.startsWith(`${event.host}/`)) process.resumedAt = event.at;
     return;
   }
   if (event.state === 'exited') processes.delete(event.process);
   else if (event.state === 'started' && ELECTED.has(event.program))
-    processes.set(event.process, { lease: undefined, lostAt: -1, awake: -WAKING, tries: 0 });
+    processes.set(event.process, { lease: undefined, lostAt: -1, resumedAt: -RESUME_GRACE, tries: 0 });
   const process = processes.get(event.process);
-  if (event.state === 'resumed' && process !== undefined) process.awake = event.at;
+  if (event.state === 'resumed' && process !== undefined) process.resumedAt = event.at;
 }
 
 /** A deadline has not passed for a starved process until it handles the timer. */
@@ -110,7 +120,7 @@ function followSlowness(
   if (!event.command.startsWith('slow ')) return;
   for (const host of event.targets.map(hostOf)) {
     slow.set(host, (slow.get(host) ?? 0) + (event.state === 'injected' ? 1 : -1));
-    for (const [id, process] of processes) if (hostOf(id) === host) process.awake = event.at;
+    for (const [id, process] of processes) if (hostOf(id) === host) process.resumedAt = event.at;
   }
 }
 

@@ -67,7 +67,7 @@ export class Bindings implements Exemption {
     return lost !== undefined && next !== undefined && lost.at < next.at && next.seen < lost.revision;
   }
 
-  inForce(): string | undefined {
+  activeReason(): string | undefined {
     const seen = this.#seen.get(this.#scheduler) ?? 0;
     const pods = [...this.#failed].filter((key) => seen < (this.#stored.get(key)?.revision ?? Infinity)).map(nameIn);
     return pods.length === 0 ? undefined : `The binding of ${pods.join(', ')} failed, but etcd may store it.`;

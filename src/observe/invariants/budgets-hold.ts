@@ -3,12 +3,12 @@ import { isPodReady } from '../../api/pods.ts';
 import type { Pod, PodDisruptionBudget } from '../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { PREFIX } from '../store/stored.ts';
-import { Calm } from './calm.ts';
+import { QuietPeriod } from './quiet-period.ts';
 import type { Invariant } from './invariant.ts';
 import { LaggingWatches } from './lagging-watches.ts';
 
 /** Every API server knows a new budget after this time. */
-const KNOWN: Micros = 60 * SECOND;
+const PROPAGATION_TIME: Micros = 60 * SECOND;
 /** The budget's controller may count a pod as healthy for this long after it is not. */
 const LATE: Micros = 5 * SECOND;
 
@@ -20,19 +20,19 @@ interface Known<T> {
 /** Models checkAndDecrement of pkg/registry/core/pod/storage/eviction.go. */
 export const budgetsHold: Invariant = {
   name: 'budgets hold',
-  says: 'Each eviction of a ready pod counts against its disruption budget, and enough ready pods remain.',
-  hears: ['fault', 'commit', 'lease', 'belief'],
+  says: 'Evicting a Ready Pod counts against its PodDisruptionBudget and leaves enough Pods Ready.',
+  subscribesTo: ['fault', 'commit', 'lease', 'belief'],
   create(exemptions) {
     const budgets = new Map<string, Known<PodDisruptionBudget>>();
     const pods = new Map<string, Pod>();
     /** Time until which a pod counts as healthy, by key. */
     const healthy = new Map<string, Micros>();
-    const calm = new Calm();
+    const quietPeriod = new QuietPeriod();
     const watches = new LaggingWatches(['pods', 'poddisruptionbudgets']);
-    exemptions.push(calm, watches);
+    exemptions.push(quietPeriod, watches);
     return (event, { commit }) => {
       const { at } = event;
-      calm.fold(event);
+      quietPeriod.fold(event);
       watches.fold(event, commit);
       for (const { key, object } of commit?.changes ?? []) {
         if (key.startsWith(PREFIX.poddisruptionbudgets)) {
@@ -53,13 +53,13 @@ export const budgetsHold: Invariant = {
         else if (healthy.get(key) === Infinity) healthy.set(key, at + LATE);
         if (!evicted || before === undefined || isEvicted(before) || !isHealthy(before)) continue;
         for (const [name, { object: budget, since }] of budgets) {
-          if (at < since + KNOWN || !covers(budget, pod)) continue;
+          if (at < since + PROPAGATION_TIME || !covers(budget, pod)) continue;
           const { disruptedPods = {}, desiredHealthy = 0 } = budget.status ?? {};
           if (disruptedPods[pod.metadata.name] === undefined) return `${key} was evicted, but ${name} was not charged`;
-          if (calm.since(at) === undefined || watches.lagging(at)) continue;
+          if (quietPeriod.since(at) === undefined || watches.lagging(at)) continue;
           const left = [...pods].filter(([each, one]) => covers(budget, one) && (healthy.get(each) ?? 0) > at).length;
           if (left < desiredHealthy)
-            return `${key} was evicted: ${left} ready pods are left, ${name} demands ${desiredHealthy}`;
+            return `${key} was evicted: ${left} ready pods are left, ${name} requires ${desiredHealthy}`;
         }
       }
       return undefined;

@@ -14,8 +14,8 @@ const FOREGROUND = 'foregroundDeletion';
  */
 export const collectedHaveNoOwner: Invariant = {
   name: 'collected have no owner',
-  says: 'The garbage collector deletes an object only when all its owners are deleted, or wait for its deletion.',
-  hears: ['cause', 'commit'],
+  says: 'The garbage collector deletes an object only when all its owners are gone or waiting for its deletion.',
+  subscribesTo: ['cause', 'commit'],
   create() {
     const stored = new Map<string, CommittedChange>();
     const deletions = new Set<string>();
@@ -58,7 +58,7 @@ function ownersLeft(key: string, object: KubeObject, stored: ReadonlyMap<string,
   // Upstream deletes dependents of a waiting owner in their present state.
   if (states.some(({ state }) => state === 'waiting')) return undefined;
   const left = states.find(({ state }) => state === 'there')?.owner;
-  return left === undefined ? undefined : `${key} was deleted though its owner ${left.kind} ${left.name} is there`;
+  return left === undefined ? undefined : `${key} was deleted though its owner ${left.kind} ${left.name} still exists`;
 }
 
 function stateOf(

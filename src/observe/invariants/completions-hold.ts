@@ -15,8 +15,8 @@ interface Pods {
 /** Models manageJob of pkg/controller/job: pods replace only failed and deleted ones. */
 export const completionsHold: Invariant = {
   name: 'completions hold',
-  says: 'The running and the succeeded pods of a Job are never more than its completions.',
-  hears: ['fault', 'commit', 'lease', 'belief', 'cause'],
+  says: 'A Job’s active and succeeded Pods together never exceed its completions.',
+  subscribesTo: ['fault', 'commit', 'lease', 'belief', 'cause'],
   create(exemptions) {
     const completions = new RecentMap<string, number>(MAX_OBJECTS);
     const pods = new RecentMap<string, Pods>(MAX_OBJECTS);
@@ -45,7 +45,7 @@ export const completionsHold: Invariant = {
         else of.active.add(key);
         const most = completions.get(job) ?? Infinity;
         const sum = of.active.size + of.succeeded.size;
-        if (created && sum > most && !late.concern(job, event.at) && !watches.lagging(event.at))
+        if (created && sum > most && !late.isExempt(job, event.at) && !watches.lagging(event.at))
           return `${key} was created: ${of.succeeded.size} pods have succeeded and ${of.active.size} are active, the Job wants ${most}`;
       }
       return undefined;

@@ -3,8 +3,8 @@ import type { Invariant } from './invariant.ts';
 /** Raft, figure 3. */
 export const electionSafety: Invariant = {
   name: 'election safety',
-  says: 'At most one etcd member leads in a term.',
-  hears: ['raft.role'],
+  says: 'etcd has at most one leader per term.',
+  subscribesTo: ['raft.role'],
   create() {
     const leaders = new Map<number, string>();
     return (event) => {

@@ -7,8 +7,8 @@ import { LaggingWatches } from './lagging-watches.ts';
 /** A Service's endpoints have addresses of existing pods. They may be late but never wrong. */
 export const endpointsArePods: Invariant = {
   name: 'endpoints are pods',
-  says: 'The address of each ready endpoint is the address of its pod (or was, if the controller’s watch is late).',
-  hears: ['commit', 'lease', 'belief'],
+  says: 'Each ready endpoint has its Pod’s IP address (or an earlier one, if the controller’s watch is lagging).',
+  subscribesTo: ['commit', 'lease', 'belief'],
   create(exemptions) {
     const pods = new Map<string, CommittedChange>();
     /** All addresses that a pod has had, by uid. */

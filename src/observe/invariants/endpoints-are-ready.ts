@@ -2,7 +2,7 @@ import { isConditionTrue } from '../../api/conditions.ts';
 import type { EndpointSlice, Pod } from '../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { PREFIX } from '../store/stored.ts';
-import { Calm } from './calm.ts';
+import { QuietPeriod } from './quiet-period.ts';
 import type { CommittedChange } from './commit.ts';
 import type { Invariant } from './invariant.ts';
 
@@ -11,34 +11,34 @@ const BOUND: Micros = 10 * SECOND;
 
 export const endpointsAreReady: Invariant = {
   name: 'endpoints are ready',
-  says: 'While nothing is broken, an EndpointSlice lists only Ready pods as ready (after at most 10 s).',
-  hears: ['fault', 'commit'],
+  says: 'In a healthy cluster, an EndpointSlice lists only Ready Pods as ready, with up to 10 s of lag.',
+  subscribesTo: ['fault', 'commit'],
   create(exemptions) {
     const slices = new Map<string, readonly string[]>();
     const ready = new Map<string, string>();
-    const calm = new Calm();
-    exemptions.push(calm);
+    const quietPeriod = new QuietPeriod();
+    exemptions.push(quietPeriod);
     const stale = new Map<string, Micros>();
-    let looked: Micros = 0;
+    let lastCheckedAt: Micros = 0;
     const review = (at: Micros) => {
       const named = new Map([...slices].flatMap(([key, uids]) => uids.map((uid) => [uid, key] as const)));
       const living = new Set(ready.values());
       for (const uid of [...stale.keys()]) if (!named.has(uid) || living.has(uid)) stale.delete(uid);
       for (const uid of named.keys()) if (!living.has(uid) && !stale.has(uid)) stale.set(uid, at);
-      const quiet = calm.since(at);
+      const quiet = quietPeriod.since(at);
       if (quiet === undefined) return undefined;
       for (const [uid, since] of stale) {
         if (at - Math.max(since, quiet) <= BOUND) continue;
         stale.set(uid, at);
-        return `${named.get(uid) ?? ''} has called pod ${uid} ready for ${Math.floor((at - since) / SECOND)} s, which it is not`;
+        return `${named.get(uid) ?? ''} has wrongly listed Pod ${uid} as ready for ${Math.floor((at - since) / SECOND)} s`;
       }
       return undefined;
     };
     return (event, { commit }) => {
-      calm.fold(event);
+      quietPeriod.fold(event);
       for (const change of commit?.changes ?? []) fold(change, slices, ready);
-      if (event.at < looked + SECOND) return undefined;
-      looked = event.at;
+      if (event.at < lastCheckedAt + SECOND) return undefined;
+      lastCheckedAt = event.at;
       return review(event.at);
     };
   },

@@ -10,7 +10,7 @@ import { Deliveries } from './deliveries.ts';
 import { electionSafety } from './election-safety.ts';
 import { endpointsArePods } from './endpoints-are-pods.ts';
 import { endpointsAreReady } from './endpoints-are-ready.ts';
-import type { Check, Exemption, Heard, Invariant, Seen } from './invariant.ts';
+import type { Check, Exemption, Topic, Invariant, CheckContext } from './invariant.ts';
 import { leaderAppendOnly } from './leader-append-only.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
 import { leaseHandover } from './lease-handover.ts';
@@ -77,7 +77,7 @@ export interface Violation {
 }
 
 /** A broken invariant may fail for every later record. Keep only this many violations. */
-const MOST = 100;
+const MAX_VIOLATIONS = 100;
 
 interface Running {
   readonly name: string;
@@ -98,7 +98,7 @@ export class InvariantChecks {
   #history = new History();
   #deliveries = new Deliveries();
   readonly #exemptions = new Map<string, readonly Exemption[]>();
-  #hearers = hearers(this.#exemptions);
+  #subscribers = createSubscribers(this.#exemptions);
   /** They outlast a history. */
   readonly #faults: TraceEvent[] = [];
   readonly #guard: Guard;
@@ -117,23 +117,23 @@ export class InvariantChecks {
   seeOne(event: TraceEvent): void {
     if (event.kind === 'note' && event.note.type === 'etcd.start') this.#started(event.note);
     if (event.kind === 'fault') this.#faults.push(event);
-    const heard = heardAs(event);
-    if (heard === undefined) return;
+    const topic = topicOf(event);
+    if (topic === undefined) return;
     const commit = this.#history.next(event);
     const delivery = this.#deliveries.next(event);
-    const hearing = this.#hearers.get(heard);
-    if (hearing !== undefined || commit !== undefined || delivery !== undefined) {
-      const seen: Seen = { logs: this.#logs, history: this.#history, commit, delivery };
-      this.#ask(hearing, event, seen);
-      if (commit !== undefined) this.#ask(this.#hearers.get('commit'), event, seen);
-      if (delivery !== undefined) this.#ask(this.#hearers.get('delivery'), event, seen);
+    const subscribers = this.#subscribers.get(topic);
+    if (subscribers !== undefined || commit !== undefined || delivery !== undefined) {
+      const seen: CheckContext = { logs: this.#logs, history: this.#history, commit, delivery };
+      this.#runChecks(subscribers, event, seen);
+      if (commit !== undefined) this.#runChecks(this.#subscribers.get('commit'), event, seen);
+      if (delivery !== undefined) this.#runChecks(this.#subscribers.get('delivery'), event, seen);
     }
     this.#logs.fold(event);
   }
 
   /** One sentence for each exemption of this invariant that is in force. */
   exemptionsOf(name: string, now: number): string[] {
-    return (this.#exemptions.get(name) ?? []).flatMap((exemption) => exemption.inForce(now) ?? []);
+    return (this.#exemptions.get(name) ?? []).flatMap((exemption) => exemption.activeReason(now) ?? []);
   }
 
   /** A cluster restored from a snapshot, or forced out of one member, has a new history. */
@@ -146,36 +146,36 @@ export class InvariantChecks {
       this.#logs = new RaftLogs();
       this.#history = new History(forced ? this.#history.revision : 0);
       this.#deliveries = new Deliveries();
-      this.#hearers = hearers(this.#exemptions);
+      this.#subscribers = createSubscribers(this.#exemptions);
       for (const fault of this.#faults.splice(0)) this.seeOne(fault);
     }
     this.#cluster = cluster;
   }
 
-  #ask(hearing: readonly Running[] | undefined, event: TraceEvent, seen: Seen): void {
-    for (const { name, part, check } of hearing ?? []) {
+  #runChecks(subscribers: readonly Running[] | undefined, event: TraceEvent, seen: CheckContext): void {
+    for (const { name, part, check } of subscribers ?? []) {
       const text = this.#guard(part, () => check(event, seen));
       if (text === undefined) continue;
       const violation = { invariant: name, at: event.at, text };
-      if (this.violations.length < MOST) this.violations.push(violation);
+      if (this.violations.length < MAX_VIOLATIONS) this.violations.push(violation);
       if (!this.broken.has(name)) this.broken.set(name, violation);
     }
   }
 }
 
-function hearers(exemptions: Map<string, readonly Exemption[]>): ReadonlyMap<Heard, readonly Running[]> {
-  const found = new Map<Heard, Running[]>();
-  for (const { name, hears, create } of invariants) {
+function createSubscribers(exemptions: Map<string, readonly Exemption[]>): ReadonlyMap<Topic, readonly Running[]> {
+  const found = new Map<Topic, Running[]>();
+  for (const { name, subscribesTo, create } of invariants) {
     const own: Exemption[] = [];
     exemptions.set(name, own);
     const running = { name, part: `The check "${name}"`, check: create(own) };
-    for (const heard of hears) found.set(heard, [...(found.get(heard) ?? []), running]);
+    for (const topic of subscribesTo) found.set(topic, [...(found.get(topic) ?? []), running]);
   }
   return found;
 }
 
 /** Only requests matter among the many packets. */
-function heardAs(event: TraceEvent): Heard | undefined {
+function topicOf(event: TraceEvent): Topic | undefined {
   switch (event.kind) {
     case 'note':
       return event.note.type;

@@ -5,7 +5,7 @@ import type { Delivery } from './deliveries.ts';
 import type { RaftLogs } from './raft-logs.ts';
 
 /** Further facts for the check of a record. */
-export interface Seen {
+export interface CheckContext {
   /** The members' logs before the record. */
   readonly logs: RaftLogs;
   /** The commit, if the record is the first one about this revision. */
@@ -17,10 +17,10 @@ export interface Seen {
 }
 
 /** Checks one record and returns an error text, if any. */
-export type Check = (event: TraceEvent, seen: Seen) => string | undefined;
+export type Check = (event: TraceEvent, seen: CheckContext) => string | undefined;
 
 /** Types of notes and of other records. `commit`: the first record of each revision. `request`: packets with a request. */
-export type Heard = TraceNote['type'] | Exclude<KernelRecord['kind'], 'packet'> | 'commit' | 'delivery' | 'request';
+export type Topic = TraceNote['type'] | Exclude<KernelRecord['kind'], 'packet'> | 'commit' | 'delivery' | 'request';
 
 /** A rule that must hold at every moment of every run. Each one has a file and is listed in index.ts. */
 export interface Invariant {
@@ -28,7 +28,7 @@ export interface Invariant {
   /** The rule in one sentence, for the page. */
   readonly says: string;
   /** The records that the check needs. Others are skipped, which keeps the checks cheap enough for the page. */
-  readonly hears: readonly Heard[];
+  readonly subscribesTo: readonly Topic[];
   /** The check adds its exemptions to the list. */
   readonly create: (exemptions: Exemption[]) => Check;
 }
@@ -36,7 +36,7 @@ export interface Invariant {
 /** A state in which a real cluster breaks the rule too. */
 export interface Exemption {
   /** A sentence for the page, while the exemption applies. It must not change the check's state. */
-  inForce(now: Micros): string | undefined;
+  activeReason(now: Micros): string | undefined;
 }
 
 /** A check that outlives its objects forgets the oldest of more than these. */

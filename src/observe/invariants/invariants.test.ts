@@ -895,7 +895,7 @@ describe('exemptions', () => {
     expect([...all(after(...holding, ...trouble))]).toEqual([
       'A slow or paused process on cp-1 has not noticed the loss of its lease.',
       'Controllers may be slow after “slow cp-1 9x”.',
-      'A watch of the controller manager is late.',
+      'A controller manager watch is lagging.',
     ]);
   });
 });

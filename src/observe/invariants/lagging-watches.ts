@@ -4,9 +4,9 @@ import type { Commit } from './commit.ts';
 import { takesOver, type Exemption } from './invariant.ts';
 
 /** A watch is late if it has not reported a commit for this long. */
-const PROMPT: Micros = SECOND;
+const LAG_THRESHOLD: Micros = SECOND;
 /** A controller may act on old knowledge for this long after the watch has caught up. */
-const AFTERMATH: Micros = 5 * SECOND;
+const CATCH_UP_GRACE: Micros = 5 * SECOND;
 
 interface Change {
   readonly revision: number;
@@ -19,7 +19,7 @@ export class LaggingWatches implements Exemption {
   readonly #unseen = new Map<string, Change[]>();
   readonly #beliefs = new Map<string, number>();
   #leader = '';
-  #lagged: Micros = -AFTERMATH;
+  #lagged: Micros = -CATCH_UP_GRACE;
 
   constructor(resources: readonly string[]) {
     for (const resource of resources) this.#unseen.set(resource, []);
@@ -46,22 +46,22 @@ export class LaggingWatches implements Exemption {
   #lags(resource: string, now: Micros): boolean {
     const seen = this.#beliefs.get(`${this.#leader} ${resource}`) ?? 0;
     const first = firstAfter(this.#unseen.get(resource) ?? [], seen);
-    return first !== undefined && first.at < now - PROMPT;
+    return first !== undefined && first.at < now - LAG_THRESHOLD;
   }
 
   /** Whether the leader's watches are or were recently late. */
   lagging(now: Micros): boolean {
     if (this.#anyLags(now)) this.#lagged = now;
-    return now < this.#lagged + AFTERMATH;
+    return now < this.#lagged + CATCH_UP_GRACE;
   }
 
   #anyLags(now: Micros): boolean {
     return [...this.#unseen.keys()].some((resource) => this.#lags(resource, now));
   }
 
-  inForce(now: Micros): string | undefined {
-    const isLate = this.#anyLags(now) || now < this.#lagged + AFTERMATH;
-    return isLate ? 'A watch of the controller manager is late.' : undefined;
+  activeReason(now: Micros): string | undefined {
+    const isLate = this.#anyLags(now) || now < this.#lagged + CATCH_UP_GRACE;
+    return isLate ? 'A controller manager watch is lagging.' : undefined;
   }
 }
 

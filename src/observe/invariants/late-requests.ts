@@ -10,11 +10,11 @@ import type { Commit, CommittedChange } from './commit.ts';
 import { MAX_OBJECTS, takesOver, type Exemption } from './invariant.ts';
 
 /** A paused leader acts on old knowledge until it notices the loss of its lease. */
-const OVERTAKEN: Micros = 15 * SECOND;
+const STALE_LEADER_WINDOW: Micros = 15 * SECOND;
 /** A pod's write was delayed if the API server accepted it this long before a stored pod of the same owner. */
 const MAX_REORDERING: Micros = 5 * SECOND;
 /** A request is late if its write takes longer. */
-const PROMPT: Micros = SECOND;
+const LAG_THRESHOLD: Micros = SECOND;
 
 /**
  * Finds the owners for which the API server has performed an old request, which the API has no fencing against. A cut delays a request for
@@ -46,7 +46,7 @@ export class LateRequests implements Exemption {
     if (event.state === 'injected') this.#since.set(event.id, event.at);
     else {
       const lasted = event.at - (this.#since.get(event.id) ?? event.at);
-      this.#arrived = Math.max(this.#arrived, event.at + Math.min(lasted, RTO_MAX) + OVERTAKEN);
+      this.#arrived = Math.max(this.#arrived, event.at + Math.min(lasted, RTO_MAX) + STALE_LEADER_WINDOW);
     }
   }
 
@@ -57,22 +57,23 @@ export class LateRequests implements Exemption {
     if (owner === undefined || !this.#kinds.includes(owner.kind)) return;
     const { uid, kind, name } = owner;
     const exempt = (until: Micros): void => {
-      if (until > at && !this.concern(uid, until)) this.#exempt.set(uid, { name: `${kind} ${name}`, until });
+      if (until > at && !this.isExempt(uid, until)) this.#exempt.set(uid, { name: `${kind} ${name}`, until });
     };
     const request = this.#requests.get(cause);
-    if (request !== undefined && (request.source !== this.#leader || at - request.at > PROMPT)) exempt(this.#arrived);
+    if (request !== undefined && (request.source !== this.#leader || at - request.at > LAG_THRESHOLD))
+      exempt(this.#arrived);
     const accepted = isPod && change.created ? parseTime(object?.metadata.creationTimestamp ?? '') : undefined;
     if (accepted === undefined) return;
     const newest = Math.max(accepted, this.#newest.get(uid) ?? accepted);
     this.#newest.set(uid, newest);
-    if (newest - accepted > MAX_REORDERING) exempt(at + PROMPT);
+    if (newest - accepted > MAX_REORDERING) exempt(at + LAG_THRESHOLD);
   }
 
-  concern(owner: string, now: Micros): boolean {
+  isExempt(owner: string, now: Micros): boolean {
     return now < (this.#exempt.get(owner)?.until ?? 0);
   }
 
-  inForce(now: Micros): string | undefined {
+  activeReason(now: Micros): string | undefined {
     const owners = [...this.#exempt.values()].filter(({ until }) => now < until).map(({ name }) => name);
     return owners.length === 0 ? undefined : `An old request for ${owners.join(', ')} has arrived late.`;
   }

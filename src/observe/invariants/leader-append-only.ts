@@ -4,7 +4,7 @@ import type { Invariant } from './invariant.ts';
 export const leaderAppendOnly: Invariant = {
   name: 'leader append-only',
   says: 'A leader never overwrites or deletes entries of its log.',
-  hears: ['raft.append'],
+  subscribesTo: ['raft.append'],
   create:
     () =>
     (event, { logs }) => {

@@ -3,8 +3,8 @@ import type { Invariant } from './invariant.ts';
 /** Raft, §5.4.2: a leader commits entries of earlier terms only together with one of its own term. */
 export const leaderCommitsOwnTerm: Invariant = {
   name: 'leader commits its own term',
-  says: 'A leader counts replicas only of entries of its own term.',
-  hears: ['raft.commit'],
+  says: 'A leader counts replicas only for entries from its own term.',
+  subscribesTo: ['raft.commit'],
   create:
     () =>
     (event, { logs }) => {

@@ -4,7 +4,7 @@ import type { Invariant } from './invariant.ts';
 export const leaderCompleteness: Invariant = {
   name: 'leader completeness',
   says: 'A new leader has every entry that was committed before it.',
-  hears: ['raft.role'],
+  subscribesTo: ['raft.role'],
   create:
     () =>
     (event, { logs }) => {

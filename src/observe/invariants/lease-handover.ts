@@ -5,8 +5,8 @@ import type { Invariant } from './invariant.ts';
 /** A candidate waits for a whole lease duration after the last renewal that it has seen. Models client-go/tools/leaderelection. */
 export const leaseHandover: Invariant = {
   name: 'lease handover',
-  says: 'A leader’s lease gets a new holder only after the old one gave it up, or did not renew it for its whole duration.',
-  hears: ['commit'],
+  says: 'A leader’s Lease gets a new holder only after it is released or expires.',
+  subscribesTo: ['commit'],
   create() {
     const renewed = new Map<string, { readonly holder: string; readonly at: Micros; readonly duration: Micros }>();
     return (event, { commit, history }) => {

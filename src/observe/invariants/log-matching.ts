@@ -6,7 +6,7 @@ const KEPT = 20_000;
 export const logMatching: Invariant = {
   name: 'log matching',
   says: 'If two logs have an entry with the same index and term, all entries before it are the same, too.',
-  hears: ['raft.append'],
+  subscribesTo: ['raft.append'],
   create() {
     const before = new Map<string, number>();
     return (event, { logs }) => {

@@ -7,8 +7,8 @@ import type { Invariant } from './invariant.ts';
 /** The API server knows the limits, and the machines report the memory that containers use. */
 export const memoryLimitsHold: Invariant = {
   name: 'memory limits hold',
-  says: 'No container uses more memory than its pod allows.',
-  hears: ['commit', 'container', 'memory'],
+  says: 'No container uses more memory than its limit.',
+  subscribesTo: ['commit', 'container', 'memory'],
   create() {
     const pods = new Map<string, CommittedChange>();
     /** Running containers by id. */

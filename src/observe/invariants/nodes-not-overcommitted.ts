@@ -10,8 +10,8 @@ const FINISHED: ReadonlySet<string> = new Set(['Succeeded', 'Failed']);
 /** The guarantee of NodeResourcesFit, including pods that the scheduler has assumed but not yet seen as bound. */
 export const nodesNotOvercommitted: Invariant = {
   name: 'nodes not overcommitted',
-  says: 'The scheduler never gives a node more CPU requests than the node has, unless the answer to a binding got lost.',
-  hears: ['commit', 'cause', 'belief', 'lease'],
+  says: 'The scheduler keeps CPU requests within a node’s allocatable CPU, unless the response to a binding was lost.',
+  subscribesTo: ['commit', 'cause', 'belief', 'lease'],
   create(exemptions) {
     const capacity = new Map<string, number>();
     const pods = new Map<string, { readonly node: string; readonly cpu: number }>();

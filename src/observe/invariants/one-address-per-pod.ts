@@ -3,8 +3,8 @@ import type { Invariant } from './invariant.ts';
 /** Checks the addresses of every node's range. Pods of the host network share their machine's address. */
 export const oneAddressPerPod: Invariant = {
   name: 'one address per pod',
-  says: 'Two running pods never have the same address, unless it is the address of their machine.',
-  hears: ['host', 'process', 'pod.sandbox'],
+  says: 'Two running Pods never share an IP address, unless they use the host network.',
+  subscribesTo: ['host', 'process', 'pod.sandbox'],
   create() {
     const owners = new Map<string, { readonly uid: string; readonly node: string; readonly pod: string }>();
     const addresses = new Map<string, string>();

@@ -5,8 +5,8 @@ const KEPT = 20_000;
 /** The kubelet never runs a container of a pod (by uid) twice, and a pod's containers run on one node only. */
 export const oneContainerPerPod: Invariant = {
   name: 'no pod runs twice',
-  says: 'A container of a pod never runs twice at the same time, and a pod never runs on two nodes.',
-  hears: ['host', 'container'],
+  says: 'A Pod never runs two instances of a container at once, and never runs on two nodes.',
+  subscribesTo: ['host', 'container'],
   create() {
     const running = new Map<string, { readonly id: string; readonly node: string }>();
     const places = new Map<string, string>();

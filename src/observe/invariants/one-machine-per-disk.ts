@@ -4,7 +4,7 @@ import type { Invariant } from './invariant.ts';
 export const oneMachinePerDisk: Invariant = {
   name: 'one machine per disk',
   says: 'A disk is attached to one machine only.',
-  hears: ['disk'],
+  subscribesTo: ['disk'],
   create() {
     const machines = new Map<string, string>();
     return (event) => {

@@ -8,8 +8,8 @@ const KEPT = 10_000;
 /** Two pods of a StatefulSet with the same ordinal would write to the same disk. Only a forced deletion can lead to this. */
 export const onePodPerName: Invariant = {
   name: 'one pod per name',
-  says: 'A pod starts only after the containers of the earlier pod with its name have ended, unless somebody forced the deletion.',
-  hears: ['host', 'container', 'api.request'],
+  says: 'A Pod starts only after any earlier Pod with the same name has stopped, unless that Pod was force-deleted.',
+  subscribesTo: ['host', 'container', 'api.request'],
   create() {
     /** Running containers by pod: id → uid and node. */
     const running = new Map<string, Map<string, { readonly uid: string; readonly node: string }>>();

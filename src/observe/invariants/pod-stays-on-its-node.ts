@@ -6,8 +6,8 @@ const KEPT = 20_000;
 
 export const podStaysOnItsNode: Invariant = {
   name: 'bound once',
-  says: 'A pod that was bound to a node is never bound to another.',
-  hears: ['commit'],
+  says: 'Once bound to a node, a Pod is never bound to another.',
+  subscribesTo: ['commit'],
   create() {
     const nodes = new Map<string, string>();
     return (_event, { commit }) => {

@@ -5,7 +5,7 @@ import { PREFIX } from '../store/stored.ts';
 import type { Invariant } from './invariant.ts';
 
 /** Every API server knows a new quota after this time, even if its watch of etcd is late. */
-const KNOWN: Micros = 60 * SECOND;
+const PROPAGATION_TIME: Micros = 60 * SECOND;
 
 interface Quota {
   readonly namespace: string;
@@ -20,8 +20,8 @@ interface Quota {
 /** API servers charge a quota before they create a pod, so no charge may exceed the limit, and no pod may come without one. */
 export const quotasHold: Invariant = {
   name: 'quotas hold',
-  says: 'API servers create no pod beyond the quota of its namespace.',
-  hears: ['commit'],
+  says: 'API servers never admit a Pod that exceeds a ResourceQuota.',
+  subscribesTo: ['commit'],
   create() {
     const quotas = new Map<string, Quota>();
     return ({ at }, { commit }) => {
@@ -42,7 +42,7 @@ export const quotasHold: Invariant = {
         }
         if (!created || !key.startsWith(PREFIX.pods)) continue;
         for (const [name, quota] of quotas) {
-          if (!key.startsWith(`${PREFIX.pods}${quota.namespace}/`) || at < quota.since + KNOWN) continue;
+          if (!key.startsWith(`${PREFIX.pods}${quota.namespace}/`) || at < quota.since + PROPAGATION_TIME) continue;
           const next = { ...quota, created: quota.created + 1 };
           quotas.set(name, next);
           if (next.created > next.charged) return `${key} was created, but ${name} was not charged`;

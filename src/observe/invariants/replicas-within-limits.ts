@@ -2,7 +2,7 @@ import type { Deployment, ReplicaSet } from '../../api/types.gen.ts';
 import { RecentMap } from '../../lib/recent-map.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { PREFIX } from '../store/stored.ts';
-import { Calm } from './calm.ts';
+import { QuietPeriod } from './quiet-period.ts';
 import { MAX_OBJECTS, type Invariant } from './invariant.ts';
 import { LaggingWatches } from './lagging-watches.ts';
 import { LateRequests } from './late-requests.ts';
@@ -13,19 +13,19 @@ import { Workloads } from './workloads.ts';
  * per second (--kube-api-qps), and the last request may be delayed by this time.
  */
 const BURST: Micros = 25 * SECOND;
-const ON_ITS_WAY: Micros = 5 * SECOND;
+const MAX_IN_FLIGHT: Micros = 5 * SECOND;
 const CREATE: Micros = SECOND / 20;
 
 /** The highest recent value of a number. */
-class Recent {
+class RollingMax {
   #values: { readonly at: Micros; readonly value: number }[] = [];
   add(at: Micros, value: number): void {
-    this.#values = [...this.#since(at - BURST - ON_ITS_WAY), { at, value }];
+    this.#values = [...this.#since(at - BURST - MAX_IN_FLIGHT), { at, value }];
   }
   /** Without faults, a controller applies a lower number sooner. */
-  most(at: Micros, isCalm: boolean): number {
-    const most = this.#mostSince(at - BURST - ON_ITS_WAY);
-    return isCalm ? this.#mostSince(at - Math.min(BURST, most * CREATE) - ON_ITS_WAY) : most;
+  most(at: Micros, isQuiet: boolean): number {
+    const most = this.#mostSince(at - BURST - MAX_IN_FLIGHT);
+    return isQuiet ? this.#mostSince(at - Math.min(BURST, most * CREATE) - MAX_IN_FLIGHT) : most;
   }
   #mostSince(at: Micros): number {
     return Math.max(0, ...this.#since(at).map(({ value }) => value));
@@ -44,28 +44,28 @@ class Recent {
 /** Expectations and the surge limit the number of pods. Models pkg/controller/{replicaset,deployment}. */
 export const replicasWithinLimits: Invariant = {
   name: 'replicas within limits',
-  says: 'A ReplicaSet never gets more pods than its replicas, and a Deployment never asks for more than replicas + maxSurge.',
-  hears: ['fault', 'commit', 'lease', 'belief', 'cause'],
+  says: 'A ReplicaSet never creates more Pods than desired, and a Deployment never asks for more than replicas + maxSurge.',
+  subscribesTo: ['fault', 'commit', 'lease', 'belief', 'cause'],
   create(exemptions) {
     const workloads = new Workloads();
     const watches = new LaggingWatches(['deployments', 'replicasets', 'pods']);
-    const calm = new Calm();
-    const wanted = new RecentMap<string, Recent>(MAX_OBJECTS);
-    const limits = new RecentMap<string, Recent>(MAX_OBJECTS);
+    const quietPeriod = new QuietPeriod();
+    const wanted = new RecentMap<string, RollingMax>(MAX_OBJECTS);
+    const limits = new RecentMap<string, RollingMax>(MAX_OBJECTS);
     const late = new LateRequests(['Deployment', 'ReplicaSet']);
     exemptions.push(late, watches);
-    const recent = (map: Map<string, Recent>, uid: string) => {
-      const found = map.get(uid) ?? new Recent();
+    const recent = (map: Map<string, RollingMax>, uid: string) => {
+      const found = map.get(uid) ?? new RollingMax();
       map.set(uid, found);
       return found;
     };
     return (event, { commit }) => {
       late.fold(event, commit);
       watches.fold(event, commit);
-      calm.fold(event);
-      const isCalm = calm.since(event.at) !== undefined;
+      quietPeriod.fold(event);
+      const isQuiet = quietPeriod.since(event.at) !== undefined;
       // The controller corrects the results of late requests and late watches.
-      const exempt = (owner: string) => late.concern(owner, event.at) || watches.lagging(event.at);
+      const exempt = (owner: string) => late.isExempt(owner, event.at) || watches.lagging(event.at);
       for (const change of commit?.changes ?? []) {
         const { key, object, created } = change;
         const before = workloads.replicaSets.get(key)?.spec?.replicas ?? 0;
@@ -80,7 +80,7 @@ export const replicasWithinLimits: Invariant = {
           const owner = ownerOf(set);
           if (owner === undefined || replicas <= before || !limits.has(owner)) continue;
           const sum = workloads.setsOf(owner).reduce((total, one) => total + (one.spec?.replicas ?? 1), 0);
-          const most = recent(limits, owner).most(event.at, isCalm);
+          const most = recent(limits, owner).most(event.at, isQuiet);
           if (sum > most && !exempt(owner))
             return `${key} was scaled from ${before} to ${replicas}: ${sum} replicas, the Deployment allows ${most}`;
         }
@@ -88,7 +88,7 @@ export const replicasWithinLimits: Invariant = {
           const owner = ownerOf(object);
           if (owner === undefined || !wanted.has(owner)) continue;
           const pods = workloads.activePodsOf(owner);
-          const most = recent(wanted, owner).most(event.at, isCalm);
+          const most = recent(wanted, owner).most(event.at, isQuiet);
           if (pods > most && !exempt(owner))
             return `${key} was created: ${pods} active pods, the ReplicaSet wants ${most}`;
         }

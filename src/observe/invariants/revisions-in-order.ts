@@ -4,7 +4,7 @@ import type { Invariant } from './invariant.ts';
 export const revisionsInOrder: Invariant = {
   name: 'revisions in order',
   says: 'Each etcd member applies every revision once and in order, and each change of a key increases its version by one.',
-  hears: ['process', 'raft.snapshot', 'etcd.apply'],
+  subscribesTo: ['process', 'raft.snapshot', 'etcd.apply'],
   create() {
     const last = new Map<string, { readonly index: number; readonly revision: number }>();
     const versions = new Map<string, { readonly created: number; readonly version: number }>();

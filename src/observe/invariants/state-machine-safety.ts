@@ -9,7 +9,7 @@ const MAX_CHARACTERS = 8_000_000;
 export const stateMachineSafety: Invariant = {
   name: 'state machine safety',
   says: 'All members apply the same entry at the same index.',
-  hears: ['raft.commit', 'etcd.apply'],
+  subscribesTo: ['raft.commit', 'etcd.apply'],
   create(): Check {
     /** The entry that the first member applied at each index. */
     const applied = new Map<

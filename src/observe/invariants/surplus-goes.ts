@@ -1,6 +1,6 @@
 import type { Deployment, Lease } from '../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { Calm } from './calm.ts';
+import { QuietPeriod } from './quiet-period.ts';
 import type { Invariant } from './invariant.ts';
 import { limitOf } from './replicas-within-limits.ts';
 import { Workloads } from './workloads.ts';
@@ -9,7 +9,7 @@ import { Workloads } from './workloads.ts';
 const BOUND: Micros = 10 * SECOND;
 const LEASE = '/registry/leases/kube-system/kube-controller-manager';
 /** A new leader first reads everything. */
-const SETTLED_IN: Micros = 20 * SECOND;
+const CACHE_SYNC_TIME: Micros = 20 * SECOND;
 
 interface Surplus {
   readonly count: number;
@@ -23,19 +23,19 @@ interface Surplus {
  */
 export const surplusGoes: Invariant = {
   name: 'surplus pods go',
-  says: 'While nothing is broken, no ReplicaSet keeps pods beyond its replicas, and no Deployment beyond replicas + maxSurge (for 10 s).',
-  hears: ['fault', 'commit'],
+  says: 'In a healthy cluster, no ReplicaSet exceeds its replicas, and no Deployment exceeds replicas + maxSurge, for more than 10 s.',
+  subscribesTo: ['fault', 'commit'],
   create(exemptions) {
     const workloads = new Workloads();
-    const calm = new Calm();
-    exemptions.push(calm);
+    const quietPeriod = new QuietPeriod();
+    exemptions.push(quietPeriod);
     let surpluses = new Map<string, Surplus>();
     let changed = false;
     let counts: (readonly [string, number])[] = [];
-    let looked: Micros = 0;
+    let lastCheckedAt: Micros = 0;
     let leader = { holder: '', since: 0, renewed: -Infinity };
     return (event, { commit }) => {
-      calm.fold(event);
+      quietPeriod.fold(event);
       for (const change of commit?.changes ?? []) {
         changed = workloads.fold(change) || changed;
         if (change.key !== LEASE) continue;
@@ -43,13 +43,13 @@ export const surplusGoes: Invariant = {
         const goesOn = holder === leader.holder && event.at <= leader.renewed + BOUND;
         leader = { holder, since: goesOn ? leader.since : event.at, renewed: event.at };
       }
-      if (event.at < looked + SECOND) return undefined;
-      looked = event.at;
+      if (event.at < lastCheckedAt + SECOND) return undefined;
+      lastCheckedAt = event.at;
       if (changed) counts = [...counted(workloads)];
       changed = false;
       const before = surpluses;
       surpluses = new Map();
-      const since = Math.max(calm.since(event.at) ?? Infinity, leader.since + SETTLED_IN);
+      const since = Math.max(quietPeriod.since(event.at) ?? Infinity, leader.since + CACHE_SYNC_TIME);
       const leads = leader.holder !== '' && leader.renewed > event.at - BOUND;
       for (const [key, count] of counts) {
         const was = before.get(key);

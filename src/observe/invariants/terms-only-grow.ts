@@ -4,7 +4,7 @@ import type { Invariant } from './invariant.ts';
 export const termsOnlyGrow: Invariant = {
   name: 'terms only grow',
   says: 'The term of an etcd member never decreases, and the member votes once in each term, even if it restarts.',
-  hears: ['etcd.start', 'raft.configuration', 'raft.hard-state', 'raft.role'],
+  subscribesTo: ['etcd.start', 'raft.configuration', 'raft.hard-state', 'raft.role'],
   create() {
     const members = new Map<
       string,

@@ -2,8 +2,8 @@ import type { Invariant } from './invariant.ts';
 
 export const watchAtomic: Invariant = {
   name: 'watch atomic',
-  says: 'All changes of one revision of etcd reach a watch in one message.',
-  hears: ['delivery'],
+  says: 'All changes in an etcd revision reach a watch in one message.',
+  subscribesTo: ['delivery'],
   create:
     () =>
     (_event, { delivery, history }) => {
@@ -13,7 +13,7 @@ export const watchAtomic: Invariant = {
         const all = history.between(prefix, revision - 1, revision);
         const told = revisions.filter((one) => one === revision).length;
         if (all !== undefined && all.length !== told)
-          return `${who} was told of ${told} of the ${all.length} changes of revision ${revision}`;
+          return `${who} received ${told} of the ${all.length} changes in revision ${revision}`;
       }
       return undefined;
     },

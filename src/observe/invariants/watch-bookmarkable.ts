@@ -4,7 +4,7 @@ import type { Invariant } from './invariant.ts';
 export const watchBookmarkable: Invariant = {
   name: 'watch bookmarkable',
   says: 'A bookmark names a revision only after the watch has sent all changes up to it.',
-  hears: ['delivery'],
+  subscribesTo: ['delivery'],
   create:
     () =>
     (_event, { delivery, history }) => {
@@ -12,6 +12,6 @@ export const watchBookmarkable: Invariant = {
       const { who, prefix, from, to } = delivery;
       if (prefix === undefined || from === undefined) return undefined;
       const passed = history.between(prefix, from, to)?.[0];
-      return passed === undefined ? undefined : `${who} got a bookmark at ${to} and was not told of revision ${passed}`;
+      return passed === undefined ? undefined : `${who} got a bookmark at ${to} but missed revision ${passed}`;
     },
 };

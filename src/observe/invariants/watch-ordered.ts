@@ -3,8 +3,8 @@ import type { Invariant } from './invariant.ts';
 /** etcd's guarantees "ordered" and "unique" hold up to an informer's handlers. */
 export const watchOrdered: Invariant = {
   name: 'watch ordered',
-  says: 'A watch sends changes in the order of their revisions, and each only once.',
-  hears: ['delivery'],
+  says: 'A watch sends changes in revision order, and each only once.',
+  subscribesTo: ['delivery'],
   create:
     () =>
     (_event, { delivery }) => {
@@ -14,7 +14,7 @@ export const watchOrdered: Invariant = {
       let before = from;
       for (const [at, revision] of revisions.entries()) {
         if (revision < before || (at === 0 && revision === before && from > 0))
-          return `${who} was told of revision ${revision} after ${before}`;
+          return `${who} received revision ${revision} after ${before}`;
         before = revision;
       }
       return undefined;

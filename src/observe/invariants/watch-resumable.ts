@@ -3,8 +3,8 @@ import type { Invariant } from './invariant.ts';
 /** etcd's guarantees "reliable" and "resumable": after any failure, a watch continues with the next event of the history. */
 export const watchResumable: Invariant = {
   name: 'watch resumable',
-  says: 'A watch misses no change, even if it breaks off and resumes.',
-  hears: ['delivery'],
+  says: 'A watch never misses a change, even if it has to reconnect.',
+  subscribesTo: ['delivery'],
   create:
     () =>
     (_event, { delivery, history }) => {
@@ -13,8 +13,6 @@ export const watchResumable: Invariant = {
       if (prefix === undefined || from === undefined) return undefined;
       const told = new Set(revisions);
       const missed = history.between(prefix, from, to)?.find((revision) => !told.has(revision));
-      return missed === undefined
-        ? undefined
-        : `${who} went from ${from} to ${to} and was not told of revision ${missed}`;
+      return missed === undefined ? undefined : `${who} went from ${from} to ${to} but missed revision ${missed}`;
     },
 };

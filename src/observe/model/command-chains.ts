@@ -1,5 +1,6 @@
 import { parseJson } from '../../lib/json-int64.ts';
 import { isObject } from '../../lib/json.ts';
+import { dropOldest } from '../../lib/recent-map.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { isCommand } from './commands.ts';
@@ -19,10 +20,14 @@ export interface CommandChain extends Cause {
   readonly causes: Map<string, Cause | undefined>;
   /** Its own packets on their way to the API server and etcd, and back. */
   readonly packets: Packet[];
-  /** The requests that components sent because of it, and the packets that told kubelets of it. */
+  /** The calls that kubelets made to their runtimes because of it. */
   readonly calls: Packet[];
-  /** By the cause of a write: the machine whose API server answered. */
+  /** By the cause of a write: the machine whose API server answered. Later requests inherit the cause, so the first one counts. */
   readonly servers: Map<string, string>;
+  /** By process: the API server that sent it watch events about the command's effects, and each later change of server. */
+  readonly watches: Map<string, { readonly at: Micros; readonly server: string }[]>;
+  /** The API servers of the watch events that are passing the load balancer, by time and size. It forwards them in order, without their labels. */
+  readonly relayed: Map<string, readonly string[]>;
   readonly notes: Note[];
   readonly writes: Write[];
   /** The end of its output. */
@@ -40,6 +45,7 @@ export interface Write extends Revision {
   readonly leader: string | undefined;
 }
 
+export const BALANCER = 'balancer';
 export const MAX_COMMANDS = 10;
 /** Of each kind, a command keeps its first records. */
 export const MAX_RECORDS = 1_000;
@@ -52,14 +58,15 @@ export function createChains(): CommandChains {
   return { list: [], byCause: new Map() };
 }
 
-export function foldChains(chains: CommandChains, event: TraceEvent): void {
+export function foldChains(chains: CommandChains, world: World, event: TraceEvent): void {
   if (event.kind === 'cause' && isCommand(event.action)) return begin(chains, event);
   if (event.kind === 'cause') return extend(chains, event.id, [event.parent ?? ''], event);
   if (event.kind === 'join') return extend(chains, event.id, event.causes, undefined);
   const command = event.cause === undefined ? undefined : chains.byCause.get(event.cause);
   if (command === undefined) return;
+  if (event.kind === 'packet' && event.protocol === 'api') foldWatchEvent(command, world, event);
   if (event.kind === 'packet') foldPacket(command, event);
-  else if (event.kind === 'note' && event.note.type === 'api.request')
+  else if (event.kind === 'note' && event.note.type === 'api.request' && !command.servers.has(event.cause ?? ''))
     command.servers.set(event.cause ?? '', hostOf(event.source));
   else if (event.kind === 'note' && event.note.type === 'admission' && event.cause === command.id)
     keep(command.notes, event);
@@ -69,7 +76,7 @@ export function foldChains(chains: CommandChains, event: TraceEvent): void {
 
 function begin({ list, byCause }: CommandChains, { at, id, source, action }: Cause): void {
   const records = { causes: new Map(), servers: new Map(), packets: [], calls: [], notes: [], writes: [], printed: '' };
-  const command: CommandChain = { at, id, source, action, ...records };
+  const command: CommandChain = { at, id, source, action, ...records, watches: new Map(), relayed: new Map() };
   list.push(command);
   byCause.set(id, command);
   const old = list.length > MAX_COMMANDS ? list.shift() : undefined;
@@ -92,16 +99,36 @@ function extend(
 }
 
 function foldPacket(command: CommandChain, packet: Packet): void {
-  const { protocol, label, cause, from, to } = packet;
+  const { protocol, label, cause } = packet;
   if (protocol === 'raft' || label?.shape === 'stream') return;
   if (protocol === 'cri') {
     if (RUNTIME_CALLS.test(label?.text ?? '')) keep(command.calls, packet);
-  } else if (to.endsWith('/kubelet')) {
-    // A large rollout sends thousands of them after the list is full.
-    const { calls } = command;
-    if (calls.length < MAX_RECORDS && !calls.some((one) => one.cause === cause && one.to === to)) calls.push(packet);
   } else if (cause === command.id) keep(command.packets, packet);
-  else if (label?.shape === 'request' && command.causes.get(cause ?? '')?.source === from) keep(command.calls, packet);
+}
+
+function foldWatchEvent(
+  { watches, relayed }: CommandChain,
+  world: World,
+  { at, arrives, from, to, bytes, label }: Packet,
+): void {
+  let server = label?.shape === 'stream' ? from : undefined;
+  if (hostOf(from) === BALANCER) {
+    const [first, ...rest] = relayed.get(`${at} ${bytes}`) ?? [];
+    if (rest.length > 0) relayed.set(`${at} ${bytes}`, rest);
+    else relayed.delete(`${at} ${bytes}`);
+    server = first;
+  }
+  if (arrives === undefined || server === undefined) return;
+  if (hostOf(to) === BALANCER) {
+    const key = `${arrives} ${bytes}`;
+    // The kernel delivers simultaneous packets in the order in which their senders started.
+    const pidOf = (process: string): number => world.processes.get(process)?.pid ?? 0;
+    const senders = [...(relayed.get(key) ?? []), server].sort((a, b) => pidOf(a) - pidOf(b));
+    return dropOldest(relayed.set(key, senders), MAX_RECORDS);
+  }
+  const known = watches.get(to) ?? [];
+  if (known.at(-1)?.server !== server) keep(known, { at, server });
+  watches.set(to, known);
 }
 
 /** The terminal prints one message of JSON at a time. Its prompt follows the command's end. */

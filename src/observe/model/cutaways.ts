@@ -19,3 +19,8 @@ export function insideOfAddress(parameters: URLSearchParams): Inside | undefined
   if (view === undefined) throw new Error(`inside must be one of ${CUTAWAY_NAMES.join(', ')}: got ${name}`);
   return { view };
 }
+
+/** The subject that stands for an API request or a controller's pass. */
+export const recordSubject = ({ at, seq }: { readonly at: number; readonly seq: number }): string => `${at} ${seq}`;
+export const writeSubject = ({ term, index }: { readonly term: number; readonly index: number }): string =>
+  `write ${term} ${index}`;

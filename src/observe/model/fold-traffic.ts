@@ -66,7 +66,7 @@ export function podOfProcess(world: World, process: ProcessId): SandboxState | u
 }
 
 /** The last pod that had an address. */
-function podAt(world: World, address: string): SandboxState | undefined {
+export function podAt(world: World, address: string): SandboxState | undefined {
   const ip = address.replace(/:\d+$/, '');
   let last: SandboxState | undefined;
   for (const sandbox of world.sandboxes.values()) if (sandbox.ip === ip) last = sandbox;

@@ -1,24 +1,61 @@
 import type { Micros } from '../../sim/env.ts';
 import type { Write } from './command-chains.ts';
+import type { Inside } from './cutaways.ts';
 import { kindText, parseObject, partsOfKey } from '../store/stored.ts';
 
 export type Part =
-  'laptop' | 'kubectl' | 'API server' | 'etcd' | 'controller' | 'scheduler' | 'kubelet' | 'runtime' | 'proxy';
+  | 'laptop'
+  | 'kubectl'
+  | 'API server'
+  | 'etcd'
+  | 'controller'
+  | 'scheduler'
+  | 'kubelet'
+  | 'runtime'
+  | 'proxy'
+  | 'DNS'
+  | 'connection'
+  | 'iptables'
+  | 'result';
 
-/** One hop in the chain of a command. */
-export interface FollowStep {
+/** Something on the map: a Pod by its uid, a component, or else the whole machine. */
+export interface Actor {
+  readonly host: string;
+  readonly program?: string;
+  readonly pod?: string;
+}
+
+export interface Arrow {
+  readonly from: Actor;
+  readonly to: Actor;
+  readonly label?: string;
+  readonly failed?: boolean;
+}
+
+/** What the map highlights. */
+export interface Highlight {
+  readonly actors: readonly Actor[];
+  /** Messages from one actor straight to another. */
+  readonly arrows?: readonly Arrow[];
+  /** Without arrows: the machines that messages cross, drawn along the links. */
+  readonly lines?: readonly (readonly string[])[];
+  /** The uid of the Pod that it concerns. */
+  readonly pod?: string;
+  readonly part?: Part;
+  readonly bad?: boolean;
+}
+
+export const apiServerOn = (host: string): Actor => ({ host, program: 'kube-apiserver' });
+
+/** One hop in the chain of a command or a request. */
+export interface FollowStep extends Highlight {
   /** It stays the same while later records add steps. */
   readonly key: string;
   readonly at: Micros;
   readonly part: Part;
   readonly says: string;
-  /** The programs that act. Without a program, the whole machine. */
-  readonly actors: readonly { readonly host: string; readonly program?: string }[];
-  /** The machines that its messages cross. */
-  readonly lines: readonly (readonly string[])[];
-  /** The uid of the pod that it concerns. */
-  readonly pod?: string;
-  readonly bad?: boolean;
+  /** The same step in its component's cutaway. */
+  readonly inside?: Inside | undefined;
   /** The API server has refused the request, so nothing has changed for certain. */
   readonly isRefused?: boolean;
 }

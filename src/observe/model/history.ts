@@ -40,7 +40,7 @@ export interface History extends KeptRecords, LoadHistory {
   readonly chains: CommandChains;
   readonly outputs: Map<ProcessId, Ring<OutputLine>>;
   readonly messages: Ring<Message>;
-  readonly answers: Ring<Visit>;
+  readonly answers: Ring<VisitRecord>;
   /** The answers of Gateways. */
   readonly routings: Ring<Routing>;
   /** Connections between pods and people, also failed ones. */
@@ -80,7 +80,7 @@ export type Message = TraceHead &
   };
 
 /** The result of a visit from the internet. */
-export interface Visit {
+export interface VisitRecord {
   readonly at: Micros;
   readonly url: string;
   readonly regular?: true;
@@ -166,7 +166,7 @@ export function createHistory(): History {
 
 /** Adds a record to the history. `world`: the world before it. */
 export function foldHistory(history: History, world: World, event: TraceEvent): void {
-  foldChains(history.chains, event);
+  foldChains(history.chains, world, event);
   keepLoad(history, event);
   switch (event.kind) {
     case 'cause':
@@ -276,7 +276,7 @@ function foldAdmission(admissions: Ring<Admission>, admission: Admission): void 
   if (admission.verdict !== 'allowed' || ['failed', 'ignored'].includes(before())) push(admissions, admission);
 }
 
-export function countOfVisit(visit: Pick<Visit, 'status' | 'took'>): VisitCount {
+export function countOfVisit(visit: Pick<VisitRecord, 'status' | 'took'>): VisitCount {
   const outcome = outcomeOf(visit);
   const failed = Number(outcome === 'failed');
   return { answered: 1 - failed, slow: Number(outcome === 'slow'), failed };

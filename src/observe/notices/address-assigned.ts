@@ -10,7 +10,9 @@ export const addressAssigned: NoticeRule = {
     change({ key, before, after }) {
       const [was, is] = [before, after].map((one) => readAs('services', one).status?.loadBalancer?.ingress?.[0]);
       if (is === undefined || was !== undefined) return undefined;
-      return aboutObject(key, `The Service ${nameIn(key)} has got the external address ${is.ip ?? is.hostname ?? ''}.`);
+      const address = is.ip ?? is.hostname ?? '';
+      const legacyText = `The Service ${nameIn(key)} has got the external address ${address}.`;
+      return aboutObject(key, `Service ${nameIn(key)} now has the external address ${address}.`, legacyText);
     },
   }),
 };

@@ -13,8 +13,10 @@ export const autoscaled: NoticeRule = {
       if (status.lastScaleTime === readAs('horizontalpodautoscalers', before).status?.lastScaleTime) return undefined;
       const { currentReplicas: from = 0, desiredReplicas: to = 0 } = status;
       const name = spec?.scaleTargetRef.name ?? '';
-      const pods = to === 1 ? '1 pod' : `${to} pods`;
-      return aboutObject(key, `The autoscaler scales ${name} ${to > from ? 'up' : 'down'} from ${from} to ${pods}.`);
+      const scaling = `${name} ${to > from ? 'up' : 'down'} from ${from} to ${to}`;
+      const text = `The autoscaler scaled ${scaling} ${to === 1 ? 'replica' : 'replicas'}.`;
+      const legacyText = `The autoscaler scales ${scaling} ${to === 1 ? 'pod' : 'pods'}.`;
+      return aboutObject(key, text, legacyText);
     },
   }),
 };

@@ -11,9 +11,11 @@ export const crashLoop: NoticeRule = {
   quiet: 10 * MINUTE,
   prefix: PREFIX.pods,
   watch: () => ({
-    change: (change) =>
-      gains(change, '"reason":"CrashLoopBackOff"')
-        ? aboutObject(change.key, `${applicationOf(readAs('pods', change.after))} crashes again and again.`)
-        : undefined,
+    change(change) {
+      if (!gains(change, '"reason":"CrashLoopBackOff"')) return undefined;
+      const name = applicationOf(readAs('pods', change.after));
+      const legacyText = `${name} crashes again and again.`;
+      return aboutObject(change.key, `${name} keeps crashing (CrashLoopBackOff).`, legacyText);
+    },
   }),
 };

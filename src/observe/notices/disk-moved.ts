@@ -16,7 +16,8 @@ export const diskMoved: NoticeRule = {
         if (before === machine) return undefined;
         return {
           subject: { kind: 'machine', host: machine },
-          text: `A disk has followed its pod from ${before} to ${machine}.`,
+          text: `A disk was detached from ${before} and attached to ${machine}.`,
+          legacyText: `A disk has followed its pod from ${before} to ${machine}.`,
         };
       },
     };

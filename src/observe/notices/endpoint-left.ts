@@ -19,8 +19,9 @@ export const endpointLeft: NoticeRule = {
           conditions?.ready === false && !conditions.terminating && uids.has(targetRef?.uid),
       )?.targetRef?.name;
       if (service === undefined || pod === undefined) return undefined;
-      const text = `The pod ${pod} is not Ready and leaves the endpoints of ${nameIn(service)}.`;
-      return { ...aboutObject(service, text), topic: service };
+      const text = `Pod ${pod} is not Ready, so Service ${nameIn(service)} stops routing to it.`;
+      const legacyText = `The pod ${pod} is not Ready and leaves the endpoints of ${nameIn(service)}.`;
+      return { ...aboutObject(service, text, legacyText), topic: service };
     },
   }),
 };

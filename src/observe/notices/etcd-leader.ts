@@ -7,7 +7,14 @@ export interface Leader {
 
 export const LEADER_RECORDS = ['raft.role', 'host', 'process'] as const;
 
-/** Follows the member of etcd that leads and runs. */
+/**
+ * Tracks whether etcd has a working leader. The states are:
+ *
+ * - No leader yet: `last` is undefined.
+ * - Leading: `last` won an election and is running. `works` is true only in this state.
+ * - Paused: its process or machine is paused. When it resumes it is leading again, unless another member has won since.
+ * - Lost: it stepped down, exited or lost power. `last` keeps naming it until the next election is won.
+ */
 export class EtcdLeader {
   /** The last member that won an election. */
   last: Leader | undefined;

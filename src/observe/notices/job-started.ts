@@ -10,7 +10,9 @@ export const jobStarted: NoticeRule = {
     change({ key, before, after }) {
       if (before !== undefined) return undefined;
       const owner = readAs('jobs', after).metadata?.ownerReferences?.find(({ kind }) => kind === 'CronJob');
-      return owner && aboutObject(key, `The CronJob ${owner.name} starts the Job ${nameIn(key)}.`);
+      if (owner === undefined) return undefined;
+      const legacyText = `The CronJob ${owner.name} starts the Job ${nameIn(key)}.`;
+      return aboutObject(key, `CronJob ${owner.name} started Job ${nameIn(key)}.`, legacyText);
     },
   }),
 };

@@ -23,7 +23,8 @@ export const noQuorum: NoticeRule = {
         if (leader.last === undefined || lostAt === undefined || now - lostAt < MAX_ELECTION) return undefined;
         return {
           subject: { kind: 'component', host: leader.last.host, program: 'etcd' },
-          text: 'etcd has no quorum: nothing can be changed.',
+          text: 'etcd has no quorum, so all writes fail.',
+          legacyText: 'etcd has no quorum: nothing can be changed.',
           topic: String(lostAt),
         };
       },

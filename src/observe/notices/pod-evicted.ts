@@ -1,9 +1,17 @@
 import { conditionOf } from '../../api/conditions.ts';
 import { PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, gains, type NoticeRule } from './notice.ts';
-import { applicationOf } from './pods.ts';
+import { applicationOf, podText } from './pods.ts';
 
 const REASONS: Readonly<Record<string, string>> = {
+  DeletionByTaintManager: 'because of a taint that it does not tolerate',
+  EvictionByEvictionAPI: 'through the Eviction API, as in a drain',
+  PreemptionByScheduler: 'to make room for a higher-priority Pod',
+  TerminationByKubelet: 'by the kubelet',
+  DeletionByPodGC: 'because the node is gone',
+};
+
+const LEGACY_REASONS: Readonly<Record<string, string>> = {
   DeletionByTaintManager: 'it does not tolerate a taint of the node',
   EvictionByEvictionAPI: 'a client asked for it, as a drain does',
   PreemptionByScheduler: 'a more important pod needs its room',
@@ -20,12 +28,14 @@ export const podEvicted: NoticeRule = {
     change(change) {
       if (!gains(change, '"type":"DisruptionTarget"')) return undefined;
       const pod = readAs('pods', change.after);
-      const reason = REASONS[conditionOf(pod.status?.conditions, 'DisruptionTarget')?.reason ?? ''];
-      const why = reason === undefined ? '' : `: ${reason}`;
-      return aboutObject(
-        change.key,
-        `A pod of ${applicationOf(pod)} is evicted from ${pod.spec?.nodeName ?? ''}${why}.`,
-      );
+      const reason = conditionOf(pod.status?.conditions, 'DisruptionTarget')?.reason ?? '';
+      const name = applicationOf(pod);
+      const node = pod.spec?.nodeName ?? '';
+      const why = REASONS[reason];
+      const text = `${podText(pod)} was evicted from ${node}${why ? ` ${why}` : ''}.`;
+      const legacyWhy = LEGACY_REASONS[reason];
+      const legacyText = `A pod of ${name} is evicted from ${node}${legacyWhy ? `: ${legacyWhy}` : ''}.`;
+      return aboutObject(change.key, text, legacyText);
     },
   }),
 };

@@ -1,6 +1,6 @@
 import { nameIn, PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, type NoticeRule } from './notice.ts';
-import { controllerOf, hasEnded, startsToLeave } from './pods.ts';
+import { controllerOf, hasEnded, startsDeletion } from './pods.ts';
 
 export const podLost: NoticeRule = {
   kind: 'pod-lost',
@@ -9,11 +9,12 @@ export const podLost: NoticeRule = {
   prefix: PREFIX.pods,
   watch: () => ({
     change(change) {
-      if (!startsToLeave(change)) return undefined;
+      if (!startsDeletion(change)) return undefined;
       const pod = readAs('pods', change.before);
       if (controllerOf(pod) !== undefined || hasEnded(pod)) return undefined;
-      const text = `The pod ${nameIn(change.key)} was deleted. It has no controller, so nothing replaces it.`;
-      return { ...aboutObject(change.key, text), topic: '' };
+      const text = `Pod ${nameIn(change.key)} was deleted. No controller owned it, so nothing will recreate it.`;
+      const legacyText = `The pod ${nameIn(change.key)} was deleted. It has no controller, so nothing replaces it.`;
+      return { ...aboutObject(change.key, text, legacyText), topic: '' };
     },
   }),
 };

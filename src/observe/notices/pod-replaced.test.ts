@@ -13,7 +13,7 @@ const pod = (name: string, uid: string) =>
   });
 
 it.each([
-  ['present', 'The pod web-a was deleted, and its ReplicaSet has replaced it.'],
+  ['present', 'Pod web-a was deleted, and its ReplicaSet replaced it.'],
   ['earlier', undefined],
 ])('tells of a replacement only if the owner is the same: a pod of the %s ReplicaSet', (uid, text) => {
   const owner = stored(`${PREFIX.replicasets}default/web`, { uid: 'present', generation: 1 });

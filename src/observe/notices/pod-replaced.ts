@@ -3,7 +3,7 @@ import { RecentMap } from '../../lib/recent-map.ts';
 import type { Change } from '../store/store.ts';
 import { nameIn, objectOf, PREFIX, readAs, type Objects } from '../store/stored.ts';
 import { aboutObject, type NoticeRule } from './notice.ts';
-import { controllerOf, startsToLeave } from './pods.ts';
+import { controllerOf, startsDeletion } from './pods.ts';
 
 const OWNERS: Readonly<Record<string, string>> = {
   ReplicaSet: PREFIX.replicasets,
@@ -32,7 +32,7 @@ export const podReplaced: NoticeRule = {
     };
     return {
       change(change) {
-        if (change.before !== undefined) return startsToLeave(change) ? lose(change) : undefined;
+        if (change.before !== undefined) return startsDeletion(change) ? lose(change) : undefined;
         if (losses.size === 0) return undefined;
         const owner = ownerOf(cluster, readAs('pods', change.after));
         const lost = losses.get(owner?.key ?? '');
@@ -41,11 +41,12 @@ export const podReplaced: NoticeRule = {
         const [old] = lost.names.splice(Math.max(0, lost.names.indexOf(name)), 1);
         if (lost.names.length === 0 || lost.version !== owner.version) losses.delete(owner.key);
         if (lost.version !== owner.version) return undefined;
-        const text =
+        const text = `Pod ${old ?? ''} was deleted, and its ${owner.kind} ${old === name ? 'recreated' : 'replaced'} it.`;
+        const legacyText =
           old === name
             ? `The pod ${name} was deleted, and its ${owner.kind} has created it again.`
             : `The pod ${old ?? ''} was deleted, and its ${owner.kind} has replaced it.`;
-        return { ...aboutObject(change.key, text), topic: owner.key };
+        return { ...aboutObject(change.key, text, legacyText), topic: owner.key };
       },
     };
   },

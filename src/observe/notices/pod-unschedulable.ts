@@ -1,7 +1,7 @@
 import { SECOND } from '../../sim/env.ts';
 import { PREFIX, readAs } from '../store/stored.ts';
 import { aboutObject, gains, type NoticeRule } from './notice.ts';
-import { applicationOf } from './pods.ts';
+import { applicationOf, podText } from './pods.ts';
 
 export const podUnschedulable: NoticeRule = {
   kind: 'pod-unschedulable',
@@ -14,7 +14,9 @@ export const podUnschedulable: NoticeRule = {
       // Addons wait for the first nodes in every boot.
       if (change.key.startsWith(`${PREFIX.pods}kube-system/`) || !gains(change, '"reason":"Unschedulable"'))
         return undefined;
-      return aboutObject(change.key, `A pod of ${applicationOf(readAs('pods', change.after))} fits on no node.`);
+      const pod = readAs('pods', change.after);
+      const legacyText = `A pod of ${applicationOf(pod)} fits on no node.`;
+      return aboutObject(change.key, `${podText(pod)} cannot be scheduled on any node.`, legacyText);
     },
   }),
 };

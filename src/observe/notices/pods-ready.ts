@@ -11,15 +11,14 @@ export const podsReady: NoticeRule = {
   watch: () => ({
     change({ key, before, after }) {
       if (key.startsWith(`${PREFIX.deployments}kube-system/`)) return undefined;
-      const now = readAs('deployments', after);
-      const wanted = now.spec?.replicas ?? 0;
-      const had = readAs('deployments', before).status?.availableReplicas ?? 0;
-      if (had >= wanted || !isRolledOut(now)) return undefined;
+      const deployment = readAs('deployments', after);
+      const desired = deployment.spec?.replicas ?? 0;
+      const availableBefore = readAs('deployments', before).status?.availableReplicas ?? 0;
+      if (availableBefore >= desired || !isRolledOut(deployment)) return undefined;
       const name = nameIn(key);
-      return aboutObject(
-        key,
-        wanted === 1 ? `The pod of ${name} is Ready.` : `All ${wanted} pods of ${name} are Ready.`,
-      );
+      const text = desired === 1 ? `The ${name} Pod is Ready.` : `All ${desired} ${name} Pods are Ready.`;
+      const legacyText = desired === 1 ? `The pod of ${name} is Ready.` : `All ${desired} pods of ${name} are Ready.`;
+      return aboutObject(key, text, legacyText);
     },
   }),
 };

@@ -13,6 +13,12 @@ export function applicationOf(pod: Partial<Pod>): string {
   return owner.name.endsWith(hash) ? owner.name.slice(0, -hash.length) : owner.name;
 }
 
+/** `Pod bare`, or `One of the web Pods`. */
+export function podText(pod: Partial<Pod>): string {
+  const name = applicationOf(pod);
+  return name === pod.metadata?.name ? `Pod ${name}` : `One of the ${name} Pods`;
+}
+
 export function hasEnded({ status }: Partial<Pod>): boolean {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed';
 }
@@ -20,6 +26,6 @@ export function hasEnded({ status }: Partial<Pod>): boolean {
 const DELETING = '"deletionTimestamp":';
 
 /** The first write of a pod's deletion. */
-export function startsToLeave({ before, after }: Change): boolean {
+export function startsDeletion({ before, after }: Change): boolean {
   return before !== undefined && (after?.value.includes(DELETING) ?? true) && !before.value.includes(DELETING);
 }

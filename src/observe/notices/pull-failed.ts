@@ -7,7 +7,7 @@ import { applicationOf, controllerOf } from './pods.ts';
 export const pullFailed: NoticeRule = {
   kind: 'pull-failed',
   severity: 'warning',
-  label: 'no image',
+  label: 'ErrImagePull',
   quiet: 10 * MINUTE,
   prefix: PREFIX.pods,
   watch: () => ({
@@ -16,7 +16,9 @@ export const pullFailed: NoticeRule = {
       const pod = readAs('pods', change.after);
       const image = statusesOf(pod).find(({ state }) => state?.waiting?.reason === 'ErrImagePull')?.image ?? '';
       const topic = `${controllerOf(pod)?.uid ?? pod.metadata?.uid ?? ''} ${image}`;
-      return { ...aboutObject(change.key, `The image ${image} of ${applicationOf(pod)} cannot be pulled.`), topic };
+      const text = `Image ${image} could not be pulled for ${applicationOf(pod)} (ErrImagePull).`;
+      const legacyText = `The image ${image} of ${applicationOf(pod)} cannot be pulled.`;
+      return { ...aboutObject(change.key, text, legacyText), topic };
     },
   }),
 };

@@ -7,9 +7,12 @@ export const rolloutStuck: NoticeRule = {
   label: 'stuck',
   prefix: PREFIX.deployments,
   watch: () => ({
-    change: (change) =>
-      gains(change, '"reason":"ProgressDeadlineExceeded"')
-        ? aboutObject(change.key, `The rollout of ${nameIn(change.key)} has passed its deadline. Nothing undoes it.`)
-        : undefined,
+    change(change) {
+      if (!gains(change, '"reason":"ProgressDeadlineExceeded"')) return undefined;
+      const name = nameIn(change.key);
+      const text = `The rollout of ${name} exceeded its progress deadline. There is no automatic rollback.`;
+      const legacyText = `The rollout of ${name} has passed its deadline. Nothing undoes it.`;
+      return aboutObject(change.key, text, legacyText);
+    },
   }),
 };

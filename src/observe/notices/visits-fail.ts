@@ -8,7 +8,7 @@ export const RECOVERY = 15 * SECOND;
 export const visitsFail: NoticeRule = {
   kind: 'visits-fail',
   severity: 'error',
-  label: 'visits fail',
+  label: 'requests fail',
   quiet: RECOVERY,
   reads: ['internet'],
   watch: () => ({
@@ -16,8 +16,9 @@ export const visitsFail: NoticeRule = {
       if (event.kind !== 'note' || event.note.type !== 'internet') return undefined;
       const { regular, url, status } = event.note;
       if (regular !== true || isAnswered(event.note)) return undefined;
-      const text = `Visitors of ${url} get ${status === undefined ? 'no answer' : `the error ${status}`}.`;
-      return { subject: { kind: 'request', id: event.cause ?? '', url }, text, topic: url };
+      const text = `Requests to ${url} are ${status === undefined ? 'getting no response' : `failing with ${status}`}.`;
+      const legacyText = `Visitors of ${url} get ${status === undefined ? 'no answer' : `the error ${status}`}.`;
+      return { subject: { kind: 'request', id: event.cause ?? '', url }, text, legacyText, topic: url };
     },
   }),
 };

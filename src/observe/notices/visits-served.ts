@@ -20,7 +20,8 @@ export const visitsServed: NoticeRule = {
         const but = outcomeOf(event.note) === 'slow' ? ', but slowly' : '';
         return {
           subject: { kind: 'request', id: event.cause ?? '' },
-          text: `Visitors of ${url} are served again${but}.`,
+          text: `Requests to ${url} are succeeding again${but}.`,
+          legacyText: `Visitors of ${url} are served again${but}.`,
         };
       },
     };

@@ -13,7 +13,11 @@ export const visitsSlow: NoticeRule = {
       if (event.kind !== 'note' || event.note.type !== 'internet') return undefined;
       const { regular, url } = event.note;
       if (regular !== true || outcomeOf(event.note) !== 'slow') return undefined;
-      return { subject: { kind: 'request', id: event.cause ?? '', url }, text: `Visits to ${url} are slow.` };
+      return {
+        subject: { kind: 'request', id: event.cause ?? '', url },
+        text: `Requests to ${url} are slow.`,
+        legacyText: `Visits to ${url} are slow.`,
+      };
     },
   }),
 };

@@ -11,7 +11,8 @@ export const webhookFails: NoticeRule = {
   watch: () => ({
     record(event) {
       if (event.kind !== 'note' || event.note.type !== 'admission' || event.note.verdict !== 'failed') return undefined;
-      return { ...aboutObject(configurationKeyOf(event.note), failureText(event.note)), topic: event.note.name };
+      const { note } = event;
+      return { ...aboutObject(configurationKeyOf(note), failureText(note), legacyFailureText(note)), topic: note.name };
     },
   }),
 };
@@ -23,8 +24,16 @@ export function configurationKeyOf({ by, phase, name, configuration }: Admission
     : `/registry/${phase}webhookconfigurations/${configuration}`;
 }
 
+function verbOf({ operation }: AdmissionNote['request']): string {
+  return operation === 'CONNECT' ? 'open' : operation.toLowerCase();
+}
+
 export function failureText({ by, name, standIn, request }: AdmissionNote): string {
+  const state = standIn === true ? 'is a stand-in' : 'is failing';
+  return `The ${by} ${name} ${state}, so the API server rejects requests to ${verbOf(request)} ${request.resource}.`;
+}
+
+function legacyFailureText({ by, name, standIn, request }: AdmissionNote): string {
   const state = standIn === true ? 'is a stand-in' : 'fails';
-  const verb = request.operation === 'CONNECT' ? 'open' : request.operation.toLowerCase();
-  return `The ${by} ${name} ${state}, so the API server refuses to ${verb} ${request.resource}.`;
+  return `The ${by} ${name} ${state}, so the API server refuses to ${verbOf(request)} ${request.resource}.`;
 }

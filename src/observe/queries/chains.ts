@@ -26,8 +26,9 @@ export class Chains {
     }
     if (event.kind === 'cause') {
       const { id, parent = '', action } = event;
-      const fresh = isPerson(action) && { programs: new Set<string>(), writers: new Set<string>(), hasWritten: false };
-      const chain = fresh || this.#byCause.get(parent);
+      const chain = isPerson(action)
+        ? { programs: new Set<string>(), writers: new Set<string>(), hasWritten: false }
+        : this.#byCause.get(parent);
       this.#link(id, chain);
       return chain !== undefined && action.by === 'component' && this.#add(chain, chain.writers, action.component);
     }
@@ -42,8 +43,9 @@ export class Chains {
   }
 
   #add(chain: Chain, names: Set<string>, name: string): boolean {
-    const { size } = names;
-    return names.add(name).size > size && chain === this.last;
+    const isNew = !names.has(name);
+    names.add(name);
+    return isNew && chain === this.last;
   }
 
   #link(id: string, chain: Chain | undefined): void {

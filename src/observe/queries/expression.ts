@@ -108,10 +108,10 @@ const noValues: Lookup = (name) => {
 };
 
 function wordsOf(text: string, lookup: Lookup): Word[] {
-  if (text.length > MAX_EXPRESSION) throw new QueryError(`a query has at most ${MAX_EXPRESSION} characters`);
+  if (text.length > MAX_EXPRESSION) throw new QueryError(`a query cannot be longer than ${MAX_EXPRESSION} characters`);
   return [...text.matchAll(/'([^']*)'(?!\S)|"([^"]*)"(?!\S)|\S+/g)].map(([whole, single, double]) => {
     const inner = single ?? double;
-    if (inner === undefined && /^['"]/.test(whole)) throw new QueryError(`the quote of ${whole} has no end`);
+    if (inner === undefined && /^['"]/.test(whole)) throw new QueryError(`missing closing quote in ${whole}`);
     const [name] = placeholdersIn(whole);
     const filled = fillPlaceholders(inner ?? whole, (one) => wordOf(lookup(one)));
     const word = { text: filled, isBare: inner === undefined && name === undefined };
@@ -135,7 +135,7 @@ function queryOf([first, ...rest]: readonly Word[]): Query {
   const reader = READERS.get(name);
   if (reader !== undefined) return reader(words);
   if (kindNamed(name) !== undefined) return presentObjects([name, ...words]);
-  throw new QueryError(`unknown query "${name}"; there are kinds such as pods, and: ${QUERY_NAMES.join(', ')}`);
+  throw new QueryError(`unknown query "${name}"; expected a kind such as pods, or one of: ${QUERY_NAMES.join(', ')}`);
 }
 
 function mapped(query: Query, change: (items: readonly string[]) => Value): Query {
@@ -145,7 +145,7 @@ function mapped(query: Query, change: (items: readonly string[]) => Value): Quer
 function namedQuery(query: NamedQuery, words: readonly string[]): Query {
   const takes = query.usage.split(' ').slice(1);
   if (words.length > takes.length || words.length < takes.filter((word) => !word.startsWith('[')).length)
-    throw new QueryError(`usage: ${query.usage}. Put several words into quotes`);
+    throw new QueryError(`usage: ${query.usage}. Quote values that contain spaces`);
   return (facts, since) => query.ask(facts, words, since);
 }
 
@@ -172,9 +172,9 @@ function clauseOf(words: readonly Word[]): Claim {
   const [operator, right, ...more] = words.slice(at);
   const holds = COMPARISONS.get(operator?.text ?? '');
   if (holds === undefined || right === undefined || more.length > 0)
-    throw new QueryError(`one value follows "${operator?.text ?? ''}". Put several words into quotes`);
+    throw new QueryError(`expected one value after "${operator?.text ?? ''}". Quote values that contain spaces`);
   if (/[<>]/.test(operator?.text ?? '') && right.isBare && !isAmount(right.text))
-    throw new QueryError(`"${right.text}" is no number and no duration`);
+    throw new QueryError(`"${right.text}" is not a number or a duration`);
   if (NAMED.get(name)?.isSpan && right.isBare && /^[\d.]+$/.test(right.text) && right.text !== '0')
     throw new QueryError(`${name} is a duration, so ${right.text} needs a unit, such as ${right.text}s`);
   return (facts, since) => holds(query(facts, since), right.value ?? right.text);

@@ -35,11 +35,11 @@ export interface Member {
 
 /** Each list keeps at least this many of its newest records. */
 const KEPT = 20_000;
-/** Visits a second. */
-const RUSH = 25;
+/** Above this many requests per second, regular requests no longer increment `version`. */
+const SPIKE_RATE = 25;
 const MAX_OUTPUT = 20_000;
 const TERMINAL = 'laptop/terminal';
-const GRACE = '"deletionTimestamp"';
+const DELETION_TIMESTAMP = '"deletionTimestamp"';
 
 /** The part of a run that queries read. It is built from the trace alone, so the page and the tests get the same answers. */
 export class Facts implements Objects {
@@ -71,13 +71,16 @@ export class Facts implements Objects {
   readonly schedules: Timed<Note<'schedule'>>[] = [];
   readonly commands: Timed<Note<'command.end'> & { readonly output: string }>[] = [];
   readonly logs: Timed<{ readonly pod: string; readonly text: string }>[] = [];
+  /** These have their released wording, because lessons match on the result of the `notices` query. */
   readonly notices: Notice[] = [];
   /** The output of each terminal's present command. */
   readonly outputs = new Map<number, string>();
   readonly #finder: NoticeFinder;
 
   constructor(guard = UNGUARDED) {
-    this.#finder = new NoticeFinder((notice) => this.#keep(this.notices, notice), NOTICE_RULES, guard);
+    const onNotice = ({ legacyText, ...notice }: Notice): void =>
+      this.#keep(this.notices, { ...notice, text: legacyText ?? notice.text });
+    this.#finder = new NoticeFinder(onNotice, NOTICE_RULES, guard);
     this.objects = this.#finder.store.objects;
   }
 
@@ -110,9 +113,9 @@ export class Facts implements Objects {
     }
   }
 
-  #keep<T>(list: T[], record: T, isNews = true): void {
+  #keep<T>(list: T[], record: T, bumpsVersion = true): void {
     if (list.push(record) > 2 * KEPT) list.splice(0, KEPT);
-    if (isNews) this.version++;
+    if (bumpsVersion) this.version++;
   }
 
   #machine(host: string, state: string): void {
@@ -163,13 +166,11 @@ export class Facts implements Objects {
       case 'belief':
         this.beliefs.set(`${note.component} ${note.resource}`, Number(note.resourceVersion));
         return;
-      case 'internet':
+      case 'internet': {
         this.tally.add(note.url, at, outcomeOf(note));
-        return this.#keep(
-          this.visits,
-          { ...note, at },
-          !note.regular || at - (this.visits.at(-RUSH)?.at ?? -Infinity) >= SECOND,
-        );
+        const isSpike = at - (this.visits.at(-SPIKE_RATE)?.at ?? -Infinity) < SECOND;
+        return this.#keep(this.visits, { ...note, at }, !note.regular || !isSpike);
+      }
       case 'visitors':
         this.visitors = note.visitors;
         return;
@@ -197,7 +198,9 @@ export class Facts implements Objects {
     const stored = after ?? before;
     if (stored === undefined) return;
     this.objectsVersion++;
-    const isDeleted = before?.value.includes(GRACE) === false && (after === undefined || after.value.includes(GRACE));
+    const isDeleted =
+      before?.value.includes(DELETION_TIMESTAMP) === false &&
+      (after === undefined || after.value.includes(DELETION_TIMESTAMP));
     const change = before === undefined ? 'created' : isDeleted ? 'deleted' : 'changed';
     this.#keep(this.writes, { at: this.now, revision: this.#finder.store.revision, change, stored });
   }

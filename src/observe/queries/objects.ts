@@ -78,7 +78,7 @@ function nameFilter(name: string): Filter {
 /** Reads `KIND[/NAME] [FLAG…] [.PATH]`. */
 export function parseSelection([first = '', ...words]: readonly string[]): Selection {
   const kind = kindNamed(first);
-  if (kind === undefined) throw new QueryError(`"${first}" is no kind of object`);
+  if (kind === undefined) throw new QueryError(`unknown kind "${first}"`);
   const filters = first.includes('/') ? [nameFilter(first.slice(first.indexOf('/') + 1))] : [];
   let namespace = 'default';
   let valuesOf: Selection['valuesOf'] = ({ key }) => [nameIn(key)];
@@ -88,10 +88,11 @@ export function parseSelection([first = '', ...words]: readonly string[]): Selec
     else if (word === '-n') namespace = valueAfter(word, words);
     else if (word === '-A') namespace = '';
     else if (word.startsWith('.')) valuesOf = pathReader(word);
-    else if (!word.startsWith('-')) throw new QueryError(`"${word}" is no flag and no path. A name is ${first}/NAME`);
+    else if (!word.startsWith('-'))
+      throw new QueryError(`"${word}" is not a flag or a path. To select by name, write ${first}/NAME`);
     else {
       const flags = ['-n', '-A', ...FLAGS.keys(), ...SWITCHES.keys()];
-      throw new QueryError(`unknown flag "${word}"; there are: ${flags.join(', ')}`);
+      throw new QueryError(`unknown flag "${word}"; expected one of: ${flags.join(', ')}`);
     }
   }
   const prefix = prefixOf(kind, namespace);
@@ -132,14 +133,14 @@ export function writtenObjects(kind: Write['change'], words: readonly string[]):
 }
 
 /** `stale MACHINE/PROGRAM KIND…`: the objects whose last write a program has not seen. */
-export function staleObjects([believer = '', ...words]: readonly string[]): Query {
-  if (!believer.includes('/')) throw new QueryError('usage: stale MACHINE/PROGRAM KIND');
+export function staleObjects([component = '', ...words]: readonly string[]): Query {
+  if (!component.includes('/')) throw new QueryError('usage: stale MACHINE/PROGRAM KIND');
   const { matches, valuesOf } = parseSelection(words);
   const { plural = '', storagePrefix = '' } = kindNamed(words[0] ?? '') ?? {};
   // A belief names a custom kind as `group/version/plural`.
   const isKind = (resource: string): boolean =>
     resource.includes('/') ? `/registry/${resource.replace(/\/.*\//, '/')}/` === storagePrefix : resource === plural;
-  const [host = '', program] = believer.split('/');
+  const [host = '', program] = component.split('/');
   return ({ processes, beliefs, writes }) => {
     const [process] = [...processes].find(([id, runs]) => runs === program && id.startsWith(`${host}/`)) ?? [];
     const start = `${process ?? ''} `;

@@ -111,10 +111,10 @@ describe('queries', () => {
   it.each([
     ['', 'a query is missing'],
     ['pods and', 'a query is missing'],
-    ['pod web', 'A name is pod/NAME'],
+    ['pod web', 'To select by name, write pod/NAME'],
     ['address', 'usage: address MACHINE'],
-    ['output contains timed out', 'Put several words into quotes'],
-    ['output "a', 'has no end'],
+    ['output contains timed out', 'Quote values that contain spaces'],
+    ['output "a', 'missing closing quote'],
     ['elapsed > 5', 'needs a unit, such as 5s'],
     ['not visit-time shop <= 0.5', 'needs a unit'],
     ['ready-pods six', 'usage: ready-pods COUNT'],

@@ -89,7 +89,7 @@ function actionsOf(
   if (member === undefined) {
     actions.push({
       name: 'add as learner',
-      says: 'It gets everything and has no vote, until it is promoted',
+      says: 'Receives all data, but cannot vote until it is promoted',
       lines: [add],
     });
     if (isNode)
@@ -99,11 +99,11 @@ function actionsOf(
   if (role === 'follower')
     actions.push({
       name: 'make leader',
-      says: 'The leader hands over to it',
+      says: 'Transfers leadership to it',
       lines: [`etcdctl move-leader ${member.id}`],
     });
   if (!member.vote)
-    actions.push({ name: 'promote', says: 'From now on it votes', lines: [`etcdctl member promote ${member.id}`] });
+    actions.push({ name: 'promote', says: 'Makes it a voting member', lines: [`etcdctl member promote ${member.id}`] });
   if (role === 'not started' && isNode)
     actions.push({ name: 'join', says: 'Removes its data and starts it as a new member', lines: joinLines(host) });
   if (role === 'not running' && isNode)
@@ -113,7 +113,7 @@ function actionsOf(
       // If the cluster refuses the new member, nothing else changes.
       lines: [[remove, add, ...joinLines(host)].join(' && ')],
     });
-  actions.push({ name: 'remove', says: 'It leaves the cluster for good', lines: [remove] });
+  actions.push({ name: 'remove', says: 'Permanently removes the member', lines: [remove] });
   return actions;
 }
 

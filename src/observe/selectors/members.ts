@@ -1,7 +1,6 @@
 import { objectOf, partsOfKey, PREFIX, readAs } from '../store/stored.ts';
 import { podsOf, type PodView } from '../model/pods.ts';
 import type { World } from '../model/world.ts';
-import { REAL_MARKS } from './pod-marks.ts';
 
 /** Kinds that stand between an owner and its pods. */
 const BETWEEN = [
@@ -59,11 +58,4 @@ function podsByOwner(world: World): ReadonlyMap<string, readonly PodView[]> {
   }
   indexes.set(pods, index);
   return index;
-}
-
-/** `5 running, 1 crashed` */
-export function countStates(pods: readonly PodView[]): string {
-  const counts = new Map<string, number>();
-  for (const { shape } of pods) counts.set(REAL_MARKS[shape].word, (counts.get(REAL_MARKS[shape].word) ?? 0) + 1);
-  return [...counts].map(([word, count]) => `${count} ${word}`).join(', ');
 }

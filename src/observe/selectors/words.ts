@@ -12,7 +12,7 @@ export function listed(names: readonly string[], max = 4): string {
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1) ?? ''}`;
 }
 
-/** `2 pods of web and db-1`. Pods with generated names are counted by application. */
+/** `2 Pods of web and db-1`. Pods with generated names are counted by application. */
 export function podsText(pods: readonly Partial<Pod>[]): string {
   const counts = new Map<string, number>();
   const names: string[] = [];
@@ -20,8 +20,8 @@ export function podsText(pods: readonly Partial<Pod>[]): string {
     if ([undefined, 'StatefulSet'].includes(controllerOf(pod)?.kind)) names.push(pod.metadata?.name ?? '');
     else counts.set(applicationOf(pod), (counts.get(applicationOf(pod)) ?? 0) + 1);
   }
-  const parts = [...[...counts].map(([name, count]) => `${counted(count, 'pod')} of ${name}`), ...names];
-  return parts.length > 2 ? counted(pods.length, 'pod') : listed(parts);
+  const parts = [...[...counts].map(([name, count]) => `${counted(count, 'Pod')} of ${name}`), ...names];
+  return parts.length > 2 ? counted(pods.length, 'Pod') : listed(parts);
 }
 
 /** Names of machines and programs stay as they are; sentences begin with a capital letter. */

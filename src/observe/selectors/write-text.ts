@@ -34,7 +34,7 @@ function shortName(name: string): string {
 }
 
 function eventText({ involvedObject, reason = '', message = '' }: Partial<Event>): WriteText {
-  return { subject: `Event of ${shortName(involvedObject?.name ?? '')}`, change: `${reason}: ${message}` };
+  return { subject: `Event for ${shortName(involvedObject?.name ?? '')}`, change: `${reason}: ${message}` };
 }
 
 function authorOf({ causes }: Pick<History, 'causes'>, { cause }: Revision): string {

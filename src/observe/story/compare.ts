@@ -12,29 +12,29 @@ export const MAX_SHIFT: Micros = 15 * SECOND;
  * recording cannot have the kinds that came after it, so this list belongs to the format `kubarium/2`.
  */
 export const STORY_NOTICES: ReadonlyMap<string, string> = new Map([
-  ['address-assigned', 'the Service % got an external address'],
-  ['autoscaled', 'the autoscaler % scaled its pods'],
-  ['crash-loop', 'a pod of % crashed again and again'],
+  ['address-assigned', 'Service % got an external IP'],
+  ['autoscaled', 'autoscaler % scaled its workload'],
+  ['crash-loop', 'a Pod of % kept crashing'],
   ['disk-moved', 'a disk moved to another machine'],
-  ['endpoint-left', 'the Service % lost an endpoint'],
-  ['endpoints-back', 'the Service % had endpoints again'],
-  ['job-complete', 'the Job % completed'],
-  ['job-failed', 'the Job % failed'],
+  ['endpoint-left', 'Service % lost an endpoint'],
+  ['endpoints-back', 'Service % had endpoints again'],
+  ['job-complete', 'Job % completed'],
+  ['job-failed', 'Job % failed'],
   ['leader-elected', 'etcd elected a leader'],
-  ['no-endpoints', 'the Service % lost its last endpoint'],
+  ['no-endpoints', 'Service % lost its last endpoint'],
   ['no-quorum', 'etcd lost its quorum'],
   ['node-not-ready', '% became NotReady'],
   ['node-ready', '% became Ready'],
-  ['pod-evicted', 'a pod of % was evicted'],
-  ['pod-lost', 'a pod was lost'],
-  ['pod-replaced', 'a pod of % was replaced'],
-  ['pod-unschedulable', 'a pod of % fitted on no node'],
-  ['pods-ready', 'the pods of % became Ready'],
-  ['pull-failed', 'the image of % could not be pulled'],
+  ['pod-evicted', 'a Pod of % was evicted'],
+  ['pod-lost', 'a Pod was lost'],
+  ['pod-replaced', 'a Pod of % was replaced'],
+  ['pod-unschedulable', 'a Pod of % was unschedulable'],
+  ['pods-ready', 'the % Pods became Ready'],
+  ['pull-failed', 'the image for % could not be pulled'],
   ['rollout-done', '% finished a rollout'],
-  ['rollout-stuck', 'the rollout of % passed its deadline'],
-  ['visits-fail', 'visits began to fail'],
-  ['visits-served', 'visitors were served again'],
+  ['rollout-stuck', 'the rollout of % exceeded its deadline'],
+  ['visits-fail', 'requests began to fail'],
+  ['visits-served', 'requests succeeded again'],
 ]);
 
 export interface Difference {
@@ -64,25 +64,25 @@ export function judgeReplay(
   if (hasHash && recording.hash === replayed.hash)
     return { kind: 'exact', text: 'This is the recorded run, event for event.' };
   const difference = recording.story && firstDifference(recording.story, replayed.story);
-  const origin = recording.build === BUILD ? '' : 'Another version of Kubarium has recorded this run. ';
+  const origin = recording.build === BUILD ? '' : 'This run was recorded in another Kubarium version. ';
   if (difference !== undefined)
     return { kind: 'different', text: `${origin}The replay differs. ${difference.text}`, difference };
   if (hasHash)
-    return { kind: 'changed', text: 'The replay has other events than the recorded run. The recording was changed.' };
+    return { kind: 'changed', text: 'The replayed events do not match, so the recording has been modified.' };
   if (recording.format === 'kubarium/1' && recording.story === undefined)
     return {
       kind: 'unknown',
       isOld: true,
-      text: 'All inputs were replayed. An older release of Kubarium made this run and saved no results. The run may end differently now.',
+      text: 'All inputs were replayed. This run comes from an older release that saved no results, so it may end differently now.',
     };
   if (recording.story === undefined)
     return {
       kind: 'unknown',
-      text: 'All inputs were replayed. This recording contains no results to compare them with.',
+      text: 'All inputs were replayed, but the recording contains no results to compare.',
     };
   const { until } = recording.story;
-  const part = until + MAX_SHIFT < recording.until ? ` up to ${clock(until)}, where its recorded results end` : '';
-  return { kind: 'same', text: `${origin}The replay tells the same story${part}.` };
+  const part = until + MAX_SHIFT < recording.until ? ` up to ${clock(until)}, where the recorded results end` : '';
+  return { kind: 'same', text: `${origin}The replay has the same outcome${part}.` };
 }
 
 /** Undefined: the stories agree. */
@@ -91,10 +91,10 @@ export function firstDifference(recorded: Story, replayed: Story): Difference | 
   const end = Math.min(recorded.until, replayed.until) - MAX_SHIFT;
   const all = [
     ...commandDifferences(recorded.commands, replayed.commands, end),
-    ...lonelyNotices(recorded.notices, replayed.notices, end).map(({ at, words }) =>
+    ...unmatchedNotices(recorded.notices, replayed.notices, end).map(({ at, words }) =>
       differenceAt(at, `${words} in the recording, but not in this replay`),
     ),
-    ...lonelyNotices(replayed.notices, recorded.notices, end).map(({ at, words }) =>
+    ...unmatchedNotices(replayed.notices, recorded.notices, end).map(({ at, words }) =>
       differenceAt(at, `${words} in this replay, but not in the recording`),
     ),
   ];
@@ -117,23 +117,24 @@ function commandDifferences(
     const partner = partners.get(line)?.shift();
     const say = (time: Micros, text: string): number => found.push(differenceAt(time, `${quoted(line)} ${text}`));
     if (partner === undefined) {
-      if (at <= end) say(at, `did not end; the recording has the status ${status}`);
+      if (at <= end) say(at, `did not finish; in the recording it exited with code ${status}`);
     } else if (partner.at - at > MAX_SHIFT)
-      say(at, `ended in the recording; in this replay it ended at ${clock(partner.at)}`);
-    else if (partner.status !== status) say(partner.at, `ended with ${partner.status}; the recording has ${status}`);
-    else if (at - partner.at > MAX_SHIFT) say(partner.at, `ended; in the recording it ended at ${clock(at)}`);
+      say(at, `finished in the recording; in this replay it finished at ${clock(partner.at)}`);
+    else if (partner.status !== status)
+      say(partner.at, `exited with code ${partner.status} instead of the recorded ${status}`);
+    else if (at - partner.at > MAX_SHIFT) say(partner.at, `finished; in the recording it finished at ${clock(at)}`);
   }
   const extra = [...partners.values()].flat().filter(({ at }) => at <= end);
   return [
     ...found,
     ...extra.map(({ at, line, status }) =>
-      differenceAt(at, `${quoted(line)} ended with ${status}; in the recording it did not end`),
+      differenceAt(at, `${quoted(line)} exited with code ${status}; in the recording it did not finish`),
     ),
   ];
 }
 
 /** The notices without a similar one nearby in the other story. Several may share a partner, because close notices merge. */
-function lonelyNotices(
+function unmatchedNotices(
   notices: readonly StoryNotice[],
   others: readonly StoryNotice[],
   end: Micros,

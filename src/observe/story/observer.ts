@@ -19,7 +19,7 @@ export class StoryObserver {
   readonly see = (events: readonly TraceEvent[]): void => {
     for (const event of events) {
       this.#guard('The list of notices', () => this.#finder.see(event));
-      this.#guard("The run's story", () => this.#writer.see(event));
+      this.#guard('The run summary', () => this.#writer.see(event));
     }
   };
 

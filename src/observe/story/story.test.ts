@@ -41,13 +41,17 @@ describe('two stories', () => {
     [
       story(command(5), command(42)),
       story(command(5), command(42, 1)),
-      'At 0:42, `ls` ended with 1; the recording has 0.',
+      'At 0:42, `ls` exited with code 1 instead of the recorded 0.',
     ],
-    [story(command(199)), story(command(199, 1)), 'At 3:19, `ls` ended with 1; the recording has 0.'],
-    [story(command(5)), story(), 'At 0:05, `ls` did not end; the recording has the status 0.'],
-    [story(), story(command(5, 2, 'a\nb')), 'At 0:05, `a …` ended with 2; in the recording it did not end.'],
-    [story(command(5)), story(command(65)), 'At 0:05, `ls` ended in the recording; in this replay it ended at 1:05.'],
-    [story(command(65)), story(command(5)), 'At 0:05, `ls` ended; in the recording it ended at 1:05.'],
+    [story(command(199)), story(command(199, 1)), 'At 3:19, `ls` exited with code 1 instead of the recorded 0.'],
+    [story(command(5)), story(), 'At 0:05, `ls` did not finish; in the recording it exited with code 0.'],
+    [story(), story(command(5, 2, 'a\nb')), 'At 0:05, `a …` exited with code 2; in the recording it did not finish.'],
+    [
+      story(command(5)),
+      story(command(65)),
+      'At 0:05, `ls` finished in the recording; in this replay it finished at 1:05.',
+    ],
+    [story(command(65)), story(command(5)), 'At 0:05, `ls` finished; in the recording it finished at 1:05.'],
     [
       story(notice(50)),
       story(notice(70)),
@@ -56,7 +60,7 @@ describe('two stories', () => {
     [
       story(command(90), evicted(61, 'web-bbm4t')),
       story(command(90, 1), evicted(60, 'db-0')),
-      'At 1:00, a pod of db-0 was evicted in this replay, but not in the recording.',
+      'At 1:00, a Pod of db-0 was evicted in this replay, but not in the recording.',
     ],
   ])('%#: differ first at one moment', (recorded, replayed, text) => {
     expect(firstDifference(recorded, replayed)?.text).toBe(text);
@@ -95,7 +99,7 @@ describe('the verdict of a replay', () => {
       { ...foreign, story: storyUntil(recorded, 60 * SECOND) },
       { hash: '', story: recorded },
     );
-    expect(text).toContain('the same story up to 1:00');
+    expect(text).toContain('the same outcome up to 1:00');
   });
 });
 

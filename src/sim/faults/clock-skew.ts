@@ -14,7 +14,7 @@ export const clockSkewFault: Fault<ClockSkew> = {
   name: 'clock-skew',
   label: 'Wrong clock',
   usage: 'clock-skew <machine> +<duration>[/s] | -<duration>[/s]',
-  summary: 'sets the wall clock of a machine ahead or back; with /s it gains or loses that in every second',
+  summary: 'sets the clock ahead or back; with /s, it drifts by that much every second',
   onMap: {
     group: 'machine',
     key: 'c',

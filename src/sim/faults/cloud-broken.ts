@@ -4,7 +4,7 @@ export const cloudBrokenFault = cloudApiFault('broken', {
   name: 'cloud-broken',
   label: 'Broken cloud API',
   key: 'z',
-  summary: "the cloud's API answers every request with 503",
+  summary: 'makes the cloud API return 503 for every request',
   state: "the cloud's API is broken",
-  follows: 'Machines, disks and load balancers go on as they are, but nobody can change them.',
+  follows: 'Machines, disks and load balancers keep working, but cannot be changed.',
 });

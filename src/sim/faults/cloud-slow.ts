@@ -4,7 +4,7 @@ export const cloudSlowFault = cloudApiFault('slow', {
   name: 'cloud-slow',
   label: 'Slow cloud API',
   key: 'a',
-  summary: "the cloud's API needs 20 s for every answer",
+  summary: 'delays every cloud API response by 20 s',
   state: "the cloud's API is slow",
-  follows: 'Every change of machines, disks and load balancers takes longer.',
+  follows: 'Changes to machines, disks and load balancers take longer.',
 });

@@ -4,7 +4,7 @@ export const cloudThrottledFault = cloudApiFault('throttled', {
   name: 'cloud-throttled',
   label: 'Throttled cloud API',
   key: 'q',
-  summary: "the cloud's API carries out one request in 10 s and answers the others with 429",
+  summary: 'limits the cloud API to one request every 10 s; the others get 429',
   state: "the cloud's API throttles its clients",
-  follows: 'Clients try again later, so changes are late.',
+  follows: 'Clients retry later, so changes are delayed.',
 });

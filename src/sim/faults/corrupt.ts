@@ -12,7 +12,7 @@ export const corruptFault: Fault<Corrupt> = {
   name: 'corrupt',
   label: 'Corrupt etcd log',
   usage: 'corrupt <machine>/<part of a path> [<part of a path>…]   (such as: corrupt cp-2/etcd wal)',
-  summary: 'flips a bit in the last line of a file: a program that has it in memory notices when it reads it again',
+  summary: 'flips a bit in the last line of a file, which goes unnoticed until the file is read again',
   onMap: {
     group: 'disk',
     key: 'v',
@@ -36,7 +36,7 @@ export const corruptFault: Fault<Corrupt> = {
   describe: ({ host, words }) => `a bit is flipped in a file of ${host}: ${words.join(' ')}`,
   follows: ({ words }) =>
     words.includes('wal')
-      ? ['etcd goes on from memory. At its next start it finds the damage and refuses to run.']
+      ? ['etcd keeps running from memory, but detects the corruption and fails at its next start.']
       : [],
   inject(world, { host, words }) {
     const target = hostNamed(world, host);

@@ -10,7 +10,7 @@ export const duplicateFault: Fault<Duplicate> = {
   name: 'duplicate',
   label: 'Duplicate packets',
   usage: `duplicate <percent>% ${LINKS_USAGE}`,
-  summary: 'delivers a share of the packets twice: the receiving machine knows them by their number and drops the copy',
+  summary: 'delivers some packets twice; the receiver drops the duplicates by sequence number',
   onMap: {
     group: 'network',
     key: 't',
@@ -24,7 +24,7 @@ export const duplicateFault: Fault<Duplicate> = {
   },
   targets: linkTargets,
   describe: (args) => `${args.share / 10_000}% of the packets arrive twice ${showLinks(args)}`,
-  follows: () => ['The receiving machine drops the copies.'],
+  follows: () => ['The receiving machine drops the duplicates.'],
   inject: (world, args) =>
     disturb(world, args, { duplicate: args.share }, (still) =>
       still ? 'some packets still arrive twice' : 'no more packets arrive twice',

@@ -6,7 +6,7 @@ export const fullDiskFault: Fault<{ readonly host: string }> = {
   name: 'full-disk',
   label: 'Full disk',
   usage: 'full-disk <machine>',
-  summary: 'leaves no room on a disk: writes fail with "no space left on device", what is there stays',
+  summary: 'fills a disk, so writes fail with "no space left on device"; existing data is kept',
   onMap: {
     group: 'disk',
     key: 'n',
@@ -20,9 +20,7 @@ export const fullDiskFault: Fault<{ readonly host: string }> = {
   describe: ({ host }) => `the disk of ${host} is full`,
   follows: ({ host }, scene) => [
     'Every write fails with "no space left on device".',
-    ...(runs(hostNamed(scene, host), 'etcd')
-      ? ['Its etcd ends itself, since it cannot keep what it would confirm.']
-      : []),
+    ...(runs(hostNamed(scene, host), 'etcd') ? ['Its etcd member exits because it can no longer persist writes.'] : []),
   ],
   inject(world, { host }) {
     const target = hostNamed(world, host);

@@ -91,7 +91,7 @@ const HEAL = {
   name: 'heal',
   label: 'Heal',
   usage: 'heal <id> | heal <fault> | heal all',
-  summary: 'ends active faults: one by its number, all of one kind, or all',
+  summary: 'heals active faults by number or name, or all of them',
 };
 
 function faultNamed(name: string | undefined): Fault<object> | undefined {

@@ -5,7 +5,7 @@ export const killFault: Fault<{ readonly process: string }> = {
   name: 'kill',
   label: 'Kill process',
   usage: 'kill <machine>/<process>',
-  summary: 'ends a process with SIGKILL: its machine resets its connections at once',
+  summary: 'kills a process with SIGKILL, which resets its connections',
   verb: 'killed',
   onMap: { group: 'common', key: 'k', icon: 'kill', on: ['process'], command: (where) => `kill ${where}` },
   parse(words, scene) {
@@ -15,7 +15,7 @@ export const killFault: Fault<{ readonly process: string }> = {
   },
   targets: ({ process }) => [process],
   describe: ({ process }, scene) => `${calledIn(scene, process)} is killed`,
-  follows: () => ['Its connections are reset at once.'],
+  follows: () => ['Its connections are reset immediately.'],
   outage: ({ process }) => ({ stopped: [], cuts: [], ended: [process] }),
   inject(world, { process }) {
     kill(world, processNamed(world, process), world.cause);

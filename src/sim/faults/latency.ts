@@ -11,7 +11,7 @@ export const latencyFault: Fault<Latency> = {
   name: 'latency',
   label: 'Slow network',
   usage: `latency <duration>[+-<jitter>] ${LINKS_USAGE}`,
-  summary: 'makes packets take longer, each by the same time and up to the jitter more',
+  summary: 'delays packets by a fixed time, plus optional random jitter',
   onMap: {
     group: 'network',
     key: 'l',

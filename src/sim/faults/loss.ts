@@ -10,7 +10,7 @@ export const lossFault: Fault<Loss> = {
   name: 'loss',
   label: 'Lost packets',
   usage: `loss <percent>% ${LINKS_USAGE}`,
-  summary: 'loses a share of the packets: they are sent again, so traffic becomes slow',
+  summary: 'drops some packets, so retransmissions slow the traffic down',
   onMap: {
     group: 'network',
     key: 'd',
@@ -24,7 +24,7 @@ export const lossFault: Fault<Loss> = {
   },
   targets: linkTargets,
   describe: (args) => `${args.loss / 10_000}% of the packets are lost ${showLinks(args)}`,
-  follows: () => ['Lost packets are sent again later.'],
+  follows: () => ['Lost packets are retransmitted later.'],
   inject: (world, args) =>
     disturb(world, args, { loss: args.loss }, (still) =>
       still ? 'some packets are still lost' : 'no more packets are lost',

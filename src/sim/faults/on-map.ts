@@ -5,7 +5,7 @@ export type OfferedFault = Fault<object> & { readonly onMap: OnMap };
 
 const KINDS: Readonly<Record<Target['kind'], readonly string[]>> = {
   machine: ['a machine'],
-  process: ['a component', 'a pod'],
+  process: ['a component', 'a Pod'],
   link: ['a link'],
 };
 

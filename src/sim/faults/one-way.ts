@@ -5,7 +5,7 @@ export const oneWayFault: Fault<Links> = {
   name: 'one-way',
   label: 'One-way cut',
   usage: 'one-way <machine>… [| <machine>…]   (no second side: everyone else)',
-  summary: 'lets no packets out from machines to others; the way back stays open',
+  summary: 'blocks traffic in one direction only',
   onMap: {
     group: 'network',
     key: 'w',
@@ -19,7 +19,7 @@ export const oneWayFault: Fault<Links> = {
   },
   targets: linkTargets,
   describe: (links) => `no packets pass ${showLinks(links)}`,
-  follows: () => ['Packets in the other direction arrive: requests come, answers do not.'],
+  follows: () => ['The other direction still works, so requests arrive but responses are lost.'],
   outage: (links, scene) => ({ stopped: [], cuts: directionsOf(links, scene) }),
   inject: (world, links) =>
     disturb(world, links, { cut: true }, (still) => (still ? 'some links are still cut' : 'packets pass again')),

@@ -5,7 +5,7 @@ export const pauseFault: Fault<{ readonly target: string }> = {
   name: 'pause',
   label: 'Pause process',
   usage: 'pause <machine> | pause <machine>/<process>',
-  summary: 'stops a process, or all of a machine, without ending it: peers hear nothing, later it goes on where it was',
+  summary: 'freezes a process or a whole machine, so it stops responding until you heal it',
   verb: 'paused',
   onMap: {
     group: 'machine',
@@ -22,7 +22,7 @@ export const pauseFault: Fault<{ readonly target: string }> = {
   },
   targets: ({ target }) => [target],
   describe: ({ target }, scene) => `${calledIn(scene, target)} is paused`,
-  follows: () => ['It answers nothing and closes no connection. Others notice only by time-out.'],
+  follows: () => ['It stops responding but keeps its connections open, so peers only see timeouts.'],
   outage: ({ target }) => ({ stopped: [target], cuts: [] }),
   inject(world, { target }) {
     const paused = target.includes('/') ? processNamed(world, target) : hostNamed(world, target);

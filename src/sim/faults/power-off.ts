@@ -5,13 +5,13 @@ export const powerOffFault: Fault<{ readonly host: string }> = {
   name: 'power-off',
   label: 'Power off',
   usage: 'power-off <machine>',
-  summary: 'cuts the power: memory and unsynced writes are lost, peers only notice by time-out',
+  summary: 'cuts the power: memory and unsynced writes are lost, and peers only see timeouts',
   verb: 'powered off',
   onMap: { group: 'common', key: 'o', icon: 'power', on: ['machine'], command: (where) => `power-off ${where}` },
   parse: (words, scene) => ({ host: poweredHost(scene, onlyWord(words, powerOffFault)).name }),
   targets: ({ host }) => [host],
   describe: ({ host }) => `${host} is powered off`,
-  follows: () => ['Memory and unsynced writes are lost. Other machines notice only by time-out.'],
+  follows: () => ['Memory and unsynced writes are lost. Other machines only see timeouts.'],
   outage: ({ host }) => ({ stopped: [host], cuts: [] }),
   inject(world, { host }) {
     const target = hostNamed(world, host);

@@ -134,7 +134,7 @@ const targets: Readonly<Record<string, Target>> = {
 /** Only worker-1 is in a zone, and none of these machines is the cloud. */
 function unlessInCloud(fault: string, host: string): string | undefined {
   if (fault !== 'zone-outage') return 'Only the cloud has this API.';
-  return host === 'worker-1' ? undefined : `${host} is in no zone of the cloud.`;
+  return host === 'worker-1' ? undefined : `${host} is not in a cloud zone.`;
 }
 
 /** Where a fault makes no sense, and the sentence that says so. */
@@ -145,12 +145,12 @@ const refused: Readonly<Record<string, string | undefined>> = {
   'full-disk balancer': 'balancer writes nothing to its disk.',
   'full-disk registry': 'registry writes nothing to its disk.',
   'full-disk internet': 'internet writes nothing to its disk.',
-  'kill control plane': 'Kill process needs a component or a pod.',
-  'kill worker': 'Kill process needs a component or a pod.',
-  'kill link': 'Kill process needs a component or a pod.',
-  'pause link': 'Pause process needs a machine, a component or a pod.',
+  'kill control plane': 'Kill process needs a component or a Pod.',
+  'kill worker': 'Kill process needs a component or a Pod.',
+  'kill link': 'Kill process needs a component or a Pod.',
+  'pause link': 'Pause process needs a machine, a component or a Pod.',
   'power-off link': 'Power off needs a machine.',
-  'slow link': 'Slow CPU needs a machine, a component or a pod.',
+  'slow link': 'Slow CPU needs a machine, a component or a Pod.',
   'slow-disk link': 'Slow disk needs a machine.',
   'torn-write link': 'Torn write needs a machine.',
   ...Object.fromEntries(

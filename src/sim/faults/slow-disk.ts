@@ -11,7 +11,7 @@ export const slowDiskFault: Fault<SlowDisk> = {
   name: 'slow-disk',
   label: 'Slow disk',
   usage: 'slow-disk <machine> <duration>',
-  summary: 'makes every fsync of a machine take longer',
+  summary: 'delays every fsync on a machine',
   onMap: {
     group: 'disk',
     key: 'f',

@@ -14,7 +14,7 @@ export const slowFault: Fault<Slow> = {
   name: 'slow',
   label: 'Slow CPU',
   usage: 'slow <machine> <n>x | slow <machine>/<process> <n>x',
-  summary: 'starves a machine or a process of CPU: everything that it does takes n times as long, and waits its turn',
+  summary: 'starves a machine or a process of CPU, so its work takes n times as long and queues up',
   onMap: {
     group: 'machine',
     key: 's',
@@ -33,7 +33,7 @@ export const slowFault: Fault<Slow> = {
   },
   targets: (args) => [idOf(args)],
   describe: (args, scene) => `${calledIn(scene, idOf(args))} is ${args.times} times slower`,
-  follows: () => ['Requests queue up and are answered in order.'],
+  follows: () => ['Requests queue up and are handled in order.'],
   inject(world, args) {
     const { host, process, times } = args;
     // By name and not by process: what is started in its place is as starved.

@@ -11,14 +11,14 @@ export const zoneOutageFault: Fault<ZoneOutage> = {
   name: 'zone-outage',
   label: 'Zone outage',
   usage: 'zone-outage <zone>',
-  summary: 'cuts the power of all machines in a zone',
+  summary: 'cuts the power to all machines in a zone',
   onMap: {
     group: 'cloud',
     key: 'e',
     icon: 'power',
     on: ['machine'],
     command: (where, host) => `zone-outage ${host?.zone ?? where}`,
-    pointless: ({ name, zone }) => (zone === undefined ? `${name} is in no zone of the cloud.` : undefined),
+    pointless: ({ name, zone }) => (zone === undefined ? `${name} is not in a cloud zone.` : undefined),
   },
   parse(words, scene) {
     const zone = onlyWord(words, zoneOutageFault);

@@ -12,7 +12,7 @@ import { generate } from './generators.ts';
 import { KUSTOMIZATIONS, parsed, parseKustomization } from './kustomization.ts';
 import { NAMESPACE_FIELDS } from './namespace.ts';
 import { patchResources } from './patches.ts';
-import { runPlugin } from './plugins.ts';
+import { isSimulatedPlugin, runPlugin } from './plugins.ts';
 import { REFERENCE_FIELDS, type ReferenceFields } from './reference-fields.ts';
 import { updateReferences } from './references.ts';
 import { replaceValues } from './replacements.ts';
@@ -43,7 +43,7 @@ export async function buildKustomization(io: KustomizeIo, directory: string, res
         ? notDirectory(directory, root)
         : new CliError(`must build at directory: '${directory}': file is not directory`);
     const built = nothingBuilt();
-    new Builder(sources, restricted).build(root, built);
+    new Builder(sources, restricted, io.skipGenerator).build(root, built);
     return built;
   });
   for (const resource of resources.filter(({ needsHash }) => needsHash)) {
@@ -114,10 +114,12 @@ class Builder {
   private readonly open: string[] = [];
   private readonly sources: Sources;
   private readonly restricted: boolean;
+  private readonly skipGenerator: KustomizeIo['skipGenerator'];
 
-  constructor(sources: Sources, restricted: boolean) {
+  constructor(sources: Sources, restricted: boolean, skipGenerator: KustomizeIo['skipGenerator']) {
     this.sources = sources;
     this.restricted = restricted;
+    this.skipGenerator = skipGenerator;
   }
 
   /** Adds the resources of a directory's kustomization. A component also changes the earlier ones. */
@@ -134,7 +136,10 @@ class Builder {
     const options = record(kustomization, 'generatorOptions');
     for (const each of list(kustomization, 'configMapGenerator')) generate(resources, 'ConfigMap', each, options, read);
     for (const each of list(kustomization, 'secretGenerator')) generate(resources, 'Secret', each, options, read);
-    for (const each of this.plugins(directory, strings(kustomization, 'generators'))) runPlugin(resources, each, read);
+    for (const each of this.plugins(directory, strings(kustomization, 'generators'))) {
+      if (this.skipGenerator && !isSimulatedPlugin(each)) this.skipGenerator(directory, each);
+      else runPlugin(resources, each, read);
+    }
     for (const path of strings(kustomization, 'components')) this.build(this.sources.locate(directory, path), built);
     for (const each of strings(kustomization, 'patchesStrategicMerge'))
       patchResources(resources, each.includes('\n') ? each : read(each));

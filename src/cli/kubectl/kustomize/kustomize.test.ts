@@ -112,3 +112,13 @@ describe('addresses in kustomize', () => {
     expect((await terminal.run(['apply', '-k', address])).stderr).toContain(text);
   });
 });
+
+it('keeps the type of the field that a replacement sets', async () => {
+  const object = { ...pod('a', 'shop'), from: { text: '1', number: 2 }, to: { number: 0, text: '' } };
+  const copy = (from: string, to: string) => ({
+    source: { kind: 'Pod', fieldPath: `from.${from}` },
+    targets: [{ select: { kind: 'Pod' }, fieldPaths: [`to.${to}`], options: { create: true } }],
+  });
+  const replacements = [copy('text', 'number'), copy('number', 'text'), copy('text', 'created')];
+  expect(await built({ replacements }, [object])).toMatchObject([{ to: { number: 1, text: '2', created: 1 } }]);
+});

@@ -61,10 +61,12 @@ const PLUGINS: Readonly<Record<string, Plugin>> = {
   SuffixTransformer: affixes,
 };
 
+export const isSimulatedPlugin = (config: Obj): boolean =>
+  str(config, 'apiVersion') === 'builtin' && Object.hasOwn(PLUGINS, kindOf(config));
+
 /** Runs an entry of `generators` or `transformers`. Models api/internal/builtins. */
 export function runPlugin(resources: Resource[], config: Obj, read: ReadFile): void {
-  const isBuiltIn = str(config, 'apiVersion') === 'builtin' && Object.hasOwn(PLUGINS, kindOf(config));
-  const plugin = isBuiltIn ? PLUGINS[kindOf(config)] : undefined;
+  const plugin = isSimulatedPlugin(config) ? PLUGINS[kindOf(config)] : undefined;
   if (plugin === undefined) throw new CliError(`Kubarium does not simulate the kustomize plugin ${idOf(config)}`);
   plugin(resources, config, read);
 }

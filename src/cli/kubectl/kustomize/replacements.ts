@@ -73,13 +73,22 @@ function put(into: Json, path: readonly string[], value: Json, options: Obj): Js
   if (!isObject(into)) return into;
   const inner = (into as JsonObject)[first];
   if (inner === undefined && !bool(options, 'create')) return into;
-  return { ...(into as JsonObject), [first]: put(inner ?? (rest.length === 0 ? '' : {}), rest, value, options) };
+  return { ...(into as JsonObject), [first]: put(inner ?? (rest.length === 0 ? null : {}), rest, value, options) };
 }
 
 function placed(before: Json, value: Json, options: Obj): Json {
   const delimiter = str(options, 'delimiter');
-  if (delimiter === '') return value;
-  const parts = String(before).split(delimiter);
+  if (delimiter === '') return withTypeOf(before, value);
+  const parts = String(before ?? '').split(delimiter);
   parts[num(options, 'index') ?? 0] = String(value);
-  return parts.join(delimiter);
+  return withTypeOf(before, parts.join(delimiter));
+}
+
+/** kustomize copies only a scalar's text. A string field stays a string, and any other field reads the text as YAML. */
+function withTypeOf(before: Json, value: Json): Json {
+  if (typeof value === 'object') return value;
+  const text = String(value);
+  if (typeof before === 'string') return text;
+  if (text === 'true' || text === 'false') return text === 'true';
+  return Number.isFinite(Number(text)) && String(Number(text)) === text ? Number(text) : value;
 }

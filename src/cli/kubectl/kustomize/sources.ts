@@ -2,10 +2,13 @@ import { limitText } from '../../../lib/limits.ts';
 import { resolvePath } from '../../../unix/file-system.ts';
 import { CliError } from '../errors.ts';
 import type { Files, KubectlIo } from '../io.ts';
+import type { Obj } from '../server.ts';
 import { KUSTOMIZATIONS } from './kustomization.ts';
 
 export interface KustomizeIo extends Pick<KubectlIo, 'stderr' | 'download' | 'load'> {
   readonly files: Pick<Files, 'workingDirectory' | 'read' | 'list'>;
+  /** Receives the generators that aren't built in. Without it, they are errors. */
+  readonly skipGenerator?: (directory: string, config: Obj) => void;
 }
 
 export const MAX_DOWNLOADS = 200;

@@ -1,21 +1,21 @@
-export const imageYaml = `# An image of your own. "docker push image.yaml" gives it to the registry. Then any pod can use it.
+export const imageYaml = `# Describes your own image. Run "docker push image.yaml" so that Pods can pull it.
 image: registry.example.com/team/shop:1.0
 ports: [8080]
-# The program listens after this time.
+# How long the program takes to start listening.
 startup: 3s
-# What it uses without visitors.
+# Idle usage.
 cpu: 10m
 memory: 32Mi
-# The cost of each request, and the number of requests that it computes at once.
+# The cost of each request, and how many it handles in parallel.
 # request: {cpu: 15ms, memory: 256Ki}
 # threads: 1
-# Answers by path. "*" answers every other path.
+# Responses by path. "*" matches all other paths.
 responses:
   /: Welcome to the shop
   /health: ok
-# Services that it asks before it answers. If one is lost, the path fails.
+# Services that it calls before responding. If a call fails, so does the request.
 calls:
   /checkout: http://payment:8080/pay
-# Only pods with this login in their imagePullSecrets get the image.
+# Makes the image private: Pods need these credentials in imagePullSecrets.
 # login: {username: ann, password: secret}
 `;

@@ -5,6 +5,8 @@ import { parseRequest } from '../../../lib/x509/certificate-request.ts';
 import type { Client } from '../../../client/client.ts';
 import { CertificateSigningRequests } from '../../../client/resources.ts';
 import type { Resource } from '../../../client/resources.ts';
+import type { Env } from '../../../sim/env.ts';
+import { traceChange } from '../../../client/controller/reconcile-note.ts';
 import { createWorkQueue } from '../../../client/work-queue.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
 import type { ControllerContext, ControllerProgram } from '../../../client/controller/controller.ts';
@@ -58,7 +60,7 @@ function start({ env, client, informers }: ControllerContext): void {
     workers: WORKERS,
     work: async (key) => {
       const csr = informer.get(key);
-      if (csr !== undefined) await approve(client, csr);
+      if (csr !== undefined) await approve(env, client, csr);
     },
   });
   informer.whenSynced(() => {
@@ -69,7 +71,7 @@ function start({ env, client, informers }: ControllerContext): void {
 }
 
 /** Throws if a kubelet lacks the permission, because it may get it later. */
-async function approve(client: Client, csr: CertificateSigningRequest): Promise<void> {
+async function approve(env: Env, client: Client, csr: CertificateSigningRequest): Promise<void> {
   const { spec, status = {} } = csr;
   const isDecided = (status.conditions ?? []).some(({ type }) => type === 'Approved' || type === 'Denied');
   if (isDecided || (status.certificate ?? '') !== '' || spec.signerName !== SIGNER) return;
@@ -83,6 +85,7 @@ async function approve(client: Client, csr: CertificateSigningRequest): Promise<
     const condition = { type: 'Approved', status: 'True', reason: 'AutoApproved', message };
     const approved = { ...csr, status: { ...status, conditions: [...(status.conditions ?? []), condition] } };
     await client.update(CertificateSigningRequests, approved, { subresource: 'approval' });
+    traceChange(env, NAME, keyOf(csr), `approve CertificateSigningRequest ${csr.metadata.name}`);
     return;
   }
   throw new Error(

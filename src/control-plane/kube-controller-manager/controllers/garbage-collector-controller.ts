@@ -2,9 +2,11 @@
 import type { KubeObject, OwnerReference } from '../../../api/types.gen.ts';
 import { ApiError } from '../../../client/client.ts';
 import type { Client } from '../../../client/client.ts';
+import type { Env } from '../../../sim/env.ts';
+import { traceChange } from '../../../client/controller/reconcile-note.ts';
 import { createWorkQueue } from '../../../client/work-queue.ts';
 import type { Resource } from '../../../client/resources.ts';
-import type { ControllerProgram } from '../../../client/controller/controller.ts';
+import { keyOf, type ControllerProgram } from '../../../client/controller/controller.ts';
 import { monitorResources } from '../resource-monitors.ts';
 import type { ResourceMonitors } from '../resource-monitors.ts';
 import { FOREGROUND, ORPHAN, createOwnerGraph } from '../owner-graph.ts';
@@ -24,6 +26,7 @@ export const garbageCollectorController: ControllerProgram = {
       attemptToOrphan: (uid) => orphanings.add(uid),
     });
     const collector: Collector = {
+      env,
       client,
       graph,
       resourceOf: (kind) => monitors.resourceOf(kind),
@@ -59,6 +62,7 @@ function graphChange(graph: OwnerGraph, object: KubeObject | undefined, old: Kub
 }
 
 interface Collector {
+  readonly env: Env;
   readonly client: Client;
   readonly graph: OwnerGraph;
   /** Throws when nobody serves the kind now: the work is done again later. */
@@ -88,7 +92,7 @@ async function attemptToDelete(collector: Collector, node: GraphNode): Promise<v
   if (waiting.length > 0 && node.dependents.size > 0) {
     const circular = [...node.dependents].some((dependent) => graph.get(dependent)?.deletingDependents === true);
     if (circular) await unblockOwners(client, resource, latest);
-    return remove(client, resource, latest, { ...precondition, propagationPolicy: 'Foreground' });
+    return remove(collector, resource, latest, { ...precondition, propagationPolicy: 'Foreground' });
   }
   const finalizers = latest.metadata.finalizers ?? [];
   const propagationPolicy = finalizers.includes(ORPHAN)
@@ -97,7 +101,7 @@ async function attemptToDelete(collector: Collector, node: GraphNode): Promise<v
       ? 'Foreground'
       : 'Background';
   const unchanged = resourceVersion === undefined ? {} : { resourceVersion };
-  return remove(client, resource, latest, { ...precondition, ...unchanged, propagationPolicy });
+  return remove(collector, resource, latest, { ...precondition, ...unchanged, propagationPolicy });
 }
 
 interface Owners {
@@ -236,13 +240,14 @@ async function removeFinalizer(
 }
 
 async function remove(
-  client: Client,
+  { env, client }: Collector,
   resource: Resource,
   object: KubeObject,
   options: NonNullable<Parameters<Client['delete']>[3]>,
 ): Promise<void> {
   try {
     await client.delete(resource, object.metadata.name, object.metadata.namespace, options);
+    traceChange(env, garbageCollectorController.name, keyOf(object), `delete ${resource.kind} ${object.metadata.name}`);
   } catch (error) {
     if (!isMissing(error)) throw error;
   }

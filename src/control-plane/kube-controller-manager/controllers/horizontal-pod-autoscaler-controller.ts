@@ -16,6 +16,7 @@ import { discover } from '../../../client/discovery.ts';
 import { logError } from '../../../client/klog.ts';
 import { errorText } from '../../../client/request-failure.ts';
 import { HorizontalPodAutoscalers, Pods, type Resource } from '../../../client/resources.ts';
+import { traceChange } from '../../../client/controller/reconcile-note.ts';
 import { createWorkQueue } from '../../../client/work-queue.ts';
 import { parseDuration } from '../../../lib/duration.ts';
 import { deepEqual } from '../../../lib/json.ts';
@@ -304,6 +305,9 @@ class Autoscaling {
         spec: { replicas: desired },
       };
       await client.update(resource, wanted, { subresource: 'scale' });
+      traceChange(env, NAME, keyOf(autoscaler), `scale ${resource.kind} ${wanted.metadata.name}: ${reason}`, [
+        { what: 'replicas', desired, current },
+      ]);
     } catch (error) {
       if (!(error instanceof ApiError) && !(error instanceof RpcFailure)) throw error;
       const text = errorText(error);

@@ -6,6 +6,7 @@ import type { Client } from '../../../client/client.ts';
 import { discover } from '../../../client/discovery.ts';
 import { Namespaces, Pods, pathOf } from '../../../client/resources.ts';
 import type { Resource } from '../../../client/resources.ts';
+import { traceChange } from '../../../client/controller/reconcile-note.ts';
 import { createWorkQueue } from '../../../client/work-queue.ts';
 import { formatTime, parseTime } from '../../../lib/time.ts';
 import { SECOND } from '../../../sim/env.ts';
@@ -137,6 +138,9 @@ async function deleteKind(env: Env, client: Client, namespace: string, resource:
   const rest = { resource, count, finalizers };
   if (answer.status >= 300)
     return { ...rest, seconds: 0, error: `unable to delete ${nameOf(resource)}: ${answer.body}` };
+  traceChange(env, step.component, namespace, `delete every ${kind}`, [
+    { what: resource.plural, desired: 0, current: before.items.length },
+  ]);
   if (count === 0 || grace > 0) return { ...rest, seconds: count === 0 ? 0 : grace };
   if (finalizers.size > 0) return { ...rest, seconds: FINALIZER_SECONDS };
   return { ...rest, seconds: 0, error: stillRemain(namespace, resource) };

@@ -12,6 +12,7 @@ import { discover } from '../../../client/discovery.ts';
 import type { ApiResource } from '../../../client/discovery.ts';
 import { logError } from '../../../client/klog.ts';
 import { ResourceQuotas } from '../../../client/resources.ts';
+import { traceChange } from '../../../client/controller/reconcile-note.ts';
 import { createWorkQueue } from '../../../client/work-queue.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { sortedKeys } from '../../../lib/order.ts';
@@ -54,6 +55,7 @@ export const resourceQuotaController: ControllerProgram = {
       const status = statusOf(quota, kinds, env.now());
       if (deepEqual(status, quota.status)) return;
       await client.update(ResourceQuotas, { ...quota, status }, { subresource: 'status' });
+      traceChange(env, 'resourcequota-controller', key, `update usage of ResourceQuota ${quota.metadata.name}`);
     }
 
     function replenish(evaluator: Evaluator, namespace: string): void {

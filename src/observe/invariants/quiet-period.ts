@@ -5,28 +5,34 @@ import type { Exemption } from './invariant.ts';
 /** Time after the last fault for leases to expire, informers to back off and machines to boot. */
 const RECOVERY: Micros = 90 * SECOND;
 
-/** Tracks how long the cluster has been without faults. Rules about timely reactions apply only then. */
-export class Calm implements Exemption {
+/**
+ * Tracks how long the cluster has been free of faults:
+ *
+ * - Faulty: a fault is active. A kill is instantaneous, so it never counts as active.
+ * - Recovering: less than RECOVERY has passed since startup or the last fault event.
+ * - Quiet: otherwise. Invariants about reaction times apply only in this state.
+ */
+export class QuietPeriod implements Exemption {
   readonly #active = new Map<string, string>();
-  #disturbed: Micros = 0;
+  #lastFaultAt: Micros = 0;
 
   fold(event: TraceEvent): void {
     if (event.kind !== 'fault') return;
-    this.#disturbed = event.at;
+    this.#lastFaultAt = event.at;
     if (event.state === 'injected' && !event.command.startsWith('kill')) this.#active.set(event.id, event.command);
     if (event.state === 'healed' || event.command.startsWith('power-on')) this.#active.delete(event.id);
   }
 
   /** Time at which the cluster had recovered from the last fault. Undefined during a fault and shortly after it. */
   since(now: Micros): Micros | undefined {
-    const recovered = this.#disturbed + RECOVERY;
+    const recovered = this.#lastFaultAt + RECOVERY;
     return this.#active.size > 0 || now < recovered ? undefined : recovered;
   }
 
-  inForce(now: Micros): string | undefined {
+  activeReason(now: Micros): string | undefined {
     if (this.since(now) !== undefined) return undefined;
     return this.#active.size > 0
       ? `Controllers may be slow after “${[...this.#active.values()].join('”, “')}”.`
-      : `Controllers may be slow for ${RECOVERY / SECOND} s after the boot or a fault.`;
+      : `Controllers may be slow for ${RECOVERY / SECOND} s after startup or a fault.`;
   }
 }
