@@ -1,14 +1,14 @@
 import type { AdmissionNote } from '../sim/trace.ts';
 
-export const isRefusal = ({ verdict }: AdmissionNote): boolean => verdict === 'denied' || verdict === 'failed';
+export const isRejection = ({ verdict }: AdmissionNote): boolean => verdict === 'denied' || verdict === 'failed';
 
 /** `webhook check.example.org` */
-export const judgeOf = ({ by, name }: AdmissionNote): string => `${by} ${name}`;
+export const admissionSourceText = ({ by, name }: AdmissionNote): string => `${by} ${name}`;
 
-/** `create the Pod web`. Pods of controllers have no name yet. */
-export function wishOf({ request: { operation, kind, resource, name } }: AdmissionNote): string {
+/** `create Pod web`. Pods of controllers have no name yet. */
+export function operationText({ request: { operation, kind, resource, name } }: AdmissionNote): string {
   const [, subresource] = resource.split('/');
-  const object = name === '' ? `a new ${kind}` : `the ${kind} ${name}`;
+  const object = name === '' ? `a new ${kind}` : `${kind} ${name}`;
   const verb = operation === 'CONNECT' ? 'open' : operation.toLowerCase();
   return subresource === undefined ? `${verb} ${object}` : `${verb} ${subresource} of ${object}`;
 }

@@ -16,7 +16,7 @@ export interface Trouble {
   readonly waits?: true;
 }
 
-const UNSEEN: Trouble = { text: 'No controller has accepted it yet', waits: true };
+const NOT_YET_ACCEPTED: Trouble = { text: 'No controller has accepted it yet', waits: true };
 
 const failed = (conditions: readonly Condition[] | undefined, ...types: string[]): Condition | undefined =>
   conditions?.find(({ type, status }) => types.includes(type) && status === 'False');
@@ -24,15 +24,15 @@ const failed = (conditions: readonly Condition[] | undefined, ...types: string[]
 export function troubleOfGateway(world: World, gateway: Gateway): Trouble | undefined {
   const { spec, status } = gateway;
   if (!world.objects.has(GATEWAY_CLASSES + spec.gatewayClassName))
-    return { text: `The GatewayClass ${spec.gatewayClassName} does not exist` };
-  if ((conditionOf(status?.conditions, 'Accepted')?.status ?? 'Unknown') === 'Unknown') return UNSEEN;
+    return { text: `GatewayClass ${spec.gatewayClassName} does not exist` };
+  if ((conditionOf(status?.conditions, 'Accepted')?.status ?? 'Unknown') === 'Unknown') return NOT_YET_ACCEPTED;
   const own = failed(status?.conditions, 'Accepted', 'Programmed');
   if (own !== undefined)
     return { text: own.message, ...(/^(AddressNotAssigned|Pending)$/.test(own.reason) ? { waits: true } : {}) };
   // A controller that is gone leaves its last status behind.
   const service = serviceOfGateway(world, gateway);
   if (service !== undefined && readyEndpoints(world, service.key) === 0)
-    return { text: 'No pod of its controller is Ready' };
+    return { text: 'Its controller has no Ready Pods' };
   const listeners = (status?.listeners ?? []).flatMap(({ name, conditions }) => {
     const message = failed(conditions, 'Accepted', 'ResolvedRefs')?.message;
     return message === undefined ? [] : { text: `Listener ${name}: ${message}` };
@@ -47,21 +47,21 @@ export function stateOfRoute(world: World, route: HTTPRoute) {
     const refusal = failed(conditions, 'Accepted');
     const trouble: Trouble | undefined =
       gatewayAt(world, key) === undefined
-        ? { text: `The Gateway ${parent.name} does not exist` }
+        ? { text: `Gateway ${parent.name} does not exist` }
         : conditions === undefined
-          ? UNSEEN
+          ? NOT_YET_ACCEPTED
           : refusal && { text: `Not accepted: ${refusal.message}` };
     return { key, trouble, unresolved: failed(conditions, 'ResolvedRefs')?.message };
   });
   const troubles: Trouble[] = [
-    ...(parents.length === 0 ? [{ text: 'It names no Gateway' }] : []),
+    ...(parents.length === 0 ? [{ text: "It doesn't reference a Gateway" }] : []),
     ...parents.flatMap(({ trouble }) => trouble ?? []),
     ...parents.flatMap(({ unresolved }) => (unresolved === undefined ? [] : { text: unresolved })),
   ];
   return {
     /** Keys of the Gateways that have accepted it. */
     gateways: parents.flatMap(({ key, trouble }) => (trouble === undefined ? key : [])),
-    troubles: [...new Map(troubles.map((one) => [one.text, one])).values()],
+    troubles: [...new Map(troubles.map((trouble) => [trouble.text, trouble])).values()],
   };
 }
 
@@ -71,7 +71,7 @@ export const serviceKey = ({ metadata }: HTTPRoute, backend: BackendRef): string
 /** The backends of a rule, each with its share of the requests in percent. */
 export function sharesOf({ backendRefs = [] }: RouteRule): (BackendRef & { readonly percent: number })[] {
   const total = backendRefs.reduce((sum, { weight = 1 }) => sum + weight, 0);
-  return backendRefs.map((one) => ({ ...one, percent: total > 0 ? ((one.weight ?? 1) * 100) / total : 0 }));
+  return backendRefs.map((backend) => ({ ...backend, percent: total > 0 ? ((backend.weight ?? 1) * 100) / total : 0 }));
 }
 
 export const percentText = (percent: number): string => `${Number(percent.toPrecision(3))} %`;

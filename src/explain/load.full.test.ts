@@ -48,19 +48,19 @@ test('a rush meets a CPU limit, and retries keep the overload after the rush', a
   const run = await shop(LIMITED, 2);
   run.cluster.input({ kind: 'text', process: Internet.process, text: JSON.stringify({ url, every: 50 }) });
   const { origin, says } = await run.until(
-    /^shop is overloaded: both pods are at their CPU limit\. Visits take \d\.\d s\.$/,
+    /^shop is overloaded: both Pods are at their CPU limit\. Median latency is \d\.\d s\.$/,
   );
   expect(origin?.command).toBe(RUSH);
   expect(largestParts(run)).toEqual(['Throttling']);
   expect(why(run).steps.flatMap((step) => (step.isKey ? [step.says.does] : []))).toEqual(
-    expect.arrayContaining(['rose from 2 to 20 a second', says]),
+    expect.arrayContaining(['rose from 2 to 20 per second', says]),
   );
   for (const words of ['visit', 'pod shop state', 'deployment shop'])
     expect(why(run, words), words).toMatchObject({ bad: true, says, origin });
   expect(run.model.history.notices.items.filter(({ kind }) => kind === 'visits-slow')).toHaveLength(1);
   await run.type(`visit ${url} every 125ms timeout 1s retries 3`);
   expect(await sentencesOf(run, 25)).toEqual([says]);
-  expect(run.text).toContain('Retries multiply the load by 4. All visits fail.');
+  expect(run.text).toContain('Retries multiply the load by 4. All requests are failing.');
   expect(why(run)).toMatchObject({ says, origin, times: undefined });
 });
 
@@ -68,7 +68,7 @@ test('a new limit is the cause if the rate has not changed', async () => {
   const run = await shop();
   const limit = 'kubectl set resources deployment shop --limits=cpu=20m';
   await run.type(`visit ${url} every 3s`, limit, 'kubectl label deployment shop a=b');
-  expect((await run.until(/^shop is throttled: its pod is at its CPU limit/)).origin?.command).toBe(limit);
+  expect((await run.until(/^shop is throttled: its Pod is at its CPU limit/)).origin?.command).toBe(limit);
   expect(largestParts(run)).toEqual(['Throttling']);
 });
 
@@ -84,14 +84,16 @@ test('a noisy neighbour has a name', async () => {
   );
   const scale = 'kubectl scale deployment batch --replicas=1';
   await run.type(`visit ${url} every 200ms`, scale);
-  const { origin } = await run.until(/^shop gets too little CPU: its neighbour batch uses [34]\.\d cores of worker-1/);
+  const { origin } = await run.until(/^shop is short of CPU: its neighbour batch is using [34]\.\d cores on worker-1/);
   expect(origin?.command).toBe(scale);
 });
 
 test('a rush fills the queue of a pod without a limit', async () => {
   const run = await shop();
   await run.type(`visit ${url} every 5ms`);
-  const { origin } = await run.until(/^shop is overloaded: (its pod has a long queue|all cores of worker-1 are busy)/);
+  const { origin } = await run.until(
+    /^shop is overloaded: (its Pod has a long request queue|all cores on worker-1 are busy)/,
+  );
   expect(origin?.command).toBe(`visit ${url} every 5ms`);
   expect(largestParts(run)).toEqual(['Queue']);
   // A full queue closes new connections at once.
@@ -101,7 +103,7 @@ test('a rush fills the queue of a pod without a limit', async () => {
 test('a liveness probe times out in the queue', async () => {
   const run = await shop({ ...LIMITED, livenessProbe: { httpGet: { port: 80 }, periodSeconds: 2 } });
   await run.type(RUSH);
-  const { origin, says } = await run.until(/^The liveness probe of shop timed out in the queue/);
+  const { origin, says } = await run.until(/^The liveness probe for shop timed out in the request queue/);
   expect(origin?.command).toBe(RUSH);
   await run.cluster.runFor(3 * SECOND);
   expect(why(run, 'pod shop state')).toMatchObject({ says, origin });
@@ -118,9 +120,9 @@ test('the time behind a proxy is a call to another server', async () => {
     'sleep 12',
     rush,
   );
-  const { origin, says } = await run.until(/^shop is overloaded.* Visits take/);
+  const { origin, says } = await run.until(/^shop is overloaded.* Median latency is/);
   expect(origin?.command).toBe(rush);
-  expect(largestParts(run)).toEqual(['Calls to others', 'Throttling']);
+  expect(largestParts(run)).toEqual(['Outgoing calls', 'Throttling']);
   expect(await run.until(/failed/)).toMatchObject({ says, origin });
 });
 
@@ -128,13 +130,15 @@ test('a slow network and failed attempts are no overload', async () => {
   const run = await shop();
   const latency = 'latency 400ms internet';
   run.cluster.fault(latency);
-  expect((await run.until(/^Visitors get slow answers\. The network is slow/)).origin?.command).toBe(latency);
+  expect((await run.until(/^Requests are slow\. Network latency is high/)).origin?.command).toBe(latency);
   expect(largestParts(run)).toEqual(['Network']);
   await run.type(`visit ${url} every 500ms timeout 1s`);
-  expect((await run.until(/^Visitors get no answer\. The network is slow/)).origin?.command).toBe(latency);
+  expect((await run.until(/^Requests are getting no response\. Network latency is high/)).origin?.command).toBe(
+    latency,
+  );
   await run.type(`visit ${url} every 500ms timeout 1s retries 3`, 'sleep 3');
   run.cluster.fault('heal all');
-  await run.until(/^Visitors are served again/);
+  await run.until(/^Requests are succeeding again/);
   expect(largestParts(run)).toEqual(['Failed attempts']);
   expect(why(run, 'visit slow').origin?.command).toBe(latency);
 });
@@ -142,8 +146,8 @@ test('a slow network and failed attempts are no overload', async () => {
 test('visitors are not served again while a third of a rush fails', async () => {
   const run = await shop({ image: 'nginx' }, 2);
   await run.type('kubectl run deaf --image=busybox --labels=app=shop -- sleep 1000', `visit ${url} every 22ms`);
-  await run.until(/^Visitors get no answer/);
-  expect(await sentencesOf(run, 10)).toEqual(['Visitors get no answer.']);
+  await run.until(/^Requests are getting no response/);
+  expect(await sentencesOf(run, 10)).toEqual(['Requests are getting no response.']);
 });
 
 test('a machine without memory kills a container that is within its limit', async () => {
@@ -152,7 +156,7 @@ test('a machine without memory kills a container that is within its limit', asyn
     `kubectl run ${name} --restart=Never --image=polinux/stress -- stress --vm 1 --vm-bytes ${size} --vm-hang 0`;
   await run.type(hog('cache', '5G'), 'sleep 10', hog('report', '4G'), 'sleep 10');
   const { says, details, origin } = why(run, 'pod cache state');
-  expect(says).toBe('worker-1 had no memory left, so its kernel killed a container of cache.');
-  expect(details?.join()).toMatch(/report held [\d,]+Mi/);
+  expect(says).toBe('worker-1 ran out of memory, so its kernel killed a container of cache.');
+  expect(details?.join()).toMatch(/report was using [\d,]+Mi/);
   expect(origin?.command).toBe(hog('report', '4G'));
 });

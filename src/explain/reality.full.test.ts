@@ -76,12 +76,12 @@ test('the path of a visit names the rules, the machines and the pod', async () =
   await cluster.runFor(SECOND);
   await cluster.type('visit stop all');
   expect(told()).toMatch(
-    /^It was answered by web-\S+ on worker-\d\.\n.*connected to 10\.0\.0\.21:\d+ \nworker-1 leads it to 10\.244\.\d+\.\d+:80 \(default\/web\) PREROUTING → KUBE-SERVICES → KUBE-NODEPORTS → [^\n]*KUBE-SEP-\w+\npackets went internet → worker-1[^\n]*\nweb-\S+ on worker-\d took the connection \nthe visitor got 200/,
+    /^It was served by web-\S+ on worker-\d\.\n.*connected to 10\.0\.0\.21:\d+ \nworker-1 forwarded it to 10\.244\.\d+\.\d+:80 \(default\/web\) PREROUTING → KUBE-SERVICES → KUBE-NODEPORTS → [^\n]*KUBE-SEP-\w+\npackets travelled internet → worker-1[^\n]*\nweb-\S+ on worker-\d accepted the connection \nthe visitor got 200/,
   );
   await cluster.type('kubectl create service nodeport empty --tcp=80 --node-port=30999');
   await cluster.runFor(2 * SECOND);
   await cluster.visit('http://10.0.0.21:30999/');
-  expect(told()).toContain('The Service default/empty:80 has no ready endpoint, so worker-1 refuses its connections.');
+  expect(told()).toContain('Service default/empty:80 has no ready endpoints, so worker-1 rejects connections to it.');
 });
 
 test('the path of a visit goes on behind a load balancer', async () => {
@@ -90,7 +90,7 @@ test('the path of a visit goes on behind a load balancer', async () => {
   const [ip = ''] = /203\.0\.113\.\d+/.exec(await cluster.type('kubectl get service front')) ?? [];
   await cluster.visit(`http://${ip}/`);
   expect(told()).toMatch(
-    /cloud-load-balancer on cloud took the connection[^]*\nweb-\S+ on worker-\d took the connection/,
+    /cloud-load-balancer on cloud accepted the connection[^]*\nweb-\S+ on worker-\d accepted the connection/,
   );
   const cause = model.history.answers.items.at(-1)?.cause ?? '';
   const times = pathOf(model.world, model.history, cause)?.steps.map(({ at }) => at) ?? [];
@@ -116,7 +116,7 @@ test('the path of a request between pods begins with its DNS queries', async () 
     ({ from, rules }) => !from.startsWith('internet') && rules.length > 0,
   );
   expect(told(trip?.connection)).toMatch(
-    /^It was answered by web-\S+ on worker-\d\.\nname asked coredns-\S+ on \S+ for web\.default\.svc\.cluster\.local\. NOERROR[^]*leads it to 10\.244/,
+    /^It was served by web-\S+ on worker-\d\.\nresolver asked coredns-\S+ on \S+ for web\.default\.svc\.cluster\.local\. NOERROR[^]*forwarded it to 10\.244/,
   );
 });
 
@@ -130,7 +130,7 @@ test('a request that a policy or a missing route stops names the machine', async
     await cluster.type(`kubectl exec client -- wget -qO- -T 2 ${ip}`);
     return told(model.history.trips.items.findLast(({ dialled }) => dialled === `${ip}:80`)?.connection);
   };
-  expect(await ask()).toMatch(/^It was answered/);
+  expect(await ask()).toMatch(/^It was served/);
   await cluster.type(`ssh worker-1 ip route del ${ip.replace(/\.\d+$/, '.0/24')}`);
   expect(await ask()).toMatch(/^Timed out: worker-1 has no route to it\./);
   await cluster.runFor(11 * SECOND);
@@ -142,7 +142,7 @@ test('a request that a policy or a missing route stops names the machine', async
   await cluster.type('kubectl apply -f none.yaml');
   await cluster.runFor(2 * SECOND);
   expect(await ask()).toMatch(
-    /^The NetworkPolicy none isolates server, and no rule allows this incoming connection\.[^]*\nworker-2 .*no policy allows this ingress of pod default\/server/,
+    /^NetworkPolicy none isolates server, and no rule allows this incoming connection\.[^]*\nworker-2 .*no policy allows this ingress of pod default\/server/,
   );
   await cluster.type('kubectl delete networkpolicy/none pod/client pod/server --now');
 });
@@ -197,14 +197,12 @@ test('every part of the map has a purpose and facts', () => {
 test('a machine without power runs nothing and answers nobody', async () => {
   cluster.fault('power-off worker-2');
   await cluster.visit('http://10.0.0.22:30999/');
-  expect(told()).toContain('Timed out: worker-2 is dead, so it does not answer.');
+  expect(told()).toContain('Timed out: worker-2 is down.');
   // Half of the pods are on the dead machine, and the living one still leads visitors there.
   await cluster.type(`visit ${url} every 500ms`);
   await cluster.runFor(15 * SECOND);
   const failed = model.history.answers.items.findLast(({ error }) => error !== undefined);
-  expect(told(failed?.cause)).toMatch(
-    /^Timed out: worker-2 is dead, so it does not answer\.\nthe visitor connected to 10\.0\.0\.21/,
-  );
+  expect(told(failed?.cause)).toMatch(/^Timed out: worker-2 is down\.\nthe visitor connected to 10\.0\.0\.21/);
   await cluster.runFor(SECOND);
   expect(Object.values(shapes(podsInApi(model.world), 'worker-2'))).toContain('running');
   expect(new Set(Object.values(shapes(podsOf(model.world), 'worker-2')))).toEqual(new Set(['unknown']));

@@ -1,5 +1,5 @@
 import { diagnoseRequest, type Hop, type RequestDiagnosis } from '../observe/diagnosis/request.ts';
-import type { Visit, History, Message, Routing } from '../observe/model/history.ts';
+import type { VisitRecord, History, Message, Routing } from '../observe/model/history.ts';
 import { nameOfProcess } from '../observe/model/leaders.ts';
 import { destinationOf } from '../observe/model/trips.ts';
 import type { World } from '../observe/model/world.ts';
@@ -17,6 +17,8 @@ export interface PathStep {
   readonly does: string;
   /** Names and addresses for readers who want to check it. */
   readonly detail?: string;
+  /** Of a DNS query: the process or address that it went to. */
+  readonly nameServer?: string;
   /** The request failed here. */
   readonly bad?: true;
 }
@@ -38,7 +40,7 @@ export function pathOf(world: World, history: History, id: string): RequestPath 
   const first = hops[0]?.trip;
   const sender = first?.from ?? 'internet/internet';
   const steps: PathStep[] = [];
-  addQueries(world, history, steps, visit?.cause ?? first?.cause, sender, first?.at ?? Infinity);
+  addDnsQueries(world, history, steps, visit?.cause ?? first?.cause, sender, first?.at ?? Infinity);
   steps.push(...hops.flatMap((hop) => stepsOfHop(world, hop, routing)));
   if (diagnosis.reason.kind === 'slow' || diagnosis.reason.kind === 'too-slow')
     steps.push({ at: diagnosis.at, who: '', does: reasonTexts(world, diagnosis)[0] ?? '', bad: true });
@@ -52,8 +54,8 @@ export function pathOf(world: World, history: History, id: string): RequestPath 
   return { ...diagnosis, title, says, details, steps, lines };
 }
 
-function resultOf({ at, status, connected, error, took }: Visit): PathStep {
-  if (connected) return { at, who: 'the visitor', does: `got a connection after ${span(took)}` };
+function resultOf({ at, status, connected, error, took }: VisitRecord): PathStep {
+  if (connected) return { at, who: 'the visitor', does: `connected after ${span(took)}` };
   if (status === undefined)
     return { at, who: 'the visitor', does: `gave up after ${span(took)}: ${error ?? ''}`, bad: true };
   const does = `got ${status} after ${span(took)}`;
@@ -61,7 +63,7 @@ function resultOf({ at, status, connected, error, took }: Visit): PathStep {
 }
 
 /** The questions that the sender asked name servers before it connected. */
-function addQueries(
+function addDnsQueries(
   world: World,
   { messages }: History,
   steps: PathStep[],
@@ -80,16 +82,23 @@ function addQueries(
       continue;
     const name = question.label.text.replace(/^A /, '');
     const answer = own.find(
-      (message) => message.to === sender && message.at > question.at && endsAlike(message.label?.text, name),
+      (message) => message.to === sender && message.at > question.at && sameLastWord(message.label?.text, name),
     );
     const server = nameOf(world, question.to);
     const does = `asked ${server} for ${name}`;
     if (answer === undefined)
-      steps.push({ at: question.at, who: 'name', does: `${does}: no answer`, ...lostIn(question) });
+      steps.push({
+        at: question.at,
+        who: 'resolver',
+        nameServer: question.to,
+        does: `${does}: no response`,
+        ...lostIn(question),
+      });
     else
       steps.push({
         at: question.at,
-        who: 'name',
+        who: 'resolver',
+        nameServer: question.to,
         does,
         detail: `${answer.label?.text ?? ''}, ${span(answer.at - question.at)}`,
       });
@@ -99,7 +108,7 @@ function addQueries(
 const lostIn = ({ dropped }: Message): { readonly detail: string } | Record<never, never> =>
   dropped === undefined ? {} : { detail: lossText(dropped) };
 
-function endsAlike(a = '', b: string): boolean {
+function sameLastWord(a = '', b: string): boolean {
   return a.split(' ').at(-1) === b.split(' ').at(-1);
 }
 
@@ -111,10 +120,10 @@ function stepsOfHop(world: World, { trip, failure }: Hop, routing: Routing | und
   const { at, dialled, rules, path } = trip;
   const steps: PathStep[] = [{ at, who: nameOf(world, trip.from), does: `connected to ${dialled}` }];
   for (const hit of rules) steps.push(stepOfRule(at, hit));
-  if (path.length > 1) steps.push({ at, who: 'packets', does: `went ${path.join(' → ')}` });
+  if (path.length > 1) steps.push({ at, who: 'packets', does: `travelled ${path.join(' → ')}` });
   if (failure !== undefined)
     return [...steps, { at, who: '', does: connectionTexts(world, trip, failure)[0] ?? '', bad: true }];
-  steps.push({ at, who: nameOf(world, trip.to), does: 'took the connection' });
+  steps.push({ at, who: nameOf(world, trip.to), does: 'accepted the connection' });
   if (routing?.source === trip.to) steps.push({ at, who: gatewayText(routing), does: choiceText(routing) });
   return steps;
 }
@@ -123,6 +132,6 @@ function stepOfRule(at: Micros, { host, chains, does, comment }: RuleHit): PathS
   const target = destinationOf({ does });
   const about = comment === undefined ? '' : ` (${comment})`;
   const detail = chains.join(' → ');
-  if (target !== undefined) return { at, who: host, does: `leads it to ${target}${about}`, detail };
+  if (target !== undefined) return { at, who: host, does: `forwarded it to ${target}${about}`, detail };
   return { at, who: host, does: `${does}${about}`, detail, bad: true };
 }

@@ -22,7 +22,7 @@ export function requestTexts(world: World, diagnosis: RequestDiagnosis): readonl
   if (status === undefined) return texts;
   const own = routing && whyGatewayAnswered(routing);
   if (reason.kind === 'connection' && own === undefined)
-    return [`${nameOfProcess(world, server)} answered ${status}, because its own request failed.`, ...texts];
+    return [`${nameOfProcess(world, server)} returned ${status} because its upstream call failed.`, ...texts];
   const [says = '', ...details] = own !== undefined && reason.kind === 'connection' ? [own, ...texts] : texts;
   return routing === undefined ? texts : [says, `The Gateway ${choiceText(routing)}.`, ...details];
 }
@@ -37,10 +37,10 @@ export function reasonTexts(
     case 'answered':
     case 'error':
       return status < 400
-        ? [`It was answered by ${server}.`]
-        : [`It reached ${server}, and the program there answered with the error ${status}.`];
+        ? [`It was served by ${server}.`]
+        : [`It reached ${server}, but the app returned error ${status}.`];
     case 'forgotten':
-      return ['The page has dropped the records of this visit.', 'Ask about a newer one.'];
+      return ['This request is no longer in the history.', 'Ask about a newer one.'];
     case 'slow':
     case 'too-slow':
       return delayTexts(world, reason.delay);
@@ -49,11 +49,11 @@ export function reasonTexts(
     case 'machine-kill':
       return machineKillTexts(reason);
     case 'connected':
-      return [`${server} took the connection.`];
+      return [`${server} accepted the connection.`];
     case 'no-answer':
-      return [`${server} took the connection, but gave no answer.`, visit?.error ?? ''];
+      return [`${server} accepted the connection but didn't respond.`, visit?.error ?? ''];
     case 'no-connection':
-      return ['The visitor got no connection.', visit?.error ?? ''];
+      return ["The visitor couldn't connect.", visit?.error ?? ''];
     case 'connection':
       return connectionTexts(world, reason.trip, reason.failure);
     case 'lost':
@@ -61,25 +61,25 @@ export function reasonTexts(
     case 'no-name':
       return lookupTexts(world, reason);
     case 'late':
-      return [`Timed out: one packet took ${span(reason.delay)} on the way ${reason.packet.path.join(' → ')}.`];
+      return [`Timed out: one packet took ${span(reason.delay)} to travel ${reason.packet.path.join(' → ')}.`];
     case 'gateway':
       return [whyGatewayAnswered(reason.routing) ?? '', ...whyNoEndpoint(reason.service)];
     case 'no-ingress-rule':
-      return [`The ingress controller answered ${status}, because no Ingress has a rule for ${reason.asked}.`];
+      return [`The ingress controller returned ${status} because no Ingress has a rule for ${reason.asked}.`];
     case 'ingress-backend': {
-      const leads = `the Ingress ${nameIn(reason.ingress)} leads to the Service ${reason.service.name}, which ${lackOf(reason.service, 'past')}`;
-      return [`The ingress controller answered ${status}, because ${leads}.`, ...whyNoEndpoint(reason.service)];
+      const route = `Ingress ${nameIn(reason.ingress)} routes to Service ${reason.service.name}, which ${lackOf(reason.service, 'past')}`;
+      return [`The ingress controller returned ${status} because ${route}.`, ...whyNoEndpoint(reason.service)];
     }
   }
 }
 
 function lookupTexts(world: World, { asker, name, packet, outage }: FailedLookup): string[] {
-  const says = `${nameOfProcess(world, asker)} asked DNS for ${name} and got no ${packet.to === asker ? 'address' : 'answer'}.`;
+  const says = `${nameOfProcess(world, asker)} looked up ${name} in DNS and got no ${packet.to === asker ? 'address' : 'response'}.`;
   if (outage === undefined) return [says];
   if (outage.kind === 'no-endpoints')
-    return [says, 'The Service kube-dns had no ready endpoint.', ...whyNoEndpoint(outage.service)];
+    return [says, 'Service kube-dns had no ready endpoints.', ...whyNoEndpoint(outage.service)];
   const nodes = new Set(outage.pods.map(({ spec }) => spec?.nodeName ?? ''));
-  return [says, `All pods of the Service kube-dns had ended. They ran on ${listed([...nodes])}.`];
+  return [says, `All Pods behind Service kube-dns had stopped. They ran on ${listed([...nodes])}.`];
 }
 
 function delayTexts(world: World, delay: Delay): readonly string[] {
@@ -90,9 +90,9 @@ function delayTexts(world: World, delay: Delay): readonly string[] {
       return lookupTexts(world, delay);
     case 'network':
       return delay.loss === undefined
-        ? [`The network is slow on the way ${delay.split.path.join(' → ')}.`]
+        ? [`Network latency is high on the path ${delay.split.path.join(' → ')}.`]
         : [
-            `Packets were lost between ${listed(delay.loss.where)} and sent again.`,
+            `Packets were lost between ${listed(delay.loss.where)} and retransmitted.`,
             ...(delay.loss.table ? [lossText(delay.loss)] : []),
           ];
     case 'program': {
@@ -101,7 +101,7 @@ function delayTexts(world: World, delay: Delay): readonly string[] {
         parts: { work, other },
       } = delay.split;
       return [
-        `${nameOfProcess(world, server)} ${work > other ? 'computed' : 'kept the request'} for ${span(Math.max(work, other))}.`,
+        `${nameOfProcess(world, server)} ${work > other ? 'processed the request' : 'held the request'} for ${span(Math.max(work, other))}.`,
       ];
     }
     case 'failed-attempt':
@@ -116,46 +116,48 @@ export function connectionTexts(world: World, trip: Trip, reason: ConnectionReas
   const address = addressOf(trip);
   switch (reason.kind) {
     case 'dead-machine':
-      return [deadText(reason.host), ...whyLedThere(trip, reason.service)];
+      return [deadText(reason.host), ...whyRoutedThere(trip, reason.service)];
     case 'lost':
       return [lossText(reason.loss)];
     case 'no-endpoints': {
       const { namespace, name, port } = reason.service;
       const service = `${namespace}/${name}${port?.name === undefined ? '' : `:${port.name}`}`;
       return [
-        `The Service ${service} has no ready endpoint, so ${reason.host} refuses its connections.`,
+        `Service ${service} has no ready endpoints, so ${reason.host} rejects connections to it.`,
         ...whyNoEndpoint(reason.service),
       ];
     }
     case 'no-local-endpoints':
       return [
-        `The traffic policy of the Service ${reason.service.name} is Local, and ${reason.host} has none of its pods.`,
+        `Service ${reason.service.name} uses the Local traffic policy, and none of its Pods is on ${reason.host}.`,
       ];
     case 'no-port':
-      return [`The Service ${reason.service.name} ${lackOf(reason.service)}, so no rule leads the call to a pod.`];
+      return [`Service ${reason.service.name} ${lackOf(reason.service)}, so no rule forwards the request to a Pod.`];
     case 'withdrawn':
-      return [`${address} no longer belongs to the Service ${nameIn(reason.write.key)}, so it leads to no pod.`];
+      return [`${address} no longer belongs to Service ${nameIn(reason.write.key)}, so no Pod gets its traffic.`];
     case 'deleted-pod':
       return [
-        `The request went to the pod ${nameIn(reason.write.key)}, ${span(trip.at - reason.write.at)} after its deletion.`,
+        `The request went to Pod ${nameIn(reason.write.key)}, which was deleted ${span(trip.at - reason.write.at)} earlier.`,
       ];
     case 'stale-rules':
       return [staleText(world, reason)];
     case 'policy':
       return whyDropped(reason);
     case 'rule':
-      return [`A packet rule of ${reason.hit.host} stops it: ${reason.hit.comment ?? reason.hit.chains.at(-1) ?? ''}.`];
+      return [
+        `An iptables rule on ${reason.hit.host} blocked it: ${reason.hit.comment ?? reason.hit.chains.at(-1) ?? ''}.`,
+      ];
     case 'refused':
       return reason.pod === undefined || reason.service === undefined
-        ? [`Refused: nothing listens at ${address}.`]
+        ? [`Connection refused: nothing is listening on ${address}.`]
         : [
-            `Refused: nothing listens on port ${partsOfAddress(address).port} of ${nameIn(reason.pod.pod)}.`,
-            `The Service ${reason.service.name} led it to ${address}.`,
+            `Refused: nothing is listening on port ${partsOfAddress(address).port} of ${nameIn(reason.pod.pod)}.`,
+            `Service ${reason.service.name} forwarded it to ${address}.`,
           ];
     case 'reset':
-      return [`The connection broke: the process at ${address} ended.`];
+      return [`Connection reset: the process at ${address} exited.`];
     case 'timeout':
-      return [`Timed out: nothing answers at ${address}.`];
+      return [`Timed out: no response from ${address}.`];
     case 'unreachable':
       return [`${trip.path.at(-1) ?? ''} cannot reach ${address}.`];
   }
@@ -165,31 +167,33 @@ function staleText(
   { pods }: World,
   { host, pod, service }: Extract<ConnectionReason, { kind: 'stale-rules' }>,
 ): string {
-  if (pod === undefined) return `kube-proxy on ${host} has no rule for the pods of the Service ${service.name} yet.`;
+  if (pod === undefined) return `kube-proxy on ${host} has no rules yet for the Pods behind Service ${service.name}.`;
   const name = nameIn(pod.pod);
   const isDeleted = pod.state === 'gone' || !pods.has(PREFIX.pods + pod.pod);
-  return `kube-proxy on ${host} still has the rule for ${isDeleted ? `the deleted pod ${name}` : `${name}, which is no endpoint any more`}.`;
+  return `kube-proxy on ${host} still has a rule for ${isDeleted ? `the deleted Pod ${name}` : `${name}, which is no longer an endpoint`}.`;
 }
 
 function whyNoEndpoint(reason: ServiceReason | undefined): string[] {
   const selector = `Its selector ${selectorText(reason?.service ?? {})}`;
-  if (reason?.kind === 'no-selector') return [`The Service ${reason.name} had no selector.`];
-  if (reason?.kind === 'no-match') return [`${selector} matched no pod.`];
-  if (reason?.kind === 'unknown-target') return [`None of its pods had a port named ${reason.target}.`];
+  if (reason?.kind === 'no-selector') return [`Service ${reason.name} had no selector.`];
+  if (reason?.kind === 'no-match') return [`${selector} matched no Pods.`];
+  if (reason?.kind === 'unknown-target') return [`None of its Pods had a port named ${reason.target}.`];
   return reason?.kind === 'none-ready'
-    ? [`${selector} matched ${counted(reason.pods.length, 'pod')}, but none was a ready endpoint.`]
+    ? [`${selector} matched ${counted(reason.pods.length, 'Pod')}, but none was a ready endpoint.`]
     : [];
 }
 
 /** Why a Service's rule led a request to the address of a dead pod. */
-export function whyLedThere(trip: Trip, service: ServiceReason | undefined): string[] {
+export function whyRoutedThere(trip: Trip, service: ServiceReason | undefined): string[] {
   if (service === undefined) return [];
   const { ip } = partsOfAddress(addressOf(trip));
   const endpoint = endpointAt(service, ip);
   if (endpoint === undefined)
-    return [`${ip} was no ready endpoint, but the packet rules of ${routerOf(trip)?.host ?? ''} still led there.`];
+    return [
+      `${ip} wasn't a ready endpoint, but the iptables rules on ${routerOf(trip)?.host ?? ''} still pointed to it.`,
+    ];
   return [
-    `${endpoint.targetRef?.name ?? ip} was still an endpoint of the Service ${service.name}. A dead machine reports nothing, so the cluster needs 50 s and a working control plane to remove its pods.`,
+    `${endpoint.targetRef?.name ?? ip} was still an endpoint of Service ${service.name}. A machine can't report its own failure, so removing its endpoints takes 50 s by default and needs a working control plane.`,
   ];
 }
 
@@ -199,20 +203,20 @@ function whyDropped({ policies, direction, pod }: Extract<ConnectionReason, { ki
     names.length === 0
       ? 'A NetworkPolicy isolates'
       : names.length === 1
-        ? `The NetworkPolicy ${listed(names)} isolates`
-        : `The NetworkPolicies ${listed(names)} isolate`;
+        ? `NetworkPolicy ${listed(names)} isolates`
+        : `NetworkPolicies ${listed(names)} isolate`;
   return [
     `${who} ${nameIn(pod)}, and no rule allows this ${direction === 'Ingress' ? 'incoming' : 'outgoing'} connection.`,
     ...policies.map((policy, i) => `${names[i] ?? ''} allows ${allowedBy(policy, direction)}.`),
   ];
 }
 
-const deadText = (host: string): string => `Timed out: ${host} is dead, so it does not answer.`;
+const deadText = (host: string): string => `Timed out: ${host} is down.`;
 
 export function lossText({ where: [from, to], why, table }: Pick<Loss, 'where' | 'why' | 'table'>): string {
   switch (why) {
     case 'conntrack':
-      return `The conntrack table of ${to} is full${table ? ` (nf_conntrack_max is ${table.max})` : ''}, so its kernel drops new connections.`;
+      return `The conntrack table on ${to} is full${table ? ` (nf_conntrack_max is ${table.max})` : ''}, so the kernel drops new connections.`;
     case 'down':
       return deadText(to);
     case 'cut':
@@ -220,7 +224,7 @@ export function lossText({ where: [from, to], why, table }: Pick<Loss, 'where' |
     case 'route':
       return from === to ? `Timed out: ${from} has no route to it.` : `Timed out: no route between ${from} and ${to}.`;
     case 'rule':
-      return `Timed out: a packet filter of ${from} drops it.`;
+      return `Timed out: a packet filter on ${from} dropped it.`;
     default:
       return `Packets were lost between ${from} and ${to}.`;
   }

@@ -1,13 +1,13 @@
 // The command's own request: from the client to the API server and etcd, and the answer.
 import { deepEqual } from '../lib/json.ts';
 import type { AdmissionNote } from '../sim/trace.ts';
-import type { CommandChain, Packet, Write } from '../observe/model/command-chains.ts';
+import { BALANCER, type CommandChain, type Packet, type Write } from '../observe/model/command-chains.ts';
 import { parseObject, partsOfKey } from '../observe/store/stored.ts';
 import { hostOf } from '../observe/model/world.ts';
 import { listed } from '../observe/selectors/words.ts';
-import { isRefusal, judgeOf } from './admission-text.ts';
+import { isRejection, admissionSourceText } from './admission-text.ts';
 import { changeText } from '../observe/selectors/change-text.ts';
-import { objectText, type FollowStep } from '../observe/model/follow-step.ts';
+import { apiServerOn, objectText, type Arrow, type FollowStep } from '../observe/model/follow-step.ts';
 
 /** The packets of one request to the API server. */
 interface Exchange {
@@ -18,7 +18,6 @@ interface Exchange {
   readonly answer: Packet | undefined;
 }
 
-const BALANCER = 'balancer';
 const DISCOVERY = /^GET \/(api(\/v1)?|apis(\/[^/?]+){0,2}|openapi\/.*)(\?|$)/;
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'jobs', 'pods'];
 /** The API server writes these for itself while it handles a request. */
@@ -74,34 +73,41 @@ function clientOf({ action }: CommandChain): string {
   return action.by === 'terminal' && /^\s*(kubectl|k)\s/.test(action.line) ? 'kubectl' : 'Your command';
 }
 
-function wayOf({ sent, arrived }: Exchange): string[] {
+function hostsAlong({ sent, arrived }: Exchange): string[] {
   return arrived === undefined || arrived === sent ? [...sent.path] : [...sent.path, ...arrived.path.slice(1)];
+}
+
+function arrowsOf(exchange: Exchange): Arrow[] {
+  const server = exchange.arrived && hostOf(exchange.arrived.to);
+  const stops = hostsAlong(exchange).map((host) => (host === server ? apiServerOn(host) : { host }));
+  return stops.slice(1).map((to, index) => ({ from: stops[index] ?? to, to }));
 }
 
 function sendStep(command: CommandChain, exchange: Exchange, writes: number): FollowStep {
   const { sent, arrived } = exchange;
   const [request = ''] = textOf(sent).split('?');
   const which = writes > 1 ? `, one of its ${writes} changes,` : '';
-  const where = arrived === undefined ? ', but the request has reached no API server' : ' to the API server';
+  const where = arrived === undefined ? ", but the request hasn't reached an API server" : ' to the API server';
   return {
     key: 'send',
     at: sent.at,
     part: 'kubectl',
     says: `${clientOf(command)} sends ${request}${arrived === undefined ? '' : which}${where}.`,
     actors: [{ host: hostOf(sent.from) }],
-    lines: [wayOf(exchange)],
+    lines: [hostsAlong(exchange)],
+    arrows: arrowsOf(exchange),
     bad: arrived === undefined,
   };
 }
 
-const REFUSALS: Readonly<Record<number, string>> = {
-  400: 'the request is not valid',
-  401: 'it does not know the sender',
+const REJECTION_REASONS: Readonly<Record<number, string>> = {
+  400: 'the request is invalid',
+  401: "the client isn't authenticated",
   403: 'the request is forbidden',
   404: 'the object does not exist',
-  409: 'the object exists already, or has changed meanwhile',
-  422: 'the object is not valid',
-  429: 'it cannot allow this now',
+  409: 'the object already exists or has been modified',
+  422: 'the object is invalid',
+  429: "it can't allow this right now",
 };
 
 function serverSteps(
@@ -124,12 +130,13 @@ function serverSteps(
       {
         ...step,
         lines,
+        arrows: toEtcd ? [{ from: apiServerOn(host), to: { host: member, program: 'etcd' }, label: 'write' }] : [],
         says: `${server} checks the request${changesText(verdicts)} and asks etcd to store the change.`,
       },
       commitStep(write),
     ];
   const code = answer === undefined ? undefined : Number(textOf(answer));
-  const refusal = verdicts.find(isRefusal);
+  const refusal = verdicts.find(isRejection);
   if (code !== undefined && refusal !== undefined) {
     const does = refusal.verdict === 'denied' ? 'denies the request' : 'has failed';
     return [
@@ -138,7 +145,7 @@ function serverSteps(
         lines: [],
         bad: true,
         isRefused: true,
-        says: `${server} answers ${code}: the ${judgeOf(refusal)} ${does}.`,
+        says: `${server} returns ${code}: ${admissionSourceText(refusal)} ${does}.`,
       },
     ];
   }
@@ -149,12 +156,12 @@ function serverSteps(
           ...step,
           lines,
           bad: true,
-          says: `${server} ${code === undefined ? 'has not answered' : `fails with ${code}`}.`,
+          says: `${server} ${code === undefined ? "hasn't responded" : `fails with ${code}`}.`,
         },
       ];
-    const end = code === undefined ? 'the API server has not answered' : `the API server fails with ${code}`;
+    const end = code === undefined ? "the API server hasn't responded" : `the API server fails with ${code}`;
     const stuck = isRead(sent)
-      ? `etcd on ${member} gives no data, and ${end}.`
+      ? `etcd on ${member} returns no data, and ${end}.`
       : `etcd has not committed the change, and ${end}.`;
     return [
       { ...step, lines, says: `${server} passes the request on to etcd on ${member}.` },
@@ -176,17 +183,19 @@ function serverSteps(
         lines,
         bad: true,
         isRefused: true,
-        says: `${server} answers ${code}: ${REFUSALS[code] ?? 'it refuses the request'}.`,
+        says: `${server} returns ${code}: ${REJECTION_REASONS[code] ?? 'it rejects the request'}.`,
       },
     ];
-  if (!isRead(sent)) return [{ ...step, lines, says: `${server} answers ${code}, and nothing changes in etcd.` }];
-  const asks = toEtcd === undefined ? 'answers without a request to etcd' : `asks etcd on ${member} and answers`;
+  if (!isRead(sent)) return [{ ...step, lines, says: `${server} returns ${code}, and nothing changes in etcd.` }];
+  const asks = toEtcd === undefined ? 'responds without contacting etcd' : `queries etcd on ${member} and responds`;
   return [{ ...step, lines, says: `${server} ${asks}: a read changes nothing.` }];
 }
 
 function changesText(verdicts: readonly AdmissionNote[]): string {
-  const judges = new Set(verdicts.filter(({ verdict }) => verdict === 'changed').map((one) => `the ${judgeOf(one)}`));
-  return judges.size === 0 ? '' : `, lets ${listed([...judges])} change it,`;
+  const mutators = new Set(
+    verdicts.filter(({ verdict }) => verdict === 'changed').map((note) => admissionSourceText(note)),
+  );
+  return mutators.size === 0 ? '' : `, lets ${listed([...mutators])} mutate it,`;
 }
 
 function commitStep(write: Write): FollowStep {
@@ -199,7 +208,7 @@ function commitStep(write: Write): FollowStep {
     key: 'etcd',
     at,
     part: 'etcd',
-    says: `etcd commits, because ${majority}: ${resultOf(write)}.`,
+    says: `etcd commits because ${majority}: ${resultOf(write)}.`,
     actors: durableOn.map((host) => ({ host, program: 'etcd' })),
     lines: durableOn.flatMap((host) => (leader === undefined || host === leader ? [] : [[leader, host]])),
   };
@@ -235,8 +244,8 @@ function localStep(command: CommandChain): FollowStep {
   const error = errorOf(command);
   const isOver = ended !== undefined || action.by === 'client';
   const says = isOver
-    ? 'No request of this command reached the API server'
-    : 'The command still runs, and no request of it has reached the API server';
+    ? 'No request from this command reached the API server'
+    : "The command is still running and hasn't reached the API server";
   const end = error === undefined ? '.' : `: it printed ${quoted(error)}`;
   return {
     key: 'send',
@@ -249,27 +258,29 @@ function localStep(command: CommandChain): FollowStep {
   };
 }
 
+function clientOutcome(command: CommandChain, response: Packet | undefined): string {
+  const { ended, printed, action } = command;
+  if (response === undefined && ended === undefined) return 'is still waiting for a response.';
+  const error = errorOf(command);
+  if (error !== undefined) return `prints ${quoted(error)}`;
+  if (response === undefined) return 'exits without a response.';
+  const [line, ...otherLines] = printed.split('\n').filter((text) => text.trim() !== '');
+  if (line !== undefined && otherLines.length === 0) return `prints ${quoted(line)}`;
+  return action.by === 'client' || line === undefined ? 'receives the response.' : 'prints the response.';
+}
+
 function resultStep(command: CommandChain, exchange: Exchange): FollowStep {
   const { sent, answer, toEtcd } = exchange;
-  const { ended, printed, action } = command;
+  const { ended } = command;
   const error = errorOf(command);
-  const lines = printed.split('\n').filter((line) => line.trim() !== '');
-  const [line] = lines;
-  const prints = error ?? (lines.length === 1 ? line : undefined);
-  const waits = answer === undefined && ended === undefined;
-  const result =
-    prints === undefined
-      ? action.by === 'client' || line === undefined
-        ? 'gets the answer.'
-        : 'prints the answer.'
-      : `prints ${quoted(prints)}`;
   return {
     key: 'result',
     at: ended ?? answer?.at ?? toEtcd?.arrives ?? sent.arrives ?? sent.at,
     part: 'kubectl',
-    says: `${clientOf(command)} ${waits ? 'still waits for the answer.' : answer === undefined && error === undefined ? 'ends without an answer.' : result}`,
+    says: `${clientOf(command)} ${clientOutcome(command, answer)}`,
     actors: [{ host: hostOf(sent.from) }],
-    lines: answer === undefined ? [] : [wayOf(exchange).toReversed()],
+    lines: answer === undefined ? [] : [hostsAlong(exchange).toReversed()],
+    arrows: answer === undefined ? [] : arrowsOf(exchange).map(({ from, to }) => ({ from: to, to: from })),
     bad: error !== undefined || answer === undefined,
   };
 }

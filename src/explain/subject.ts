@@ -94,7 +94,7 @@ export function subjectOf(world: World, target: Target, history?: History): Subj
       return {
         target,
         title: shownNames(`${target.a} — ${target.b}`),
-        under: 'the link between them',
+        under: 'network link',
         icon: 'partition',
         leads: false,
         processes: [],
@@ -105,7 +105,7 @@ export function subjectOf(world: World, target: Target, history?: History): Subj
       return {
         target,
         title: 'A request',
-        under: 'its way through the cluster, from its packets',
+        under: 'its path through the cluster, traced from packets',
         icon: 'internet',
         leads: false,
         processes: [],
@@ -127,7 +127,7 @@ function podSubject(world: World, target: Extract<Target, { kind: 'pod' }>): Sub
   const stored = storedAs(world, key, target.uid);
   const { namespace, name } = partsOfKey(key);
   const host = view?.node ?? target.host;
-  const where = host === '' ? 'not placed yet' : `on ${host}`;
+  const where = host === '' ? 'not scheduled yet' : `on ${host}`;
   return {
     target,
     title: view?.name ?? name,
@@ -150,7 +150,7 @@ function podSubject(world: World, target: Extract<Target, { kind: 'pod' }>): Sub
 function machineSubject(world: World, target: Extract<Target, { kind: 'machine' }>): Subject {
   const key = `${PREFIX.nodes}${target.host}`;
   const stored = world.objects.get(key);
-  const state = world.machines.get(target.host)?.state ?? 'not yet on';
+  const state = world.machines.get(target.host)?.state ?? 'not started yet';
   return {
     target,
     title: shownNames(target.host),
@@ -183,7 +183,7 @@ function componentSubject(world: World, target: Extract<Target, { kind: 'compone
       process === undefined
         ? 'not started yet'
         : process.state === 'exited'
-          ? `ended${process.reason === undefined ? '' : `: ${process.reason}`}`
+          ? `exited${process.reason === undefined ? '' : `: ${process.reason}`}`
           : `${process.state}, pid ${process.pid}`,
     icon: 'worker',
     leads,
@@ -198,7 +198,7 @@ function objectSubject(world: World, target: Extract<Target, { kind: 'object' }>
   if (target.key === WAITING_PODS)
     return {
       target,
-      title: 'Pods without a machine',
+      title: 'Unscheduled Pods',
       under: 'waiting for the scheduler',
       icon: 'registry',
       shape: 'pending',

@@ -10,7 +10,17 @@ import type { Cause, Revision, Schedule } from '../observe/model/world.ts';
 /** A recorded step in the history of an object. A diamond marks a person's action, a dot a program's. */
 export interface Step {
   readonly key: string;
-  /** The trace has no record of the last three: time that passes, work that was due and not done, and predictions. */
+  /**
+   * Recorded in the trace:
+   * - you: a command or other input from the user.
+   * - fault: a fault that the user injected or healed.
+   * - program: an action by a component or an app.
+   *
+   * Inferred, because the trace has no record of them:
+   * - wait: time passing, such as a grace period.
+   * - missing: work that was due but didn't happen.
+   * - future: a prediction.
+   */
   readonly by: 'you' | 'fault' | 'program' | 'wait' | 'missing' | 'future';
   readonly says: Sentence;
   readonly at: number;
@@ -46,25 +56,29 @@ export function stepsOf(history: History, key: string, uid: string | undefined, 
   for (const revision of revisions) addRevision(history, steps, revision, about);
   const last = history.schedules.get(uid ?? '')?.findLast((schedule) => schedule.at <= until);
   if (last !== undefined) addSchedule(steps, last);
-  return [...steps.values()].sort((a, b) => a.at - b.at || order(a) - order(b));
+  return [...steps.values()].sort((a, b) => a.at - b.at || tieBreak(a) - tieBreak(b));
 }
 
-const order = (step: Step): number => (step.by !== 'program' ? 0 : step.revision === undefined ? 1 : 2);
+/** Orders simultaneous steps: the user's actions, then what programs did, then their writes. */
+function tieBreak(step: Step): number {
+  if (step.by !== 'program') return 0;
+  return step.revision === undefined ? 1 : 2;
+}
 
 /** The object of a chain. Actions know only names, so its first write tells it from others with that name. */
-export interface About extends ObjectName {
+export interface ChainObject extends ObjectName {
   readonly origin: Revision | undefined;
 }
 
 /** The action concerns an earlier object with the same name. */
-function isNamesake({ action, at, id }: Cause, about: About): boolean {
+function isAboutPredecessor({ action, at, id }: Cause, about: ChainObject): boolean {
   const { origin } = about;
   if (origin === undefined || action.by !== 'component' || action.name === undefined) return false;
   return isAbout(action, about) && at < origin.at && id !== origin.cause;
 }
 
 /** A controller creates several objects from one prefix or name. Only one of these actions created this object. */
-function sentenceAbout({ action, id }: Cause, about: About): Sentence {
+function sentenceAbout({ action, id }: Cause, about: ChainObject): Sentence {
   if (action.by !== 'component' || action.verb !== 'create' || !isAbout(action, about) || id === about.origin?.cause)
     return sentenceOf(action, about);
   return sentenceOf({ ...action, kind: `another ${action.kind}` }, about);
@@ -77,32 +91,32 @@ export function nameOf(revision: Revision | undefined): ObjectName {
 }
 
 /** A status report is one step. For a decision, everything that led to it is told, too. */
-function addRevision(history: History, steps: Map<string, Step>, revision: Revision, about: About): void {
+function addRevision(history: History, steps: Map<string, Step>, revision: Revision, about: ChainObject): void {
   const all = chainOf(history, revision.cause);
-  const chain = all.filter((cause, i) => !isEcho(cause, all[i - 1]) && !isNamesake(cause, about));
+  const chain = all.filter((cause, i) => !isDuplicateInput(cause, all[i - 1]) && !isAboutPredecessor(cause, about));
   const text = changeText(revision);
   const [nearest, ...earlier] = chain;
   const key = `rv ${revision.revision}`;
-  const told = { key, by: 'program', at: revision.at, revision: revision.revision } as const;
+  const base = { key, by: 'program', at: revision.at, revision: revision.revision } as const;
   if (!isDecision(revision)) {
     const who = nearest?.action.by === 'component' ? nearest.action.component : '';
-    if (text !== undefined) steps.set(key, { ...told, says: { who, does: who === '' ? text : `reports ${text}` } });
+    if (text !== undefined) steps.set(key, { ...base, says: { who, does: who === '' ? text : `reports ${text}` } });
     return;
   }
   for (const cause of earlier) if (!steps.has(cause.id)) steps.set(cause.id, stepOf(history, cause, about));
   if (nearest === undefined) {
-    if (text !== undefined) steps.set(key, { ...told, says: { who: '', does: text } });
+    if (text !== undefined) steps.set(key, { ...base, says: { who: '', does: text } });
     return;
   }
   const step = steps.get(nearest.id) ?? stepOf(history, nearest, about);
   const isOwnWrite = revision.created || revision.value === undefined || text === undefined || step.by !== 'program';
-  const replaces = revision.created && step.by === 'program' && all.some((cause) => isNamesake(cause, about));
-  const more = replaces ? 'it replaces an earlier one with this name' : isOwnWrite ? undefined : text;
+  const replaces = revision.created && step.by === 'program' && all.some((cause) => isAboutPredecessor(cause, about));
+  const more = replaces ? 'it replaces an earlier one with the same name' : isOwnWrite ? undefined : text;
   const says = more === undefined ? step.says : { ...step.says, does: `${step.says.does}: ${more}` };
   steps.set(nearest.id, { ...step, says, revision: revision.revision });
 }
 
-/** Whether the write changed what is wanted, not only what is reported. */
+/** Whether the write changed the desired state, rather than just the status. */
 export function isDecision({ key, created, before, value }: Revision): boolean {
   if (created || before === undefined || value === undefined) return true;
   const [old, now]: (ApiObject & { readonly spec?: unknown })[] = [parseObject(before, key), parseObject(value, key)];
@@ -112,11 +126,11 @@ export function isDecision({ key, created, before, value }: Revision): boolean {
 }
 
 /** The kernel records an input, and the process that reads it records the same more precisely. */
-export function isEcho({ action }: Cause, next: Cause | undefined): boolean {
+export function isDuplicateInput({ action }: Cause, next: Cause | undefined): boolean {
   return action.by === 'input' && (next?.action.by === 'terminal' || next?.action.by === 'client');
 }
 
-export function stepOf(history: History, cause: Cause, about: About): Step {
+export function stepOf(history: History, cause: Cause, about: ChainObject): Step {
   const { id, action, at, source, parent } = cause;
   const by = action.by === 'fault' ? 'fault' : isPerson(action) ? 'you' : 'program';
   const others = (history.joins.get(parent ?? '')?.length ?? 1) - 1;
@@ -128,7 +142,7 @@ function addSchedule(steps: Map<string, Step>, schedule: Schedule): void {
   const known = node === undefined ? undefined : steps.get(cause);
   const key = known?.key ?? `schedule ${at}`;
   // The table of its verdicts says more than the message.
-  const failed = schedule.verdicts.length === 0 ? `found no node: ${message}` : 'found no node';
+  const failed = schedule.verdicts.length === 0 ? `found no suitable node: ${message}` : 'found no suitable node';
   const says = { who: 'scheduler', does: node === undefined ? failed : `chose ${node}` };
   steps.set(key, { key, by: 'program', at, source, says, ...known, schedule });
 }
@@ -142,19 +156,23 @@ export const MOST_ROWS = 7;
 const reportOf = ({ says }: Step): string => `${says.who} ${says.does}`.replaceAll(/\d+/g, '');
 
 /**
- * At most seven rows: the newest step, the first, what people did, waits and key steps stay; the others give way, the oldest first. What a program repeats is
- * told once.
+ * Folds the steps into at most `max` rows. In order of priority, it keeps the newest step, the first step, user actions
+ * and failures, waits and key steps, and then the rest, newest first. Of a program's repeated reports it keeps the last.
  */
 export function rowsOf(steps: readonly Step[], max = MOST_ROWS): Row[] {
   const last = steps.length - 1;
   const isPlain = (step: Step | undefined): boolean => step?.by === 'program' && step.isKey !== true;
   const isDecisive = (step: Step | undefined): boolean =>
     step?.by === 'you' || step?.by === 'fault' || step?.bad === true;
-  const weight = (i: number): number =>
-    i === last ? 4 : i === 0 ? 3 : isDecisive(steps[i]) ? 2 : isPlain(steps[i]) ? 0 : 1;
+  const weight = (i: number): number => {
+    if (i === last) return 4;
+    if (i === 0) return 3;
+    if (isDecisive(steps[i])) return 2;
+    return isPlain(steps[i]) ? 0 : 1;
+  };
   const newest = new Map(steps.map((step, i) => [isPlain(step) ? reportOf(step) : step.key, i]));
-  const told = new Set([0, ...newest.values()]);
-  const byWeight = [...steps.keys()].filter((i) => told.has(i)).sort((a, b) => weight(b) - weight(a) || b - a);
+  const distinct = new Set([0, ...newest.values()]);
+  const byWeight = [...steps.keys()].filter((i) => distinct.has(i)).sort((a, b) => weight(b) - weight(a) || b - a);
   let rows = foldAllBut(steps, new Set());
   const shown = new Set<number>();
   for (const i of byWeight) {

@@ -22,7 +22,7 @@ export interface Answer {
   readonly image?: string | undefined;
 }
 
-export const MAYBE_REAL = 'Kubarium cannot know if a real registry has this image.';
+export const MAYBE_REAL = "Kubarium can't tell if a real registry has this image.";
 
 /** Something that happens at a known time unless the state changes. */
 export interface Coming {

@@ -80,10 +80,10 @@ beforeAll(async () => {
 it('pods without a machine say what they wait for', () => {
   expect(ask({ kind: 'object', key: WAITING_PODS })).toEqual({
     bad: true,
-    says: 'These pods have no machine yet.',
+    says: "These Pods haven't been scheduled yet.",
     details: [
       'big: No node fits. 2 nodes: insufficient cpu, 1 node: untolerated taint node-role.kubernetes.io/control-plane:NoSchedule.',
-      'gated: It is gated: the scheduler ignores it until somebody removes example.org/quota.',
+      'gated: It is SchedulingGated: the scheduler ignores it until someone removes example.org/quota.',
     ],
   });
 });
@@ -91,16 +91,16 @@ it('pods without a machine say what they wait for', () => {
 it('a bad state names its reason first', () => {
   expect(askPod('web')).toEqual({
     bad: false,
-    says: 'It runs on worker-1.',
-    details: [expect.stringMatching(/^QoS class BestEffort: It requests nothing/)],
+    says: 'It is running on worker-1.',
+    details: [expect.stringMatching(/^QoS class BestEffort: It has no requests/)],
   });
   expect(askPod('wrong')?.says).toBe('The image nginxx cannot be pulled.');
   expect(askPod('wrong')?.image).toBe('nginxx');
   expect(askPod('wrong')?.details?.join()).toMatch(/nginxx.*not found|does not exist/);
   const crash = askPod('crash');
-  expect(crash?.says).toMatch(/^Container crash ended with exit code 3, \d times so far\.$/);
+  expect(crash?.says).toMatch(/^Container crash exited with code 3, \d times so far\.$/);
   expect(crash?.log).toContain('no config');
-  expect(crash?.next?.text).toBe('Next start');
+  expect(crash?.next?.text).toBe('Next restart');
   expect(crash?.next?.at).toBeGreaterThan(world.now - SECOND);
   expect(askPod('big')?.says).toBe(
     'No node fits. 2 nodes: insufficient cpu, 1 node: untolerated taint node-role.kubernetes.io/control-plane:NoSchedule.',
@@ -111,7 +111,7 @@ it('events tell what the status of a pod does not', async () => {
   // Its container runs for a moment between two restarts.
   for (let second = 0; second < 60 && askPod('unhealthy')?.bad !== true; second++) await cluster.runFor(SECOND);
   expect(askPod('unready')).toMatchObject({
-    says: 'It runs but is not Ready, so Services send it no requests.',
+    says: 'It is running but not Ready, so Services send it no requests.',
     details: [expect.stringContaining('Readiness probe failed')],
   });
   expect(askPod('unhealthy')).toMatchObject({
@@ -134,15 +134,15 @@ it('workloads and Services say whether they do their work', async () => {
   await cluster.type('kubectl expose pod wrong --port=80');
   await cluster.type('kubectl create service clusterip nobody --tcp=80');
   await cluster.runFor(20 * SECOND);
-  expect(askFor('jobs/default/done')).toEqual({ bad: false, says: 'It is complete: 1 pod ended successfully.' });
+  expect(askFor('jobs/default/done')).toEqual({ bad: false, says: 'It is complete: 1 Pod succeeded.' });
   expect(askFor('jobs/default/bad')).toMatchObject({
     bad: true,
-    says: expect.stringMatching(/^0 of 1 successful pods so far, \d active\.$/),
-    details: expect.arrayContaining([expect.stringMatching(/^bad-\w+: Container bad ended with exit code 2\.$/)]),
+    says: expect.stringMatching(/^0 of 1 Pods have succeeded so far, with \d active\.$/),
+    details: expect.arrayContaining([expect.stringMatching(/^bad-\w+: Container bad exited with code 2\.$/)]),
   });
   expect(askFor('services/specs/default/web')?.says).toBe('Requests go to 1 ready endpoint.');
   expect(askFor('services/specs/default/wrong')).toMatchObject({
-    says: 'Requests fail: it has no ready endpoint.',
+    says: 'Requests fail: it has no ready endpoints.',
     details: [
       'wrong: The image nginxx cannot be pulled.',
       'Its selector is run=wrong.',
@@ -152,18 +152,20 @@ it('workloads and Services say whether they do their work', async () => {
   await cluster.type('kubectl expose pod web --name=outside --port=80 --type=LoadBalancer');
   await cluster.runFor(SECOND);
   expect(askFor('services/specs/default/outside')?.details).toContainEqual(
-    expect.stringMatching(/^Its external address stays pending, because this cluster has no cloud\. .* port 3\d+ of/),
+    expect.stringMatching(
+      /^Its external IP stays pending because this cluster has no cloud provider\. .* port 3\d+ on/,
+    ),
   );
-  expect(askFor('services/specs/default/nobody')?.says).toBe('Requests fail: its selector app=nobody matches no pod.');
+  expect(askFor('services/specs/default/nobody')?.says).toBe('Requests fail: its selector app=nobody matches no Pods.');
 
   const rules = '--rule=shop.example/=web:80 --rule=shop.example/cart=cart:80';
   await cluster.type(`kubectl create ingress shop --class=door ${rules}`);
   const says = (): string | undefined => askFor('ingress/default/shop')?.says;
-  expect(says()).toBe('No controller serves it: the IngressClass door does not exist.');
+  expect(says()).toBe('No controller serves it because IngressClass door does not exist.');
   const door = { apiVersion: 'networking.k8s.io/v1', kind: 'IngressClass', metadata: { name: 'door' } };
   await cluster.save('door.json', JSON.stringify({ ...door, spec: { controller: 'example.org/door' } }));
   await cluster.type('kubectl apply -f door.json');
-  expect(says()).toBe('Requests to shop.example/cart fail: the Service cart does not exist.');
+  expect(says()).toBe('Requests to shop.example/cart fail: Service cart does not exist.');
 });
 
 it('a rollout leaves old and new pods, and the page tells them apart', async () => {
@@ -189,14 +191,14 @@ it('a silent node says which duty is missing and what prevents it', async () => 
   cluster.fault('power-off worker-1');
   await cluster.runFor(20 * SECOND);
   expect(ask({ kind: 'machine', host: 'worker-1' })?.missing).toMatchObject([
-    { does: 'kubelet renews the lease of worker-1', blocker: { text: 'worker-1 has no power' } },
+    { does: 'kubelet renews the Lease for worker-1', blocker: { text: 'worker-1 has no power' } },
   ]);
   expect(askPod('web')?.next).toBeUndefined();
   await cluster.runFor(MINUTE);
   expect(askPod('web')?.next?.text).toBe('Will be evicted');
   await cluster.runFor(MINUTE);
   const terminating = askPod('web');
-  expect(terminating?.says).toContain('It is being deleted');
+  expect(terminating?.says).toContain('It stays Terminating');
   expect(terminating?.next).toBeUndefined();
   expect(terminating?.missing?.[0]?.blocker?.text).toBe('worker-1 has no power');
 });
@@ -229,7 +231,7 @@ it('only a process whose lease is valid leads', async () => {
   expect(holder).toMatch(/^cp-/);
   const other = ['cp-1', 'cp-2', 'cp-3'].filter((host) => host !== holder);
   expect(ask({ kind: 'component', host: other[0] ?? '', program: 'kube-scheduler' })?.says).toBe(
-    `It waits: the scheduler on ${holder} holds the lease and does the work.`,
+    `It is on standby because the scheduler on ${holder} holds the leader Lease.`,
   );
   for (const host of other) cluster.fault(`power-off ${host}`);
   await cluster.runFor(5 * SECOND);
@@ -237,16 +239,16 @@ it('only a process whose lease is valid leads', async () => {
   await cluster.runFor(15 * SECOND);
   expect(leaseHolder(world, 'kube-scheduler')).toBeUndefined();
   expect(ask({ kind: 'component', host: holder, program: 'kube-scheduler' })?.missing?.[0]?.blocker?.text).toBe(
-    'etcd has no majority: 1 of 3 members work, 2 are needed',
+    'etcd has no quorum: 1 of 3 members available, 2 needed',
   );
   expect(ask({ kind: 'component', host: holder, program: 'etcd' })?.bad).toBe(true);
   // Without a control plane, the machines go on as before.
   const says = (target: Parameters<typeof ask>[0]): string | undefined => ask(target)?.says;
   expect(says({ kind: 'machine', host: holder })).toMatch(
-    /^The API still calls it Ready, and no controller can change/,
+    /^The API still shows it as Ready, and no controller can update/,
   );
-  expect(says({ kind: 'component', host: holder, program: 'kubelet' })).toMatch(/^Its pods keep running, but/);
-  expect(says({ kind: 'component', host: holder, program: 'containerd' })).toBe('It works.');
+  expect(says({ kind: 'component', host: holder, program: 'kubelet' })).toMatch(/^Its Pods keep running, but/);
+  expect(says({ kind: 'component', host: holder, program: 'containerd' })).toBe('It is running normally.');
 });
 
 it('a killed component names who killed it', async () => {

@@ -97,19 +97,21 @@ it('a new pod with the name of an evicted one has its own story, events and stat
   const fresh = pod('db-0');
   expect(fresh.uid).not.toBe(old.uid);
   for (const target of [fresh, object('pods/db-0')]) {
-    expect(story(target)).toContain('creates this Pod: it replaces an earlier one with this name');
+    expect(story(target)).toContain('creates this Pod: it replaces an earlier one with the same name');
     expect(story(target)).not.toMatch(/deletes|deleted|marked for deletion|Succeeded/);
     expect(story(target).match(/binds/g)).toHaveLength(1);
     expect(events(target)).not.toContain('Killing');
   }
   for (const target of [old, { ...object('pods/db-0'), uid: old.uid }]) {
-    expect(answer(target)).toMatch(/^It was deleted at [\d:.]+\.\nAnother object has its name now/);
+    expect(answer(target)).toMatch(
+      /^It was deleted at [\d:.]+\.\nA different object, with its own history, now has the same name/,
+    );
     expect(subjectOf(world, target, history).stored).toBeUndefined();
     expect(story(target).match(/creates this Pod/g)).toHaveLength(1);
     expect(events(target)).toContain('Killing');
   }
   const facts = factsOf({ world, history, layout: layoutOf([]) }, subjectOf(world, old));
-  expect(facts.map(({ name }) => name)).not.toContain('belongs to');
+  expect(facts.map(({ name }) => name)).not.toContain('owned by');
 });
 
 it('an object that is created again has neither the story nor the events of the earlier one', async () => {
@@ -141,9 +143,11 @@ it('a deleted pod never claims its replacement, or that it stops while nothing o
   await cluster.type(`kubectl delete pod ${old.key.split('/').at(-1) ?? ''}`);
   await wait(3);
   listener = () => undefined;
-  expect([...said].filter((text) => text.includes('It is being deleted: nothing of it runs'))).not.toEqual([]);
+  expect([...said].filter((text) => text.includes('It is Terminating: no containers are running'))).not.toEqual([]);
   expect(
-    [...said].filter((text) => /(are stopping|still run until).*\|.*(othing of it runs|containers ended)/.test(text)),
+    [...said].filter((text) =>
+      /(are stopping|keep running until).*\|.*(nothing is running|None are running|containers exited)/.test(text),
+    ),
   ).toEqual([]);
   expect(story(old).match(/creates this Pod/g)).toHaveLength(1);
   // The cause of a later write can be the creation of the replacement.
@@ -156,15 +160,15 @@ it('a deleted pod never claims its replacement, or that it stops while nothing o
 
 it('a Service names its selector and address, and says when the selector matches nothing', async () => {
   expect(answer(object('services/specs/shop'))).toMatch(
-    /^Requests go to 2 ready endpoints\.\nIts selector is app=shop\.\nIts address is 10\.\S+:80 \(port 80 of the pods\), and its name is shop\.default\.\nVisitors reach it at port 30100 of each node\.$/,
+    /^Requests go to 2 ready endpoints\.\nIts selector is app=shop\.\nIts address is 10\.\S+:80 \(targetPort 80\), and its DNS name is shop\.default\.\nVisitors reach it at port 30100 on any node\.$/,
   );
   await cluster.type('kubectl create service nodeport shpo --tcp=80 --node-port=30101');
   await wait(2);
   expect(answer(object('services/specs/shpo'))).toMatch(
-    /^Requests fail: its selector app=shpo matches no pod\.\nThe pods of its namespace have app=.*app=/,
+    /^Requests fail: its selector app=shpo matches no Pods\.\nPods in its namespace are labelled app=.*app=/,
   );
   await cluster.visit('http://10.0.0.21:30101/');
-  expect(request()).toMatch(/has no ready endpoint.*\nIts selector app=shpo matched no pod\.$/);
+  expect(request()).toMatch(/has no ready endpoint.*\nIts selector app=shpo matched no Pods\.$/);
 });
 
 it('a 503 of an ingress controller names its reason, also after the repair', async () => {
@@ -178,17 +182,17 @@ it('a 503 of an ingress controller names its reason, also after the repair', asy
     await cluster.type(`visit http://${host}:${port}${path} --resolve ${host}:${port}:10.0.0.21`);
     return request();
   };
-  expect(await visit('/')).toMatch(/^It was answered by shop-\S+ on worker-\d\.$/);
-  expect(await visit('/missing')).toMatch(/^It reached shop-.* answered with the error 404\.$/);
+  expect(await visit('/')).toMatch(/^It was served by shop-\S+ on worker-\d\.$/);
+  expect(await visit('/missing')).toMatch(/^It reached shop-.* returned error 404\.$/);
   expect(await visit('/', 'b.example')).toBe(
-    'The ingress controller answered 404, because no Ingress has a rule for b.example/.',
+    'The ingress controller returned 404 because no Ingress has a rule for b.example/.',
   );
-  expect(await visit('/no')).toMatch(/answered 503, because .* Service no, which did not exist\.$/);
-  expect(await visit('/port')).toMatch(/answered 503, because .* Service shop, which had no port 81\.$/);
+  expect(await visit('/no')).toMatch(/returned 503 because .* Service no, which did not exist\.$/);
+  expect(await visit('/port')).toMatch(/returned 503 because .* Service shop, which had no port 81\.$/);
   expect(blamed()).toMatch(/^kubectl create ingress front/);
   const told = await visit('/typo');
   expect(told).toBe(
-    'The ingress controller answered 503, because the Ingress front leads to the Service shpo, which had no ready endpoint.\nIts selector app=shpo matched no pod.',
+    'The ingress controller returned 503 because Ingress front routes to Service shpo, which had no ready endpoints.\nIts selector app=shpo matched no Pods.',
   );
   await cluster.type('kubectl set selector service shpo app=shop');
   await wait(1);
@@ -202,21 +206,21 @@ it('a NetworkPolicy says what it allows, and a dropped call names it', async () 
     podSelector: { matchLabels: { app: 'db' } },
     ingress,
   });
-  const allows = 'allows incoming connections only from pods with app=shop on port 80.';
-  expect(answer(object('networkpolicies/guard'))).toContain(`It selects 1 pod and ${allows}\n`);
+  const allows = 'allows incoming connections only from Pods with app=shop on port 80.';
+  expect(answer(object('networkpolicies/guard'))).toContain(`It selects 1 Pod and ${allows}\n`);
   await wait(2);
   const ip = world.sandboxes.get(pod('db-0').uid)?.ip ?? '';
   // The client is stopped before its connection times out.
   await cluster.type(`kubectl exec client -- timeout 1 wget -qO- ${ip}`);
   await cluster.type('kubectl delete networkpolicy guard');
   expect(request(history.trips.items.findLast(({ dialled }) => dialled === `${ip}:80`)?.connection)).toBe(
-    `The NetworkPolicy guard isolates db-0, and no rule allows this incoming connection.\nguard ${allows}`,
+    `NetworkPolicy guard isolates db-0, and no rule allows this incoming connection.\nguard ${allows}`,
   );
   expect(blamed(history.trips.items.findLast(({ dialled }) => dialled === `${ip}:80`)?.connection)).toMatch(
     /^kubectl apply/,
   );
   await apply('networking.k8s.io/v1', 'NetworkPolicy', 'idle', { podSelector: { matchLabels: { app: 'x' } } });
-  expect(answer(object('networkpolicies/idle'))).toMatch(/^It has no effect: it selects the pods with app=x/);
+  expect(answer(object('networkpolicies/idle'))).toMatch(/^It has no effect: it selects Pods with app=x/);
 });
 
 it('budgets, settings, claims and CronJobs say what they do now', async () => {
@@ -228,13 +232,15 @@ it('budgets, settings, claims and CronJobs say what they do now', async () => {
   await wait(2);
   expect(answer(object('poddisruptionbudgets/bare'))).toContain('sets neither minAvailable nor maxUnavailable');
   expect(answer(object('poddisruptionbudgets/keep'))).toMatch(
-    /^It allows 1 eviction now: 2 of 2 pods are healthy, and 1 must stay\./,
+    /^It currently allows 1 eviction: 2 of 2 Pods are healthy, and it requires 1\./,
   );
   expect(answer(object('configmaps/settings'))).toMatch(
-    /^It holds the key mode, and 1 pod uses it\.\nAs environment variables: db-0\./,
+    /^It contains the key mode, and 1 Pod uses it\.\nUsed for environment variables in db-0\./,
   );
-  expect(answer(object('secrets/token'))).toMatch(/^It holds the key password, and 1 pod uses it\.\nAs files: db-0\./);
-  expect(answer(object('persistentvolumeclaims/data'))).toMatch(/^It has no volume\.\n.*"nowhere" not found/);
+  expect(answer(object('secrets/token'))).toMatch(
+    /^It contains the key password, and 1 Pod uses it\.\nMounted as files in db-0\./,
+  );
+  expect(answer(object('persistentvolumeclaims/data'))).toMatch(/^It isn't bound to a volume\.\n.*"nowhere" not found/);
   const next = answerOf(world, history, subjectOf(world, object('cronjobs/tick')), DEFAULT_EPOCH)?.next;
   expect(new Date((DEFAULT_EPOCH + (next?.at ?? 0)) / 1_000).toISOString()).toMatch(/-01-01T00:00:00\.000Z$/);
   await apply('v1', 'PersistentVolume', 'disk', {
@@ -244,16 +250,14 @@ it('budgets, settings, claims and CronJobs say what they do now', async () => {
     hostPath: { path: '/d' },
   });
   await wait(16);
-  expect(answer(object('persistentvolumeclaims/data'))).toMatch(
-    /^It is bound to a volume of 2Gi, and no pod uses it\./,
-  );
+  expect(answer(object('persistentvolumeclaims/data'))).toMatch(/^It is bound to a 2Gi volume, and no Pod uses it\./);
 });
 
 it('a rollout to a broken image is not called fine', async () => {
   await cluster.type('kubectl set image deployment/shop nginx=nginx:1.999');
   await wait(5);
   expect(answer(object('deployments/shop'))).toMatch(
-    /^Its rollout is not finished: 0 of 2 new pods are Ready, and 2 old pods remain\.\nshop-\S+: The image nginx:1.999 cannot be pulled\./,
+    /^Its rollout is not finished: 0 of 2 new Pods are Ready, and 2 old Pods remain\.\nshop-\S+: The image nginx:1.999 cannot be pulled\./,
   );
   await cluster.type('kubectl rollout undo deployment/shop');
   await wait(3);
@@ -272,12 +276,14 @@ it('an autoscaler shows the arithmetic that gave its replicas', async () => {
   await cluster.type('kubectl create deployment busy --image=busybox -- sh -c "while true; do :; done"');
   await cluster.type('kubectl autoscale deployment busy --max=3 --cpu=50%');
   await wait(50);
-  expect(answer(object('horizontalpodautoscalers/busy'))).toMatch(/^It cannot scale: .* a container requests no cpu\./);
+  expect(answer(object('horizontalpodautoscalers/busy'))).toMatch(
+    /^It cannot scale: .* a container has no cpu request\./,
+  );
   await cluster.type('kubectl set resources deployment busy --requests=cpu=100m --limits=cpu=200m');
   for (let i = 0; i < 120 && history.autoscalings.size === 0; i++) await wait(1);
   await wait(1);
   expect(answer(object('horizontalpodautoscalers/busy'))).toMatch(
-    /^It scales from 1 to 3 replicas: CPU is at (\d+) % of the request, and the target is 50 %\.\n1 pod × \1 % ÷ 50 % = [\d.]+(, rounded up to \d)?\.\nIts maximum is 3\./,
+    /^It scaled from 1 to 3 replicas: CPU was at (\d+) % of the request, against a target of 50 %\.\n1 Pod × \1 % ÷ 50 % = [\d.]+(, rounded up to \d)?\.\nIts maximum is 3\./,
   );
   await cluster.type('kubectl delete deployment,hpa busy');
 }, 120_000);
@@ -288,21 +294,21 @@ it('a dead pod says why it is still an endpoint, until it is none', async () => 
   await cluster.type('visit http://10.0.0.21:30100/ every 500ms');
   await wait(15);
   await cluster.type('visit stop all');
-  const reason = 'The API still calls the pod Ready, because the kubelet of worker-2 cannot report.';
+  const reason = "The API still shows the Pod as Ready because the kubelet on worker-2 can't report.";
   expect(answer(dead)).toMatch(
-    /^It cannot answer, because worker-2 has no power\. But it is still an endpoint of the Service sh/,
+    /^It can't respond because worker-2 has no power\. It is still an endpoint of Service sh/,
   );
   expect(answer(dead)).toContain(reason);
   expect(answer(object('services/specs/shop'))).toMatch(
-    /^Requests go to 2 ready endpoints, but 1 of them cannot answer\./,
+    /^Requests go to 2 ready endpoints, but 1 of them can't respond\./,
   );
   expect(answer(object('services/specs/shop'))).toContain(reason);
   expect(answer(object('deployments/shop'))).toMatch(
-    /^The API still counts 2 Ready pods, but 1 of them cannot answer\./,
+    /^The API still counts 2 Ready Pods, but 1 of them can't respond\./,
   );
   const failed = history.answers.items.findLast(({ error }) => error !== undefined)?.cause;
   const told = request(failed);
-  expect(told).toMatch(/^Timed out: worker-2 is dead.*\nshop-\S+ was still an endpoint of the Service sh/);
+  expect(told).toMatch(/^Timed out: worker-2 is down.*\nshop-\S+ was still an endpoint of Service sh/);
   await wait(45);
   expect(answer(dead)).not.toContain('endpoint');
   cluster.fault('heal all');

@@ -7,26 +7,27 @@ import type { StoredObject, World } from '../../observe/model/world.ts';
 import { duration, instant } from '../../observe/selectors/time-text.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';
-import { missing } from './duties.ts';
+import { missingWork } from './duties.ts';
 
 type Range = Pick<HorizontalPodAutoscalerSpec, 'minReplicas' | 'maxReplicas'>;
 
 /** How a HorizontalPodAutoscaler reached its number of replicas. The numbers are those that its controller recorded. */
 export function answerOfAutoscaler(world: World, history: History, stored: StoredObject): Answer {
   const { metadata, spec = { maxReplicas: 0 }, status } = readAs('horizontalpodautoscalers', stored);
-  const late = missing(world, '', 'reconcile');
+  const late = missingWork(world, '', 'reconcile');
   const all = history.autoscalings.get(metadata?.uid ?? '') ?? [];
   const last = all.at(-1);
   for (const type of ['AbleToScale', 'ScalingActive']) {
     const { status: holds, message = '', reason } = conditionOf(status?.conditions, type) ?? {};
     if (holds !== 'False') continue;
-    if (reason === 'ScalingDisabled') return { bad: false, says: 'It does nothing while its target has 0 replicas.' };
+    if (reason === 'ScalingDisabled')
+      return { bad: false, says: 'Autoscaling is disabled while its target has 0 replicas.' };
     return { bad: true, says: `It cannot scale: ${problemOf(message)}.`, details: [message], missing: late };
   }
   if (last === undefined)
     return {
       bad: late.length > 0,
-      says: 'It has not calculated yet. Its controller does this every 15 s.',
+      says: "It hasn't calculated a replica count yet. Its controller does so every 15 s.",
       missing: late,
     };
   const [says = '', ...details] = calculationOf(last, spec);
@@ -34,20 +35,23 @@ export function answerOfAutoscaler(world: World, history: History, stored: Store
   const earlier =
     change === undefined || change === last
       ? []
-      : [`Its last change was at ${instant(change.at)}. ${calculationOf(change, spec).join(' ')}`];
+      : [`It last scaled at ${instant(change.at)}. ${calculationOf(change, spec).join(' ')}`];
   return {
     bad: late.length > 0,
     says,
-    details: [...details, `It calculated this at ${instant(last.at)}.`, ...earlier],
+    details: [...details, `Last calculated at ${instant(last.at)}.`, ...earlier],
     missing: late,
   };
 }
 
 function problemOf(message: string): string {
   const resource = /missing request for (\S+)/.exec(message)?.[1];
-  if (resource !== undefined) return `its target is a share of the request, but a container requests no ${resource}`;
-  if (message.includes('current scale')) return 'it cannot read the workload that it should scale';
-  return message.includes('compute the replica count') ? 'it gets no metrics' : 'its controller reports a problem';
+  if (resource !== undefined)
+    return `its target is a percentage of the request, but a container has no ${resource} request`;
+  if (message.includes('current scale')) return "it can't read the target workload";
+  return message.includes('compute the replica count')
+    ? 'no metrics are available'
+    : 'its controller reports a problem';
 }
 
 /** The decision first, then each step that led to it. */
@@ -55,24 +59,25 @@ export function calculationOf(note: Autoscaling, range: Range): string[] {
   const { current, replicas, metric, stabilized, limit } = note;
   const does =
     replicas === current
-      ? `It keeps ${counted(current, 'replica')}`
-      : `It scales from ${current} to ${counted(replicas, 'replica')}`;
-  if (metric === undefined) return [`${does}, because ${current} is outside its range.`];
+      ? `It stayed at ${counted(current, 'replica')}`
+      : `It scaled from ${current} to ${counted(replicas, 'replica')}`;
+  if (metric === undefined) return [`${does} because ${current} is outside its replica range.`];
   const { arithmetic, name } = metric;
-  const [value, target] = [arithmetic.value, arithmetic.target].map((one) => amountText(one, arithmetic, name));
+  const [value, target] = [arithmetic.value, arithmetic.target].map((amount) => amountText(amount, arithmetic, name));
   const what = name.replace(/( container)? resource.*/, '').replace(/^cpu$/, 'CPU');
   const of = arithmetic.unit === 'percent' ? ' of the request' : '';
   const steps = [
-    `${does}: ${what} is at ${value}${of}, and the target is ${target}${arithmetic.pods === undefined ? ' for each pod' : ''}.`,
+    `${does}: ${what} was at ${value}${of}, against a target of ${target}${arithmetic.pods === undefined ? ' per Pod' : ''}.`,
   ];
   const { guessed = 0 } = arithmetic;
-  if (guessed > 0) steps.push(`This includes a cautious guess for ${counted(guessed, 'pod')} without usable metrics.`);
+  if (guessed > 0)
+    steps.push(`This includes a conservative estimate for ${counted(guessed, 'Pod')} without usable metrics.`);
   steps.push(formulaOf(arithmetic, `${value} ÷ ${target}`, metric.replicas));
   if (stabilized !== undefined && stabilized.replicas !== metric.replicas) {
-    const way = stabilized.replicas > metric.replicas ? 'down' : 'up';
-    const result = way === 'down' ? 'higher' : 'lower';
+    const direction = stabilized.replicas > metric.replicas ? 'down' : 'up';
+    const result = direction === 'down' ? 'higher' : 'lower';
     steps.push(
-      `It scales ${way} slowly: a ${result} result of the last ${duration(stabilized.window)} min holds it at ${stabilized.replicas}.`,
+      `A ${result} recommendation in the ${duration(stabilized.window)} min scale-${direction} stabilization window holds it at ${stabilized.replicas}.`,
     );
   }
   if (limit !== undefined) steps.push(limitText(limit, replicas, range));
@@ -80,17 +85,17 @@ export function calculationOf(note: Autoscaling, range: Range): string[] {
 }
 
 function formulaOf({ value, target, pods, kept }: ScaleArithmetic, ratio: string, replicas: number): string {
-  if (kept === 'close') return 'This is within the tolerance around the target, so the metric asks for no change.';
-  if (kept === 'uncertain') return 'With this guess the direction is uncertain, so the metric asks for no change.';
+  if (kept === 'close') return 'This is within the tolerance around the target, so no change is recommended.';
+  if (kept === 'uncertain') return 'With this estimate the direction is uncertain, so no change is recommended.';
   const exact = Number((((pods ?? 1) * value) / target).toFixed(2));
   const rounded = exact === replicas ? '' : `, rounded up to ${replicas}`;
-  return `${pods === undefined ? '' : `${counted(pods, 'pod')} × `}${ratio} = ${exact}${rounded}.`;
+  return `${pods === undefined ? '' : `${counted(pods, 'Pod')} × `}${ratio} = ${exact}${rounded}.`;
 }
 
 function limitText(limit: string, replicas: number, { minReplicas = 1, maxReplicas }: Range): string {
   if (limit === 'TooManyReplicas') return `Its maximum is ${replicas}.`;
   if (limit === 'TooFewReplicas') return `Its minimum is ${replicas}.`;
-  return `Its rate of change allows only ${replicas} now. Its range is ${minReplicas} to ${maxReplicas}.`;
+  return `Its scaling policy allows only ${replicas} for now. Its range is ${minReplicas} to ${maxReplicas} replicas.`;
 }
 
 const MEBIBYTE = 1_024 * 1_024;

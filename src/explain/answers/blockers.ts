@@ -13,7 +13,7 @@ import { shownNames } from '../../observe/model/shown-names.ts';
 import type { World } from '../../observe/model/world.ts';
 import { listed } from '../../observe/selectors/words.ts';
 
-export const UNKNOWN_CAUSE = 'The cause is unknown: the records link none of your actions to it.';
+export const UNKNOWN_CAUSE = 'The cause is unknown: nothing in the history links it to your actions.';
 
 /** A fact that keeps a component from doing its work. */
 export type Blocker = Obstacle & { readonly text: string };
@@ -30,8 +30,8 @@ export const leaderBlocker = (world: World, program: string): Blocker | undefine
 export const processBlocker = (world: World, host: string, program: string): Blocker | undefined =>
   blockerOf(processObstacle(world, host, program));
 
-const MACHINE = { absent: 'is not there', off: 'has no power', paused: 'is paused' };
-export const PROGRAM = { absent: 'has not started', exited: 'does not run', paused: 'is paused' };
+const MACHINE = { absent: "doesn't exist", off: 'has no power', paused: 'is paused' };
+export const PROGRAM = { absent: 'has not started', exited: "isn't running", paused: 'is paused' };
 
 export const obstacleText = (obstacle: Obstacle): string => shownNames(textOf(obstacle));
 
@@ -46,40 +46,40 @@ function textOf(obstacle: Obstacle): string {
     case 'cut':
       return `the link between ${obstacle.host} and the load balancer is cut`;
     case 'no-balancer':
-      return 'the load balancer does not answer';
+      return "the load balancer isn't responding";
     case 'no-api-server':
-      return 'no API server runs';
+      return 'no API server is running';
     case 'no-leader':
       return 'etcd has no leader';
     case 'no-quorum': {
       const { together, members, needed } = obstacle.quorum;
-      return `etcd has no majority: ${together} of ${members} members work, ${needed} are needed`;
+      return `etcd has no quorum: ${together} of ${members} members available, ${needed} needed`;
     }
     case 'slow-disks': {
       const names = listed(obstacle.hosts);
-      return `the ${obstacle.hosts.length === 1 ? `disk of ${names} is` : `disks of ${names} are`} too slow for etcd's elections`;
+      return `the ${obstacle.hosts.length === 1 ? `disk on ${names} is` : `disks on ${names} are`} too slow for etcd's elections`;
     }
     case 'no-lease-holder':
-      return `no ${COMPONENTS[obstacle.program] ?? obstacle.program} holds the lease`;
+      return `no ${COMPONENTS[obstacle.program] ?? obstacle.program} holds the Lease`;
     case 'certificates':
       return clockText(obstacle.host, obstacle.skew);
     case 'clock-set-back':
-      return `the clock of ${obstacle.host} was set back, so the renewals of its lease look old`;
+      return `the clock on ${obstacle.host} was set back, so its Lease renewals look stale`;
     case 'hindered':
       return obstacle.fault.text;
     case 'disk-pressure':
-      return `the kubelet of ${obstacle.host} reports DiskPressure`;
+      return `the kubelet on ${obstacle.host} reports DiskPressure`;
     case 'silent':
-      return `the kubelet of ${obstacle.host} runs, but does not report`;
+      return `the kubelet on ${obstacle.host} is running but not reporting`;
   }
 }
 
 export function clockText(host: string, skew: Micros): string {
   const [is, count] = skew > 0 ? ['fast', 'expired'] : ['slow', 'not yet valid'];
-  return `the clock of ${shownNames(host)} is ${showMicros(Math.abs(skew))} ${is}, so certificates count as ${count} there`;
+  return `the clock on ${shownNames(host)} is ${showMicros(Math.abs(skew))} ${is}, so it treats certificates as ${count}`;
 }
 
-export const UNTIL_NEXT_CONNECTION = 'Open connections go on, and new ones fail.';
+export const UNTIL_NEXT_CONNECTION = 'Open connections still work, but new ones fail.';
 
 /** The details of an answer that cannot name an action. */
 export function unknownCause(found: Hindrance | undefined): string[] {

@@ -14,24 +14,24 @@ export function answerOfClaim(world: World, stored: StoredObject): Answer {
   const pods = podsIn(world, metadata?.namespace ?? '').filter((pod) => claimsOf(pod).includes(metadata?.name ?? ''));
   const users = listed(namesOf(pods));
   if (metadata?.deletionTimestamp !== undefined && pods.length > 0)
-    return { bad: true, says: `It is being deleted, but it stays as long as a pod uses it: ${users}.` };
+    return { bad: true, says: `It is Terminating, and won't be removed while in use by ${users}.` };
   const volume = spec?.volumeName ?? '';
   if (status?.phase === 'Lost') return { bad: true, says: `It has lost its volume ${volume}.` };
   if (status?.phase === 'Bound') {
     const machine = world.disks.get(volume);
     const size = status.capacity?.['storage'] ?? '';
-    const used = pods.length === 0 ? 'no pod uses it' : `${users} ${pods.length === 1 ? 'uses' : 'use'} it`;
+    const used = pods.length === 0 ? 'no Pod uses it' : `${users} ${pods.length === 1 ? 'uses' : 'use'} it`;
     const attached = machine === undefined ? '' : ` Its disk is attached to ${machine}.`;
     return {
       bad: false,
-      says: `It is bound to a volume of ${size}, and ${used}.`,
+      says: `It is bound to a ${size} volume, and ${used}.`,
       details: [`The volume is ${volume}.${attached}`],
     };
   }
   const failure = newestEvent(world, claim, FAILURES);
-  if (failure !== undefined) return { bad: true, says: 'It has no volume.', details: [failure] };
+  if (failure !== undefined) return { bad: true, says: "It isn't bound to a volume.", details: [failure] };
   if (pods.length === 0 && newestEvent(world, claim, ['WaitForFirstConsumer']) !== undefined)
-    return { bad: false, says: 'It has no volume yet: its StorageClass waits until a pod uses the claim.' };
+    return { bad: false, says: "It isn't bound yet because its StorageClass waits until a Pod uses the claim." };
   const news = newestEvent(world, claim, ['WaitForPodScheduled', 'ExternalProvisioning', 'Provisioning']);
-  return { bad: false, says: 'It waits for a volume.', details: news === undefined ? [] : [news] };
+  return { bad: false, says: 'It is waiting for a volume.', details: news === undefined ? [] : [news] };
 }

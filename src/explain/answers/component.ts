@@ -11,7 +11,7 @@ import { diagnoseProgram } from '../../observe/diagnosis/machine.ts';
 import { processObstacle, type Hindrance } from '../../observe/diagnosis/obstacle.ts';
 import type { Answer } from './answer.ts';
 import { obstacleText, unknownCause } from './blockers.ts';
-import { missing } from './duties.ts';
+import { missingWork } from './duties.ts';
 import { answerOfWrites } from './reported.ts';
 
 /** Why a component works, waits or does nothing. */
@@ -20,26 +20,27 @@ export function answerOfComponent(world: World, history: History, host: string, 
   const isElected = world.objects.has(`${PREFIX.leases}kube-system/${program}`);
   if (found === undefined) {
     if (isElected) return electedAnswer(world, host, program);
-    const own = program === 'etcd' ? memberAnswer(world, history, host) : { bad: false, says: 'It works.' };
+    const own =
+      program === 'etcd' ? memberAnswer(world, history, host) : { bad: false, says: 'It is running normally.' };
     const writes = own.bad ? undefined : answerOfWrites({ world, history });
     const isConcerned = program === 'kube-apiserver' || (program === 'etcd' && writes?.says.startsWith('etcd'));
     return isConcerned && writes?.details ? { ...writes, causes: [] } : own;
   }
   if (processObstacle(world, host, program) !== undefined) return stoppedAnswer(world, host, program, found);
-  const [kept, text] = [KEPT[program], obstacleText(found)];
+  const [kept, text] = [WHILE_DISCONNECTED[program], obstacleText(found)];
   return {
     bad: true,
-    says: kept ?? `It runs, but it cannot do its work: ${text}.`,
+    says: kept ?? `It is running but can't do its job: ${text}.`,
     details: [...(kept === undefined ? [] : [`${sentence(text)}.`]), ...unknownCause(found)],
-    missing: isElected ? missing(world, program, 'leader lease') : [],
+    missing: isElected ? missingWork(world, program, 'leader lease') : [],
     causes: found.causes,
   };
 }
 
 /** The consequences while a program cannot reach the API. */
-const KEPT: Readonly<Record<string, string>> = {
-  kubelet: 'Its pods keep running, but it can neither report to the API server nor learn of changes.',
-  'kube-proxy': 'Its packet rules keep working, but it cannot learn of changes.',
+const WHILE_DISCONNECTED: Readonly<Record<string, string>> = {
+  kubelet: "Its Pods keep running, but it can't report to the API server or receive updates.",
+  'kube-proxy': "Its iptables rules keep working, but it can't receive updates.",
 };
 
 function stoppedAnswer(world: World, host: string, program: string, found: Hindrance): Answer {
@@ -50,10 +51,10 @@ function stoppedAnswer(world: World, host: string, program: string, found: Hindr
     ...(since === undefined ? [] : unknownCause(found)),
     ...(code === undefined ? [] : [`Exit code ${code}.`]),
   ];
-  const late = program === 'kubelet' ? [] : missing(world, host, 'pod sync');
+  const late = program === 'kubelet' ? [] : missingWork(world, host, 'pod sync');
   return {
     bad: true,
-    says: `It does nothing: ${obstacleText(found)}${sinceText(since)}.`,
+    says: `It is down: ${obstacleText(found)}${sinceText(since)}.`,
     details,
     missing: late,
     causes,
@@ -65,40 +66,40 @@ function electedAnswer(world: World, host: string, program: string): Answer {
   const holder = leaseHolder(world, program);
   const renewed = world.objects.get(`${PREFIX.leases}kube-system/${program}`)?.at ?? 0;
   const ago = `${duration(world.now - renewed)} ago`;
-  if (holder === host) return { bad: false, says: `It leads: it holds the lease and renewed it ${ago}.` };
+  if (holder === host) return { bad: false, says: `It is the leader: it holds the Lease and renewed it ${ago}.` };
   if (holder !== undefined)
     return {
       bad: false,
-      says: `It waits: the ${COMPONENTS[program] ?? program} on ${holder} holds the lease and does the work.`,
+      says: `It is on standby because the ${COMPONENTS[program] ?? program} on ${holder} holds the leader Lease.`,
     };
   return {
     bad: true,
-    says: `It does nothing: no one holds the lease, which was last renewed ${ago}.`,
-    missing: missing(world, program, 'leader lease'),
+    says: `It is idle: no instance holds the Lease, which was last renewed ${ago}.`,
+    missing: missingWork(world, program, 'leader lease'),
   };
 }
 
 function memberAnswer(world: World, history: History, host: string): Answer {
   const member = world.members.get(host);
-  if (member === undefined) return { bad: false, says: 'It starts.' };
+  if (member === undefined) return { bad: false, says: 'It is starting.' };
   const leader = etcdLeader(world);
   const { term } = member;
   if (leader?.host === host) {
     const won = history.elections.items.findLast((span) => span.host === host && span.term === term);
-    const voters = [...world.members.values()].filter((one) => one.term === term && one.vote === host);
-    const names = voters.map((one) => one.host).join(', ');
+    const voters = [...world.members.values()].filter((peer) => peer.term === term && peer.vote === host);
+    const names = voters.map((voter) => voter.host).join(', ');
     const when = won === undefined ? '' : ` at ${instant(won.at)}`;
     const votes = names === '' ? 'a majority voted for it' : `${names} voted for it`;
     const before = history.elections.items.findLast((span) => span.term < term);
-    const details = before === undefined ? [] : [`${before.host} led before, in term ${before.term}.`];
-    return { bad: false, says: `It leads since term ${term}${when}: ${votes}.`, details };
+    const details = before === undefined ? [] : [`The previous leader was ${before.host}, in term ${before.term}.`];
+    return { bad: false, says: `It became leader for term ${term}${when}: ${votes}.`, details };
   }
   if (leader !== undefined && member.role === 'follower')
-    return { bad: false, says: `It follows ${leader.host}, which won the election of term ${leader.term}.` };
+    return { bad: false, says: `It is following ${leader.host}, which won the election for term ${leader.term}.` };
   const found = diagnoseEtcd({ world, history });
   return {
     bad: true,
-    says: `It is a ${member.role} and looks for a leader${found === undefined ? '' : `: ${obstacleText(found)}`}.`,
+    says: `It is a ${member.role} and has no leader${found === undefined ? '' : `: ${obstacleText(found)}`}.`,
     causes: found?.causes ?? blamedForMember({ world, history }, host, world.now, world.now),
   };
 }

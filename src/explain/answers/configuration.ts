@@ -5,9 +5,10 @@ import type { Answer } from './answer.ts';
 import { namesOf, podsIn, usesOf, type Use } from './users.ts';
 
 const USES: Readonly<Record<Use, (pods: string) => string>> = {
-  files: (pods) => `As files: ${pods}. The kubelet updates the files after a change, except those with a subPath.`,
-  variables: (pods) => `As environment variables: ${pods}. A container sees a change only after its next start.`,
-  registry: (pods) => `As the password of a registry: ${pods}.`,
+  files: (pods) =>
+    `Mounted as files in ${pods}. The kubelet updates the files after a change, except for subPath mounts.`,
+  variables: (pods) => `Used for environment variables in ${pods}. A container sees changes only after a restart.`,
+  registry: (pods) => `Used as an image pull Secret by ${pods}.`,
 };
 
 /** The keys of a ConfigMap or a Secret, and the pods that read it. */
@@ -18,11 +19,11 @@ export function answerOfConfiguration(world: World, stored: StoredObject, kind: 
     .map((pod) => ({ pod, uses: usesOf(pod.spec, kind, metadata?.name ?? '') }))
     .filter(({ uses }) => uses.length > 0);
   const holds =
-    keys.length === 0 ? 'It is empty' : `It holds ${keys.length === 1 ? 'the key' : 'the keys'} ${listed(keys)}`;
+    keys.length === 0 ? 'It is empty' : `It contains ${keys.length === 1 ? 'the key' : 'the keys'} ${listed(keys)}`;
   const used =
     pods.length === 0
-      ? 'no pod mounts it or takes variables from it'
-      : `${counted(pods.length, 'pod')} ${pods.length === 1 ? 'uses' : 'use'} it`;
+      ? 'no Pod mounts it or reads variables from it'
+      : `${counted(pods.length, 'Pod')} ${pods.length === 1 ? 'uses' : 'use'} it`;
   const details = (['files', 'variables', 'registry'] as const).flatMap((use) => {
     const names = namesOf(pods.flatMap(({ pod, uses }) => (uses.includes(use) ? [pod] : [])));
     return names.length === 0 ? [] : [USES[use](listed(names))];

@@ -20,7 +20,7 @@ export function simulationOf({ sandboxes }: World, uid: string, pod?: Partial<Po
     const which = containers.length > 1 ? `Container ${name}: ` : '';
     const image = specs.find((spec) => spec.name === name)?.image ?? 'this program';
     if (simulated === 'model')
-      return [`${which}Kubarium runs a model of ${image}. It imitates only a part of the real program.`];
+      return [`${which}Kubarium runs a model of ${image}, which simulates only part of the real program.`];
     const ports = standInPorts.includes(ANY_PORT)
       ? 'any port'
       : `${standInPorts.length === 1 ? 'port' : 'ports'} ${listed(standInPorts.map(String))}`;

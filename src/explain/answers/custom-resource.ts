@@ -22,9 +22,9 @@ export function answerOfCustomResource(world: World, stored: StoredObject): Answ
   if (deletionTimestamp !== undefined)
     return {
       bad: false,
-      says: `Its deletion waits until a controller removes these finalizers: ${finalizers.join(', ')}.`,
+      says: `It won't be deleted until a controller removes these finalizers: ${finalizers.join(', ')}.`,
     };
-  const owned = ownedBy(world, stored).map((one) => `${objectOf(one).kind ?? ''} ${partsOfKey(one.key).name}`);
+  const owned = ownedBy(world, stored).map((child) => `${objectOf(child).kind ?? ''} ${partsOfKey(child.key).name}`);
   const more = owned.length > MAX_NAMES ? ` and ${owned.length - MAX_NAMES} more` : '';
   const details = owned.length === 0 ? [] : [`It owns ${owned.slice(0, MAX_NAMES).join(', ')}${more}.`];
   const seen = scalarText(fieldOf(fieldOf(object, 'status'), 'observedGeneration'));
@@ -32,9 +32,13 @@ export function answerOfCustomResource(world: World, stored: StoredObject): Answ
     return { bad: false, says: 'Its controller has not yet acted on the last change.', details };
   const { text, bad, message = '' } = statusOf(stored);
   if (text !== '')
-    return { bad, says: `Its status says: ${text}.`, details: [...(message === '' ? [] : [message]), ...details] };
+    return {
+      bad,
+      says: `It reports this status: ${text}.`,
+      details: [...(message === '' ? [] : [message]), ...details],
+    };
   if (owned.length > 0 || fieldOf(object, 'status') !== undefined)
-    return { bad: false, says: 'Its status has no phase and no condition.', details };
+    return { bad: false, says: 'Its status has no phase or conditions.', details };
   return {
     bad: false,
     says: 'It has no status and owns nothing.',
@@ -48,12 +52,15 @@ export function answerOfDefinition(world: World, stored: StoredObject): Answer |
   const { metadata, spec, status } = definition;
   const objects = counted(storedUnder(world, prefixOf(definition)).length, 'object');
   if (metadata.deletionTimestamp !== undefined)
-    return { bad: false, says: `It goes when all objects of its kind are gone. etcd still has ${objects}.` };
+    return { bad: false, says: `It will be removed once all objects of its kind are gone. etcd still has ${objects}.` };
   const conditions = conditionsIn(status);
-  if (conditions.some((one) => one.type === 'Established' && one.status === 'True'))
-    return { bad: false, says: `The API servers serve the kind ${spec.names.kind}. etcd has ${objects} of it.` };
-  const details = conditions.flatMap((one) =>
-    one.type === 'NamesAccepted' && one.status === 'False' ? one.message : [],
+  if (conditions.some((condition) => condition.type === 'Established' && condition.status === 'True'))
+    return {
+      bad: false,
+      says: `The API servers serve the kind ${spec.names.kind}. etcd stores ${objects} of this kind.`,
+    };
+  const details = conditions.flatMap((condition) =>
+    condition.type === 'NamesAccepted' && condition.status === 'False' ? condition.message : [],
   );
   return { bad: details.length > 0, says: `The API servers do not serve the kind ${spec.names.kind} yet.`, details };
 }

@@ -7,19 +7,24 @@ import type { Subject } from '../subject.ts';
 import { listed } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { runningContainers } from './containers.ts';
-import { missing } from './duties.ts';
+import { missingWork } from './duties.ts';
 
 /** An object that the API does not have at the shown moment. */
 export function answerOfAbsent(world: World, history: History, { key = '', uid }: Subject): Answer {
   const deleted = writesOf(history, key, uid).at(-1);
   const sandbox = world.sandboxes.get(uid ?? '');
   if (deleted === undefined && sandbox === undefined) return { bad: false, says: 'It does not exist yet.' };
-  const gone = deleted === undefined ? 'The API does not have it' : `It was deleted at ${instant(deleted.at)}`;
-  const details = world.objects.has(key) ? ['Another object has its name now, with a history of its own.'] : [];
+  const gone = deleted === undefined ? "It isn't in the API" : `It was deleted at ${instant(deleted.at)}`;
+  const details = world.objects.has(key) ? ['A different object, with its own history, now has the same name.'] : [];
   if (sandbox === undefined || runningContainers(world, sandbox.uid).length === 0)
     return { bad: false, says: `${gone}.`, details };
-  const late = missing(world, sandbox.node, 'pod sync', 'pod status').slice(0, 1);
-  return { bad: true, says: `${gone}, but its containers still run on ${sandbox.node}.`, details, missing: late };
+  const late = missingWork(world, sandbox.node, 'pod sync', 'pod status').slice(0, 1);
+  return {
+    bad: true,
+    says: `${gone}, but its containers are still running on ${sandbox.node}.`,
+    details,
+    missing: late,
+  };
 }
 
 /** A pod that is marked for deletion: what its containers really do, and what the API waits for. */
@@ -28,22 +33,22 @@ export function answerOfTerminating(world: World, { metadata, spec }: Partial<Po
   const running = runningContainers(world, metadata?.uid ?? '');
   const finalizers = metadata?.finalizers ?? [];
   if (running.length === 0 && finalizers.length > 0)
-    return { bad: false, says: `It is being deleted. It stays in the API until ${finalizersText(finalizers)}.` };
-  const late = node === '' ? [] : missing(world, node, 'pod sync', 'pod status').slice(0, 1);
+    return { bad: false, says: `It is Terminating. It stays in the API until ${finalizersText(finalizers)}.` };
+  const late = node === '' ? [] : missingWork(world, node, 'pod sync', 'pod status').slice(0, 1);
   if (late.length > 0)
     return {
       bad: true,
-      says: `It is being deleted, but it stays in the API until the kubelet of ${node} confirms that its containers ended.`,
+      says: `It stays Terminating until the kubelet on ${node} confirms that its containers have stopped.`,
       missing: late,
     };
   if (running.length === 0)
     return {
       bad: false,
-      says: `It is being deleted: nothing of it runs, and the kubelet of ${node} will confirm that.`,
+      says: `It is Terminating: no containers are running, and the kubelet on ${node} will confirm that.`,
     };
   return running.some(({ stopping }) => stopping === true)
-    ? { bad: false, says: `It is being deleted: its containers on ${node} are stopping.` }
-    : { bad: false, says: `It is being deleted: its containers still run until the kubelet of ${node} stops them.` };
+    ? { bad: false, says: `It is Terminating: its containers on ${node} are stopping.` }
+    : { bad: false, says: `It is Terminating: its containers keep running until the kubelet on ${node} stops them.` };
 }
 
 export function finalizersText(finalizers: readonly string[]): string {

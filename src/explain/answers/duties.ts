@@ -28,25 +28,25 @@ const kubeletWorks = (world: World, node: string): Blocker | undefined =>
 
 const DUTIES = {
   'node lease': {
-    does: (node) => `kubelet renews the lease of ${node}`,
+    does: (node) => `kubelet renews the Lease for ${node}`,
     every: 10 * SECOND,
     shownBy: (node) => `${PREFIX.leases}kube-node-lease/${node}`,
     blocker: kubeletWrites,
   },
   'leader lease': {
-    does: (program) => `a ${program} renews the lease`,
+    does: (program) => `a ${program} renews the Lease`,
     every: 2 * SECOND,
     shownBy: (program) => `${PREFIX.leases}kube-system/${program}`,
     blocker: leaderBlocker,
   },
   'pod sync': { does: (node) => `kubelet starts and stops containers on ${node}`, blocker: kubeletWorks },
-  'pod status': { does: (node) => `kubelet on ${node} reports the state of this Pod`, blocker: kubeletWrites },
+  'pod status': { does: (node) => `kubelet on ${node} reports this Pod's status`, blocker: kubeletWrites },
   schedule: {
     does: () => 'scheduler chooses a node for this Pod',
     blocker: (world) => leaderBlocker(world, 'kube-scheduler'),
   },
   reconcile: {
-    does: () => 'controller-manager makes what exists match this object',
+    does: () => 'controller-manager reconciles this object',
     blocker: (world) => leaderBlocker(world, 'kube-controller-manager'),
   },
 } as const satisfies Readonly<Record<string, Duty>>;
@@ -55,13 +55,15 @@ const DUTIES = {
 const SLACK: Micros = 2 * SECOND;
 
 /** The duties that are prevented or late. */
-export function missing(world: World, about: string, ...names: readonly (keyof typeof DUTIES)[]): Missing[] {
+export function missingWork(world: World, about: string, ...names: readonly (keyof typeof DUTIES)[]): Missing[] {
   return names.flatMap((name) => {
     const duty: Duty = DUTIES[name];
     const blocker = duty.blocker(world, about);
     const last = duty.shownBy === undefined ? undefined : world.objects.get(duty.shownBy(about))?.at;
     const due = last === undefined || duty.every === undefined ? undefined : last + duty.every;
-    if (due === undefined ? blocker === undefined : due + SLACK > world.now) return [];
+    // Periodic work is judged by its deadline, and other work by whether anything blocks it.
+    const isOnTrack = due === undefined ? blocker === undefined : due + SLACK > world.now;
+    if (isOnTrack) return [];
     return [
       {
         does: duty.does(about),

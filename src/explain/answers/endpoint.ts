@@ -16,44 +16,44 @@ export function endpointsOf(world: World, namespace: string): ReadyEndpoint[] {
 }
 
 /** The reason why a pod cannot answer. Undefined: a container of it runs. */
-export function silenceOf(world: World, uid: string, node: string): string | undefined {
+export function whyUnresponsive(world: World, uid: string, node: string): string | undefined {
   const state = world.machines.get(node)?.state;
   if (state === undefined) return `${node} no longer exists`;
   if (state === 'off') return `${node} has no power`;
   if (state === 'paused') return `${node} is paused`;
   // The sandbox of a static pod has another uid than its API object.
   if (!world.sandboxes.has(uid)) return undefined;
-  return runningContainers(world, uid).length === 0 ? 'none of its containers runs' : undefined;
+  return runningContainers(world, uid).length === 0 ? 'none of its containers is running' : undefined;
 }
 
 /** Why the endpoints still list a pod that cannot answer: the first link that has not passed on the news. */
 export function whyStillListed(world: World, pod: Partial<Pod> | undefined, service: string): string {
   const stored = world.objects.get(`${PREFIX.services}${pod?.metadata?.namespace ?? ''}/${service}`);
   if (stored !== undefined && readAs('services', stored).spec?.publishNotReadyAddresses === true)
-    return `The Service ${service} sets publishNotReadyAddresses, so it also lists pods that are not Ready.`;
-  const frozen = leaderBlocker(world, 'kube-controller-manager');
-  if (frozen !== undefined) return `No controller can change the endpoints now: ${frozen.text}.`;
+    return `Service ${service} sets publishNotReadyAddresses, so it also lists Pods that are not Ready.`;
+  const managerBlocker = leaderBlocker(world, 'kube-controller-manager');
+  if (managerBlocker !== undefined) return `No controller can update the endpoints right now: ${managerBlocker.text}.`;
   const isReady = conditionOf(pod?.status?.conditions, 'Ready')?.status === 'True';
   if (!isReady || pod?.metadata?.deletionTimestamp !== undefined)
-    return 'The API knows it, but the EndpointSlice controller has not yet changed the endpoints.';
+    return "The API already shows the change, but the EndpointSlice controller hasn't updated the endpoints yet.";
   const node = pod?.spec?.nodeName ?? '';
   if (writeBlocker(world, node, 'kubelet') === undefined)
-    return 'The API still calls the pod Ready, because its kubelet has not reported the change yet.';
-  return `The API still calls the pod Ready, because the kubelet of ${node} cannot report. The node controller corrects this after 50 s of silence.`;
+    return "The API still shows the Pod as Ready because its kubelet hasn't reported the change yet.";
+  return `The API still shows the Pod as Ready because the kubelet on ${node} can't report. The node controller corrects this after its grace period (50 s by default).`;
 }
 
 /** A pod that cannot answer and still gets requests says this first. `answer`: the answer about its state. */
 export function withDeadEndpoint(world: World, stored: StoredObject, answer: Answer): Answer {
   const pod = readAs('pods', stored);
   const { uid = '', namespace = '' } = pod.metadata ?? {};
-  const silence = silenceOf(world, uid, pod.spec?.nodeName ?? '');
-  if (silence === undefined) return answer;
+  const reason = whyUnresponsive(world, uid, pod.spec?.nodeName ?? '');
+  if (reason === undefined) return answer;
   const listed = endpointsOf(world, namespace).find(({ targetRef }) => targetRef?.uid === uid);
   if (listed === undefined) return answer;
   return {
     ...answer,
     bad: true,
-    says: `It cannot answer, because ${silence}. But it is still an endpoint of the Service ${listed.service}, so requests to it fail.`,
+    says: `It can't respond because ${reason}. It is still an endpoint of Service ${listed.service}, so requests sent to it fail.`,
     details: [whyStillListed(world, pod, listed.service), ...(answer.next === undefined ? [] : [answer.says])],
   };
 }

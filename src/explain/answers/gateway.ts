@@ -24,7 +24,7 @@ function answerOfGateway(world: World, gateway: Gateway): Answer {
   const details = [
     ...(classes.includes(gateway.spec.gatewayClassName) ? [] : [hintOnClasses(world, classes)]),
     ...(service !== undefined && addresses.length === 0 ? [whyPending(world, nodePort)] : []),
-    ...listeners.map(({ name, attachedRoutes }) => `The listener ${name} has ${counted(attachedRoutes, 'route')}.`),
+    ...listeners.map(({ name, attachedRoutes }) => `Listener ${name} has ${counted(attachedRoutes, 'route')}.`),
   ];
   const trouble = troubleOfGateway(world, gateway);
   if (trouble !== undefined) return { bad: trouble.waits !== true, says: `${trouble.text}.`, details };
@@ -32,14 +32,14 @@ function answerOfGateway(world: World, gateway: Gateway): Answer {
   if (dead !== undefined)
     return {
       bad: true,
-      says: `Requests go to the pods of its controller, but ${dead.says}`,
+      says: `Requests go to its controller's Pods, but ${dead.says}`,
       details: [dead.why, ...details],
     };
-  return { bad: false, says: `It takes requests at ${addresses.map(({ value }) => value).join(', ')}.`, details };
+  return { bad: false, says: `It accepts requests at ${addresses.map(({ value }) => value).join(', ')}.`, details };
 }
 
 function hintOnClasses(world: World, classes: readonly string[]): string {
-  if (classes.length > 0) return `This cluster has the classes: ${classes.join(', ')}.`;
+  if (classes.length > 0) return `Available GatewayClasses: ${classes.join(', ')}.`;
   return world.objects.has(CONTROLLER)
     ? 'The controller creates its class when it starts: kubectl -n gateway-system rollout restart deployment'
     : 'Install a controller: kubectl apply -f gateway-controller.yaml';
@@ -50,22 +50,22 @@ export function answerOfRoute(world: World, route: HTTPRoute): Answer {
   const { troubles } = stateOfRoute(world, route);
   const empty = rules
     .flatMap(sharesOf)
-    .filter((one) => one.percent > 0 && world.objects.has(serviceKey(route, one)))
-    .filter((one) => readyEndpoints(world, serviceKey(route, one)) === 0)
-    .map(({ name }) => `The Service ${name} has no ready endpoint.`);
+    .filter((backend) => backend.percent > 0 && world.objects.has(serviceKey(route, backend)))
+    .filter((backend) => readyEndpoints(world, serviceKey(route, backend)) === 0)
+    .map(({ name }) => `Service ${name} has no ready endpoints.`);
   const isIdle = rules.some((rule) => targetText(rule) === 'no backend');
   const isBehind = route.status?.parents?.some(({ conditions }) =>
     conditions.some(({ observedGeneration = Infinity }) => observedGeneration < (route.metadata.generation ?? 0)),
   );
-  const [says = 'Each of its rules leads to a redirect or to a ready endpoint.', ...others] = new Set([
+  const [says = 'Every rule either redirects or routes to a ready endpoint.', ...others] = new Set([
     ...troubles.map(({ text }) => `${text}.`),
     ...empty,
     ...(isIdle ? ['A rule has no backend with a weight above 0.'] : []),
     ...(isBehind === true ? ['Its controller has not reported on its last change yet.'] : []),
   ]);
-  const ways = rules.map(
-    (rule, i) => `Rule ${i + 1} leads ${conditionText(rule) || 'all requests'} to ${targetText(rule)}.`,
+  const ruleTexts = rules.map(
+    (rule, i) => `Rule ${i + 1} routes ${conditionText(rule) || 'all requests'} to ${targetText(rule)}.`,
   );
   const bad = troubles.some(({ waits }) => waits !== true) || empty.length > 0 || isIdle;
-  return { bad, says, details: [...others, ...ways] };
+  return { bad, says, details: [...others, ...ruleTexts] };
 }

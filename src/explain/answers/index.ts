@@ -104,8 +104,8 @@ function answerOfChange({ changing, machines }: World, host: string): Answer | u
   if (state === undefined || (state === 'stopping' && machines.get(host)?.state === 'off')) return undefined;
   const says =
     state === 'starting'
-      ? 'The cloud starts this machine. Then its kubelet joins the cluster.'
-      : 'The cloud shuts this machine down. Its pods have up to 30 s to end.';
+      ? 'The cloud is starting this machine. Its kubelet will then join the cluster.'
+      : 'The cloud is shutting this machine down. Its Pods have up to 30 s to terminate.';
   return { bad: false, says };
 }
 
@@ -116,16 +116,19 @@ function answerOfLink(world: World, a: string, b: string): Answer {
   if (!isCut) {
     const faults = faultsOnLink(world.faults.values(), a, b);
     return faults.length === 0
-      ? { bad: false, says: 'It carries packets in both directions.' }
+      ? { bad: false, says: 'The link is up in both directions.' }
       : {
           bad: true,
-          says: 'It carries packets, but not as it should.',
+          says: 'The link is up but degraded.',
           details: faults.map(({ text }) => sentence(text)),
         };
   }
   const off = [a, b].find((host) => world.machines.get(host)?.state === 'off');
   return {
     bad: true,
-    says: off === undefined ? 'Packets are lost here: you cut this link.' : `No packets pass: ${off} has no power.`,
+    says:
+      off === undefined
+        ? 'Packets are being dropped because you cut this link.'
+        : `The link is down because ${off} has no power.`,
   };
 }

@@ -12,23 +12,23 @@ export function answerOfIngress(run: Observed, stored: StoredObject): Answer {
   const name = spec?.ingressClassName;
   const annotated = metadata?.annotations?.['kubernetes.io/ingress.class'] !== undefined;
   if (name === undefined && !annotated)
-    return { bad: true, says: 'No controller serves it: it names no IngressClass.' };
+    return { bad: true, says: 'No controller serves it because it has no IngressClass.' };
   if (name !== undefined && !world.objects.has(`/registry/ingressclasses/${name}`))
     return {
       bad: true,
-      says: `No controller serves it: the IngressClass ${name} does not exist.`,
+      says: `No controller serves it because IngressClass ${name} does not exist.`,
       details: ['Install a controller: kubectl apply -f ingress-nginx.yaml'],
     };
   const address = (status?.loadBalancer?.ingress ?? []).length > 0;
-  const details = address ? [] : ['It has no address yet: its controller reports one within a minute.'];
+  const details = address ? [] : ['It has no address yet, but its controller will report one within a minute.'];
   const paths = backendsOf(run, stored);
   const failures = paths.flatMap(({ where, service }) =>
-    leadsNowhere(service) ? [`Requests to ${where} fail: the Service ${service.name} ${lackOf(service)}.`] : [],
+    leadsNowhere(service) ? [`Requests to ${where} fail: Service ${service.name} ${lackOf(service)}.`] : [],
   );
   const [first, ...others] = failures;
   if (first !== undefined) return { bad: true, says: first, details: [...others, ...details] };
-  const routes = paths.map(({ where, service }) => `${where} leads to the Service ${service.name}.`);
-  return { bad: false, says: 'Each of its paths leads to a ready endpoint.', details: [...routes, ...details] };
+  const routes = paths.map(({ where, service }) => `${where} routes to Service ${service.name}.`);
+  return { bad: false, says: 'Every path routes to a ready endpoint.', details: [...routes, ...details] };
 }
 
 /** The Service behind each path of an Ingress. */

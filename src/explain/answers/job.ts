@@ -6,7 +6,7 @@ import type { StoredObject, World } from '../../observe/model/world.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { nextRunOf } from '../../observe/selectors/next-run.ts';
 import type { Answer } from './answer.ts';
-import { missing } from './duties.ts';
+import { missingWork } from './duties.ts';
 import { reasonsOfPods } from './workload.ts';
 
 /** Whether a Job has ended, and what keeps it from its end. */
@@ -18,13 +18,13 @@ export function answerOfJob(world: World, history: History, stored: StoredObject
     return { bad: true, says: `It has failed: ${failed.message ?? failed.reason ?? ''}`, details };
   const succeeded = status?.succeeded ?? 0;
   if (conditionOf(status?.conditions, 'Complete')?.status === 'True')
-    return { bad: false, says: `It is complete: ${counted(succeeded, 'pod')} ended successfully.` };
-  if (spec?.suspend === true) return { bad: false, says: 'It is suspended, so it has no pods.' };
-  const wanted = spec?.completions ?? 1;
-  const late = missing(world, '', 'reconcile');
+    return { bad: false, says: `It is complete: ${counted(succeeded, 'Pod')} succeeded.` };
+  if (spec?.suspend === true) return { bad: false, says: 'It is suspended, so it has no Pods.' };
+  const completions = spec?.completions ?? 1;
+  const late = missingWork(world, '', 'reconcile');
   return {
     bad: details.length > 0 || late.length > 0,
-    says: `${succeeded} of ${wanted} successful pods so far, ${status?.active ?? 0} active.`,
+    says: `${succeeded} of ${completions} Pods have succeeded so far, with ${status?.active ?? 0} active.`,
     details,
     missing: late,
   };
@@ -36,14 +36,14 @@ export function answerOfCronJob(world: World, stored: StoredObject, epoch: Micro
   if (spec?.suspend === true) return { bad: false, says: 'It is suspended, so it creates no Jobs.' };
   const zone = spec?.timeZone === undefined ? '' : ` (${spec.timeZone})`;
   const active = status?.active?.length ?? 0;
-  const late = missing(world, '', 'reconcile');
+  const late = missingWork(world, '', 'reconcile');
   const next = nextRunOf(stored, epoch, world.now);
   const forbids = spec?.concurrencyPolicy === 'Forbid' && active > 0;
   return {
     bad: late.length > 0,
-    details: forbids ? ['Its concurrencyPolicy is Forbid, so the next Job waits until the active one ends.'] : [],
+    details: forbids ? ['Its concurrencyPolicy is Forbid, so the next Job waits until the active one finishes.'] : [],
     ...(next === undefined || late.length > 0 ? {} : { next: { text: 'Next Job', at: next, since: stored.at } }),
     missing: late,
-    says: `It creates a Job at each time that fits ${spec?.schedule ?? ''}${zone}. ${active === 0 ? 'None is' : `${active} ${active === 1 ? 'is' : 'are'}`} active now.`,
+    says: `It creates Jobs on the schedule ${spec?.schedule ?? ''}${zone}. ${active === 0 ? 'None is' : `${active} ${active === 1 ? 'is' : 'are'}`} active now.`,
   };
 }

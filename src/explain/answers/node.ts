@@ -13,7 +13,7 @@ import { evictingTaints, gracePeriodOf, MANAGER, nextEviction, notReadyAt } from
 import type { Facts } from '../questions/question.ts';
 import type { Answer } from './answer.ts';
 import { blockerOf, clockText, leaderBlocker, obstacleText, unknownCause, UNTIL_NEXT_CONNECTION } from './blockers.ts';
-import { missing } from './duties.ts';
+import { missingWork } from './duties.ts';
 
 /** Why a machine works or not. For a node, it also tells the view of the API. */
 export function answerOfMachine(facts: Facts, host: string): Answer | undefined {
@@ -23,7 +23,7 @@ export function answerOfMachine(facts: Facts, host: string): Answer | undefined 
   const details = [...(answer?.details ?? []), ...evidenceOf(found), ...unknownCause(found)];
   return {
     bad: true,
-    says: `It cannot do its work: ${obstacleText(found)}.`,
+    says: `It isn't working: ${obstacleText(found)}.`,
     ...answer,
     details,
     causes: found.causes,
@@ -33,7 +33,9 @@ export function answerOfMachine(facts: Facts, host: string): Answer | undefined 
 /** Warns of a clock that will make the next certificate fail. */
 function withClock(facts: Facts, host: string, answer: Answer | undefined): Answer | undefined {
   const { now } = facts.world;
-  const fault = wrongClocks(facts).findLast((one) => one.targets.includes(host) && outlivesCertificates(one, now));
+  const fault = wrongClocks(facts).findLast(
+    (clock) => clock.targets.includes(host) && outlivesCertificates(clock, now),
+  );
   if (fault === undefined || answer?.bad === true) return answer;
   return {
     bad: true,
@@ -44,9 +46,8 @@ function withClock(facts: Facts, host: string, answer: Answer | undefined): Answ
 }
 
 function evidenceOf(found: Hindrance): string[] {
-  if (found.kind === 'zone')
-    return [`The outage of the zone ${found.zone} has stopped ${listed(found.hosts, MAX_NAMES)}.`];
-  return found.kind === 'silent' && found.error !== undefined ? [`The last error of its kubelet: ${found.error}`] : [];
+  if (found.kind === 'zone') return [`The outage in zone ${found.zone} took down ${listed(found.hosts, MAX_NAMES)}.`];
+  return found.kind === 'silent' && found.error !== undefined ? [`Last kubelet error: ${found.error}`] : [];
 }
 
 const MAX_NAMES = 8;
@@ -58,38 +59,38 @@ function answerOfNode(facts: Facts, name: string, found: Hindrance | undefined):
   const { status, spec } = readAs('nodes', stored);
   const ready = conditionOf(status?.conditions, 'Ready');
   const blocker = blockerOf(diagnoseProgram(facts, name, 'kubelet'));
-  const late = missing(world, name, 'node lease').map((duty) => ({ ...duty, ...(blocker && { blocker }) }));
+  const late = missingWork(world, name, 'node lease').map((duty) => ({ ...duty, ...(blocker && { blocker }) }));
   const taints = evictingTaints(world, name).map(formatTaint);
   const details = [
-    ...(spec?.unschedulable === true ? ['It gets no new pods, because it is cordoned.'] : []),
+    ...(spec?.unschedulable === true ? ['It is cordoned, so no new Pods are scheduled on it.'] : []),
     ...(taints.length === 0 ? [] : [`Pods that do not tolerate ${taints.join(', ')} are evicted.`]),
   ];
   // The line about the late renewal names its blocker.
   const reason =
     found === undefined || late.length > 0 ? [] : [`${sentence(obstacleText(found))}${sinceText(found.since)}.`];
   const trouble = { bad: true, details: [...reason, ...details], missing: late };
-  const frozen = leaderBlocker(world, MANAGER);
+  const managerBlocker = leaderBlocker(world, MANAGER);
   if (ready?.status !== 'True') {
-    const eviction = frozen === undefined ? nextEviction(facts, name) : undefined;
+    const eviction = managerBlocker === undefined ? nextEviction(facts, name) : undefined;
     const says =
       late.length > 0
-        ? 'It is NotReady because its kubelet does not renew its lease.'
+        ? "It is NotReady because its kubelet isn't renewing its Lease."
         : `It is NotReady: ${ready?.message ?? 'its kubelet has not reported yet'}`;
     return { ...trouble, says, ...(eviction && { next: eviction }) };
   }
   if (late.length === 0 && blocker === undefined)
     return found === undefined
-      ? { bad: false, says: 'It is Ready: its kubelet renews its lease every 10 s.', details }
-      : { bad: true, says: `The API calls it Ready, but ${obstacleText(found)}.`, details };
+      ? { bad: false, says: 'It is Ready: its kubelet renews its Lease every 10 s.', details }
+      : { bad: true, says: `The API shows it as Ready, but ${obstacleText(found)}.`, details };
   const at = notReadyAt(facts, name);
   if (at === undefined)
     return {
       ...trouble,
-      says: `The API still calls it Ready, and no controller can change that now${frozen ? `: ${frozen.text}` : ''}.`,
+      says: `The API still shows it as Ready, and no controller can update that now${managerBlocker ? `: ${managerBlocker.text}` : ''}.`,
     };
   return {
     ...trouble,
-    says: `The API still calls it Ready. This changes when the node controller has seen no renewal of its lease for ${gracePeriodOf(world) / SECOND} s.`,
+    says: `The API still shows it as Ready. The node controller changes that after ${gracePeriodOf(world) / SECOND} s without a Lease renewal.`,
     next: { text: 'Without a renewal, it becomes NotReady', at, since: renewedAt(world, name) },
   };
 }

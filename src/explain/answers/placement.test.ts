@@ -22,23 +22,23 @@ it.each([
   [
     'images on the node',
     [fits('a', { ImageLocality: 7, NodeResourcesFit: 40 }), fits('b', { ImageLocality: 0, NodeResourcesFit: 50 })],
-    ['The scheduler compared 2 nodes. It chose this one because it already had the images.'],
+    ['The scheduler compared 2 nodes and chose this one because it already had the images.'],
   ],
   [
     'two reasons',
     [fits('a', { PodTopologySpread: 200, NodeResourcesFit: 60 }), fits('b', { NodeResourcesFit: 50 }), out('c')],
     [
-      'The scheduler compared 2 nodes. It chose this one because it had fewer similar pods and it had more free resources.',
+      'The scheduler compared 2 nodes and chose this one because it had fewer similar Pods and it had more free resources.',
     ],
   ],
-  ['equal nodes', [fits('a', {}), fits('b', {})], ['The scheduler compared 2 nodes. They were equally good.']],
-  ['the only node', [fits('a', {}), out('b')], ['No other node fitted.']],
+  ['equal nodes', [fits('a', {}), fits('b', {})], ['The scheduler compared 2 nodes, and they scored the same.']],
+  ['the only node', [fits('a', {}), out('b')], ["No other node passed the scheduler's filters."]],
 ])('names the reasons for a placement: %s', (_name, verdicts, expected) => {
   expect(reasons(verdicts)).toEqual(expected);
 });
 
 it('says what the QoS class means on the node', () => {
   expect(reasons([], 'Guaranteed')).toEqual([
-    'QoS class Guaranteed: Its node reserves all that it may use. If memory runs out, the kubelet evicts it last.',
+    'QoS class Guaranteed: The node reserves everything it may use. Under memory pressure, the kubelet evicts it last.',
   ]);
 });

@@ -6,18 +6,18 @@ import { listed } from '../../observe/selectors/words.ts';
 /** What a higher score of each plugin says about the chosen node. The most interesting reason comes first. */
 const REASONS: readonly (readonly [plugin: string, reason: string])[] = [
   ['ImageLocality', 'it already had the images'],
-  ['NodeAffinity', 'the pod prefers its labels'],
-  ['InterPodAffinity', 'the right pods run there'],
+  ['NodeAffinity', 'it matches the preferred node affinity'],
+  ['InterPodAffinity', 'it scored higher on inter-Pod affinity'],
   ['TaintToleration', 'it has fewer taints'],
-  ['PodTopologySpread', 'it had fewer similar pods'],
+  ['PodTopologySpread', 'it had fewer similar Pods'],
   ['NodeResourcesFit', 'it had more free resources'],
-  ['NodeResourcesBalancedAllocation', 'its CPU and memory fill up evenly'],
+  ['NodeResourcesBalancedAllocation', 'its CPU and memory allocation is more balanced'],
 ];
 
 const QOS: Readonly<Record<string, string>> = {
-  Guaranteed: 'Its node reserves all that it may use. If memory runs out, the kubelet evicts it last.',
-  Burstable: 'Its node reserves what it requests. If memory runs out, the kubelet evicts it early if it uses more.',
-  BestEffort: 'It requests nothing, so its node reserves nothing. If memory runs out, the kubelet evicts it first.',
+  Guaranteed: 'The node reserves everything it may use. Under memory pressure, the kubelet evicts it last.',
+  Burstable: 'The node reserves what it requests. Under memory pressure, it is evicted early if it uses more.',
+  BestEffort: 'It has no requests, so nothing is reserved for it. Under memory pressure, the kubelet evicts it first.',
 };
 
 /** Why the pod is on its node, and what its QoS class means there. */
@@ -35,7 +35,7 @@ function choiceText(verdicts: readonly SchedulerVerdict[], node: string): string
   const winner = verdicts.find((verdict) => verdict.node === node);
   const others = verdicts.filter((verdict) => verdict !== winner && verdict.rejectedBy === undefined);
   if (winner === undefined) return [];
-  if (others.length === 0) return verdicts.length === 1 ? [] : ['No other node fitted.'];
+  if (others.length === 0) return verdicts.length === 1 ? [] : ["No other node passed the scheduler's filters."];
   const average = (plugin: string) =>
     others.reduce((sum, { scores }) => sum + (scores?.[plugin] ?? 0), 0) / others.length;
   const reasons = REASONS.filter(([plugin]) => (winner.scores?.[plugin] ?? 0) > average(plugin)).map(
@@ -44,7 +44,7 @@ function choiceText(verdicts: readonly SchedulerVerdict[], node: string): string
   const compared = `The scheduler compared ${others.length + 1} nodes`;
   return [
     reasons.length === 0
-      ? `${compared}. They were equally good.`
-      : `${compared}. It chose this one because ${listed(reasons, REASONS.length)}.`,
+      ? `${compared}, and they scored the same.`
+      : `${compared} and chose this one because ${listed(reasons, REASONS.length)}.`,
   ];
 }

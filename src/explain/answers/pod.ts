@@ -12,7 +12,7 @@ import { podsOn } from '../../observe/model/pods.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import type { Answer } from './answer.ts';
 import { answerOfTerminating } from './deletion.ts';
-import { missing } from './duties.ts';
+import { missingWork } from './duties.ts';
 import { evictionOf } from './eviction.ts';
 import { answerOfLoad } from './load.ts';
 import { placementOf } from './placement.ts';
@@ -29,14 +29,14 @@ export function answerOfPod(world: World, history: History, stored: StoredObject
   if (reason.kind === 'unscheduled') return answerOfWaitingPod(world, history, pod);
   const load = answerOfLoad({ world, history }, stored, reason);
   if (reason.kind === 'failed') return load ?? { bad: true, says: failureOf(pod) };
-  if (reason.kind === 'succeeded') return { bad: false, says: 'Its work is done.' };
-  const silent = missing(world, node, 'node lease', 'pod sync');
+  if (reason.kind === 'succeeded') return { bad: false, says: 'It completed successfully.' };
+  const silent = missingWork(world, node, 'node lease', 'pod sync');
   const eviction = evictionOf(world, pod, node, epoch);
   if (eviction !== undefined) return eviction;
   if (silent.length > 0)
     return {
       bad: true,
-      says: `The cluster has not heard from ${node}. The API keeps the last state of this Pod.`,
+      says: `The cluster has not heard from ${node}. The API shows this Pod's last known status.`,
       missing: silent,
     };
   if ('container' in reason) return { ...containerAnswer(history, node, reason, epoch), ...load };
@@ -47,17 +47,17 @@ export function answerOfPod(world: World, history: History, stored: StoredObject
   if (reason.kind === 'starting')
     return {
       bad: false,
-      says: `The kubelet of ${node} starts its containers.`,
+      says: `The kubelet on ${node} is starting its containers.`,
       details,
-      missing: missing(world, node, 'pod status'),
+      missing: missingWork(world, node, 'pod status'),
     };
   if (podsOn(world, node).find(({ uid }) => uid === pod.metadata?.uid)?.shape === 'crash')
-    return { bad: true, says: 'A container has ended with an error. The kubelet has not reported it yet.' };
-  if (reason.kind !== 'not-ready') return { bad: false, says: `It runs on ${node}.`, details };
+    return { bad: true, says: 'A container exited with an error. The kubelet has not reported it yet.' };
+  if (reason.kind !== 'not-ready') return { bad: false, says: `It is running on ${node}.`, details };
   const { message = 'its readiness probe has not succeeded' } = conditionOf(pod.status?.conditions, 'Ready') ?? {};
   return reason.message === undefined
-    ? { bad: true, says: `It runs but is not Ready: ${message}` }
-    : { bad: true, says: 'It runs but is not Ready, so Services send it no requests.', details: [reason.message] };
+    ? { bad: true, says: `It is running but not Ready: ${message}` }
+    : { bad: true, says: 'It is running but not Ready, so Services send it no requests.', details: [reason.message] };
 }
 
 /** The reason for a failed pod's end: the kubelet's message, or else the first container that ended with an error. */
@@ -70,8 +70,8 @@ function failureOf(pod: Partial<Pod>): string {
 function endText(container: ContainerStatus): string {
   const { reason, message } = lastEndOf(container) ?? {};
   if (reason === 'StartError') return `Container ${container.name} could not start: ${message}`;
-  const memory = crashOf(container).kind === 'out-of-memory' ? ', because it used more memory than its limit' : '';
-  return `Container ${container.name} ended with exit code ${lastEndOf(container)?.exitCode ?? '?'}${memory}`;
+  const memory = crashOf(container).kind === 'out-of-memory' ? ' because it exceeded its memory limit' : '';
+  return `Container ${container.name} exited with code ${lastEndOf(container)?.exitCode ?? '?'}${memory}`;
 }
 
 function timesOf({ restartCount, state }: ContainerStatus): string {
@@ -140,6 +140,6 @@ function crashAnswer(history: History, node: string, status: ContainerStatus, me
       .filter((line) => line !== ''),
     ...(since === undefined || pause === undefined
       ? {}
-      : { next: { text: 'Next start', at: since + parseDuration(pause), since } }),
+      : { next: { text: 'Next restart', at: since + parseDuration(pause), since } }),
   };
 }

@@ -13,11 +13,11 @@ export function answerOfPolicy(world: World, stored: StoredObject): Answer {
   const { metadata, spec } = policy;
   const directions = (['Ingress', 'Egress'] as const).filter((direction) => spec?.policyTypes?.includes(direction));
   const pods = podsIn(world, metadata?.namespace ?? '').filter((pod) =>
-    directions.some((one) => isolates(policy, pod, one)),
+    directions.some((direction) => isolates(policy, pod, direction)),
   );
   const allows = directions.map((direction) => allowedBy(policy, direction)).join(', and ');
   const selector = textOf(spec?.podSelector);
-  const which = selector === '' ? 'all pods of its namespace' : `the pods with ${selector}`;
+  const which = selector === '' ? 'all Pods in its namespace' : `Pods with ${selector}`;
   if (pods.length === 0)
     return {
       bad: true,
@@ -25,13 +25,13 @@ export function answerOfPolicy(world: World, stored: StoredObject): Answer {
       details: [`It would allow ${allows}.`],
     };
   if (!hasAgent(world))
-    return { bad: true, says: 'It has no effect: no network agent of this cluster enforces policies.' };
+    return { bad: true, says: 'It has no effect: no network plugin in this cluster enforces policies.' };
   return {
     bad: false,
-    says: `It selects ${counted(pods.length, 'pod')} and allows ${allows}.`,
+    says: `It selects ${counted(pods.length, 'Pod')} and allows ${allows}.`,
     details: [
       `It selects ${which}: ${listed(namesOf(pods))}.`,
-      'Policies add up: a connection passes if any policy of the pod allows it.',
+      "Policies are additive: a connection is allowed if any of the Pod's policies allows it.",
     ],
   };
 }
@@ -43,14 +43,14 @@ function hasAgent({ processes, tables }: World): boolean {
   return [...tables.values()].some((rules) => JSON.stringify(rules).includes('KUBE-NETWORK-POLICIES'));
 }
 
-/** `incoming connections only from pods with app=web on port 80` */
+/** `incoming connections only from Pods with app=web on port 80` */
 export function allowedBy({ spec }: Partial<NetworkPolicy>, direction: Direction): string {
   const [way, word] = direction === 'Ingress' ? ['incoming', 'from'] : ['outgoing', 'to'];
   const rules =
     direction === 'Ingress'
       ? (spec?.ingress ?? []).map(({ from = [], ports = [] }) => ({ peers: from, ports }))
       : (spec?.egress ?? []).map(({ to = [], ports = [] }) => ({ peers: to, ports }));
-  if (rules.length === 0) return `no ${way} connection`;
+  if (rules.length === 0) return `no ${way} connections`;
   if (rules.some(({ peers, ports }) => peers.length === 0 && ports.length === 0)) return `all ${way} connections`;
   const texts = rules.map(({ peers, ports }) => {
     const where = peers.length === 0 ? 'anywhere' : peers.map(peerText).join(' or ');
@@ -64,8 +64,8 @@ const textOf = (selector: LabelSelector | undefined): string => formatSelector(l
 function peerText({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer): string {
   if (ipBlock !== undefined)
     return `${ipBlock.cidr}${(ipBlock.except ?? []).length === 0 ? '' : ` except ${listed(ipBlock.except ?? [])}`}`;
-  const pods = textOf(podSelector) === '' ? 'pods' : `pods with ${textOf(podSelector)}`;
-  if (namespaceSelector === undefined) return pods === 'pods' ? 'pods of its namespace' : pods;
+  const pods = textOf(podSelector) === '' ? 'Pods' : `Pods with ${textOf(podSelector)}`;
+  if (namespaceSelector === undefined) return pods === 'Pods' ? 'Pods in its namespace' : pods;
   return `${pods} in ${textOf(namespaceSelector) === '' ? 'any namespace' : `namespaces with ${textOf(namespaceSelector)}`}`;
 }
 

@@ -7,7 +7,7 @@ import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';
-import { endpointsOf, silenceOf, whyStillListed } from './endpoint.ts';
+import { endpointsOf, whyUnresponsive, whyStillListed } from './endpoint.ts';
 import { diagnoseService, type ReadyEndpoint, type ServiceReason } from '../../observe/diagnosis/service.ts';
 import { podsIn } from './users.ts';
 import { reasonsOfPods } from './workload.ts';
@@ -16,14 +16,14 @@ import { reasonsOfPods } from './workload.ts';
 export function answerOfService(world: World, history: History, stored: StoredObject, epoch: number): Answer {
   const service = readAs('services', stored);
   const { spec, status } = service;
-  if (spec?.type === 'ExternalName') return { bad: false, says: `Its name is an alias of ${spec.externalName ?? ''}.` };
+  if (spec?.type === 'ExternalName') return { bad: false, says: `It is a DNS alias for ${spec.externalName ?? ''}.` };
   const pending = spec?.type === 'LoadBalancer' && (status?.loadBalancer?.ingress ?? []).length === 0;
   const details = [...addressesOf(service), ...(pending ? [whyPending(world, spec.ports?.[0]?.nodePort)] : [])];
   const selector = selectorText(service);
   const { namespace = '', name } = partsOfKey(stored.key);
   const reason = diagnoseService({ world, history }, { namespace, name });
   const chosen =
-    selector === '' ? 'It has no selector, so no controller chooses its endpoints.' : `Its selector is ${selector}.`;
+    selector === '' ? 'It has no selector, so no controller manages its endpoints.' : `Its selector is ${selector}.`;
   if (reason.kind === 'ready') {
     const ready = reason.endpoints;
     const dead = deadAmong(world, ready);
@@ -32,23 +32,23 @@ export function answerOfService(world: World, history: History, stored: StoredOb
     if (refused !== undefined)
       return {
         bad: true,
-        says: `${says}, but nothing listened at ${addressOf(refused)} for the last one sent there.`,
+        says: `${says}, but nothing was listening on ${addressOf(refused)} when it was last tried.`,
         details: [chosen, ...details],
       };
     if (dead === undefined) return { bad: false, says: `${says}.`, details: [chosen, ...details] };
     return { bad: true, says: `${says}, but ${dead.says}`, details: [dead.why, chosen, ...details] };
   }
   if (reason.kind === 'unknown-target')
-    return { bad: true, says: `Requests fail: none of its pods has a port named ${reason.target}.`, details };
+    return { bad: true, says: `Requests fail: none of its Pods has a port named ${reason.target}.`, details };
   if (reason.kind === 'no-match')
     return {
       bad: true,
-      says: `Requests fail: its selector ${selector} matches no pod.`,
+      says: `Requests fail: its selector ${selector} matches no Pods.`,
       details: [...otherValues(service, podsIn(world, namespace)), ...details],
     };
   return {
     bad: true,
-    says: 'Requests fail: it has no ready endpoint.',
+    says: 'Requests fail: it has no ready endpoints.',
     details: [...reasonsOfPods(world, history, stored.key, epoch), chosen, ...details],
   };
 }
@@ -56,7 +56,7 @@ export function answerOfService(world: World, history: History, stored: StoredOb
 /** `has no port 81` */
 export function lackOf({ kind, port }: ServiceReason, tense?: 'past'): string {
   if (kind === 'missing') return `${tense ? 'did' : 'does'} not exist`;
-  return `${tense ? 'had' : 'has'} no ${kind === 'no-port' ? `port ${port?.number ?? port?.name ?? ''}` : 'ready endpoint'}`;
+  return `${tense ? 'had' : 'has'} no ${kind === 'no-port' ? `port ${port?.number ?? port?.name ?? ''}` : 'ready endpoints'}`;
 }
 
 export function selectorText({ spec }: Partial<Service>): string {
@@ -66,15 +66,15 @@ export function selectorText({ spec }: Partial<Service>): string {
 function addressesOf({ metadata, spec, status }: Partial<Service>): string[] {
   const { clusterIP = '', ports = [] } = spec ?? {};
   const name = `${metadata?.name ?? ''}.${metadata?.namespace ?? ''}`;
-  if (clusterIP === 'None') return [`It has no address of its own: the name ${name} gives the addresses of its pods.`];
-  const own = ports.map(({ port, targetPort = port }) => `${clusterIP}:${port} (port ${targetPort} of the pods)`);
+  if (clusterIP === 'None') return [`It is headless, so the DNS name ${name} resolves directly to its Pod IPs.`];
+  const own = ports.map(({ port, targetPort = port }) => `${clusterIP}:${port} (targetPort ${targetPort})`);
   const nodePorts = ports.flatMap(({ nodePort }) => (nodePort === undefined ? [] : [String(nodePort)]));
   const outside = [
     ...(status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname ?? ''),
-    ...(nodePorts.length === 0 ? [] : [`port ${listed(nodePorts)} of each node`]),
+    ...(nodePorts.length === 0 ? [] : [`port ${listed(nodePorts)} on any node`]),
   ];
   return [
-    `Its address is ${listed(own)}, and its name is ${name}.`,
+    `Its address is ${listed(own)}, and its DNS name is ${name}.`,
     ...(outside.length === 0 ? [] : [`Visitors reach it at ${outside.join(' or at ')}.`]),
   ];
 }
@@ -86,13 +86,13 @@ function otherValues({ spec }: Partial<Service>, pods: readonly Partial<Pod>[]):
       metadata?.labels?.[name] === undefined ? [] : [`${name}=${metadata.labels[name]}`],
     ),
   );
-  return labels.length === 0 ? [] : [`The pods of its namespace have ${listed([...new Set(labels)])}.`];
+  return labels.length === 0 ? [] : [`Pods in its namespace are labelled ${listed([...new Set(labels)])}.`];
 }
 
 function deadAmong(world: World, ready: readonly ReadyEndpoint[]): { says: string; why: string } | undefined {
   const dead = ready.flatMap(({ targetRef, nodeName, service }) => {
     const { uid, namespace = '', name = '' } = targetRef ?? {};
-    const silence = uid === undefined || nodeName === undefined ? undefined : silenceOf(world, uid, nodeName);
+    const silence = uid === undefined || nodeName === undefined ? undefined : whyUnresponsive(world, uid, nodeName);
     return silence === undefined ? [] : [{ silence, service, uid, name, key: `${PREFIX.pods}${namespace}/${name}` }];
   });
   const [first] = dead;
@@ -100,15 +100,15 @@ function deadAmong(world: World, ready: readonly ReadyEndpoint[]): { says: strin
   const stored = world.pods.get(first.key);
   const pod = stored === undefined ? undefined : readAs('pods', stored);
   const why = whyStillListed(world, pod?.metadata?.uid === first.uid ? pod : undefined, first.service);
-  return { says: `${dead.length} of them cannot answer.`, why: `${first.name}: ${first.silence}. ${why}` };
+  return { says: `${dead.length} of them can't respond.`, why: `${first.name}: ${first.silence}. ${why}` };
 }
 
 /** Without a cloud, nobody gives load balancers an address, as on bare metal. */
 export function whyPending(world: World, port = 0): string {
   const hasCloud = [...world.processes.values()].some(({ program }) => program === 'cloud-controller-manager');
-  if (hasCloud) return 'It has no external address yet: the cloud must give it one.';
-  const way = port === 0 ? '' : ` People reach it through port ${port} of each node.`;
-  return `Its external address stays pending, because this cluster has no cloud.${way}`;
+  if (hasCloud) return 'It is waiting for the cloud to assign an external IP.';
+  const way = port === 0 ? '' : ` You can reach it at port ${port} on any node.`;
+  return `Its external IP stays pending because this cluster has no cloud provider.${way}`;
 }
 
 /** The ready endpoints of a Service that cannot answer. */

@@ -8,7 +8,7 @@ import { podsInApiOn } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';
 import type { Answer } from './answer.ts';
-import { missing } from './duties.ts';
+import { missingWork } from './duties.ts';
 import { claimsOf } from './users.ts';
 
 /** Why a pod has no machine yet. `misfits`: the scheduler's reasons, each with its number of nodes. */
@@ -16,29 +16,32 @@ export function answerOfWaitingPod(
   world: World,
   history: History,
   pod: Partial<Pod>,
-): Answer & { readonly misfits?: readonly Misfit[] } {
+): Answer & { readonly misfits?: readonly FilterFailure[] } {
   const gates = (pod.spec?.schedulingGates ?? []).map(({ name }) => name);
   if (gates.length > 0)
-    return { bad: false, says: `It is gated: the scheduler ignores it until somebody removes ${gates.join(', ')}.` };
-  const late = missing(world, '', 'schedule');
+    return {
+      bad: false,
+      says: `It is SchedulingGated: the scheduler ignores it until someone removes ${gates.join(', ')}.`,
+    };
+  const late = missingWork(world, '', 'schedule');
   const last = history.schedules.get(pod.metadata?.uid ?? '')?.at(-1);
   const other = otherScheduler(pod.spec);
   if (last === undefined && other !== undefined)
-    return { bad: false, says: `It waits for the scheduler ${other}. The default scheduler ignores it.` };
+    return { bad: false, says: `It is waiting for the scheduler ${other}. The default scheduler ignores it.` };
   if (last === undefined || last.node !== undefined) {
     const claims = unboundClaims(world, pod);
     const says =
       claims.length === 0
-        ? 'It waits for a node.'
-        : `It waits for its volume: the claim ${claims.join(', ')} is not bound yet.`;
+        ? 'It is waiting to be scheduled.'
+        : `It is waiting for its volume: claim ${claims.join(', ')} is not bound yet.`;
     return { bad: late.length > 0, says, missing: late };
   }
-  const misfits = misfitsOf(world, pod, last.verdicts);
+  const misfits = filterFailuresOf(world, pod, last.verdicts);
   const says = misfits.length === 0 ? (last.message ?? 'No node fits.') : `No node fits. ${misfitsText(misfits)}.`;
   return { bad: true, says, missing: late, misfits };
 }
 
-const MOST_NAMES = 3;
+const MAX_NAMES = 3;
 
 /** All pods without a machine, by their reasons. */
 export function answerOfWaitingPods(world: World, history: History): Answer {
@@ -51,12 +54,12 @@ export function answerOfWaitingPods(world: World, history: History): Answer {
     bad ||= answer.bad;
     reasons.set(answer.says, [...(reasons.get(answer.says) ?? []), name]);
   }
-  if (reasons.size === 0) return { bad, says: 'Every pod has a machine.' };
+  if (reasons.size === 0) return { bad, says: 'Every Pod is scheduled.' };
   const details = [...reasons].map(([says, names]) => {
-    const more = names.length > MOST_NAMES ? ` and ${names.length - MOST_NAMES} more` : '';
-    return `${names.slice(0, MOST_NAMES).join(', ')}${more}: ${says}`;
+    const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
+    return `${names.slice(0, MAX_NAMES).join(', ')}${more}: ${says}`;
   });
-  return { bad, says: 'These pods have no machine yet.', details };
+  return { bad, says: "These Pods haven't been scheduled yet.", details };
 }
 
 /** The scheduler binds a pod only after its volumes exist. */
@@ -68,7 +71,7 @@ function unboundClaims({ objects }: World, pod: Partial<Pod>): string[] {
   });
 }
 
-interface Misfit {
+interface FilterFailure {
   readonly text: string;
   readonly count: number;
   /** It is the taint of control planes, which is seldom the problem. */
@@ -76,17 +79,17 @@ interface Misfit {
 }
 
 /** `2 nodes: insufficient cpu` */
-export const misfitsText = (misfits: readonly Misfit[]): string =>
+export const misfitsText = (misfits: readonly FilterFailure[]): string =>
   misfits.map(({ text, count }) => `${counted(count, 'node')}: ${text}`).join(', ');
 
 /** The most frequent comes first, and the usual one last. */
-function misfitsOf(world: World, pod: Partial<Pod>, verdicts: readonly SchedulerVerdict[]): Misfit[] {
-  const misfits = new Map<string, Misfit>();
+function filterFailuresOf(world: World, pod: Partial<Pod>, verdicts: readonly SchedulerVerdict[]): FilterFailure[] {
+  const misfits = new Map<string, FilterFailure>();
   for (const { node, rejectedBy } of verdicts) {
     if (rejectedBy === undefined) continue;
     const taint =
       rejectedBy.plugin === 'TaintToleration'
-        ? barringTaint(readAs('nodes', world.objects.get(PREFIX.nodes + node)), pod)
+        ? blockingTaint(readAs('nodes', world.objects.get(PREFIX.nodes + node)), pod)
         : undefined;
     const text = taint === undefined ? reasonOf(rejectedBy.reason) : `untolerated taint ${formatTaint(taint)}`;
     misfits.set(text, {
@@ -98,7 +101,7 @@ function misfitsOf(world: World, pod: Partial<Pod>, verdicts: readonly Scheduler
   return [...misfits.values()].sort((a, b) => Number(a.isUsual) - Number(b.isUsual) || b.count - a.count);
 }
 
-export function barringTaint(node: Partial<Node>, pod: Partial<Pod>): Taint | undefined {
+export function blockingTaint(node: Partial<Node>, pod: Partial<Pod>): Taint | undefined {
   return untoleratedTaint(node.spec?.taints, pod.spec?.tolerations, ({ effect }) => effect !== 'PreferNoSchedule');
 }
 

@@ -7,12 +7,12 @@ import type { StoredObject, World } from '../../observe/model/world.ts';
 import { membersOf } from '../../observe/selectors/members.ts';
 import { counted, podsText } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';
-import { missing } from './duties.ts';
-import { silenceOf } from './endpoint.ts';
+import { missingWork } from './duties.ts';
+import { whyUnresponsive } from './endpoint.ts';
 import { answerOfQueue } from './load.ts';
 import { answerOfPod } from './pod.ts';
 
-interface Counted {
+interface Workload {
   readonly metadata?: { readonly generation?: unknown };
   readonly spec?: { readonly replicas?: number; readonly paused?: boolean };
   readonly status?: {
@@ -36,36 +36,30 @@ export function answerOfWorkload(world: World, history: History, stored: StoredO
 }
 
 function answerOfPods(world: World, history: History, stored: StoredObject, epoch: number): Answer {
-  const { metadata, spec, status } = objectOf(stored) as Counted;
-  const late = missing(world, '', 'reconcile');
+  const { metadata, spec, status } = objectOf(stored) as Workload;
+  const late = missingWork(world, '', 'reconcile');
   if (metadata?.generation !== status?.observedGeneration)
     return { bad: late.length > 0, says: 'Its controller has not yet acted on the last change.', missing: late };
   const perNode = partsOfKey(stored.key).resource === 'daemonsets';
-  const wanted = (perNode ? status?.desiredNumberScheduled : spec?.replicas) ?? 0;
+  const desired = (perNode ? status?.desiredNumberScheduled : spec?.replicas) ?? 0;
   const ready = (perNode ? status?.numberReady : status?.readyReplicas) ?? 0;
-  const surprise =
-    rolloutOf(world, history, stored, wanted, epoch) ??
-    (ready >= wanted ? deadPodsOf(world, stored.key, ready) : undefined);
-  if (surprise !== undefined) return { ...surprise, missing: late };
+  const hiddenProblem =
+    rolloutOf(world, history, stored, desired, epoch) ??
+    (ready >= desired ? deadPodsOf(world, stored.key, ready) : undefined);
+  if (hiddenProblem !== undefined) return { ...hiddenProblem, missing: late };
   const restarts =
-    ready >= wanted && membersOf(world, stored.key).some((pod) => isRestarting(world, pod.key, epoch + world.now));
+    ready >= desired && membersOf(world, stored.key).some((pod) => isRestarting(world, pod.key, epoch + world.now));
   if (restarts)
     return {
       bad: true,
-      says: 'Its pods are Ready now, but they restart.',
+      says: 'Its Pods are Ready now, but they keep restarting.',
       details: reasonsOfPods(world, history, stored.key, epoch),
     };
-  if (ready >= wanted)
+  if (ready >= desired)
     return (
       answerOfQueue({ world, history }, membersOf(world, stored.key)) ?? {
         bad: false,
-        says: perNode
-          ? `Its pods are Ready on all ${wanted} nodes that fit.`
-          : wanted > 1
-            ? `All ${wanted} pods that it asks for are Ready.`
-            : wanted === 1
-              ? 'Its pod is Ready.'
-              : 'It asks for no pods.',
+        says: allReadyText(desired, perNode),
       }
     );
   const refused = conditionOf(status?.conditions, 'ReplicaFailure') ?? conditionOf(status?.conditions, 'Progressing');
@@ -74,11 +68,17 @@ function answerOfPods(world: World, history: History, stored: StoredObject, epoc
     details.push(...(refused?.message === undefined ? [] : [refused.message]));
   return {
     bad: true,
-    says: `${ready} of ${wanted} pods are Ready.`,
+    says: `${ready} of ${desired} Pods are Ready.`,
     details,
     image: unknownImage(world, history, stored.key, epoch),
     missing: late,
   };
+}
+
+function allReadyText(desired: number, perNode: boolean): string {
+  if (perNode) return `Its Pods are Ready on all ${desired} eligible nodes.`;
+  if (desired > 1) return `All ${desired} desired Pods are Ready.`;
+  return desired === 1 ? 'Its Pod is Ready.' : 'It is scaled to 0 replicas.';
 }
 
 /** Old pods can keep a workload's numbers fine while its new pods fail. */
@@ -86,16 +86,16 @@ function rolloutOf(
   world: World,
   history: History,
   stored: StoredObject,
-  wanted: number,
+  desired: number,
   epoch: number,
 ): Answer | undefined {
   if (partsOfKey(stored.key).resource === 'replicasets') return undefined;
   const pods = membersOf(world, stored.key).filter(({ shape }) => shape !== 'done');
   const old = pods.filter((pod) => pod.old).length;
   if (old === 0) return undefined;
-  const { spec, status } = objectOf(stored) as Counted;
+  const { spec, status } = objectOf(stored) as Workload;
   const ready = pods.filter((pod) => !pod.old && pod.shape === 'running').length;
-  const numbers = `${ready} of ${wanted} new pods ${ready === 1 ? 'is' : 'are'} Ready, and ${counted(old, 'old pod')} ${old === 1 ? 'remains' : 'remain'}`;
+  const numbers = `${ready} of ${desired} new Pods ${ready === 1 ? 'is' : 'are'} Ready, and ${counted(old, 'old Pod')} ${old === 1 ? 'remains' : 'remain'}`;
   if (spec?.paused === true) return { bad: false, says: `Its rollout is paused: ${numbers}.` };
   const refusal = conditionOf(status?.conditions, 'ReplicaFailure')?.message;
   const details = [...reasonsOfPods(world, history, stored.key, epoch), ...(refusal === undefined ? [] : [refusal])];
@@ -107,21 +107,21 @@ function rolloutOf(
   };
 }
 
-/** The API's numbers are old while a machine is silent. */
+/** The API's replica counts are stale while a node is unreachable. */
 function deadPodsOf(world: World, key: string, ready: number): Answer | undefined {
-  const silences = membersOf(world, key).flatMap((pod) => {
+  const deadPods = membersOf(world, key).flatMap((pod) => {
     const stored = world.pods.get(pod.key);
     const isReady =
       stored !== undefined && conditionOf(readAs('pods', stored).status?.conditions, 'Ready')?.status === 'True';
-    const silence =
+    const reason =
       isReady && objectOf(stored).metadata?.deletionTimestamp === undefined
-        ? silenceOf(world, pod.uid, pod.node)
+        ? whyUnresponsive(world, pod.uid, pod.node)
         : undefined;
-    return silence === undefined ? [] : [`${pod.name}: ${silence}.`];
+    return reason === undefined ? [] : [`${pod.name}: ${reason}.`];
   });
-  if (silences.length === 0) return undefined;
-  const says = `The API still counts ${counted(ready, 'Ready pod')}, but ${silences.length} of them cannot answer.`;
-  return { bad: true, says, details: silences.slice(0, MOST_REASONS) };
+  if (deadPods.length === 0) return undefined;
+  const says = `The API still counts ${counted(ready, 'Ready Pod')}, but ${deadPods.length} of them can't respond.`;
+  return { bad: true, says, details: deadPods.slice(0, MAX_REASONS) };
 }
 
 function unknownImage(world: World, history: History, key: string, epoch: number): string | undefined {
@@ -129,7 +129,7 @@ function unknownImage(world: World, history: History, key: string, epoch: number
   return stored && answerOfPod(world, history, stored, epoch).image;
 }
 
-const MOST_REASONS = 3;
+const MAX_REASONS = 3;
 
 /** The bad states of the pods that belong to an object. */
 export function reasonsOfPods(world: World, history: History, key: string, epoch: number): string[] {
@@ -139,5 +139,5 @@ export function reasonsOfPods(world: World, history: History, key: string, epoch
     const { bad, says, image, details: [detail] = [] } = answerOfPod(world, history, stored, epoch);
     return bad ? [`${pod.name}: ${says}${detail && !image ? ` (${detail})` : ''}`] : [];
   });
-  return [...new Set(reasons)].slice(0, MOST_REASONS);
+  return [...new Set(reasons)].slice(0, MAX_REASONS);
 }

@@ -37,14 +37,17 @@ it('a wrong target port is blamed on its patch, and not on a latency or a later 
   const patch = `kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'`;
   await run.type('sleep 15; visit http://203.0.113.100/ every 1s', 'fault latency 5ms worker-2', patch);
   await run.type(`kubectl patch service web -p '{"spec":{"publishNotReadyAddresses":true}}'; sleep 5`);
-  const headline = await run.until(/^Visitors get no answer\. Refused: nothing listens on port 8080 of web-/, 1);
+  const headline = await run.until(
+    /^Requests are getting no response\. Refused: nothing is listening on port 8080 of web-/,
+    1,
+  );
   expect([headline.origin?.command, ...actionsOf(headline)]).toEqual([patch, patch]);
   expect(asked(run, 'service web')).toMatchObject({ bad: true, origin: { command: patch } });
 });
 
 it.each([
-  ['kubernetes:444', /The Service kubernetes has no port 444/],
-  ['127.0.0.1:82', /Refused: nothing listens at .*:82/],
+  ['kubernetes:444', /Service kubernetes has no port 444/],
+  ['127.0.0.1:82', /Connection refused: nothing is listening on .*:82/],
 ])('a call to %s is blamed on the edit and the restart', async (upstream, text) => {
   const config = (to: string): string =>
     `kubectl create configmap site --from-literal=default.conf='server { listen 81; return 200; } server { listen 80; location / { proxy_pass http://${to}; } }' --dry-run=client -o yaml | kubectl apply -f -`;
@@ -71,7 +74,7 @@ it('a name without an address is blamed on the deletion of its Service', async (
   const program = `require('http').createServer((_, to) => fetch('http://api').catch(() => to.writeHead(500).end())).listen(80)`;
   await serve({ image: 'node:22', args: ['node', '-e', program] });
   await run.type('kubectl delete service api');
-  expect(actionsOf(await run.until(/asked DNS for api and got no address/, 60))).toEqual([
+  expect(actionsOf(await run.until(/looked up api in DNS and got no address/, 60))).toEqual([
     'kubectl delete service api',
   ]);
 });
@@ -85,14 +88,14 @@ it('a time-out is blamed on the large latency, and not on a later small one', as
 it('a paused kube-proxy still has the rule for a deleted pod', async () => {
   await serve();
   await run.type('fault pause worker-1/kube-proxy', 'kubectl delete pod -l app=web');
-  const headline = await run.until(/kube-proxy on worker-1 still has the rule for the deleted pod web-/);
+  const headline = await run.until(/kube-proxy on worker-1 still has a rule for the deleted Pod web-/);
   expect(actionsOf(headline)).toEqual(['paused kube-proxy on worker-1', 'kubectl delete pod -l app=web']);
 });
 
 it('a dead machine that no visit meets does not take the blame', async () => {
   await serve();
   await run.type('kubectl set selector service web app=wbe', 'fault pause worker-2/kubelet', 'sleep 5');
-  const headline = await run.until(/^The Service web has no endpoints/, 1);
+  const headline = await run.until(/^Service web has no endpoints/, 1);
   expect(headline.origin?.command).toContain('set selector');
 });
 
@@ -102,7 +105,7 @@ it('says that the cause of an error page is unknown', async () => {
     'fault latency 5ms worker-1',
     `kubectl exec deployment/web -- sh -c 'echo "server { listen 80; return 500; }" > /etc/nginx/conf.d/default.conf; nginx -s reload'`,
   );
-  const headline = await run.until(/^Visitors get the error 500/);
+  const headline = await run.until(/^Requests are failing with 500/);
   expect(headline.origin).toBeUndefined();
   expect(why(headline).details?.join()).toContain('The cause is unknown');
 });
@@ -111,7 +114,7 @@ it('names a failing liveness probe and its answer, also while the container runs
   await serve();
   const probe = `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"main","livenessProbe":{"httpGet":{"path":"/health","port":80}}}]}}}}'`;
   await run.type('visit stop all', probe, 'sleep 5', 'kubectl set env deployment/web COLOUR=blue');
-  await run.until(/is restarted by the kubelet/, 60);
+  await run.until(/is being restarted by the kubelet/, 60);
   await run.cluster.runFor(15 * SECOND);
   const headline = await run.until(/Liveness probe failed: HTTP probe failed with statuscode: 404/, 1);
   expect(actionsOf(headline)).toEqual([probe]);
@@ -126,8 +129,8 @@ it('tells of the victims of a preemption first', async () => {
   const before = run.cluster.now;
   await run.apply(hungry('shop', { priorityClassName: 'high' }));
   await run.type('kubectl rollout status deployment/shop; kubectl label deployments --all app=any');
-  const headline = await run.until(/^2 pods of batch had to make room for shop.* 2 replacements are Pending/, 1);
+  const headline = await run.until(/^2 Pods of batch were preempted by shop.* 2 replacements are Pending/, 1);
   expect(headline.origin?.at).toBeGreaterThan(before);
   expect(asked(run, 'deployment batch').origin?.at).toBeGreaterThan(before);
-  expect(asked(run, 'deployment shop').says).toBe('The scheduler preempted 2 pods of batch to make room for it.');
+  expect(asked(run, 'deployment shop').says).toBe('The scheduler preempted 2 Pods of batch to make room for it.');
 });

@@ -12,13 +12,14 @@ export function lastChange<T>(
   versions: readonly Version<T>[],
   field: (object: Partial<T>) => unknown,
 ): Revision | undefined {
-  const of = (object: Partial<T> | undefined): unknown => object && [field(object)];
-  const found = versions.findLast(({ before, after }) => !deepEqual(of(before), of(after)));
-  return deepEqual(of(found?.after), of(versions.at(-1)?.after)) ? found?.write : undefined;
+  // The array distinguishes an unset field ([undefined]) from an object that doesn't exist (undefined).
+  const valueOf = (object: Partial<T> | undefined): unknown => object && [field(object)];
+  const found = versions.findLast(({ before, after }) => !deepEqual(valueOf(before), valueOf(after)));
+  return deepEqual(valueOf(found?.after), valueOf(versions.at(-1)?.after)) ? found?.write : undefined;
 }
 
 /** The last write after which a statement about an object no longer held. */
-export function lastLoss<T>(
+export function lastBreakingWrite<T>(
   versions: readonly Version<T>[],
   holds: (object: Partial<T>) => unknown,
 ): Revision | undefined {
@@ -74,8 +75,8 @@ export function sourceOf(run: Observed, pod: Partial<Pod>, at: Micros, field: Po
     own.at,
   );
   // An older template still makes pods during a rollout. Admission can change a pod, so that no template is like it.
-  const like = versions.findLastIndex(({ after }) => deepEqual(field(after?.spec?.template ?? {}), field(pod)));
+  const matching = versions.findLastIndex(({ after }) => deepEqual(field(after?.spec?.template ?? {}), field(pod)));
   return versions.length === 0
     ? own
-    : lastChange(like < 0 ? versions : versions.slice(0, like + 1), ({ spec }) => field(spec?.template ?? {}));
+    : lastChange(matching < 0 ? versions : versions.slice(0, matching + 1), ({ spec }) => field(spec?.template ?? {}));
 }

@@ -33,7 +33,7 @@ test('a full conntrack table drops new flows until its entries expire, and Why? 
   const { world, history } = observer;
   expect(history.losses.items.find(({ connection }) => connection.startsWith('udp '))?.why).toBe('conntrack');
   expect(explainWords({ world, history, epoch: DEFAULT_EPOCH }, 'visit')).toMatchObject({
-    says: 'The conntrack table of worker-1 is full (nf_conntrack_max is 200), so its kernel drops new connections.',
+    says: 'The conntrack table on worker-1 is full (nf_conntrack_max is 200), so the kernel drops new connections.',
     origin: { command: `ssh worker-1 'sysctl -w ${MAX}=200'` },
   });
 

@@ -16,7 +16,7 @@ export const ofContainers =
   (name: string | undefined, field: (container: Container) => unknown) =>
   ({ spec }: Partial<PodTemplateSpec>): unknown[] =>
     [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
-      .filter((one) => one.name === (name ?? one.name))
+      .filter((container) => container.name === (name ?? container.name))
       .map(field);
 
 const programOf = ({ image, command, args, env, envFrom, securityContext, volumeMounts = [] }: Container): unknown => [
@@ -37,15 +37,15 @@ export function configurationsAt(facts: Facts, { metadata, spec }: Partial<Pod>,
   );
 }
 
-/** A pod from its creation on. */
-export interface Life {
+/** Every recorded state of a Pod, starting with its creation. */
+export interface PodHistory {
   readonly created: Revision;
   readonly pod: Partial<Pod>;
   readonly states: readonly { readonly at: Micros; readonly pod: Partial<Pod> }[];
 }
 
 /** A pod and the earlier pods of its application, oldest first. */
-export function livesUpTo(facts: Facts, pod: Partial<Pod>, at: Micros): Life[] {
+export function podHistoriesUpTo(facts: Facts, pod: Partial<Pod>, at: Micros): PodHistory[] {
   const until = creationOf(facts, pod)?.revision ?? 0;
   return versionsUnder(facts, 'pods', `${pod.metadata?.namespace ?? ''}/${applicationOf(pod)}`, at)
     .flatMap((versions) =>
@@ -61,7 +61,7 @@ export function livesUpTo(facts: Facts, pod: Partial<Pod>, at: Micros): Life[] {
     .sort((a, b) => a.created.revision - b.created.revision);
 }
 
-/** A trouble began at `at` in `pod`. Its application worked with the inputs of the time `since`. */
+/** A failure first appeared in `pod` at time `at`. The workload last worked with the inputs it had at `since`. */
 export interface Onset {
   readonly pod: Partial<Pod>;
   readonly at: Micros;
@@ -69,7 +69,7 @@ export interface Onset {
 }
 
 /** A pod that has worked for this time was not broken from its start. */
-export const PROVEN: Micros = 90 * SECOND;
+export const STABLE_AFTER: Micros = 90 * SECOND;
 
 /** The changes of inputs that the first broken pod has and the last working one lacks. A change of `likely` explains the trouble alone. */
 export function changedInputs(facts: Facts, { pod, at, since }: Onset, container?: string, likely?: PodField): Step[] {
@@ -98,21 +98,21 @@ export function changedWord(
   const count = (value: unknown): number =>
     JSON.stringify([value])
       .split(/\\n|[^\w.-]/)
-      .filter((one) => one === word).length;
+      .filter((token) => token === word).length;
   const edits = configurationsAt(facts, pod, creationOf(facts, pod)?.at ?? at).map(({ versions }) =>
     versions.findLast(
       ({ before, after }) => Math.sign(count(after?.data) - count(before?.data)) === (is === 'added' ? 1 : -1),
     ),
   );
-  const edit = newest(edits.map((one) => one?.write));
+  const edit = newest(edits.map((version) => version?.write));
   if (edit !== undefined) return withRestart(facts, pod, edit, at);
-  const has: PodField = (one) => count(ofContainers(undefined, programOf)(one)) > 0;
+  const has: PodField = (template) => count(ofContainers(undefined, programOf)(template)) > 0;
   const source = has(pod) === (is === 'added') ? sourceOf(facts, pod, at, has) : undefined;
   return is === 'removed' && source?.created === true ? [] : stepsToWrite(facts, source);
 }
 
 /** Most programs read their configuration once, so an edit needs a new pod. */
 export function withRestart(facts: Facts, pod: Partial<Pod>, edit: Revision, at: Micros): Step[] {
-  const restart = livesUpTo(facts, pod, at).find(({ created }) => created.at > edit.at)?.created;
+  const restart = podHistoriesUpTo(facts, pod, at).find(({ created }) => created.at > edit.at)?.created;
   return [...stepsToWrite(facts, edit), ...stepsToWrite(facts, restart)];
 }

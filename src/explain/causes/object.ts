@@ -49,13 +49,13 @@ export function causesOfObject(facts: Facts, stored: StoredObject): Step[] | und
   }
   if (!WORKLOADS.includes(resource)) return undefined;
   const refusal = conditionOf(readAs('deployments', stored).status?.conditions, 'ReplicaFailure')?.message;
-  if (refusal !== undefined) return causesOfRefusal(facts, stored.key, refusal);
+  if (refusal !== undefined) return causesOfRejection(facts, stored.key, refusal);
   const pod = membersOf(world, stored.key)
     .flatMap(({ key }) => world.pods.get(key) ?? [])
-    .map((one) => readAs('pods', one))
+    .map((member) => readAs('pods', member))
     .findLast(
-      (one) =>
-        !['ready', 'succeeded', 'terminating', 'starting'].includes(diagnosePod(world, one, epoch + world.now).kind),
+      (member) =>
+        !['ready', 'succeeded', 'terminating', 'starting'].includes(diagnosePod(world, member, epoch + world.now).kind),
     );
   return pod ? causesOfPod(facts, pod, world.now) : causesOfQueue(facts, membersOf(world, stored.key));
 }
@@ -66,7 +66,7 @@ function causesOfQueue(facts: Facts, pods: readonly { readonly key: string }[]):
 }
 
 /** The API server refuses a workload's pods, and its message names the rule. */
-function causesOfRefusal(facts: Facts, key: string, message: string): Step[] {
+function causesOfRejection(facts: Facts, key: string, message: string): Step[] {
   const { now } = facts.world;
   const { namespace = '' } = partsOfKey(key);
   const versions = versionsOf(facts, 'deployments', key, now);

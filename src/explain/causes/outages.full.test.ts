@@ -28,7 +28,7 @@ test('a chain of preemptions counts each victim once, and leads to the first new
   );
   const command = 'kubectl scale deployment new --replicas=1';
   await run.type(...SERVE, 'kubectl create priorityclass usual --value=1 --global-default', command, 'sleep 6');
-  expect(run.text).toMatch(/^[34] pods of web had to make room for newer pods of web/);
+  expect(run.text).toMatch(/^[34] Pods of web were preempted by newer web Pods/);
   expect(asked(run, 'visit').origin).toMatchObject({ command });
 });
 
@@ -40,7 +40,7 @@ test("a call to a deleted pod's address leads to the rollout", async () => {
   await serveCaller(run, '$(kubectl get pods -o jsonpath={.items[0].status.podIP})');
   const command = 'kubectl set env deployment api A=1';
   await run.type(command, 'kubectl label deployment api a=b');
-  expect((await run.until(/went to the pod api-.* after its deletion/)).origin).toMatchObject({ command });
+  expect((await run.until(/went to Pod api-.*, which was deleted .* earlier/)).origin).toMatchObject({ command });
 });
 
 test('an unanswered lookup leads to the action that ended the name servers', async () => {
@@ -51,15 +51,15 @@ test('an unanswered lookup leads to the action that ended the name servers', asy
   await serveCaller(run, 'example.com');
   const scale = 'kubectl scale deployment coredns -n kube-system --replicas=';
   await run.type(`${scale}0`, 'sleep 18');
-  expect(asked(run, 'visit').details).toContain('The Service kube-dns had no ready endpoint.');
+  expect(asked(run, 'visit').details).toContain('Service kube-dns had no ready endpoints.');
   expect(asked(run, 'visit').origin?.command).toBe(`${scale}0`);
   await run.type('kubectl uncordon worker-2', place('worker-2'), `${scale}1`, 'sleep 12');
   const command = 'ssh worker-2 sudo reboot';
   await run.type(command, 'sleep 12');
-  expect(asked(run, 'visit').details).toContain('All pods of the Service kube-dns had ended. They ran on worker-2.');
+  expect(asked(run, 'visit').details).toContain('All Pods behind Service kube-dns had stopped. They ran on worker-2.');
   expect(asked(run, 'visit').origin).toMatchObject({ command });
   await run.type('sleep 30');
-  expect(asked(run, 'visit slow').says).toMatch(/asked DNS for example\.com.* and got no answer/);
+  expect(asked(run, 'visit slow').says).toMatch(/looked up example\.com.* in DNS and got no response/);
 });
 
 test('an overload names the pod that sends most of the work', async () => {
@@ -68,6 +68,6 @@ test('an overload names the pod that sends most of the work', async () => {
   await run.apply(workload('Deployment', 'web', podSpec(server)));
   const command = `kubectl run crawler --image=busybox -- sh -c 'for i in $(seq 20); do while true; do wget -qO- web; done & done; wait'`;
   await run.type(...SERVE, command, 'kubectl run idle --image=nginx');
-  const { origin } = await run.until(/^web is overloaded.* Requests of crawler cause most of its work/);
+  const { origin } = await run.until(/^web is overloaded.* Most of its load comes from crawler/);
   expect(origin).toMatchObject({ command });
 });

@@ -13,7 +13,7 @@ import { PREFIX } from '../../observe/store/stored.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { stepsToCause, stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
-import { told } from '../questions/steps.ts';
+import { makeStep } from '../questions/steps.ts';
 import type { Step } from '../why.ts';
 import { creationOf, sourceOf } from './changes.ts';
 import { ofContainers } from './inputs.ts';
@@ -30,10 +30,10 @@ export function causesOfOverload(facts: Facts, overload: Overload): Step[] {
     waiting > 1 ? stepsToWrite(facts, scaleDownOf(facts, pod, onset)) : [],
   ];
   const startOf = ([first]: readonly Step[]): Micros => (first === undefined || first.at > onset ? -1 : first.at);
-  const rush = waiting > 1 ? rushOf(facts, overload, onset) : [];
-  // Visitors who were served well before the shortage are no rush.
-  const isRush = chains.every((chain) => startOf(chain) <= startOf(rush));
-  return [...(isRush ? rush : []), ...chains.sort((a, b) => startOf(b) - startOf(a)).flat()];
+  const spike = waiting > 1 ? trafficSpikeOf(facts, overload, onset) : [];
+  // Traffic that rose before the shortage began was being served, so it doesn't count as a spike.
+  const isSpike = chains.every((chain) => startOf(chain) <= startOf(spike));
+  return [...(isSpike ? spike : []), ...chains.sort((a, b) => startOf(b) - startOf(a)).flat()];
 }
 
 export function causesOfQueuedProbe(facts: Facts, { probe, overload }: QueuedProbe): Step[] {
@@ -42,9 +42,9 @@ export function causesOfQueuedProbe(facts: Facts, { probe, overload }: QueuedPro
     facts,
     pod,
     at,
-    ofContainers(undefined, (one) => one[`${probe}Probe`]),
+    ofContainers(undefined, (container) => container[`${probe}Probe`]),
   );
-  const timeout = told('program', at, 'kubelet', `got no answer to its ${probe} probe in time`, {
+  const timeout = makeStep('program', at, 'kubelet', `timed out waiting for the ${probe} probe`, {
     isKey: true,
     bad: true,
   });
@@ -68,18 +68,18 @@ function onsetOf({ history }: Facts, at: Micros): Micros {
   return Math.min(at, (Math.floor(onset / WRITE_BUCKET) + 1) * WRITE_BUCKET);
 }
 
-/** Visits a second. The first visitors of an address are a rush only at a higher rate. */
+/** Requests per second. The first traffic to a URL counts as a spike only above this rate. */
 const USUAL_RATE = 2;
 
-function rushOf(facts: Facts, { urls, at }: Overload, onset: Micros): Step[] {
+function trafficSpikeOf(facts: Facts, { urls, at }: Overload, onset: Micros): Step[] {
   const changes = between(facts.history.rates, 0, at);
   const rateAt = (change: RateChange | undefined): number =>
     totalRateOf(change?.visitors.filter(({ url }) => urls.includes(url)) ?? []);
-  const rises = changes.filter((one, i) => rateAt(one) > (rateAt(changes[i - 1]) || USUAL_RATE));
-  const rise = rises.findLast((one) => one.at <= onset) ?? rises.at(-1);
+  const rises = changes.filter((change, i) => rateAt(change) > (rateAt(changes[i - 1]) || USUAL_RATE));
+  const rise = rises.findLast((change) => change.at <= onset) ?? rises.at(-1);
   if (rise === undefined) return [];
-  const does = `rose from ${rateAt(changes[changes.indexOf(rise) - 1])} to ${rateAt(rise)} a second`;
-  return [...stepsToCause(facts, rise.cause), told('program', rise.at, 'visits', does, { isKey: true })];
+  const does = `rose from ${rateAt(changes[changes.indexOf(rise) - 1])} to ${rateAt(rise)} per second`;
+  return [...stepsToCause(facts, rise.cause), makeStep('program', rise.at, 'requests', does, { isKey: true })];
 }
 
 const REPLACEMENT_TIME = 30 * SECOND;

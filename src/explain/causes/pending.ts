@@ -5,16 +5,16 @@ import { PREFIX } from '../../observe/store/stored.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { versionsOf } from '../../observe/model/writes.ts';
 import type { Micros } from '../../sim/env.ts';
-import { missing } from '../answers/duties.ts';
+import { missingWork } from '../answers/duties.ts';
 import { claimsOf } from '../answers/users.ts';
-import { barringTaint } from '../answers/waiting.ts';
+import { blockingTaint } from '../answers/waiting.ts';
 import { blamed, blamedForWrite } from '../../observe/diagnosis/blame.ts';
 import { stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
 import { stepsFor } from '../questions/steps.ts';
 import type { Step } from '../why.ts';
-import { creationOf, lastChange, lastLoss, newest, sourceOf, type PodField } from './changes.ts';
-import { livesUpTo, ofContainers } from './inputs.ts';
+import { creationOf, lastChange, lastBreakingWrite, newest, sourceOf, type PodField } from './changes.ts';
+import { podHistoriesUpTo, ofContainers } from './inputs.ts';
 
 /** The field of a pod that each plugin of the scheduler judges. */
 const FIELDS = new Map<string, PodField>([
@@ -25,7 +25,7 @@ const FIELDS = new Map<string, PodField>([
   ['NodePorts', ofContainers(undefined, ({ ports }) => ports)],
 ]);
 
-/** The steps tell why so many nodes are closed to the pod. */
+/** How many of the rejected nodes to investigate. */
 const MAX_NODES = 10;
 
 /** A pod without a node. */
@@ -33,41 +33,45 @@ export function causesOfPending(facts: Facts, pod: Partial<Pod>, at: Micros): St
   const { world, history } = facts;
   const creation = creationOf(facts, pod);
   const created = stepsToWrite(facts, creation);
-  const schedule = history.schedules.get(pod.metadata?.uid ?? '')?.findLast((one) => one.at <= at);
+  const schedule = history.schedules.get(pod.metadata?.uid ?? '')?.findLast((attempt) => attempt.at <= at);
   if (schedule === undefined || schedule.node !== undefined)
     return [
-      ...stepsFor(history, missing(world, '', 'schedule').length === 0 ? undefined : schedulerFault(facts)),
+      ...stepsFor(history, missingWork(world, '', 'schedule').length === 0 ? undefined : schedulerFault(facts)),
       ...created,
     ];
   const plugins = new Set(schedule.verdicts.map(({ rejectedBy }) => rejectedBy?.plugin ?? ''));
   const sources = [...plugins]
     .flatMap((plugin) => FIELDS.get(plugin) ?? [])
     .map((field) => sourceOf(facts, pod, at, field));
-  const wish = newest([
+  const constraintChange = newest([
     ...sources,
     ...(/persistentvolumeclaim/i.test(schedule.message ?? '') ? claimChanges(facts, pod, at) : []),
   ]);
-  const lives = livesUpTo(facts, pod, at);
-  const placed = lives.findLastIndex(({ states }) => states.some((one) => one.pod.spec?.nodeName));
-  // No pod has found a node with these wishes, so nothing shows that another node would take it.
-  if (wish !== undefined && wish.at > (lives[placed]?.created.at ?? 0)) return stepsToWrite(facts, wish, creation);
-  const closings = schedule.verdicts.slice(-MAX_NODES).flatMap(({ node }) => closingOf(facts, pod, node, at) ?? []);
-  const closed = closings
+  const histories = podHistoriesUpTo(facts, pod, at);
+  const placed = histories.findLastIndex(({ states }) => states.some((state) => state.pod.spec?.nodeName));
+  // No Pod has been scheduled since these constraints changed, so the change is the cause rather than the nodes.
+  if (constraintChange !== undefined && constraintChange.at > (histories[placed]?.created.at ?? 0))
+    return stepsToWrite(facts, constraintChange, creation);
+  const exclusions = schedule.verdicts.slice(-MAX_NODES).flatMap(({ node }) => exclusionOf(facts, pod, node, at) ?? []);
+  const exclusionSteps = exclusions
     .sort((a, b) => b.at - a.at)
     .flatMap((write) => stepsToWrite(facts, write, creation))
     .filter(({ by }) => by === 'you' || by === 'fault');
   // If the node that the Pod's predecessor used has failed for an unknown reason, the Pod's creation isn't to blame.
-  const former = PREFIX.nodes + (lives[placed]?.states.at(-1)?.pod.spec?.nodeName ?? '');
-  return closed.length === 0 && closings.some(({ key }) => key === former) ? [] : [...closed, ...created];
+  const former = PREFIX.nodes + (histories[placed]?.states.at(-1)?.pod.spec?.nodeName ?? '');
+  return exclusionSteps.length === 0 && exclusions.some(({ key }) => key === former)
+    ? []
+    : [...exclusionSteps, ...created];
 }
 
-function closingOf(facts: Facts, pod: Partial<Pod>, node: string, at: Micros): Revision | undefined {
+/** The write that made a node ineligible for the Pod: a cordon, a taint or a label change. */
+function exclusionOf(facts: Facts, pod: Partial<Pod>, node: string, at: Micros): Revision | undefined {
   const versions = versionsOf(facts, 'nodes', PREFIX.nodes + node, at);
-  const isOpen = (one: (typeof versions)[number]['after'] = {}): boolean =>
-    !one.spec?.unschedulable &&
-    !barringTaint(one, pod) &&
-    includesLabels(pod.spec?.nodeSelector ?? {}, one.metadata?.labels);
-  return isOpen(versions.at(-1)?.after) ? undefined : lastLoss(versions, isOpen);
+  const isEligible = (version: (typeof versions)[number]['after'] = {}): boolean =>
+    !version.spec?.unschedulable &&
+    !blockingTaint(version, pod) &&
+    includesLabels(pod.spec?.nodeSelector ?? {}, version.metadata?.labels);
+  return isEligible(versions.at(-1)?.after) ? undefined : lastBreakingWrite(versions, isEligible);
 }
 
 function claimChanges(facts: Facts, pod: Partial<Pod>, at: Micros): (Revision | undefined)[] {
@@ -75,9 +79,14 @@ function claimChanges(facts: Facts, pod: Partial<Pod>, at: Micros): (Revision | 
     (name) => `${PREFIX.persistentvolumeclaims}${pod.metadata?.namespace ?? ''}/${name}`,
   );
   return [
-    sourceOf(facts, pod, at, ({ spec }) => spec?.volumes?.flatMap((one) => one.persistentVolumeClaim ?? []) ?? []),
+    sourceOf(
+      facts,
+      pod,
+      at,
+      ({ spec }) => spec?.volumes?.flatMap((volume) => volume.persistentVolumeClaim ?? []) ?? [],
+    ),
     ...claims.map((key) =>
-      lastChange(versionsOf(facts, 'persistentvolumeclaims', key, at), (one) => one.metadata?.deletionTimestamp),
+      lastChange(versionsOf(facts, 'persistentvolumeclaims', key, at), (claim) => claim.metadata?.deletionTimestamp),
     ),
   ];
 }

@@ -10,18 +10,18 @@ import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { blamed, enderOf } from '../../observe/diagnosis/blame.ts';
 import { stepsToCause, stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
-import { silenceAt } from '../questions/silence.ts';
+import { heartbeatGapAt } from '../questions/heartbeat-gap.ts';
 import { stepsFor } from '../questions/steps.ts';
 import type { Step } from '../why.ts';
-import { creationOf, keyOfPod, lastChange, lastLoss, newest, sourceOf, type PodField } from './changes.ts';
+import { creationOf, keyOfPod, lastChange, lastBreakingWrite, newest, sourceOf, type PodField } from './changes.ts';
 import {
   changedInputs,
   configurationsAt,
-  livesUpTo,
+  podHistoriesUpTo,
   ofContainers,
-  PROVEN,
+  STABLE_AFTER,
   withRestart,
-  type Life,
+  type PodHistory,
   type Onset,
 } from './inputs.ts';
 import { causesOfMachineKill, causesOfQueuedProbe } from './overload.ts';
@@ -29,8 +29,8 @@ import { causesOfPending } from './pending.ts';
 
 export function causesOfPod(facts: Facts, pod: Partial<Pod>, at: Micros): Step[] {
   const node = pod.spec?.nodeName ?? '';
-  const silence = silenceAt(facts, node, at);
-  if (silence !== undefined) return stepsFor(facts.history, silence.cause);
+  const gap = heartbeatGapAt(facts, node, at);
+  if (gap !== undefined) return stepsFor(facts.history, gap.cause);
   const reason = diagnosePod(facts.world, pod, facts.epoch + at);
   switch (reason.kind) {
     case 'ready':
@@ -44,14 +44,17 @@ export function causesOfPod(facts: Facts, pod: Partial<Pod>, at: Micros): Step[]
     case 'terminating':
       return stepsToWrite(
         facts,
-        lastLoss(versionsOf(facts, 'pods', keyOfPod(pod), at), (one) => !one.metadata?.deletionTimestamp),
+        lastBreakingWrite(
+          versionsOf(facts, 'pods', keyOfPod(pod), at),
+          (version) => !version.metadata?.deletionTimestamp,
+        ),
       );
     case 'no-image':
       return causesOfPull(facts, pod, reason.container, at);
     case 'blocked':
-      return causesOfLack(facts, pod, reason.message, at);
+      return causesOfMissingConfig(facts, pod, reason.message, at);
     case 'bad-config':
-      return causesOfLack(facts, pod, reason.container.state?.waiting?.message ?? '', at);
+      return causesOfMissingConfig(facts, pod, reason.container.state?.waiting?.message ?? '', at);
     default:
       return causesOfFailure(facts, pod, reason, at);
   }
@@ -68,7 +71,7 @@ export function stoppedBy(facts: Facts, pod: Partial<Pod>, at: Micros): Step[] {
   );
   const ender = ids
     .map((id) => enderOf(facts, world.processes.get(id)))
-    .find((one) => one && one.at <= at && one.at > (creationOf(facts, pod)?.at ?? at));
+    .find((cause) => cause && cause.at <= at && cause.at > (creationOf(facts, pod)?.at ?? at));
   return stepsFor(history, history.causes.get(fault?.cause ?? '') ?? ender);
 }
 
@@ -79,7 +82,7 @@ function causesOfPull(facts: Facts, pod: Partial<Pod>, { name, state }: Containe
     facts,
     pod,
     at,
-    ofContainers(name, (one) => one.image),
+    ofContainers(name, (container) => container.image),
   );
   if (/timeout|connection re|no route|deadline/.test(message)) {
     const fault = blamed(
@@ -91,21 +94,21 @@ function causesOfPull(facts: Facts, pod: Partial<Pod>, { name, state }: Containe
     return fault === undefined ? [] : [...stepsFor(facts.history, fault), ...stepsToWrite(facts, image)];
   }
   if (message.includes('no space left')) return [];
-  const logins = configurationsAt(facts, pod, at)
-    .filter((one) => pod.spec?.imagePullSecrets?.some((secret) => secret.name === one.name))
+  const secretChanges = configurationsAt(facts, pod, at)
+    .filter((config) => pod.spec?.imagePullSecrets?.some((secret) => secret.name === config.name))
     .map(({ versions }) => lastChange(versions, ({ data }) => data));
-  const login = [sourceOf(facts, pod, at, ({ spec }) => spec?.imagePullSecrets), ...logins];
-  return stepsToWrite(facts, /401|no basic auth/.test(message) ? newest([image, ...login]) : image);
+  const credentialChanges = [sourceOf(facts, pod, at, ({ spec }) => spec?.imagePullSecrets), ...secretChanges];
+  return stepsToWrite(facts, /401|no basic auth/.test(message) ? newest([image, ...credentialChanges]) : image);
 }
 
 /** The kubelet's message names what the pod lacks. Either somebody removed that, or the pod has begun to ask for it. */
-function causesOfLack(facts: Facts, pod: Partial<Pod>, message: string, at: Micros): Step[] {
+function causesOfMissingConfig(facts: Facts, pod: Partial<Pod>, message: string, at: Micros): Step[] {
   const words = message.split(/[^\w.-]/);
-  const lacked = configurationsAt(facts, pod, at).findLast(({ name }) => words.includes(name));
-  if (lacked === undefined) {
-    const user: PodField = (one) => [
-      one.spec?.securityContext,
-      ofContainers(undefined, (own) => [own.image, own.securityContext])(one),
+  const missingConfig = configurationsAt(facts, pod, at).findLast(({ name }) => words.includes(name));
+  if (missingConfig === undefined) {
+    const user: PodField = (template) => [
+      template.spec?.securityContext,
+      ofContainers(undefined, (own) => [own.image, own.securityContext])(template),
     ];
     const volume = pod.spec?.volumes?.find(({ name }) => words.includes(name) && !name.startsWith('kube-api-access-'));
     const field: PodField | undefined = words.includes('runAsNonRoot')
@@ -114,11 +117,14 @@ function causesOfLack(facts: Facts, pod: Partial<Pod>, message: string, at: Micr
     return stepsToWrite(facts, field && sourceOf(facts, pod, at, field));
   }
   const key = /(?:find key|config key:|secret key:) (\S+)/.exec(message)?.[1];
-  const asks = sourceOf(facts, pod, at, ({ spec }) => JSON.stringify([spec]).split(`"${key ?? lacked.name}"`).length);
-  const removal = lastLoss(lacked.versions, ({ data = {} }) => key === undefined || key in data);
-  return removal !== undefined && removal.at > (asks?.at ?? 0)
+  // This count changes whenever the spec gains or loses a reference to the missing key or object.
+  const referenceCount: PodField = ({ spec }) =>
+    JSON.stringify([spec]).split(`"${key ?? missingConfig.name}"`).length - 1;
+  const referenceChange = sourceOf(facts, pod, at, referenceCount);
+  const removal = lastBreakingWrite(missingConfig.versions, ({ data = {} }) => key === undefined || key in data);
+  return removal !== undefined && removal.at > (referenceChange?.at ?? 0)
     ? withRestart(facts, pod, removal, at)
-    : stepsToWrite(facts, asks);
+    : stepsToWrite(facts, referenceChange);
 }
 
 function causesOfFailure(facts: Facts, pod: Partial<Pod>, reason: PodReason, at: Micros): Step[] {
@@ -131,46 +137,52 @@ function causesOfFailure(facts: Facts, pod: Partial<Pod>, reason: PodReason, at:
     reason.kind === 'probe-failed' || reason.kind === 'not-ready' ? diagnoseProbes(facts, pod, at) : undefined;
   if (queued !== undefined) return causesOfQueuedProbe(facts, queued);
   const name = 'container' in reason ? reason.container.name : undefined;
-  const onset = onsetOf(livesUpTo(facts, pod, at), reason);
+  const onset = onsetOf(podHistoriesUpTo(facts, pod, at), reason);
   if (onset === undefined)
     return reason.kind === 'not-ready' && reason.message === undefined
       ? stepsToWrite(facts, creationOf(facts, pod))
       : [];
-  const likely = ofContainers(name, (one) => {
-    if (reason.kind === 'out-of-memory') return one.resources?.limits?.['memory'];
-    if (reason.kind === 'probe-failed') return one[`${reason.probe}Probe`];
-    return reason.kind === 'not-ready' ? [one.readinessProbe, one.startupProbe] : [one.command, one.args];
+  const likely = ofContainers(name, (container) => {
+    if (reason.kind === 'out-of-memory') return container.resources?.limits?.['memory'];
+    if (reason.kind === 'probe-failed') return container[`${reason.probe}Probe`];
+    return reason.kind === 'not-ready'
+      ? [container.readinessProbe, container.startupProbe]
+      : [container.command, container.args];
   });
   const changed = changedInputs(facts, onset, name, likely);
   return changed.length > 0 ? changed : execsBefore(facts, onset);
 }
 
 /** The first of the newest pods that all have this trouble. */
-function onsetOf(lives: readonly Life[], { kind }: PodReason): Onset | undefined {
-  const troubleOf = ({ states }: Life): Micros | undefined => {
+function onsetOf(histories: readonly PodHistory[], { kind }: PodReason): Onset | undefined {
+  const failureTimeOf = ({ states }: PodHistory): Micros | undefined => {
     const live = states.filter(({ pod }) => reportOf(pod).kind !== 'terminating');
     if (kind !== 'not-ready')
-      return live.find(({ pod }) => statusesOf(pod).some((one) => one.restartCount > 0 || lastEndOf(one)?.exitCode))
-        ?.at;
-    return live[live.findLastIndex(({ pod }) => reportOf(pod).kind !== 'not-ready') + 1]?.at;
+      return live.find(({ pod }) =>
+        statusesOf(pod).some((status) => status.restartCount > 0 || lastEndOf(status)?.exitCode),
+      )?.at;
+    const notReadyFrom = live.findLastIndex(({ pod }) => reportOf(pod).kind !== 'not-ready') + 1;
+    return live[notReadyFrom]?.at;
   };
-  const wasReady = ({ states }: Life): boolean => states.some(({ pod }) => reportOf(pod).kind === 'ready');
+  const wasReady = ({ states }: PodHistory): boolean => states.some(({ pod }) => reportOf(pod).kind === 'ready');
   // A pod that left before the trouble could show proves nothing.
-  const last = lives.at(-1);
-  const delay = Math.min(PROVEN, last ? (troubleOf(last) ?? 0) - last.created.at : 0);
-  const leftEarly = ({ states, created }: Life): boolean =>
+  const last = histories.at(-1);
+  const delay = Math.min(STABLE_AFTER, last ? (failureTimeOf(last) ?? 0) - last.created.at : 0);
+  const leftEarly = ({ states, created }: PodHistory): boolean =>
     states.some(({ at, pod }) => pod.metadata?.deletionTimestamp && at - created.at < delay);
-  const good = lives.findLastIndex((life) => wasReady(life) && troubleOf(life) === undefined && !leftEarly(life));
-  const first = lives.slice(good + 1).find(troubleOf);
-  const at = first && troubleOf(first);
+  const good = histories.findLastIndex(
+    (podHistory) => wasReady(podHistory) && failureTimeOf(podHistory) === undefined && !leftEarly(podHistory),
+  );
+  const first = histories.slice(good + 1).find(failureTimeOf);
+  const at = first && failureTimeOf(first);
   if (first === undefined || at === undefined) return undefined;
   const hasWorked =
-    wasReady(first) && (kind === 'not-ready' || at - first.created.at > PROVEN || failsSoonerNow(first));
-  return { pod: first.pod, at, since: (hasWorked ? first : lives[good])?.created.at };
+    wasReady(first) && (kind === 'not-ready' || at - first.created.at > STABLE_AFTER || failsSoonerNow(first));
+  return { pod: first.pod, at, since: (hasWorked ? first : histories[good])?.created.at };
 }
 
 /** A container that once ran for a while and now fails at once has met something new, such as a full volume. */
-function failsSoonerNow({ states }: Life): boolean {
+function failsSoonerNow({ states }: PodHistory): boolean {
   const lifetimes = states
     .flatMap(({ pod }) => (pod.status?.containerStatuses ?? []).flatMap((container) => lastEndOf(container) ?? []))
     .filter(({ reason }) => reason === 'Error')
@@ -182,7 +194,7 @@ function failsSoonerNow({ states }: Life): boolean {
 function execsBefore(facts: Facts, { pod, at }: Onset): Step[] {
   const path = `/${pod.metadata?.namespace ?? ''}/pods/${pod.metadata?.name ?? ''}/exec`;
   const execs = facts.history.requests.items.filter(
-    (one) => one.at <= at && one.at > at - MINUTE && one.path.includes(path),
+    (request) => request.at <= at && request.at > at - MINUTE && request.path.includes(path),
   );
   return execs.length === 1 ? stepsToCause(facts, execs[0]?.cause) : [];
 }

@@ -22,8 +22,8 @@ import { isBy, lastDecision, podIn, stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
 import { causesOf, originOf, stepsFor } from '../questions/steps.ts';
 import type { Step } from '../why.ts';
-import { lastChange, lastLoss, newest, sourceOf, versionsUnder, type PodField } from './changes.ts';
-import { changedInputs, changedWord, livesUpTo, ofContainers, PROVEN } from './inputs.ts';
+import { lastChange, lastBreakingWrite, newest, sourceOf, versionsUnder, type PodField } from './changes.ts';
+import { changedInputs, changedWord, podHistoriesUpTo, ofContainers, STABLE_AFTER } from './inputs.ts';
 import { strongestFault } from './links.ts';
 import { causesOfMachineKill, causesOfOverload, causesOfQueuedProbe } from './overload.ts';
 import { causesOfPod, stoppedBy } from './pod.ts';
@@ -56,15 +56,15 @@ export function causesOfRequest(facts: Facts, diagnosis: RequestDiagnosis): Step
       const all = versionsUnder(facts, 'ingresses', '', at);
       return stepsToWrite(
         facts,
-        newest(all.map((versions) => lastLoss(versions, (one) => routeOf([one], reason.url).backend))),
+        newest(all.map((versions) => lastBreakingWrite(versions, (ingress) => routeOf([ingress], reason.url).backend))),
       );
     }
     case 'no-answer': {
-      const faults = or(pod && stoppedBy(facts, pod, at), () =>
+      const faults = orElse(pod && stoppedBy(facts, pod, at), () =>
         faultOn(facts, hostOf(server), at - (visit?.took ?? 0), at),
       );
       // A Pod that shuts down drops the requests that it is working on.
-      return or(faults, () => (pod?.metadata?.deletionTimestamp ? causesOfPod(facts, pod, at) : []));
+      return orElse(faults, () => (pod?.metadata?.deletionTimestamp ? causesOfPod(facts, pod, at) : []));
     }
     case 'error':
       return newInputs(facts, pod, at);
@@ -76,7 +76,9 @@ export function causesOfRequest(facts: Facts, diagnosis: RequestDiagnosis): Step
 function causesOfLookup(facts: Facts, { asker, name, packet, outage }: FailedLookup, at = packet.at): Step[] {
   if (outage?.kind === 'no-endpoints') return causesOfService(facts, outage.service);
   if (outage !== undefined)
-    return outage.pods.flatMap((one) => or(stoppedBy(facts, one, packet.at), () => causesOfPod(facts, one, packet.at)));
+    return outage.pods.flatMap((dnsPod) =>
+      orElse(stoppedBy(facts, dnsPod, packet.at), () => causesOfPod(facts, dnsPod, packet.at)),
+    );
   const pod = podAt(facts, podOfProcess(facts.world, asker), at);
   const loss = facts.history.losses.items.findLast(({ connection }) => connection === packet.connection);
   if (packet.to !== asker || pod === undefined) return loss ? causesOfLoss(facts, loss) : [];
@@ -84,7 +86,7 @@ function causesOfLookup(facts: Facts, { asker, name, packet, outage }: FailedLoo
   const service = diagnoseService(facts, { namespace, name: first }, at);
   // If the Service exists, the name is right and the name server is wrong.
   if (!leadsNowhere(service)) return [];
-  return or(causesOfService(facts, service), () => changedWord(facts, pod, at, name, 'added'));
+  return orElse(causesOfService(facts, service), () => changedWord(facts, pod, at, name, 'added'));
 }
 
 function causesOfDelay(facts: Facts, delay: Delay): Step[] {
@@ -98,10 +100,10 @@ function causesOfDelay(facts: Facts, delay: Delay): Step[] {
   }
   const pod = podAt(facts, podOfProcess(facts.world, server), from);
   const needs = { hosts: [hostOf(server)], programs: [facts.world.processes.get(server)?.program ?? ''], peers: [] };
-  return or(pod && stoppedBy(facts, pod, from), () => stepsFor(facts.history, blamed(facts, needs, from, to)));
+  return orElse(pod && stoppedBy(facts, pod, from), () => stepsFor(facts.history, blamed(facts, needs, from, to)));
 }
 
-const or = (steps: Step[] | undefined, other: () => Step[]): Step[] => (steps?.length ? steps : other());
+const orElse = (steps: Step[] | undefined, other: () => Step[]): Step[] => (steps?.length ? steps : other());
 
 function podAt(facts: Facts, sandbox: SandboxState | undefined, at: Micros): Partial<Pod> | undefined {
   return sandbox && objectAt(facts, 'pods', sandbox.pod, at);
@@ -115,7 +117,7 @@ export function causesOfConnection(facts: Facts, trip: Trip, reason = diagnoseCo
   const { at, failedAt = at } = trip;
   const { ip, port } = partsOfAddress(addressOf(trip));
   const caller = podAt(facts, podOfProcess(facts.world, trip.from), at);
-  const misdialled = (word: string): Step[] => (caller ? changedWord(facts, caller, at, word, 'added') : []);
+  const causesOfWrongAddress = (word: string): Step[] => (caller ? changedWord(facts, caller, at, word, 'added') : []);
   switch (reason.kind) {
     case 'dead-machine': {
       const isStale = reason.service && !endpointAt(reason.service, ip);
@@ -125,7 +127,7 @@ export function causesOfConnection(facts: Facts, trip: Trip, reason = diagnoseCo
       ];
     }
     case 'lost':
-      return or(causesOfLoss(facts, reason.loss), () => misdialled(ip));
+      return orElse(causesOfLoss(facts, reason.loss), () => causesOfWrongAddress(ip));
     case 'no-endpoints':
       return causesOfService(facts, reason.service);
     case 'no-local-endpoints':
@@ -143,7 +145,7 @@ export function causesOfConnection(facts: Facts, trip: Trip, reason = diagnoseCo
           lastChange(versionsOfService(facts, reason.service), ({ spec }) => spec?.loadBalancerSourceRanges),
       );
     case 'no-port':
-      return misdialled(String(port));
+      return causesOfWrongAddress(String(port));
     case 'deleted-pod':
       return causesOfDeletion(facts, reason.write);
     case 'withdrawn':
@@ -155,11 +157,13 @@ export function causesOfConnection(facts: Facts, trip: Trip, reason = diagnoseCo
     default: {
       const pod = podAt(facts, reason.pod, failedAt);
       if (pod === undefined)
-        return or(faultOn(facts, trip.path.at(-1) ?? '', at, failedAt), () => misdialled(String(port)));
+        return orElse(faultOn(facts, trip.path.at(-1) ?? '', at, failedAt), () => causesOfWrongAddress(String(port)));
       if (reason.kind !== 'refused')
-        return or(causesOfPod(facts, pod, failedAt), () => faultOn(facts, reason.pod?.node ?? '', at, failedAt));
-      return or(causesOfPod(facts, pod, at), () =>
-        or(reason.service ? [] : misdialled(String(port)), () => causesOfClosedPort(facts, pod, trip, reason.service)),
+        return orElse(causesOfPod(facts, pod, failedAt), () => faultOn(facts, reason.pod?.node ?? '', at, failedAt));
+      return orElse(causesOfPod(facts, pod, at), () =>
+        orElse(reason.service ? [] : causesOfWrongAddress(String(port)), () =>
+          causesOfClosedPort(facts, pod, trip, reason.service),
+        ),
       );
     }
   }
@@ -173,13 +177,13 @@ function causesOfRemoval(facts: Facts, sandbox: SandboxState | undefined, servic
   const steps = causesOfDeletion(facts, write, pod);
   if (originOf(facts.history, steps)) return steps;
   const ownFailure = (): Step[] => (pod.metadata?.deletionTimestamp ? [] : causesOfPod(facts, pod, write.at));
-  return [...or(stoppedBy(facts, pod, write.at), ownFailure), ...steps];
+  return [...orElse(stoppedBy(facts, pod, write.at), ownFailure), ...steps];
 }
 
 /** A rollout deletes an old pod when a new one gets Ready. The recorded chain then starts at a probe. */
 function causesOfDeletion(facts: Facts, write: Revision, pod = podIn(write)): Step[] {
   const recorded = stepsToWrite(facts, write);
-  const isRollout = causesOf(facts.history, write.cause).some((one) => isBy(one, 'deployment-controller'));
+  const isRollout = causesOf(facts.history, write.cause).some((cause) => isBy(cause, 'deployment-controller'));
   if (!isRollout || originOf(facts.history, recorded)) return recorded;
   const key = `${PREFIX.deployments}${pod.metadata?.namespace ?? ''}/${applicationOf(pod)}`;
   const change = lastChange(versionsOf(facts, 'deployments', key, write.at), ({ spec }) => spec?.template);
@@ -209,7 +213,7 @@ function causesOfClosedPort(facts: Facts, pod: Partial<Pod>, trip: Trip, service
   if (served.length === 0) return stepsToWrite(facts, command?.created === false ? command : target);
   // The port is right for other Pods. This one is either a new version or a stranger with the same labels.
   const selected = changeOf(({ metadata }) => includesLabels(service?.service.spec?.selector ?? {}, metadata?.labels));
-  return or(newInputs(facts, pod, trip.at), () => stepsToWrite(facts, newest([command, selected])));
+  return orElse(newInputs(facts, pod, trip.at), () => stepsToWrite(facts, newest([command, selected])));
 }
 
 /** A pod that has served so many visits was not broken from its start. */
@@ -219,11 +223,17 @@ const MIN_SERVED = 3;
 function newInputs(facts: Facts, pod: Partial<Pod> | undefined, end: Micros): Step[] {
   if (pod === undefined) return [];
   const failures = facts.history.answers.items.filter((visit) => visit.at <= end && !isAnswered(visit));
-  const at = failures.reduceRight((first, visit) => (first - visit.at < RECOVERY ? visit.at : first), end);
-  const lives = livesUpTo(facts, pod, end).filter(({ created }) => created.at <= at);
-  const first = lives.at(-1);
-  const older = lives.findLast((life) => controllerOf(life.pod)?.uid !== controllerOf(first?.pod ?? {})?.uid);
-  if (first === undefined || older === undefined || at - first.created.at > PROVEN) return [];
+  // Walk back to the start of the current run of failures.
+  let at = end;
+  for (const failure of failures.toReversed()) {
+    if (at - failure.at < RECOVERY) at = failure.at;
+  }
+  const histories = podHistoriesUpTo(facts, pod, end).filter(({ created }) => created.at <= at);
+  const first = histories.at(-1);
+  const older = histories.findLast(
+    (podHistory) => controllerOf(podHistory.pod)?.uid !== controllerOf(first?.pod ?? {})?.uid,
+  );
+  if (first === undefined || older === undefined || at - first.created.at > STABLE_AFTER) return [];
   const served = facts.history.answers.items.filter(
     (visit) => visit.at > first.created.at && visit.at < at && isAnswered(visit),
   );
@@ -242,7 +252,9 @@ function proxyFault(facts: Facts, host: string, at: Micros): Step[] {
 function removalOf(facts: Facts, { namespace, name, at }: ServiceReason, ip: string): Revision | undefined {
   const slices = versionsUnder(facts, 'endpointslices', `${namespace}/${name}-`, at);
   return newest(
-    slices.map((one) => lastLoss(one, (slice) => readyIn([slice]).some(({ addresses }) => addresses.includes(ip)))),
+    slices.map((versions) =>
+      lastBreakingWrite(versions, (slice) => readyIn([slice]).some(({ addresses }) => addresses.includes(ip))),
+    ),
   );
 }
 
@@ -256,7 +268,7 @@ function causesOfLoss(facts: Facts, { why, where, at, table }: Loss): Step[] {
     : [];
 }
 
-/** Policies add up, so a further one never drops more. Only the first one does, and the change or deletion of one. */
+/** Policies are additive, so only creating the first one, or editing or deleting one, can block a connection. */
 function causesOfPolicy(
   facts: Facts,
   { pod: name, direction }: Extract<ConnectionReason, { kind: 'policy' }>,
@@ -275,7 +287,7 @@ function causesOfPolicy(
 
 /** Either the Service broke, or the Ingress has begun to name a broken one. */
 export function causesOfBackend(facts: Facts, ingress: string, service: ServiceReason): Step[] {
-  return or(causesOfService(facts, service), () => {
+  return orElse(causesOfService(facts, service), () => {
     if (service.kind !== 'missing' && service.kind !== 'no-port') return [];
     const backend = JSON.stringify({ name: service.name, port: service.port });
     return stepsToWrite(

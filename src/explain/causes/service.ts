@@ -7,7 +7,7 @@ import { versionsOf, type Version } from '../../observe/model/writes.ts';
 import { stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
 import type { Step } from '../why.ts';
-import { lastChange, lastLoss, newest, sourceOf, versionsUnder } from './changes.ts';
+import { lastChange, lastBreakingWrite, newest, sourceOf, versionsUnder } from './changes.ts';
 import { ofContainers } from './inputs.ts';
 import { causesOfPod } from './pod.ts';
 
@@ -24,10 +24,11 @@ export function causesOfService(facts: Facts, reason: ServiceReason): Step[] {
   if (reason.kind === 'ready' || reason.kind === 'alias') return [];
   if (reason.kind === 'missing' || reason.kind === 'no-port') {
     const hasPort = ({ spec }: Partial<Service>) =>
-      port === undefined || spec?.ports?.some((one) => one.port === port.number || one.name === (port.name ?? ''));
+      port === undefined ||
+      spec?.ports?.some((servicePort) => servicePort.port === port.number || servicePort.name === (port.name ?? ''));
     return stepsToWrite(
       facts,
-      lastLoss(versions, (one) => !one.metadata?.deletionTimestamp && hasPort(one)),
+      lastBreakingWrite(versions, (service) => !service.metadata?.deletionTimestamp && hasPort(service)),
     );
   }
   if (reason.kind === 'unknown-target') {
@@ -41,9 +42,11 @@ export function causesOfService(facts: Facts, reason: ServiceReason): Step[] {
   }
   const selector = lastChange(versions, ({ spec }) => spec?.selector);
   const slices = versionsUnder(facts, 'endpointslices', `${namespace}/${name}-`, at);
-  const emptied = newest(slices.map((one) => lastLoss(one, (slice) => readyIn([slice])[0]?.service === name)));
+  const emptied = newest(
+    slices.map((sliceVersions) => lastBreakingWrite(sliceVersions, (slice) => readyIn([slice])[0]?.service === name)),
+  );
   if (reason.kind === 'none-ready') {
-    const pod = reason.pods.find((one) => reportOf(one).kind !== 'terminating') ?? reason.pods.at(-1) ?? {};
+    const pod = reason.pods.find((candidate) => reportOf(candidate).kind !== 'terminating') ?? reason.pods.at(-1) ?? {};
     const causes = causesOfPod(facts, pod, at);
     // The recorded chain has more steps, but it may start at an action that only woke the controller.
     const recorded = stepsToWrite(facts, emptied, selector);

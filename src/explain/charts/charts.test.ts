@@ -64,11 +64,11 @@ test('an application has only the visits of its addresses, also when they fail',
 });
 
 test('an application has its pods, their use and their restarts', () => {
-  expect(says(WEB, 'pods', times.calm)).toBe('2 Ready, 2 wanted');
+  expect(says(WEB, 'pods', times.calm)).toBe('2 Ready, 2 desired');
   expect(says('pod/default/crash', 'restarts', times.busy)).toMatch(/^[2-4] in/);
   expect(valuesAt(chart(WEB, 'cpu'), times.calm)).toMatchObject({ request: 100, limit: 200 });
   expect(says(WEB, 'memory', times.calm)).toMatch(/Mi of 64Mi$/);
-  expect(says(WEB, 'cpu', times.off)).toBe('no Pod runs');
+  expect(says(WEB, 'cpu', times.off)).toBe('no running Pods');
 });
 
 test('a machine has the use of each pod until it loses power', () => {
@@ -77,12 +77,12 @@ test('a machine has the use of each pod until it loses power', () => {
 });
 
 test('the control plane shows refusals, a slow disk and lookups', () => {
-  expect(says('control-plane', 'requests', times.calm)).toMatch(/^[\d.]+ answered$/);
-  expect(says('control-plane', 'requests', times.busy)).toContain('0.2 refused');
+  expect(says('control-plane', 'requests', times.calm)).toMatch(/^[\d.]+ served$/);
+  expect(says('control-plane', 'requests', times.busy)).toContain('0.2 rejected');
   expect(says('control-plane', 'commits', times.calm)).toMatch(/^median \d ms/);
   expect(says('control-plane', 'commits', times.busy)).toMatch(/^median \d{3} ms/);
-  expect(says('control-plane', 'time', times.busy)).toMatch(/95 % \d{3} ms/);
-  expect(says('control-plane', 'dns', times.busy)).toBe('0.4 asked, 0.4 answered');
+  expect(says('control-plane', 'time', times.busy)).toMatch(/p95 \d{3} ms/);
+  expect(says('control-plane', 'dns', times.busy)).toBe('0.4 sent, 0.4 answered');
 });
 
 test('the start of the cluster gives no flag of visitors, and does not set the scale', () => {
@@ -109,6 +109,15 @@ test('a comparison has one line for each branch, which ends with the branch', ()
   const { charts } = sheetOf(sources, { subject: WEB, names: ['visits'], end: 180 * SECOND });
   expect(charts.map((one) => valuesAt(one, times.calm))).toEqual([{ 'A served': 4, 'B served': 4 }]);
   expect(charts.map((one) => valuesAt(one, times.off))).toEqual([{ 'A served': 0, 'B served': null }]);
+});
+
+test('CSV headers keep their released names', () => {
+  const headers = csvOf(sheet('control-plane')) + csvOf(sheet(WEB));
+  for (const name of ['requests: answered', 'requests: refused', 'time: 95 %', 'dns: asked', 'pods: wanted'])
+    expect(headers).toContain(`"${name} (`);
+  const branches = ['A', 'B'].map((id) => ({ id, series }));
+  const comparison = sheetOf(branches, { subject: WEB, names: ['time'], end: 180 * SECOND });
+  expect(csvOf(comparison)).toContain('"time: A 95 % (microseconds)","time: B 95 % (microseconds)"');
 });
 
 function small(name: string): Chart {

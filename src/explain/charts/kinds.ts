@@ -7,15 +7,17 @@ import { SLOW_AFTER } from '../../api/visitors.ts';
 
 export type Unit = 'a second' | 'count' | 'microseconds' | 'millicores' | 'bytes';
 
-export interface Look {
+export interface Appearance {
   readonly name: string;
+  /** The released name in CSV headers, if it differs. Users' spreadsheets depend on it. */
+  readonly csvName?: string;
   /** A token of the page's colours. */
   readonly colour: string;
   /** Bars are stacked in their order. */
   readonly style: 'bar' | 'solid' | 'dashed' | 'dotted';
 }
 
-export interface Measure extends Look {
+export interface Measure extends Appearance {
   readonly of: (values: Values) => number | undefined;
 }
 
@@ -27,8 +29,8 @@ export interface Reading {
 export interface ChartKind {
   readonly title: string;
   readonly unit: Unit;
-  /** `whole`: the highest values of the whole run. */
-  readonly lines: (whole: Values) => readonly Measure[];
+  /** `peaks`: the highest values of the entire run. */
+  readonly lines: (peaks: Values) => readonly Measure[];
   /** The line that stands for the chart in a comparison. Default: the first. */
   readonly main?: Measure;
   readonly read: (values: Values) => Reading;
@@ -46,41 +48,49 @@ export function amountText(value: number, unit: Unit): string {
   return String(rounded(value));
 }
 
-function line(name: string, colour: string, style: Look['style'], of: Measure['of'] | string = name): Measure {
+function line(name: string, colour: string, style: Appearance['style'], of: Measure['of'] | string = name): Measure {
   return { name, colour, style, of: typeof of === 'string' ? (values) => values.get(of) ?? 0 : of };
 }
 
-function results(title: string, [good, poor, bad]: readonly [string, string, string]): ChartKind {
+/** A counter's name in the series and in CSV headers, and its label on the page if that differs. */
+type Counter = readonly [counter: string, label?: string];
+
+function rateChart(title: string, [good, poor, bad]: readonly [Counter, Counter, Counter]): ChartKind {
+  const bar = ([counter, label = counter]: Counter, colour: string): Measure => ({
+    ...line(label, colour, 'bar', counter),
+    csvName: counter,
+  });
   return {
     title,
     unit: 'a second',
-    lines: () => [line(good, 'pod', 'bar'), line(poor, 'kubelet', 'bar'), line(bad, 'failed-bar', 'bar')],
+    lines: () => [bar(good, 'pod'), bar(poor, 'kubelet'), bar(bad, 'failed-bar')],
     read(values) {
-      const seen = [good, poor, bad].filter((name) => values.has(name));
-      const says = seen.map((name) => `${rounded(values.get(name) ?? 0)} ${name}`).join(', ') || 'none';
-      return { says, tone: values.has(bad) ? 'failed' : values.has(poor) ? 'slow' : undefined };
+      const isPresent = ([counter]: Counter): boolean => values.has(counter);
+      const rateText = ([counter, label = counter]: Counter): string => `${rounded(values.get(counter) ?? 0)} ${label}`;
+      const says = [good, poor, bad].filter(isPresent).map(rateText).join(', ') || 'none';
+      return { says, tone: isPresent(bad) ? 'failed' : isPresent(poor) ? 'slow' : undefined };
     },
   };
 }
 
-function times(title: string, family: string): ChartKind {
-  const high = line('95 %', 'kubelet', 'solid', (values) => percentile(values, family, 95));
+function latencyChart(title: string, family: string): ChartKind {
+  const high = { ...line('p95', 'kubelet', 'solid', (values) => percentile(values, family, 95)), csvName: '95 %' };
   const median = line('median', 'ink-2', 'solid', (values) => percentile(values, family, 50));
   return {
     title,
     unit: 'microseconds',
     lines: () => [high, median],
     read(values) {
-      const [half, most = 0] = [median.of(values), high.of(values)];
-      if (half === undefined) return { says: 'none' };
-      return { says: `median ${span(half)}, 95 % ${span(most)}`, tone: most > SLOW_AFTER ? 'slow' : undefined };
+      const [p50, p95 = 0] = [median.of(values), high.of(values)];
+      if (p50 === undefined) return { says: 'none' };
+      return { says: `median ${span(p50)}, p95 ${span(p95)}`, tone: p95 > SLOW_AFTER ? 'slow' : undefined };
     },
   };
 }
 
-function ofPod(title: string, resource: string, unit: Unit): ChartKind {
-  const per = (name: string, whole: string) => (values: Values) =>
-    values.has(whole) ? (values.get(name) ?? 0) / (values.get(whole) ?? 1) : undefined;
+function podUsageChart(title: string, resource: string, unit: Unit): ChartKind {
+  const per = (name: string, divisor: string) => (values: Values) =>
+    values.has(divisor) ? (values.get(name) ?? 0) / (values.get(divisor) ?? 1) : undefined;
   const bound = (name: string) => (values: Values) => per(`${resource} ${name}`, 'runs')(values) || undefined;
   const main = line('highest', 'app-1', 'solid', per(resource, 'runs'));
   const average = line('average', 'watch', 'solid', per(`${resource} total`, 'running'));
@@ -89,23 +99,23 @@ function ofPod(title: string, resource: string, unit: Unit): ChartKind {
     title,
     unit,
     main,
-    lines: (whole) => [
+    lines: (peaks) => [
       line('request', 'ink-3', 'dotted', bound('requests')),
-      ...((whole.get('running') ?? 0) > (whole.get('runs') ?? 0) ? [average, main] : [{ ...main, name: 'used' }]),
+      ...((peaks.get('running') ?? 0) > (peaks.get('runs') ?? 0) ? [average, main] : [{ ...main, name: 'used' }]),
       limit,
     ],
     read(values) {
       const [used, most] = [main.of(values), limit.of(values)];
-      if (used === undefined) return { says: 'no Pod runs' };
+      if (used === undefined) return { says: 'no running Pods' };
       const says = amountText(used, unit);
       if (resource === 'cpu' && values.has('at limit')) return { says: `${says}, at the limit`, tone: 'slow' };
-      if (resource === 'cpu' && values.has('starved')) return { says: `${says}, wants more`, tone: 'slow' };
+      if (resource === 'cpu' && values.has('starved')) return { says: `${says}, CPU-starved`, tone: 'slow' };
       return { says: most === undefined ? `${says}, no limit` : `${says} of ${amountText(most, unit)}` };
     },
   };
 }
 
-function byPod(title: string, resource: string, unit: Unit): ChartKind {
+function machineUsageChart(title: string, resource: string, unit: Unit): ChartKind {
   const without = (pods: readonly string[]) => (values: Values) =>
     membersOf(values, resource).reduce((sum, [pod, used]) => (pods.includes(pod) ? sum : sum + used), 0);
   const total = without([]);
@@ -114,10 +124,10 @@ function byPod(title: string, resource: string, unit: Unit): ChartKind {
     title,
     unit,
     main: line('all Pods', 'app-1', 'solid', total),
-    lines(whole) {
+    lines(peaks) {
       // Both charts of a machine name the same pods in the same colours.
-      const byMemory = membersOf(whole, 'memory');
-      const ranked = membersOf(whole, 'cpu').flatMap(([pod], i) => [pod, byMemory[i]?.[0] ?? pod]);
+      const byMemory = membersOf(peaks, 'memory');
+      const ranked = membersOf(peaks, 'cpu').flatMap(([pod], i) => [pod, byMemory[i]?.[0] ?? pod]);
       const all = [...new Set(ranked)];
       const pods = all
         .filter((pod) => pod !== OTHERS)
@@ -146,11 +156,11 @@ const pods: ChartKind = {
   unit: 'count',
   lines: () => [
     line('Ready', 'app-1', 'solid', 'ready'),
-    line('wanted', 'ink-3', 'dashed', (values) => values.get('wanted')),
+    { ...line('desired', 'ink-3', 'dashed', (values) => values.get('wanted')), csvName: 'wanted' },
   ],
   read(values) {
     const [ready = 0, wanted] = [values.get('ready'), values.get('wanted')];
-    return { says: `${rounded(ready)} Ready${wanted === undefined ? '' : `, ${rounded(wanted)} wanted`}` };
+    return { says: `${rounded(ready)} Ready${wanted === undefined ? '' : `, ${rounded(wanted)} desired`}` };
   },
 };
 
@@ -158,43 +168,46 @@ const restarts: ChartKind = {
   title: 'Restarts',
   unit: 'count',
   lines: () => [line('restarts', 'fault-mark', 'solid')],
-  read: (values) => ({ says: `${rounded(values.get('restarts') ?? 0)} in its Pods` }),
+  read: (values) => ({ says: `${rounded(values.get('restarts') ?? 0)} in total` }),
 };
 
 const dns: ChartKind = {
-  title: 'DNS queries a second',
+  title: 'DNS queries per second',
   unit: 'a second',
   lines: () => [
     line('answered', 'pod', 'bar', 'dns answered'),
     line('failed', 'failed-bar', 'bar', 'dns failed'),
-    line('asked', 'ink-3', 'dashed', 'dns asked'),
+    { ...line('sent', 'ink-3', 'dashed', 'dns asked'), csvName: 'asked' },
   ],
   read(values) {
     const [asked = 0, answered = 0] = [values.get('dns asked'), values.get('dns answered')];
-    const says = asked + answered === 0 ? 'none' : `${rounded(asked)} asked, ${rounded(answered)} answered`;
+    const says = asked + answered === 0 ? 'none' : `${rounded(asked)} sent, ${rounded(answered)} answered`;
     return { says, tone: values.has('dns failed') ? 'failed' : undefined };
   },
 };
 
 const visitors = {
-  visits: results('Visits a second', ['served', 'slow', 'failed']),
-  time: times('Time of a visit', 'time'),
+  visits: rateChart('Requests per second', [['served'], ['slow'], ['failed']]),
+  time: latencyChart('Latency', 'time'),
 };
 
 export const KINDS: Readonly<Record<SubjectKind, Readonly<Record<string, ChartKind>>>> = {
   visitors,
   application: {
     ...visitors,
-    cpu: ofPod('CPU of a Pod', 'cpu', 'millicores'),
+    cpu: podUsageChart('CPU per Pod', 'cpu', 'millicores'),
     pods,
-    memory: ofPod('Memory of a Pod', 'memory', 'bytes'),
+    memory: podUsageChart('Memory per Pod', 'memory', 'bytes'),
     restarts,
   },
-  machine: { cpu: byPod('CPU by Pod', 'cpu', 'millicores'), memory: byPod('Memory by Pod', 'memory', 'bytes') },
+  machine: {
+    cpu: machineUsageChart('CPU by Pod', 'cpu', 'millicores'),
+    memory: machineUsageChart('Memory by Pod', 'memory', 'bytes'),
+  },
   'control-plane': {
-    requests: results('API requests a second', ['answered', 'refused', 'failed']),
-    time: times('Time of an API request', 'time'),
-    commits: times('Time of an etcd commit', 'commit'),
+    requests: rateChart('API requests per second', [['answered', 'served'], ['refused', 'rejected'], ['failed']]),
+    time: latencyChart('API request latency', 'time'),
+    commits: latencyChart('etcd commit latency', 'commit'),
     dns,
   },
 } satisfies { [kind in SubjectKind]: Record<(typeof CHART_NAMES)[kind][number], ChartKind> };

@@ -3,9 +3,9 @@ import { CHART_NAMES, CONTROL_PLANE, kindOf } from '../../observe/series/choice.
 import { addressTrack, type Series } from '../../observe/series/series.ts';
 import { add, averageOf, type Point, type Values } from '../../observe/series/track.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { KINDS, type ChartKind, type Look, type Measure, type Reading, type Unit } from './kinds.ts';
+import { KINDS, type ChartKind, type Appearance, type Measure, type Reading, type Unit } from './kinds.ts';
 
-export interface Line extends Look {
+export interface Line extends Appearance {
   /** One for each step from the start of the run. Null: nothing was measured. */
   readonly values: readonly (number | null)[];
 }
@@ -45,7 +45,7 @@ export interface SheetRequest {
 }
 
 /** Rates and times of a single second jump too much to be read. */
-const READING: Micros = 5 * SECOND;
+const READING_WINDOW: Micros = 5 * SECOND;
 /** The start of a cluster would flatten the rest of the control plane's charts. */
 const BOOT: Micros = 8 * SECOND;
 
@@ -56,38 +56,38 @@ export const subjectText = (subject: string): string =>
 export function sheetOf(sources: readonly Source[], { subject, names, end, steps = 180 }: SheetRequest): Sheet {
   const step = Math.max(1, Math.ceil(end / steps / SECOND)) * SECOND;
   const until = Math.max(...sources.map(({ series }) => series.until));
-  const sides = sources.map((source) => sideOf(source, subject, step, until));
+  const branches = sources.map((source) => branchDataOf(source, subject, step, until));
   const kinds = KINDS[kindOf(subject)];
-  const lacksVisits = kindOf(subject) === 'application' && sides.every(({ tracks }) => tracks.length === 1);
+  const lacksVisits = kindOf(subject) === 'application' && branches.every(({ tracks }) => tracks.length === 1);
   const usual = Object.keys(kinds).slice(lacksVisits ? CHART_NAMES.visitors.length : 0);
   const chosen = names.filter((name) => Object.hasOwn(kinds, name));
   const shown = !sources.some(({ series }) => series.tracks.has(subject)) ? [] : chosen.length > 0 ? chosen : usual;
   const scaledFrom = subject === CONTROL_PLANE && until > 2 * BOOT ? Math.ceil(BOOT / step) : 0;
-  const charts = shown.flatMap((name) => (kinds[name] ? { ...chartOf(name, kinds[name], sides), scaledFrom } : []));
+  const charts = shown.flatMap((name) => (kinds[name] ? { ...chartOf(name, kinds[name], branches), scaledFrom } : []));
   return { subject, step, until, end, charts };
 }
 
-interface Side {
+interface BranchData {
   readonly id: string;
   readonly until: Micros;
   /** The subject's own, and those of the addresses that lead to it. */
   readonly tracks: readonly (readonly Point[])[];
   readonly cells: readonly (Values | undefined)[];
-  readonly whole: Values;
+  readonly peaks: Values;
 }
 
-function sideOf({ id, series }: Source, subject: string, step: Micros, until: Micros): Side {
+function branchDataOf({ id, series }: Source, subject: string, step: Micros, until: Micros): BranchData {
   const addresses = [...series.reached.values()].filter(({ application }) => application === subject);
   const tracks = [subject, ...addresses.map(({ url }) => addressTrack(url))].map(
     (name) => series.tracks.get(name) ?? [],
   );
   const cells = Array.from({ length: Math.ceil(until / step) }, (_, i) => sumOf(tracks, i * step, (i + 1) * step));
-  const whole: Values = new Map();
-  for (const cell of cells) cell?.forEach((value, name) => whole.set(name, Math.max(value, whole.get(name) ?? 0)));
-  return { id, until: series.until, tracks, cells, whole };
+  const peaks: Values = new Map();
+  for (const cell of cells) cell?.forEach((value, name) => peaks.set(name, Math.max(value, peaks.get(name) ?? 0)));
+  return { id, until: series.until, tracks, cells, peaks };
 }
 
-function sumOf([own = [], ...addresses]: Side['tracks'], from: Micros, to: Micros): Values | undefined {
+function sumOf([own = [], ...addresses]: BranchData['tracks'], from: Micros, to: Micros): Values | undefined {
   const sum = averageOf(own, from, to);
   if (sum === undefined) return undefined;
   for (const track of addresses) {
@@ -99,26 +99,31 @@ function sumOf([own = [], ...addresses]: Side['tracks'], from: Micros, to: Micro
   return sum;
 }
 
-function chartOf(name: string, { title, unit, lines, main, read }: ChartKind, sides: readonly Side[]): Chart {
-  const isComparison = sides.length > 1;
-  const measures = ({ id, whole }: Side, i: number): readonly Measure[] => {
-    if (!isComparison) return lines(whole);
-    const look =
+function chartOf(name: string, { title, unit, lines, main, read }: ChartKind, branches: readonly BranchData[]): Chart {
+  const isComparison = branches.length > 1;
+  const measures = ({ id, peaks }: BranchData, i: number): readonly Measure[] => {
+    if (!isComparison) return lines(peaks);
+    const appearance =
       i === 0 ? ({ colour: 'app-1', style: 'solid' } as const) : ({ colour: 'app-3', style: 'dashed' } as const);
-    return (main ? [main] : lines(whole).slice(0, 1)).map((one) => ({ ...one, ...look, name: `${id} ${one.name}` }));
+    return (main ? [main] : lines(peaks).slice(0, 1)).map((one) => ({
+      ...one,
+      ...appearance,
+      name: `${id} ${one.name}`,
+      csvName: `${id} ${one.csvName ?? one.name}`,
+    }));
   };
-  const drawn = sides.flatMap((side, i) =>
-    measures(side, i).map(({ of, ...look }) => ({
-      ...look,
-      values: side.cells.map((cell) => (cell && of(cell)) ?? null),
+  const drawn = branches.flatMap((branch, i) =>
+    measures(branch, i).map(({ of, ...appearance }) => ({
+      ...appearance,
+      values: branch.cells.map((cell) => (cell && of(cell)) ?? null),
     })),
   );
-  const width = unit === 'a second' || unit === 'microseconds' ? READING : SECOND;
+  const width = unit === 'a second' || unit === 'microseconds' ? READING_WINDOW : SECOND;
   const readAt = (at: Micros): Reading[] =>
-    sides.map(({ id, tracks, until }) => {
+    branches.map(({ id, tracks, until }) => {
       const to = Math.min(until, at - (at % SECOND));
-      const values = isComparison && at - until > READING ? undefined : sumOf(tracks, to - width, to);
-      const reading = values === undefined ? { says: 'no values' } : read(values);
+      const values = isComparison && at - until > READING_WINDOW ? undefined : sumOf(tracks, to - width, to);
+      const reading = values === undefined ? { says: 'no data' } : read(values);
       return isComparison ? { ...reading, says: `${id}: ${reading.says}` } : reading;
     });
   return { name, title, unit, lines: drawn.filter(({ values }) => values.some((value) => value !== null)), readAt };

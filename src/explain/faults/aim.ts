@@ -18,7 +18,7 @@ export type Aim =
 export function aimAt(world: World, { described }: { readonly described: OfferedFault }, target: Target): Aim {
   const physical = physicalTarget(world, target);
   if (physical === undefined)
-    return { reason: `${described.label} needs something that runs: ${targetName(target)} does not.` };
+    return { reason: `${described.label} needs a running target, and ${targetName(target)} is not running.` };
   return aimWith(world, (scene) => commandOn(described, physical, scene));
 }
 
@@ -51,12 +51,12 @@ function physicalTarget(world: World, target: Target): PhysicalTarget | undefine
   }
 }
 
-let known: { readonly world: World; readonly now: Micros; readonly scene: Scene } | undefined;
+let cached: { readonly world: World; readonly now: Micros; readonly scene: Scene } | undefined;
 
 /** The machines and living processes, as the page has recorded them. Many targets are tried against one scene. */
 function sceneOf(world: World): Scene {
-  if (known?.world !== world || known.now !== world.now) known = { world, now: world.now, scene: readScene(world) };
-  return known.scene;
+  if (cached?.world !== world || cached.now !== world.now) cached = { world, now: world.now, scene: readScene(world) };
+  return cached.scene;
 }
 
 function readScene(world: World): Scene {

@@ -11,7 +11,7 @@ export function newsAt(history: History, world: World, at: Micros): string {
   const begun = history.faults.items.filter((span) => span.at === at && span.healed === undefined);
   if (begun.length > 0) return begun.map(({ text }) => sentence(text)).join('. ');
   if (healed.length === 0) return '';
-  const done = healed.length > NAMED ? `${healed.length} faults are healed` : healed.map(sentence).join('. ');
+  const done = healed.length > NAMED ? `${healed.length} faults were healed` : healed.map(sentence).join('. ');
   const left = brokenNow(world);
   return left.length === 0 ? `${done}. Everything is healed.` : `${done}. Still broken: ${left.join('; ')}.`;
 }

@@ -3,7 +3,7 @@ import type { World } from '../../observe/model/world.ts';
 import { sentence } from '../../observe/selectors/words.ts';
 import type { Outage } from '../../sim/faults/index.ts';
 import type { Aim } from './aim.ts';
-import { gapOf, reactionsTo, restartOf, textOf } from './reactions.ts';
+import { downtimeOf, reactionsTo, restartOf, textOf } from './reactions.ts';
 
 /** The sentences that say what a fault will do, or why it is impossible. */
 export function forecastOf(world: World, aim: Aim): string[] {
@@ -21,6 +21,6 @@ export function forecastOf(world: World, aim: Aim): string[] {
 /** The cluster's reactions, the gravest first. */
 export function consequencesOf(world: World, outage: Outage | undefined): string[] {
   if (outage === undefined) return [];
-  const restarts = (outage.ended ?? []).flatMap((id) => [...gapOf(world, id), restartOf(world, id)]);
+  const restarts = (outage.ended ?? []).flatMap((id) => [...downtimeOf(world, id), restartOf(world, id)]);
   return [...restarts, ...reactionsTo(world, outage).map(textOf)];
 }

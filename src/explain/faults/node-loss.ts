@@ -17,8 +17,14 @@ import type { Coming } from '../answers/answer.ts';
 export const MANAGER = 'kube-controller-manager';
 
 /**
- * The future of a pod on a silent node. `held`: its owner waits until the old pod is gone. `lost`: it has no owner. `unknown`: its owner
- * is of another kind. `stays`: it is never evicted.
+ * What happens to a Pod on an unreachable node:
+ *
+ * - `replaced`: it is evicted, and its ReplicaSet or ReplicationController creates another.
+ * - `retried`: it is evicted, and its Job counts a failure and retries.
+ * - `held`: it is evicted, but its owner creates no replacement until the old Pod is gone.
+ * - `lost`: it is evicted and has no owner to replace it.
+ * - `unknown`: it is evicted, and we can't predict what its kind of owner does.
+ * - `stays`: it is never evicted.
  */
 export type Fate = 'replaced' | 'retried' | 'held' | 'lost' | 'unknown' | 'stays';
 
@@ -94,6 +100,7 @@ export function evictsFrom(world: World, node: string, ready: readonly string[])
   );
   const size = [...zones.values()].filter((zone) => zone === zones.get(node)).length;
   const silent = size - ready.filter((name) => zones.get(name) === zones.get(node)).length;
+  // These are the controller's defaults for --unhealthy-zone-threshold and --large-cluster-size-threshold.
   const isPartlyDown = silent < size && silent > 2 && silent >= 0.55 * size;
   return ready.length > 0 && !(isPartlyDown && size <= 50);
 }
@@ -115,7 +122,7 @@ export function gracePeriodOf(world: World): Micros {
 }
 
 /** `epoch`: the wall clock at the start of the run. */
-interface Dated {
+interface WorldWithEpoch {
   readonly world: World;
   readonly epoch: Micros;
 }
@@ -126,13 +133,13 @@ const MANAGER_LEASE = `${PREFIX.leases}kube-system/${MANAGER}`;
 const MAX_TAKEOVER = 30 * SECOND;
 
 /** The time at which a silent node becomes NotReady. Undefined: no controller manager can work. */
-export function notReadyAt(dated: Dated, node: string): Micros | undefined {
-  const { world } = dated;
+export function notReadyAt(run: WorldWithEpoch, node: string): Micros | undefined {
+  const { world } = run;
   const reach = reachOf(world);
   if (!reach.quorum.holds || ![...world.machines.keys()].some((host) => reach.serves(host, MANAGER))) return undefined;
   // The managers run, but none of them gets the lease.
   if (world.now - (world.objects.get(MANAGER_LEASE)?.at ?? 0) > MAX_TAKEOVER) return undefined;
-  return Math.max(renewedAt(world, node), managerStart(dated)) + gracePeriodOf(world) + MONITOR_PERIOD;
+  return Math.max(renewedAt(world, node), managerStart(run)) + gracePeriodOf(world) + MONITOR_PERIOD;
 }
 
 export function evictingTaints(world: World, node: string): Taint[] {
@@ -141,32 +148,32 @@ export function evictingTaints(world: World, node: string): Taint[] {
 }
 
 /** The tolerations of a tainted node's pods count from this time. */
-export function toleratedSince(dated: Dated, node: string): Micros {
-  const written = dated.world.objects.get(PREFIX.nodes + node)?.at ?? 0;
-  const added = evictingTaints(dated.world, node).map(({ timeAdded }) => timeIn(dated, timeAdded) ?? written);
-  return Math.max(Math.min(written, ...added), managerStart(dated));
+export function toleratedSince(run: WorldWithEpoch, node: string): Micros {
+  const written = run.world.objects.get(PREFIX.nodes + node)?.at ?? 0;
+  const added = evictingTaints(run.world, node).map(({ timeAdded }) => timeIn(run, timeAdded) ?? written);
+  return Math.max(Math.min(written, ...added), managerStart(run));
 }
 
-export function nextEviction(dated: Dated, node: string): Coming | undefined {
-  const groups = fatesOf(dated.world, [node], evictingTaints(dated.world, node));
+export function nextEviction(run: WorldWithEpoch, node: string): Coming | undefined {
+  const groups = fatesOf(run.world, [node], evictingTaints(run.world, node));
   const [first] = groups;
   if (first === undefined || first.fate === 'stays') return undefined;
   const pods = groups.flatMap((group) => (group.tolerates === first.tolerates ? group.pods : []));
-  const since = toleratedSince(dated, node);
-  return { text: `${podsText(pods)} ${pods.length === 1 ? 'is' : 'are'} evicted`, since, at: since + first.tolerates };
+  const since = toleratedSince(run, node);
+  return { text: `${podsText(pods)} will be evicted`, since, at: since + first.tolerates };
 }
 
 /** A controller manager keeps its timers in memory, so they start again with each leader. */
-function managerStart(dated: Dated): Micros {
-  const { world } = dated;
+function managerStart(run: WorldWithEpoch): Micros {
+  const { world } = run;
   const lease = world.objects.get(MANAGER_LEASE);
   if (lease === undefined) return world.now;
   const { acquireTime, leaseDurationSeconds = 15 } = readAs('leases', lease).spec ?? {};
-  if (reachOf(world).serves(leaseHolder(world, MANAGER) ?? '', MANAGER)) return timeIn(dated, acquireTime) ?? 0;
+  if (reachOf(world).serves(leaseHolder(world, MANAGER) ?? '', MANAGER)) return timeIn(run, acquireTime) ?? 0;
   return Math.max(world.now, lease.at + (leaseDurationSeconds + 2) * SECOND);
 }
 
-function timeIn({ epoch }: Dated, text = ''): Micros | undefined {
+function timeIn({ epoch }: WorldWithEpoch, text = ''): Micros | undefined {
   const time = parseTime(text);
   return time === undefined ? undefined : time - epoch;
 }

@@ -101,7 +101,9 @@ async function heal(run: Watched): Promise<void> {
 }
 
 async function becomesNotReady(run: Watched, node: string): Promise<void> {
-  const { next } = await run.until(/, and the cluster does not know yet\. It marks .* NotReady in about \d:\d\d\./);
+  const { next } = await run.until(
+    /, but the cluster hasn't noticed yet\. It will mark .* NotReady in about \d:\d\d\./,
+  );
   await run.comes(must(next), () => isSilent(run.cluster.view, node));
 }
 
@@ -118,19 +120,19 @@ describe('the cluster reacts as predicted', () => {
       ['quorum', 'etcd-election', 'lease-passes', 'node-silent'],
       0,
       async () => {
-        await run.until(/^etcd has no leader\. 2 of 3 members elect one\./);
-        await run.until(/^etcd has elected a new leader: cp-\d takes over from cp-\d.* 2 of 3 members are a majority/);
+        await run.until(/^etcd has no leader\. 2 of 3 members are holding an election,/);
+        await run.until(/^etcd has elected a new leader: cp-\d takes over from cp-\d.* 2 of 3 members form a quorum/);
         await becomesNotReady(run, manager);
       },
     );
     await follow(run, `power-off ${must(view.leader)}`, ['quorum'], 10 * SECOND);
-    await run.until(/^etcd has no quorum: nothing can be changed\. It needs 2 of 3 members and has 1\./, 1);
+    await run.until(/^etcd has no quorum, so all writes fail\. It needs 2 of 3 members but has 1\./, 1);
     await heal(run);
     await follow(run, 'power-off balancer', ['api-lost'], 11 * SECOND);
-    await run.until(/^The API cannot be reached/, 1);
+    await run.until(/^The API server is unreachable/, 1);
     await heal(run);
     await run.type('ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/');
-    await run.until(/^etcd works with 2 of 3 members\. If one more fails, nothing can be changed\./, 90);
+    await run.until(/^etcd is running with 2 of 3 members\. If one more fails, it loses quorum and writes stop\./, 90);
     await run.type('ssh cp-2 mv /root/etcd.yaml /etc/kubernetes/manifests/');
     await run.until(/^All is well/, 90);
     await follow(
@@ -163,32 +165,33 @@ describe('the cluster reacts as predicted', () => {
     expect(predicted(run, 'power-off worker-2').at(-1)).toEqual({ kind: 'no-room' });
     await run.type('kubectl uncordon worker-1', 'sleep 1');
     expect(predicted(run, 'power-off worker-2').map(textOf).sort()).toEqual([
-      '1 pod of agent is neither evicted nor replaced.',
-      '10 s later the cluster evicts bare. No controller replaces it.',
-      '20 s later the cluster evicts 1 pod of eager. A Job counts that as a failure, and tries again within its backoff limit.',
-      '20 s later the cluster evicts 1 pod of patient and db-0, but does not replace them while the node is silent: a second copy might run.',
-      '20 s later the cluster evicts 2 pods of shop and replaces them.',
-      'The node worker-2 becomes NotReady after about 50 s. Services then stop using the pods there.',
+      '1 Pod of agent is neither evicted nor replaced.',
+      '10 s later, the cluster evicts bare. No controller will replace it.',
+      '20 s later, the cluster evicts 1 Pod of eager. A Job counts that as a failure and retries up to its backoffLimit.',
+      '20 s later, the cluster evicts 1 Pod of patient and db-0, but does not replace them while the node is unreachable, to avoid running duplicates.',
+      '20 s later, the cluster evicts 2 Pods of shop and replaces them.',
+      'Node worker-2 becomes NotReady after about 50 s. Services then stop routing to the Pods there.',
     ]);
     await follow(run, 'power-off worker-2', ['node-silent', 'pods'], 90 * SECOND, async () => {
       await becomesNotReady(run, 'worker-2');
       const isGone = (name: string): boolean =>
         view.get<Pod>(`/registry/pods/default/${name}`)?.metadata.deletionTimestamp !== undefined;
-      const first = await run.until(/^worker-2 is off and NotReady\. bare is evicted in 0:\d\d\./);
+      const first = await run.until(/^worker-2 is off and NotReady\. bare will be evicted in 0:\d\d\./);
       expect(podsOf(view, 'default').filter((pod) => pod.spec.nodeName === 'worker-2' && isReady(pod))).toEqual([]);
       await run.comes(must(first.next), () => isGone('bare'));
-      await run.comes(must((await run.until(/ 5 pods are evicted in 0:\d\d\./)).next), () => isGone('db-0'));
+      await run.comes(must((await run.until(/ 5 Pods will be evicted in 0:\d\d\./)).next), () => isGone('db-0'));
     });
     await run.type('kubectl delete job --all --wait=false');
-    await run.until(
-      /^db-0 is not replaced: the silent worker-2 cannot confirm .* Its StatefulSet never runs two copies\./,
-    );
+    await run.until(/^db-0 can't be replaced until worker-2 confirms .* Its StatefulSet won't risk a duplicate Pod\./);
     await run.type('kubectl delete pod db-0 --force');
-    await run.until(/has evicted 2 pods of shop and replaced them on other nodes\. No controller replaces bare\./, 1);
-    await run.until(/^The pod db-0 waits for its disk on worker-1\./);
+    await run.until(
+      /cluster evicted 2 Pods of shop and replaced them on other nodes\. No controller will replace bare\./,
+      1,
+    );
+    await run.until(/^Pod db-0 is waiting for its disk on worker-1\./);
     await run.cluster.runFor(350 * SECOND);
-    await run.until(/^The pod db-0 waits for its disk on worker-1\./, 1);
-    await run.until(/^A disk has followed its pod from worker-2 to worker-1\. db-0 keeps/, 30);
+    await run.until(/^Pod db-0 is waiting for its disk on worker-1\./, 1);
+    await run.until(/^A disk was detached from worker-2 and attached to worker-1\. db-0 keeps/, 30);
   });
 
   it('without room, without a controller manager, and with too many silent nodes', async () => {
@@ -196,18 +199,18 @@ describe('the cluster reacts as predicted', () => {
     const cpu = must(nodeOf(run.cluster.view, 'worker-1').status?.allocatable?.['cpu']);
     const requests = { cpu: `${(cpu.endsWith('m') ? parseInt(cpu) : Number(cpu) * 1_000) * 0.6}m` };
     await run.apply(workload('Deployment', 'big', podSpec({ resources: { requests } }, {}, 0), { replicas: 3 }));
-    await run.until(/^All is well.* 3 Ready pods/);
+    await run.until(/^All is well.* 3 Ready Pods/);
     await follow(run, 'pause worker-2', ['node-silent', 'pods', 'no-room'], 65 * SECOND);
-    await run.until(/^The pod big-\S+ is Pending\. No node fits\./);
+    await run.until(/^Pod big-\S+ is Pending\. No node fits\./);
     await heal(run);
     // The nodes must fall silent between the same two looks of the controller, or it taints the first one.
     for (const worker of [1, 2, 3]) run.cluster.fault(`kill worker-${worker}/kubelet`);
     await run.cluster.runFor(13 * SECOND);
     await follow(run, 'partition worker-1 worker-2 worker-3', ['node-silent', 'no-eviction'], 70 * SECOND);
-    await run.until(/Too many nodes are silent/, 1);
+    await run.until(/Too many nodes are unreachable/, 1);
     await heal(run);
     await follow(run, 'pause cp-1/kube-controller-manager', ['no-leader'], 5 * SECOND);
-    await run.until(/^No controller-manager works/, 1);
+    await run.until(/^No controller-manager is available/, 1);
     await follow(run, 'power-off worker-1', ['unnoticed'], 65 * SECOND);
   });
 
@@ -215,13 +218,13 @@ describe('the cluster reacts as predicted', () => {
     const run = await Watched.boot({ controlPlanes: 1, workers: 1 });
     const { view } = run.cluster;
     await run.apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'one' }, spec: podSpec({}, { restartPolicy }) });
-    await run.until(/1 Ready pod/);
+    await run.until(/1 Ready Pod/);
     const running = (): string[] =>
       [...view.containers.values()].flatMap(({ pod, state, id }) =>
         pod === 'default/one' && state === 'running' ? [id] : [],
       );
     const process = `worker-1/${must(running()[0])}`;
-    const restarts = restartOf(run.model.world, process).startsWith('The kubelet starts it again');
+    const restarts = restartOf(run.model.world, process).startsWith('The kubelet restarts it');
     run.cluster.fault(`kill ${process}`);
     await run.cluster.runFor(15 * SECOND);
     expect([restarts, running().length === 1]).toEqual([restartPolicy === 'Always', restartPolicy === 'Always']);

@@ -27,32 +27,32 @@ export function textOf(reaction: Reaction): string {
   switch (reaction.kind) {
     case 'quorum': {
       const { together, members, holds } = reaction;
-      if (members === 1) return 'etcd has no other member: every write fails, and no pod is replaced.';
+      if (members === 1) return 'etcd has no other member, so all writes fail and no Pods are replaced.';
       return holds
-        ? `${together} of ${members} etcd members stay together: writes go on.`
-        : `Only ${together} of ${members} etcd members stay together: the quorum is lost, every write fails, and no pod is replaced.`;
+        ? `${together} of ${members} etcd members still form a quorum, so writes continue.`
+        : `etcd loses quorum with only ${together} of ${members} members connected, so all writes fail and no Pods are replaced.`;
     }
     case 'etcd-election':
-      return `${reaction.from} leads etcd: the others elect a new leader.`;
+      return `${reaction.from} is the etcd leader, so the others elect a new one.`;
     case 'api-lost':
-      return 'The API cannot be reached: kubectl fails and controllers stand still. Running pods go on.';
+      return 'The API server becomes unreachable, so kubectl fails and controllers stall. Existing Pods keep running.';
     case 'lease-passes':
-      return `The ${COMPONENTS[reaction.component] ?? reaction.component} on ${reaction.from} leads: its lease expires after 15 s, and another one takes over.`;
+      return `The ${COMPONENTS[reaction.component] ?? reaction.component} on ${reaction.from} is the leader. Its Lease expires after 15 s, and a standby takes over.`;
     case 'no-leader':
       return `No other ${COMPONENTS[reaction.component] ?? reaction.component} can take over.`;
     case 'unnoticed':
-      return 'No controller manager works, so no node becomes NotReady and no pod is replaced.';
+      return 'No controller manager is available, so no node is marked NotReady and no Pods are replaced.';
     case 'node-silent': {
       const { nodes, after } = reaction;
-      const who = nodes.length === 1 ? `The node ${listed(nodes)} becomes` : `The nodes ${listed(nodes)} become`;
-      return `${who} NotReady after about ${after / SECOND} s. Services then stop using the pods there.`;
+      const who = nodes.length === 1 ? `Node ${listed(nodes)} becomes` : `Nodes ${listed(nodes)} become`;
+      return `${who} NotReady after about ${after / SECOND} s. Services then stop routing to the Pods there.`;
     }
     case 'no-eviction':
-      return 'Too many nodes are silent: the cluster suspects its network and evicts nothing.';
+      return 'Too many nodes are unreachable, so the cluster suspects a network problem and pauses evictions.';
     case 'pods':
       return fateText(reaction);
     case 'no-room':
-      return 'The other nodes cannot take all of the new pods: some stay Pending.';
+      return 'The other nodes cannot fit all the replacement Pods, so some stay Pending.';
   }
 }
 
@@ -60,17 +60,17 @@ function fateText({ fate, pods, tolerates }: PodGroup): string {
   const names = podsText(pods);
   const seconds = tolerates / SECOND;
   const wait = seconds % 60 === 0 ? counted(seconds / 60, 'minute') : `${seconds} s`;
-  const evicts = `${seconds === 0 ? 'At once' : `${wait} later`} the cluster evicts ${names}`;
+  const evicts = `${seconds === 0 ? 'The cluster immediately' : `${wait} later, the cluster`} evicts ${names}`;
   const [it, is] = pods.length === 1 ? ['it', 'is'] : ['them', 'are'];
   switch (fate) {
     case 'replaced':
       return `${evicts} and replaces ${it}.`;
     case 'retried':
-      return `${evicts}. A Job counts that as a failure, and tries again within its backoff limit.`;
+      return `${evicts}. A Job counts that as a failure and retries up to its backoffLimit.`;
     case 'held':
-      return `${evicts}, but does not replace ${it} while the node is silent: a second copy might run.`;
+      return `${evicts}, but does not replace ${it} while the node is unreachable, to avoid running duplicates.`;
     case 'lost':
-      return `${evicts}. No controller replaces ${it}.`;
+      return `${evicts}. No controller will replace ${it}.`;
     case 'unknown':
       return `${evicts}. The owner decides whether to replace ${it}.`;
     case 'stays':
@@ -120,34 +120,35 @@ function nodeReactions(world: World, before: Reach, after: Reach): Reaction[] {
 }
 
 /** Describes what the cluster lacks until a killed process runs again. */
-export function gapOf(world: World, id: string): string[] {
+export function downtimeOf(world: World, id: string): string[] {
   return reactionsTo(world, { stopped: [id], cuts: [] }).flatMap((reaction) => {
-    if (reaction.kind === 'api-lost') return 'The API cannot be reached until it runs again.';
-    if (reaction.kind === 'etcd-election') return 'It leads etcd, so writes wait for a new election.';
+    if (reaction.kind === 'api-lost') return 'The API server is unreachable until the process restarts.';
+    if (reaction.kind === 'etcd-election')
+      return 'It is the etcd leader, so writes are blocked until a new one is elected.';
     if (reaction.kind !== 'quorum' || reaction.holds || !reachOf(world).quorum.holds) return [];
     const { together, members, needed } = reaction;
     const left =
-      members === 1 ? 'it has no other member' : `it needs ${needed} of ${members} members and keeps ${together}`;
-    return `etcd loses its quorum: ${left}, so no write succeeds until this one runs again.`;
+      members === 1 ? 'it has no other member' : `it needs ${needed} of ${members} members but has ${together} left`;
+    return `etcd loses quorum: ${left}, so writes fail until this one restarts.`;
   });
 }
 
 /** Describes what restarts a killed process. */
 export function restartOf(world: World, id: string): string {
   const process = world.processes.get(id);
-  if (process?.parent === undefined) return 'Its machine starts it again within seconds.';
+  if (process?.parent === undefined) return 'Its machine restarts it within seconds.';
   const { host } = process;
-  if (processOf(world, host, 'kubelet')?.state !== 'running') return `No kubelet runs on ${host} to start it again.`;
+  if (processOf(world, host, 'kubelet')?.state !== 'running') return `No kubelet is running on ${host} to restart it.`;
   const name = id.slice(host.length + 1);
   const sandbox = [...world.sandboxes.values()].find(({ containers }) =>
     [...containers.values()].some((container) => container.id === name),
   );
   const stored = sandbox === undefined ? undefined : world.pods.get(`${PREFIX.pods}${sandbox.pod}`);
   const pod: Partial<Pod> | undefined = stored === undefined ? undefined : readAs('pods', stored);
-  if (pod?.metadata?.deletionTimestamp !== undefined) return 'Its pod is being deleted, so it does not start again.';
+  if (pod?.metadata?.deletionTimestamp !== undefined) return 'Its Pod is being deleted, so it is not restarted.';
   const { containers = [], initContainers = [], restartPolicy } = pod?.spec ?? {};
   const own = [...containers, ...initContainers].find((one) => sandbox?.containers.get(one.name)?.id === name);
   return (own?.restartPolicy ?? restartPolicy) === 'Never'
-    ? 'Its pod asks for no restart, so it does not start again.'
-    : 'The kubelet starts it again, later each time.';
+    ? 'Its restartPolicy is Never, so it is not restarted.'
+    : 'The kubelet restarts it, with a longer back-off each time.';
 }

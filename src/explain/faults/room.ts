@@ -18,9 +18,12 @@ export function lacksRoom(world: World, pods: readonly Partial<Pod>[], nodes: re
   if (pods.some((pod) => !nodes.some((node) => reachesVolumes(world, pod, node)))) return true;
   const owners = new Map<string | undefined, Partial<Pod>[]>();
   for (const pod of pods) owners.set(controllerOf(pod)?.uid, [...(owners.get(controllerOf(pod)?.uid) ?? []), pod]);
-  return [...owners.values()].some((alike) => {
-    let missing = alike.length;
-    for (const node of nodes) if ((missing -= placesOn(world, node, alike[0] ?? {})) <= 0) return false;
+  return [...owners.values()].some((replicas) => {
+    let missing = replicas.length;
+    for (const node of nodes) {
+      missing -= freeSlotsOn(world, node, replicas[0] ?? {});
+      if (missing <= 0) return false;
+    }
     return true;
   });
 }
@@ -36,7 +39,8 @@ function reachesVolumes({ objects }: World, pod: Partial<Pod>, name: string): bo
   });
 }
 
-function placesOn(world: World, name: string, { spec }: Partial<Pod>): number {
+/** How many more replicas of this Pod fit on the node. */
+function freeSlotsOn(world: World, name: string, { spec }: Partial<Pod>): number {
   const stored = world.objects.get(`${PREFIX.nodes}${name}`);
   if (stored === undefined || spec === undefined) return 0;
   const node: Partial<Node> = readAs('nodes', stored);
@@ -52,11 +56,11 @@ function placesOn(world: World, name: string, { spec }: Partial<Pod>): number {
         : [podRequests(pod.spec)],
     );
   const { cpu = '0', memory = '0', pods = '0' } = node.status?.allocatable ?? {};
-  const wanted = podRequests(spec);
-  const places = (resource: string, all: number): number => {
-    const each = wanted[resource] ?? 0;
+  const requests = podRequests(spec);
+  const slots = (resource: string, all: number): number => {
+    const each = requests[resource] ?? 0;
     return each === 0 ? Infinity : Math.floor(taken.reduce((free, one) => free - (one[resource] ?? 0), all) / each);
   };
-  const limits = [places('cpu', quantityMilliValue(cpu)), places('memory', quantityValue(memory))];
+  const limits = [slots('cpu', quantityMilliValue(cpu)), slots('memory', quantityValue(memory))];
   return Math.max(0, Math.min(quantityValue(pods) - taken.length, ...limits));
 }

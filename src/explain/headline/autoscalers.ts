@@ -5,10 +5,10 @@ import { MINUTE } from '../../sim/env.ts';
 import { list, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';
-import { object, Rank, sentences, type Headline, type Moment, type Teller } from './headline.ts';
+import { object, Rank, sentences, type Headline, type Moment, type HeadlineRule } from './headline.ts';
 
 /** Autoscalers between their changes. `news` tells of a change. */
-export const autoscalers: Teller = ({ world, history }) =>
+export const autoscalers: HeadlineRule = ({ world, history }) =>
   storedUnder(world, PREFIX.horizontalpodautoscalers).map((stored): Headline => {
     const autoscaler = readAs('horizontalpodautoscalers', stored);
     const { spec, status } = autoscaler;
@@ -18,7 +18,7 @@ export const autoscalers: Teller = ({ world, history }) =>
     const use = usageText(autoscaler);
     if (active?.status !== 'True') {
       const lacksRequest = active?.message?.includes('missing request') === true;
-      const says = `The autoscaler of ${name} has no measurement${lacksRequest ? '' : ' yet'}.`;
+      const says = `The autoscaler for ${name} has no metrics${lacksRequest ? '' : ' yet'}.`;
       return lacksRequest
         ? {
             ...base,
@@ -26,18 +26,18 @@ export const autoscalers: Teller = ({ world, history }) =>
             rank: Rank.lasting,
             bad: true,
             says,
-            more: 'A target in percent needs pods with requests.',
+            more: 'A utilization target only works if the Pods have resource requests.',
           }
         : { ...base, topic: 'no-metrics', says, waits: true };
     }
-    const pods = counted(status?.desiredReplicas ?? 0, 'pod');
+    const pods = counted(status?.desiredReplicas ?? 0, 'replica');
     if (conditionOf(status?.conditions, 'AbleToScale')?.reason === 'ScaleDownStabilized') {
       const seconds = spec?.behavior?.scaleDown?.stabilizationWindowSeconds ?? 300;
-      const more = sentences(use, `It scales down when the use has been low for ${seconds} s.`);
+      const more = sentences(use, `It will scale down once usage has stayed low for ${seconds} s.`);
       return {
         ...base,
         topic: 'stabilized',
-        says: `The autoscaler still keeps ${name} at ${pods}.`,
+        says: `The autoscaler is still holding ${name} at ${pods}.`,
         more,
         waits: true,
       };
@@ -48,8 +48,8 @@ export const autoscalers: Teller = ({ world, history }) =>
     return {
       ...base,
       topic: 'autoscaler',
-      says: `The autoscaler keeps ${name} at ${pods}${end}.`,
-      more: sentences(use, guessed > 0 ? 'It waits for measurements of the new pods.' : undefined),
+      says: `The autoscaler is holding ${name} at ${pods}${end}.`,
+      more: sentences(use, guessed > 0 ? 'It is waiting for metrics from the new Pods.' : undefined),
       waits: true,
     };
   });
@@ -63,7 +63,7 @@ export function scaleUpText({ world, history, now }: Moment, pod: Partial<Pod>):
     .get(autoscaler?.metadata?.uid ?? '')
     ?.findLast(({ at, current, replicas }) => at <= now && replicas !== current);
   if (change === undefined || change.replicas < change.current || now - change.at > MINUTE) return undefined;
-  return `The autoscaler has added ${counted(change.replicas - change.current, 'pod')}.`;
+  return `The autoscaler added ${counted(change.replicas - change.current, 'replica')}.`;
 }
 
 /** The first metric of a resource against its target. */
@@ -74,6 +74,6 @@ export function usageText({ spec, status }: Partial<HorizontalPodAutoscaler>): s
   if (target === undefined || current === undefined) return undefined;
   const what = name === 'cpu' ? 'CPU' : name;
   return target.averageUtilization === undefined
-    ? `Each pod uses ${current.averageValue ?? 0} of ${what}, and the target is ${target.averageValue ?? 0}.`
-    : `The pods use ${current.averageUtilization ?? 0} % of their requested ${what}, and the target is ${target.averageUtilization} %.`;
+    ? `Average ${what} usage is ${current.averageValue ?? 0} per Pod, and the target is ${target.averageValue ?? 0}.`
+    : `The Pods are using ${current.averageUtilization ?? 0}% of their ${what} request, and the target is ${target.averageUtilization}%.`;
 }

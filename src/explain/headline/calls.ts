@@ -9,11 +9,11 @@ import { podsOf } from '../../observe/model/pods.ts';
 import { hostOf, type World } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { listed } from '../../observe/selectors/words.ts';
-import { object, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { object, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { failedVisits } from './visits.ts';
 
 /** Calls between pods: their names, and the policies that drop them. */
-export const calls: Teller = (moment) => [ofDns(moment) ?? [], ofPolicies(moment) ?? []].flat();
+export const calls: HeadlineRule = (moment) => [ofDns(moment) ?? [], ofPolicies(moment) ?? []].flat();
 
 const DNS = `${PREFIX.deployments}kube-system/coredns`;
 
@@ -35,8 +35,8 @@ function ofDns(moment: Moment): Headline | undefined {
     topic: 'no-dns',
     rank: Rank.traffic,
     bad: true,
-    says: 'DNS is down: no pod of CoreDNS is Ready.',
-    more: sentences('Pods cannot find Services by name. Calls to an IP address still work.', failedVisits(moment)),
+    says: 'DNS is down: no CoreDNS Pod is Ready.',
+    more: sentences('Pods cannot resolve Service names, but can still connect by IP address.', failedVisits(moment)),
     subject: object(world.objects.has(DNS) ? DNS : `${PREFIX.services}kube-system/kube-dns`),
   };
 }
@@ -72,8 +72,8 @@ function ofPolicies(moment: Moment): Headline | undefined {
     topic: 'dropped',
     rank: Rank.traffic,
     bad: true,
-    says: `A NetworkPolicy drops calls from ${from} to ${to}.`,
-    more: `No rule of the policy ${listed(deciding.map(nameIn))} allows them, so they time out.`,
+    says: `A NetworkPolicy is blocking traffic from ${from} to ${to}.`,
+    more: `No rule in ${deciding.length === 1 ? 'policy' : 'policies'} ${listed(deciding.map(nameIn))} allows it, so connections time out.`,
     subject: object(first),
     origin: originOf(history, causesOfConnection(moment, trip, reason)),
   };

@@ -10,11 +10,11 @@ import { podsOf } from '../../observe/model/pods.ts';
 import { obstacleText } from '../answers/blockers.ts';
 import { answerOfWrites } from '../answers/reported.ts';
 import { hostOf } from '../../observe/model/world.ts';
-import { quoted, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { quoted, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { visitsText } from './visits.ts';
 
 /** etcd, the API and the two components that act for all others. */
-export const controlPlane: Teller = (moment) => {
+export const controlPlane: HeadlineRule = (moment) => {
   const reach = reachOf(moment.world);
   const headline =
     ofEtcd(moment, reach) ??
@@ -26,12 +26,12 @@ export const controlPlane: Teller = (moment) => {
   return headline === undefined ? [] : [headline];
 };
 
-const trouble = { rank: Rank.controlPlane, bad: true };
+const OUTAGE = { rank: Rank.controlPlane, bad: true };
 
-const goesOn = (moment: Moment): string =>
+const workloadText = (moment: Moment): string =>
   visitsText(moment) ||
   (podsOf(moment.world).some(({ node }) => moment.world.machines.get(node)?.state === 'on')
-    ? 'Running pods go on.'
+    ? 'Existing Pods keep running.'
     : '');
 
 function ofEtcd(moment: Moment, reach: Reach): Headline | undefined {
@@ -43,21 +43,23 @@ function ofEtcd(moment: Moment, reach: Reach): Headline | undefined {
   const subject: Target =
     host === undefined ? lastToFail(moment, 'etcd') : { kind: 'component', host, program: 'etcd' };
   if (found.kind === 'no-quorum') {
-    const needs = `It needs ${needed} of ${members} members and has ${together}.`;
+    const needs = `It needs ${needed} of ${members} members but has ${together}.`;
     const zone = votersOf(moment.world)
       .map((one) => machineObstacle(moment.world, one))
       .find((one) => one?.kind === 'zone');
     const reason = zone === undefined ? members > 1 && needs : `${sentence(obstacleText(zone))}.`;
-    const says = `etcd ${members === 1 ? 'is down' : 'has no quorum'}: nothing can be changed.`;
-    return { ...trouble, topic: 'no-quorum', says, more: sentences(reason, goesOn(moment)), subject };
+    const says = `etcd ${members === 1 ? 'is down' : 'has no quorum'}, so all writes fail.`;
+    return { ...OUTAGE, topic: 'no-quorum', says, more: sentences(reason, workloadText(moment)), subject };
   }
   if (found.kind !== 'no-leader') {
     const says = `etcd has no leader: ${obstacleText(found)}.`;
-    return { ...trouble, topic: 'elections-fail', says, more: 'Nothing can be changed.', subject };
+    return { ...OUTAGE, topic: 'elections-fail', says, more: 'All writes fail.', subject };
   }
   const more =
-    members === 1 ? 'Writes wait for it.' : `${together} of ${members} members elect one. Writes wait until then.`;
-  return { ...trouble, topic: 'election', says: 'etcd has no leader.', more, subject, waits: true };
+    members === 1
+      ? 'Writes are blocked until it has one.'
+      : `${together} of ${members} members are holding an election, and writes are blocked until it ends.`;
+  return { ...OUTAGE, topic: 'election', says: 'etcd has no leader.', more, subject, waits: true };
 }
 
 /** Of the copies of a program, the one that failed last. */
@@ -73,8 +75,8 @@ function ofClocks(moment: Moment): Headline | undefined {
   for (const host of wrongClocks(moment).flatMap(({ targets }) => targets)) {
     const found = processOf(moment.world, host, program) && diagnoseClock(moment, host);
     if (found === undefined) continue;
-    const [says, more] = [`${sentence(obstacleText(found))}.`, 'Its API server refuses its clients.'];
-    return { ...trouble, topic: 'certificates', says, more, subject: { kind: 'component', host, program } };
+    const [says, more] = [`${sentence(obstacleText(found))}.`, 'Its API server is rejecting clients.'];
+    return { ...OUTAGE, topic: 'certificates', says, more, subject: { kind: 'component', host, program } };
   }
   return undefined;
 }
@@ -83,10 +85,10 @@ function ofApi(moment: Moment, reach: Reach): Headline | undefined {
   if (reach.api) return undefined;
   const isBalancer = processObstacle(moment.world, BALANCER, 'load-balancer') !== undefined;
   return {
-    ...trouble,
+    ...OUTAGE,
     topic: 'no-api',
-    says: 'The API cannot be reached: kubectl fails, and controllers stand still.',
-    more: goesOn(moment),
+    says: 'The API server is unreachable, so kubectl fails and controllers are stalled.',
+    more: workloadText(moment),
     subject: isBalancer ? { kind: 'machine', host: BALANCER } : lastToFail(moment, 'kube-apiserver'),
   };
 }
@@ -97,24 +99,24 @@ function ofWrites(moment: Moment): Headline | undefined {
   if (detail === undefined || detail.includes('webhook')) return undefined;
   const host = hostOf(moment.history.requests.items.at(-1)?.source ?? '');
   const subject = { kind: 'component', host, program: 'kube-apiserver' } as const;
-  return { ...trouble, topic: 'writes-fail', says, more: sentences(quoted(detail), goesOn(moment)), subject };
+  return { ...OUTAGE, topic: 'writes-fail', says, more: sentences(quoted(detail), workloadText(moment)), subject };
 }
 
-const DUTIES = [
-  [MANAGER, 'no pod is created or replaced'],
-  ['kube-scheduler', 'new pods get no node'],
+const OUTAGE_EFFECTS = [
+  [MANAGER, 'Pods are not being created or replaced'],
+  ['kube-scheduler', 'new Pods stay Pending'],
 ] as const;
 
 function ofLeaders(moment: Moment, reach: Reach): Headline | undefined {
-  for (const [program, effect] of DUTIES) {
+  for (const [program, effect] of OUTAGE_EFFECTS) {
     // The machine's own headline covers the few seconds of a takeover.
     if ([...moment.world.machines.keys()].some((host) => reach.serves(host, program))) continue;
-    const says = `No ${COMPONENTS[program] ?? program} works: ${effect}.`;
+    const says = `No ${COMPONENTS[program] ?? program} is available, so ${effect}.`;
     return {
-      ...trouble,
+      ...OUTAGE,
       topic: `no-${program}`,
       says,
-      more: 'Running pods go on.',
+      more: 'Existing Pods keep running.',
       subject: lastToFail(moment, program),
     };
   }
@@ -130,8 +132,8 @@ function ofMembers(moment: Moment, { quorum: { together, members, needed } }: Re
     topic: 'members-missing',
     rank: Rank.routine,
     bad: true,
-    says: `etcd works with ${together} of ${members} members.`,
-    more: isAtLimit ? 'If one more fails, nothing can be changed.' : undefined,
+    says: `etcd is running with ${together} of ${members} members.`,
+    more: isAtLimit ? 'If one more fails, it loses quorum and writes stop.' : undefined,
     subject: stopped === undefined ? undefined : { kind: 'component', host: stopped, program: 'etcd' },
   };
 }

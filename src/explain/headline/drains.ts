@@ -6,13 +6,13 @@ import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
 import { userPodsOn } from '../faults/node-loss.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { podsText } from '../../observe/selectors/words.ts';
-import { Rank, type Moment, type Headline, type Teller } from './headline.ts';
+import { Rank, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 
 /** kubectl repeats a refused eviction every five seconds. */
 const RETRY = 7 * SECOND;
 
 /** Cordoned nodes, and drains. */
-export const drains: Teller = (moment) =>
+export const drains: HeadlineRule = (moment) =>
   storedUnder(moment.world, PREFIX.nodes)
     .filter((stored) => readAs('nodes', stored).spec?.unschedulable === true)
     .slice(0, 5)
@@ -29,7 +29,7 @@ function ofCordoned({ world, history, now, fresh }: Moment, node: string): Headl
     return last?.code === 429 && last.at > now - RETRY;
   });
   if (refused.length > 0) {
-    const more = `A disruption budget protects ${podsText(refused)} until enough others are Ready.`;
+    const more = `A PodDisruptionBudget protects ${podsText(refused)} until enough others are Ready.`;
     const { namespace = '', labels } = refused[0]?.metadata ?? {};
     const budget = storedUnder(world, PREFIX.poddisruptionbudgets).find((stored) => {
       const { metadata, spec } = readAs('poddisruptionbudgets', stored);
@@ -40,19 +40,19 @@ function ofCordoned({ world, history, now, fresh }: Moment, node: string): Headl
       ...(budget && { subject: { kind: 'object', key: budget.key } }),
       topic: 'drain-waits',
       rank: Rank.traffic,
-      says: `The drain of ${node} waits.`,
+      says: `The drain of ${node} is blocked.`,
       more,
       waits: true,
     };
   }
   if (pods.length === 0) {
-    const says = `${node} is drained: it has no pods of applications and gets no new ones.`;
+    const says = `${node} is drained: its application Pods are gone, and no new ones will be scheduled there.`;
     return { ...base, topic: 'drained', rank: evictions.length > 0 ? Rank.progress : Rank.routine, says };
   }
   if (evictions.length > 0 || pods.some(({ status }) => isConditionTrue(status?.conditions, 'DisruptionTarget'))) {
-    const more = `${podsText(pods)} still ${pods.length === 1 ? 'has' : 'have'} to leave.`;
+    const more = `${podsText(pods)} ${pods.length === 1 ? 'is' : 'are'} still on the node.`;
     return { ...base, topic: 'draining', rank: Rank.progress, says: `${node} is being drained.`, more, waits: true };
   }
-  const says = `${node} is cordoned: it gets no new pods.`;
-  return { ...base, topic: 'cordoned', rank: Rank.routine, says, more: 'Its present pods stay.' };
+  const says = `${node} is cordoned, so no new Pods will be scheduled there.`;
+  return { ...base, topic: 'cordoned', rank: Rank.routine, says, more: 'Existing Pods are not affected.' };
 }

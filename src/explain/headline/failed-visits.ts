@@ -2,7 +2,7 @@ import { outcomeOf } from '../../api/visitors.ts';
 import type { Overload } from '../../observe/diagnosis/overload.ts';
 import { diagnoseRequest, type RequestReason } from '../../observe/diagnosis/request.ts';
 import type { ServiceReason } from '../../observe/diagnosis/service.ts';
-import type { Visit } from '../../observe/model/history.ts';
+import type { VisitRecord } from '../../observe/model/history.ts';
 import { SECOND } from '../../sim/env.ts';
 import { causesOfRequest } from '../causes/request.ts';
 import { demandText } from '../load-texts.ts';
@@ -13,13 +13,14 @@ import { scaleUpText } from './autoscalers.ts';
 import { Rank, sentences, type Headline, type Moment } from './headline.ts';
 import { failedVisits, recentVisits, slowVisits, visitsText } from './visits.ts';
 
-/** After so many better visits in a row, a trouble counts as over. */
-const MIN_ANSWERS = 5;
+/** An incident is over after at least this many consecutive requests without its symptom. */
+const MIN_GOOD_STREAK = 5;
 const MAX_SAMPLES = 5;
-/** A rush has a shorter interval in milliseconds, or has left more recent visits. */
-const RUSH = { every: 200, visits: 75 };
+/** Traffic counts as a spike below this request interval, or above this number of recent requests. */
+const SPIKE_INTERVAL_MS = 200;
+const SPIKE_REQUESTS = 75;
 
-interface Trouble {
+interface Incident {
   readonly headline: Headline;
   /** A headline with one of these causes says more. */
   readonly origins: readonly Origin[];
@@ -28,23 +29,23 @@ interface Trouble {
 }
 
 /** The headline about the newest failed or slow visits. */
-export function troubleOf(moment: Moment): Trouble | undefined {
+export function incidentOf(moment: Moment): Incident | undefined {
   const visits = recentVisits(moment);
   const series = (['failed', 'slow'] as const)
     .map((outcome) => visits.filter((visit) => outcomeOf(visit) === outcome))
     .filter((bad) => bad.length > 0);
-  const lasting = series.find((bad) => isRush(moment, visits, bad) || !isOver(visits, bad));
+  const lasting = series.find((bad) => isTrafficSpike(moment, visits, bad) || !isOver(visits, bad));
   const bad = lasting ?? series[0] ?? [];
-  const isMany = isRush(moment, visits, bad);
-  const samples = (isMany ? onePerSecond(bad) : bad).slice(-MAX_SAMPLES).map((visit) => findingOf(moment, visit));
-  const finding = isMany ? mostUsual(samples) : samples.at(-1);
+  const isSpike = isTrafficSpike(moment, visits, bad);
+  const samples = (isSpike ? onePerSecond(bad) : bad).slice(-MAX_SAMPLES).map((visit) => findingOf(moment, visit));
+  const finding = isSpike ? mostCommon(samples) : samples.at(-1);
   if (finding === undefined) return undefined;
   const { visit, why, origin, overload } = finding;
   const origins = samples.flatMap((one) => one.origin ?? []);
   const subject = { kind: 'request', id: visit.cause ?? '' } as const;
   const isSlow = outcomeOf(visit) === 'slow';
   if (lasting === undefined) {
-    const says = isSlow ? 'Visits are fast again.' : 'Visitors are served again.';
+    const says = isSlow ? 'Latency is back to normal.' : 'Requests are succeeding again.';
     return {
       origins,
       headline: { topic: 'served', rank: Rank.lasting, bad: false, says, more: visitsText(moment), subject },
@@ -62,8 +63,10 @@ export function troubleOf(moment: Moment): Trouble | undefined {
         more: sentences(demandText(overload), count, scaleUpText(moment, overload.pod)),
       },
     };
-  const result = isSlow ? 'slow answers' : visit.status === undefined ? 'no answer' : `the error ${visit.status}`;
-  const says = `Visitors${visits.some(({ url }) => url !== visit.url) ? ` of ${visit.url}` : ''} get ${result}.`;
+  const failure = visit.status === undefined ? 'getting no response' : `failing with ${visit.status}`;
+  const hasOtherUrls = visits.some(({ url }) => url !== visit.url);
+  const requests = hasOtherUrls ? `Requests to ${visit.url}` : 'Requests';
+  const says = `${requests} are ${isSlow ? 'slow' : failure}.`;
   return {
     origins,
     service: finding.service,
@@ -71,39 +74,40 @@ export function troubleOf(moment: Moment): Trouble | undefined {
   };
 }
 
-/** In a rush, some good visits in a row are chance. So its trouble lasts until the last bad visit is no longer recent. */
-function isRush({ world }: Moment, visits: readonly Visit[], bad: readonly Visit[]): boolean {
+/** During a spike a few requests in a row can succeed by chance, so the incident lasts until no recent request is bad. */
+function isTrafficSpike({ world }: Moment, visits: readonly VisitRecord[], bad: readonly VisitRecord[]): boolean {
   const isOwn = ({ url }: { readonly url: string }): boolean => url === bad.at(-1)?.url;
   return (
-    world.visitors.some((one) => isOwn(one) && one.every < RUSH.every) || visits.filter(isOwn).length > RUSH.visits
+    world.visitors.some((one) => isOwn(one) && one.every < SPIKE_INTERVAL_MS) ||
+    visits.filter(isOwn).length > SPIKE_REQUESTS
   );
 }
 
-/** A trouble that has had pauses needs a clearly longer one. */
-function isOver(visits: readonly Visit[], bad: readonly Visit[]): boolean {
+/** Failures can be intermittent, so the current streak of good requests must be clearly longer than any earlier one. */
+function isOver(visits: readonly VisitRecord[], bad: readonly VisitRecord[]): boolean {
   const last = bad.at(-1);
   const isBad = new Set(bad);
   const own = visits.filter(({ url }) => url === last?.url || !last?.regular);
-  const places = own.flatMap((visit, i) => (isBad.has(visit) ? [i] : []));
-  const pauses = places.map((place, i) => (places[i + 1] ?? own.length) - place - 1);
-  const present = pauses.pop() ?? 0;
-  return present >= MIN_ANSWERS + 2 * Math.max(0, ...pauses);
+  const badIndexes = own.flatMap((visit, i) => (isBad.has(visit) ? [i] : []));
+  const streaks = badIndexes.map((index, i) => (badIndexes[i + 1] ?? own.length) - index - 1);
+  const currentStreak = streaks.pop() ?? 0;
+  return currentStreak >= MIN_GOOD_STREAK + 2 * Math.max(0, ...streaks);
 }
 
 /** The first visit of each second stands for the others, so that the cost does not grow with the rate. */
-function onePerSecond(visits: readonly Visit[]): Visit[] {
+function onePerSecond(visits: readonly VisitRecord[]): VisitRecord[] {
   const secondOf = (i: number): number => Math.floor((visits[i]?.at ?? -1) / SECOND);
   return visits.filter((_, i) => secondOf(i) !== secondOf(i - 1));
 }
 
-function mostUsual(findings: readonly Finding[]): Finding | undefined {
+function mostCommon(findings: readonly Finding[]): Finding | undefined {
   const votes = ({ kind, overload }: Finding): number =>
     findings.filter((one) => one.kind === kind && one.overload?.shortage.kind === overload?.shortage.kind).length;
   return findings.toSorted((a, b) => votes(a) - votes(b)).at(-1);
 }
 
 interface Finding {
-  readonly visit: Visit;
+  readonly visit: VisitRecord;
   readonly kind: RequestReason['kind'] | undefined;
   readonly overload: Overload | undefined;
   readonly service: ServiceReason | undefined;
@@ -111,10 +115,10 @@ interface Finding {
   readonly origin: Origin | undefined;
 }
 
-const known = new WeakMap<Visit, Finding>();
+const findingCache = new WeakMap<VisitRecord, Finding>();
 
-function findingOf(moment: Moment, visit: Visit): Finding {
-  let finding = known.get(visit);
+function findingOf(moment: Moment, visit: VisitRecord): Finding {
+  let finding = findingCache.get(visit);
   if (finding === undefined) {
     const diagnosis = diagnoseRequest(moment, visit.cause ?? '');
     const reason = diagnosis?.reason;
@@ -128,7 +132,7 @@ function findingOf(moment: Moment, visit: Visit): Finding {
       why: diagnosis && reasonTexts(moment.world, diagnosis)[0],
       origin: diagnosis && originOf(moment.history, causesOfRequest(moment, diagnosis)),
     };
-    known.set(visit, finding);
+    findingCache.set(visit, finding);
   }
   return finding;
 }

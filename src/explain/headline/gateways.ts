@@ -3,11 +3,11 @@ import { answerOfRoute } from '../answers/gateway.ts';
 import { conditionText, stateOfRoute, targetText, troubleOfGateway } from '../gateway-state.ts';
 import { gatewayAt, GATEWAYS, ROUTES, routesIn } from '../../observe/selectors/gateways.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
-import { object, Rank, type Moment, type Headline, type Teller } from './headline.ts';
+import { object, Rank, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { failedVisits, recentVisits, visitsText } from './visits.ts';
 
 /** Gateways and HTTPRoutes: where requests go, and why some fail. */
-export const gateways: Teller = (moment) => [
+export const gateways: HeadlineRule = (moment) => [
   ...storedUnder(moment.world, GATEWAYS).flatMap(({ key }) => ofGateway(moment, key) ?? []),
   ...routesIn(moment.world)
     .reverse()
@@ -25,13 +25,13 @@ function ofGateway(moment: Moment, key: string): Headline | undefined {
   const trouble = gateway && troubleOfGateway(moment.world, gateway);
   if (gateway === undefined || trouble === undefined) return undefined;
   const waits = trouble.waits === true;
-  const says = `The Gateway ${gateway.metadata.name} ${waits ? 'is not ready' : 'has a problem'}.`;
+  const says = `Gateway ${gateway.metadata.name} ${waits ? 'is not ready' : 'has a problem'}.`;
   return problem(moment, key, says, `${trouble.text}.`, waits);
 }
 
 function ofRoute(moment: Moment, key: string, route: HTTPRoute): Headline {
   const { world, history } = moment;
-  const name = `The HTTPRoute ${route.metadata.name}`;
+  const name = `HTTPRoute ${route.metadata.name}`;
   const { bad, says: why } = answerOfRoute(world, route);
   if (bad) return problem(moment, key, `${name} has a problem.`, why, false);
   if (stateOfRoute(world, route).gateways.length === 0) return problem(moment, key, `${name} is not ready.`, why, true);
@@ -46,8 +46,8 @@ function ofRoute(moment: Moment, key: string, route: HTTPRoute): Headline {
       recent.has(cause),
   );
   if (error?.backend !== undefined) {
-    const does = error.result === 'forwarded' ? `answers ${error.status}` : 'gives no answer';
-    const says = `${name} sends visitors to the Service ${error.backend.service.replace(/.*\//, '')}, which ${does}.`;
+    const does = error.result === 'forwarded' ? `is returning ${error.status}` : 'is not responding';
+    const says = `${name} sends requests to Service ${error.backend.service.replace(/.*\//, '')}, which ${does}.`;
     const subject = { kind: 'request', id: error.cause ?? '' } as const;
     return { topic: 'backend-fails', rank: Rank.traffic, bad: true, says, more: failedVisits(moment), subject };
   }
@@ -59,7 +59,7 @@ function ofRoute(moment: Moment, key: string, route: HTTPRoute): Headline {
     rank: Rank.routine,
     bad: false,
     says,
-    more: visitsText(moment, 'Visitors are served.'),
+    more: visitsText(moment, 'Requests are succeeding.'),
     subject: object(key),
   };
 }

@@ -8,7 +8,7 @@ import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
 import { countdown, duration } from '../../observe/selectors/time-text.ts';
 
-/** The large sentence under the map: what matters now, and what comes next. */
+/** The status line under the map: what matters now, and what comes next. */
 export interface Headline {
   /** A word for its kind. Screen readers hear a headline again only when this word or the subject changes. */
   readonly topic: string;
@@ -22,7 +22,7 @@ export interface Headline {
   readonly subject?: Target | undefined;
   /** The action that the evidence leads to. */
   readonly origin?: Origin | undefined;
-  /** The cluster goes on by itself, at an unknown time. */
+  /** The state will change without user action, but the time is unknown. */
   readonly waits?: boolean;
   /** An image that the simulated registry lacks. */
   readonly image?: string | undefined;
@@ -36,7 +36,7 @@ export interface Countdown {
   readonly margin: Micros;
 }
 
-/** The headline with the highest rank is told. */
+/** The headline with the highest rank is shown. */
 export const Rank = {
   controlPlane: 9,
   news: 8,
@@ -58,14 +58,14 @@ export interface Moment {
   readonly now: Micros;
   /** The wall clock at the start of the run. */
   readonly epoch: Micros;
-  /** News stays for this virtual time. */
+  /** How long a notice counts as recent, in virtual time. */
   readonly fresh: Micros;
   /** Visits have failed for another reason, so the headline leaves them out. */
   readonly omitsVisits?: boolean;
 }
 
-/** Returns its headlines, the most important first. */
-export type Teller = (moment: Moment) => readonly Headline[];
+/** Inspects one area of the cluster and returns candidate headlines, the most important first. */
+export type HeadlineRule = (moment: Moment) => readonly Headline[];
 
 /** All but the first sentence. */
 export function restOf({ next, more, image }: Headline, now: Micros): string {

@@ -25,7 +25,7 @@ const OUTAGES: Record<string, [lines: string[], says: RegExp, cure?: string]> = 
   'a missing command': [deploy({ command: ['serve'] }), /cannot start. exec: "serve": executable file not found/],
   'a container that crashes every two minutes': [
     [...deploy({ command: ['sh', '-c', 'sleep 120; exit 3'] }), 'sleep 290'],
-    /main .*code 3|crashes/,
+    /main .*code 3|keeps crashing/,
   ],
   'a full etcd': [
     [
@@ -61,7 +61,7 @@ const OUTAGES: Record<string, [lines: string[], says: RegExp, cure?: string]> = 
   ],
   'a Job with the labels of a Service': [
     [...WEB, VISIT, 'sleep 10', ...apply(workload('Job', 'web', podSpec(SLEEP, { restartPolicy: 'Never' })))],
-    /nothing listens.*Cause: kubectl apply/,
+    /nothing is listening.*Cause: kubectl apply/,
   ],
   'replacements that Pod Security rejects': [
     [
@@ -70,7 +70,7 @@ const OUTAGES: Record<string, [lines: string[], says: RegExp, cure?: string]> = 
       'kubectl label namespace default pod-security.kubernetes.io/enforce=restricted',
       'kubectl delete pods --all',
     ],
-    /web cannot create its pods.*PodSecurity.*Cause: kubectl label/,
+    /web cannot create its Pods.*PodSecurity.*Cause: kubectl label/,
   ],
   'a file that breaks a working container': [
     [
@@ -99,7 +99,7 @@ const OUTAGES: Record<string, [lines: string[], says: RegExp, cure?: string]> = 
   ],
   'workers that lose the API server': [
     [...WEB, VISIT, 'fault partition cp-1 balancer | worker-1 worker-2', 'sleep 30'],
-    /^(?!.*other pods).*Cause: partition/,
+    /^(?!.*other Pods).*Cause: partition/,
   ],
 };
 

@@ -20,14 +20,16 @@ export function verified(moment: Moment, headline: Headline): Headline {
     const key = headline.subject && 'key' in headline.subject ? headline.subject.key : undefined;
     const stored = moment.world.objects.get(key ?? '');
     const own = stored && concernOf(moment.world, stored, moment.epoch);
-    return own?.bad ? ofConcern(own) : ((headline.topic === 'job' ? ofConnections(moment) : undefined) ?? headline);
+    if (own?.bad) return ofConcern(own);
+    if (headline.topic === 'job') return ofConnections(moment) ?? headline;
+    return headline;
   }
   const concerns = concernsOf(moment.world, moment.epoch);
   const [first] = concerns;
   const problem = ofWrites(moment) ?? (first?.bad ? ofConcern(first) : ofConnections(moment));
-  return (
-    problem ?? (first && headline.topic === 'calm' ? (ofStartingAddOn(moment, concerns) ?? ofConcern(first)) : headline)
-  );
+  if (problem !== undefined) return problem;
+  if (first === undefined || headline.topic !== 'calm') return headline;
+  return ofStartingAddOn(moment, concerns) ?? ofConcern(first);
 }
 
 /** A new cluster's add-ons report False conditions for a while, which would read like an outage. */

@@ -12,22 +12,22 @@ import { autoscalers } from './autoscalers.ts';
 import { calls } from './calls.ts';
 import { controlPlane } from './control-plane.ts';
 import { drains } from './drains.ts';
-import { troubleOf } from './failed-visits.ts';
+import { incidentOf } from './failed-visits.ts';
 import { gateways } from './gateways.ts';
 import { verified } from './health.ts';
 import { jobs } from './jobs.ts';
 import { news } from './news.ts';
 import { nodes } from './nodes.ts';
-import { calm, leftovers } from './overview.ts';
+import { calm, lastFault } from './overview.ts';
 import { pods } from './pods.ts';
 import { preemptions } from './preemptions.ts';
 import { rollouts } from './rollouts.ts';
 import { services } from './services.ts';
-import { Rank, type Moment, type Headline, type Teller } from './headline.ts';
+import { Rank, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { webhooks } from './webhooks.ts';
 
 /** Among headlines of one rank, the first wins. */
-const TELLERS: readonly Teller[] = [
+const RULES: readonly HeadlineRule[] = [
   controlPlane,
   webhooks,
   nodes,
@@ -41,7 +41,7 @@ const TELLERS: readonly Teller[] = [
   news,
   pods,
   autoscalers,
-  leftovers,
+  lastFault,
 ];
 
 /** News stays for twelve seconds of the reader's time, up to ten times the speed. */
@@ -56,24 +56,31 @@ export function headlineOf(moment: Moment): Headline {
   return checked === headline ? headline : withOrigin(moment, checked);
 }
 
+/**
+ * Picks the highest-ranked headline. While requests are failing or slow, it prefers the headline that explains them, unless an unrelated
+ * problem is more severe.
+ */
 function mostImportant(moment: Moment): Headline {
-  const failures = troubleOf(moment);
+  const failures = incidentOf(moment);
   if (failures === undefined) return withOrigin(moment, ranked(moment)[0] ?? calm(moment));
   const related = relatedTo(moment, failures.origins);
   const isSymptom = related === undefined || related.topic === 'no-match';
-  const backend = isSymptom && failures.service ? behind(moment, failures.service) : undefined;
+  const backend = isSymptom && failures.service ? failingBackendOf(moment, failures.service) : undefined;
   if (backend !== undefined && (backend.origin || backend.topic === 'refused' || failures.origins.length === 0)) {
-    const [graver] = ranked({ ...moment, omitsVisits: true });
-    if ((graver?.rank ?? 0) <= Rank.news) return backend;
+    const [unrelated] = ranked({ ...moment, omitsVisits: true });
+    if ((unrelated?.rank ?? 0) <= Rank.news) return backend;
   }
   // The progress of a drain, a rollout or a Job must not hide the visits that it loses.
-  const hides = ['rollout', 'draining', 'drained', 'job'].includes(related?.topic ?? '') && failures.headline.bad;
-  const told = related === undefined || hides ? failures.headline : related;
+  const hidesFailures =
+    ['rollout', 'draining', 'drained', 'job'].includes(related?.topic ?? '') && failures.headline.bad;
+  const best = related === undefined || hidesFailures ? failures.headline : related;
   const [other] = ranked({ ...moment, omitsVisits: true });
-  if (other === undefined) return told;
-  const isGraver = other.rank > (failures.headline.bad ? Math.max(told.rank, Rank.news) : told.rank);
+  if (other === undefined) return best;
+  // Mere news must not displace an ongoing failure.
+  const rankToBeat = failures.headline.bad ? Math.max(best.rank, Rank.news) : best.rank;
+  const isMoreSevere = other.rank > rankToBeat;
   // A known problem of the traffic says more than failures without a known cause.
-  return isGraver || (told.origin === undefined && other.rank === Rank.traffic) ? withOrigin(moment, other) : told;
+  return isMoreSevere || (best.origin === undefined && other.rank === Rank.traffic) ? withOrigin(moment, other) : best;
 }
 
 const MAX_CANDIDATES = 6;
@@ -82,15 +89,16 @@ const MAX_CANDIDATES = 6;
 function relatedTo(moment: Moment, origins: readonly Origin[]): Headline | undefined {
   const candidates =
     origins.length === 0 ? [] : ranked(moment).filter(({ rank, topic }) => rank >= Rank.lasting && topic !== 'fault');
-  for (const one of candidates.slice(0, MAX_CANDIDATES)) {
-    const origin = one.origin ?? findingOf(moment, one)?.origin;
-    if (origins.some(({ at, command }) => at === origin?.at && command === origin.command)) return { ...one, origin };
+  for (const candidate of candidates.slice(0, MAX_CANDIDATES)) {
+    const origin = candidate.origin ?? findingOf(moment, candidate)?.origin;
+    if (origins.some(({ at, command }) => at === origin?.at && command === origin.command))
+      return { ...candidate, origin };
   }
   return undefined;
 }
 
 /** Follows the selector of a Service without endpoints to a failing Pod or Deployment. */
-function behind(moment: Moment, { namespace, service }: ServiceReason): Headline | undefined {
+function failingBackendOf(moment: Moment, { namespace, service }: ServiceReason): Headline | undefined {
   const selector = service.spec?.selector;
   const found = [...rollouts(moment), ...pods(moment)].find(({ bad, subject }) => {
     const stored = subject && 'key' in subject ? moment.world.objects.get(subject.key) : undefined;
@@ -102,7 +110,7 @@ function behind(moment: Moment, { namespace, service }: ServiceReason): Headline
 }
 
 function ranked(moment: Moment): Headline[] {
-  return TELLERS.flatMap((tell) => tell(moment)).sort((a, b) => b.rank - a.rank);
+  return RULES.flatMap((rule) => rule(moment)).sort((a, b) => b.rank - a.rank);
 }
 
 function findingOf(moment: Moment, { subject }: Headline): Explanation | undefined {

@@ -5,13 +5,13 @@ import type { StoredObject } from '../../observe/model/world.ts';
 import { nextRunOf } from '../../observe/selectors/next-run.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';
-import { object, Rank, type Countdown, type Moment, type Headline, type Teller } from './headline.ts';
+import { object, Rank, type Countdown, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 
 /** The progress of Jobs, and the next run of CronJobs. */
-export const jobs: Teller = (moment) => {
+export const jobs: HeadlineRule = (moment) => {
   const waiting = storedUnder(moment.world, PREFIX.cronjobs).flatMap((stored): Headline[] => {
     const next = nextRun(moment, stored);
-    const says = `The CronJob ${nameIn(stored.key)} waits for its schedule, ${readAs('cronjobs', stored).spec?.schedule ?? ''}.`;
+    const says = `CronJob ${nameIn(stored.key)} is waiting for its next run (${readAs('cronjobs', stored).spec?.schedule ?? ''}).`;
     return next === undefined
       ? []
       : [{ topic: 'cron', rank: Rank.routine, bad: false, says, next, subject: object(stored.key) }];
@@ -19,7 +19,7 @@ export const jobs: Teller = (moment) => {
   waiting.sort((a, b) => (a.next?.at ?? 0) - (b.next?.at ?? 0));
   const [first] = waiting;
   const name = first?.subject?.kind === 'object' ? nameIn(first.subject.key) : '';
-  const next = first?.next && { ...first.next, text: `The CronJob ${name} starts its next Job` };
+  const next = first?.next && { ...first.next, text: `CronJob ${name} starts its next Job` };
   return [...storedUnder(moment.world, PREFIX.jobs).flatMap((stored) => ofJob(stored, next) ?? []), ...waiting];
 };
 
@@ -32,9 +32,10 @@ function ofJob(stored: StoredObject, next: Countdown | undefined): Headline | un
     topic: 'job',
     rank: Rank.progress,
     bad: false,
-    says: `The Job ${nameIn(stored.key)} has ${succeeded} of ${counted(spec?.completions ?? 1, 'completion')}, and ${counted(active, 'pod')} ${active === 1 ? 'works' : 'work'} on it.`,
+    says: `Job ${nameIn(stored.key)} has ${succeeded} of ${counted(spec?.completions ?? 1, 'completion')} and ${counted(active, 'active Pod')}.`,
     next,
-    more: failed === 0 ? undefined : `${counted(failed, 'pod')} failed, and the limit is ${spec?.backoffLimit ?? 6}.`,
+    more:
+      failed === 0 ? undefined : `${counted(failed, 'Pod')} failed, and backoffLimit is ${spec?.backoffLimit ?? 6}.`,
     subject: object(stored.key),
     waits: true,
   };

@@ -42,10 +42,10 @@ describe('with one control-plane machine', { timeout: 60_000 }, () => {
     ['pause worker-1', /^worker-1 is paused/],
     ['partition worker-1', /^worker-1 is cut off/],
     ['latency 20s worker-1', /^Packets take 20s longer/],
-    ['pause cp-1/kube-scheduler', /^No scheduler works/],
-    ['pause cp-1/kube-controller-manager', /^No controller-manager works/],
-    ['pause balancer/load-balancer', /^The API cannot be reached/],
-    ['clock-skew cp-1 +400d', /^The clock of cp-1 is 400d fast, so certificates count as expired there\. Its API/],
+    ['pause cp-1/kube-scheduler', /^No scheduler is available/],
+    ['pause cp-1/kube-controller-manager', /^No controller-manager is available/],
+    ['pause balancer/load-balancer', /^The API server is unreachable/],
+    ['clock-skew cp-1 +400d', /^The clock on cp-1 is 400d fast, so it treats certificates as expired\. Its API/],
     ['power-off worker-1', /^worker-1 is off/],
   ])('%s is the origin', async (fault, sentence) => {
     await act(fault);
@@ -56,9 +56,9 @@ describe('with one control-plane machine', { timeout: 60_000 }, () => {
 
   test('a wrong clock fails the next connection of a kubelet', async () => {
     await act('clock-skew worker-1 -2d');
-    await run.until(/certificates count as not yet valid there\. Open connections go on/);
+    await run.until(/treats certificates as not yet valid\. Open connections still work/);
     await run.type('ssh worker-1 systemctl restart kubelet');
-    await run.until(/not yet valid there, and the node is NotReady/, 70);
+    await run.until(/not yet valid, and the node is NotReady/, 70);
     expect(why()).toMatchObject({
       origin: { command: 'clock-skew worker-1 -2d' },
       missing: [{ blocker: { kind: 'certificates' } }],
@@ -68,7 +68,7 @@ describe('with one control-plane machine', { timeout: 60_000 }, () => {
 
   test('a clock that is set back makes renewals look old', async () => {
     await act('clock-skew worker-1 -3m');
-    await run.until(/^The clock of worker-1 was set back/, 130);
+    await run.until(/^The clock on worker-1 was set back/, 130);
     expect(why().origin?.command).toBe('clock-skew worker-1 -3m');
     await heal();
   });
@@ -82,13 +82,13 @@ describe('with one control-plane machine', { timeout: 60_000 }, () => {
 
   test('a stopped kubelet has its command, and a silence without a record has no origin', async () => {
     await act('ssh worker-1 systemctl stop kubelet');
-    await run.until(/^The kubelet of worker-1 does not run/);
+    await run.until(/^The kubelet on worker-1 isn't running/);
     expect(why().origin?.command).toBe('ssh worker-1 systemctl stop kubelet');
     await run.type(
       'ssh worker-1 sed -i s/6443/6444/ /etc/kubernetes/kubelet.conf',
       'ssh worker-1 systemctl start kubelet',
     );
-    await run.until(/^The kubelet of worker-1 runs, but does not report, and the node is NotReady/, 70);
+    await run.until(/^The kubelet on worker-1 is running but not reporting, and the node is NotReady/, 70);
     expect(why().origin).toBeUndefined();
     expect(why().details?.join()).toMatch(/6444.*The cause is unknown/);
   });
@@ -96,7 +96,7 @@ describe('with one control-plane machine', { timeout: 60_000 }, () => {
   test('a moved manifest is the origin of a missing component', async () => {
     const move = 'ssh cp-1 mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/';
     await act(move);
-    await run.until(/^No controller-manager works/);
+    await run.until(/^No controller-manager is available/);
     expect(why().origin?.command).toBe(move);
   });
 
@@ -109,14 +109,14 @@ describe('with one control-plane machine', { timeout: 60_000 }, () => {
 test('etcd tells of slow disks and of a lost quorum', async () => {
   run = await Watched.boot({ workers: 1 });
   await act('slow-disk cp-2 5s', 'slow-disk cp-3 5s');
-  await run.until(/^etcd has no leader: the disks of cp-2 and cp-3 are too slow/);
+  await run.until(/^etcd has no leader: the disks on cp-2 and cp-3 are too slow/);
   expect(why()).toMatchObject({ says: expect.stringContaining('too slow'), origin: { command: 'slow-disk cp-3 5s' } });
   await heal();
   const { host } = must(etcdLeader(run.model.world));
   const kill = () => asked(run, { kind: 'component', host, program: 'etcd' }, 'kill').says;
   expect(kill()).not.toContain('quorum');
   await act(`power-off ${host === 'cp-2' ? 'cp-3' : 'cp-2'}`);
-  expect(kill()).toMatch(/^etcd loses its quorum: it needs 2 of 3 members and keeps 1/);
+  expect(kill()).toMatch(/^etcd loses quorum: it needs 2 of 3 members but has 1 left/);
   await act(`pause ${host}/etcd`);
   await run.until(/^etcd has no quorum/);
   expect(why().origin?.command).toBe(`pause ${host}/etcd`);
@@ -136,8 +136,8 @@ test('a scheduler behind an isolated API server names the cut', async () => {
 test('kubelets that lose their API server do not count as silent', async () => {
   run = await Watched.boot({ workers: 1 });
   run.cluster.fault('power-off cp-2');
-  await run.until(/^cp-2 is off, and/);
-  await expect(run.until(/^(?!cp-2 is off, and|etcd has)/, 30)).rejects.toThrow('no headline matches');
+  await run.until(/^cp-2 is off, but/);
+  await expect(run.until(/^(?!cp-2 is off, but|etcd has)/, 30)).rejects.toThrow('no headline matches');
 }, 60_000);
 
 test('an election names only the fault that cost the leader its majority', async () => {
@@ -154,7 +154,7 @@ test('a zone outage has one name and one prediction', async () => {
   const { world } = run.model;
   const fault = `zone-outage ${world.machines.get('cp-1')?.zone}`;
   run.cluster.fault(fault);
-  const zone = /^The zone \S+ has no power: 5 machines are off, and the cluster does not/;
+  const zone = /^The zone \S+ has no power: 5 machines are off, but the cluster hasn't/;
   await run.cluster.runFor(5 * SECOND);
   await run.until(zone, 1);
   await run.cluster.runFor(20 * SECOND);

@@ -11,23 +11,27 @@ import { usageText } from './autoscalers.ts';
 import { nextRunAfter } from './jobs.ts';
 import { headlineOfPod } from './pods.ts';
 import { newestRevision } from './rollouts.ts';
-import { noticesSince, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { noticesSince, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { failedVisits, visitsText } from './visits.ts';
 
 /** Notices that leave no state behind to tell about. They stay until they are old, or until the next problem or action. */
-export const news: Teller = (moment) => {
+export const news: HeadlineRule = (moment) => {
   const { now, fresh } = moment;
   // The headlines of nodes and drains tell about evicted pods.
   const evictions = noticesSince(moment, now - fresh - 2 * SECOND).filter(({ kind }) => kind === 'pod-evicted');
   const headlines: Headline[] = [];
   for (const notice of noticesSince(moment, Math.max(now - fresh, lastAction(moment))).slice(0, MAX_NEWS)) {
     const { at, kind, severity, subject, text } = notice;
-    const tell = NEWS[kind];
+    const enrich = ENRICHERS[kind];
     const bad = severity === 'warning' || severity === 'error';
-    if (tell === undefined && bad && !SIDE_EFFECTS.includes(kind)) break;
+    if (enrich === undefined && bad && !SIDE_EFFECTS.includes(kind)) break;
     if (kind.startsWith('pod-') && evictions.some((one) => Math.abs(at - one.at) < 2 * SECOND)) continue;
-    const told = tell?.(moment, notice, subject.kind === 'object' ? moment.world.objects.get(subject.key) : undefined);
-    if (told !== undefined) headlines.push({ topic: kind, rank: Rank.news, bad, says: text, subject, ...told });
+    const details = enrich?.(
+      moment,
+      notice,
+      subject.kind === 'object' ? moment.world.objects.get(subject.key) : undefined,
+    );
+    if (details !== undefined) headlines.push({ topic: kind, rank: Rank.news, bad, says: text, subject, ...details });
   }
   return headlines;
 };
@@ -44,13 +48,13 @@ function lastAction({ history }: Moment): Micros {
 }
 
 /** Adds the present state to a notice. Undefined: the notice is outdated. `stored`: its subject. */
-type Tell = (moment: Moment, notice: Notice, stored: StoredObject | undefined) => Partial<Headline> | undefined;
+type Enricher = (moment: Moment, notice: Notice, stored: StoredObject | undefined) => Partial<Headline> | undefined;
 
-const asItIs: Tell = () => ({});
+const unchanged: Enricher = () => ({});
 
-const NEWS: Readonly<Record<string, Tell>> = {
+const ENRICHERS: Readonly<Record<string, Enricher>> = {
   'address-assigned': (_, __, stored) =>
-    stored && { more: 'A load balancer of the cloud leads visitors from there to its pods.' },
+    stored && { more: 'The cloud load balancer forwards that traffic to its Pods.' },
   autoscaled: ({ history }, { at }, stored) => {
     // The measurement that led to the change.
     const value = history.byKey.get(stored?.key ?? '')?.findLast((revision) => revision.at <= at)?.value;
@@ -63,28 +67,30 @@ const NEWS: Readonly<Record<string, Tell>> = {
       const stored = subject.kind === 'machine' && node === subject.host ? world.pods.get(key) : undefined;
       return stored !== undefined && readAs('pods', stored).spec?.volumes?.some((one) => one.persistentVolumeClaim);
     });
-    return { more: `${pod?.name ?? 'The pod'} keeps its name and its data.` };
+    return { more: `${pod?.name ?? 'The Pod'} keeps its data.` };
   },
   'endpoints-back': (moment, _, stored) => {
-    const more = failedVisits(moment) === '' ? visitsText(moment, 'Visitors are served.') : undefined;
-    if (stored?.key.endsWith('/kube-system/kube-dns')) return { rank: Rank.lasting, says: 'DNS works again.', more };
+    const more = failedVisits(moment) === '' ? visitsText(moment, 'Requests are succeeding.') : undefined;
+    if (stored?.key.endsWith('/kube-system/kube-dns'))
+      return { rank: Rank.lasting, says: 'DNS is working again.', more };
     return stored === undefined || stored.key.includes('/kube-system/') ? undefined : { rank: Rank.lasting, more };
   },
   'job-complete': (moment, _, stored) =>
     stored && {
-      says: `The Job ${nameIn(stored.key)} is complete: ${counted(readAs('jobs', stored).status?.succeeded ?? 0, 'pod')} succeeded.`,
+      says: `Job ${nameIn(stored.key)} is complete: ${counted(readAs('jobs', stored).status?.succeeded ?? 0, 'Pod')} succeeded.`,
       next: nextRunAfter(moment, stored),
       rank: Rank.progress,
     },
-  'job-failed': asItIs,
+  'job-failed': unchanged,
   'leader-elected': ({ world }) => {
     const { together, members } = reachOf(world).quorum;
     return {
-      more: members === 1 ? 'Writes go on.' : `${together} of ${members} members are a majority, so writes go on.`,
+      more:
+        members === 1 ? 'Writes can resume.' : `${together} of ${members} members form a quorum, so writes can resume.`,
     };
   },
-  'node-ready': asItIs,
-  'pod-lost': asItIs,
+  'node-ready': unchanged,
+  'pod-lost': unchanged,
   'pod-replaced': replacement,
   'rollout-done': (moment, _, stored) => {
     const revision = stored && newestRevision(moment.world, stored);
@@ -93,12 +99,12 @@ const NEWS: Readonly<Record<string, Tell>> = {
     return {
       says: `${nameIn(stored.key)} has rolled ${revision.isRollback ? 'back to' : 'out'} ${revision.name}.`,
       more: sentences(
-        count === 1 ? 'Its pod is Ready.' : `All ${count} pods are Ready.`,
-        visitsText(moment, 'Visitors are served.'),
+        count === 1 ? 'Its Pod is Ready.' : `All ${count} Pods are Ready.`,
+        visitsText(moment, 'Requests are succeeding.'),
       ),
     };
   },
-  'setting-ignored': asItIs,
+  'setting-ignored': unchanged,
 };
 
 function replacement(moment: Moment, { at }: Notice, stored: StoredObject | undefined): Partial<Headline> | undefined {
@@ -113,9 +119,9 @@ function replacement(moment: Moment, { at }: Notice, stored: StoredObject | unde
   const ready = together.filter(({ shape }) => shape === 'running').length;
   if (together.length > 1) {
     const object = readAs('pods', stored);
-    const says = `${together.length} pods of ${applicationOf(object)} were deleted, and their ${controllerOf(object)?.kind ?? ''} has replaced them.`;
-    return { says, more: `${ready} of the ${together.length} new pods are Ready.`, waits: ready < together.length };
+    const says = `${together.length} ${applicationOf(object)} Pods were deleted, and their ${controllerOf(object)?.kind ?? ''} replaced them.`;
+    return { says, more: `${ready} of the ${together.length} new Pods are Ready.`, waits: ready < together.length };
   }
-  if (pod.shape === 'running') return { more: `The new pod ${pod.name} runs on ${pod.node} and is Ready.` };
-  return { more: `The new pod ${pod.name} is starting${pod.node === '' ? '' : ` on ${pod.node}`}.`, waits: true };
+  if (pod.shape === 'running') return { more: `The new Pod ${pod.name} is Ready on ${pod.node}.` };
+  return { more: `The new Pod ${pod.name} is starting${pod.node === '' ? '' : ` on ${pod.node}`}.`, waits: true };
 }

@@ -13,14 +13,24 @@ import { renewedAt, reachOf } from '../../observe/diagnosis/reach.ts';
 import { outlivesCertificates, skewOf } from '../../observe/diagnosis/evidence.ts';
 import { machineObstacle, processObstacle, type Obstacle } from '../../observe/diagnosis/obstacle.ts';
 import { clockText, obstacleText, PROGRAM, UNTIL_NEXT_CONNECTION } from '../answers/blockers.ts';
-import { noticesSince, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { noticesSince, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { failedVisits, recentVisits, visitsText } from './visits.ts';
 
 const MAX_NODES = 5;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
-/** Nodes that are silent or NotReady. */
-export const nodes: Teller = (moment) => {
+/**
+ * Follows a failed node through these states, which are also the headlines' topics:
+ *
+ * - `node-silent`: heartbeats have stopped, but the Node is still Ready because the grace period hasn't expired.
+ * - `node-not-ready`: the Node is NotReady, and its Pods are waiting for the NoExecute taint or for their tolerations to expire.
+ * - `no-eviction`: so many nodes are down that the node lifecycle controller withholds the taint.
+ * - `pod-held`: a Pod was evicted, but its owner won't replace it until the kubelet confirms that it has stopped.
+ * - `out-of-service`: the out-of-service taint lets the cluster delete such a Pod without that confirmation.
+ * - `node-evicted`: no evictions remain, and no Pod is held.
+ * - `node-starts`: the node is new or has recovered, but isn't Ready yet.
+ */
+export const nodes: HeadlineRule = (moment) => {
   const { world } = moment;
   const reach = reachOf(world);
   const names = storedUnder(world, PREFIX.nodes).map(({ key }) => nameIn(key));
@@ -34,8 +44,8 @@ export const nodes: Teller = (moment) => {
     .map((name) => ({ name, at: nextEviction(moment, name)?.at ?? Number.MAX_SAFE_INTEGER }))
     .sort((a, b) => a.at - b.at);
   return [
-    ...notNoticed(moment, unnoticed),
-    ...notReady.slice(0, MAX_NODES).map(({ name }) => noticed(moment, name)),
+    ...ofUndetectedFailure(moment, unnoticed),
+    ...notReady.slice(0, MAX_NODES).map(({ name }) => ofNotReady(moment, name)),
     ...clocks(moment),
   ];
 };
@@ -44,7 +54,9 @@ function stateOf(world: World, node: string): string {
   const obstacle = machineObstacle(world, node);
   if (obstacle?.kind === 'machine') return obstacle.state === 'absent' ? 'gone' : obstacle.state;
   if (obstacle !== undefined) return 'off';
-  return processObstacle(world, node, 'kubelet') || reachOf(world).serves(node, 'kubelet') ? 'silent' : 'cut off';
+  return processObstacle(world, node, 'kubelet') || reachOf(world).serves(node, 'kubelet')
+    ? 'not reporting'
+    : 'cut off';
 }
 
 function reasonText(world: World, found: Obstacle): string {
@@ -57,13 +69,13 @@ function reasonText(world: World, found: Obstacle): string {
       return `${sentence(obstacleText(found))}: ${length === 1 ? `${listed(found.hosts)} is` : `${length} machines are`} off`;
     }
     case 'program':
-      return `The ${found.program === 'kubelet' ? 'kubelet' : 'container runtime'} of ${found.host} ${PROGRAM[found.state]}`;
+      return `The ${found.program === 'kubelet' ? 'kubelet' : 'container runtime'} on ${found.host} ${PROGRAM[found.state]}`;
     default:
       return sentence(obstacleText(found));
   }
 }
 
-function notNoticed(moment: Moment, names: readonly string[]): Headline[] {
+function ofUndetectedFailure(moment: Moment, names: readonly string[]): Headline[] {
   const { world } = moment;
   const [host] = names.toSorted((a, b) => renewedAt(world, a) - renewedAt(world, b));
   const found = host === undefined ? undefined : diagnoseMachine(moment, host);
@@ -73,17 +85,19 @@ function notNoticed(moment: Moment, names: readonly string[]): Headline[] {
   const state = stateOf(world, host);
   const reason = isOne
     ? reasonText(world, found)
-    : `${listed(names)} are ${names.every((name) => stateOf(world, name) === state) ? state : 'silent'}`;
+    : `${listed(names)} are ${names.every((name) => stateOf(world, name) === state) ? state : 'not reporting'}`;
   const at = notReadyAt(moment, host);
+  const singleNode = 'host' in found ? 'the node' : host;
+  const marked = names.length > 1 ? 'them' : singleNode;
   // A late renewal can still get through.
-  const text = `${found.kind === 'hindered' ? 'Without a renewal, it' : 'It'} marks ${names.length > 1 ? 'them' : 'host' in found ? 'the node' : host} NotReady`;
+  const text = `${found.kind === 'hindered' ? 'Without a heartbeat, it' : 'It'} will mark ${marked} NotReady`;
   return [
     {
       topic: 'node-silent',
       // The news of an election must not hide the loss of a zone.
       rank: found.kind === 'zone' ? Rank.controlPlane : Rank.machine,
       bad: true,
-      says: `${reason}, and the cluster does not know yet.`,
+      says: `${reason}, but the cluster hasn't noticed yet.`,
       next: at === undefined ? undefined : { text, at, margin: 7 * SECOND },
       more: failedVisits(moment),
       subject: { kind: 'machine', host },
@@ -116,26 +130,26 @@ function notReadyText(world: World, node: string, found: Obstacle | undefined): 
   return `${reasonText(world, found)}${isOff ? ' and' : `, and ${who} is`} NotReady.`;
 }
 
-function noticed(moment: Moment, node: string): Headline {
+function ofNotReady(moment: Moment, node: string): Headline {
   const { world, now } = moment;
   const base = { rank: Rank.machine, bad: true, subject: { kind: 'machine', host: node } } as const;
   const found = diagnoseMachine(moment, node);
   const isNew = now - (world.objects.get(PREFIX.nodes + node)?.createdAt ?? 0) < 60 * SECOND;
   const isHealed = found?.kind === 'silent' && found.causes.length > 0;
   if (isHealed || (found === undefined && (isNew || nodeReady(world, node) !== 'False')))
-    return { ...base, topic: 'node-starts', bad: false, says: `${node} runs, but is not Ready yet.`, waits: true };
+    return { ...base, topic: 'node-starts', bad: false, says: `${node} is up but not Ready yet.`, waits: true };
   const says = notReadyText(world, node, found);
   if (evictingTaints(world, node).length === 0) {
     const others = [...world.machines.keys()].filter((name) => nodeReady(world, name) === 'True');
     if (evictsFrom(world, node, others)) return { ...base, topic: 'node-not-ready', says, waits: true };
-    const more = 'Too many nodes are silent: the cluster suspects its network and evicts nothing.';
+    const more = 'Too many nodes are unreachable, so the cluster suspects a network problem and pauses evictions.';
     return { ...base, topic: 'no-eviction', says, more };
   }
   const eviction = nextEviction(moment, node);
   if (eviction === undefined) return { ...base, ...afterEviction(moment, node, says) };
   const { text, at } = eviction;
   // Pods on a node that is only unreachable may still be serving.
-  const more = visitsText(moment, machineObstacle(world, node) && 'Visitors are served by the other pods.');
+  const more = visitsText(moment, machineObstacle(world, node) && 'The other Pods are serving the traffic.');
   return { ...base, topic: 'node-not-ready', says, next: { text, at, margin: 3 * SECOND }, more };
 }
 
@@ -152,13 +166,13 @@ function afterEviction(
     const { name = '', namespace = '' } = held.metadata ?? {};
     const stored = world.objects.get(`${PREFIX.nodes}${node}`);
     if (stored && readAs('nodes', stored).spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE)) {
-      const more = `The cluster may now remove ${name} without an answer of the node.`;
-      return { topic: 'out-of-service', says: `${node} is declared out of service.`, more, waits: true };
+      const more = `The cluster can now delete ${name} without waiting for the kubelet.`;
+      return { topic: 'out-of-service', says: `${node} is marked out of service.`, more, waits: true };
     }
     return {
       topic: 'pod-held',
-      says: `${name} is not replaced: the silent ${node} cannot confirm that it has stopped.`,
-      more: `Its ${controllerOf(held)?.kind ?? ''} never runs two copies. Bring ${node} back, or declare it out of service.`,
+      says: `${name} can't be replaced until ${node} confirms that it has stopped.`,
+      more: `Its ${controllerOf(held)?.kind ?? ''} won't risk a duplicate Pod. Bring ${node} back, or mark it out of service.`,
       subject: { kind: 'object', key: `${PREFIX.pods}${namespace}/${name}` },
     };
   }
@@ -168,11 +182,12 @@ function afterEviction(
     (pod) => pod.node === node || !owners.has(pod.controller) || pod.shape === 'running',
   );
   const isNew = noticesSince(moment, now - fresh).some(({ kind }) => kind === 'pod-evicted');
+  const them = replaced.length === 1 ? 'it' : 'them';
+  const progress = areRunning ? `replaced ${them} on other nodes` : `is replacing ${them}`;
   const more = sentences(
-    replaced.length > 0 &&
-      `The cluster has evicted ${podsText(replaced)} and ${areRunning ? 'replaced' : 'is replacing'} ${replaced.length === 1 ? 'it' : 'them'}${areRunning ? ' on other nodes' : ''}.`,
-    lost.length > 0 && `No controller replaces ${podsText(lost)}.`,
-    visitsText(moment, 'Visitors are served.'),
+    replaced.length > 0 && `The cluster evicted ${podsText(replaced)} and ${progress}.`,
+    lost.length > 0 && `No controller will replace ${podsText(lost)}.`,
+    visitsText(moment, 'Requests are succeeding.'),
   );
   return { topic: 'node-evicted', rank: isNew && areRunning ? Rank.machine : Rank.lasting, says, more };
 }

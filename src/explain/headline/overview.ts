@@ -3,11 +3,11 @@ import { PREFIX } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';
-import { capital, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { capital, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { visitsText } from './visits.ts';
 
 /** The last fault, if no other headline tells of it. */
-export const leftovers: Teller = (moment) => {
+export const lastFault: HeadlineRule = (moment) => {
   const fault = [...moment.world.faults.values()].at(-1);
   if (fault === undefined) return [];
   const host = hostOf(fault.targets[0] ?? '');
@@ -32,10 +32,10 @@ export function calm(moment: Moment): Headline {
   const stopping = own.filter(({ shape }) => shape === 'terminating').length;
   const more = sentences(
     running === 0
-      ? `The cluster has ${nodes} and runs no application.`
-      : `The cluster has ${nodes} and runs ${counted(running, 'Ready pod')}.`,
-    stopping > 0 && `${counted(stopping, 'pod')} ${stopping === 1 ? 'is' : 'are'} stopping.`,
-    visitsText(moment, 'Visitors are served.'),
+      ? `The cluster has ${nodes} and no running applications.`
+      : `The cluster has ${nodes} and ${counted(running, 'Ready Pod')}.`,
+    stopping > 0 && `${counted(stopping, 'Pod')} ${stopping === 1 ? 'is' : 'are'} terminating.`,
+    visitsText(moment, 'Requests are succeeding.'),
   );
   return { topic: 'calm', rank: Rank.calm, bad: false, says: 'All is well.', more };
 }

@@ -15,32 +15,33 @@ import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { pressureText } from '../answers/reported.ts';
-import { quoted, Rank, sentences, timeOf, type Moment, type Headline, type Teller } from './headline.ts';
+import { quoted, Rank, sentences, timeOf, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { failedVisits } from './visits.ts';
 
 /** The newest pods stand for all others, so that a large cluster costs no more. */
 const MAX_PODS = 12;
 /** A new container may need this time to become Ready. */
-const START = 20 * SECOND;
+const STARTUP_GRACE = 20 * SECOND;
 
 /** After this time, a problem no longer hides the progress of other applications. */
-const OLD = 3 * MINUTE;
+const OLD_PROBLEM_AGE = 3 * MINUTE;
 
 /** Pods that do not work, or not yet. */
-export const pods: Teller = (moment) => {
+export const pods: HeadlineRule = (moment) => {
   const groups = new Map<string, { readonly view: PodView; readonly count: number }>();
   for (const view of podsOf(moment.world)) {
-    if (
-      !isWaiting(view) &&
-      (view.hasChip || view.shape === 'unknown' || !isRestarting(moment.world, view.key, moment.epoch + moment.now))
-    )
-      continue;
+    if (!needsAttention(moment, view)) continue;
     const key = `${view.controller || view.uid} ${view.shape} ${view.node === ''}`;
     groups.set(key, { view, count: (groups.get(key)?.count ?? 0) + 1 });
   }
   const newest = [...groups.values()].slice(-MAX_PODS).reverse();
   return newest.flatMap(({ view, count }) => headlineOfPod(moment, view, count) ?? []);
 };
+
+function needsAttention({ world, epoch, now }: Moment, view: PodView): boolean {
+  if (view.hasChip || view.shape === 'unknown') return false;
+  return isWaiting(view) || isRestarting(world, view.key, epoch + now);
+}
 
 export function isWaiting({ shape, hasChip }: PodView): boolean {
   return !hasChip && (shape === 'pending' || shape === 'unready' || shape === 'pull' || shape === 'crash');
@@ -55,39 +56,40 @@ export function headlineOfPod(moment: Moment, view: PodView, count: number): Hea
   if (pod.metadata?.deletionTimestamp !== undefined) return undefined;
   // The headline of its Job tells about it.
   if (pod.status?.phase === 'Failed' && view.controller !== '') return undefined;
-  const who = count === 1 ? `The pod ${view.name}` : `${count} pods of ${applicationOf(pod)}`;
+  const who = count === 1 ? `Pod ${view.name}` : `${count} ${applicationOf(pod)} Pods`;
   const verb = (one: string, many: string): string => `${who} ${count === 1 ? one : many}`;
   const subject = { kind: 'pod', uid: view.uid, key: view.key, host: view.node } as const;
-  const told = problemOf(moment, view, stored, verb);
+  const problem = problemOf(moment, view, stored, verb);
   const isSystem = view.namespace === 'kube-system';
   const since = timeOf(moment, conditionOf(pod.status?.conditions, 'Ready')?.lastTransitionTime) ?? view.createdAt;
-  const isOld = moment.now - (view.shape === 'unready' ? since : view.createdAt) > OLD;
-  if (told !== undefined) {
-    const more = sentences(told.more, pressureText(world, view.uid, view.node)) || undefined;
-    return { rank: isSystem || isOld ? Rank.lasting : Rank.pods, bad: true, subject, ...told, more };
+  const isOld = moment.now - (view.shape === 'unready' ? since : view.createdAt) > OLD_PROBLEM_AGE;
+  if (problem !== undefined) {
+    const more = sentences(problem.more, pressureText(world, view.uid, view.node)) || undefined;
+    return { rank: isSystem || isOld ? Rank.lasting : Rank.pods, bad: true, subject, ...problem, more };
   }
   if (isSystem) return undefined;
   const says = `${verb('is', 'are')} starting.`;
-  const more = view.shape === 'unready' ? 'A pod gets requests only when it is Ready.' : undefined;
+  const more = view.shape === 'unready' ? 'A Pod receives traffic only once it is Ready.' : undefined;
   return { topic: 'starting', rank: Rank.progress, bad: false, says, more, subject, waits: true };
 }
 
-type Told = Pick<Headline, 'topic' | 'says'> & Partial<Headline>;
+type PodProblem = Pick<Headline, 'topic' | 'says'> & Partial<Headline>;
+/** Starts a sentence with the Pod or Pods, followed by the singular or plural verb. */
 type Verb = (one: string, many: string) => string;
 
-function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Verb): Told | undefined {
+function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Verb): PodProblem | undefined {
   const { world, history, epoch } = moment;
   const pod = readAs('pods', stored);
   const reason = diagnosePod(world, pod, epoch + moment.now);
   if (reason.kind === 'unscheduled') return pending(moment, pod, verb);
   const answer = answerOfPod(world, history, stored, epoch);
   // The kubelet looks at a failing pod every 10 to 15 s.
-  const next = answer.next && { text: 'The kubelet tries again', at: answer.next.at + 7 * SECOND, margin: 10 * SECOND };
+  const next = answer.next && { text: 'The kubelet will retry', at: answer.next.at + 7 * SECOND, margin: 10 * SECOND };
   const cannot = `${verb('cannot', 'cannot')} start`;
   const isLoop = statusesOf(pod).some(({ restartCount }) => restartCount > 0);
   const crash = {
     topic: 'crash',
-    says: isLoop ? `${verb('crashes', 'crash')} again and again.` : `${verb('has', 'have')} crashed.`,
+    says: isLoop ? `${verb('keeps', 'keep')} crashing.` : `${verb('has', 'have')} crashed.`,
     waits: true,
   };
   switch (reason.kind) {
@@ -102,7 +104,7 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
     case 'probe-failed':
       return {
         topic: 'probe',
-        says: `${verb('is', 'are')} restarted by the kubelet.`,
+        says: `${verb('is', 'are')} being restarted by the kubelet.`,
         more: probeText(reason.message),
         waits: true,
       };
@@ -117,11 +119,11 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
       return { ...crash, next: view.shape === 'crash' ? next : undefined, more: answer.says };
     case 'disk-held': {
       const more =
-        'Another node still has it. A dead node loses it when it is out of service, or 6 minutes after its pod is gone.';
+        'It is attached to another node. A dead node releases it once marked out of service, or 6 minutes after the old Pod is gone.';
       return {
         topic: 'disk-held',
         rank: Rank.pods,
-        says: `${verb('waits for its', 'wait for their')} disk on ${view.node}.`,
+        says: `${verb('is waiting for its', 'are waiting for their')} disk on ${view.node}.`,
         more,
         waits: true,
       };
@@ -141,7 +143,7 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
 const probeText = (message = 'Its probe failed'): string =>
   `${message.replace(/Get "[^"]*": /, '').replace(/[:.\s]+$/, '')}.`;
 
-function pending({ world, history }: Moment, pod: Partial<Pod>, verb: Verb): Told | undefined {
+function pending({ world, history }: Moment, pod: Partial<Pod>, verb: Verb): PodProblem | undefined {
   const { bad, says, misfits = [] } = answerOfWaitingPod(world, history, pod);
   const waits = bad || (pod.spec?.schedulingGates ?? []).length > 0 || otherScheduler(pod.spec) !== undefined;
   const first = misfits.filter(({ isUsual }, i) => i === 0 || (i === 1 && !isUsual));
@@ -149,7 +151,7 @@ function pending({ world, history }: Moment, pod: Partial<Pod>, verb: Verb): Tol
   return waits ? { topic: 'pending', bad, says: `${verb('is', 'are')} Pending.`, more } : undefined;
 }
 
-function notReady(moment: Moment, pod: Partial<Pod>, verb: Verb, probe?: string): Told | undefined {
+function notReady(moment: Moment, pod: Partial<Pod>, verb: Verb, probe?: string): PodProblem | undefined {
   const { world, now } = moment;
   const ready = conditionOf(pod.status?.conditions, 'Ready');
   const starts = (pod.status?.containerStatuses ?? []).map(({ state }) => timeOf(moment, state?.running?.startedAt));
@@ -157,21 +159,23 @@ function notReady(moment: Moment, pod: Partial<Pod>, verb: Verb, probe?: string)
   const wasReady = (timeOf(moment, ready?.lastTransitionTime) ?? 0) > started;
   // metrics-server needs two measurements.
   const isStarting =
-    pod.metadata?.namespace === 'kube-system' ? now - started < 3 * START : !wasReady && now - started < START;
+    pod.metadata?.namespace === 'kube-system'
+      ? now - started < 3 * STARTUP_GRACE
+      : !wasReady && now - started < STARTUP_GRACE;
   if (ready?.status === 'True' || isStarting) return undefined;
-  const says = `${verb('runs, but is', 'run, but are')} not Ready.`;
+  const says = `${verb('is', 'are')} running but not Ready.`;
   const service = serviceOf(world, pod);
   if (service === undefined)
     return { topic: 'not-ready', says, more: quoted(probe ? probeText(probe) : ready?.message) };
   const left = readyEndpoints(world, service.key);
-  const goes =
+  const routing =
     left === 0
-      ? 'has no endpoint left'
-      : `sends requests only to the ${left === 1 ? 'Ready pod' : counted(left, 'Ready pod')}`;
+      ? 'has no ready endpoints'
+      : `routes only to the ${left === 1 ? 'Ready Pod' : counted(left, 'Ready Pod')}`;
   return {
     topic: 'not-ready',
     says,
-    more: sentences(`The Service ${nameIn(service.key)} ${goes}.`, failedVisits(moment)),
+    more: sentences(`Service ${nameIn(service.key)} ${routing}.`, failedVisits(moment)),
   };
 }
 

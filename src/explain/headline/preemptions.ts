@@ -4,11 +4,11 @@ import { applicationOf, controllerOf } from '../../observe/notices/pods.ts';
 import { counted, podsText } from '../../observe/selectors/words.ts';
 import { MINUTE } from '../../sim/env.ts';
 import { explain } from '../questions/index.ts';
-import { Rank, sentences, type Teller } from './headline.ts';
+import { Rank, sentences, type HeadlineRule } from './headline.ts';
 import { failedVisits } from './visits.ts';
 
 /** The victims of a preemption come before the success of the pods that took their room. */
-export const preemptions: Teller = (moment) => {
+export const preemptions: HeadlineRule = (moment) => {
   const all = preemptionsOf(moment);
   const last = all.at(-1);
   if (last === undefined) return [];
@@ -28,7 +28,7 @@ export const preemptions: Teller = (moment) => {
       topic: 'preempted',
       rank: isNew ? Rank.news : Rank.pods,
       bad: true,
-      says: `${podsText(victims)} had to make room for ${isOwn ? `newer pods of ${winner}, which have` : `${winner}, which has`} a higher priority.`,
+      says: `${podsText(victims)} ${victims.length === 1 ? 'was' : 'were'} preempted by ${isOwn ? `newer ${winner} Pods, which have` : `${winner}, which has`} a higher priority.`,
       more: sentences(
         waiting > 0 && `${counted(waiting, 'replacement')} ${waiting === 1 ? 'is' : 'are'} Pending.`,
         failedVisits(moment),

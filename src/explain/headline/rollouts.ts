@@ -8,11 +8,11 @@ import type { StoredObject, World } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { isWaiting, headlineOfPod } from './pods.ts';
-import { object, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { object, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { failedVisits } from './visits.ts';
 
 /** Deployments that change their pods for those of another template, or cannot create them. */
-export const rollouts: Teller = (moment) =>
+export const rollouts: HeadlineRule = (moment) =>
   storedUnder(moment.world, PREFIX.deployments).flatMap((stored) => ofDeployment(moment, stored) ?? []);
 
 export interface Revision {
@@ -39,10 +39,10 @@ export function newestRevision(world: World, stored: StoredObject): Revision | u
 
 const CAUSES: Readonly<Record<string, (revision: string) => string>> = {
   'no-image': (revision) => `an image cannot be pulled (${revision})`,
-  crash: () => 'its new pods crash',
-  probe: () => 'a probe restarts its new pods',
-  'not-ready': () => 'its new pods do not become Ready',
-  pending: () => 'its new pods fit on no node',
+  crash: () => 'its new Pods are crashing',
+  probe: () => 'its new Pods fail a probe and restart',
+  'not-ready': () => 'its new Pods are not becoming Ready',
+  pending: () => 'its new Pods cannot be scheduled',
 };
 
 function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefined {
@@ -58,7 +58,7 @@ function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefine
       ...base,
       topic: 'refused',
       bad: true,
-      says: `${name} cannot create its pods.`,
+      says: `${name} cannot create its Pods.`,
       more: `${refusal.message?.replace(/(violates PodSecurity "[^"]*").*/, '$1') ?? ''}.`,
     };
   const isOver = conditionOf(status?.conditions, 'Progressing')?.reason === 'NewReplicaSetAvailable';
@@ -67,7 +67,7 @@ function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefine
   const ready = revision.set.status?.readyReplicas ?? 0;
   const old = Math.max(0, (status?.readyReplicas ?? 0) - ready);
   const serve =
-    old === 0 ? 'No old pod is Ready.' : `${counted(old, 'old pod')} still ${old === 1 ? 'serves' : 'serve'}.`;
+    old === 0 ? 'No old Pod is Ready.' : `${counted(old, 'old Pod')} ${old === 1 ? 'is' : 'are'} still serving.`;
   const problem = podsOf(world)
     .filter((pod) => pod.controller === revision.set.metadata?.uid)
     .filter((pod) => isWaiting(pod) || isRestarting(world, pod.key, moment.epoch + moment.now))
@@ -75,10 +75,10 @@ function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefine
     .map((pod) => headlineOfPod(moment, pod, 1))
     .find((headline) => headline?.bad);
   if (problem !== undefined) {
-    const cause = CAUSES[problem.topic]?.(revision.name) ?? 'its new pods cannot start';
+    const cause = CAUSES[problem.topic]?.(revision.name) ?? 'its new Pods cannot start';
     const more = sentences(
       serve,
-      problem.topic === 'probe' ? problem.more : failedVisits(moment) || 'Nothing rolls it back by itself.',
+      problem.topic === 'probe' ? problem.more : failedVisits(moment) || 'Rollback is not automatic.',
     );
     const rank = problem.rank === Rank.lasting ? Rank.lasting : Rank.rollout;
     return {
@@ -91,11 +91,11 @@ function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefine
       more,
     };
   }
-  const more = `${ready} of ${spec?.replicas ?? 0} pods are Ready with it. ${serve}`;
+  const more = `${ready} of ${spec?.replicas ?? 0} new Pods are Ready. ${serve}`;
   if (spec?.paused === true)
     return { ...base, topic: 'paused', rank: Rank.routine, bad: false, says: `The rollout of ${name} is paused.` };
   const recreates = spec?.strategy?.type === 'Recreate';
-  const says = `${name} ${revision.isRollback ? 'rolls back to' : 'rolls out'} ${revision.name}, ${recreates ? 'all pods at once' : 'a few pods at a time'}.`;
+  const says = `${name} is rolling ${revision.isRollback ? 'back to' : 'out'} ${revision.name}, ${recreates ? 'all Pods at once' : 'a few Pods at a time'}.`;
   return {
     ...base,
     topic: 'rollout',

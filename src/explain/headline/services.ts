@@ -7,14 +7,14 @@ import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
-import { object, Rank, sentences, type Moment, type Headline, type Teller } from './headline.ts';
+import { object, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { failedVisits, recentVisits, visitsText } from './visits.ts';
 
 /** The newest objects stand for all others, so that a large cluster costs no more. */
 const MAX_OBJECTS = 40;
 
 /** Services and Ingresses: whether requests from outside find a pod. */
-export const services: Teller = (moment) => {
+export const services: HeadlineRule = (moment) => {
   const newestFirst = (prefix: string): StoredObject[] =>
     storedUnder(moment.world, prefix).slice(-MAX_OBJECTS).reverse();
   return [
@@ -33,31 +33,31 @@ function ofService(moment: Moment, stored: StoredObject): Headline | undefined {
   if ((reason.kind === 'no-match' || reason.kind === 'unknown-target') && now - stored.createdAt > 2 * SECOND) {
     const why =
       reason.kind === 'unknown-target'
-        ? `no pod has a port named ${reason.target}`
-        : `its selector ${selectorText(reason.service)} matches no pod`;
-    const says = `The Service ${name} has no endpoints: ${why}.`;
+        ? `no Pod has a port named ${reason.target}`
+        : `its selector ${selectorText(reason.service)} matches no Pods`;
+    const says = `Service ${name} has no endpoints: ${why}.`;
     const failed = failedVisits(moment);
     const rank = failed !== '' || now - stored.at < moment.fresh ? Rank.traffic : Rank.lasting;
-    return { topic: 'no-match', rank, bad: true, says, more: failed || 'Requests to it fail.', subject };
+    return { topic: 'no-match', rank, bad: true, says, more: failed || 'Requests to it will fail.', subject };
   }
   if (spec?.type !== 'LoadBalancer' || spec.loadBalancerClass !== undefined) return undefined;
   const [address] = status?.loadBalancer?.ingress ?? [];
   if (address !== undefined) {
     const count = reason.kind === 'ready' ? reason.endpoints.length : 0;
-    const leads = `The load balancer ${address.ip ?? address.hostname ?? ''} leads to ${counted(count, 'pod')} of the Service ${name}.`;
-    const more = sentences(leads, visitsText(moment, SERVED));
+    const forwarding = `Load balancer ${address.ip ?? address.hostname ?? ''} forwards to ${counted(count, 'Pod')} behind Service ${name}.`;
+    const more = sentences(forwarding, visitsText(moment, SERVED));
     return count === 0
       ? undefined
       : { topic: 'calm', rank: Rank.calm, bad: false, says: 'All is well.', more, subject };
   }
-  const says = `The Service ${name} has no external address yet.`;
+  const says = `Service ${name} has no external IP yet.`;
   return world.objects.has(`${PREFIX.leases}kube-system/cloud-controller-manager`)
     ? {
         topic: 'no-address',
         rank: Rank.progress,
         bad: false,
         says,
-        more: 'The cloud must create a load balancer for it.',
+        more: 'It is waiting for the cloud provider to create a load balancer.',
         subject,
         waits: true,
       }
@@ -66,12 +66,12 @@ function ofService(moment: Moment, stored: StoredObject): Headline | undefined {
         rank: Rank.calm,
         bad: false,
         says,
-        more: 'It gets none, because this cluster has no cloud.',
+        more: 'It will stay pending, because this cluster has no cloud provider.',
         subject,
       };
 }
 
-const SERVED = 'Visitors are served.';
+const SERVED = 'Requests are succeeding.';
 
 function ofIngress(moment: Moment, stored: StoredObject): Headline | undefined {
   const { world } = moment;
@@ -82,39 +82,39 @@ function ofIngress(moment: Moment, stored: StoredObject): Headline | undefined {
   if (routes.length === 0) return undefined;
   const annotated = metadata?.annotations?.['kubernetes.io/ingress.class'] !== undefined;
   if (!annotated && !world.objects.has(`/registry/ingressclasses/${spec?.ingressClassName ?? ''}`)) {
-    const says = `No controller serves the Ingress ${name}.`;
+    const says = `Ingress ${name} has no ingress controller.`;
     return {
       topic: 'no-controller',
       rank: Rank.lasting,
       bad: true,
       says,
-      more: 'An Ingress alone routes nothing.',
+      more: 'Without one, its rules have no effect.',
       subject,
     };
   }
   const broken = routes.find(({ service }) => leadsNowhere(service));
-  const isTakenUp = (own?.loadBalancer?.ingress ?? []).length > 0 || recentVisits(moment).some(isAnswered);
-  if (broken === undefined && !isTakenUp) {
-    const says = `The Ingress ${name} has no address yet.`;
+  const isAdmitted = (own?.loadBalancer?.ingress ?? []).length > 0 || recentVisits(moment).some(isAnswered);
+  if (broken === undefined && !isAdmitted) {
+    const says = `Ingress ${name} has no address yet.`;
     return {
       topic: 'ingress-starts',
       rank: Rank.routine,
       bad: false,
       says,
-      more: 'Its controller must report one.',
+      more: 'It is waiting for the ingress controller to publish one.',
       subject,
       waits: true,
     };
   }
   if (broken === undefined) {
-    const says = `The Ingress ${name} routes ${listed(routes.map(({ where, service }) => `${where} to ${service.name}`))}.`;
+    const says = `Ingress ${name} routes ${listed(routes.map(({ where, service }) => `${where} to ${service.name}`))}.`;
     return { topic: 'ingress', rank: Rank.routine, bad: false, says, more: visitsText(moment, SERVED), subject };
   }
   const { service } = broken;
-  const cause = `the Service ${service.name} ${['no-match', 'none-ready'].includes(service.kind) ? 'has no Ready pod' : lackOf(service)}`;
+  const cause = `Service ${service.name} ${['no-match', 'none-ready'].includes(service.kind) ? 'has no Ready Pods' : lackOf(service)}`;
   const status = recentVisits(moment).findLast(({ status = 0 }) => status >= 500)?.status;
-  const does = status === undefined ? 'cannot serve' : `answers ${status} for`;
-  const says = `The Ingress ${name} ${does} ${broken.where}: ${cause}.`;
+  const does = status === undefined ? 'cannot serve' : `is returning ${status} for`;
+  const says = `Ingress ${name} ${does} ${broken.where}: ${cause}.`;
   const rank = failedVisits(moment) === '' ? Rank.lasting : Rank.traffic;
   return { topic: 'ingress-fails', rank, bad: true, says, more: failedVisits(moment), subject };
 }

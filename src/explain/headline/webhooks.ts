@@ -2,10 +2,10 @@ import { configurationKeyOf, failureText } from '../../observe/notices/webhook-f
 import type { Admission } from '../../observe/model/history.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { readyEndpoints } from '../answers/service.ts';
-import { object, Rank, type Headline, type Teller } from './headline.ts';
+import { object, Rank, type Headline, type HeadlineRule } from './headline.ts';
 
 /** Webhooks whose last call failed, until their configuration changes or their Service is back. */
-export const webhooks: Teller = ({ world, history, now, fresh }) => {
+export const webhooks: HeadlineRule = ({ world, history, now, fresh }) => {
   const last = new Map<string, Admission>(history.admissions.items.map((one) => [one.name, one]));
   return [...last.values()].flatMap((admission): Headline[] => {
     const { at, verdict, service, standIn, text, request } = admission;
@@ -15,13 +15,10 @@ export const webhooks: Teller = ({ world, history, now, fresh }) => {
     const isUntrusted = text.includes('x509:');
     const isFresh = now - at < fresh;
     if (!isEmpty && !isUntrusted && !isFresh && standIn !== true) return [];
-    const more = standIn
-      ? 'Kubarium does not run its real program.'
-      : isEmpty
-        ? 'Its Service has no ready pod.'
-        : isUntrusted
-          ? 'The API server does not trust its certificate.'
-          : undefined;
+    let more: string | undefined;
+    if (standIn) more = 'Kubarium does not run the real webhook server.';
+    else if (isEmpty) more = 'Its Service has no Ready Pods.';
+    else if (isUntrusted) more = 'The API server does not trust its certificate.';
     // A controller keeps trying, but a person's command is over.
     const rank = isFresh || request.user.startsWith('system:') ? Rank.machine : Rank.lasting;
     return [{ topic: 'webhook-fails', rank, bad: true, says: failureText(admission), more, subject: object(key) }];

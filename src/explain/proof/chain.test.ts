@@ -16,7 +16,7 @@ test('the chain of a proof leads from each needed action to the effect', async (
   cluster.fault('latency 5ms worker-1');
   await cluster.runFor(5 * SECOND);
   const at = cluster.now;
-  const symptom = { says: 'visits to http://10.0.0.21:30080/ fail', otherwise: '' };
+  const symptom = { says: 'requests to http://10.0.0.21:30080/ fail', otherwise: '' };
   const proof: Proof = {
     ...{ at, actions: actionsOf(cluster.kernel.inputs), needed: [4, 6], scene: [0, 1, 3] },
     ...{ ways: [], trials: [], doubts: [], isComplete: true },
@@ -35,6 +35,6 @@ test('the chain of a proof leads from each needed action to the effect', async (
   expect(steps).toHaveLength(7);
   for (const { text } of proof.actions) expect(steps.map(({ says }) => says.code).join()).toContain(text);
   expect(reportOf({ proof, steps, notices: [], visits: new Map(), link: '' })).toMatch(
-    /^# Visits to `http:\/\/10\.0\.0\.21:30080\/` fail/,
+    /^# Requests to `http:\/\/10\.0\.0\.21:30080\/` fail/,
   );
 }, 60_000);

@@ -6,10 +6,10 @@ import type { Effect } from '../../proof/effect.ts';
 import { causesOf, type Proof } from '../../proof/proof.ts';
 import { isPerson, sentenceOf } from '../../sim/action.ts';
 import { explain, type Facts } from '../questions/index.ts';
-import { told } from '../questions/steps.ts';
+import { makeStep } from '../questions/steps.ts';
 import { MOST_ROWS, type Step } from '../why.ts';
 
-interface Asked {
+interface ProofQuestion {
   readonly effect: Effect;
   /** The steps of the answer that offered the proof. Default: those of the answer about `target`. */
   readonly steps?: readonly Step[] | undefined;
@@ -17,7 +17,7 @@ interface Asked {
 }
 
 /** The recorded steps behind an effect. A proof of failed visits can start from any part, but only a visit tells their way. */
-export function stepsBehind(facts: Facts, { effect, steps, target }: Asked): readonly Step[] {
+export function stepsBehind(facts: Facts, { effect, steps, target }: ProofQuestion): readonly Step[] {
   const visit = facts.history.answers.items.findLast(
     (one) =>
       effect.kind === 'visits' &&
@@ -56,11 +56,16 @@ export function provedChain(history: History, proof: Proof, recorded: readonly S
     .slice(0, MOST_ROWS - starts.length - 1);
   return [
     ...[...starts, ...between.filter((step) => kept.includes(step))].sort((a, b) => a.at - b.at),
-    told('program', proof.at, 'the effect:', reference.symptom.says),
+    makeStep('program', proof.at, 'the effect:', reference.symptom.says),
   ];
 }
 
-const weightOf = ({ bad, isKey, by }: Step): number => (bad === true ? 2 : Number(isKey === true || by !== 'program'));
+/** When the chain is too long, the steps with the highest weight are kept. */
+function weightOf({ bad, isKey, by }: Step): number {
+  if (bad === true) return 2;
+  if (isKey === true || by !== 'program') return 1;
+  return 0;
+}
 
 /** The step follows from an action that the proof has found harmless. */
 function isCleared(history: History, proof: Proof, { key }: Step): boolean {

@@ -6,7 +6,7 @@ import { symptomOf } from '../../proof/symptoms.ts';
 import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { WAITING_PODS } from '../subject.ts';
 import { reachOf } from '../../observe/diagnosis/reach.ts';
-import type { Visit, History } from '../../observe/model/history.ts';
+import type { VisitRecord, History } from '../../observe/model/history.ts';
 import { etcdLeader, processOf } from '../../observe/model/leaders.ts';
 import { between } from '../../observe/model/ring.ts';
 import type { Target } from '../../observe/model/target.ts';
@@ -34,7 +34,7 @@ export function effectOf(world: World, history: History, target: Target): Effect
   );
 }
 
-export function effectOfVisit(visit: Visit): Effect {
+export function effectOfVisit(visit: VisitRecord): Effect {
   return { kind: 'visits', url: visit.url, at: visit.at, ...(outcomeOf(visit) === 'slow' && { slow: true }) };
 }
 

@@ -56,14 +56,14 @@ export function reportOf({ proof, steps, notices, visits, link, charts }: Report
       [
         link.length <= MAX_LINK_LENGTH
           ? `[Open this run](<${link}>)`
-          : 'The run is too long for a link. Save it as a file with Share, and attach the file.',
+          : 'This run is too long for a link. Save it as a file with Share, and attach the file.',
       ],
     ],
   ];
   const parts = sections
     .filter(([, texts]) => texts.some(Boolean))
     .flatMap(([title, texts]) => [`## ${title}`, ...texts]);
-  return `${[`# ${escaped(effect || 'An effect that the run does not show')}`, ...parts].join('\n\n')}\n`;
+  return `${[`# ${escaped(effect || 'The effect could not be reproduced')}`, ...parts].join('\n\n')}\n`;
 }
 
 function impactOf(visits: History['visits'], since: Micros): string {
@@ -72,11 +72,11 @@ function impactOf(visits: History['visits'], since: Micros): string {
   const failed = buckets.reduce((sum, [, count]) => sum + count.failed, 0);
   const all = buckets.reduce((sum, [, count]) => sum + count.answered, failed);
   if (all === 0) return `The cluster had no visitors after ${duration(since)}.`;
-  const head = `After ${duration(since)}, ${failed} of ${counted(all, 'visit')} failed.`;
+  const head = `After ${duration(since)}, ${failed} of ${counted(all, 'request')} failed.`;
   const slow = buckets.reduce((sum, [, count]) => sum + count.slow, 0);
-  const tail = slow === 0 ? '' : ` ${counted(slow, 'visit')} got a slow answer.`;
+  const tail = slow === 0 ? '' : ` ${counted(slow, 'request')} got a slow response.`;
   if (failed === 0) return head + tail;
-  return `${head} The first one failed at ${duration(failing[0] ?? 0)}, and the last one at ${duration(failing.at(-1) ?? 0)}.${tail}`;
+  return `${head} The first failure was at ${duration(failing[0] ?? 0)} and the last at ${duration(failing.at(-1) ?? 0)}.${tail}`;
 }
 
 /** Indented lines are code, which no name can end. */

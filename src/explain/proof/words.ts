@@ -20,39 +20,39 @@ export interface Conclusion {
 }
 
 const DOUBTS: Readonly<Record<Doubt, string>> = {
-  'not-shown': 'The unchanged run does not show the effect at this moment, so there is nothing to compare.',
-  small: 'The effect is very small. A shift in time can remove it, whatever its cause is.',
-  close: 'The margin is small: a part of the effect stays, or it comes a little later.',
-  race: 'A command that only reads seems to be needed. This is a sign of a race that can go either way.',
-  limit: `The search stopped early. It makes ${MAX_TRIALS} runs and finds ${MAX_WAYS} ways at most.`,
+  'not-shown': 'The effect does not appear at this point in the original run, so there is nothing to compare.',
+  small: 'The effect is so small that a change in timing could remove it, whatever caused it.',
+  close: 'The result is close: part of the effect remains, or it appears slightly later.',
+  race: 'The effect seems to depend on a read-only command, which suggests a race condition.',
+  limit: `The search stopped early because it is limited to ${MAX_TRIALS} runs and ${MAX_WAYS} alternative causes.`,
 };
 
 export function verdictOf(proof: Proof): Conclusion {
   const { reference, doubts, tried } = proof;
   const reasons = doubts.map((doubt) => DOUBTS[doubt]);
   if (reference === undefined) return { kind: 'not-sure', effect: '', says: 'Not sure.', notes: reasons, groups: [] };
-  const told = tried === undefined ? ofAll(proof) : ofOne(proof, tried);
+  const summary = tried === undefined ? ofAll(proof) : ofOne(proof, tried);
   const when = `${reference.unit === 'event' ? 'at' : 'since'} ${duration(reference.since)}`;
-  const verdict = { ...told, effect: `${capital(reference.symptom.says)} (${when}).` };
+  const verdict = { ...summary, effect: `${capital(reference.symptom.says)} (${when}).` };
   if (doubts.length === 0) return verdict;
-  return { ...verdict, kind: 'not-sure', says: `Not sure. ${told.says}`, notes: [...reasons, ...told.notes] };
+  return { ...verdict, kind: 'not-sure', says: `Not sure. ${summary.says}`, notes: [...reasons, ...summary.notes] };
 }
 
-type Told = Omit<Conclusion, 'effect'>;
+type Summary = Omit<Conclusion, 'effect'>;
 
-function ofOne(proof: Proof, tried: number): Told {
+function ofOne(proof: Proof, tried: number): Summary {
   const [trial] = proof.trials;
   const isCause = trial?.outcome === 'absent';
   const groups = [{ title: 'Left out', actions: [tried], isCause }];
   if (isCause) return { kind: 'proved', says: `Without it, ${otherwiseOf(proof, trial)}.`, notes: [], groups };
   const says =
     trial?.outcome === 'present'
-      ? 'It happens all the same: this alone is not the cause.'
-      : 'This action built the scene: without it, there would be nothing to break.';
+      ? 'It still happens, so this action alone is not the cause.'
+      : 'This action was part of the setup. Without it, there would be nothing to break.';
   return { kind: 'not-the-cause', says, notes: [], groups };
 }
 
-function ofAll(proof: Proof): Told {
+function ofAll(proof: Proof): Summary {
   const { actions, needed, ways, scene } = proof;
   const causes = causesOf(proof);
   const all = `Of your ${counted(actions.length, 'action')}`;
@@ -63,16 +63,16 @@ function ofAll(proof: Proof): Told {
         : `${all}, none was needed: it happens without them.`;
     return { kind: 'not-the-cause', says, notes: [], groups: [] };
   }
-  const group = (title: string, members: readonly number[], isCause = true): Told['groups'] =>
+  const group = (title: string, members: readonly number[], isCause = true): Summary['groups'] =>
     members.length === 0 ? [] : [{ title, actions: members, isCause }];
   const wereNeeded = `${all}, ${these(causes.length)} ${causes.length === 1 ? 'was' : 'were'} needed.`;
   if (needed.length + ways.length === 0) {
-    const notes = ['No other action broke it. Look for a mistake in the set-up, or for a step that is missing.'];
+    const notes = ['No other action broke it. Look for a mistake or a missing step in the setup.'];
     return { kind: 'proved', says: wereNeeded, notes, groups: group('Needed', causes) };
   }
-  const built = group(`${capital(these(scene.length))} built the scene`, scene, false);
+  const setup = group('Part of the setup', scene, false);
   if (ways.length === 0)
-    return { kind: 'proved', says: wereNeeded, notes: [], groups: [...group('Needed', needed), ...built] };
+    return { kind: 'proved', says: wereNeeded, notes: [], groups: [...group('Needed', needed), ...setup] };
   const isSingle = ways.every((way) => way.length === 1);
   const either = `${ways.length === 2 ? 'either' : 'each'} of these ${ways.length}`;
   const groups = isSingle
@@ -85,7 +85,7 @@ function ofAll(proof: Proof): Told {
         ? `${all}, ${either} was enough.`
         : `${all}, these ${causes.length} caused it, in ${counted(ways.length, 'way')}.`,
     notes: [],
-    groups: [...group('Needed', needed), ...groups, ...built],
+    groups: [...group('Needed', needed), ...groups, ...setup],
   };
 }
 
@@ -97,7 +97,7 @@ function otherwiseOf({ reference, at }: Proof, { amount }: Trial): string {
   const when = `between ${duration(from)} and ${duration(to)}`;
   return amount === 0
     ? `${symptom.otherwise} ${when}`
-    : `only ${counted(amount, 'visit')} would ${symptom.kind === 'slow' ? 'be slow' : 'fail'} ${when}`;
+    : `only ${counted(amount, 'request')} would ${symptom.kind === 'slow' ? 'be slow' : 'fail'} ${when}`;
 }
 
 function these(count: number): string {
@@ -106,7 +106,7 @@ function these(count: number): string {
 
 /** Names keep their small letters. */
 function capital(text: string): string {
-  return text.replace(/^(?:a|the|this|these|visits) /, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+  return text.replace(/^(?:a|one|the|requests) /, (word) => word.charAt(0).toUpperCase() + word.slice(1));
 }
 
 /** An action's text in one line. */

@@ -24,11 +24,8 @@ test('names the webhook that denied a command, and its message', async () => {
   await run.cluster.type('kubectl run bad --image=nginx --labels=webhook-e2e-test=webhook-disallow');
   expect(asked(run, 'command')).toMatchObject({
     bad: true,
-    says: 'The webhook check.guard.example.org denied the request to create the Pod bad.',
-    details: [
-      'Its message: the pod contains unwanted label;',
-      'It belongs to the ValidatingWebhookConfiguration guard.',
-    ],
+    says: 'The webhook check.guard.example.org denied the request to create Pod bad.',
+    details: ['Message: the pod contains unwanted label;', 'It is defined in ValidatingWebhookConfiguration guard.'],
   });
 });
 
@@ -37,24 +34,26 @@ test('tells of a dead webhook until it answers again, and only for the workload 
   await run.cluster.type('kubectl run late --image=nginx');
   expect(asked(run, 'command commit').says).toBe('No: the command changed nothing in etcd.');
   await run.type('kubectl scale deployment web-api --replicas=2');
-  await run.until(/^The webhook label.guard.example.org fails, so .* create pods. Its Service has no ready pod.$/);
+  await run.until(
+    /^The webhook label.guard.example.org is failing, so .* create pods. Its Service has no Ready Pods.$/,
+  );
   await run.cluster.runFor(SECOND);
   const answer = asked(run, 'deployment web-api');
   expect(answer).toMatchObject({ bad: true, says: expect.stringContaining('label.guard.example.org failed') });
-  expect(answer.details?.[0]).toBe('Its Service guard/guard has no ready pod.');
+  expect(answer.details?.[0]).toBe('Its Service guard/guard has no Ready Pods.');
   expect(answer.origin?.command).toBe('kubectl -n guard scale deployment guard --replicas=0');
   expect(asked(run, 'deployment web-api state').details?.[0]).toContain('failed calling webhook');
-  expect(() => asked(run, 'deployment web admission')).toThrow('does not fit');
+  expect(() => asked(run, 'deployment web admission')).toThrow("doesn't apply");
   await run.type('kubectl -n guard scale deployment guard --replicas=1', 'kubectl rollout status deployment web-api');
   expect(run.headline.topic).not.toBe('webhook-fails');
-  expect(asked(run, 'deployment web-api').says).toBe('All 2 pods that it asks for are Ready.');
+  expect(asked(run, 'deployment web-api').says).toBe('All 2 desired Pods are Ready.');
 }, 120_000);
 
 test('says that a stand-in will never answer, also on a port that it does not open', async () => {
   const image = 'webhook=quay.io/jetstack/cert-manager-webhook:v1.19.1';
   await run.type(`kubectl -n guard set image deployment guard ${image}`, 'sleep 20');
   await run.cluster.type('kubectl run next --image=nginx');
-  expect(asked(run, 'command').details?.[0]).toMatch(/^Its pod is a stand-in: Kubarium does not run its real program/);
+  expect(asked(run, 'command').details?.[0]).toMatch(/^Its Pod is a stand-in: Kubarium does not run the real program/);
 }, 120_000);
 
 test('names a policy and its binding', async () => {
@@ -71,7 +70,7 @@ test('names a policy and its binding', async () => {
   await run.type('sleep 2');
   await run.cluster.type('kubectl create configmap prices');
   expect(asked(run, 'command')).toMatchObject({
-    says: 'The policy no-maps denied the request to create the ConfigMap prices.',
-    details: ['Its message: never', 'The binding no-maps applies this policy.'],
+    says: 'The policy no-maps denied the request to create ConfigMap prices.',
+    details: ['Message: never', 'The binding no-maps applies this policy.'],
   });
 });

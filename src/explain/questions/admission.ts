@@ -11,14 +11,14 @@ import { membersOf } from '../../observe/selectors/members.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { instant } from '../../observe/selectors/time-text.ts';
 import { listed } from '../../observe/selectors/words.ts';
-import { isRefusal, judgeOf, wishOf } from '../admission-text.ts';
+import { isRejection, admissionSourceText, operationText } from '../admission-text.ts';
 import { answerOf } from '../answers/index.ts';
 import { readyEndpoints } from '../answers/service.ts';
 import { podsIn } from '../answers/users.ts';
 import { controllerOf, type Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
-import { Likely, type Facts, type Question } from './question.ts';
-import { merged, told } from './steps.ts';
+import { Rank, type Facts, type Question } from './question.ts';
+import { merged, makeStep } from './steps.ts';
 import { stepsToCause } from './chain.ts';
 
 const MAX_VERDICTS = 4;
@@ -26,27 +26,28 @@ const WORKLOADS = ['deployments', 'replicasets', 'statefulsets', 'daemonsets', '
 
 export const admission: Question = {
   name: 'admission',
-  text: 'Which webhook or policy refused or changed it?',
+  text: 'Which webhook or policy rejected or changed it?',
   label: 'Which webhook or policy?',
   rank(facts, subject) {
     const last = verdictsAbout(facts, subject).at(-1);
     if (last === undefined) return undefined;
-    return configurationKeyOf(last) === subject.key || isBlocked(facts, subject, last) ? Likely.first : Likely.next;
+    return configurationKeyOf(last) === subject.key || isBlocked(facts, subject, last) ? Rank.first : Rank.next;
   },
   answer(facts, subject) {
     const all = verdictsAbout(facts, subject);
     const last = all.at(-1);
-    if (last === undefined) return { bad: false, says: 'No webhook or policy has refused or changed it.', steps: [] };
+    if (last === undefined) return { bad: false, says: 'No webhook or policy has rejected or changed it.', steps: [] };
     // A controller repeats its request. The first attempt leads back to the reason.
-    const isRepeated = (one: Admission): boolean => one.name === last.name && one.verdict === last.verdict;
-    const first = isRefusal(last) ? (all[all.findLastIndex((one) => !isRepeated(one)) + 1] ?? last) : last;
+    const isRepeated = (record: Admission): boolean => record.name === last.name && record.verdict === last.verdict;
+    const firstAttempt = all[all.findLastIndex((record) => !isRepeated(record)) + 1] ?? last;
+    const first = isRejection(last) ? firstAttempt : last;
     const together = all.filter(({ cause }) => cause === last.cause).slice(-MAX_VERDICTS);
     const [says = '', ...others] = [...new Set(together.toReversed().map(sentenceOf))];
-    const since = first === last ? [] : [`This happened first at ${instant(first.at)}.`];
+    const since = first === last ? [] : [`This first happened at ${instant(first.at)}.`];
     return {
-      bad: isRefusal(last) && isBlocked(facts, subject, last),
+      bad: isRejection(last) && isBlocked(facts, subject, last),
       says,
-      details: [...others, ...reasonsOf(facts.world, subject, last), ...since, ...homeOf(subject, last)],
+      details: [...others, ...reasonsOf(facts.world, subject, last), ...since, ...configurationTexts(subject, last)],
       steps: merged(outageOf(facts, last), stepsToCause(facts, first.cause), [first, ...together].map(stepOf)),
     };
   },
@@ -56,21 +57,21 @@ export const admission: Question = {
 function verdictsAbout(facts: Facts, subject: Subject): readonly Admission[] {
   const { target, key = '', uid, involved } = subject;
   const all = facts.history.admissions.items;
-  const telling = all.filter(({ verdict }) => verdict !== 'allowed');
+  const notable = all.filter(({ verdict }) => verdict !== 'allowed');
   if (target.kind === 'command') {
-    const own = telling.filter(({ cause }) => cause === target.id);
-    return own.some(isRefusal) ? own.filter(isRefusal) : own;
+    const own = notable.filter(({ cause }) => cause === target.id);
+    return own.some(isRejection) ? own.filter(isRejection) : own;
   }
   if (all.length === 0 || (target.kind !== 'object' && target.kind !== 'pod')) return [];
-  const judged = all.filter((one) => configurationKeyOf(one) === key);
+  const judged = all.filter((record) => configurationKeyOf(record) === key);
   if (judged.length > 0) return judged;
   const { namespace = '', name } = partsOfKey(key);
   const [origin] = writesOf(facts.history, key, uid);
   const isOwnPod = podTestOf(facts, key);
-  return telling.filter((one) => {
-    const { request, cause, at } = one;
+  return notable.filter((record) => {
+    const { request, cause, at } = record;
     if (request.namespace !== namespace || request.dryRun) return false;
-    if (request.kind !== involved?.kind) return isRefusal(one) && isOwnPod(one);
+    if (request.kind !== involved?.kind) return isRejection(record) && isOwnPod(record);
     const isCreation = cause !== undefined && cause === origin?.cause && ['', name].includes(request.name);
     return isCreation || (request.name === name && at > (origin?.at ?? 0));
   });
@@ -81,48 +82,49 @@ function podTestOf({ world, history }: Facts, key: string): (admission: Admissio
   if (!WORKLOADS.includes(partsOfKey(key).resource)) return () => false;
   const owned = [PREFIX.replicasets, PREFIX.jobs]
     .flatMap((prefix) => storedUnder(world, prefix).map((stored) => stored.key))
-    .filter((one) => controllerOf(world, one) === key);
-  const starts = [key, ...owned].map((one) => `${partsOfKey(one).name}-`);
+    .filter((childKey) => controllerOf(world, childKey) === key);
+  const namePrefixes = [key, ...owned].map((ownerKey) => `${partsOfKey(ownerKey).name}-`);
   return ({ cause = '' }) => {
     const action = history.causes.get(cause)?.action;
     if (action?.by !== 'component' || action.verb !== 'create') return false;
     const name = action.name ?? action.generateName ?? '';
-    return starts.some((start) => name.startsWith(start) && /^(\d+-?)?$/.test(name.slice(start.length)));
+    return namePrefixes.some((start) => name.startsWith(start) && /^(\d+-?)?$/.test(name.slice(start.length)));
   };
 }
 
 /** The refusal explains the subject's present state. */
 function isBlocked({ world, history, epoch }: Facts, subject: Subject, last: Admission): boolean {
   const { target, key = '', stored } = subject;
-  if (!isRefusal(last)) return false;
+  if (!isRejection(last)) return false;
   if (target.kind === 'command' || configurationKeyOf(last) === key) return true;
   if (last.request.kind === subject.involved?.kind) return last.at > (stored?.at ?? Infinity);
   if (membersOf(world, key).some((pod) => (world.pods.get(pod.key)?.createdAt ?? 0) > last.at)) return false;
   return key.startsWith(PREFIX.jobs) || answerOf(world, history, subject, epoch)?.bad === true;
 }
 
-function sentenceOf(one: Admission): string {
-  const [judge, wish] = [`The ${judgeOf(one)}`, `the request to ${wishOf(one)}`];
-  switch (one.verdict) {
+function sentenceOf(record: Admission): string {
+  const source = `The ${admissionSourceText(record)}`;
+  const request = `the request to ${operationText(record)}`;
+  switch (record.verdict) {
     case 'allowed':
-      return `${judge} answers again: it allowed ${wish}.`;
+      return `${source} is responding again: it allowed ${request}.`;
     case 'changed':
-      return `${judge} changed ${listed(one.text.split(', '))} in ${wish}.`;
+      return `${source} changed ${listed(record.text.split(', '))} in ${request}.`;
     case 'warned':
-      return `${judge} warned about ${wish}.`;
+      return `${source} warned about ${request}.`;
     case 'denied':
-      return `${judge} denied ${wish}.`;
+      return `${source} denied ${request}.`;
     case 'failed':
-      return `${judge} failed, so the API server refused ${wish}.`;
+      return `${source} failed, so the API server rejected ${request}.`;
     case 'ignored':
-      return `${judge} failed, and its failurePolicy Ignore let ${wish} pass.`;
+      return `${source} failed, but failurePolicy Ignore allowed ${request}.`;
   }
 }
 
 function reasonsOf(world: World, { stored }: Subject, { verdict, text, service, standIn }: Admission): string[] {
   if (verdict === 'changed' || verdict === 'allowed') return [];
   if (verdict === 'denied' || verdict === 'warned')
-    return [`Its message: ${text.replace(/^.*? denied (?:the )?request: /, '')}`];
+    return [`Message: ${text.replace(/^.*? denied (?:the )?request: /, '')}`];
   const key = PREFIX.services + (service ?? '');
   const target = world.objects.get(key);
   const { selector } = (target && readAs('services', target).spec) ?? {};
@@ -137,41 +139,46 @@ function reasonsOf(world: World, { stored }: Subject, { verdict, text, service, 
       ),
   );
   if (standIn === true || isStandIn)
-    return ['Its pod is a stand-in: Kubarium does not run its real program, so this webhook will never answer.'];
-  const error = `The error: ${text.replace(/^Post "[^"]*": /, '')}`;
+    return ['Its Pod is a stand-in: Kubarium does not run the real program, so this webhook will never respond.'];
+  const error = `Error: ${text.replace(/^Post "[^"]*": /, '')}`;
   if (service === undefined || target === undefined || readyEndpoints(world, key) > 0) return [error];
   const isOwn =
     stored !== undefined &&
     objectOf(stored).metadata?.namespace === namespace &&
     selects(readAs('deployments', stored).spec?.template?.metadata?.labels);
-  const circle = 'These are the webhook’s own pods, so it cannot come back until you change its configuration.';
-  return [`Its Service ${service} has no ready pod.`, ...(isOwn ? [circle] : []), error];
+  const deadlock = "The webhook is blocking its own Pods, so it can't recover until you change its configuration.";
+  return [`Its Service ${service} has no Ready Pods.`, ...(isOwn ? [deadlock] : []), error];
 }
 
 /** The steps that left the webhook's Service without a pod. */
 function outageOf(facts: Facts, { verdict, service = '', at }: Admission): Step[] {
-  const [key, [namespace = '', name = '']] = [PREFIX.services + service, service.split('/')];
+  const key = PREFIX.services + service;
+  const [namespace = '', name = ''] = service.split('/');
   const isEmpty = facts.world.objects.has(key) && readyEndpoints(facts.world, key) === 0;
   return verdict === 'failed' && isEmpty ? causesOfService(facts, diagnoseService(facts, { namespace, name }, at)) : [];
 }
 
-function homeOf({ key }: Subject, one: Admission): string[] {
-  const { by, phase, configuration } = one;
+function configurationTexts({ key }: Subject, record: Admission): string[] {
+  const { by, phase, configuration } = record;
   if (by === 'policy') return [`The binding ${configuration} applies this policy.`];
   const kind = `${phase === 'mutating' ? 'Mutating' : 'Validating'}WebhookConfiguration`;
-  return key === configurationKeyOf(one) ? [] : [`It belongs to the ${kind} ${configuration}.`];
+  return key === configurationKeyOf(record) ? [] : [`It is defined in ${kind} ${configuration}.`];
 }
 
 const DOES: Readonly<Record<Admission['verdict'], string>> = {
   allowed: 'allows the request',
-  changed: 'changes the object',
+  changed: 'mutates the object',
   warned: 'warns',
   denied: 'denies the request',
-  failed: 'fails, and the request with it',
-  ignored: 'fails, and the request goes on',
+  failed: 'fails, so the request is rejected',
+  ignored: 'fails, but the request continues',
 };
 
-function stepOf(one: Admission): Step {
-  const { at, source, verdict } = one;
-  return told('program', at, judgeOf(one), DOES[verdict], { source, isKey: true, bad: isRefusal(one) });
+function stepOf(record: Admission): Step {
+  const { at, source, verdict } = record;
+  return makeStep('program', at, admissionSourceText(record), DOES[verdict], {
+    source,
+    isKey: true,
+    bad: isRejection(record),
+  });
 }

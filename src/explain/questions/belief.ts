@@ -9,8 +9,8 @@ import { writeText } from '../../observe/selectors/write-text.ts';
 import { blamedForWrite } from '../../observe/diagnosis/blame.ts';
 import { processOf } from '../../observe/model/leaders.ts';
 import { schedulers } from './candidates.ts';
-import { Likely, type Facts, type Question } from './question.ts';
-import { stepsFor, told } from './steps.ts';
+import { Rank, type Facts, type Question } from './question.ts';
+import { stepsFor, makeStep } from './steps.ts';
 import { podIn } from './chain.ts';
 
 const SCHEDULER = 'kube-scheduler';
@@ -21,23 +21,23 @@ export const belief: Question = {
   label: 'What does it believe?',
   rank: ({ world }, { target }) =>
     target.kind === 'component' && target.program === SCHEDULER && beliefRows(world, target.host, SCHEDULER).length > 0
-      ? Likely.next
+      ? Rank.next
       : undefined,
-  offer: { needs: 'No scheduler runs.', candidates: schedulers },
+  offer: { needs: 'No scheduler is running.', candidates: schedulers },
   answer(facts, { host = '' }) {
     const { world, history } = facts;
     const missed = missedBy(facts, host);
-    const nodes = believed(facts, PREFIX.nodes, missed);
-    const pods = believed(facts, PREFIX.pods, missed)
+    const nodes = cachedObjects(facts, PREFIX.nodes, missed);
+    const pods = cachedObjects(facts, PREFIX.pods, missed)
       .map((stored) => readAs('pods', stored))
       .filter((pod) => !hasEnded(pod));
     const ready = nodes.filter((node) => readinessOf(node) === 'True').length;
     const waiting = pods.filter(({ spec }) => !spec?.nodeName).length;
-    const picture = `${ready} of ${counted(nodes.length, 'node')} are Ready and ${waiting} of ${counted(pods.length, 'pod')} wait for a node`;
+    const summary = `${ready} of ${counted(nodes.length, 'node')} are Ready and ${waiting} of ${counted(pods.length, 'Pod')} are unscheduled`;
     const place = { actors: [{ host, program: SCHEDULER }], lines: [] };
     const stepOf = (by: 'missing' | 'program', write: Revision) => {
       const { subject, change } = writeText(history, write);
-      return told(by, write.at, 'scheduler', `learns of ${subject}: ${change}`, {
+      return makeStep(by, write.at, 'scheduler', `learns of ${subject}: ${change}`, {
         revision: write.revision,
         key: `${write.revision} ${write.key}`,
         place,
@@ -49,15 +49,15 @@ export const belief: Question = {
         ({ key }) => key.startsWith(PREFIX.pods) || key.startsWith(PREFIX.nodes),
       );
       const steps = news.slice(-3).map((write) => stepOf('program', write));
-      return { bad: false, says: `It believes that ${picture}, as etcd does.`, steps, list: 'history' };
+      return { bad: false, says: `It believes that ${summary}, which matches etcd.`, steps, list: 'history' };
     }
     const cause = [undefined, ...serversOf(facts, host)]
       .map((via) => blamedForWrite(facts, host, SCHEDULER, first.at, world.now, via))
-      .find((one) => one !== undefined);
+      .find((candidate) => candidate !== undefined);
     return {
       bad: true,
-      says: `It believes that ${picture}, but it has missed ${counted(missed.length, 'change')}.`,
-      details: ['It decides by its own copy of the objects, which only its watches keep up to date.'],
+      says: `It believes that ${summary}, but it has missed ${counted(missed.length, 'change')}.`,
+      details: ['It works from a local cache, which is updated only through its watches.'],
       steps: [...stepsFor(history, cause), ...missed.map((write) => stepOf('missing', write))],
     };
   },
@@ -90,7 +90,7 @@ function missedBy({ world, history }: Facts, host: string): Revision[] {
 }
 
 /** The present objects of a kind, without the missed writes. */
-function believed({ world }: Facts, prefix: string, missed: readonly Revision[]): StoredObject[] {
+function cachedObjects({ world }: Facts, prefix: string, missed: readonly Revision[]): StoredObject[] {
   const objects = new Map(storedUnder(world, prefix).map((stored) => [stored.key, stored]));
   for (const { key, before, at, revision } of missed.toReversed()) {
     if (!key.startsWith(prefix)) continue;

@@ -32,7 +32,8 @@ export function pods(facts: Facts, has: (value: string | undefined) => boolean):
     .map(podTarget);
 }
 
-export const isLeaving = (value: string | undefined): boolean => value?.includes('"deletionTimestamp":') !== false;
+export const isDeletedOrTerminating = (value: string | undefined): boolean =>
+  value === undefined || value.includes('"deletionTimestamp":');
 
 /** Nodes that a fault has hit come first, then workers. */
 export function nodes({ world }: Facts): Target[] {
@@ -60,7 +61,7 @@ export function visits({ history }: Facts, ...only: readonly VisitOutcome[]): Ta
 
 export function schedulers({ world }: Facts): Target[] {
   const program = 'kube-scheduler';
-  const hosts = believers(world).flatMap((one) => (one.program === program ? [one.host] : []));
+  const hosts = believers(world).flatMap((believer) => (believer.program === program ? [believer.host] : []));
   return [leaseHolder(world, program), ...hosts]
     .filter((host) => host !== undefined)
     .map((host) => ({ kind: 'component', host, program }));

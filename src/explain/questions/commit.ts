@@ -9,8 +9,8 @@ import { counted, listed } from '../../observe/selectors/words.ts';
 import { BOOKKEEPING, errorOf, requestSteps } from '../request-steps.ts';
 import type { Step } from '../why.ts';
 import { blamedForWrite } from '../../observe/diagnosis/blame.ts';
-import { Likely, type Facts, type Finding, type Question } from './question.ts';
-import { merged, stepOfCause, stepsFor, told } from './steps.ts';
+import { Rank, type Facts, type Finding, type Question } from './question.ts';
+import { merged, stepOfCause, stepsFor, makeStep } from './steps.ts';
 
 type Proposal = History['proposals']['items'][number];
 
@@ -35,7 +35,7 @@ export const commit: Question = {
   name: 'commit',
   text: 'Did my write commit?',
   label: 'Did it commit?',
-  rank: (_, { target }) => (target.kind === 'command' ? Likely.first : undefined),
+  rank: (_, { target }) => (target.kind === 'command' ? Rank.first : undefined),
   offer: {
     needs: 'Change something with kubectl first.',
     candidates: (facts) =>
@@ -46,14 +46,14 @@ export const commit: Question = {
   answer(facts, { target }) {
     const command = facts.history.commands.items.findLast(({ id }) => target.kind === 'command' && id === target.id);
     if (command === undefined)
-      return { bad: false, says: 'At this moment, the page has no record of this command.', steps: [] };
+      return { bad: false, says: 'There is no record of this command at this point in the run.', steps: [] };
     return outcomeOf(facts, command);
   },
 };
 
 /** The records of a command up to the shown moment. The page keeps them for the newest commands. */
 function chainOf({ world, history }: Facts, id: string): CommandChain | undefined {
-  const chain = history.chains.list.find((one) => one.id === id);
+  const chain = history.chains.list.find((candidate) => candidate.id === id);
   if (chain === undefined) return undefined;
   const { ended, ...rest } = chain;
   const isPast = ({ at }: { readonly at: number }): boolean => at <= world.now;
@@ -61,8 +61,13 @@ function chainOf({ world, history }: Facts, id: string): CommandChain | undefine
   return { ...end, packets: chain.packets.filter(isPast), writes: chain.writes.filter(isPast) };
 }
 
-/** A committed entry may have changed nothing, for example after a conflict. */
-function fateOf({ members, entries }: World, { index, term }: Proposal): 'committed' | 'replaced' | 'open' {
+/**
+ * The state of a proposed Raft entry. It starts as `open` and moves to one of the other two:
+ * - open: no member's commit index has reached it, so it may still commit.
+ * - committed: the entry committed at its index has its term. It may have changed nothing, for example after a conflict.
+ * - replaced: an entry from another term was committed at its index.
+ */
+function proposalState({ members, entries }: World, { index, term }: Proposal): 'committed' | 'replaced' | 'open' {
   const member = [...members.values()].find(({ commit: committed }) => committed >= index);
   if (member === undefined) return 'open';
   return (termAt(member, index) ?? entries.get(index)?.term ?? term) === term ? 'committed' : 'replaced';
@@ -80,7 +85,8 @@ function outcomeOf(facts: Facts, command: Command): Finding {
     ({ cause, text = '' }) => cause === id && isOwn(text.replace(/^\S+ /, '')),
   );
   const stuck = proposals.findLast(
-    (one) => fateOf(world, one) !== 'committed' && !writes.some((write) => write.index >= one.index),
+    (proposal) =>
+      proposalState(world, proposal) !== 'committed' && !writes.some((write) => write.index >= proposal.index),
   );
   const write = writes[0];
   const hops = chain === undefined ? [] : requestSteps(chain);
@@ -101,7 +107,7 @@ function outcomeOf(facts: Facts, command: Command): Finding {
     stepsFor(history, fault),
     [stepOfCause(history, command)],
     hops.map(({ key, at: when, says, actors, lines, bad: fails = false }) =>
-      told('program', when, '', says, {
+      makeStep('program', when, '', says, {
         key,
         bad: fails,
         isKey: true,
@@ -123,12 +129,12 @@ function outcomeOf(facts: Facts, command: Command): Finding {
     says,
     details: [
       ...details,
-      ...(error !== undefined && write !== undefined ? [`The command printed an error all the same.`] : []),
+      ...(error !== undefined && write !== undefined ? ['The command still printed an error.'] : []),
     ],
     steps:
       stuck === undefined
         ? steps
-        : [...steps, told('missing', world.now, 'a majority', `stores entry ${stuck.index}`, { isUntimed: true })],
+        : [...steps, makeStep('missing', world.now, 'a majority', `stores entry ${stuck.index}`, { isUntimed: true })],
     effect:
       bad && action.by === 'terminal'
         ? { kind: 'command', line: action.line, at: chain?.ended ?? world.now }
@@ -139,7 +145,7 @@ function outcomeOf(facts: Facts, command: Command): Finding {
 
 function appendStep({ at, member, index, term }: Proposal): Step {
   const place = { actors: [{ host: member, program: 'etcd' }], lines: [] };
-  return told('program', at, member, `leads term ${term} and appends entry ${index} to its log`, {
+  return makeStep('program', at, member, `appends entry ${index} to its log as leader for term ${term}`, {
     index,
     place,
     isKey: true,
@@ -158,18 +164,15 @@ interface Outcome {
 
 function verdictOf(world: World, { writes, isCut, stuck, chain, isUnsure }: Outcome): [string, ...string[]] {
   const earlier =
-    writes.length === 0 ? [] : [`etcd has committed ${counted(writes.length, 'earlier write')} of this command.`];
+    writes.length === 0 ? [] : [`etcd committed ${counted(writes.length, 'earlier write')} from this command.`];
   if (stuck !== undefined) {
     const { index, term, member } = stuck;
-    if (fateOf(world, stuck) === 'replaced')
-      return [
-        `No: ${member} appended it as entry ${index}, but a later leader gave this place to another entry.`,
-        ...earlier,
-      ];
-    const holders = [...world.members.values()].filter((one) => termAt(one, index) === term).map(({ host }) => host);
+    if (proposalState(world, stuck) === 'replaced')
+      return [`No: ${member} appended it as entry ${index}, but a later leader overwrote that entry.`, ...earlier];
+    const holders = [...world.members.values()].filter((peer) => termAt(peer, index) === term).map(({ host }) => host);
     return [
-      `Not yet: entry ${index} is in the log of ${listed(holders) || 'no member'}, and no leader has counted a majority for it.`,
-      'It may still be committed, also after the command has failed.',
+      `Not yet: entry ${index} is stored on ${listed(holders) || 'no member'}, and no leader has confirmed that a majority has it.`,
+      'It may still be committed, even after the command has failed.',
       ...earlier,
     ];
   }
@@ -177,21 +180,19 @@ function verdictOf(world: World, { writes, isCut, stuck, chain, isUnsure }: Outc
   if (write === undefined)
     return isUnsure
       ? [
-          'Not so far: no leader of etcd has put it into its log.',
-          'A request that is still on its way can arrive later.',
+          'Not so far: no etcd leader has appended it to the log.',
+          'A request that is still in flight may arrive later.',
         ]
       : [
           chain !== undefined && chain.ended === undefined && chain.action.by === 'terminal'
-            ? 'Not so far: the command still runs, and has changed nothing in etcd.'
+            ? "Not so far: the command is still running and hasn't changed anything in etcd."
             : 'No: the command changed nothing in etcd.',
         ];
   const count = isCut ? `at least ${writes.length}` : writes.length;
   if (writes.length > 1)
-    return [`Yes: etcd committed ${count} writes of it, the last as entry ${writes.at(-1)?.index ?? 0}.`];
+    return [`Yes: etcd committed ${count} writes, the last as entry ${writes.at(-1)?.index ?? 0}.`];
   const { durableOn, voters } = chain?.writes.find(({ index }) => index === write.index) ?? {};
   const when =
-    durableOn === undefined || voters === 1
-      ? ''
-      : `, when ${durableOn.length} of ${voters ?? 0} members had it on disk`;
+    durableOn === undefined || voters === 1 ? '' : ` once ${durableOn.length} of ${voters ?? 0} members had it on disk`;
   return [`Yes: etcd committed it as entry ${write.index} (rv ${write.revision})${when}.`];
 }

@@ -3,14 +3,14 @@ import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { notReadyAt } from '../faults/node-loss.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
-import { endpointsOf, silenceOf, whyStillListed } from '../answers/endpoint.ts';
-import { connectionTexts, whyLedThere } from '../request-reasons.ts';
+import { endpointsOf, whyUnresponsive, whyStillListed } from '../answers/endpoint.ts';
+import { connectionTexts, whyRoutedThere } from '../request-reasons.ts';
 import type { Subject } from '../subject.ts';
 import { enderOf } from '../../observe/diagnosis/blame.ts';
 import { visits } from './candidates.ts';
-import { Likely, type Facts, type Finding, type Question } from './question.ts';
-import { silenceAt } from './silence.ts';
-import { stepsFor, told } from './steps.ts';
+import { Rank, type Facts, type Finding, type Question } from './question.ts';
+import { heartbeatGapAt } from './heartbeat-gap.ts';
+import { stepsFor, makeStep } from './steps.ts';
 import { aboutRequest, pathFor } from './visit.ts';
 
 interface DeadEndpoint {
@@ -31,7 +31,7 @@ function deadEndpointOf({ world }: Facts, subject: Subject): DeadEndpoint | unde
     const { uid, name = '' } = targetRef ?? {};
     if (uid === undefined || node === undefined || (resource === 'pods' ? uid !== subject.uid : service !== own))
       continue;
-    const why = silenceOf(world, uid, node);
+    const why = whyUnresponsive(world, uid, node);
     const stored = world.pods.get(`${PREFIX.pods}${namespace}/${name}`);
     if (why !== undefined)
       return { service, name, uid, node, why, ip: addresses[0] ?? '', pod: stored && readAs('pods', stored) };
@@ -40,24 +40,24 @@ function deadEndpointOf({ world }: Facts, subject: Subject): DeadEndpoint | unde
 }
 
 /** A request that a Service's rule led to a dead machine or a deleted pod. */
-function misledOf(facts: Facts, subject: Subject) {
+function misroutedRequestOf(facts: Facts, subject: Subject) {
   const path = pathFor(facts, subject);
   const { trip, failure } =
     path?.hops.findLast((hop) => hop.failure?.kind === 'dead-machine' || hop.failure?.kind === 'stale-rules') ?? {};
   if (failure?.kind === 'stale-rules')
     return path && trip && failure.pod && { path, says: connectionTexts(facts.world, trip, failure)[0] };
   return path && trip && failure?.kind === 'dead-machine' && failure.service
-    ? { path, says: whyLedThere(trip, failure.service)[0] }
+    ? { path, says: whyRoutedThere(trip, failure.service)[0] }
     : undefined;
 }
 
 export const deadEndpoint: Question = {
   name: 'dead-endpoint',
-  text: "Why does a dead pod's address still get traffic?",
-  label: 'Why still traffic?',
-  rank: (facts, subject) => (deadEndpointOf(facts, subject) ?? misledOf(facts, subject)) && Likely.next + 0.6,
+  text: "Why does a dead Pod's IP still get traffic?",
+  label: 'Why still routed?',
+  rank: (facts, subject) => (deadEndpointOf(facts, subject) ?? misroutedRequestOf(facts, subject)) && Rank.next + 0.6,
   offer: {
-    needs: 'Power off a worker that has a pod of a Service.',
+    needs: "Power off a worker that runs one of a Service's Pods.",
     candidates: (facts) => [
       ...storedUnder(facts.world, PREFIX.services)
         .toSorted((a, b) => b.createdAt - a.createdAt)
@@ -68,8 +68,9 @@ export const deadEndpoint: Question = {
   answer(facts, subject) {
     const dead = deadEndpointOf(facts, subject);
     if (dead !== undefined) return stillListed(facts, dead);
-    const { path, says } = misledOf(facts, subject) ?? {};
-    if (path === undefined || says === undefined) return { bad: false, says: 'No dead pod gets traffic.', steps: [] };
+    const { path, says } = misroutedRequestOf(facts, subject) ?? {};
+    if (path === undefined || says === undefined)
+      return { bad: false, says: 'No traffic is going to a dead Pod.', steps: [] };
     return { ...aboutRequest(facts, path), says };
   },
 };
@@ -77,24 +78,26 @@ export const deadEndpoint: Question = {
 function stillListed(facts: Facts, { service, name, uid, ip, node, why, pod }: DeadEndpoint): Finding {
   const { world, history } = facts;
   const { now } = world;
-  const silence = silenceAt(facts, node, now);
+  const gap = heartbeatGapAt(facts, node, now);
   const [container] = world.sandboxes.get(uid)?.containers.values() ?? [];
-  const cause = silence?.cause ?? enderOf(facts, world.processes.get(`${node}/${container?.id ?? ''}`));
+  const cause = gap?.cause ?? enderOf(facts, world.processes.get(`${node}/${container?.id ?? ''}`));
   const isReady = pod?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
   const place = { actors: [{ host: node }], lines: [] };
-  const lacks = (who: string, does: string) => told('missing', now, who, does, { isUntimed: true, place });
-  const marks = silence === undefined || silence.noticed !== undefined ? undefined : notReadyAt(facts, node);
+  const missingStep = (who: string, does: string) => makeStep('missing', now, who, does, { isUntimed: true, place });
+  const notReadyTime = gap === undefined || gap.noticed !== undefined ? undefined : notReadyAt(facts, node);
   const ends =
-    marks === undefined ? [] : [told('future', marks, 'node-lifecycle-controller', 'marks the pod not Ready')];
+    notReadyTime === undefined
+      ? []
+      : [makeStep('future', notReadyTime, 'node-lifecycle-controller', 'marks the Pod not Ready')];
   return {
     bad: true,
     says: whyStillListed(world, pod, service),
-    details: [`${name} cannot answer, because ${why}.`],
+    details: [`${name} can't respond because ${why}.`],
     steps: [
       ...stepsFor(history, cause),
-      ...(isReady ? [lacks('kubelet', 'reports that the pod is not Ready')] : []),
-      lacks('endpointslice-controller', `takes ${ip} out of the Service ${service}`),
-      lacks('kube-proxy', `removes the rule for ${ip} on each node`),
+      ...(isReady ? [missingStep('kubelet', 'reports that the Pod is not Ready')] : []),
+      missingStep('endpointslice-controller', `removes ${ip} from Service ${service}`),
+      missingStep('kube-proxy', `removes the rule for ${ip} on each node`),
       ...ends,
     ],
   };

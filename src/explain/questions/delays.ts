@@ -7,54 +7,58 @@ import { gracePeriodOf, MANAGER, notReadyAt, toleratedSince, tolerationOf } from
 import { leaderBlocker } from '../answers/blockers.ts';
 import type { Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
-import { isLeaving, nodes, pods } from './candidates.ts';
+import { isDeletedOrTerminating, nodes, pods } from './candidates.ts';
 import { deletionOf } from './deleted.ts';
-import { Likely, type Facts, type Question } from './question.ts';
+import { Rank, type Facts, type Question } from './question.ts';
 import { podWrites } from './scheduling.ts';
-import { silenceAt, silenceSteps, type Silence } from './silence.ts';
-import { causesOf, told, waited } from './steps.ts';
-import { podIn, silenceBehind } from './chain.ts';
+import { heartbeatGapAt, heartbeatGapSteps, type HeartbeatGap } from './heartbeat-gap.ts';
+import { causesOf, makeStep, waitStep } from './steps.ts';
+import { podIn, heartbeatGapBehind } from './chain.ts';
 
-/** The silence of the subject's node, or the one that got it evicted. */
-function silenceOf(facts: Facts, subject: Subject): Silence | undefined {
+/** The current heartbeat gap on the subject's node, or the one that caused its eviction. */
+function heartbeatGapOf(facts: Facts, subject: Subject): HeartbeatGap | undefined {
   const { target } = subject;
-  if (target.kind === 'machine') return silenceAt(facts, target.host, facts.world.now);
+  if (target.kind === 'machine') return heartbeatGapAt(facts, target.host, facts.world.now);
   const node = podIn(podWrites(facts, subject).at(-1)).spec?.nodeName;
   if (node === undefined || target.kind === 'component') return undefined;
   const deletion = deletionOf(facts, subject);
-  if (deletion === undefined) return silenceAt(facts, node, facts.world.now);
-  return silenceBehind(facts, causesOf(facts.history, deletion.cause)[0]);
+  if (deletion === undefined) return heartbeatGapAt(facts, node, facts.world.now);
+  return heartbeatGapBehind(facts, causesOf(facts.history, deletion.cause)[0]);
 }
 
 export const delays: Question = {
   name: 'delays',
   text: 'Why 50 s, and then 5 minutes?',
   label: 'Why so long?',
-  rank: (facts, subject) => (silenceOf(facts, subject) === undefined ? undefined : Likely.next + 0.5),
-  offer: { needs: 'Power off a worker first.', candidates: (facts) => [...nodes(facts), ...pods(facts, isLeaving)] },
+  rank: (facts, subject) => (heartbeatGapOf(facts, subject) === undefined ? undefined : Rank.next + 0.5),
+  offer: {
+    needs: 'Power off a worker first.',
+    candidates: (facts) => [...nodes(facts), ...pods(facts, isDeletedOrTerminating)],
+  },
   answer(facts, subject) {
-    const silence = silenceOf(facts, subject);
-    if (silence === undefined) return { bad: false, says: 'Its node is not silent.', steps: [] };
-    const pod = subject.target.kind === 'machine' ? firstToGo(facts, silence) : podIn(podWrites(facts, subject).at(-1));
-    const first = `The node controller waits ${gracePeriodOf(facts.world) / SECOND} s for the lease of ${silence.node}`;
+    const gap = heartbeatGapOf(facts, subject);
+    if (gap === undefined) return { bad: false, says: 'Its node is sending heartbeats.', steps: [] };
+    const pod =
+      subject.target.kind === 'machine' ? firstToBeEvicted(facts, gap) : podIn(podWrites(facts, subject).at(-1));
+    const first = `The node controller waits ${gracePeriodOf(facts.world) / SECOND} s for ${gap.node} to renew its Lease`;
     const tolerates = pod === undefined ? Infinity : tolerationOf(pod);
     const name = pod?.metadata?.name ?? '';
     const second =
       pod === undefined
-        ? 'no pod there has to leave'
-        : `${name} tolerates the taint for ${tolerates === Infinity ? 'ever' : `${tolerates / SECOND} s`}`;
+        ? 'there are no Pods to evict'
+        : `${name} tolerates the taint ${tolerates === Infinity ? 'indefinitely' : `for ${tolerates / SECOND} s`}`;
     return {
       bad: true,
       says: `${first}, and then ${second}.`,
-      details: ['Both waits keep a short loss of the network from moving pods.'],
-      steps: [...silenceSteps(facts, silence), ...reactionSteps(facts, silence, pod)],
-      effect: { kind: 'symptom', key: PREFIX.nodes + silence.node, at: silence.noticed?.at ?? facts.world.now },
+      details: ['Both delays keep a brief network outage from causing evictions.'],
+      steps: [...heartbeatGapSteps(facts, gap), ...reactionSteps(facts, gap, pod)],
+      effect: { kind: 'symptom', key: PREFIX.nodes + gap.node, at: gap.noticed?.at ?? facts.world.now },
     };
   },
 };
 
 /** The pod with the shortest toleration among those that the node had when it fell silent. */
-function firstToGo({ world, history }: Facts, { node, noticed }: Silence): Partial<Pod> | undefined {
+function firstToBeEvicted({ world, history }: Facts, { node, noticed }: HeartbeatGap): Partial<Pod> | undefined {
   const isSystem = ({ metadata }: Partial<Pod>): number => Number(metadata?.namespace === 'kube-system');
   const at = noticed?.at ?? world.now;
   return [...history.byKey]
@@ -67,33 +71,39 @@ function firstToGo({ world, history }: Facts, { node, noticed }: Silence): Parti
 
 const CONTROLLER = 'node-lifecycle-controller';
 
-function reactionSteps(facts: Facts, silence: Silence, pod: Partial<Pod> | undefined): Step[] {
+function reactionSteps(facts: Facts, gap: HeartbeatGap, pod: Partial<Pod> | undefined): Step[] {
   const { world, history } = facts;
-  const { node, noticed, tainted } = silence;
-  const marks = notReadyAt(facts, node);
-  const blocker = marks === undefined ? leaderBlocker(world, MANAGER)?.text : undefined;
+  const { node, noticed, tainted } = gap;
+  const notReadyTime = notReadyAt(facts, node);
+  const blocker = notReadyTime === undefined ? leaderBlocker(world, MANAGER)?.text : undefined;
   const coming = (at: Micros, who: string, does: string): Step =>
     blocker === undefined
-      ? told('future', Math.max(at, world.now), who, does)
-      : told('missing', at, who, does, { detail: blocker, isUntimed: true });
+      ? makeStep('future', Math.max(at, world.now), who, does)
+      : makeStep('missing', at, who, does, { detail: blocker, isUntimed: true });
   const done = ({ at, revision, cause }: Revision, who: string, does: string): Step =>
-    told('program', at, who, does, { revision, isKey: true, source: history.causes.get(cause ?? '')?.source ?? node });
-  if (noticed === undefined) return [coming(marks ?? world.now, CONTROLLER, `marks ${node} NotReady`)];
+    makeStep('program', at, who, does, {
+      revision,
+      isKey: true,
+      source: history.causes.get(cause ?? '')?.source ?? node,
+    });
+  if (noticed === undefined) return [coming(notReadyTime ?? world.now, CONTROLLER, `marks ${node} NotReady`)];
   const marked = done(noticed, CONTROLLER, `marks ${node} NotReady`);
   if (tainted === undefined) {
-    const detail = blocker ?? 'It taints one node in 10 s, and none if too many are silent.';
-    return [marked, told('missing', world.now, CONTROLLER, `taints ${node}`, { detail, isUntimed: true })];
+    const detail = blocker ?? 'It taints one node every 10 s, and stops if too many are unreachable.';
+    return [marked, makeStep('missing', world.now, CONTROLLER, `taints ${node}`, { detail, isUntimed: true })];
   }
   const steps = [marked, done(tainted, CONTROLLER, 'taints it unreachable:NoExecute')];
   if (pod === undefined || tolerationOf(pod) === Infinity) return steps;
   const { namespace = '', name = '', uid } = pod.metadata ?? {};
-  const deletion = writesOf(history, `${PREFIX.pods}${namespace}/${name}`, uid).find(({ value }) => isLeaving(value));
+  const deletion = writesOf(history, `${PREFIX.pods}${namespace}/${name}`, uid).find(({ value }) =>
+    isDeletedOrTerminating(value),
+  );
   const action = history.causes.get(deletion?.cause ?? '')?.action;
   const due = toleratedSince(facts, node) + tolerationOf(pod);
   const end =
     deletion === undefined
       ? coming(due, 'taint-eviction-controller', `deletes ${name}`)
       : done(deletion, action?.by === 'component' ? action.component : 'your command', `deletes ${name}`);
-  const wait = waited(tainted.at, Math.max(tainted.at, deletion?.at ?? due), 'the pod tolerates the taint');
+  const wait = waitStep(tainted.at, Math.max(tainted.at, deletion?.at ?? due), 'the Pod tolerates the taint');
   return [...steps, wait, end];
 }

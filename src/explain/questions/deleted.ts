@@ -7,24 +7,24 @@ import { writesOf } from '../../observe/model/writes.ts';
 import { tolerationOf } from '../faults/node-loss.ts';
 import { answerOf } from '../answers/index.ts';
 import type { Subject } from '../subject.ts';
-import { isLeaving, pods } from './candidates.ts';
-import { Likely, type Facts, type Question } from './question.ts';
-import { brief, causesOf, told } from './steps.ts';
-import { podIn, silenceBehind, stepsToWrite } from './chain.ts';
+import { isDeletedOrTerminating, pods } from './candidates.ts';
+import { Rank, type Facts, type Question } from './question.ts';
+import { truncated, causesOf, makeStep } from './steps.ts';
+import { podIn, heartbeatGapBehind, stepsToWrite } from './chain.ts';
 
 /** The write that deleted the subject, or marked it for deletion. */
 export function deletionOf({ history }: Facts, { key = '', uid, target }: Subject): Revision | undefined {
   const writes = target.kind === 'component' ? [] : writesOf(history, key, uid);
   // A restored backup can bring a deleted object back.
-  return writes[writes.findLastIndex(({ value }) => !isLeaving(value)) + 1];
+  return writes[writes.findLastIndex(({ value }) => !isDeletedOrTerminating(value)) + 1];
 }
 
 export const deleted: Question = {
   name: 'deleted',
   text: 'Why was it deleted?',
   label: 'Why deleted?',
-  rank: (facts, subject) => (deletionOf(facts, subject) === undefined ? undefined : Likely.first),
-  offer: { needs: 'No pod has been deleted yet.', candidates: (facts) => pods(facts, isLeaving) },
+  rank: (facts, subject) => (deletionOf(facts, subject) === undefined ? undefined : Rank.first),
+  offer: { needs: 'No Pod has been deleted yet.', candidates: (facts) => pods(facts, isDeletedOrTerminating) },
   answer(facts, subject) {
     const { world, history, epoch } = facts;
     const { key = '', uid } = subject;
@@ -32,7 +32,7 @@ export const deleted: Question = {
     const present = answerOf(world, history, subject, epoch);
     const last = writesOf(history, key, uid).at(-1);
     const isGone = last !== undefined && last !== deletion && last.value === undefined;
-    const end = isGone ? [told('program', last.at, 'etcd', 'removes the object', { revision: last.revision })] : [];
+    const end = isGone ? [makeStep('program', last.at, 'etcd', 'removes the object', { revision: last.revision })] : [];
     return {
       bad: present?.bad ?? false,
       says: reasonOf(facts, deletion),
@@ -45,26 +45,26 @@ export const deleted: Question = {
 };
 
 const REASONS: Readonly<Record<string, string>> = {
-  'replicaset-controller': 'Its ReplicaSet had more pods than it asks for.',
-  'taint-eviction-controller': 'Its node got a taint that it does not tolerate, or only for a time.',
+  'replicaset-controller': 'Its ReplicaSet had more Pods than desired.',
+  'taint-eviction-controller': 'Its node was tainted, and its toleration was missing or had expired.',
   'garbage-collector-controller': 'Its owner was deleted, so the garbage collector deleted it, too.',
   'namespace-controller': 'Its namespace was deleted.',
-  scheduler: 'The scheduler needed its room for a pod with a higher priority.',
+  scheduler: 'The scheduler preempted it to make room for a higher-priority Pod.',
 };
 
 function reasonOf(facts: Facts, deletion: Revision | undefined): string {
   // A restore is no entry of etcd's log.
-  if (deletion?.index === 0) return 'etcd was restored from a backup that does not have it.';
+  if (deletion?.index === 0) return "etcd was restored from a backup that doesn't contain it.";
   const causes = causesOf(facts.history, deletion?.cause);
   const action = causes.at(-1)?.action;
-  if (action === undefined) return 'The page has no record of an action that deleted it.';
+  if (action === undefined) return 'There is no record of what deleted it.';
   const { who, does, code } = sentenceOf(action);
   if (action.by !== 'component')
-    return code === undefined ? `You ${does}.` : `Your command deleted it: ${brief(code)}.`;
+    return code === undefined ? `You ${does}.` : `Your command deleted it: ${truncated(code)}.`;
   const pod = deletion?.key.startsWith(PREFIX.pods) === true ? podIn(deletion) : {};
-  const silence = who === 'taint-eviction-controller' ? silenceBehind(facts, causes[0]) : undefined;
-  if (silence !== undefined)
-    return `${silence.node} went silent, and the pod tolerated that for only ${tolerationOf(pod) / SECOND} s.`;
+  const gap = who === 'taint-eviction-controller' ? heartbeatGapBehind(facts, causes[0]) : undefined;
+  if (gap !== undefined)
+    return `${gap.node} became unreachable, and the Pod's toleration expired after ${tolerationOf(pod) / SECOND} s.`;
   const reason = action.reason ?? conditionOf(pod.status?.conditions, 'DisruptionTarget')?.message;
   return REASONS[who] ?? `The ${who} deleted it${reason === undefined ? '' : `: ${reason}`}.`;
 }

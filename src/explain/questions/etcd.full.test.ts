@@ -39,7 +39,7 @@ test('a committed write names its entry and revision, and the log lists it', asy
   ).trim();
   expect(lastCommand().says).toBe('No: the command changed nothing in etcd.');
   const [, index] =
-    new RegExp(`^Yes: etcd committed it as entry (\\d+) \\(rv ${version}\\), when [23] of 3`).exec(answer.says) ?? [];
+    new RegExp(`^Yes: etcd committed it as entry (\\d+) \\(rv ${version}\\) once [23] of 3`).exec(answer.says) ?? [];
   expect(rowTexts(asked(run, 'etcd log'))).toContain(`program: ${index} ConfigMap first created by you`);
   expect(asked(run, 'etcd log').says).toContain(`up to entry ${run.model.world.members.get(leader())?.commit},`);
   const episode = drawn(answer.diagram);
@@ -86,7 +86,7 @@ test('a write that timed out can still commit', async () => {
   await run.type('kubectl get configmap late');
   expect(asked(run, { kind: 'command', id })).toMatchObject({
     says: expect.stringMatching(/^Yes: /),
-    details: ['The command printed an error all the same.'],
+    details: ['The command still printed an error.'],
   });
 }, 60_000);
 
@@ -97,7 +97,7 @@ test('a leader that hands over is no time-out', async () => {
   await run.cluster.runFor(SECOND);
   const answer = asked(run, 'etcd');
   expect(answer.says).toMatch(
-    `${next} leads in term ${etcdLeader(run.model.world)?.term}, because ${old} handed the lead over`,
+    `${next} is the leader for term ${etcdLeader(run.model.world)?.term} because ${old} transferred leadership`,
   );
   expect(answer.origin?.command).toBe(line);
   expect(labelsOf(drawn(answer.diagram))[0]).toBe('MsgTimeoutNow');
@@ -112,8 +112,14 @@ test('a visit has a diagram with the rule that led it', async () => {
   await run.cluster.runFor(2 * SECOND);
   await run.cluster.visit('http://10.0.0.21:30080/');
   const episode = drawn(asked(run, 'visit').diagram);
-  expect(episode.lanes.map(({ name }) => name)).toEqual(['visitor', 'packet rules', 'web']);
-  expect(labelsOf(episode)).toEqual([expect.stringMatching(/^SYN, led to 10\.244/), 'SYN-ACK', 'GET /', '200', 'gets']);
+  expect(episode.lanes.map(({ name }) => name)).toEqual(['visitor', 'iptables rules', 'web']);
+  expect(labelsOf(episode)).toEqual([
+    expect.stringMatching(/^SYN, routed to 10\.244/),
+    'SYN-ACK',
+    'GET /',
+    '200',
+    'gets',
+  ]);
 });
 
 test('an entry that a leader appends alone is open, and a later leader drops it', async () => {
@@ -124,7 +130,7 @@ test('an entry that a leader appends alone is open, and a later leader drops it'
   cluster.fault(fault);
   await cluster.type(`ssh ${old} etcdctl put lonely yes`);
   expect(lastCommand()).toMatchObject({
-    says: expect.stringMatching(`^Not yet: entry \\d+ is in the log of ${old}, |^No: ${old} appended`),
+    says: expect.stringMatching(`^Not yet: entry \\d+ is stored on ${old}, |^No: ${old} appended`),
     origin: { command: fault },
   });
   const { id } = model.history.commands.items.at(-1) ?? expect.fail();
@@ -133,7 +139,7 @@ test('an entry that a leader appends alone is open, and a later leader drops it'
   const voter = others.find((host) => host !== leader());
   expect(answer.says).toMatch(
     new RegExp(
-      `^${leader()} leads in term ${term + 1}, because its election time-out ran out( first)?, and ${voter} voted for it\\.$`,
+      `^${leader()} is the leader for term ${term + 1} because its election timeout expired( first)? and ${voter} voted for it\\.$`,
     ),
   );
   expect(answer.origin?.command).toBe(fault);
@@ -160,9 +166,7 @@ test('an entry that a leader appends alone is open, and a later leader drops it'
 
   cluster.fault('heal all');
   await cluster.runFor(10 * SECOND);
-  expect(asked(run, { kind: 'command', id }).says).toMatch(
-    /^No: .* a later leader gave this place to another entry\.$/,
-  );
+  expect(asked(run, { kind: 'command', id }).says).toMatch(/^No: .* a later leader overwrote that entry\.$/);
   expect((await cluster.type(`ssh ${old} etcdctl get lonely`)).trim()).toBe('');
 }, 60_000);
 
@@ -175,7 +179,7 @@ test('a scheduler that is cut off misses changes', async () => {
   run.cluster.fault(`pause ${host}/kube-scheduler`);
   await run.type(`kubectl run unseen --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"fast"}}}'`);
   const answer = asked(run, target, 'belief');
-  expect(answer.says).toMatch(`${before.says.replace(', as etcd does.', '')}, but it has missed`);
+  expect(answer.says).toMatch(`${before.says.replace(', which matches etcd.', '')}, but it has missed`);
   expect(answer.origin?.command).toBe(`pause ${host}/kube-scheduler`);
   expect(rowTexts(answer)).toContain('missing: scheduler learns of Pod unseen: created by you');
 }, 60_000);
@@ -184,7 +188,7 @@ test('without a majority nobody leads', async () => {
   for (const host of followers()) run.cluster.fault(`power-off ${host}`);
   await run.cluster.runFor(4 * SECOND);
   expect(asked(run, 'etcd leader')).toMatchObject({
-    says: 'No member leads: only 1 of 3 members work together, and a leader needs 2.',
+    says: 'There is no leader: quorum requires 2 members, and etcd is down to 1 of 3.',
     origin: { command: expect.stringMatching(/^power-off cp-/) },
     effect: { kind: 'no-leader' },
   });
@@ -197,6 +201,6 @@ test('the diagrams outlive the list of messages', () => {
   expect(diagrams.map((of) => drawn(of).items)).toEqual(before);
   expect(episodeOf(run.model, { kind: 'election', term: 99 })).toEqual({ reason: 'No member has won term 99.' });
   expect(episodeOf(run.model, { kind: 'write', index: 1e6 })).toEqual({
-    reason: 'The page no longer has its records.',
+    reason: 'Its history is no longer stored.',
   });
 });

@@ -43,7 +43,7 @@ export const QUESTIONS: readonly Question[] = [
 
 const MAX_QUESTIONS = 5;
 
-function fitting(facts: Facts, subject: Subject): Question[] {
+function applicableQuestions(facts: Facts, subject: Subject): Question[] {
   return QUESTIONS.flatMap((question) => {
     const rank = question.rank(facts, subject);
     return rank === undefined ? [] : [{ question, rank }];
@@ -55,9 +55,13 @@ function fitting(facts: Facts, subject: Subject): Question[] {
 /** The questions that fit a subject now, the most likely first. `asked` stays among them while it fits. */
 export function questionsAbout(facts: Facts, subject: Subject, asked?: string): Question[] {
   // Answers about a bad state offer "Without it?" themselves, so a long list needs no `otherwise`.
-  const all = fitting(facts, subject).filter((one, i) => one !== otherwise || i < 2 || asked === one.name);
+  const all = applicableQuestions(facts, subject).filter(
+    (candidate, i) => candidate !== otherwise || i < 2 || asked === candidate.name,
+  );
   const place = all.findIndex(({ name }) => name === asked);
-  return all.filter((_, i) => i === place || i < (place < MAX_QUESTIONS ? MAX_QUESTIONS : MAX_QUESTIONS - 1));
+  // If the current question falls beyond the limit, it takes the last slot.
+  const limit = place < MAX_QUESTIONS ? MAX_QUESTIONS : MAX_QUESTIONS - 1;
+  return all.filter((_, i) => i < limit || i === place);
 }
 
 /** The end of a first sentence. */
@@ -75,7 +79,9 @@ export function answerTo(facts: Facts, subject: Subject, question: Question): Ex
 /** Without a name, it answers the most likely question. Undefined: the question does not fit. */
 export function explain(facts: Facts, target: Target, name?: string): Explanation | undefined {
   const subject = subjectOf(facts.world, target, facts.history);
-  const question = fitting(facts, subject).find((one) => name === undefined || one.name === name);
+  const question = applicableQuestions(facts, subject).find(
+    (candidate) => name === undefined || candidate.name === name,
+  );
   return question && answerTo(facts, subject, question);
 }
 
@@ -83,14 +89,18 @@ export function explain(facts: Facts, target: Target, name?: string): Explanatio
 export function explainWords(facts: Facts, text: string): Explanation {
   const { targets, rest } = targetOfWords(facts, text.trim().split(/\s+/));
   const [name, ...extra] = rest;
-  const question = QUESTIONS.find((one) => one.name === name);
+  const question = QUESTIONS.find((candidate) => candidate.name === name);
   if ((name !== undefined && question === undefined) || extra.length > 0)
-    throw new Error(`unknown question "${rest.join(' ')}"; there are: ${QUESTIONS.map((one) => one.name).join(', ')}`);
+    throw new Error(
+      `unknown question "${rest.join(' ')}"; expected one of: ${QUESTIONS.map((candidate) => candidate.name).join(', ')}`,
+    );
   const answers = targets.flatMap((target) => explain(facts, target, name) ?? []);
   const answer = answers.find(({ bad }) => bad) ?? answers[0];
   if (answer !== undefined) return answer;
   throw new Error(
-    targets.length === 0 ? `the run has no subject for "${text}"` : `the question "${text}" does not fit the run now`,
+    targets.length === 0
+      ? `nothing in this run matches "${text}"`
+      : `the question "${text}" doesn't apply at this point in the run`,
   );
 }
 

@@ -12,8 +12,8 @@ import { blamedForMember } from '../../observe/diagnosis/blame.ts';
 import { diagnoseEtcd } from '../../observe/diagnosis/etcd.ts';
 import type { Hindrance } from '../../observe/diagnosis/obstacle.ts';
 import { etcdMembers } from './candidates.ts';
-import { Likely, type Facts, type Finding, type Question } from './question.ts';
-import { causesOf, merged, originOf, stepOfCause, told, waited } from './steps.ts';
+import { Rank, type Facts, type Finding, type Question } from './question.ts';
+import { causesOf, merged, originOf, stepOfCause, makeStep, waitStep } from './steps.ts';
 
 export const isEtcd = ({ target }: Subject): boolean => target.kind === 'component' && target.program === 'etcd';
 
@@ -23,8 +23,8 @@ export const leader: Question = {
   label: 'Who leads, and why?',
   rank({ world }, subject) {
     if (!isEtcd(subject))
-      return subject.target.kind === 'machine' && world.members.has(subject.target.host) ? Likely.rare : undefined;
-    return processBlocker(world, subject.host ?? '', 'etcd') === undefined ? Likely.first : Likely.next;
+      return subject.target.kind === 'machine' && world.members.has(subject.target.host) ? Rank.rare : undefined;
+    return processBlocker(world, subject.host ?? '', 'etcd') === undefined ? Rank.first : Rank.next;
   },
   offer: { needs: 'Wait until etcd has started.', candidates: etcdMembers },
   answer(facts) {
@@ -43,21 +43,21 @@ function noLeader({ world, history }: Facts, found: Hindrance | undefined): Find
   const ended =
     last?.until === undefined
       ? []
-      : [told('program', last.until, last.host, `stops leading term ${last.term}`, at(last.host))];
+      : [makeStep('program', last.until, last.host, `stops being leader for term ${last.term}`, onMember(last.host))];
   return {
     bad: true,
     says: noLeaderText(found),
     details: [
-      ...(stale === undefined ? [] : [`${stale} still has the role, but it reaches no majority and commits nothing.`]),
+      ...(stale === undefined ? [] : [`${stale} still considers itself leader, but can't commit without a majority.`]),
       ...(found?.kind === 'slow-disks'
-        ? ['A member answers only when its vote is on disk. By then, the next election has begun.']
+        ? ['A member must write its vote to disk before responding, and by then the next election has begun.']
         : []),
       ...(last === undefined ? [] : unknownCause(found)),
     ],
     origin: originOf(history, causes.slice(-1)),
     steps: [
       ...merged(causes, ended),
-      told('missing', world.now, 'a majority', 'votes for a new leader', { isUntimed: true }),
+      makeStep('missing', world.now, 'a majority', 'votes for a new leader', { isUntimed: true }),
     ],
     effect: { kind: 'no-leader', at: world.now },
     diagram: last && { kind: 'election', term: last.term },
@@ -66,17 +66,23 @@ function noLeader({ world, history }: Facts, found: Hindrance | undefined): Find
 
 function noLeaderText(found: Hindrance | undefined): string {
   if (found === undefined || found.kind === 'no-leader')
-    return 'No member leads yet: the first whose election time-out runs out will ask for votes.';
-  if (found.kind !== 'no-quorum') return `No member leads: ${obstacleText(found)}.`;
+    return 'There is no leader yet: the first member whose election timeout expires will request votes.';
+  if (found.kind !== 'no-quorum') return `There is no leader: ${obstacleText(found)}.`;
   const { together, members, needed } = found.quorum;
-  return `No member leads: only ${together} of ${members} members work together, and a leader needs ${needed}.`;
+  return `There is no leader: quorum requires ${needed} members, and etcd is down to ${together} of ${members}.`;
 }
 
-const at = (host: string, ...others: readonly string[]): Partial<Step> => ({
+const onMember = (host: string, ...others: readonly string[]): Partial<Step> => ({
   place: { actors: [{ host, program: 'etcd' }], lines: others.map((other) => [host, other]) },
 });
 
-/** The records of the campaign that a leader won. */
+/**
+ * The records of an election, following the winner through Raft's states:
+ * - follower: `heard` is the last heartbeat or append from the previous leader, `before`.
+ * - pre-candidate: its election timeout expired (`timedOut`). A leadership transfer (`handover`) skips this state.
+ * - candidate: it started a new term (`stood`) and collected `votes`.
+ * - leader: it reached a majority (`won`).
+ */
 export function campaignOf(history: History, won: ElectionSpan) {
   const before = history.elections.items.findLast(({ term, at: when }) => term < won.term && when < won.at);
   const roles = history.roles.items.flatMap(({ at: when, source, note }) =>
@@ -113,49 +119,40 @@ function elected(facts: Facts, won: ElectionSpan): Finding {
     handover === undefined
       ? blamedForMember(facts, before?.host ?? '', Math.min(from, before?.until ?? from), (timedOut ?? won).at)
       : causesOf(history, handover.cause);
-  const steps = [
-    ...began.map((cause) => stepOfCause(history, cause)),
-    ...(handover
-      ? [told('program', handover.at, before?.host ?? '', `hands the lead to ${host}`, at(before?.host ?? '', host))]
-      : []),
-    ...(heard && timedOut && !handover
-      ? [
-          {
-            ...waited(heard.arrives ?? heard.at, timedOut.at, `no heartbeat comes from ${before?.host ?? ''}`),
-            ...at(host),
-          },
-        ]
-      : []),
-    ...(timedOut && !handover
-      ? [told('program', timedOut.at, host, 'times out and asks who would vote for it', at(host, ...voters))]
-      : []),
-    ...(stood ? [told('program', stood.at, host, `begins term ${term} and votes for itself`, at(host))] : []),
-    ...(votes[0]
-      ? [
-          told(
-            'program',
-            votes[0].at,
-            listed(voters),
-            `${voters.length === 1 ? 'votes' : 'vote'} for ${host}`,
-            at(votes[0].host, host),
-          ),
-        ]
-      : []),
-    told('program', won.at, host, `has a majority and leads term ${term}`, at(host, ...voters)),
-  ];
+  const previous = before?.host ?? '';
+  const steps = began.map((cause) => stepOfCause(history, cause));
+  if (handover) {
+    steps.push(makeStep('program', handover.at, previous, `transfers leadership to ${host}`, onMember(previous, host)));
+  } else if (timedOut) {
+    if (heard) {
+      const wait = waitStep(heard.arrives ?? heard.at, timedOut.at, `no heartbeat from ${previous}`);
+      steps.push({ ...wait, ...onMember(host) });
+    }
+    steps.push(makeStep('program', timedOut.at, host, 'times out and starts a pre-vote', onMember(host, ...voters)));
+  }
+  if (stood)
+    steps.push(makeStep('program', stood.at, host, `begins term ${term} and votes for itself`, onMember(host)));
+  const [firstVote] = votes;
+  if (firstVote) {
+    const does = `${voters.length === 1 ? 'votes' : 'vote'} for ${host}`;
+    steps.push(makeStep('program', firstVote.at, listed(voters), does, onMember(firstVote.host, host)));
+  }
+  steps.push(
+    makeStep('program', won.at, host, `wins a majority and becomes leader for term ${term}`, onMember(host, ...voters)),
+  );
   const start = handover
-    ? `${before?.host ?? ''} handed the lead over`
-    : `its election time-out ran out${isFirst ? ' first' : ''}`;
+    ? `${previous} transferred leadership`
+    : `its election timeout expired${isFirst ? ' first' : ''}`;
   const reason =
     stood === undefined
       ? 'a majority voted for it'
       : voters.length === 0
-        ? 'it was the only member with a vote'
-        : `${start}, and ${listed(voters)} voted for it`;
+        ? 'it was the only voting member'
+        : `${start} and ${listed(voters)} voted for it`;
   const notice = history.notices.items.find(({ kind, at: when }) => kind === 'leader-elected' && when === won.at);
   return {
     bad: false,
-    says: `${host} leads in term ${term}, because ${reason}.`,
+    says: `${host} is the leader for term ${term} because ${reason}.`,
     steps,
     effect: notice && effectOfNotice(notice),
     diagram: { kind: 'election', term },

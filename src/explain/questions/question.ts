@@ -28,7 +28,7 @@ export interface Question {
 }
 
 /** The ranks of questions. */
-export const Likely = { first: 4, usual: 3, next: 2, rare: 1, last: 0 } as const;
+export const Rank = { first: 4, usual: 3, next: 2, rare: 1, last: 0 } as const;
 
 /** An answer with its steps. */
 export interface Finding extends Answer {

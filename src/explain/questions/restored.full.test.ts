@@ -22,6 +22,6 @@ test('a restore brings one pod back and removes another', async () => {
   ];
   for (const line of [...before, ...RESTORE, 'sleep 50']) await run.cluster.type(line);
   await run.type('kubectl get pods');
-  expect(asked(run, 'pod shop').says).toBe('It runs on worker-1.');
-  expect(asked(run, 'pod wiki').says).toBe('etcd was restored from a backup that does not have it.');
+  expect(asked(run, 'pod shop').says).toBe('It is running on worker-1.');
+  expect(asked(run, 'pod wiki').says).toBe("etcd was restored from a backup that doesn't contain it.");
 }, 120_000);

@@ -9,9 +9,9 @@ import { placementOf } from '../answers/placement.ts';
 import { answerOfWaitingPod, misfitsText } from '../answers/waiting.ts';
 import type { Subject } from '../subject.ts';
 import { stepsOf, type Step } from '../why.ts';
-import { isLeaving, pods } from './candidates.ts';
-import { Likely, type Facts, type Question } from './question.ts';
-import { blameOn, merged, told } from './steps.ts';
+import { isDeletedOrTerminating, pods } from './candidates.ts';
+import { Rank, type Facts, type Question } from './question.ts';
+import { blameOn, merged, makeStep } from './steps.ts';
 import { podIn, stepsToWrite } from './chain.ts';
 
 /** The writes of the subject, if it is a pod. */
@@ -23,21 +23,21 @@ const isBound = (value: string | undefined): boolean => value?.includes('"nodeNa
 
 export const placement: Question = {
   name: 'placement',
-  text: 'Why is this pod here?',
+  text: 'Why is this Pod here?',
   label: 'Why here?',
   rank(facts, subject) {
     const pod = podIn(podWrites(facts, subject).at(-1));
-    return subject.target.kind !== 'component' && pod.spec?.nodeName ? Likely.next : undefined;
+    return subject.target.kind !== 'component' && pod.spec?.nodeName ? Rank.next : undefined;
   },
   offer: {
-    needs: 'Run a pod first.',
-    candidates: (facts) => pods(facts, (value) => isBound(value) && !isLeaving(value)),
+    needs: 'Run a Pod first.',
+    candidates: (facts) => pods(facts, (value) => isBound(value) && !isDeletedOrTerminating(value)),
   },
   answer(facts, subject) {
     const writes = podWrites(facts, subject);
     const pod = podIn(writes.at(-1));
     const node = pod.spec?.nodeName ?? '';
-    const schedule = facts.history.schedules.get(pod.metadata?.uid ?? '')?.findLast((one) => one.node === node);
+    const schedule = facts.history.schedules.get(pod.metadata?.uid ?? '')?.findLast((attempt) => attempt.node === node);
     const steps = merged(stepsToWrite(facts, writes[0]), scheduleSteps(facts, subject));
     if (schedule === undefined) return { bad: false, says: unscheduledText(podIn(writes[0]), node), steps };
     return { bad: false, ...choiceOf(facts, pod, schedule), steps };
@@ -50,12 +50,12 @@ function scheduleSteps({ world, history }: Facts, { key = '', uid }: Subject): S
 
 function unscheduledText(created: Partial<Pod>, node: string): string {
   if (created.metadata?.ownerReferences?.[0]?.kind === 'Node')
-    return `The kubelet of ${node} runs it from a file on its disk, without a scheduler.`;
-  if (created.spec?.nodeName === node) return `Its spec named ${node} from the start, so no scheduler chose.`;
+    return `It is a static Pod, which the kubelet on ${node} runs from a local file without the scheduler.`;
+  if (created.spec?.nodeName === node) return `It was created with nodeName ${node}, so it bypassed the scheduler.`;
   const other = otherScheduler(created.spec);
   return other === undefined
-    ? `It was bound to ${node}, but the page has no record of a scheduler's reasons.`
-    : `It asked for the scheduler ${other}, and was bound to ${node}. The page does not know that program's reasons.`;
+    ? `It was bound to ${node}, but there is no record of the scheduling decision.`
+    : `It specified the scheduler ${other} and was bound to ${node}. Kubarium can't see that scheduler's reasons.`;
 }
 
 function choiceOf({ history }: Facts, pod: Partial<Pod>, { verdicts, node = '' }: Schedule) {
@@ -64,10 +64,11 @@ function choiceOf({ history }: Facts, pod: Partial<Pod>, { verdicts, node = '' }
   const best = fitting.filter((verdict) => verdict.total === total).map((verdict) => verdict.node);
   if (fitting.length <= 1) {
     const isDaemon = pod.metadata?.ownerReferences?.[0]?.kind === 'DaemonSet';
-    return { says: isDaemon ? `Its DaemonSet made it for ${node}.` : `${node} was the only node that fitted.` };
+    return { says: isDaemon ? `Its DaemonSet created it for ${node}.` : `${node} was the only feasible node.` };
   }
-  if (best.length > 1) return { says: `${listed(best)} had the same best score, and the scheduler drew ${node}.` };
-  const says = `${node} had the best score of the ${counted(fitting.length, 'node')} that fitted.`;
+  if (best.length > 1)
+    return { says: `${listed(best)} tied for the best score, and the scheduler picked ${node} at random.` };
+  const says = `${node} had the best score of the ${counted(fitting.length, 'node')} that passed the filters.`;
   return { says, details: placementOf(history, pod).slice(0, 1) };
 }
 
@@ -77,11 +78,13 @@ export const pending: Question = {
   label: 'Why Pending?',
   rank(facts, subject) {
     const last = podWrites(facts, subject).at(-1);
-    return last !== undefined && !isLeaving(last.value) && !podIn(last).spec?.nodeName ? Likely.first : undefined;
+    return last !== undefined && !isDeletedOrTerminating(last.value) && !podIn(last).spec?.nodeName
+      ? Rank.first
+      : undefined;
   },
   offer: {
-    needs: 'No pod waits for a node. Cordon all workers, then run one.',
-    candidates: (facts) => pods(facts, (value) => !isBound(value) && !isLeaving(value)),
+    needs: 'No Pod is waiting for a node. Cordon all workers, then run one.',
+    candidates: (facts) => pods(facts, (value) => !isBound(value) && !isDeletedOrTerminating(value)),
   },
   answer(facts, subject) {
     const { world, history } = facts;
@@ -91,7 +94,7 @@ export const pending: Question = {
     const tried = scheduleSteps(facts, subject);
     const blocker = missing[0]?.blocker?.text;
     const scheduler = otherScheduler(podIn(writes.at(-1)).spec) ?? 'scheduler';
-    const unbound = told('missing', world.now, scheduler, 'binds this Pod to a node', { isUntimed: true });
+    const unbound = makeStep('missing', world.now, scheduler, 'binds this Pod to a node', { isUntimed: true });
     const says =
       blocker !== undefined && tried.length === 0
         ? `No scheduler can place it: ${blocker}.`

@@ -11,8 +11,8 @@ import { podsIn } from '../answers/users.ts';
 import { controllerOf, type Subject } from '../subject.ts';
 import { stepsOf, type Step } from '../why.ts';
 import { blamed, blamedForWrite, enderOf } from '../../observe/diagnosis/blame.ts';
-import { Likely, type Facts, type Question } from './question.ts';
-import { silenceAt } from './silence.ts';
+import { Rank, type Facts, type Question } from './question.ts';
+import { heartbeatGapAt } from './heartbeat-gap.ts';
 import { blameOn, merged, originOf, stepsFor } from './steps.ts';
 import { lastDecision, stepsToWrite } from './chain.ts';
 
@@ -20,7 +20,7 @@ export const state: Question = {
   name: 'state',
   text: 'Why is it in this state?',
   label: 'Why this state?',
-  rank: (_, { target }) => (['request', 'command', 'run'].includes(target.kind) ? undefined : Likely.usual),
+  rank: (_, { target }) => (['request', 'command', 'run'].includes(target.kind) ? undefined : Rank.usual),
   answer(facts, subject) {
     const { world, history, epoch } = facts;
     const { key, uid } = subject;
@@ -29,11 +29,11 @@ export const state: Question = {
     const trouble = answer.bad && causes === undefined ? troubleOf(facts, subject) : undefined;
     const trail = causes ?? trouble ?? decisionOf(facts, subject);
     // Beside a diagnosis, other actions would read as causes. Only the one that created something belongs to the scene.
-    const isInnocent = (step: Step): boolean =>
+    const isUnrelated = (step: Step): boolean =>
       (causes ?? trouble) !== undefined &&
       step.by !== 'program' &&
-      !history.commands.items.some(({ id, writes }) => id === step.key && writes.some((one) => one.created));
-    const own = key === undefined ? [] : stepsOf(history, key, uid, world.now).filter((step) => !isInnocent(step));
+      !history.commands.items.some(({ id, writes }) => id === step.key && writes.some((write) => write.created));
+    const own = key === undefined ? [] : stepsOf(history, key, uid, world.now).filter((step) => !isUnrelated(step));
     // The box names the missing work already.
     const steps = merged(
       trail.filter(({ by }) => by !== 'missing' && by !== 'wait'),
@@ -51,8 +51,8 @@ export const state: Question = {
 
 function plainAnswer({ history }: Facts, { key = '', uid, target }: Subject): Answer {
   const last = writesOf(history, key, uid).at(-1);
-  if (target.kind === 'machine' || last === undefined) return { bad: false, says: 'It runs.' };
-  return { bad: false, says: `It is as the write at ${instant(last.at)} left it.` };
+  if (target.kind === 'machine' || last === undefined) return { bad: false, says: 'It is running.' };
+  return { bad: false, says: `It hasn't changed since ${instant(last.at)}.` };
 }
 
 function decisionOf(facts: Facts, { key, uid }: Subject): Step[] {
@@ -92,7 +92,7 @@ function faultOf(facts: Facts, subject: Subject): Cause | undefined {
   const isOn = (node: string): number => Number(world.machines.get(node)?.state === 'on');
   const nodes = [...new Set(nodesOf(facts, subject))].sort((a, b) => isOn(a) - isOn(b) || renewed(a) - renewed(b));
   for (const node of nodes.slice(0, MAX_NODES)) {
-    const cause = silenceAt(facts, node, now)?.cause;
+    const cause = heartbeatGapAt(facts, node, now)?.cause;
     if (cause !== undefined) return cause;
   }
   return undefined;

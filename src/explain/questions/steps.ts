@@ -7,7 +7,7 @@ import { countUntil } from '../../observe/model/ring.ts';
 import type { Cause, Revision } from '../../observe/model/world.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
 import { visitLine } from '../../proof/visit-line.ts';
-import { isEcho, nameOf, stepOf, type Step } from '../why.ts';
+import { isDuplicateInput, nameOf, stepOf, type Step } from '../why.ts';
 import type { Finding, Origin } from './question.ts';
 
 /** An API server gives up on a write long before this. */
@@ -45,7 +45,7 @@ export function stepOfCause(history: History, cause: Cause, about?: Revision): S
 /** The recorded causes up to this one, oldest first. */
 export function causesOf(history: History, id: string | undefined): Cause[] {
   return chainOf(history, id)
-    .filter((cause, i, all) => !isEcho(cause, all[i - 1]))
+    .filter((cause, i, all) => !isDuplicateInput(cause, all[i - 1]))
     .reverse();
 }
 
@@ -54,22 +54,25 @@ export function stepsFor(history: History, cause: Cause | undefined): Step[] {
   return cause === undefined ? [] : [stepOfCause(history, cause)];
 }
 
-export function told(by: Step['by'], at: Micros, who: string, does: string, more: Partial<Step> = {}): Step {
+/** Builds a step from its text. For a recorded cause, use `stepOfCause`. */
+export function makeStep(by: Step['by'], at: Micros, who: string, does: string, more: Partial<Step> = {}): Step {
   return { key: `${by} ${at} ${who} ${does}`, by, at, says: { who, does }, ...more };
 }
 
 const MAX_QUOTE = 70;
 
 /** A typed line in a sentence. The steps have all of it. */
-export const brief = (text: string): string => (text.length > MAX_QUOTE ? `${text.slice(0, MAX_QUOTE)} […]` : text);
+export const truncated = (text: string): string => (text.length > MAX_QUOTE ? `${text.slice(0, MAX_QUOTE)} […]` : text);
 
-export function waited(from: Micros, to: Micros, reason: string): Step {
-  return told('wait', from, '', reason, { lasts: to - from });
+export function waitStep(from: Micros, to: Micros, reason: string): Step {
+  return makeStep('wait', from, '', reason, { lasts: to - from });
 }
 
 /** The first action of a person among the steps. */
 export function originOf(history: History, steps: readonly Step[]): Origin | undefined {
-  const cause = steps.map(({ key }) => history.causes.get(key)).find((one) => one && isPerson(one.action));
+  const cause = steps
+    .map(({ key }) => history.causes.get(key))
+    .find((candidate) => candidate && isPerson(candidate.action));
   if (cause === undefined) return undefined;
   const { id, at, action } = asTyped(cause);
   const { does, code = does } = sentenceOf(action);

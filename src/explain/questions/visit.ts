@@ -2,15 +2,15 @@ import { outcomeOf } from '../../api/visitors.ts';
 import { destinationOf } from '../../observe/model/trips.ts';
 import { causesOfRequest } from '../causes/request.ts';
 import { SECOND } from '../../sim/env.ts';
-import type { Visit } from '../../observe/model/history.ts';
+import type { VisitRecord } from '../../observe/model/history.ts';
 import { timeTables } from '../load-texts.ts';
 import { effectOfVisit } from '../proof/effect-of.ts';
 import { pathOf, type RequestPath } from '../request-path.ts';
 import type { Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
 import { visits } from './candidates.ts';
-import { Likely, type Facts, type Finding, type Question } from './question.ts';
-import { blameOn, merged, told, waited } from './steps.ts';
+import { Rank, type Facts, type Finding, type Question } from './question.ts';
+import { blameOn, merged, makeStep, waitStep } from './steps.ts';
 
 export function pathFor({ world, history }: Facts, { target }: Subject): RequestPath | undefined {
   return target.kind === 'request' ? pathOf(world, history, target.id) : undefined;
@@ -31,7 +31,7 @@ export function aboutRequest(facts: Facts, path: RequestPath): Omit<Finding, 'sa
   };
 }
 
-const GONE: Finding = { bad: false, says: 'At this moment, the page has no record of this request.', steps: [] };
+const GONE: Finding = { bad: false, says: 'There is no record of this request at this point in the run.', steps: [] };
 
 function isSlow({ history }: Facts, { target }: Subject): boolean {
   const visit =
@@ -48,19 +48,18 @@ function answerOfTrouble(facts: Facts, subject: Subject): Finding {
 
 export const slowness: Question = {
   name: 'slow',
-  text: 'Why was this visit slow?',
+  text: 'Why was this request slow?',
   label: 'Why was it slow?',
-  rank: (facts, subject) => (isSlow(facts, subject) ? Likely.first : undefined),
+  rank: (facts, subject) => (isSlow(facts, subject) ? Rank.first : undefined),
   answer: answerOfTrouble,
 };
 
 export const failure: Question = {
   name: 'failure',
-  text: 'Why 503, or a time-out?',
+  text: 'Why a 503 or a timeout?',
   label: 'Why did it fail?',
-  rank: (facts, subject) =>
-    !isSlow(facts, subject) && pathFor(facts, subject)?.bad === true ? Likely.first : undefined,
-  offer: { needs: 'No visit has failed yet.', candidates: (facts) => visits(facts, 'failed') },
+  rank: (facts, subject) => (!isSlow(facts, subject) && pathFor(facts, subject)?.bad === true ? Rank.first : undefined),
+  offer: { needs: 'No request has failed yet.', candidates: (facts) => visits(facts, 'failed') },
   answer: answerOfTrouble,
 };
 
@@ -68,8 +67,8 @@ export const rule: Question = {
   name: 'rule',
   text: 'Which rule routed my packet?',
   label: 'Which rule routed it?',
-  rank: (_, { target }) => (target.kind === 'request' ? Likely.usual : undefined),
-  offer: { needs: 'Open a Service in the tab Internet first.', candidates: visits },
+  rank: (_, { target }) => (target.kind === 'request' ? Rank.usual : undefined),
+  offer: { needs: 'Open a Service in the Internet tab first.', candidates: visits },
   answer(facts, subject) {
     const path = pathFor(facts, subject);
     if (path === undefined) return GONE;
@@ -82,22 +81,22 @@ function ruleText({ hops }: RequestPath): string {
   const hit = trips.flatMap(({ rules }) => rules)[0];
   if (hit === undefined)
     return trips[0] === undefined
-      ? 'It opened no connection, so no rule saw it.'
-      : `No packet rule changed its way to ${trips[0].dialled}.`;
+      ? 'It never opened a connection, so no rule applied.'
+      : `No iptables rule redirected it on its way to ${trips[0].dialled}.`;
   const { host, chains, does, comment } = hit;
-  const name = `The rule ${chains.at(-1) ?? ''} on ${host}`;
+  const name = `Rule ${chains.at(-1) ?? ''} on ${host}`;
   const about = comment === undefined ? '' : ` (${comment})`;
   const destination = destinationOf(hit);
-  return destination ? `${name} led it to ${destination}${about}.` : `${name} stopped it with ${does}${about}.`;
+  return destination ? `${name} forwarded it to ${destination}${about}.` : `${name} blocked it with ${does}${about}.`;
 }
 
-function pathSteps({ world }: Facts, { steps, lines }: RequestPath, visit: Visit | undefined): Step[] {
+function pathSteps({ world }: Facts, { steps, lines }: RequestPath, visit: VisitRecord | undefined): Step[] {
   const all = steps.map(({ at, who, does, detail, bad = false }, i) => {
     const isRule = world.machines.has(who);
     const place = { actors: isRule ? [{ host: who }] : [], lines: lines.map(({ hosts }) => hosts) };
-    return told('program', at, who, does, { key: `hop ${i}`, detail, bad, isKey: isRule || bad, place });
+    return makeStep('program', at, who, does, { key: `hop ${i}`, detail, bad, isKey: isRule || bad, place });
   });
   const last = all.at(-1);
   if (visit === undefined || last === undefined || visit.status !== undefined || visit.took < SECOND) return all;
-  return [...all.slice(0, -1), waited(visit.at - visit.took, visit.at, 'the visitor waits for an answer'), last];
+  return [...all.slice(0, -1), waitStep(visit.at - visit.took, visit.at, 'the visitor waits for a response'), last];
 }

@@ -5,10 +5,10 @@ import type { Subject } from '../subject.ts';
 import { MOST_ROWS } from '../why.ts';
 import { etcdMembers, nodes } from './candidates.ts';
 import { changingCommands } from './commit.ts';
-import { Likely, type Facts, type Question } from './question.ts';
-import { merged, originOf, stepOfCause, stepsFor, told } from './steps.ts';
+import { Rank, type Facts, type Question } from './question.ts';
+import { merged, originOf, stepOfCause, stepsFor, makeStep } from './steps.ts';
 
-/** A machine is killed by its plug. */
+/** For a machine, "kill" means powering it off. */
 function killOf({ world }: Facts, { target }: Subject) {
   const fault = offeredFaults.find(({ name }) => name === (target.kind === 'machine' ? 'power-off' : 'kill'));
   if (
@@ -25,7 +25,7 @@ export const kill: Question = {
   name: 'kill',
   text: 'What happens if I kill it?',
   label: 'What if I kill it?',
-  rank: (facts, subject) => killOf(facts, subject) && Likely.rare,
+  rank: (facts, subject) => killOf(facts, subject) && Rank.rare,
   offer: {
     needs: 'Wait until the cluster has started.',
     candidates: (facts) => [...nodes(facts), ...etcdMembers(facts)],
@@ -33,12 +33,12 @@ export const kill: Question = {
   answer(facts, subject) {
     const { world } = facts;
     const aim = killOf(facts, subject);
-    if (aim === undefined) return { bad: false, says: 'It does not run.', steps: [] };
+    if (aim === undefined) return { bad: false, says: "It isn't running.", steps: [] };
     const { meaning, scene, command } = aim;
     const outage = meaning.fault.outage?.(meaning.args, scene);
     const lines = forecastOf(world, aim);
     const [says = lines.at(-1) ?? ''] = consequencesOf(world, outage);
-    const steps = lines.map((line) => told('future', world.now, '', line, { isUntimed: true }));
+    const steps = lines.map((line) => makeStep('future', world.now, '', line, { isUntimed: true }));
     return { bad: false, says, steps, trial: command };
   },
 };
@@ -61,15 +61,15 @@ function actionsOf(facts: Facts) {
 export const otherwise: Question = {
   name: 'otherwise',
   text: 'What would have happened otherwise?',
-  label: 'And otherwise?',
+  label: "What if I hadn't?",
   rank: (facts) =>
-    facts.history.faults.items.length > 0 || changingCommands(facts).length > 0 ? Likely.last : undefined,
+    facts.history.faults.items.length > 0 || changingCommands(facts).length > 0 ? Rank.last : undefined,
   offer: { needs: 'Break or change something first.', candidates: () => [{ kind: 'run' }] },
   answer(facts) {
     const steps = actionsOf(facts);
     return {
       bad: false,
-      says: 'A branch can tell: it repeats this run without one of your actions, and compares both.',
+      says: 'To find out, replay this run in a branch without one of your actions and compare the results.',
       steps,
       list: 'actions',
       origin: originOf(facts.history, steps.toReversed()),

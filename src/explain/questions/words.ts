@@ -1,7 +1,7 @@
 // Lessons name the subject of a question in words.
 import { partsOfKey, PREFIX } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
-import { etcdMembers, isLeaving, lastPodWrites, podTarget, schedulers, visits } from './candidates.ts';
+import { etcdMembers, isDeletedOrTerminating, lastPodWrites, podTarget, schedulers, visits } from './candidates.ts';
 import { changingCommands } from './commit.ts';
 import type { Facts } from './question.ts';
 
@@ -20,8 +20,10 @@ const NAMED = new Map<string, (facts: Facts, name: string) => Target[]>([
     'pod',
     (facts, name) => {
       const all = lastPodWrites(facts).filter(({ key }) => `${partsOfKey(key).name}-`.startsWith(`${name}-`));
-      const deleted = all.filter(({ value }) => isLeaving(value)).slice(0, MAX_PODS);
-      return [...deleted, ...all.filter(({ value }) => !isLeaving(value)).slice(0, MAX_PODS)].map(podTarget);
+      const deleted = all.filter(({ value }) => isDeletedOrTerminating(value)).slice(0, MAX_PODS);
+      return [...deleted, ...all.filter(({ value }) => !isDeletedOrTerminating(value)).slice(0, MAX_PODS)].map(
+        podTarget,
+      );
     },
   ],
   ['service', objects(PREFIX.services)],
@@ -64,6 +66,6 @@ export function targetOfWords(
   const named = NAMED.get(kind);
   const [name, ...rest] = words;
   if (named !== undefined && name !== undefined) return { targets: named(facts, name), rest };
-  const kinds = [...[...NAMED.keys()].map((one) => `${one} NAME`), ...SINGLE.keys()];
-  throw new Error(`unknown subject "${kind}"; there are: ${kinds.join(', ')}`);
+  const kinds = [...[...NAMED.keys()].map((word) => `${word} NAME`), ...SINGLE.keys()];
+  throw new Error(`unknown subject "${kind}"; expected one of: ${kinds.join(', ')}`);
 }

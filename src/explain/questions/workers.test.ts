@@ -27,18 +27,18 @@ test('a new cluster offers fourteen questions, and says which have no subject ye
     expect.arrayContaining(['commit', 'pending', 'delays', 'dead-endpoint', 'failure', 'rule', 'otherwise']),
   );
   expect(asked(run, 'etcd')).toMatchObject({
-    says: expect.stringMatching(/^cp-1 leads .* only member with a vote\.$/),
+    says: expect.stringMatching(/^cp-1 is the leader .* only voting member\.$/),
     origin: undefined,
   });
 });
 
 test('words that name nothing get an error that says why', () => {
   const ask = (words: string) => () => explainWords(factsOf(run), words);
-  expect(ask('constructor')).toThrow(/unknown subject "constructor"; there are: node NAME/);
+  expect(ask('constructor')).toThrow(/unknown subject "constructor"; expected one of: node NAME/);
   expect(ask('pod')).toThrow(/unknown subject/);
-  expect(ask('pod nothing')).toThrow('the run has no subject for "pod nothing"');
-  expect(ask('etcd why')).toThrow(/unknown question "why"; there are: state, admission, leader/);
-  expect(ask('node worker-1 pending')).toThrow(/does not fit/);
+  expect(ask('pod nothing')).toThrow('nothing in this run matches "pod nothing"');
+  expect(ask('etcd why')).toThrow(/unknown question "why"; expected one of: state, admission, leader/);
+  expect(ask('node worker-1 pending')).toThrow(/doesn't apply/);
 });
 
 test('a pod names its creator, and the reason for its node', async () => {
@@ -58,12 +58,14 @@ test('a pod names its creator, and the reason for its node', async () => {
   expect(podsOfApp(run, 'web')).toHaveLength(2);
   for (const { metadata, spec } of podsOfApp(run, 'web'))
     expect(asked(run, `pod ${metadata?.name} placement`).says).toMatch(
-      new RegExp(`^${spec?.nodeName} had the best|drew ${spec?.nodeName}\\.$`),
+      new RegExp(`^${spec?.nodeName} had the best|picked ${spec?.nodeName} at random\\.$`),
     );
   await run.type(`kubectl run fixed --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'`);
-  expect(asked(run, 'pod fixed placement').says).toBe('Its spec named worker-1 from the start, so no scheduler chose.');
+  expect(asked(run, 'pod fixed placement').says).toBe(
+    'It was created with nodeName worker-1, so it bypassed the scheduler.',
+  );
   expect(asked(run, 'pod fixed creator').says).toMatch(/^You created it at .*: kubectl run fixed/);
-  expect(asked(run, 'pod etcd-cp-1 placement').says).toContain('from a file on its disk');
+  expect(asked(run, 'pod etcd-cp-1 placement').says).toContain('from a local file');
 });
 
 test('a deleted pod names the command or the controller that deleted it', async () => {
@@ -76,7 +78,7 @@ test('a deleted pod names the command or the controller that deleted it', async 
   );
   await run.cluster.runFor(SECOND);
   expect(asked(run, 'pod brief')).toMatchObject({
-    says: 'Its ReplicaSet had more pods than it asks for.',
+    says: 'Its ReplicaSet had more Pods than desired.',
     origin: { command: 'kubectl scale deployment brief --replicas=0' },
     effect: { kind: 'deleted' },
   });
@@ -107,17 +109,24 @@ test('the scheduler believes what kubectl lists', async () => {
   await run.cluster.runFor(3 * SECOND);
   const pods = (await run.cluster.type('kubectl get pods -A --no-headers')).trim().split('\n').length;
   expect(asked(run, 'scheduler belief').says).toBe(
-    `It believes that 3 of 3 nodes are Ready and 1 of ${pods} pods wait for a node, as etcd does.`,
+    `It believes that 3 of 3 nodes are Ready and 1 of ${pods} Pods are unscheduled, which matches etcd.`,
   );
 });
 
 test('the rule of a visit is a rule of that machine', async () => {
   expect((await run.cluster.visit(URL))?.status).toBe(200);
   const [, chain = '', address = ''] =
-    /^The rule (\S+) on worker-1 led it to (\S+) /.exec(asked(run, 'visit').says) ?? [];
+    /^Rule (\S+) on worker-1 forwarded it to (\S+) /.exec(asked(run, 'visit').says) ?? [];
   expect(await run.cluster.type('ssh worker-1 iptables-save')).toMatch(
     new RegExp(`-A ${chain} .*--to-destination ${address}`),
   );
+});
+
+test('data and replies pass the node whose rules forwarded the connection', async () => {
+  await run.cluster.visit(URL);
+  const episode = episodeOf(run.model, { kind: 'visit', cause: run.model.history.answers.items.at(-1)?.cause ?? '' });
+  const arrows = 'items' in episode ? episode.items.filter((item) => item.kind === 'arrow') : [];
+  expect(arrows.map(({ via }) => via)).toEqual(Array(4).fill(expect.stringContaining('rules on worker-')));
 });
 
 test('a refused visit goes back to the command that took the endpoints away', async () => {
@@ -149,7 +158,7 @@ test('a dead machine: the prediction, the traffic, both waits and the eviction',
   const victim = podsOfApp(run, 'web').find(({ spec }) => spec?.nodeName === 'worker-2') ?? expect.fail();
   const name = victim.metadata?.name ?? '';
   expect(asked(run, 'node worker-2 kill')).toMatchObject({
-    says: 'The node worker-2 becomes NotReady after about 50 s.',
+    says: 'Node worker-2 becomes NotReady after about 50 s.',
     trial: 'power-off worker-2',
   });
   // Neither a harmless fault of the same machine nor a later one takes the blame.
@@ -160,15 +169,15 @@ test('a dead machine: the prediction, the traffic, both waits and the eviction',
   await cluster.runFor(SECOND);
   cluster.fault('latency 1ms worker-2');
   while ((await cluster.visit(URL))?.status === 200);
-  expect(asked(run, 'visit')).toMatchObject({ says: 'Timed out: worker-2 is dead, so it does not answer.', origin });
+  expect(asked(run, 'visit')).toMatchObject({ says: 'Timed out: worker-2 is down.', origin });
   expect(await cluster.type('kubectl get endpointslices')).toContain(victim.status?.podIP);
   const traffic = asked(run, 'service web dead-endpoint');
   expect(traffic).toMatchObject({
-    says: 'The API still calls the pod Ready, because the kubelet of worker-2 cannot report.',
+    says: "The API still shows the Pod as Ready because the kubelet on worker-2 can't report.",
     origin,
   });
   expect(rowTexts(traffic)).toContain(
-    `missing: endpointslice-controller takes ${victim.status?.podIP ?? ''} out of the Service web`,
+    `missing: endpointslice-controller removes ${victim.status?.podIP ?? ''} from Service web`,
   );
   const facts = factsOf(run);
   const pod = {
@@ -191,7 +200,7 @@ test('a dead machine: the prediction, the traffic, both waits and the eviction',
   );
   const delays = asked(run, 'node worker-2 delays');
   expect(delays.says).toBe(
-    `The node controller waits 50 s for the lease of worker-2, and then ${name} tolerates the taint for 20 s.`,
+    `The node controller waits 50 s for worker-2 to renew its Lease, and then ${name} tolerates the taint for 20 s.`,
   );
   expect(delays.steps.map(({ by }) => by)).toEqual([
     'fault',
@@ -211,11 +220,11 @@ test('a dead machine: the prediction, the traffic, both waits and the eviction',
   cluster.fault('heal all');
   await cluster.runFor(20 * SECOND);
   expect(asked(run, 'pod web')).toMatchObject({
-    says: 'worker-2 went silent, and the pod tolerated that for only 20 s.',
+    says: "worker-2 became unreachable, and the Pod's toleration expired after 20 s.",
     origin,
   });
   expect(asked(run, 'visit dead-endpoint')).toMatchObject({
-    says: `${name} was still an endpoint of the Service web.`,
+    says: `${name} was still an endpoint of Service web.`,
     origin,
   });
   expect(asked(run, 'node worker-2').origin?.command).not.toBe(origin.command);

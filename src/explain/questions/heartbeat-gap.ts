@@ -6,10 +6,15 @@ import type { Step } from '../why.ts';
 import { blamed, blamedForWrite } from '../../observe/diagnosis/blame.ts';
 import { diagnoseProgram, RENEWAL } from '../../observe/diagnosis/machine.ts';
 import type { Facts } from './question.ts';
-import { stepsFor, told, waited } from './steps.ts';
+import { stepsFor, makeStep, waitStep } from './steps.ts';
 
-/** A time in which a kubelet does not renew its node's lease. */
-export interface Silence {
+/**
+ * A period in which a kubelet doesn't renew its node's Lease. It passes through up to three states:
+ * - unnoticed: the node controller hasn't reacted yet, so the Node still has its last reported status.
+ * - noticed: the grace period has expired, and the node controller has set the Ready condition to Unknown.
+ * - tainted: the Node has the unreachable:NoExecute taint, so Pods are evicted as their tolerations expire.
+ */
+export interface HeartbeatGap {
   readonly node: string;
   /** The last renewal, if the history still has it. */
   readonly last: Micros | undefined;
@@ -23,8 +28,8 @@ const UNKNOWN = '"NodeStatusUnknown"';
 const UNREACHABLE =
   /"key":"node.kubernetes.io\/unreachable","effect":"NoExecute"|"effect":"NoExecute","key":"node.kubernetes.io\/unreachable"/;
 
-/** The silence of a node that lasted at a moment. */
-export function silenceAt(facts: Facts, node: string, at: Micros): Silence | undefined {
+/** The heartbeat gap that was in progress at the given time, if any. */
+export function heartbeatGapAt(facts: Facts, node: string, at: Micros): HeartbeatGap | undefined {
   const { world, history } = facts;
   const writes = (history.byKey.get(PREFIX.nodes + node) ?? []).filter((write) => write.at <= at);
   if (writes.length === 0) return undefined;
@@ -35,7 +40,7 @@ export function silenceAt(facts: Facts, node: string, at: Micros): Silence | und
   const found = at >= world.now ? diagnoseProgram(facts, node, 'kubelet') : undefined;
   if (noticed === undefined && found === undefined && at - (last ?? at) < 1.5 * RENEWAL) return undefined;
   const from = last ?? end - gracePeriodOf(world);
-  // Only a working control plane can notice a silence, so a fault of the control plane is not its cause then.
+  // Once the control plane has noticed the gap, it must be working, so its own faults are ruled out.
   const cause =
     noticed === undefined
       ? (found?.causes.at(-1) ?? blamedForWrite(facts, node, 'kubelet', from, end))
@@ -43,19 +48,19 @@ export function silenceAt(facts: Facts, node: string, at: Micros): Silence | und
   return { node, last, cause, noticed, tainted: since.find(({ value = '' }) => UNREACHABLE.test(value)) };
 }
 
-/** From the fault to the end of the node controller's patience. */
-export function silenceSteps({ world, history }: Facts, { node, last, cause, noticed }: Silence): Step[] {
+/** The steps from the fault to the end of the node's grace period. */
+export function heartbeatGapSteps({ world, history }: Facts, { node, last, cause, noticed }: HeartbeatGap): Step[] {
   const first = stepsFor(history, cause);
   if (last === undefined) return first;
   const due = last + RENEWAL;
   const grace = gracePeriodOf(world);
   const end = noticed?.at ?? world.now;
   const place = { actors: [{ host: node, program: 'kubelet' }], lines: [] };
-  const late = end - last > grace + RENEWAL ? ', and the node controller itself was held up' : '';
+  const late = end - last > grace + RENEWAL ? ', and the node controller itself was delayed' : '';
   if (due > end) return first;
   return [
     ...first,
-    told('missing', due, 'kubelet', `renews the lease of ${node}`, { place }),
-    { ...waited(last, end, `no renewal; a lease may be silent for ${grace / SECOND} s${late}`), at: due, place },
+    makeStep('missing', due, 'kubelet', `renews the Lease for ${node}`, { place }),
+    { ...waitStep(last, end, `no renewal; the grace period is ${grace / SECOND} s${late}`), at: due, place },
   ];
 }
