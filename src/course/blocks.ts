@@ -43,14 +43,14 @@ export function blocksOf(lines: readonly string[], first: number, mistakes: Mist
     if (opening === undefined || fence === undefined || text.includes('`', opening.length)) continue;
     const [kind = '', ...words] = text.slice(opening.length).trim().split(/\s+/);
     const end = endOfFence(lines, at, fence);
-    if (end === lines.length) mistakes.push({ line: at + 1, message: `this block has no end: add ${fence}` });
+    if (end === lines.length) mistakes.push({ line: at + 1, message: `this block is not closed: add ${fence}` });
     if (BLOCKS.includes(kind)) {
       endProse(at);
       blocks.push({ kind, line: at + 1, words: words.join(' '), rows: rowsOf(at + 1, end) });
       prose = end + 1;
     } else if (!LANGUAGES.includes(kind)) {
-      const known = `${BLOCKS.join(', ')}. To show code, write ${LANGUAGES.slice(1).join(', ')}`;
-      mistakes.push({ line: at + 1, message: `unknown block "${kind.slice(0, 40)}"; there are: ${known}` });
+      const known = `${BLOCKS.join(', ')}. To show code, use ${LANGUAGES.slice(1).join(', ')}`;
+      mistakes.push({ line: at + 1, message: `unknown block "${kind.slice(0, 40)}"; valid blocks: ${known}` });
     }
     at = end;
   }

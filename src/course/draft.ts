@@ -8,15 +8,15 @@ const MAX_IDLE = 10 * MINUTE;
 
 const STEP = `## The first step
 
-Say what the learner sees. Then change the question, the task and the goal.
+Describe what the learner sees, then edit the question, the task and the goal.
 
 \`\`\`predict choice
 You create a ConfigMap. What does \`kubectl get configmaps\` show?
-- [x] The list has the new name.
+- [x] The new ConfigMap is listed.
   if: configmap/greeting
-- The list stays as it is.
+- The list is unchanged.
   if: not configmap/greeting
-  say: The API server has stored it in etcd before kubectl ends.
+  say: The API server stores it in etcd before kubectl returns.
 \`\`\`
 
 Type \`kubectl create configmap greeting\`.
@@ -29,7 +29,7 @@ kubectl create configmap greeting
 - The ConfigMap \`greeting\` exists.
   acted configmap/greeting
   found: configmaps
-  say: The ConfigMaps are: {{found}}.
+  say: Existing ConfigMaps: {{found}}.
 \`\`\`
 
 Explain what happened.

@@ -34,7 +34,9 @@ export class DrillGoal {
   #hashed = { version: -1, hash: 0 };
 
   constructor(facts: Facts, file: string, only: readonly FailureName[]) {
-    [this.#facts, this.#file, this.#only] = [facts, file, only];
+    this.#facts = facts;
+    this.#file = file;
+    this.#only = only;
     this.#services = ownObjects(facts)
       .filter(isPlainService)
       .map(({ key }) => key.slice(PREFIX.services.length));
@@ -56,26 +58,22 @@ export class DrillGoal {
     return {
       of: hashOfDrill(input),
       ...(obstacle && { obstacle: obstacle.reason }),
-      failures: Object.fromEntries(failures.map((row) => [row.name, this.#lackOf(row) ?? true])),
+      failures: Object.fromEntries(failures.map((row) => [row.name, this.#failureReason(row) ?? true])),
     };
   }
 
-  #lackOf({ survived, outcome, cause, entries }: FailureResult): string | undefined {
+  #failureReason({ survived, outcome, cause, entries }: FailureResult): string | undefined {
     if (survived !== true) return cause ?? outcome;
     const unjudged = entries.find((entry) => entry.survived !== true);
     if (unjudged !== undefined) return `${unjudged.name} has no verdict. ${unjudged.outcome}`;
     const hidden = this.#services.find((key) => !entries.some(({ name }) => name.startsWith(`Service ${key}:`)));
-    return hidden && `The drill did not visit the Service ${hidden}.`;
+    return hidden && `The drill sent no requests to Service ${hidden}.`;
   }
 }
 
 function isPlainService(stored: Stored): boolean {
-  const {
-    selector,
-    clusterIP,
-    internalTrafficPolicy,
-    ports = [],
-  } = (stored.key.startsWith(PREFIX.services) && readAs('services', stored).spec) || {};
+  if (!stored.key.startsWith(PREFIX.services)) return false;
+  const { selector, clusterIP, internalTrafficPolicy, ports = [] } = readAs('services', stored).spec ?? {};
   const hasTcp = ports.some(({ protocol }) => protocol === 'TCP');
   return selector !== undefined && clusterIP !== 'None' && internalTrafficPolicy === 'Cluster' && hasTcp;
 }

@@ -9,7 +9,7 @@ import { FOUND } from './parse-goal.ts';
 
 const MAX_FOUND = 200;
 /** The queries behind the short conditions. */
-const SHORT: readonly (readonly [RegExp, string])[] = [
+const SHORTHANDS: readonly (readonly [RegExp, string])[] = [
   [/^ready-pods .*/, 'count pods --ready'],
   [/^pods \d+$/, 'count pods'],
   [/^ready-nodes .*/, 'count nodes --ready'],
@@ -17,7 +17,7 @@ const SHORT: readonly (readonly [RegExp, string])[] = [
   [/^evicted (.*)/, 'pods --live --on $1'],
 ];
 
-interface Asker {
+interface QueryContext {
   readonly values: ReadonlyMap<string, Value>;
   holds(text: string, since: Micros): boolean;
   ask(text: string, since: Micros): Value;
@@ -39,7 +39,7 @@ export const clausesOf = (condition: string): string[] => splitAt(condition, /^(
 /** The query that a clause compares. */
 export function subjectOf(clause: string): string {
   const [query = ''] = splitAt(clause.replace(/^(not )+/, ''), /^([<>!]?=|[<>]|has|contains)$/);
-  return SHORT.reduce((text, [pattern, long]) => text.replace(pattern, long), query);
+  return SHORTHANDS.reduce((text, [pattern, long]) => text.replace(pattern, long), query);
 }
 
 export const answerText = (value: Value): string => textOf(value).slice(0, MAX_FOUND);
@@ -48,7 +48,7 @@ export const answerText = (value: Value): string => textOf(value).slice(0, MAX_F
 export const asCode = (text: string): string => text.replace(/[`\s]+/g, ' ').trim();
 export const asProse = (text: string): string => asCode(text).replace(/[!-/:-@[-`{-~]/g, '\\$&');
 
-export function sayOf(judge: Asker, { of, say, found }: Caption, since: Micros): string {
+export function sayOf(judge: QueryContext, { of, say, found }: Caption, since: Micros): string {
   const [first = '', ...rest] = say.split(`{{${FOUND}}}`);
   if (rest.length === 0 || (found === undefined && judge.values.has(FOUND))) return judge.fill(say);
   const clauses = 'text' in of ? clausesOf(of.text) : ['elapsed'];
@@ -66,12 +66,12 @@ export function stuckPodOf({ writes, objects }: Facts, since: Micros): string | 
     const present = change === 'created' && stored.key.startsWith(PREFIX.pods) ? objects.get(stored.key) : undefined;
     const pod = present && readAs('pods', present);
     if (pod === undefined || pod.metadata?.deletionTimestamp !== undefined) continue;
-    const subject = `The Pod \`${nameIn(stored.key)}\``;
+    const subject = `Pod \`${nameIn(stored.key)}\``;
     const { kind, container } = containerProblemOf(pod) ?? {};
-    if (kind === 'no-image') return `${subject} cannot get its image \`${asCode(container?.image ?? '')}\`.`;
+    if (kind === 'no-image') return `${subject} cannot pull its image \`${asCode(container?.image ?? '')}\`.`;
     const reason = container?.state?.waiting?.reason;
-    if (reason !== undefined) return `${subject} does not run: \`${reason}\`.`;
-    if (pod.status?.conditions?.some((one) => one.reason === 'Unschedulable')) return `${subject} fits on no node.`;
+    if (reason !== undefined) return `${subject} is not running: \`${reason}\`.`;
+    if (pod.status?.conditions?.some((one) => one.reason === 'Unschedulable')) return `${subject} is unschedulable.`;
   }
   return undefined;
 }

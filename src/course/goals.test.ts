@@ -56,9 +56,9 @@ describe('the list of goals', () => {
 
   it('names a new Pod that cannot start, but not in an exercise', () => {
     const events = [service(3, 'shop', 80), pod(4, NO_IMAGE)];
-    expect(shown(SHOP, events)[2]).toBe('missed The Pod `web` cannot get its image `ngnix`.');
+    expect(shown(SHOP, events)[2]).toBe('missed Pod `web` cannot pull its image `ngnix`.');
     expect(shown(SHOP, events, { head: 'kind: exercise' })[2]).toBe('next');
-    expect(shown('wait ready-pods 1', events)).toEqual(['missed The Pod `web` cannot get its image `ngnix`.']);
+    expect(shown('wait ready-pods 1', events)).toEqual(['missed Pod `web` cannot pull its image `ngnix`.']);
   });
 
   it('shows a requirement without words only when it breaks', () =>
@@ -68,7 +68,7 @@ describe('the list of goals', () => {
     const events = [service(3, 'shop', 80)];
     expect(shown('acted services\nwait count pods = 2 within 20s', events)).toEqual([]);
     expect(shown('acted services\nwait count pods = 2 within 20s', events, { now: 30 })).toEqual([
-      'missed The lesson waits for `count pods = 2`. The cluster has: `0`.',
+      'missed Waiting for `count pods = 2`. Current value: `0`.',
     ]);
   });
 

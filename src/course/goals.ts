@@ -6,7 +6,7 @@ import { isSurvival } from './drill-goal.ts';
 import { answerText, asCode, asProse, clausesOf, stuckPodOf, subjectOf } from './findings.ts';
 import type { Judge } from './judge.ts';
 import type { Caption, Survival } from './lesson.ts';
-import type { Standing, StepResult } from './step-watch.ts';
+import type { GoalStatus, StepResult } from './step-watch.ts';
 
 export interface ShownGoal {
   readonly line: number;
@@ -21,34 +21,37 @@ export interface ShownGoal {
 
 /** The goals of the open step. A line without words appears only when the step is stuck there. */
 export function goalsOf(judge: Judge): ShownGoal[] {
-  const { standings, results, lesson, facts } = judge;
+  const { goalStatuses, results, lesson, facts } = judge;
   const result = results.at(-1);
   if (result === undefined) return [];
-  const isListed = ({ caption }: Standing): boolean => caption.words !== '';
-  const open = standings.filter(({ state, caption }) => state !== 'met' && !isSurvival(caption.of));
+  const isListed = ({ caption }: GoalStatus): boolean => caption.words !== '';
+  const open = goalStatuses.filter(({ state, caption }) => state !== 'met' && !isSurvival(caption.of));
   const next = open.find(({ state }) => state !== 'later');
   const nextListed = open.find(isListed);
   // The symptom of an exercise is the learner's to find.
   const stuck = lesson.kind === 'lesson' && next?.state !== 'lasting' ? stuckPodOf(facts, result.since) : undefined;
-  return standings.flatMap((standing): ShownGoal[] => {
-    const { caption, state } = standing;
+  return goalStatuses.flatMap((status): ShownGoal[] => {
+    const { caption, state } = status;
     const { line } = caption.of;
     const words = judge.fill(caption.words);
-    if (state === 'met') return isListed(standing) ? [{ line, mark: 'met', words, note: '' }] : [];
+    if (state === 'met') return isListed(status) ? [{ line, mark: 'met', words, note: '' }] : [];
     if (isSurvival(caption.of)) {
-      const note = lackOf(judge, caption.of, caption.say);
+      const note = drillFailureNote(judge, caption.of, caption.say);
+      // The findings stay while the learner works on them.
+      if (note !== '' && judge.verdict === undefined)
+        return [{ line, mark: 'later', words, note: `In the last drill: ${note}` }];
       return [{ line, mark: note === '' ? 'later' : 'missed', words, note }];
     }
-    const isNext = standing === next;
+    const isNext = status === next;
     const isMissed =
-      state === 'broken' || (isNext && state === 'open' && (stuck !== undefined || isOff(judge, standing, result)));
-    if (!isMissed && !isListed(standing)) return [];
-    const hasTurn = isMissed || (standing === nextListed && state !== 'later');
-    const said = hasTurn ? noteOf(judge, standing, result) : '';
+      state === 'broken' || (isNext && state === 'open' && (stuck !== undefined || isOverdue(judge, status, result)));
+    if (!isMissed && !isListed(status)) return [];
+    const showsNote = isMissed || (status === nextListed && state !== 'later');
+    const said = showsNote ? noteOf(judge, status, result) : '';
     // The author's words about a requirement say more than the Pod's state.
     const note =
       isNext && stuck !== undefined && (said === '' || 'kind' in caption.of) ? `${said} ${stuck}`.trim() : said;
-    const mark = isMissed ? 'missed' : standing === nextListed ? 'next' : 'later';
+    const mark = isMissed ? 'missed' : status === nextListed ? 'next' : 'later';
     return [
       {
         line,
@@ -62,23 +65,23 @@ export function goalsOf(judge: Judge): ShownGoal[] {
 }
 
 /** The failures that the last drill has not survived. */
-function lackOf({ verdict, fill }: Judge, { failures }: Survival, say: string): string {
-  const lacks = failures.flatMap((name) => {
-    const reason = verdict?.failures[name];
+function drillFailureNote({ verdict, verdicts, fill }: Judge, { failures }: Survival, say: string): string {
+  const reasons = failures.flatMap((name) => {
+    const reason = (verdict ?? [...verdicts.values()].at(-1))?.failures[name];
     if (typeof reason !== 'string') return [];
     return asProse(failures.length === 1 ? reason : `${FAILURE_TEXTS[name].title}: ${reason}`);
   });
-  return lacks.length === 0 ? '' : [...lacks, fill(say)].join('\n\n').trim();
+  return reasons.length === 0 ? '' : [...reasons, fill(say)].join('\n\n').trim();
 }
 
 /** The learner's work has met the goal before this one, and this one needs no time, or has had its time. */
-function isOff({ standings, lesson, results }: Judge, { caption }: Standing, { isLate }: StepResult): boolean {
+function isOverdue({ goalStatuses, lesson, results }: Judge, { caption }: GoalStatus, { isLate }: StepResult): boolean {
   if ('kind' in caption.of) return isLate;
   const isRequired = lesson.steps[results.length - 1]?.goal?.acted !== caption.of;
-  return isRequired && caption.words !== '' && standings.some((one) => one.isAchieved);
+  return isRequired && caption.words !== '' && goalStatuses.some((one) => one.isAchieved);
 }
 
-function noteOf(judge: Judge, { caption, endsAt }: Standing, { origin }: StepResult): string {
+function noteOf(judge: Judge, { caption, endsAt }: GoalStatus, { origin }: StepResult): string {
   if (endsAt === undefined) return judge.say(caption, origin);
   return `${spanText(Math.max(1, Math.ceil((endsAt - judge.facts.now) / SECOND)) * SECOND)} to go.`;
 }
@@ -88,5 +91,5 @@ function conditionText(judge: Judge, { of }: Caption, { origin }: StepResult): s
   if (!('text' in of) || judge.lesson.kind === 'exercise') return 'The cluster has not reached the goal.';
   const clause = clausesOf(of.text).find((one) => !judge.holds(one, origin)) ?? of.text;
   const answer = answerText(judge.ask(subjectOf(clause), origin));
-  return `The lesson waits for \`${asCode(judge.command(clause))}\`. The cluster has: \`${asCode(answer)}\`.`;
+  return `Waiting for \`${asCode(judge.command(clause))}\`. Current value: \`${asCode(answer)}\`.`;
 }

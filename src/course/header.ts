@@ -7,7 +7,20 @@ import { FIRST_FORMAT, LESSON_FORMAT, type Header, type Mistake } from './lesson
 export const MAX_WORKERS = 12;
 const MAX_FIELD = 400;
 const MAX_SEED = 1_000_000_000;
-const KEYS = ['format', 'title', 'summary', 'part', 'learned', 'minutes', 'kind', 'seed', 'machines', 'view', 'lang'];
+const KEYS = [
+  'format',
+  'title',
+  'summary',
+  'part',
+  'learned',
+  'minutes',
+  'kind',
+  'seed',
+  'machines',
+  'view',
+  'lang',
+  'replaces',
+];
 const MACHINE_KEYS = ['controlPlanes', 'workers', 'etcd', 'etcdMembers', 'cloud', 'zones', 'controlPlaneNodes'];
 
 export interface FrontMatter {
@@ -33,15 +46,16 @@ export function parseHeader(text: string): Header | undefined {
 export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): FrontMatter {
   const start = lines.findIndex((line) => line.trim() !== '');
   const end = lines[start]?.trim() === '---' ? lines.findIndex((line, i) => i > start && line.trim() === '---') : -1;
-  if (end < 0) mistakes.push({ line: 1, message: 'a lesson starts with "---", "title: …" and "---" on three lines' });
+  if (end < 0)
+    mistakes.push({ line: 1, message: 'a lesson must start with "---", "title: …" and "---" on three lines' });
   const fields = new Map<string, { readonly line: number; readonly text: string }>();
   for (let i = start + 1; i < end; i++) {
     const [key = '', ...rest] = (lines[i] ?? '').split(':').map((part, at) => (at === 0 ? part.trim() : part));
     const fail = (message: string): number => mistakes.push({ line: i + 1, message });
     const text = rest.join(':').trim();
     if (key === '' || key.startsWith('#')) continue;
-    if (!KEYS.includes(key)) fail(`unknown key "${key.slice(0, 40)}"; there are: ${KEYS.join(', ')}`);
-    else if (fields.has(key)) fail(`"${key}" is given twice`);
+    if (!KEYS.includes(key)) fail(`unknown key "${key.slice(0, 40)}"; valid keys: ${KEYS.join(', ')}`);
+    else if (fields.has(key)) fail(`"${key}" appears twice`);
     else if (text.length > MAX_FIELD) fail(`"${key}" has more than ${MAX_FIELD} characters`);
     else fields.set(key, { line: i + 1, text: text.replace(/^"(.*)"$|^'(.*)'$/, '$1$2') });
   }
@@ -57,6 +71,7 @@ export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): 
   const header: Header = {
     format: field('format', FIRST_FORMAT, oneOf([FIRST_FORMAT, LESSON_FORMAT])),
     lang: field<string | undefined>('lang', undefined, languageOf),
+    replaces: field<readonly string[]>('replaces', [], hashesOf),
     title: field('title', '', String),
     summary: field('summary', '', String),
     part: field('part', '', String),
@@ -75,7 +90,7 @@ export const oneOf =
   <const T extends string>(words: readonly T[]) =>
   (text: string): T => {
     const found = words.find((word) => word === text);
-    if (found === undefined) throw new Error(`write ${words.join(' or ')}, not "${text}"`);
+    if (found === undefined) throw new Error(`expected ${words.join(' or ')}, got "${text}"`);
     return found;
   };
 
@@ -83,12 +98,25 @@ const wholeNumber =
   (least: number, most: number) =>
   (text: string): number => {
     if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
-    throw new Error(`write a whole number from ${least} to ${most}, not "${text}"`);
+    throw new Error(`expected a whole number from ${least} to ${most}, got "${text}"`);
   };
+
+function hashesOf(text: string): string[] {
+  const hashes = text.split(/[\s,]+/);
+  if (hashes.every((hash) => /^[0-9a-f]{16}$/.test(hash))) return hashes;
+  throw new Error(`expected a submission's "lessonHash" (16 hex digits), got "${text}"`);
+}
 
 function languageOf(text: string): string {
   if (/^[a-z]{2,3}(-[a-z\d]{2,8}){0,3}$/i.test(text)) return text;
-  throw new Error(`write the code of a language, such as de or pt-BR, not "${text}"`);
+  throw new Error(`expected a language code such as de or pt-BR, got "${text}"`);
+}
+
+function parseScalar(text: string): number | boolean | string {
+  if (/^\d+$/.test(text)) return Number(text);
+  if (text === 'true') return true;
+  if (text === 'false') return false;
+  return text;
 }
 
 /** `controlPlanes=1 workers=2 cloud=true` */
@@ -96,10 +124,11 @@ function machinesOf(text: string): JsonObject {
   const pairs = text.split(/[\s,]+/).map((word) => {
     const [key = '', value = ''] = word.split('=');
     if (!MACHINE_KEYS.includes(key) || value === '')
-      throw new Error(`write KEY=VALUE, not "${word}"; the keys are: ${MACHINE_KEYS.join(', ')}`);
-    return [key, /^\d+$/.test(value) ? Number(value) : value === 'true' || (value !== 'false' && value)] as const;
+      throw new Error(`expected KEY=VALUE, got "${word}"; valid keys: ${MACHINE_KEYS.join(', ')}`);
+    return [key, parseScalar(value)] as const;
   });
   const machines = Object.fromEntries(pairs);
-  if (parseTopology(machines).workers > MAX_WORKERS) throw new Error(`a lesson has at most ${MAX_WORKERS} workers`);
+  if (parseTopology(machines).workers > MAX_WORKERS)
+    throw new Error(`a lesson can have at most ${MAX_WORKERS} workers`);
   return machines;
 }

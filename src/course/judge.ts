@@ -8,7 +8,7 @@ import type { TraceEvent } from '../sim/trace.ts';
 import { DrillGoal, failuresOf, type DrillVerdict } from './drill-goal.ts';
 import { sayOf } from './findings.ts';
 import type { Caption, Expression, Lesson, Prediction, Step } from './lesson.ts';
-import { StepWatch, type Bench, type Standing, type StepResult } from './step-watch.ts';
+import { StepWatch, type StepContext, type GoalStatus, type StepResult } from './step-watch.ts';
 import { findTarget, type LessonTarget } from './target.ts';
 import { needsProof } from './verdict.ts';
 
@@ -23,11 +23,18 @@ export interface Start {
 /** The judge finds the same results without the other records. */
 export const mattersToJudge = isReadByFacts;
 
-/** Conditions about time alone are looked at this often. */
-const TICK = SECOND / 2;
+/** Conditions that depend only on time have no event to trigger them, so they are polled. */
+const POLL_INTERVAL = SECOND / 2;
 
-/** Follows a lesson through a run. Its results depend only on the trace and on drills, so the page and the checker agree at every speed. */
-export class Judge implements Bench {
+/**
+ * Tracks a lesson's progress through a run. Results depend only on the trace and on drills, so the page and the
+ * checker agree at any speed. The judge moves through three states:
+ *
+ * - Setup: `results` is empty, and events only update `facts`. This lasts until `#start.at`.
+ * - In a step: `#watch` is updated whenever the facts change or `#due` is reached. Finishing a step opens the next.
+ * - Finished: every step has a result with `doneAt`, and `#watch` is undefined again.
+ */
+export class Judge implements StepContext {
   readonly lesson: Lesson;
   readonly facts: Facts;
   readonly values = new Map<string, Value>();
@@ -44,7 +51,7 @@ export class Judge implements Bench {
   #start: Start | undefined;
   #watch: StepWatch | undefined;
   #due: Micros = Infinity;
-  #looked = -1;
+  #evaluatedVersion = -1;
   /** The conditions and the queries by their texts. They contain the present values. */
   readonly #parsed = new Map<typeof parseQuery, Map<string, Query>>();
   readonly #proved = new Map<string, readonly string[]>();
@@ -56,7 +63,7 @@ export class Judge implements Bench {
       const count = values.length;
       this.values.set(name, values[(((seed - lesson.seed) % count) + count) % count] ?? '');
     }
-    if (start !== undefined) this.#expect(start);
+    if (start !== undefined) this.#scheduleStart(start);
   }
 
   /** The line that the open step waits for. */
@@ -65,8 +72,8 @@ export class Judge implements Bench {
   }
 
   /** The lines of the open step's goal. */
-  get standings(): readonly Standing[] {
-    return this.#watch?.standings ?? [];
+  get goalStatuses(): readonly GoalStatus[] {
+    return this.#watch?.goalStatuses ?? [];
   }
 
   /** Undefined: the present objects have had no drill. */
@@ -77,14 +84,14 @@ export class Judge implements Bench {
   provideDrill(verdict: DrillVerdict): void {
     this.verdicts.set(verdict.of, verdict);
     this.version++;
-    if (this.drill !== undefined) this.#look(this.facts.now);
+    if (this.drill !== undefined) this.#update(this.facts.now);
   }
 
   see(event: TraceEvent): void {
     if (event.at >= this.#due) this.reach(event.at);
     if (!mattersToJudge(event)) return;
     this.facts.see(event);
-    if (this.facts.version !== this.#looked) this.#look(event.at);
+    if (this.facts.version !== this.#evaluatedVersion) this.#update(event.at);
   }
 
   /** Tells the judge that it has seen all records before this time. */
@@ -94,34 +101,34 @@ export class Judge implements Bench {
       this.facts.now = at;
       if (this.#start !== undefined && this.results.length === 0) {
         for (const [name, value] of Object.entries(this.#start.values)) this.set(name, value);
-        this.#open(at);
+        this.#openNextStep(at);
       }
       this.#due = Infinity;
-      this.#look(at);
+      this.#update(at);
     }
   }
 
   /** Ends the set-up and opens the first step. */
   begin(at: Micros): Start {
     const start = { at, values: Object.fromEntries(this.values) };
-    this.#expect(start);
+    this.#scheduleStart(start);
     this.reach(at);
     return start;
   }
 
-  #expect(start: Start): void {
+  #scheduleStart(start: Start): void {
     this.#start = start;
     this.#due = start.at;
   }
 
-  #look(now: Micros): void {
-    this.#looked = this.facts.version;
+  #update(now: Micros): void {
+    this.#evaluatedVersion = this.facts.version;
     for (let watch = this.#watch; watch !== undefined; watch = this.#watch) {
-      watch.look(now);
+      watch.update(now);
       this.#publish(watch.result);
-      this.#due = Math.min(watch.due, now - (now % TICK) + TICK);
+      this.#due = Math.min(watch.due, now - (now % POLL_INTERVAL) + POLL_INTERVAL);
       if (watch.result.doneAt === undefined) return;
-      this.#open(now);
+      this.#openNextStep(now);
     }
   }
 
@@ -131,9 +138,10 @@ export class Judge implements Bench {
     this.version++;
   }
 
-  #open(now: Micros): void {
+  #openNextStep(now: Micros): void {
     const step = this.lesson.steps[this.results.length];
-    [this.#watch, this.#due] = [undefined, Infinity];
+    this.#watch = undefined;
+    this.#due = Infinity;
     const failures = failuresOf(step?.goal);
     this.drill = failures.length > 0 ? new DrillGoal(this.facts, this.command(this.lesson.drill), failures) : undefined;
     if (step === undefined) return;
@@ -143,7 +151,11 @@ export class Judge implements Bench {
     for (const { name, text } of step.lets) this.set(name, this.ask(text, before));
     const asked = step.predictions.filter(({ kind }) => kind === 'which');
     const result: StepResult = {
-      ...{ since, origin: step.solution.length === 0 ? before : since, isLate: false, trueOptions: {}, times: {} },
+      since,
+      origin: step.solution.length === 0 ? before : since,
+      isLate: false,
+      trueOptions: {},
+      times: {},
       among: Object.fromEntries(asked.map((one) => [one.name, this.#among(one, before)])),
       facts: this.#provedIn(step),
     };
@@ -193,8 +205,10 @@ export class Judge implements Bench {
       known.set(text, query);
       return query((other ?? this).facts, since);
     } catch (error) {
-      if (!this.errors.has(text)) this.version++;
-      if (!this.errors.has(text)) this.errors.set(text, error instanceof Error ? error.message : String(error));
+      if (!this.errors.has(text)) {
+        this.errors.set(text, error instanceof Error ? error.message : String(error));
+        this.version++;
+      }
       return undefined;
     }
   }

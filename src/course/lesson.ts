@@ -19,6 +19,8 @@ export interface Header {
   readonly format: typeof FIRST_FORMAT | typeof LESSON_FORMAT;
   /** The language of the texts, such as `de`. Undefined: the page's own. */
   readonly lang: string | undefined;
+  /** Hashes of earlier texts that differ only in their wording, so that work on them still counts. */
+  readonly replaces: readonly string[];
   readonly title: string;
   readonly summary: string;
   /** The part of the course, such as "Failures". May be empty. */

@@ -9,7 +9,8 @@ import type { Reader } from './reader.ts';
 /** The placeholder of `say:` for what the cluster has. */
 export const FOUND = 'found';
 
-const STARTS = 'a line of "until" starts with acted (only the first), wait, run, let, speed, require or survive';
+const UNKNOWN_KEYWORD =
+  'lines in "until" must start with acted (first line only), wait, run, let, speed, require or survive';
 
 type Draft = { -readonly [Key in keyof Caption]: Caption[Key] };
 
@@ -19,31 +20,31 @@ export function readGoal(reader: Reader, block: Block): Goal {
   const requires: Expression[] = [];
   const captions: Draft[] = [];
   let words: Row | undefined;
-  const named = <T extends Expression | Run>(of: T): T => {
+  const withCaption = <T extends Expression | Run>(of: T): T => {
     captions.push({ of, words: words ? reader.markdown(words) : '', say: '', found: undefined });
     words = undefined;
     return of;
   };
-  const dropWords = (): void =>
-    words && reader.fail(words.line, 'the line after these words starts with acted, wait, run or require');
+  const rejectDanglingCaption = (): void =>
+    words && reader.fail(words.line, 'this goal description must be followed by acted, wait, run or require');
   for (const row of limited(reader, block)) {
     const [word, rest] = split(row);
     const field = fieldOf(row, ['say', FOUND]);
     const last = captions.at(-1);
-    if (word === '-' || field !== undefined) dropWords();
+    if (word === '-' || field !== undefined) rejectDanglingCaption();
     if (word === '-') words = rest;
-    else if (word === 'acted' && captions.length + stages.length === 0) acted = named(reader.condition(rest));
-    else if (word === 'wait') stages.push(named(readWait(reader, rest, 'goal')));
-    else if (word === 'run') stages.push(named(readRun(reader, rest)));
-    else if (word === 'require') requires.push(named(reader.condition(rest)));
-    else if (word === 'survive') requires.push(named(readSurvival(reader, rest, words !== undefined)));
+    else if (word === 'acted' && captions.length + stages.length === 0) acted = withCaption(reader.condition(rest));
+    else if (word === 'wait') stages.push(withCaption(readWait(reader, rest, 'goal')));
+    else if (word === 'run') stages.push(withCaption(readRun(reader, rest)));
+    else if (word === 'require') requires.push(withCaption(reader.condition(rest)));
+    else if (word === 'survive') requires.push(withCaption(readSurvival(reader, rest, words !== undefined)));
     else if (word === 'let') stages.push(readLet(reader, rest));
     else if (word === 'speed') stages.push({ kind: 'speed', line: row.line, speed: reader.speed(rest) });
     else if (field?.key === 'say' && last?.say === '') last.say = readSay(reader, field);
     else if (field?.key === FOUND && last !== undefined && last.found === undefined) last.found = reader.query(field);
-    else reader.fail(row.line, STARTS);
+    else reader.fail(row.line, UNKNOWN_KEYWORD);
   }
-  dropWords();
+  rejectDanglingCaption();
   for (const { of, words, say } of captions)
     if (words + say === '' && requires.some((one) => one === of) && !isSurvival(of))
       reader.fail(of.line, 'add a line "say: …" that tells the learner why the result does not count');
@@ -57,7 +58,7 @@ function readSurvival(reader: Reader, { line, text }: Row, hasWords: boolean): S
   const names = text === 'all' ? FAILURE_NAMES : text.split(/[\s,]+/);
   const failures = names.flatMap((word) => FAILURE_NAMES.filter((name) => name === word));
   if (failures.length < names.length)
-    reader.fail(line, `write "survive all", or name some of: ${FAILURE_NAMES.join(', ')}`);
+    reader.fail(line, `expected "survive all" or one or more of: ${FAILURE_NAMES.join(', ')}`);
   if (!hasWords) reader.fail(line, 'name this goal: put a line such as "- It survives a drain." above it');
   return { line, text: `survive ${text}`, failures };
 }

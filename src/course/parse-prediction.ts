@@ -37,24 +37,31 @@ export function readPrediction(reader: Reader, block: Block, fallback: string): 
   const [word, name = fallback, ...more] = `${isPlain ? 'choice ' : ''}${block.words}`.trim().split(' ');
   const kind = KINDS.find((one) => one === word);
   if (kind === undefined || more.length > 0)
-    return void reader.fail(line, `write "predict KIND [NAME]"; the kinds are: ${KINDS.join(', ')}`);
+    return void reader.fail(line, `expected "predict KIND [NAME]"; valid kinds: ${KINDS.join(', ')}`);
   const { rows, fields, entries } = sortRows(reader, block, kind);
   const question = reader.markdown({ line: line + 1, text: textOfRows(rows) }).trim();
   if (question === '') reader.fail(line, 'the question is missing');
-  if (entries.length > MAX_OPTIONS) reader.fail(line, `a prediction has at most ${MAX_OPTIONS} options`);
-  if (kind === 'choice' && entries.length < 2) reader.fail(line, 'a choice needs two options, each after "- "');
+  if (entries.length > MAX_OPTIONS) reader.fail(line, `a prediction can have at most ${MAX_OPTIONS} options`);
+  if (kind === 'choice' && entries.length < 2)
+    reader.fail(line, 'a choice needs two options or more, each starting with "- "');
   if (kind === 'choice') for (const { label } of entries) reader.markdown(label);
   const marked = entries.flatMap(({ isMarked }, i) => (isMarked ? [i] : []));
   if (marked.length > 1 || (marked.length === 0 && kind === 'choice' && (isPlain || reader.isStrict)))
-    reader.fail(line, 'mark one option as the right one: "- [x] TEXT"');
+    reader.fail(line, 'mark one option as correct: "- [x] TEXT"');
   const [answer, among, order] = ['answer', 'among', 'order'].map((key) => fields.get(key));
   if (kind !== 'choice' && answer === undefined) reader.fail(line, 'add a line "answer: …" with a query');
   if (kind === 'which' && among === undefined && neededClaim({ kind, answer }) === undefined)
     reader.fail(line, 'add a line "among: …" with a query for the names that the learner can pick');
-  if (order !== undefined && order.text !== 'counts') reader.fail(order.line, 'write "order: counts"');
+  if (order !== undefined && order.text !== 'counts') reader.fail(order.line, 'expected "order: counts"');
   const known = {
-    ...{ kind, line, name, question, among: among && reader.query(among), isOrdered: order !== undefined },
-    ...{ isPlain, intended: marked[0] },
+    kind,
+    line,
+    name,
+    question,
+    among: among && reader.query(among),
+    isOrdered: order !== undefined,
+    isPlain,
+    intended: marked[0],
     tolerance: readTolerance(reader, kind, fields.get('tolerance')),
     given: (fields.get('given')?.text.split('|') ?? []).map((words) => words.trim()),
   };
@@ -85,7 +92,7 @@ function sortRows(reader: Reader, block: Block, kind: Kind) {
     else if (field !== undefined && owner?.has(field.key) === false) owner.set(field.key, field);
     else if (text.trim() !== '') {
       const keys = `${KEYS[kind].join(':, ')}:, and after an option ${kind === 'choice' ? 'if: and ' : ''}say:`;
-      reader.fail(line, `"predict ${kind}" takes each of these once, on one line: ${keys}`);
+      reader.fail(line, `"predict ${kind}" accepts these single-line fields, once each: ${keys}`);
     }
   }
   return { rows, fields, entries };
@@ -94,7 +101,7 @@ function sortRows(reader: Reader, block: Block, kind: Kind) {
 function readTolerance(reader: Reader, kind: Kind, row: Row | undefined): number | undefined {
   if (row === undefined) return undefined;
   if (kind === 'when') return reader.duration(row);
-  if (!/^\d+(\.\d+)?$/.test(row.text)) reader.fail(row.line, `the tolerance is a number, not "${row.text}"`);
+  if (!/^\d+(\.\d+)?$/.test(row.text)) reader.fail(row.line, `the tolerance must be a number, got "${row.text}"`);
   return Number(row.text);
 }
 
@@ -109,12 +116,13 @@ function readOption(reader: Reader, kind: Kind | 'plain', { label, fields }: Ent
   const { line, text } = label;
   const [condition, say] = [fields.get('if'), fields.get('say')];
   if (kind === 'choice' && condition === undefined) reader.fail(line, 'add a line "if: …" with a condition');
-  if (kind === 'plain' && condition !== undefined) reader.fail(condition.line, '"if:" belongs into "predict choice"');
+  if (kind === 'plain' && condition !== undefined)
+    reader.fail(condition.line, '"if:" is only allowed in "predict choice"');
   const isMistake = kind !== 'choice' && kind !== 'plain';
-  if (isMistake && say === undefined) reader.fail(line, 'add a line "say: …" that answers this mistake');
+  if (isMistake && say === undefined) reader.fail(line, 'add a line "say: …" that explains this mistake');
   if (isMistake) reader.filled(label);
   if ((kind === 'when' || kind === 'number') && placeholdersIn(text).length === 0 && !rangeOf(kind, text))
-    reader.fail(line, `write a wrong guess such as ${kind === 'when' ? '0s..5s' : '3 or 4..6'}, not "${text}"`);
+    reader.fail(line, `expected a wrong guess such as ${kind === 'when' ? '0s..5s' : '3 or 4..6'}, got "${text}"`);
   return {
     line,
     label: text,

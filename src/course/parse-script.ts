@@ -6,8 +6,8 @@ import type { Reader } from './reader.ts';
 
 const MAX_COMMANDS = 100;
 const MAX_LINE = 2_000;
-/** A script looks at a condition at most this often. */
-const MAX_LOOKS = 10_000;
+/** A script polls a condition at most this many times. */
+const MAX_POLLS = 10_000;
 
 export function split({ line, text }: Row): readonly [string, Row] {
   const [word = ''] = text.split(/\s/, 1);
@@ -19,7 +19,7 @@ export function readLet(reader: Reader, row: Row): Let {
   const { line } = row;
   const [name, rest] = split(row);
   const [equals, query] = split(rest);
-  if (equals !== '=') reader.fail(line, 'write NAME = QUERY');
+  if (equals !== '=') reader.fail(line, 'expected NAME = QUERY');
   const { text } = equals === '=' ? reader.query(query) : query;
   return { kind: 'let', line, text, name: reader.define({ line, text: name }) };
 }
@@ -37,7 +37,8 @@ export function readWait(reader: Reader, { line, text }: Row, place: 'script' | 
   const lasts = times.get('for') ?? 0;
   const within = times.get('within') ?? MINUTE;
   const every = Math.max(MILLISECOND / 2, times.get('every') ?? SECOND);
-  if ((within + lasts) / every > MAX_LOOKS) reader.fail(line, `"every" allows ${MAX_LOOKS} looks: shorten "within"`);
+  if ((within + lasts) / every > MAX_POLLS)
+    reader.fail(line, `a wait can poll at most ${MAX_POLLS} times: shorten "within"`);
   reader.time += within + lasts;
   return { kind: 'wait', ...reader.condition({ line, text: rest }), lasts, within, every };
 }
@@ -50,7 +51,7 @@ export function readRun(reader: Reader, row: Row): Run {
 
 function readLine(reader: Reader, row: Row, isSetUp: boolean): Line {
   const [word, rest] = split(row);
-  if (word === 'suspect' && !isSetUp) reader.fail(row.line, '"suspect" belongs into setup');
+  if (word === 'suspect' && !isSetUp) reader.fail(row.line, '"suspect" is only allowed in setup');
   if (word === 'suspect' && !rest.text.startsWith('suspect'))
     return { ...readLine(reader, rest, isSetUp), isSuspect: true };
   const result = word === 'try' ? 'any' : word === 'start' ? 'unawaited' : 'success';
@@ -63,8 +64,8 @@ export function limited(reader: Reader, block: Block): Row[] {
   const rows = statementsOf(block);
   const long = rows.find(({ text }) => text.length > MAX_LINE);
   if (rows.length === 0) reader.fail(block.line, `this "${block.kind}" block is empty`);
-  if (rows.length > MAX_COMMANDS) reader.fail(block.line, `a block has at most ${MAX_COMMANDS} commands`);
-  if (long !== undefined) reader.fail(long.line, `a command has at most ${MAX_LINE} characters`);
+  if (rows.length > MAX_COMMANDS) reader.fail(block.line, `a block can have at most ${MAX_COMMANDS} commands`);
+  if (long !== undefined) reader.fail(long.line, `a command can have at most ${MAX_LINE} characters`);
   return long === undefined ? rows.slice(0, MAX_COMMANDS) : [];
 }
 
@@ -75,7 +76,7 @@ export function readScript(reader: Reader, block: Block): Script {
     if (word === 'wait') return readWait(reader, rest, 'script');
     if (word === 'run') return readRun(reader, rest);
     if (word !== 'let') return readLine(reader, row, isSetUp);
-    if (!isSetUp) reader.fail(row.line, `a learner does not run this block, so "let" cannot stand in it`);
+    if (!isSetUp) reader.fail(row.line, `"let" is not allowed here, because learners do not run this block`);
     return readLet(reader, rest);
   });
 }

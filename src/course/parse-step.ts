@@ -38,7 +38,7 @@ function readShow(reader: Reader, block: Block): Show {
   for (const row of statementsOf(block)) {
     const field = fieldOf(row, keys);
     try {
-      if (field === undefined) throw new Error(`write KEY: VALUE; the keys are: ${keys.join(', ')}`);
+      if (field === undefined) throw new Error(`expected KEY: VALUE; valid keys: ${keys.join(', ')}`);
       show = { ...show, ...(SHOW[field.key]?.(reader.filled(field)) ?? { speed: reader.speed(field) }) };
     } catch (error) {
       reader.fail(row.line, error instanceof Error ? error.message : '');
@@ -52,7 +52,7 @@ function readWhy(reader: Reader, block: Block, fallback: Why['from']): Why {
   const word = second === undefined ? fallback : fieldOf(second, ['from'])?.text;
   const from = (['do', 'setup', 'any'] as const).find((one) => one === word);
   if (subject === undefined || from === undefined || third !== undefined)
-    reader.fail(block.line, 'write a subject such as "node worker-2", and if needed a line "from: do|setup|any"');
+    reader.fail(block.line, 'expected a subject such as "node worker-2", optionally followed by "from: do|setup|any"');
   return { kind: 'why', line: block.line, target: subject ? reader.filled(subject) : '', from: from ?? 'any' };
 }
 
@@ -74,23 +74,23 @@ function checkOrder(reader: Reader, blocks: readonly Block[]): void {
   const counts = { predict: MAX_PREDICTIONS, question: MAX_PREDICTIONS, cheat: MAX_CHEATS, write: MAX_WRITES };
   for (const [i, { kind, line, words }] of blocks.entries()) {
     if (SINGLE.includes(kind) && seen.has(kind))
-      reader.fail(line, `a step has one "${kind}". Start the next step with a heading: ## Title`);
+      reader.fail(line, `a step can have only one "${kind}". Start the next step with a heading: ## Title`);
     else if (BEFORE_GOAL.includes(kind) && seen.has('until'))
-      reader.fail(line, `"${kind}" comes before the step's "until". Start the next step with a heading: ## Title`);
+      reader.fail(line, `"${kind}" must come before the step's "until". Start the next step with a heading: ## Title`);
     else if (BEFORE_GOAL.includes(kind) && kind !== 'let' && kind !== 'question' && !hasGoal)
       reader.fail(line, `a step with "${kind}" needs an "until"`);
     else if ((kind === 'expect' || kind === 'otherwise') && !seen.has('until'))
-      reader.fail(line, `"${kind}" comes after the step's "until"`);
+      reader.fail(line, `"${kind}" must come after the step's "until"`);
     else if ((kind === 'otherwise' || kind === 'cheat') && !blocks.some((one) => one.kind === 'do'))
       reader.fail(line, `a step with "${kind}" needs a "do"`);
     else if (kind === 'write' && ![...SCRIPTS, 'write'].includes(blocks[i + 1]?.kind ?? ''))
-      reader.fail(line, '"write" stands directly before "do", "cheat" or "otherwise"');
-    if (words !== '' && !WITH_WORDS.includes(kind)) reader.fail(line, `no words follow "${kind}" on this line`);
+      reader.fail(line, '"write" must come directly before "do", "cheat" or "otherwise"');
+    if (words !== '' && !WITH_WORDS.includes(kind)) reader.fail(line, `unexpected text after "${kind}"`);
     seen.add(kind);
   }
   for (const [name, most] of Object.entries(counts)) {
     const surplus = blocks.filter(({ kind }) => kind === name)[most];
-    if (surplus !== undefined) reader.fail(surplus.line, `a step has at most ${most} "${name}" blocks`);
+    if (surplus !== undefined) reader.fail(surplus.line, `a step can have at most ${most} "${name}" blocks`);
   }
 }
 
@@ -105,13 +105,15 @@ function scriptAt(reader: Reader, blocks: readonly Block[], block: Block): Scrip
 function readOpening(reader: Reader, blocks: readonly Block[], index: number) {
   const lastPrediction = blocks.findLastIndex(({ kind }) => ASKING.includes(kind));
   const lets: Let[] = blocks.flatMap((block) => (block.kind === 'let' ? readLets(reader, block) : []));
-  const [intro, task]: [Part[], Part[]] = [[], []];
+  const intro: Part[] = [];
+  const task: Part[] = [];
   const open: OpenPrediction[] = [];
   const hints: Text[] = [];
   const cheats: Script[] = [];
   let solution: Script = [];
   for (const [i, block] of blocks.entries()) {
-    (lastPrediction < 0 || i < lastPrediction ? intro : task).push(...readPart(reader, block, 'any'));
+    const section = lastPrediction < 0 || i < lastPrediction ? intro : task;
+    section.push(...readPart(reader, block, 'any'));
     if (block.kind === 'hint') hints.push(readText(reader, block));
     if (block.kind === 'do') solution = scriptAt(reader, blocks, block);
     if (block.kind === 'cheat') cheats.push(scriptAt(reader, blocks, block));
@@ -131,7 +133,7 @@ function readOtherwise(reader: Reader, blocks: readonly Block[], at: number): Ot
   const [block, ...rest] = blocks.slice(at);
   if (block === undefined) return undefined;
   const { line, words } = block;
-  if (words === '') reader.fail(line, 'name the other way: "otherwise With a shorter toleration"');
+  if (words === '') reader.fail(line, 'name the alternative, as in "otherwise With a shorter toleration"');
   const script = scriptAt(reader, blocks, block);
   reader.hasBranch = true;
   const after = readReveal(reader, rest, 'any');
@@ -145,13 +147,20 @@ function checkMeasure(reader: Reader, predictions: readonly Prediction[], goal: 
   if (solution.length === 0 && goal.acted !== undefined)
     reader.fail(goal.acted.line, 'a step with "acted" needs a "do" with the model solution');
   if (solution.length > 0 && goal.acted === undefined && predictions.some(({ kind }) => kind === 'when'))
-    reader.fail(goal.line, `"predict when" counts from the learner's action: start "until" with "acted CONDITION"`);
+    reader.fail(
+      goal.line,
+      `"predict when" is timed from the learner's action, so start "until" with "acted CONDITION"`,
+    );
 }
 
 /** `isExercise`: Why? then explains the fault of the set-up, and not the learner's action. */
 export function readStep(reader: Reader, blocks: readonly Block[], index: number, isExercise: boolean): Step {
   checkOrder(reader, blocks);
-  const indexOf = (name: string): number => (blocks.findIndex(({ kind }) => kind === name) + 1 || Infinity) - 1;
+  // Infinity for a missing block, so that a slice up to it takes everything and a slice after it is empty.
+  const indexOf = (name: string): number => {
+    const found = blocks.findIndex(({ kind }) => kind === name);
+    return found < 0 ? Infinity : found;
+  };
   const [goalAt, otherAt] = [indexOf('until'), indexOf('otherwise')];
   const heading = blocks.find(({ kind }) => kind === 'heading');
   const { open, ...opening } = readOpening(reader, blocks.slice(0, goalAt), index);
@@ -163,7 +172,11 @@ export function readStep(reader: Reader, blocks: readonly Block[], index: number
   if (goal !== undefined) checkMeasure(reader, predictions, goal, opening.solution);
   const from = isExercise || opening.solution.length === 0 ? 'any' : 'do';
   return {
-    ...{ line: blocks[0]?.line ?? 1, title, ...opening, predictions, goal },
+    line: blocks[0]?.line ?? 1,
+    title,
+    ...opening,
+    predictions,
+    goal,
     ...readReveal(reader, blocks.slice(goalAt + 1, otherAt), from),
     otherwise: readOtherwise(reader, blocks, otherAt),
   };

@@ -60,12 +60,12 @@ describe('the parser of lessons', () => {
   it.each([
     ['- [x] Die Notiz', '- Die Notiz', 'mark one option'],
     ['- Nichts', '- [x] Nichts', 'mark one option'],
-    ['  say: Dort', '  if: pods\n  say: Dort', '"if:" belongs into "predict choice"'],
+    ['  say: Dort', '  if: pods\n  say: Dort', '"if:" is only allowed in "predict choice"'],
     [/^- E[si].*\n|^- Der.*\n/gm, '', 'name a goal'],
-    ['  run 1s', '  let a = pods', 'the line after these words'],
-    ['```do', '```hint\nx\n```\n```do', '"write" stands directly before'],
-    ['lang: de', 'lang: "de" onload', 'the code of a language'],
-    ['speed 0.5', 'speed fast', 'write a number from 0.01 to 100'],
+    ['  run 1s', '  let a = pods', 'this goal description must be followed by'],
+    ['```do', '```hint\nx\n```\n```do', '"write" must come directly before'],
+    ['lang: de', 'lang: "de" onload', 'a language code'],
+    ['speed 0.5', 'speed fast', 'expected a number from 0.01 to 100'],
   ])('refuses the second format with %s as %s', (old, text, message) =>
     expect(mistakesOf(SECOND_FIXTURE.replace(old, text))).toEqual([expect.stringContaining(message)]),
   );
@@ -87,15 +87,15 @@ describe('the parser of lessons', () => {
   });
 
   it.each([
-    ['Text', '1: a lesson starts with "---"'],
+    ['Text', '1: a lesson must start with "---"'],
     ['---\nminutes: 3\n---\nText', '1: the title is missing'],
     ['---\ntitle: a\ntitel: b\n---\nText', '3: unknown key "titel"'],
-    ['---\ntitle: a\nformat: kubarium-lesson/3\n---\nText', '3: format: write kubarium-lesson/1'],
-    ['---\ntitle: a\nmachines: workers=5000\n---\nText', '3: machines: a lesson has at most 12 workers'],
-    ['---\ntitle: a\nmachines: door=true\n---\nText', '3: machines: write KEY=VALUE'],
-    ['---\ntitle: a\nseed: -1\n---\nText', '3: seed: write a whole number'],
+    ['---\ntitle: a\nformat: kubarium-lesson/3\n---\nText', '3: format: expected kubarium-lesson/1'],
+    ['---\ntitle: a\nmachines: workers=5000\n---\nText', '3: machines: a lesson can have at most 12 workers'],
+    ['---\ntitle: a\nmachines: door=true\n---\nText', '3: machines: expected KEY=VALUE'],
+    ['---\ntitle: a\nseed: -1\n---\nText', '3: seed: expected a whole number'],
     ['---\ntitle: a\n---\n', '3: the lesson has no text'],
-    ['a'.repeat(1_000_001), '1: a lesson has at most 1000000 characters'],
+    ['a'.repeat(1_000_001), '1: a lesson can have at most 1000000 characters'],
   ])('names the mistake of a head (%#)', (text, mistake) =>
     expect(mistakesOf(text)).toEqual([expect.stringContaining(mistake)]),
   );
@@ -103,44 +103,44 @@ describe('the parser of lessons', () => {
   // The body starts in line 5.
   it.each([
     ['a\n<script>alert(1)</script>', '6: a lesson cannot contain HTML'],
-    ['- a\n- b ![x](https://example.com/x.png)', '6: a lesson cannot show pictures'],
-    ['| a |\n| - |\n| [x](javascript:alert(1)) |', '7: a link starts with https:'],
-    ['[x](//example.com)', '5: a link starts with https:'],
+    ['- a\n- b ![x](https://example.com/x.png)', '6: a lesson cannot contain images'],
+    ['| a |\n| - |\n| [x](javascript:alert(1)) |', '7: a link must start with https:'],
+    ['[x](//example.com)', '5: a link must start with https:'],
     ['a\n{{pod}}', '6: {{pod}} has no value'],
     [`{{n}}\n${fence('until', 'run 1s', 'let n = elapsed')}`, '5: {{n}} has no value'],
     [`${UNTIL}\n{{other.n}}`, '8: {{other.n}} has no value'],
-    ['a '.repeat(3_000), '5: a text between two blocks has at most'],
+    ['a '.repeat(3_000), '5: the text between two blocks can have at most'],
     [fence('untill'), '5: unknown block "untill"'],
-    ['```sh\na', '5: this block has no end'],
+    ['```sh\na', '5: this block is not closed'],
     [fence('do', 'ls'), '5: a step with "do" needs an "until"'],
-    [`${UNTIL}\n${UNTIL}`, '8: a step has one "until"'],
-    [`${UNTIL}\n${fence('hint', 'a')}`, '8: "hint" comes before'],
+    [`${UNTIL}\n${UNTIL}`, '8: a step can have only one "until"'],
+    [`${UNTIL}\n${fence('hint', 'a')}`, '8: "hint" must come before'],
     [fence('until', 'wait nonsense'), '6: unknown query "nonsense"'],
     [fence('until', 'wait pods --redy'), '6: unknown flag "--redy"'],
     [fence('until', 'wait pods -l a==b=c'), '6: '],
-    [fence('until', 'run 2h'), '6: write a duration up to 30m'],
-    [fence('until', 'run 1s', 'ready-pods 1'), '7: a line of "until" starts with'],
+    [fence('until', 'run 2h'), '6: expected a duration up to 30m'],
+    [fence('until', 'run 1s', 'ready-pods 1'), '7: lines in "until" must start with'],
     [fence('until', 'run 1s', 'require pods'), '7: add a line "say: …"'],
     [fence('until', 'acted pods'), '6: a step with "acted" needs a "do"'],
     [fence('let', 'a = pods', 'a = nodes'), '7: the name "a" is taken'],
-    [fence('show', 'view: map'), '6: write machines or apps'],
+    [fence('show', 'view: map'), '6: expected machines or apps'],
     [fence('show', 'charts: worker-1 pods'), '6: a chart must be one of cpu, memory: got pods'],
-    [fence('show', 'speed: 1e9'), '6: write a number from'],
-    [`${fence('file ../.kube/config', 'a')}\nText`, '5: write "file NAME"'],
-    [`${fence('vary', 'a: b |')}\nText`, '6: write NAME: VALUE'],
+    [fence('show', 'speed: 1e9'), '6: expected a number from'],
+    [`${fence('file ../.kube/config', 'a')}\nText`, '5: expected "file NAME"'],
+    [`${fence('vary', 'a: b |')}\nText`, '6: expected NAME: VALUE'],
     [`${fence('recording', '{')}\nText`, '5: This is not a recording'],
-    [`${fence('setup', ...Array<string>(7).fill('run 30m'))}\nText`, '1: the waits of a lesson add up'],
-    [`${fence('setup', 'wait pods within 30m every 1ms')}\nText`, '6: "every" allows'],
+    [`${fence('setup', ...Array<string>(7).fill('run 30m'))}\nText`, '1: the total wait time must not exceed'],
+    [`${fence('setup', 'wait pods within 30m every 1ms')}\nText`, '6: a wait can poll at most'],
     [`Text\n${fence('until', 'wait pods every 5s')}`, '7: "every" works only in scripts'],
-    [`Text\n${fence('until', 'wait count pods > three')}`, '7: "three" is no number'],
-    [`${fence('predict often', 'How?')}\n${UNTIL}`, '5: write "predict KIND'],
+    [`Text\n${fence('until', 'wait count pods > three')}`, '7: "three" is not a number'],
+    [`${fence('predict often', 'How?')}\n${UNTIL}`, '5: expected "predict KIND'],
     [`${fence('predict number', 'How?')}\n${UNTIL}`, '5: add a line "answer: …"'],
     [`${fence('predict which', 'How?', 'answer: pods')}\n${UNTIL}`, '5: add a line "among: …"'],
-    [`${fence('predict which', 'How?', 'answer: needed pods')}\n${UNTIL}`, '5: "needed" asks for two'],
+    [`${fence('predict which', 'How?', 'answer: needed pods')}\n${UNTIL}`, '5: "needed" requires two'],
     [`${fence('predict choice', 'How?', '- a', 'if: pods', '- b')}\n${UNTIL}`, '9: add a line "if: …"'],
-    [`${fence('predict when', 'How?', 'answer: pods', '- soon', 'say: No.')}\n${UNTIL}`, '8: write a wrong guess'],
-    [`${fence('predict when', 'How?', 'answer: pods')}\n${fence('do', 'ls')}\n${UNTIL}`, '12: "predict when" counts'],
-    ['## a\nb\n'.repeat(31), '65: a lesson has at most 30 steps'],
+    [`${fence('predict when', 'How?', 'answer: pods', '- soon', 'say: No.')}\n${UNTIL}`, '8: expected a wrong guess'],
+    [`${fence('predict when', 'How?', 'answer: pods')}\n${fence('do', 'ls')}\n${UNTIL}`, '12: "predict when" is timed'],
+    ['## a\nb\n'.repeat(31), '65: a lesson can have at most 30 steps'],
   ])('names the mistake of a body (%#)', (body, mistake) => {
     const [first = '', ...more] = mistakesOf(`---\ntitle: a\n---\n\n${body}`);
     expect([first.slice(0, mistake.length), more]).toEqual([mistake, []]);
@@ -169,11 +169,11 @@ describe('the draft of a run', () => {
 
   it.each(['seed: 2', 'machines: workers=5'])('refuses "%s", because the recording decides that', (line) => {
     const { mistakes } = parseLesson(draftOf(run).replace('---\n', `---\n${line}\n`));
-    expect(mistakes).toEqual([{ line: 2, message: 'the recording brings its own seed and machines' }]);
+    expect(mistakes).toEqual([{ line: 2, message: 'the recording already sets the seed and machines' }]);
   });
 
-  it('must not get the secret back', () => {
+  it('must not see the secret back', () => {
     const text = draftOf(run).replace('"secret":""', `"secret":"${secret}"`);
-    expect(mistakesOf(text)).toEqual([expect.stringContaining("must not get the run's secret")]);
+    expect(mistakesOf(text)).toEqual([expect.stringContaining("must not see the run's secret")]);
   });
 });

@@ -31,7 +31,7 @@ export interface Parsed {
 
 export function parseLesson(text: string): Parsed {
   const reader = new Reader();
-  if (text.length > MAX_LESSON) reader.fail(1, `a lesson has at most ${MAX_LESSON} characters`);
+  if (text.length > MAX_LESSON) reader.fail(1, `a lesson can have at most ${MAX_LESSON} characters`);
   const lesson = text.length > MAX_LESSON ? undefined : readLesson(reader, normalText(text).split('\n'));
   const mistakes = reader.mistakes.sort((a, b) => a.line - b.line).slice(0, MAX_MISTAKES);
   return { lesson: mistakes.length === 0 ? lesson : undefined, mistakes };
@@ -45,8 +45,10 @@ function readLesson(reader: Reader, lines: readonly string[]): Lesson {
   const recorded = readRecording(reader, all('recording'));
   const recording =
     recorded && reader.isStrict && header.kind === 'exercise' ? withHiddenTerminals(recorded) : recorded;
-  for (const line of recording === undefined ? [] : [places.get('seed'), places.get('machines')])
-    if (line !== undefined) reader.fail(line, 'the recording brings its own seed and machines');
+  if (recording !== undefined) {
+    for (const line of [places.get('seed'), places.get('machines')])
+      if (line !== undefined) reader.fail(line, 'the recording already sets the seed and machines');
+  }
   const vary = all('vary').flatMap((block) => readVary(reader, block));
   const files = all('file').map((block, i) => readFile(reader, block, i));
   const drill = readDrill(reader, all('drill'));
@@ -54,7 +56,7 @@ function readLesson(reader: Reader, lines: readonly string[]): Lesson {
   const steps = groupSteps(reader, blocks).map((own, i) => readStep(reader, own, i, header.kind === 'exercise'));
   reader.filled({ line: places.get('learned') ?? 1, text: header.learned });
   if (steps.length === 0) reader.fail(length || 1, 'the lesson has no text');
-  if (reader.time > MAX_TIME) reader.fail(1, `the waits of a lesson add up to at most ${MAX_TIME / MINUTE} minutes`);
+  if (reader.time > MAX_TIME) reader.fail(1, `the total wait time must not exceed ${MAX_TIME / MINUTE} minutes`);
   checkSuspects(reader, setup, steps);
   checkSurvivals(reader, steps);
   return { ...header, ...(recording && { seed: recording.seed }), recording, vary, files, drill, setup, steps };
@@ -71,22 +73,25 @@ function groupSteps(reader: Reader, blocks: readonly Block[]): Block[][] {
     else last.push(block);
     size += textOfRows(block.rows).length + block.words.length + block.kind.length;
     if (groups.length <= MAX_STEPS && size <= MAX_STEP_TEXT) continue;
-    reader.fail(block.line, `a lesson has at most ${MAX_STEPS} steps, with ${MAX_STEP_TEXT} characters together`);
+    reader.fail(block.line, `a lesson can have at most ${MAX_STEPS} steps, totalling ${MAX_STEP_TEXT} characters`);
     return groups.slice(0, -1);
   }
   return groups;
 }
 
 function readRecording(reader: Reader, [block, second]: readonly Block[]): Recording | undefined {
-  if (second !== undefined) reader.fail(second.line, 'a lesson has one recording');
+  if (second !== undefined) reader.fail(second.line, 'a lesson can have only one recording');
   if (block === undefined) return undefined;
   try {
     const recording = parseRecording(textOfRows(block.rows));
     const { workers, secret } = parseTopology(recording.topology);
-    if (workers > MAX_WORKERS) reader.fail(block.line, `a lesson has at most ${MAX_WORKERS} workers`);
-    if (secret !== '') reader.fail(block.line, `learners must not get the run's secret: set "secret" to ""`);
+    if (workers > MAX_WORKERS) reader.fail(block.line, `a lesson can have at most ${MAX_WORKERS} workers`);
+    if (secret !== '') reader.fail(block.line, `learners must not see the run's secret: set "secret" to ""`);
     if (recording.until > MAX_DURATION || recording.inputs.some(({ at }) => at > recording.until))
-      reader.fail(block.line, `a lesson's recording has at most ${MAX_DURATION / MINUTE} minutes, and no later input`);
+      reader.fail(
+        block.line,
+        `the recording can last at most ${MAX_DURATION / MINUTE} minutes, with no input after its end`,
+      );
     return recording;
   } catch (error) {
     if (!(error instanceof RecordingError)) throw error;
@@ -109,19 +114,19 @@ function readVary(reader: Reader, block: Block): Lesson['vary'] {
   return statementsOf(block).map(({ line, text }) => {
     const [name = '', ...rest] = text.split(':');
     const values = rest.join(':').split('|');
-    if (values.some((value) => value.trim() === '')) reader.fail(line, 'write NAME: VALUE | VALUE | VALUE');
+    if (values.some((value) => value.trim() === '')) reader.fail(line, 'expected NAME: VALUE | VALUE | VALUE');
     return { name: reader.define({ line, text: name.trim() }), values: values.map((value) => value.trim()) };
   });
 }
 
 function readFile(reader: Reader, block: Block, index: number): Lesson['files'][number] {
-  if (index === MAX_FILES) reader.fail(block.line, `a lesson has at most ${MAX_FILES} files`);
+  if (index === MAX_FILES) reader.fail(block.line, `a lesson can have at most ${MAX_FILES} files`);
   const { path, text } = reader.file(block);
   return { path, text };
 }
 
 function readDrill(reader: Reader, [block, second]: readonly Block[]): string {
-  if (second !== undefined) reader.fail(second.line, 'a lesson has one drill file');
+  if (second !== undefined) reader.fail(second.line, 'a lesson can have only one drill file');
   return block ? reader.filled({ line: block.line + 1, text: textOfRows(block.rows) }) : 'format: kubarium-drill/1';
 }
 
@@ -136,7 +141,7 @@ function checkSuspects(reader: Reader, setup: Script, steps: readonly Step[]): v
   const suspects = setup.filter((command) => command.kind === 'line' && command.isSuspect);
   const surplus = suspects[MAX_SUSPECTS];
   const asking = steps.flatMap(({ predictions }) => predictions).find(needsProof);
-  if (surplus !== undefined) reader.fail(surplus.line, `a lesson has at most ${MAX_SUSPECTS} suspects`);
+  if (surplus !== undefined) reader.fail(surplus.line, `a lesson can have at most ${MAX_SUSPECTS} suspects`);
   if (asking !== undefined && suspects.length < 2)
-    reader.fail(asking.line, '"needed" asks for two or more lines of setup that start with "suspect"');
+    reader.fail(asking.line, '"needed" requires two or more setup lines that start with "suspect"');
 }

@@ -30,7 +30,7 @@ export class Reader {
 
   checkName({ line, text }: Row): void {
     if (!/^[a-zA-Z][\w-]{0,39}$/.test(text) || placeholdersIn(`{{${text}}}`).length === 0)
-      this.fail(line, `"${text.slice(0, 40)}" cannot be a name: use letters, digits and "-"`);
+      this.fail(line, `"${text.slice(0, 40)}" is not a valid name: use letters, digits and "-"`);
     else if (this.names.has(text)) this.fail(line, `the name "${text}" is taken`);
   }
 
@@ -45,7 +45,7 @@ export class Reader {
     for (const [i, one] of text.split('\n').entries())
       for (const name of placeholdersIn(one)) {
         const own = this.hasBranch ? name.replace(/^other\./, '') : name;
-        if (!this.names.has(own)) this.fail(line + i, `{{${name}}} has no value at this place of the lesson`);
+        if (!this.names.has(own)) this.fail(line + i, `{{${name}}} has no value at this point in the lesson`);
       }
     return text;
   }
@@ -76,20 +76,20 @@ export class Reader {
     } catch (error) {
       if (!(error instanceof DurationError)) throw error;
     }
-    this.fail(line, `write a duration up to ${MAX_DURATION / MINUTE}m, such as 500ms or 90s, not "${text}"`);
+    this.fail(line, `expected a duration up to ${MAX_DURATION / MINUTE}m, such as 500ms or 90s, got "${text}"`);
     return 0;
   }
 
   speed({ line, text }: Row): number {
     if (!(Number(text) >= 1 / MAX_SPEED && Number(text) <= MAX_SPEED))
-      this.fail(line, `write a number from ${1 / MAX_SPEED} to ${MAX_SPEED}`);
+      this.fail(line, `expected a number from ${1 / MAX_SPEED} to ${MAX_SPEED}`);
     return Number(text);
   }
 
   /** A `file` or `write` block. */
   file({ kind, line, words: path, rows }: Block): Write {
     if (path.length > 100 || !path.split('/').every((part) => /^\w[\w.-]*$/.test(part)))
-      this.fail(line, `write "${kind} NAME" with a name in the home directory, such as web.yaml`);
+      this.fail(line, `expected "${kind} NAME" with a path relative to the home directory, such as web.yaml`);
     const text = this.filled({ line: line + 1, text: textOfRows(rows) });
     // An empty file of the first format has one line, and stored runs contain it.
     return { kind: 'write', line, path, text: text === '' && this.isStrict ? '' : `${text}\n` };
@@ -99,7 +99,7 @@ export class Reader {
   markdown(row: Row): string {
     const { line, text } = row;
     const tokens = text.length > MAX_PROSE ? undefined : parseMarkdown(text);
-    if (tokens === undefined) this.fail(line, `a text between two blocks has at most ${MAX_PROSE} characters`);
+    if (tokens === undefined) this.fail(line, `the text between two blocks can have at most ${MAX_PROSE} characters`);
     const open = [...(tokens ?? [])];
     for (let token = open.pop(); token !== undefined; token = open.pop()) {
       const problem = problemOf(token);
@@ -112,11 +112,11 @@ export class Reader {
 }
 
 function problemOf(token: MarkedToken): string | undefined {
-  if (token.type === 'image') return 'a lesson cannot show pictures';
+  if (token.type === 'image') return 'a lesson cannot contain images';
   if (token.type === 'html' && !/^<!--[^>]*-->\s*$/.test(token.raw))
-    return 'a lesson cannot contain HTML. Put angle brackets into `code`';
+    return 'a lesson cannot contain HTML. Format angle brackets as `code`';
   if (token.type === 'link' && externalUrl(token.href) === undefined && !/^#lesson=[\w-]+$/.test(token.href))
-    return 'a link starts with https:, http:, mailto: or #lesson=';
+    return 'a link must start with https:, http:, mailto: or #lesson=';
   return undefined;
 }
 

@@ -29,8 +29,8 @@ const MAX_BOOT = 3 * MINUTE;
 const MAX_COMMAND = 5 * MINUTE;
 /** The load balancer finishes its first checks before the first command. */
 const SETTLE = 5 * SECOND;
-/** Most commands end within the first look. Each look costs the page a round trip. */
-const FIRST_LOOK = 100 * MILLISECOND;
+/** Most commands finish before the first poll. Each poll costs the page a round trip. */
+const FIRST_POLL_DELAY = 100 * MILLISECOND;
 const MAX_QUOTED = 400;
 
 /** Runs commands one after another in one terminal. */
@@ -83,7 +83,7 @@ class Interpreter {
       heldSince = this.#judge.holds(text, this.since) ? (heldSince ?? now) : undefined;
       if (heldSince !== undefined && now - heldSince >= lasts) return;
       if (heldSince === undefined && now >= end)
-        throw new ScriptError(line, `"${this.#judge.command(text)}" did not come true within ${spanText(within)}`);
+        throw new ScriptError(line, `"${this.#judge.command(text)}" did not become true within ${spanText(within)}`);
     }
   }
 
@@ -112,16 +112,16 @@ class Interpreter {
     const { facts } = this.#judge;
     const endOf = () => facts.commands.findLast(({ session, at }) => session === this.#session && at >= this.since);
     const quoted = `"${this.#judge.command(text)}"`;
-    for (let pause = FIRST_LOOK; endOf() === undefined; pause = Math.min(2 * pause, SECOND)) {
+    for (let pause = FIRST_POLL_DELAY; endOf() === undefined; pause = Math.min(2 * pause, SECOND)) {
       if (this.#driver.now() - this.since > MAX_COMMAND) {
         await this.#send({ session: this.#session, kind: 'interrupt' });
-        throw new ScriptError(line, `${quoted} did not end within ${spanText(MAX_COMMAND)}`);
+        throw new ScriptError(line, `${quoted} did not finish within ${spanText(MAX_COMMAND)}`);
       }
       await this.#runFor(pause);
     }
     const { status = 0, output = '' } = endOf() ?? {};
     if (status !== 0 && result === 'success')
-      throw new ScriptError(line, `${quoted} ended with status ${status}: ${output.trim().slice(-MAX_QUOTED)}`);
+      throw new ScriptError(line, `${quoted} exited with code ${status}: ${output.trim().slice(-MAX_QUOTED)}`);
   }
 }
 
@@ -150,6 +150,6 @@ export async function prepare(
     onProgress?.(i + 1, lesson.setup.length + 1);
     await interpreter.run(command);
   }
-  await driver.runTo(driver.now() + FIRST_LOOK);
+  await driver.runTo(driver.now() + FIRST_POLL_DELAY);
   return judge.begin(driver.now());
 }

@@ -25,7 +25,7 @@ export function verdictOf(prediction: Prediction, guess: Guess, fact: Guess | un
   return {
     isRight,
     guessed: guessText(prediction, guess, fill),
-    fact: fact === undefined ? 'This run did not show it.' : guessText(prediction, fact, fill),
+    fact: fact === undefined ? 'This run was inconclusive.' : guessText(prediction, fact, fill),
     say: fact === undefined ? '' : fill(option?.say ?? ''),
   };
 }

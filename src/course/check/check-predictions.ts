@@ -4,10 +4,10 @@ import { describes, guessText, namesOf } from '../verdict.ts';
 import { spoilerIn } from './spoilers.ts';
 
 const UNDECIDED: Readonly<Record<Prediction['kind'], string>> = {
-  when: 'the condition of this prediction did not come true before the goal',
-  number: 'the answer of this prediction is no number',
+  when: "this prediction's condition did not become true before the goal",
+  number: 'the answer to this prediction is not a number',
   which: 'this prediction has no answer',
-  choice: 'no option is true at the goal',
+  choice: 'no option is true when the goal is reached',
 };
 
 /** The mistakes of a prediction in a step that has ended. */
@@ -16,22 +16,22 @@ export function checkPrediction(judge: Judge, step: Step, prediction: Prediction
   if (isPlain) return [];
   const fact = result.facts[name];
   const holding = (result.trueOptions[name] ?? []).map((i) => options[i]?.line);
-  if (holding.length > 1) return [{ line, message: `the options of the lines ${holding.join(' and ')} are all true` }];
+  if (holding.length > 1) return [{ line, message: `the options on lines ${holding.join(' and ')} are all true` }];
   if (fact === undefined) return [{ line, message: UNDECIDED[kind] }];
   if (intended !== undefined && fact !== intended)
-    return [{ line, message: `the option of line ${holding.join()} is true, and the marked one is not` }];
-  if (kind === 'when' && fact === 0) return [{ line, message: 'the condition of this prediction is true at once' }];
+    return [{ line, message: `the option on line ${holding.join()} is true, but the marked one is not` }];
+  if (kind === 'when' && fact === 0) return [{ line, message: "this prediction's condition is true from the start" }];
   const among = result.among[name] ?? [];
   const shown = guessText(prediction, fact, judge.fill);
   const mistakes: Mistake[] = [];
-  const strangers = (names: readonly string[]): string => names.filter((one) => !among.includes(one)).join(', ');
-  if (typeof fact !== 'number' && (among.length < 2 || strangers(fact) !== ''))
-    mistakes.push({ line, message: `the answer is "${shown}", but the learner picks among "${among.join(', ')}"` });
+  const notOffered = (names: readonly string[]): string => names.filter((one) => !among.includes(one)).join(', ');
+  if (typeof fact !== 'number' && (among.length < 2 || notOffered(fact) !== ''))
+    mistakes.push({ line, message: `the answer is "${shown}", but the choices are "${among.join(', ')}"` });
   for (const option of kind === 'choice' ? [] : options) {
-    const unknown = kind === 'which' && option.label !== 'none' ? strangers(namesOf(judge.fill(option.label))) : '';
+    const unknown = kind === 'which' && option.label !== 'none' ? notOffered(namesOf(judge.fill(option.label))) : '';
     if (unknown !== '') mistakes.push({ line: option.line, message: `the learner cannot pick "${unknown}"` });
     if (describes(prediction, option, fact, judge.fill))
-      mistakes.push({ line: option.line, message: `this is no mistake: the run's answer is ${shown}` });
+      mistakes.push({ line: option.line, message: `this guess is not wrong: the run's answer is ${shown}` });
   }
   return [...mistakes, ...spoilers(judge, step, prediction, fact, among)];
 }
@@ -48,6 +48,6 @@ function spoilers(judge: Judge, step: Step, prediction: Prediction, fact: Guess,
     const words = spoilerIn(judge.fill(markdown), prediction, { fact, among, fill: judge.fill });
     if (words === undefined) return [];
     const advice = 'If it means something else, add "given: WORDS" to the prediction';
-    return [{ line, message: `"${words}" states the answer of the prediction in line ${prediction.line}. ${advice}` }];
+    return [{ line, message: `"${words}" reveals the answer to the prediction on line ${prediction.line}. ${advice}` }];
   });
 }

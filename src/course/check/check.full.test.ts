@@ -33,14 +33,14 @@ acted count pods --not-ready > 0
 kubectl create deployment web --image=nginx
 wait ready-pods 1
 '''
-Two ConfigMaps come within 3 seconds. ← "two" states the answer ← "3 seconds" states the answer
-'''show ← names nothing on the map
+Two ConfigMaps come within 3 seconds. ← "two" reveals the answer ← "3 seconds" reveals the answer
+'''show ← matches nothing on the map
 select: service/none
 '''
 '''predict number
 How many?
 answer: count created configmaps
-- 1..2 ← this is no mistake: the run's answer is 2
+- 1..2 ← this guess is not wrong: the run's answer is 2
   say: No.
 - 3
   say: No.
@@ -56,7 +56,7 @@ What?
 - B
   if: configmap/b
 '''
-'''predict which ← but the learner picks among
+'''predict which ← but the choices are
 Which?
 answer: created configmaps
 among: list a c
@@ -77,7 +77,7 @@ wait configmap/b
 '''expect
 count pods = 7 ← count pods is "1"
 '''
-'''why ← and not in "do"
+'''why ← should trace back to "do"
 pod web creator
 '''
 '''why ← Why? has no answer
@@ -91,7 +91,7 @@ What?
 - B
   if: configmap/y
 '''
-'''predict when ← did not come true before the goal
+'''predict when ← did not become true before the goal
 When?
 answer: configmap/x
 '''
@@ -120,7 +120,7 @@ wait pods --on cp-1
 try kubectl get pod none
 '''
 '''until
-wait count configmaps = 9 within 2s ← did not come true in time; count configmaps is "1"
+wait count configmaps = 9 within 2s ← did not become true in time; count configmaps is "1"
 '''`));
 
   it('refuses the charts of a subject that never exists', () =>
@@ -152,12 +152,12 @@ app: a b(
 run 1s
 '''
 '''expect
-pods -l app={{app}} ← is false at the goal ← fails with an error
+pods -l app={{app}} ← is false when the goal is reached ← fails with an error
 '''`));
 
   it('stops at a command that fails, and downloads nothing', () =>
     expectMistakes(`'''setup
-kubectl apply -f https://example.com/a.yaml ← ended with status 1
+kubectl apply -f https://example.com/a.yaml ← exited with code 1
 '''
 Text`));
 });

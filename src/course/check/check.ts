@@ -21,7 +21,7 @@ import { neededSuspects } from './needed.ts';
 import { narrate, stateOf } from './narrate.ts';
 
 /** The time that the learner reads before each action, for one seed after another. */
-const READING: readonly Micros[] = [20 * SECOND, 61 * SECOND, SECOND];
+const READING_TIMES: readonly Micros[] = [20 * SECOND, 61 * SECOND, SECOND];
 /** A cheat gets at least this long to show its effect. */
 const MIN_CHEAT = 30 * SECOND;
 export const MAX_SEEDS = 20;
@@ -36,13 +36,19 @@ export async function checkLesson(
   { seeds = 1, listener }: Options = {},
   onProgress?: (doing: string) => void,
 ): Promise<Report> {
-  const { lesson, mistakes: unread } = parseLesson(text);
-  if (lesson === undefined) return { mistakes: unread, measured: [] };
+  const { lesson, mistakes: parseErrors } = parseLesson(text);
+  if (lesson === undefined) return { mistakes: parseErrors, measured: [] };
   const mistakes: Mistake[] = [];
   const measured: string[] = [];
   for (let i = 0; i < Math.min(seeds, MAX_SEEDS) && mistakes.length === 0; i++) {
     const seed = lesson.seed + i;
-    const check = new Check(await withChoices(lesson), text, seed, READING[i % READING.length] ?? 0, listener);
+    const check = new Check(
+      await withChoices(lesson),
+      text,
+      seed,
+      READING_TIMES[i % READING_TIMES.length] ?? 0,
+      listener,
+    );
     await check.play((doing) => onProgress?.(`Seed ${seed}: ${doing}`));
     measured.push(...check.measured.map((line) => `seed ${seed}: ${line}`));
     mistakes.push(
@@ -52,7 +58,7 @@ export async function checkLesson(
   return { mistakes, measured };
 }
 
-const drillLack = ({ judge: { verdict } }: LessonRun): string | undefined =>
+const drillFailureReason = ({ judge: { verdict } }: LessonRun): string | undefined =>
   verdict?.obstacle ?? Object.values(verdict?.failures ?? {}).find((one) => one !== true);
 
 const partsOf = ({ steps }: Lesson): Part[] =>
@@ -65,21 +71,24 @@ class Check {
   readonly #lesson: Lesson;
   readonly #lines: readonly string[];
   readonly #seed: number;
-  readonly #reading: Micros;
+  readonly #readingTime: Micros;
   readonly #listener: Options['listener'];
   readonly #guard = createGuard((text, error) => this.#fail(1, `${text} ${String(error)}`));
   readonly #invariants = new InvariantChecks(this.#guard);
   readonly #explainer: Explainer | undefined;
   readonly #run: LessonRun;
-  readonly #told = new Set<string>();
+  readonly #reported = new Set<string>();
 
-  constructor(lesson: Lesson, text: string, seed: number, reading: Micros, listener: Options['listener']) {
+  constructor(lesson: Lesson, text: string, seed: number, readingTime: Micros, listener: Options['listener']) {
     this.#lines = text.split('\n');
-    [this.#lesson, this.#seed, this.#reading, this.#listener] = [lesson, seed, reading, listener];
+    this.#lesson = lesson;
+    this.#seed = seed;
+    this.#readingTime = readingTime;
+    this.#listener = listener;
     const isExplained = partsOf(lesson).some((part) => part.kind === 'why' || (part.kind === 'show' && part.charts));
     this.#explainer = isExplained ? new Explainer() : undefined;
     const see = (event: TraceEvent): void => {
-      this.#guard('The list of checks', () => this.#invariants.seeOne(event));
+      this.#guard('Invariant checking', () => this.#invariants.seeOne(event));
       this.#guard('The history', () => this.#explainer?.see(event));
       this.#narrate(this.#run, event);
     };
@@ -88,9 +97,9 @@ class Check {
 
   async play(onProgress: (doing: string) => void): Promise<void> {
     try {
-      onProgress('the set-up');
+      onProgress('setup');
       await this.#run.prepare();
-      this.measured.push(`the set-up ends after ${spanText(this.#run.now())}`);
+      this.measured.push(`setup ends after ${spanText(this.#run.now())}`);
       await this.#prove();
       this.#checkInvariants(1);
       for (const [index, step] of this.#lesson.steps.entries()) {
@@ -120,7 +129,7 @@ class Check {
     for (const prediction of this.#lesson.steps.flatMap(({ predictions }) => predictions)) {
       const claim = neededClaim(prediction);
       if (claim !== undefined && !judge.holds(claim, 0))
-        throw new ScriptError(prediction.line, `"${claim}" is false at the end of the set-up`);
+        throw new ScriptError(prediction.line, `"${claim}" is false after setup`);
     }
     const found = await neededSuspects(this.#lesson, this.#seed);
     for (const [name, needed] of Object.entries(found)) judge.provide(name, needed);
@@ -139,7 +148,7 @@ class Check {
     const { results } = run.judge;
     const result = results[index];
     if (result === undefined) return;
-    this.measured.push(`step ${index + 1} ends ${spanText((result.doneAt ?? 0) - result.origin)} after its origin`);
+    this.measured.push(`step ${index + 1} ends after ${spanText((result.doneAt ?? 0) - result.origin)}`);
     for (const one of step.predictions) this.mistakes.push(...checkPrediction(run.judge, step, one, result));
     this.#checkExpects(step.expects, result.origin);
     this.#checkParts(step.reveal, mark.at);
@@ -150,7 +159,7 @@ class Check {
 
   /** The learner reads while the cluster runs. */
   async #read(goal: Goal, index: number): Promise<void> {
-    await this.#run.runTo(this.#run.now() + this.#reading);
+    await this.#run.runTo(this.#run.now() + this.#readingTime);
     if (this.#run.judge.results.length === index + 1 && awaitsDrill(this.#run.judge)) await drillNow(this.#run.judge);
     const { actedAt, doneAt } = this.#run.judge.results[index] ?? {};
     if (actedAt !== undefined)
@@ -166,10 +175,10 @@ class Check {
     if (isDone && result?.isLate === false) return;
     if (isDone) throw new ScriptError(goal.line, `the goal takes longer than ${spanText(allowanceOf(goal))}`);
     const { line = goal.line, text = '' } = run.judge.awaited ?? {};
-    if (awaitsDrill(run.judge)) throw new ScriptError(line, `the solution fails the drill: ${drillLack(run)}`);
+    if (awaitsDrill(run.judge)) throw new ScriptError(line, `the solution fails the drill: ${drillFailureReason(run)}`);
     const state = stateOf(run.judge, text, result?.origin ?? 0);
     const where = run === this.#run ? '' : ' in the branch';
-    throw new ScriptError(line, `"${run.judge.command(text)}" did not come true in time${where}${state}`);
+    throw new ScriptError(line, `"${run.judge.command(text)}" did not become true in time${where}${state}`);
   }
 
   async #branch(mark: Mark, title: string): Promise<LessonRun> {
@@ -181,14 +190,14 @@ class Check {
 
   async #cheat(script: Script, goal: Goal, index: number, mark: Mark): Promise<void> {
     const line = script[0]?.line ?? goal.line;
-    const run = await this.#branch(mark, `the cheat in line ${line}`);
+    const run = await this.#branch(mark, `the cheat on line ${line}`);
     await runScript(script, run.judge, run);
     const isDone = await run.finishStep(index, run.now() + Math.max(MIN_CHEAT, allowanceOf(goal)));
     this.#checkErrors(run);
     if (isDone) return this.#fail(line, 'this cheat reaches the goal. Add a "require" to "until"');
-    this.measured.push(
-      `the cheat in line ${line} fails: ${drillLack(run) ?? run.judge.results[index]?.blocked ?? (goalsOf(run.judge).find(({ note }) => note)?.note || 'no message')}`,
-    );
+    const goalNote = () => goalsOf(run.judge).find(({ note }) => note)?.note;
+    const reason = drillFailureReason(run) ?? run.judge.results[index]?.blocked ?? goalNote() ?? 'no message';
+    this.measured.push(`the cheat on line ${line} fails: ${reason}`);
   }
 
   async #otherwise(
@@ -211,7 +220,7 @@ class Check {
     const { judge } = this.#run;
     for (const { line, text } of expects)
       if (!judge.holds(text, since, branch?.judge))
-        this.#fail(line, `"${text}" is false at the goal${stateOf(judge, text, since, branch?.judge)}`);
+        this.#fail(line, `"${text}" is false when the goal is reached${stateOf(judge, text, since, branch?.judge)}`);
   }
 
   /** `actedAt`: the time of the solution's first command. */
@@ -223,7 +232,7 @@ class Check {
         const believer = part.belief === 'on' || part.belief === 'off' ? undefined : part.belief;
         for (const words of [part.select, believer])
           if (words !== undefined && judge.target(words) === undefined)
-            this.#fail(part.line, `"${judge.command(words)}" names nothing on the map at this moment`);
+            this.#fail(part.line, `"${judge.command(words)}" matches nothing on the map at this point`);
       }
       if (part.kind !== 'why' || this.#explainer === undefined) continue;
       const times = { epoch: cluster.kernel.world.epoch, startedAt: judge.results[0]?.since ?? 0, actedAt };
@@ -243,22 +252,22 @@ class Check {
       if (part.kind !== 'show' || part.charts === undefined || part.charts === 'off') continue;
       const { subject } = choiceOf(this.#run.judge.command(part.charts));
       if (subject !== undefined && !known.includes(subject))
-        this.#fail(part.line, `"${subject}" has no charts in this run. These have: ${known.join(', ')}`);
+        this.#fail(part.line, `"${subject}" has no charts in this run. Available: ${known.join(', ')}`);
     }
   }
 
   #checkErrors({ judge }: LessonRun): void {
     for (const [text, message] of judge.errors) {
       const line = this.#lines.findIndex((one) => one.includes(text)) + 1 || 1;
-      if (!this.#told.has(text)) this.#fail(line, `"${text}" fails with an error: ${message}`);
-      this.#told.add(text);
+      if (!this.#reported.has(text)) this.#fail(line, `"${text}" fails with an error: ${message}`);
+      this.#reported.add(text);
     }
   }
 
   #checkInvariants(line: number): void {
     for (const [name, { text }] of this.#invariants.broken) {
-      if (!this.#told.has(name)) this.#fail(line, `the invariant ${name} breaks: ${text}`);
-      this.#told.add(name);
+      if (!this.#reported.has(name)) this.#fail(line, `the invariant "${name}" was violated: ${text}`);
+      this.#reported.add(name);
     }
   }
 }

@@ -29,8 +29,8 @@ export class Explainer extends RunObserver {
       const at = origin?.at ?? NaN;
       if (from === 'any' || (from === 'do' ? at >= actedAt : at < startedAt))
         return { says: origin === undefined ? says : `${says} (${origin.text})` };
-      const found = origin === undefined ? "nobody's action" : `"${origin.text}"`;
-      return { says, problem: `Why? starts at ${found} and not in "${from}". It says: ${says}` };
+      const found = origin === undefined ? 'no user action' : `"${origin.text}"`;
+      return { says, problem: `Why? should trace back to "${from}", but found ${found}. It says: ${says}` };
     } catch (error) {
       return { says: '', problem: `Why? has no answer: ${error instanceof Error ? error.message : ''}` };
     }

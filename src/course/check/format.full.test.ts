@@ -19,7 +19,7 @@ it('plays every block of the format kubarium-lesson/1', async () => {
 it('plays the format kubarium-lesson/2, and notices when the marked option is false', async () => {
   const text = readFileSync(new URL('../fixtures/kubarium-lesson-2.md', import.meta.url), 'utf8');
   const { mistakes, measured } = await checkLesson(text.replace('- Nichts', '- [x] Nichts').replace('[x] Die', 'Die'));
-  expect(mistakes).toEqual([{ line: 24, message: 'the option of line 28 is true, and the marked one is not' }]);
+  expect(mistakes).toEqual([{ line: 24, message: 'the option on line 28 is true, but the marked one is not' }]);
   expect(measured).toContain('seed 1: art = `kind`');
   expect(measured).toContainEqual(expect.stringMatching(/the cheat .* fails: Er ist falsch\.$/));
 });

@@ -31,7 +31,9 @@ export class LessonRun implements Driver {
   constructor(lesson: Lesson, seed: number, listener?: (event: TraceEvent) => void, mark?: Mark, guard = UNGUARDED) {
     this.#guard = guard;
     const { recording } = lesson;
-    [this.#lesson, this.#seed, this.#start] = [lesson, seed, mark?.start];
+    this.#lesson = lesson;
+    this.#seed = seed;
+    this.#start = mark?.start;
     this.judge = new Judge(lesson, seed, mark?.start, guard);
     this.cluster = new Cluster({
       // A recording brings its seed, epoch and choices.

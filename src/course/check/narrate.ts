@@ -13,7 +13,7 @@ export function narrate(facts: Facts, event: TraceEvent, listener: (text: string
   if (event.kind === 'fault') tell(`${event.state}: ${event.command}`);
   if (event.kind === 'note' && event.note.type === 'command.end') {
     const { line, status } = event.note;
-    tell(`$ ${line}${status === 0 ? '' : `   (status ${status})`}\n${facts.commands.at(-1)?.output ?? ''}`);
+    tell(`$ ${line}${status === 0 ? '' : `   (exit code ${status})`}\n${facts.commands.at(-1)?.output ?? ''}`);
   }
   for (const notice of from(facts.notices, event.at)) {
     if (!told.has(notice)) tell(`notice ${notice.kind}: ${notice.text}`);

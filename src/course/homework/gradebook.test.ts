@@ -79,6 +79,23 @@ describe('the gradebook', () => {
     ]);
   });
 
+  it('tells the original of a run from its copy', async () => {
+    const book = await bookOf({ a: fileOf({ name: 'A' }), original: fileOf({}) });
+    expect(book.report().tables[0]?.rows.map(({ notes }) => notes.join())).toEqual([
+      expect.stringContaining('equals that of Élève 342'),
+      expect.stringContaining('A submitted a copy'),
+    ]);
+  });
+
+  it.each([
+    ['hints', 1],
+    ['shown', 0],
+  ] as const)('ends a row of the CSV with the total: %s counts as %d', async (kind, total) => {
+    const book = await bookOf({ a: fileOf({}) });
+    await book.grade({ size: 1, grade: async () => plainGrade(kind) }, new AbortController().signal, () => {});
+    expect(csvOf(book.report(), ';')).toContain(`;"a";"${total}"\r\n`);
+  });
+
   it('goes on after a failed replay, and continues after a cancellation', async () => {
     const book = await bookOf({ a: fileOf({ name: 'A' }), b: fileOf({ name: 'B' }), c: fileOf({ name: 'C' }) });
     const cancelling = new AbortController();

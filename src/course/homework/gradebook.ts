@@ -1,7 +1,7 @@
 // Collects a teacher's files, and has their works replayed. The page and the command share it.
 import { stableStringify } from '../../lib/json.ts';
 import { parseHeader } from '../header.ts';
-import { assignmentId, hashOf, parseAssignment, type Assignment, type Item } from './assignment.ts';
+import { assignmentId, hashOf, parseAssignment, seedOf, type Assignment, type Item } from './assignment.ts';
 import { HomeworkError, plainLine } from './fields.ts';
 import { plainGrade, uncheckable, type Grade, type Task } from './grade.ts';
 import { parseHandIn, type Work } from './hand-in.ts';
@@ -86,7 +86,14 @@ export class Gradebook {
     this.#files.set(hash, file);
     this.#size += text.length;
     const origins = handIn.works.map((work, i) => (work === null ? undefined : originOf(work, group.lessons[i]?.text)));
-    const entry: Entry = { file, handIn, grades: [], origins };
+    const hasOwnSeed = handIn.works.map((work, i) => {
+      const { seed = 1 } = parseHeader(group.lessons[i]?.text ?? '') ?? {};
+      return (
+        origins[i] !== undefined &&
+        work?.recording.seed === seedOf(handIn.assignment, i, handIn.name, { seed, recording: undefined })
+      );
+    });
+    const entry: Entry = { file, handIn, grades: [], origins, hasOwnSeed };
     for (const index of handIn.works.keys()) entry.grades.push(this.#firstGrade(group, entry, index));
     group.entries.push(entry);
   }

@@ -3,6 +3,7 @@ import { parseRecording, RecordingError } from '../../recording/recording.ts';
 import { normalText } from '../../lib/decode-text.ts';
 import { isObject } from '../../lib/json.ts';
 import type { Recording } from '../../sim/session.ts';
+import { parseHeader } from '../header.ts';
 import type { Guess } from '../lesson.ts';
 import { assignmentJson, hashOf, MAX_NAME, readAssignment, type Assignment } from './assignment.ts';
 import { fieldsOf, HomeworkError, lineOf, parseJson } from './fields.ts';
@@ -41,6 +42,10 @@ export interface HandIn {
 
 /** Line ends do not change the hash. */
 export const lessonHash = (text: string): string => hashOf(normalText(text));
+
+/** Whether work on the text with this hash also fits this text. */
+export const isVersionOf = (text: string, hash: string): boolean =>
+  hash === lessonHash(text) || parseHeader(text)?.replaces.includes(hash) === true;
 
 export function handInText({ name, date, build, assignment, works }: HandIn): string {
   const file = { format: HAND_IN_FORMAT, name, date, build, assignment: assignmentJson(assignment), works };

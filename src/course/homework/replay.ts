@@ -22,7 +22,7 @@ import { isRightGuess } from '../verdict.ts';
 import { hashOf, seedOf } from './assignment.ts';
 import { HomeworkError, plainLine } from './fields.ts';
 import { MAX_RUN, uncheckable, type GradedGuess, type Grade, type Task } from './grade.ts';
-import { lessonHash, type Work } from './hand-in.ts';
+import { isVersionOf, type Work } from './hand-in.ts';
 import { checkStart, followSetUp, type Replay } from './set-up.ts';
 
 /** The grader's steps can begin a moment later than those of the page. */
@@ -49,26 +49,28 @@ export async function gradeWork(task: Task, maxRun: Micros = MAX_RUN): Promise<G
     if (awaitsDrill(judge)) await drillNow(judge);
     const grade = gradeOf(judge, task, start.at);
     // Another version leaves no doubt if the student's own page got exactly as far.
-    const age =
-      work.place?.stepsDone === stepsDone(judge) && work.place.steps === lesson.steps.length ? undefined : ageOf(task);
-    const doubt = age ?? failure ?? (judge.errors.size > 0 ? 'A query of the lesson has failed.' : undefined);
+    const mismatch =
+      work.place?.stepsDone === stepsDone(judge) && work.place.steps === lesson.steps.length
+        ? undefined
+        : versionMismatchOf(task);
+    const doubt = mismatch ?? failure ?? (judge.errors.size > 0 ? 'A query of the lesson has failed.' : undefined);
     if (grade.kind !== 'unsolved' || doubt === undefined) return grade;
     return { ...grade, kind: 'uncheckable', detail: `${doubt} The replay does not solve the lesson.` };
   } catch (error) {
     if (!(error instanceof HomeworkError)) throw error;
-    return uncheckable([ageOf(task), error.message].filter(Boolean).join(' '));
+    return uncheckable([versionMismatchOf(task), error.message].filter(Boolean).join(' '));
   } finally {
     placement.stop();
   }
 }
 
-interface Setting {
+interface ReplayOptions {
   readonly see: (event: TraceEvent) => void;
   readonly placement: Placement;
   readonly maxRun: Micros;
 }
 
-function replayOf(recording: Recording, judge: Judge, { see, placement, maxRun }: Setting): Replay {
+function replayOf(recording: Recording, judge: Judge, { see, placement, maxRun }: ReplayOptions): Replay {
   const { seed, epoch, inputs, choices } = recording;
   const topology = parseTopology(recording.topology);
   const onTrace = (events: readonly TraceEvent[]): void => events.forEach(see);
@@ -93,8 +95,8 @@ const stepsDone = ({ results }: Judge): number => results.filter(({ doneAt }) =>
 const isSolved = (judge: Judge): boolean => stepsDone(judge) === judge.lesson.steps.length;
 
 /** The reason why a replay may differ from the student's run. */
-function ageOf({ text, work }: Task): string | undefined {
-  if (work.lessonHash !== lessonHash(text)) return 'The student had another version of the lesson.';
+function versionMismatchOf({ text, work }: Task): string | undefined {
+  if (!isVersionOf(text, work.lessonHash)) return 'The student had another version of the lesson.';
   return work.recording.build === BUILD ? undefined : 'The student had another version of Kubarium.';
 }
 
@@ -103,7 +105,7 @@ function gradeOf(judge: Judge, { text, work }: Task, start: Micros): Grade {
   const shown = new Set(work.shown).size;
   const steps = judge.lesson.steps.length;
   // Another text may have other questions, or another order of options.
-  const answers = work.lessonHash === lessonHash(text) ? answersOf(judge, work) : [];
+  const answers = isVersionOf(text, work.lessonHash) ? answersOf(judge, work) : [];
   const found = { answers, marks: marksOf(judge, work, start) };
   if (!isSolved(judge)) return { ...found, kind: 'unsolved', detail: `${stepsDone(judge)} of ${count(steps, 'step')}` };
   if (shown > 0) return { ...found, kind: 'shown', detail: `${shown} of ${count(steps, 'step')}` };

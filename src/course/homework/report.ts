@@ -15,6 +15,8 @@ export interface Entry {
   readonly grades: Grade[];
   /** For each work, a mark that its copies share. */
   readonly origins: readonly (string | undefined)[];
+  /** For each task, whether its run has the seed that belongs to this student's name. */
+  readonly hasOwnSeed: readonly boolean[];
 }
 
 /** The hand-ins that contain the same assignment. */
@@ -103,13 +105,16 @@ function rowsOf({ entries, lessons }: Group): Row[] {
   const byName = groupBy(entries, (entry) => [nameOf(entry)]);
   const byMark = groupBy(entries, (entry) => lessons.flatMap((_, i) => marksOf(entry, i)));
   const notesOf = (entry: Entry): string[] => {
-    const twins = (byName.get(nameOf(entry)) ?? []).filter((other) => other !== entry).map(({ file }) => file);
+    const sameNameFiles = (byName.get(nameOf(entry)) ?? []).filter((other) => other !== entry).map(({ file }) => file);
     const equal = lessons.flatMap(({ title }, i) => {
       const others = marksOf(entry, i).flatMap((mark) => byMark.get(mark) ?? []);
-      const students = others.filter((other) => nameOf(other) !== nameOf(entry)).map(({ handIn }) => handIn.name);
+      const copies = others.filter((other) => nameOf(other) !== nameOf(entry));
+      const students = copies.map(({ handIn }) => handIn.name);
+      if (copies.length > 0 && entry.hasOwnSeed[i] && !copies.some(({ hasOwnSeed }) => hasOwnSeed[i]))
+        return [`The run of "${title}" was started under this name, and ${listOf(students)} submitted a copy.`];
       return students.length === 0 ? [] : [`The run of "${title}" equals that of ${listOf(students)}.`];
     });
-    return [...equal, ...(twins.length === 0 ? [] : [`The same name is in ${listOf(twins)}.`])];
+    return [...equal, ...(sameNameFiles.length === 0 ? [] : [`The same name is in ${listOf(sameNameFiles)}.`])];
   };
   // Without its accents, "Émile" stands among the names with E.
   const keyOf = (entry: Entry): string => nameOf(entry).normalize('NFD').replace(/\p{M}/gu, '');
@@ -126,7 +131,11 @@ function rowsOf({ entries, lessons }: Group): Row[] {
 function groupBy<T>(items: readonly T[], keysOf: (item: T) => readonly string[]): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items)
-    for (const key of keysOf(item)) if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
+    for (const key of keysOf(item)) {
+      const group = groups.get(key);
+      if (group === undefined) groups.set(key, [item]);
+      else group.push(item);
+    }
   return groups;
 }
 

@@ -15,8 +15,8 @@ import { HomeworkError } from './fields.ts';
 
 /** The page may have seen the end of a wait this much earlier than the grader. */
 const SLACK = 2 * SECOND;
-const FINE_LOOK = 50 * MILLISECOND;
-const FOREIGN = "The run does not start with the lesson's set-up, or the student acted before its end.";
+const FAST_POLL_INTERVAL = 50 * MILLISECOND;
+const SETUP_MISMATCH = "The run does not start with the lesson's set-up, or the student acted before its end.";
 
 /** A cluster that has all recorded inputs. */
 export interface Replay {
@@ -38,50 +38,58 @@ export function checkStart(lesson: Lesson, seed: number, run: Recording): void {
   if (own === undefined) return;
   const first = run.inputs.slice(0, own.inputs.length);
   if (run.epoch !== own.epoch || stableStringify(first) !== stableStringify(own.inputs))
-    throw new HomeworkError(FOREIGN);
+    throw new HomeworkError(SETUP_MISMATCH);
 }
 
 /** Replays up to the first step. Throws HomeworkError if an input is missing or foreign, or if a command of the set-up fails. */
 export async function followSetUp(judge: Judge, replay: Replay): Promise<Start> {
   const { lesson } = judge;
-  const follower = new Follower(replay, replay.cluster.kernel.inputs.slice(lesson.recording?.inputs.length ?? 0));
+  const driver = new ReplayDriver(replay, replay.cluster.kernel.inputs.slice(lesson.recording?.inputs.length ?? 0));
   if (lesson.recording === undefined) await replay.cluster.boot();
   else await replay.runTo(lesson.recording.until);
   try {
-    const start = await prepare(withFineLooks(lesson), judge, follower);
-    follower.check();
+    const start = await prepare(withFastPolling(lesson), judge, driver);
+    driver.check();
     return start;
   } catch (error) {
     if (!(error instanceof ScriptError)) throw error;
-    follower.check();
+    driver.check();
     throw new HomeworkError(`Line ${error.line} of the lesson's set-up fails in this run.`);
   }
 }
 
 /** Only the first input tells at which times the page looked. The waits before it must not end later than in the page. */
-function withFineLooks(lesson: Lesson): Lesson {
+function withFastPolling(lesson: Lesson): Lesson {
   const first = lesson.setup.findIndex(({ kind }) => kind === 'line');
   const setup = lesson.setup.map((command, i) =>
     command.kind === 'wait' && (first < 0 || i < first)
-      ? { ...command, every: FINE_LOOK, lasts: Math.max(0, command.lasts - command.every) }
+      ? { ...command, every: FAST_POLL_INTERVAL, lasts: Math.max(0, command.lasts - command.every) }
       : command,
   );
   return { ...lesson, setup };
 }
 
-/** Gives no input. It goes to the next recorded one, which must be the same. */
-class Follower implements Driver {
+/**
+ * Checks the setup script against a recording. Instead of sending an input, it advances to the next recorded one and
+ * compares the two. The driver is in one of three states:
+ *
+ * - In sync: everything so far has matched the recording.
+ * - Overshooting: the script wants to wait past the next recorded input. The clock stops there, and `#overshoot` adds
+ *   up the excess until the script sends that input.
+ * - Diverged: an input was missing, different or too early, or the overshoot exceeded SLACK. This state is final.
+ */
+class ReplayDriver implements Driver {
   readonly #replay: Replay;
-  /** The last one comes next. */
-  readonly #left: Input[];
+  /** In reverse order, so that `pop` returns the next one. */
+  readonly #remainingInputs: Input[];
   /** The time that the interpreter has asked for beyond the next input. */
-  #owed: Micros = 0;
-  /** The interpreter may ignore an error of `input`. */
-  #isForeign = false;
+  #overshoot: Micros = 0;
+  /** Remembered because the interpreter may swallow the error that `input` throws. */
+  #hasDiverged = false;
 
   constructor(replay: Replay, inputs: readonly Input[]) {
     this.#replay = replay;
-    this.#left = inputs.filter((input) => !isHarmless(input)).reverse();
+    this.#remainingInputs = inputs.filter((input) => !isHarmless(input)).reverse();
   }
 
   now(): Micros {
@@ -91,22 +99,26 @@ class Follower implements Driver {
   async input(action: InputAction): Promise<void> {
     const { world, faults } = this.#replay.cluster.kernel;
     if (action.kind === 'fault') checkFault(world, faults, action.command);
-    const next = this.#left.pop();
+    const next = this.#remainingInputs.pop();
     const at = next?.at ?? -1;
-    this.#isForeign ||= at < this.now() || stableStringify(next) !== stableStringify({ ...action, at });
+    this.#hasDiverged ||= at < this.now() || stableStringify(next) !== stableStringify({ ...action, at });
     this.check();
-    this.#owed = 0;
+    this.#overshoot = 0;
     await this.#replay.runTo(at);
   }
 
   async runTo(at: Micros): Promise<void> {
-    for (let next = this.#left.at(-1); next !== undefined && next.at < at; next = this.#left.at(-1)) {
-      this.#isForeign ||= next.at < this.now();
+    for (
+      let next = this.#remainingInputs.at(-1);
+      next !== undefined && next.at < at;
+      next = this.#remainingInputs.at(-1)
+    ) {
+      this.#hasDiverged ||= next.at < this.now();
       await this.#replay.runTo(next.at);
-      if (this.#isRequested(next)) this.#left.pop();
+      if (this.#isRequested(next)) this.#remainingInputs.pop();
       else {
-        this.#owed += at - next.at;
-        this.#isForeign ||= this.#owed > SLACK;
+        this.#overshoot += at - next.at;
+        this.#hasDiverged ||= this.#overshoot > SLACK;
         return this.check();
       }
     }
@@ -123,7 +135,7 @@ class Follower implements Driver {
   }
 
   check(): void {
-    if (this.#isForeign) throw new HomeworkError(FOREIGN);
+    if (this.#hasDiverged) throw new HomeworkError(SETUP_MISMATCH);
   }
 }
 

@@ -1,0 +1,15 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { isVersionOf } from './homework/hand-in.ts';
+import { outlineOf } from './outline.testing.ts';
+import { parseLesson } from './parse.ts';
+
+const read = (path: string): string => readFileSync(`${import.meta.dirname}/${path}`, 'utf8');
+const released: Record<string, { hash: string; outline: string }> = JSON.parse(read('fixtures/released-lessons.json'));
+
+it.each(Object.entries(released))('work on the released %s still counts', (name, { hash, outline }) => {
+  const text = read(`../lessons/${name}`);
+  expect(isVersionOf(text, hash), `add "replaces: ${hash}" to the front matter`).toBe(true);
+  expect(isVersionOf(text, outline)).toBe(false);
+  expect(outlineOf(parseLesson(text).lesson ?? expect.fail()), 'only its prose may change').toBe(outline);
+});
