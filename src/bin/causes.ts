@@ -1,7 +1,7 @@
 // `npm run causes [-- --seeds 200] [--seed 1] [--proofs 0]`: tests the explanations of runs with a hidden cause. It prints each run on stderr
 // and a JSON summary on stdout. It exits with code 1 if an explanation blames a harmless action.
 import { hideCause } from '../verification/causes/hidden-cause.ts';
-import { readFlags } from '../verification/fuzz/command-line.ts';
+import { readFlags } from './script-flags.ts';
 
 const flags = readFlags(process.argv.slice(2), ['seed', 'seeds', 'proofs'], []);
 const [first, runs] = [flags.int('seed', 1), flags.int('seeds', 200)];

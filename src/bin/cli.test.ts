@@ -46,6 +46,10 @@ describe('the command kubarium', () => {
     ['sevre', 'unknown command sevre'],
     ['--bogus', 'unknown argument --bogus\nusage: kubarium page '],
     ['--port', '--port needs a value'],
+    ['--port=', '--port needs a value'],
+    ['--port -1', 'got -1'],
+    ['-port 80', 'unknown argument -port'],
+    ['replay -', 'unknown argument -'],
     ['--port=http', 'the port must be a whole number up to 65535: got http'],
     ['--class-port 4180', '--class-port needs --class'],
     ['--class=no', '--class takes no value'],
@@ -74,10 +78,10 @@ describe('the command kubarium', () => {
 
   it('exports over an earlier export, but not over another site', async () => {
     const site = join(root, 'www', 'kubarium');
-    for (let i = 0; i < 2; i++) expect(await kubarium('export', site)).toContain(`The page is in ${site}`);
+    for (let i = 0; i < 2; i++) expect(await kubarium('export', site)).toContain(`Exported the page to ${site}`);
     expect(readFileSync(join(site, 'assets', 'a b.js'), 'utf8')).toBe('code');
     writeFileSync(join(site, 'index.html'), 'Our school');
-    expect(await kubarium('export', site)).toContain('has other files');
+    expect(await kubarium('export', site)).toContain('contains other files');
     expect(readFileSync(join(site, 'index.html'), 'utf8')).toBe('Our school');
   });
 

@@ -3,15 +3,17 @@ import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { parseServeOptions, SERVE_FLAGS } from '../gateway/serve-options.ts';
-import { parseWords, UsageError, type Command } from './command.ts';
+import { parseWords, UsageError } from '../lib/node-arguments.ts';
+import type { Command } from './command.ts';
 import { exitWith } from './exit.ts';
+import { columnsOf } from './output.ts';
 
 const COMMANDS: readonly Command[] = [
   {
     name: 'page',
     usage: '[--port 4173] [--kubeconfig FILE] [--class [--class-address IP] [--class-port 4180] [--class-name HOST]]',
     summary:
-      'Serves the page on this computer, and connects your kubectl with its cluster. This is the default. With --class, students in your network follow your run and answer your questions.',
+      'Serves the page locally and connects your kubectl to its cluster (the default command). With --class, students on your network can follow your run and answer your questions.',
     needsPage: true,
     async run(words, root) {
       const { PAGE_SYNTAX, servePage } = await import('./commands/page.ts');
@@ -23,7 +25,7 @@ const COMMANDS: readonly Command[] = [
   {
     name: 'serve',
     usage: SERVE_FLAGS,
-    summary: 'Runs a cluster without a page, for kubectl, helm and client libraries.',
+    summary: 'Runs a headless cluster for kubectl, helm and client libraries.',
     async run(words) {
       const options = parseServeOptions(words, 'kubarium serve');
       await (await import('./commands/serve.ts')).serve(options);
@@ -31,9 +33,25 @@ const COMMANDS: readonly Command[] = [
   },
   {
     name: 'drill',
-    usage: 'PATH… [--only NAME,…] [--seed 1] [--json] [--junit FILE] [--report FILE.md] [--save DIR]',
+    usage:
+      'PATH… [--fix [--write]] [--strict] [--verbose] [--only NAME,…] [--seed 1] [--jobs N] [--json] [--junit FILE] [--sarif FILE] [--report FILE.md] [--save DIR]',
     summary:
-      'Tries eight failures on your manifests: files, folders, a kustomization, or - for standard input. Exits with code 0 if the application survives all, 1 if not, and 2 without a verdict.',
+      'Tests your manifests against eight failures. PATH is a file, folder or kustomization, or - for stdin. Exits with code 0 if the application survives, 1 if it fails, and 2 if something was not judged.',
+    flags: [
+      ['--fix', 'Print one patch, tested by another drill.'],
+      ['--write', 'With --fix, also apply the patch to your files.'],
+      ['--strict', 'Exit with code 1 if there are warnings.'],
+      ['--verbose', 'Also print assumptions, rules and every outcome.'],
+      ['--only NAME,…', 'Run only some of drain, rollout, bad-rollout, crash,'],
+      ['', 'machine, zone, control-plane and rush.'],
+      ['--seed N', 'Vary names, placement and timing.'],
+      ['--jobs N', 'Use at most N threads (default: one per core, up to 4).'],
+      ['--json', 'Print the result as JSON.'],
+      ['--junit FILE', 'Write a test case for each workload and failure.'],
+      ['--sarif FILE', 'Write causes and warnings for code scanning.'],
+      ['--report FILE.md', 'Write Markdown, or append it to $GITHUB_STEP_SUMMARY.'],
+      ['--save DIR', 'Save the runs, so that you can watch them in the page.'],
+    ],
     errorCode: 2,
     async run(words) {
       const { drillInThreads } = await import('../library/drill/threads.ts');
@@ -52,8 +70,7 @@ const COMMANDS: readonly Command[] = [
   {
     name: 'check',
     usage: 'FILE… [--seeds 1] [--verbose]',
-    summary:
-      'Plays lessons as a learner would, and prints each mistake with its line. Exits with code 1 if there is one.',
+    summary: 'Runs through lessons as a learner would and reports errors by line. Exits with code 1 if it finds any.',
     async run(words) {
       if (!(await (await import('./commands/check.ts')).checkFiles(words))) process.exitCode = 1;
     },
@@ -61,7 +78,7 @@ const COMMANDS: readonly Command[] = [
   {
     name: 'grade',
     usage: 'FILE|DIR… [--csv FILE] [--json]',
-    summary: 'Replays the hand-ins of students, also from a ZIP, and prints a row of results for each student.',
+    summary: 'Replays submissions from files, folders or ZIP archives and prints one row of results per student.',
     async run(words) {
       const { threadGraders } = await import('./commands/grade-thread.ts');
       process.exitCode = await (await import('./commands/grade.ts')).gradeFiles(words, threadGraders());
@@ -70,7 +87,7 @@ const COMMANDS: readonly Command[] = [
   {
     name: 'export',
     usage: 'DIR',
-    summary: 'Writes the page as static files for any web server.',
+    summary: 'Exports the page as static files for any web server.',
     needsPage: true,
     async run(words, root) {
       const [folder = ''] = parseWords(words, { operands: ['DIR'] }).operands;
@@ -101,7 +118,9 @@ export async function main(words: readonly string[], root: string, buildPage?: (
   const command = COMMANDS.find((one) => one.name === name);
   if (command === undefined) return exitWith(`unknown command ${first}\n\n${help()}`);
   if (rest.includes('--help') || rest.includes('-h'))
-    return console.log(`usage: ${usageOf(command)}\n\n${command.summary}`);
+    return console.log(
+      `usage: ${usageOf(command)}\n\n${command.summary}\n\n${columnsOf(command.flags ?? [])}`.trimEnd(),
+    );
   if (command.needsPage === true) buildPage?.();
   try {
     await command.run(rest, root);

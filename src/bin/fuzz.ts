@@ -5,11 +5,12 @@ import { availableParallelism } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { setFlagsFromString } from 'node:v8';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { faultStyleOf, readFlags, replayCommand } from '../verification/fuzz/command-line.ts';
+import { faultStyleOf, replayCommand } from '../verification/fuzz/command-line.ts';
 import { etcdPlanOf, runEtcdPlan } from '../verification/fuzz/etcd-run.ts';
 import { judge, shrunk } from '../verification/fuzz/judge.ts';
 import type { FaultStyle } from '../verification/fuzz/faults.ts';
 import { planOf, runPlan } from '../verification/fuzz/random-run.ts';
+import { readFlags } from './script-flags.ts';
 
 interface Settings {
   readonly minutes: number;

@@ -21,7 +21,7 @@ describe('npm run sim -- --recording', () => {
   it('replays a file with a byte order mark or in UTF-16', () => {
     const { hash, message } = JSON.parse(replayed(Buffer.from(TEXT)));
     expect(hash).toMatch(/^[0-9a-f]+$/);
-    expect(message).toMatch(/An older release .* CHANGELOG\.md/);
+    expect(message).toMatch(/an older release .* CHANGELOG\.md/);
     for (const encoding of ['utf8', 'utf16le'] as const)
       expect(replayed(Buffer.from(`\ufeff${TEXT}\r\n`, encoding))).toContain(hash);
   }, 120_000);

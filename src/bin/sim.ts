@@ -5,7 +5,7 @@
 import { createInThread } from '../sim/placement/in-thread.ts';
 import type { Placement } from '../sim/placement/placement.ts';
 import { programs } from '../cluster/programs.ts';
-import { faultStyleOf, readFlags, replayCommand } from '../verification/fuzz/command-line.ts';
+import { faultStyleOf, replayCommand } from '../verification/fuzz/command-line.ts';
 import { etcdPlanOf, runEtcdPlan } from '../verification/fuzz/etcd-run.ts';
 import { judge, shrunk } from '../verification/fuzz/judge.ts';
 import { withInputs } from '../verification/fuzz/shrink.ts';
@@ -13,6 +13,7 @@ import { planOf, runPlan } from '../verification/fuzz/random-run.ts';
 import { createThreadPool, serveThread } from '../cluster/threads.ts';
 import { replayFile } from './commands/replay.ts';
 import { exitWith } from './exit.ts';
+import { readFlags } from './script-flags.ts';
 
 const THREADS = 2;
 const flags = readFlags(

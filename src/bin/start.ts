@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { kubeconfigFor } from '../gateway/page-gateway.ts';
-import { parseWords } from './command.ts';
+import { parseWords } from '../lib/node-arguments.ts';
 import { PAGE_SYNTAX, servePage } from './commands/page.ts';
 import { exitWith } from './exit.ts';
 

@@ -2,7 +2,7 @@ import type { TerminalInput } from '../cli/terminal/messages.ts';
 import { Cluster, DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { topologyJson, type Topology } from '../cluster/topology.ts';
 import type { GodView } from '../observe/god-view.ts';
-import type { Visit } from '../observe/model/history.ts';
+import type { VisitRecord } from '../observe/model/history.ts';
 import { RunObserver } from '../observe/model/observer.ts';
 import { StoryWriter } from '../observe/story/writer.ts';
 import { BUILD } from '../sim/build.ts';
@@ -21,7 +21,7 @@ export interface LineResult {
 }
 
 const SESSION = 1;
-const LOOK = 250 * MILLISECOND;
+const POLL_INTERVAL = 250 * MILLISECOND;
 const MAX_QUOTED = 400;
 
 /** One cluster of a drill, with the readers of its trace. Only recorded inputs change it. */
@@ -30,7 +30,7 @@ export class DrillRun {
   readonly view: GodView;
   readonly topology: Topology;
   /** All visits, in the order of their ends. */
-  readonly visits: Visit[] = [];
+  readonly visits: VisitRecord[] = [];
   readonly #cluster: Cluster;
   readonly #seed: number;
   readonly #observer = new RunObserver();
@@ -89,7 +89,7 @@ export class DrillRun {
   async boot(): Promise<void> {
     if (!(await this.#cluster.boot())) throw new DrillObstacle('The cluster did not start.');
     this.#send({ session: SESSION, kind: 'open' });
-    await this.runFor(LOOK);
+    await this.runFor(POLL_INTERVAL);
   }
 
   runFor(duration: Micros): Promise<void> {
@@ -101,7 +101,7 @@ export class DrillRun {
     const end = this.now + limit;
     while (!holds()) {
       if (this.now >= end) return false;
-      await this.runFor(Math.min(LOOK, end - this.now));
+      await this.runFor(Math.min(POLL_INTERVAL, end - this.now));
     }
     return true;
   }
@@ -112,17 +112,17 @@ export class DrillRun {
   }
 
   /** Types a line on the laptop and waits for its end, for `limit`, or until `givesUp` holds. */
-  async type(line: string, limit: Micros = 2 * MINUTE, givesUp = () => false): Promise<LineResult> {
+  async type(line: string, limit: Micros = 2 * MINUTE, shouldAbort = () => false): Promise<LineResult> {
     const end = this.now + limit;
     const hasEnded = () => this.view.sessions.get(SESSION)?.prompt === true;
     this.view.sessions.set(SESSION, { text: '', prompt: false });
     this.#send({ session: SESSION, kind: 'line', text: line });
-    do await this.#cluster.runAnswering(hasEnded, LOOK);
-    while (!hasEnded() && this.now < end && !givesUp());
+    do await this.#cluster.runAnswering(hasEnded, POLL_INTERVAL);
+    while (!hasEnded() && this.now < end && !shouldAbort());
     const output = this.view.sessions.get(SESSION)?.text ?? '';
     if (hasEnded()) return { status: this.#status, output };
     this.#send({ session: SESSION, kind: 'interrupt' });
-    await this.runFor(LOOK);
+    await this.runFor(POLL_INTERVAL);
     return { status: undefined, output };
   }
 
@@ -130,7 +130,7 @@ export class DrillRun {
   async must(line: string, limit?: Micros): Promise<string> {
     const { status, output } = await this.type(line, limit);
     if (status === 0) return output;
-    const end = status === undefined ? 'did not end' : 'failed';
+    const end = status === undefined ? 'timed out' : 'failed';
     throw new DrillObstacle(`"${line.slice(0, MAX_QUOTED)}" ${end}: ${output.trim().slice(-MAX_QUOTED)}`);
   }
 

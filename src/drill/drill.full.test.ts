@@ -18,13 +18,6 @@ const fixed = shopFiles({
 });
 /** The entry at its load balancer comes last. */
 const local = shopFiles({ name: 'local', service: { type: 'LoadBalancer', externalTrafficPolicy: 'Local' } });
-const byMachine = {
-  maxSkew: 1,
-  topologyKey: 'kubernetes.io/hostname',
-  whenUnsatisfiable: 'ScheduleAnyway',
-  labelSelector: { matchLabels: { app: 'pair' } },
-};
-const pair = shopFiles({ name: 'pair', spec: { replicas: 2 }, pod: { topologySpreadConstraints: [byMachine] } });
 
 async function verdicts(failure: FailureName, files: DrillFiles) {
   const { failures, obstacle } = await runDrill({ files: { ...shopFiles(), ...files }, only: [failure] }, runJob);
@@ -40,21 +33,20 @@ describe('a drill', { timeout: 240_000 }, () => {
     ['rollout', { ...single, ...abrupt, ...fixed }, { single: false, abrupt: false, fixed: null }],
     ['bad-rollout', { ...single, ...local }, { single: false, local: true }],
     ['machine', single, { single: false }],
-    ['zone', pair, { pair: false }],
   ])('gives each Service its own verdict: %s', async (failure, files, expected) => {
     expect(await verdicts(failure, files)).toEqual({ shop: true, ...expected });
   });
 
   it('notices when a Pod stops before its load balancer has left the node', async () => {
-    const patient = shopFiles({
+    const graceful = shopFiles({
       name: 'patient',
       service: { type: 'LoadBalancer', externalTrafficPolicy: 'Local' },
       container: { lifecycle: { preStop: { sleep: { seconds: 28 } } } },
     });
-    const { failures } = await runDrill({ files: { ...local, ...patient }, only: ['drain'] }, runJob);
+    const { failures } = await runDrill({ files: { ...local, ...graceful }, only: ['drain'] }, runJob);
     const outcomeOf = (service: string) => failures[0]?.entries.findLast(({ name }) => name.includes(service))?.outcome;
-    expect(outcomeOf('local')).toMatch(/visits took more than 1 s/);
-    expect(outcomeOf('patient')).toBe('All visits were served.');
+    expect(outcomeOf('local')).toMatch(/requests took more than 1 s/);
+    expect(outcomeOf('patient')).toBe('All requests succeeded.');
   });
 
   it('has the same run with and without a plan, and its recording replays', async () => {

@@ -3,8 +3,6 @@ import { emitYaml } from '../lib/yaml/index.ts';
 import type { DrillRun } from './drill-run.ts';
 
 const NAME = 'drill-filler';
-/** A quarter of a machine. It decides a tie, and weighs less than the scheduler's default spreading. */
-const REQUESTS = { cpu: '1', memory: '2Gi' };
 
 export async function addFillers(run: DrillRun, machines: readonly string[]): Promise<void> {
   // An application that needs the room preempts them.
@@ -14,7 +12,10 @@ export async function addFillers(run: DrillRun, machines: readonly string[]): Pr
     metadata: { name: NAME },
     value: -1_000_000,
   };
-  const containers = [{ name: NAME, image: 'registry.k8s.io/pause:3.10', resources: { requests: REQUESTS } }];
+  // A quarter of a machine decides a tie, and weighs less than the scheduler's default spreading.
+  const { cpus = 4, memoryGi = 8 } = run.topology.workerSize ?? {};
+  const requests = { cpu: `${cpus / 4}`, memory: `${memoryGi / 4}Gi` };
+  const containers = [{ name: NAME, image: 'registry.k8s.io/pause:3.10', resources: { requests } }];
   const pods = machines.map((nodeName) => ({
     apiVersion: 'v1',
     kind: 'Pod',

@@ -7,7 +7,7 @@ export function drillInThisThread(input: DrillInput): Promise<DrillResult> {
   let queue: Promise<unknown> = Promise.resolve();
   return runDrill(input, (job) => {
     const next = queue.then(() => runJob(job));
-    queue = next;
+    queue = Promise.allSettled([next]);
     return next;
   });
 }

@@ -1,16 +1,21 @@
 import { counted } from '../observe/selectors/words.ts';
+import { withAccepted } from './accept.ts';
 import { DrillInputError, type Application } from './application/application.ts';
 import { readApplication } from './application/read.ts';
 import { DrillObstacle } from './drill-run.ts';
+import { unreachableObject, untestedReason } from './entries/unreachable.ts';
 import { FAILURES } from './failures/index.ts';
 import type { DrillJob, DrillJobResult, FailurePlan } from './job-data.ts';
 import { FAILURE_NAMES, withoutVerdict, type Assumption, type FailureName } from './result.ts';
-import { MIN_DRILL_RATE, newDrillRun, setStage } from './stage.ts';
-import { tryFailure } from './verdict.ts';
+import { newDrillRun } from './cluster.ts';
+import { workloadRows } from './rows.ts';
+import { MIN_DRILL_RATE, setStage } from './stage.ts';
+import { coveredWorkloads, tryFailure } from './verdict.ts';
+import { manifestWarnings } from './warnings/index.ts';
 
 const CLUSTER: readonly Assumption[] = [
-  'The control plane is managed: it runs no Pods, and it outlasts the loss of a machine or a zone.',
-  'In a drain and a rollout, changes of endpoints reach the visitors 1.5 s late, as in a busy cluster.',
+  'The control plane is managed: it runs no Pods and survives the loss of a machine or a zone.',
+  'During drains and rollouts, endpoint changes take an extra 1.5 s to propagate, as in a busy cluster.',
 ].map((text) => ({ kind: 'cluster', text }));
 
 /** Runs one cluster with one failure. */
@@ -26,37 +31,50 @@ export async function runJob(job: DrillJob): Promise<DrillJobResult> {
 async function runApplication({ input, failure, target }: DrillJob, application: Application): Promise<DrillJobResult> {
   const { name, assumptions, settings } = application;
   const run = newDrillRun(application, input.seed ?? 1);
-  let head = { name, setting: settingText(application, settings.visits ?? MIN_DRILL_RATE), assumptions };
+  let head: DrillJobResult['head'] = {
+    name,
+    setting: settingText(application, settings.visits ?? MIN_DRILL_RATE),
+    assumptions,
+    workloads: workloadRows(application),
+    warnings: [...manifestWarnings(application), ...application.warnings],
+    unjudged: application.unjudged,
+    unusedAccepts: [],
+  };
   try {
     const stage = await setStage(run, application, target?.busy);
     head = {
-      name,
+      ...head,
+      unjudged: [...head.unjudged, ...stage.unreachable.map((entry) => unreachableObject(application, entry))],
       setting: settingText(application, stage.rate),
       assumptions: [...assumptions, ...stage.assumptions, ...CLUSTER],
     };
-    if (stage.entries.length === 0) {
-      const reasons = stage.unreachable.map((one) => `${one.name}: ${one.reason}`).join(' ');
-      throw new DrillObstacle(
-        `The application has nothing to visit. ${reasons || 'It needs a Service that leads to a TCP port of its Pods.'}`,
-      );
+    const untested = application.workloads.map((workload) => untestedReason(stage, application, workload));
+    if (stage.entries.length === 0 && !untested.includes(undefined)) {
+      const reasons = stage.unreachable.map((entry) => `${entry.name}: ${entry.reason}`).join(' ');
+      throw new DrillObstacle(`There is nothing to send requests to. ${reasons || 'No workload runs any Pods.'}`);
     }
     if (target !== undefined) return { head, verdict: await tryFailure(stage, failure, target) };
 
-    const planOf = (one: FailureName) =>
-      settings.skip.includes(one) ? 'The drill file leaves this failure out.' : FAILURES[one].plan(stage);
-    const plans = Object.fromEntries(FAILURE_NAMES.map((one) => [one, planOf(one)])) as Record<
+    const planOf = (one: FailureName): FailurePlan => {
+      const plan = settings.skip.includes(one) ? 'The drill file skips this failure.' : FAILURES[one].plan(stage);
+      return typeof plan === 'string'
+        ? plan
+        : plan.map((each) => ({ ...each, covers: coveredWorkloads(stage, one, each) }));
+    };
+    const plans = Object.fromEntries(FAILURE_NAMES.map((failureName) => [failureName, planOf(failureName)])) as Record<
       FailureName,
       FailurePlan
     >;
     const first = typeof plans[failure] === 'string' ? undefined : plans[failure][0];
     return {
       head,
-      planned: { application, plans },
+      planned: { application, plans, untested },
       ...(first && { verdict: await tryFailure(stage, failure, first) }),
     };
   } catch (error) {
     if (!(error instanceof DrillObstacle)) throw error;
-    return { head: { ...head, obstacle: { reason: error.message, recording: run.recording() } } };
+    const obstacle = { reason: error.message, recording: run.recording() };
+    return { head: withAccepted({ ...head, obstacle, failures: [] }, settings) };
   }
 }
 
@@ -67,5 +85,5 @@ function settingText({ settings: { zones, workers } }: Application, rate: number
     /\d+/g,
     (count) => NUMBERS[Number(count)] ?? count,
   );
-  return `${cluster.charAt(0).toUpperCase()}${cluster.slice(1)}, ${rate} visits a second.`;
+  return `${cluster.charAt(0).toUpperCase()}${cluster.slice(1)}, ${rate} requests per second.`;
 }

@@ -1,5 +1,6 @@
 // The input and the result of a drill. Both are plain data, so that they can pass between threads.
 import type { Recording } from '../sim/session.ts';
+import type { DrillFinding, WorkloadName } from './causes/finding.ts';
 
 export const FAILURE_NAMES = [
   'drain',
@@ -29,12 +30,89 @@ export interface DrillInput {
 export interface DrillResult {
   /** The application's name. */
   readonly name: string;
-  /** "Three zones, six workers, 4 visits a second." */
+  /** "Three zones, six workers, 4 requests per second." */
   readonly setting: string;
   /** The reason why no failure has a verdict. */
   readonly obstacle?: { readonly reason: string; readonly recording?: Recording };
   readonly assumptions: readonly Assumption[];
   readonly failures: readonly FailureResult[];
+  /** The rows of the matrix. Each of `failures` has one cell for each of them, in this order. */
+  readonly workloads: readonly WorkloadRow[];
+  readonly warnings: readonly DrillWarning[];
+  readonly unjudged: readonly UnjudgedObject[];
+  /** The drill file's `accept` entries that matched nothing in this run. */
+  readonly unusedAccepts: readonly (SourceLocation & { readonly text: string })[];
+}
+
+export interface SourceLocation {
+  /** A key of the input's `files`. */
+  readonly file: string;
+  /** Starts at 1. */
+  readonly line: number;
+}
+
+export interface WorkloadRow extends WorkloadName, SourceLocation {
+  /** The shortest unique name: `web`, `team/web` or `StatefulSet/team/web`. */
+  readonly id: string;
+}
+
+export type CellStatus = 'passed' | 'failed' | 'accepted' | 'not-applicable' | 'not-judged';
+
+/** One workload in one failure. Its location is that of the cause, or else that of the workload. */
+export interface DrillCell extends SourceLocation {
+  /** The `id` of a row. */
+  readonly workload: string;
+  readonly failure: FailureName;
+  readonly status: CellStatus;
+  /** "9 of 240 requests failed.", or why the cell has no verdict. */
+  readonly outcome: string;
+  readonly cause?: string;
+  /** The reason that the drill file gives. */
+  readonly accepted?: string;
+  /** "worst of 3: worker-2" */
+  readonly target?: string;
+  /** The simulated duration of its worst run. */
+  readonly seconds: number;
+  /** The number of failed requests in that run. A slow one counts half. */
+  readonly severity: number;
+  /** From all the runs that it failed, with the main one first. They may be about a workload that it calls. */
+  readonly findings: readonly DrillFinding[];
+  readonly strip?: Strip;
+  /** Its worst run, which opens at the decisive moment. */
+  readonly recording?: Recording;
+  readonly failedAt?: number;
+}
+
+export const WARNING_IDS = [
+  'pdb-no-match',
+  'cronjob-labels',
+  'netpol',
+  'quorum',
+  'emptydir',
+  'probe-port',
+  'grace',
+  'hpa-replicas',
+  'name-typo',
+  'cloud-balancer',
+  'unknown-field',
+  'worker-downtime',
+] as const;
+
+export type WarningId = (typeof WARNING_IDS)[number];
+
+/** Something that may run Pods or receive traffic, but that the drill could not test. */
+export interface UnjudgedObject extends SourceLocation {
+  /** `HelmRelease cart`, `Service team/web`, or the path of a file or chart. */
+  readonly object: string;
+  /** Whole sentences, which include the way out. They are shown after `object`. */
+  readonly text: string;
+  /** The reason that the drill file gives. */
+  readonly accepted?: string;
+}
+
+/** A risk that does not change any cell. */
+export interface DrillWarning extends UnjudgedObject {
+  readonly id: WarningId;
 }
 
 export interface Assumption {
@@ -44,11 +122,12 @@ export interface Assumption {
 
 export interface FailureResult {
   readonly name: FailureName;
-  /** Null: not judged. */
+  readonly cells: readonly DrillCell[];
+  /** Null: not judged or not applicable. A failure stays false when it is accepted. */
   readonly survived: boolean | null;
-  /** "9 of 240 visits failed.", or the reason why the failure was not judged. */
+  /** "9 of 240 requests failed.", or the reason why the failure was not judged. */
   readonly outcome: string;
-  /** "Pods stopped while they still got visitors." */
+  /** "Pods stopped while still receiving requests." */
   readonly cause?: string;
   /** "worst of 3: worker-2" */
   readonly target?: string;
@@ -90,6 +169,21 @@ export interface Proposal {
   readonly files: DrillFiles;
 }
 
+/** What `--fix` and Fix all found. */
+export interface FixResult {
+  readonly before: DrillResult;
+  /** A whole drill of the patched files. It is `before` if nothing changed. */
+  readonly after: DrillResult;
+  /** One unified diff. Empty if nothing changed. */
+  readonly patch: string;
+  /** The changed and the new files. */
+  readonly files: DrillFiles;
+  /** `title`: "a preStop sleep". `caution`: whole sentences. */
+  readonly changes: readonly { readonly workload: string; readonly title: string; readonly caution?: string }[];
+  /** The cells that still fail. `reason`: whole sentences. */
+  readonly unfixed: readonly { readonly workload: string; readonly failure: FailureName; readonly reason: string }[];
+}
+
 export interface DrillProgress {
   /** It has only the finished rows. */
   readonly result: DrillResult;
@@ -99,5 +193,6 @@ export interface DrillProgress {
 
 /** The result for input that cannot be read. */
 export function withoutVerdict(reason: string): DrillResult {
-  return { name: 'The application', setting: '', obstacle: { reason }, assumptions: [], failures: [] };
+  const lists = { assumptions: [], failures: [], workloads: [], warnings: [], unjudged: [], unusedAccepts: [] };
+  return { name: 'The application', setting: '', obstacle: { reason }, ...lists };
 }

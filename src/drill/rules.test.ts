@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { SECOND } from '../sim/env.ts';
 import { stripOfVisits, visitsSentence } from './outcome.ts';
 import {
-  beginOf,
+  sentAt,
   keepsUp,
   noVisitFails,
-  meetsStop,
+  racesWithStop,
   keepsAThird,
   recovers,
   visitSpanOf,
@@ -29,7 +29,7 @@ function span(...parts: [pattern: string, seconds: number][]) {
 
 function breachAt(rule: SurvivalRule, ...parts: Parameters<typeof span>): number | undefined {
   const visit = rule(span(...parts));
-  return visit && beginOf(visit) / SECOND;
+  return visit && sentAt(visit) / SECOND;
 }
 
 describe('the rules of a drill', () => {
@@ -40,11 +40,11 @@ describe('the rules of a drill', () => {
     expect(breachAt(noVisitFails, ['.', 5], ['tx', 1])).toBe(5);
   });
 
-  it('excuses only the visits near a stop', () => {
-    const excused = span(['x', 10])
-      .visits.filter((one) => meetsStop(one, [5 * SECOND]))
-      .map(beginOf);
-    expect([excused[0], excused.at(-1)]).toEqual([3 * SECOND, 7 * SECOND]);
+  it('ignores only the requests near a stop', () => {
+    const ignored = span(['x', 10])
+      .visits.filter((visit) => racesWithStop(visit, [5 * SECOND]))
+      .map(sentAt);
+    expect([ignored[0], ignored.at(-1)]).toEqual([3 * SECOND, 7 * SECOND]);
   });
 
   it('needs a third of the pods', () => {
@@ -71,14 +71,14 @@ describe('the rules of a drill', () => {
 
 describe('the outcome of a run', () => {
   it.each([
-    ['All visits were served.', span(['.', 60])],
-    ['4 of 240 visits failed.', span(['x.', 1], ['.', 40], ['x.', 1], ['.', 18])],
-    ['A third of the visits failed for 50 s.', span(['t..', 50], ['.', 10])],
-    ['No visit was served for 12 s.', span(['x', 12], ['.', 10])],
-    ['No visit was served for 9 s.', span(['x', 9], ['.', 1])],
-    ['No visit was served for 1:40, until the run ended.', span(['t', 50], ['x', 50])],
-    ['Visits were slow for 40 s.', span(['s', 40], ['.', 10])],
-    ['1 of 40 visits failed. 2 of 40 visits took more than 1 s.', span(['xss.', 1], ['.', 9])],
+    ['All requests succeeded.', span(['.', 60])],
+    ['4 of 240 requests failed.', span(['x.', 1], ['.', 40], ['x.', 1], ['.', 18])],
+    ['A third of the requests failed for 50 s.', span(['t..', 50], ['.', 10])],
+    ['Every request failed for 12 s.', span(['x', 12], ['.', 10])],
+    ['Every request failed for 9 s.', span(['x', 9], ['.', 1])],
+    ['Every request failed for 1:40, until the run ended.', span(['t', 50], ['x', 50])],
+    ['Responses were slow for 40 s.', span(['s', 40], ['.', 10])],
+    ['1 of 40 requests failed. 2 of 40 requests took more than 1 s.', span(['xss.', 1], ['.', 9])],
   ])('says: %s', (text, visits) => expect(visitsSentence(visits)).toBe(text));
 
   it('puts each visit into the bar of its beginning, and leaves no bar empty', () => {

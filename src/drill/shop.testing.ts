@@ -4,10 +4,12 @@ import type { DrillFiles } from './result.ts';
 export interface ShopOptions {
   readonly name?: string;
   readonly kind?: string;
+  readonly labels?: object;
   readonly spec?: object;
   readonly pod?: object;
   readonly container?: object;
-  readonly service?: object;
+  readonly sidecars?: readonly object[];
+  readonly service?: object | false;
   readonly budget?: object | false;
 }
 
@@ -17,7 +19,7 @@ export function shopFiles({
   budget = { maxUnavailable: 1 },
   ...given
 }: ShopOptions = {}): DrillFiles {
-  const labels = { app: name };
+  const labels = { app: name, ...given.labels };
   const metadata = { name, labels };
   const selector = { matchLabels: labels };
   const container = {
@@ -34,11 +36,11 @@ export function shopFiles({
     whenUnsatisfiable: 'ScheduleAnyway',
     labelSelector: selector,
   };
-  const pod = { containers: [container], topologySpreadConstraints: [spread], ...given.pod };
+  const pod = { containers: [container, ...(given.sidecars ?? [])], topologySpreadConstraints: [spread], ...given.pod };
   const spec = { replicas: 3, selector, template: { metadata: { labels }, spec: pod }, ...given.spec };
   const objects = [
     kind === 'Pod' ? { apiVersion: 'v1', kind, metadata, spec: pod } : { apiVersion: 'apps/v1', kind, metadata, spec },
-    {
+    given.service !== false && {
       apiVersion: 'v1',
       kind: 'Service',
       metadata,
@@ -48,5 +50,10 @@ export function shopFiles({
       ? [{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { selector, ...budget } }]
       : []),
   ];
-  return { [`${name}.yaml`]: objects.map((one) => JSON.stringify(one)).join('\n---\n') };
+  return {
+    [`${name}.yaml`]: objects
+      .filter(Boolean)
+      .map((object) => JSON.stringify(object))
+      .join('\n---\n'),
+  };
 }

@@ -4,7 +4,7 @@ import { workerMachines, type Machine } from '../cluster/topology.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { Application, DrillWorkload } from './application/application.ts';
 import { startApplication } from './application/start.ts';
-import { DrillObstacle, DrillRun } from './drill-run.ts';
+import { DrillObstacle, type DrillRun } from './drill-run.ts';
 import { prepareEntrance } from './entries/entrance.ts';
 import { openEntries, type OpenEntries } from './entries/entries.ts';
 import type { DrillEntry } from './entries/entry.ts';
@@ -16,33 +16,36 @@ import { workloadPods } from './workload-pods.ts';
 
 /** The rules need this many visits a second to tell an outage from chance. */
 export const MIN_DRILL_RATE = 4;
-export const RUSH_FACTOR = 5;
+export const SPIKE_FACTOR = 5;
 /** After a failed visit, only a longer time without one shows that an entry is steady. */
 const WARM_UPS = [3, 20, 20, 20].map((seconds) => seconds * SECOND);
 
-export interface StagedEntry extends DrillEntry {
+/** What a run judges: the workloads behind an entry, or a worker. */
+export interface Subject {
+  readonly workloads: readonly DrillWorkload[];
   /** Its own workloads, and all that they call. */
   readonly needs: readonly DrillWorkload[];
 }
+
+export interface StagedEntry extends DrillEntry, Subject {}
 
 /** A running application whose visits are served. */
 export interface DrillStage extends OpenEntries {
   readonly run: DrillRun;
   readonly workloads: readonly DrillWorkload[];
   readonly entries: readonly StagedEntry[];
-  /** The workers without the entrance. */
+  /** One for each workload that has Pods but no entry. */
+  readonly workers: readonly Subject[];
+  /** The worker machines without the entrance. */
   readonly machines: readonly Machine[];
   readonly entrance: string;
   /** Visits a second to each entry. */
   readonly rate: number;
   /** The application needed this time to become Ready. */
-  readonly startTook: Micros;
+  readonly startupDuration: Micros;
 }
 
-/** The control plane is as small as it can be, since no failure hits only a part of it. */
-export function newDrillRun({ settings: { workers, zones } }: Application, seed: number): DrillRun {
-  return new DrillRun({ controlPlanes: 1, controlPlaneNodes: false, cloud: true, zones, workers: workers + 1 }, seed);
-}
+export const subjectsOf = ({ entries, workers }: DrillStage): Subject[] => [...entries, ...workers];
 
 /** `busy`: machines that have other pods during the start. Throws DrillObstacle. */
 export async function setStage(
@@ -59,25 +62,29 @@ export async function setStage(
   const before = run.now;
   const obstacle = await startApplication(run, application);
   if (obstacle !== undefined) throw new DrillObstacle(obstacle);
-  const startTook = run.now - before;
+  const startupDuration = run.now - before;
   if (busy.length > 0) await removeFillers(run);
 
   const found = await openEntries(run, application);
-  const most = Math.floor(highestRate(found.entries.length) / RUSH_FACTOR);
-  const rate = Math.min(most, Math.max(MIN_DRILL_RATE, settings.visits ?? 0));
+  const most = Math.floor(highestRate(found.entries.length) / SPIKE_FACTOR);
+  const rate = Math.max(MIN_DRILL_RATE, Math.min(most, settings.visits ?? 0));
   for (const line of visitLines(found.entries, rate)) await run.must(line);
-  const open = await keepSteady(run, found);
+  const open = await warmUp(run, found);
   const calls = callsOf(run, workloads);
   const entries = open.entries.map((entry) => {
     const needs = new Set(entry.workloads);
     for (const workload of needs) for (const called of calls.get(workload) ?? []) needs.add(called);
     return { ...entry, needs: [...needs] };
   });
-  return { ...open, run, workloads, entries, machines, entrance, rate, startTook };
+  const workers = workloads
+    .filter((workload) => !entries.some((entry) => entry.workloads.includes(workload)))
+    .filter((workload) => workloadPods(run, [workload]).length > 0)
+    .map((workload) => ({ workloads: [workload], needs: [workload] }));
+  return { ...open, run, workloads, entries, workers, machines, entrance, rate, startupDuration };
 }
 
 /** An entry that loses visits without any failure gets no verdict. */
-async function keepSteady(run: DrillRun, open: OpenEntries): Promise<OpenEntries> {
+async function warmUp(run: DrillRun, open: OpenEntries): Promise<OpenEntries> {
   let unsteady: { readonly name: string; readonly reason: string }[] = [];
   for (const time of WARM_UPS) {
     const from = run.now;
@@ -87,29 +94,26 @@ async function keepSteady(run: DrillRun, open: OpenEntries): Promise<OpenEntries
       const span = visitSpanOf(run.visits, url, from, from + time);
       return span.visits.every(isAnswered)
         ? []
-        : { name, reason: `It loses visits before any failure. ${visitsSentence(span)}` };
+        : { name, reason: `It was dropping requests before any failure was injected. ${visitsSentence(span)}` };
     });
     if (unsteady.length === 0) return open;
   }
   return {
-    entries: open.entries.filter(({ name }) => !unsteady.some((one) => one.name === name)),
+    entries: open.entries.filter(({ name }) => !unsteady.some((entry) => entry.name === name)),
     unreachable: [...open.unreachable, ...unsteady],
-    assumptions: [
-      ...open.assumptions,
-      ...unsteady.map(({ name, reason }) => ({ kind: 'visit' as const, text: `${name} has no verdict. ${reason}` })),
-    ],
+    assumptions: open.assumptions,
   };
 }
 
 /** The workloads to which each workload has opened a connection. */
 function callsOf(run: DrillRun, workloads: readonly DrillWorkload[]): Map<DrillWorkload, Set<DrillWorkload>> {
   const byPod = new Map(
-    workloads.flatMap((one) => workloadPods(run, [one]).map(({ metadata }) => [metadata.uid, one])),
+    workloads.flatMap((workload) => workloadPods(run, [workload]).map(({ metadata }) => [metadata.uid, workload])),
   );
   const byProcess = new Map(
     [...run.view.containers.values()].map(({ node, id, uid }) => [`${node}/${id}`, byPod.get(uid)]),
   );
-  const calls = new Map(workloads.map((one) => [one, new Set<DrillWorkload>()]));
+  const calls = new Map(workloads.map((workload) => [workload, new Set<DrillWorkload>()]));
   for (const { from, to } of run.model.history.trips.items) {
     const [caller, called] = [byProcess.get(from), byProcess.get(to)];
     if (caller !== undefined && called !== undefined) calls.get(caller)?.add(called);

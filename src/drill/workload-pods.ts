@@ -6,7 +6,9 @@ import type { DrillRun } from './drill-run.ts';
 
 /** The unfinished pods of these workloads at present. */
 export function workloadPods({ view }: DrillRun, workloads: readonly DrillWorkload[]): Pod[] {
-  return view.list<Pod>(PREFIX.pods).filter((pod) => !isPodTerminal(pod) && workloads.some((one) => ownsPod(one, pod)));
+  return view
+    .list<Pod>(PREFIX.pods)
+    .filter((pod) => !isPodTerminal(pod) && workloads.some((workload) => ownsPod(workload, pod)));
 }
 
 export function ownsPod({ kind, namespace, name }: DrillWorkload, { metadata }: Pod): boolean {

@@ -1,5 +1,6 @@
 // The package's library: `import { createCluster } from 'kubarium'`.
 import { programs } from '../cluster/programs.ts';
+import type { DrillInput } from '../drill/result.ts';
 import { parseRecording } from '../recording/recording.ts';
 import { replayRecording } from '../recording/replay.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
@@ -11,9 +12,14 @@ import type { Cluster, ClusterOptions, DrillOptions, DrillReport, ReplayResult }
 export type {
   Cluster,
   ClusterOptions,
+  DrilledCell,
   DrilledFailure,
+  DrillFix,
+  DrillLocation,
+  DrillNotice,
   DrillOptions,
   DrillReport,
+  DrillVerdict,
   Duration,
   Kubeconfig,
   ReplayResult,
@@ -31,16 +37,23 @@ export async function replay(text: string): Promise<ReplayResult> {
   return replayRecording(parseRecording(text), createInThread(programs));
 }
 
-/** Tries each failure on an application, in a thread for each core. Rejects a path that cannot be read. */
+/** Tries each failure on an application, in several threads. Rejects a path that cannot be read. */
 export async function drill(input: string | readonly string[] | DrillOptions): Promise<DrillReport> {
   const options: DrillOptions = typeof input === 'string' || 'length' in input ? { paths: [input].flat() } : input;
-  const { paths = [], files, signal, ...choices } = options;
+  const { paths = [], files, signal, strict, jobs, fix, ...choices } = options;
   const unknown = Object.keys(choices).find((key) => key !== 'only' && key !== 'seed');
   if (unknown !== undefined)
-    throw new Error(`unknown option ${unknown}: drill takes paths, files, only, seed and signal`);
+    throw new Error(`unknown option ${unknown}: drill takes paths, files, only, seed, strict, jobs, fix and signal`);
+  if (jobs !== undefined && (!Number.isInteger(jobs) || jobs < 1))
+    throw new Error(`jobs must be a whole number of at least 1: got ${jobs}`);
   const { drillInThreads } = await import('./drill/threads.ts');
-  return drillReportOf(
-    await drillInThreads({ ...readPaths(paths, files), ...choices }, undefined, signal),
-    choices.only,
-  );
+  const run = (drillInput: DrillInput) => drillInThreads(drillInput, { jobs, cancel: signal });
+  const manifests = { ...readPaths(paths, files), ...choices };
+  const before = await run(manifests);
+  if (fix !== true) return drillReportOf(before, choices.only, strict);
+  const { fixDrill } = await import('../drill/fix/fix.ts');
+  return drillReportOf(before, choices.only, strict, {
+    ...(await fixDrill(manifests, run, { before })),
+    written: false,
+  });
 }

@@ -35,11 +35,11 @@ describe('createCluster', () => {
   it('names the cause of a failed call, and stays usable', async () => {
     await expect(cluster.fault('power-off worker-9')).rejects.toThrow('worker-9');
     await expect(cluster.runFor('soon')).rejects.toThrow('invalid duration "soon"');
-    await expect(cluster.runFor(-1)).rejects.toThrow('not negative: got -1');
+    await expect(cluster.runFor(-1)).rejects.toThrow('cannot be negative: got -1');
     await expect(cluster.runUntil('happy')).rejects.toThrow('unknown condition "happy"');
-    await expect(cluster.runUntil('pods 7', { timeout: '1s' })).rejects.toThrow('"pods 7" did not hold within 1s');
-    await expect(cluster.runUntil(() => false, { timeout: 1500 })).rejects.toThrow('did not hold within 1500ms');
-    await expect(cluster.type('sleep 60', { timeout: '1s' })).rejects.toThrow('"sleep 60" did not end within 1s');
+    await expect(cluster.runUntil('pods 7', { timeout: '1s' })).rejects.toThrow('"pods 7" was not met within 1s');
+    await expect(cluster.runUntil(() => false, { timeout: 1500 })).rejects.toThrow('was not met within 1500ms');
+    await expect(cluster.type('sleep 60', { timeout: '1s' })).rejects.toThrow('"sleep 60" did not finish within 1s');
     await expect(createCluster({ controlPlanes: 2 })).rejects.toThrow('controlPlanes must be one of 1, 3, 5, 7');
     await expect(createCluster({ seed: 0.5 })).rejects.toThrow('seed must be a whole number');
     await expect(createCluster({ ...SMALL, ...{ nodes: 2 } })).rejects.toThrow('unknown option nodes');
@@ -55,7 +55,9 @@ describe('createCluster', () => {
     const other = saved.replace(/"build":"\w+"/, '"build":"ffffffff"').replace('"status":1', '"status":0');
     expect(await replay(other)).toMatchObject({
       same: false,
-      message: expect.stringMatching(/At 0:\d\d, `kubectl delete pod x` ended with 1; the recording has 0\.$/),
+      message: expect.stringMatching(
+        /At 0:\d\d, `kubectl delete pod x` exited with code 1 instead of the recorded 0\.$/,
+      ),
     });
     await expect(replay('{}')).rejects.toThrow('not a recording');
   });

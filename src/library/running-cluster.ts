@@ -70,7 +70,7 @@ export class RunningCluster implements Cluster {
     if (!Number.isInteger(seed) || seed < 0 || seed > MAX_SEED)
       throw new Error(`seed must be a whole number up to ${MAX_SEED}: got ${seed}`);
     if (startTime !== undefined && !(startTime instanceof Date && startTime.getTime() >= 0))
-      throw new Error('startTime must be a valid Date since 1970');
+      throw new Error('startTime must be a valid Date in 1970 or later');
     const epoch = startTime === undefined ? DEFAULT_EPOCH : startTime.getTime() * MILLISECOND;
     const topology = parseTopology({ controlPlanes, workers, zones, cloud, door: true, secret: newSecret() });
     const placement = tapOutput(createInThread(programs), GatewayHost.program, (text) => this.#gateway?.hear(text));
@@ -89,7 +89,7 @@ export class RunningCluster implements Cluster {
       const limit = microsOf(timeout);
       const end = simulation.now + limit;
       const output = await simulation.type(line, limit);
-      if (simulation.now > end) throw new Error(`"${line}" did not end within ${textOf(timeout)}:\n${output}`);
+      if (simulation.now > end) throw new Error(`"${line}" did not finish within ${textOf(timeout)}:\n${output}`);
       return output;
     });
   }
@@ -97,7 +97,7 @@ export class RunningCluster implements Cluster {
   writeFile(path: string, text: string): Promise<void> {
     return this.#inTurn(async (simulation) => {
       if (typeof path !== 'string' || typeof text !== 'string')
-        throw new TypeError('writeFile needs a path and a text, both as strings');
+        throw new TypeError('writeFile needs a path and the file contents, both as strings');
       await simulation.save(path, text);
     });
   }
@@ -122,8 +122,7 @@ export class RunningCluster implements Cluster {
     const start = await this.#inTurn(async ({ now }) => now);
     const isText = typeof condition === 'string';
     const holds = await (isText ? this.#untilText(condition, limit) : this.#untilTrue(condition, start + limit));
-    if (!holds)
-      throw new Error(`${isText ? `"${condition}"` : 'the condition'} did not hold within ${textOf(timeout)}`);
+    if (!holds) throw new Error(`${isText ? `"${condition}"` : 'the condition'} was not met within ${textOf(timeout)}`);
     return (this.#simulation.now - start) / MILLISECOND;
   }
 
@@ -222,7 +221,7 @@ function microsOf(duration: Duration): Micros {
   const micros = typeof duration === 'string' ? parseDuration(duration) : Math.round(duration * MILLISECOND);
   if (!Number.isSafeInteger(micros) || micros < 0)
     throw new Error(
-      `a duration must be a text such as "90s" or a number of milliseconds, and not negative: got ${duration}`,
+      `a duration must be a string such as "90s" or a number of milliseconds, and cannot be negative: got ${duration}`,
     );
   return micros;
 }

@@ -1,6 +1,6 @@
 // The library's public types. The package has declarations only of this file and index.ts, so this file imports nothing.
 
-/** Virtual time: a text such as `'90s'` or `'5m30s'`, or a number of milliseconds. */
+/** Virtual time: a string such as `'90s'` or `'5m30s'`, or a number of milliseconds. */
 export type Duration = string | number;
 
 export interface ClusterOptions {
@@ -34,7 +34,7 @@ export interface Kubeconfig {
 
 /** A simulated cluster in this process. Calls run one after the other. Virtual time passes only during calls, or after `serve`. */
 export interface Cluster {
-  /** Types a line into the laptop's terminal. Resolves to its output, also if the command fails. `echo $?` gives the exit code. */
+  /** Types a line into the laptop's terminal. Resolves to its output, even if the command fails. `echo $?` gives the exit code. */
   type(line: string, options?: TimeoutOptions): Promise<string>;
   /** Writes a file on the laptop, such as a manifest for `kubectl apply -f`. */
   writeFile(path: string, text: string): Promise<void>;
@@ -43,7 +43,7 @@ export interface Cluster {
   /** Lets virtual time pass as fast as possible. */
   runFor(duration: Duration): Promise<void>;
   /**
-   * Lets virtual time pass until a condition holds: a text such as `ready-pods 6`, or a function that is asked after each virtual second.
+   * Lets virtual time pass until a condition holds: a string such as `ready-pods 6`, or a function that is called after each virtual second.
    * Resolves to the virtual milliseconds that have passed.
    */
   runUntil(condition: string | (() => boolean | Promise<boolean>), options?: TimeoutOptions): Promise<number>;
@@ -68,24 +68,92 @@ export interface ReplayResult {
 export interface DrillOptions {
   /** Files, folders and kustomizations on this computer. */
   readonly paths?: readonly string[];
-  /** Manifests as texts, by file name. */
+  /** Manifest contents, by file name. */
   readonly files?: Readonly<Record<string, string>>;
   /** Default: all failures. */
   readonly only?: readonly DrilledFailure['name'][];
   /** The same manifests and the same seed give the same result. Default: 1. */
   readonly seed?: number;
+  /** Warnings fail the drill. Default: false. */
+  readonly strict?: boolean;
+  /** The most threads to use, memory permitting. Default: one per core, up to 4. */
+  readonly jobs?: number;
+  /** Also looks for a tested patch. No files are changed. Default: false. */
+  readonly fix?: boolean;
   /** Cancels the drill. */
   readonly signal?: AbortSignal;
 }
 
 export interface Survival {
   readonly name: string;
-  /** Null: not judged. */
+  /** Null if there is no verdict. */
   readonly survived: boolean | null;
   readonly reason: string;
 }
 
-export interface DrillReport extends Survival {
+export interface DrillLocation {
+  readonly file: string;
+  /** Starts at 1. */
+  readonly line: number;
+}
+
+/** One workload in one failure. Its location is that of the cause, or else that of the workload. */
+export interface DrilledCell extends DrillLocation {
+  /** The `id` of a workload. */
+  readonly workload: string;
+  readonly failure: DrilledFailure['name'];
+  readonly status: 'passed' | 'failed' | 'accepted' | 'not-applicable' | 'not-judged';
+  readonly outcome: string;
+  readonly cause?: string;
+  /** The reason that the drill file gives. */
+  readonly accepted?: string;
+  /** `worst of 3: worker-2` */
+  readonly target?: string;
+  /** The simulated duration of its worst run. */
+  readonly seconds: number;
+}
+
+export interface DrillNotice extends DrillLocation {
+  /** `Service team/web`, or the path of a file or chart. */
+  readonly object: string;
+  readonly text: string;
+  /** The reason that the drill file gives. */
+  readonly accepted?: string;
+}
+
+export interface DrillVerdict {
+  /** These correspond to the exit codes 0, 1 and 2. */
+  readonly status: 'passed' | 'failed' | 'not-judged';
+  readonly reason: string;
+  readonly cells: readonly DrilledCell[];
+  readonly warnings: readonly (DrillNotice & { readonly id: string })[];
+}
+
+export interface DrillFix {
+  /** One unified diff. Empty if nothing helped or nothing was needed. */
+  readonly patch: string;
+  /** `--write` has changed the files, so the rest of the report describes `after`. */
+  readonly written: boolean;
+  readonly before: DrillVerdict;
+  readonly after: DrillVerdict;
+  readonly changes: readonly { readonly workload: string; readonly title: string; readonly caution?: string }[];
+  readonly unfixed: readonly {
+    readonly workload: string;
+    readonly failure: DrilledFailure['name'];
+    readonly reason: string;
+  }[];
+  /** Why the command could not finish the search or write the files. */
+  readonly error?: string;
+}
+
+export interface DrillReport extends Survival, DrillVerdict {
+  /** `id` is the shortest unique name, such as `web` or `team/web`. */
+  readonly workloads: readonly (DrillLocation & Readonly<Record<'id' | 'kind' | 'namespace' | 'name', string>>)[];
+  /** Objects and files that may run Pods or receive traffic, but that the drill could not test. */
+  readonly unjudged: readonly DrillNotice[];
+  /** The drill file's `accept` entries that matched nothing. */
+  readonly unusedAccepts: readonly (DrillLocation & { readonly text: string })[];
+  readonly fix?: DrillFix;
   readonly failures: readonly DrilledFailure[];
   /** The cluster, the stand-ins, the placeholders and the skipped objects. */
   readonly assumptions: readonly string[];
@@ -95,9 +163,9 @@ export interface DrilledFailure extends Survival {
   readonly name: 'drain' | 'rollout' | 'bad-rollout' | 'crash' | 'machine' | 'zone' | 'control-plane' | 'rush';
   /** `worst of 3: worker-2` */
   readonly target?: string;
-  /** The verdict of each Ingress, route and Service. `exempt`: this failure leaves the entry out on purpose. */
+  /** The verdict of each Ingress, route and Service. `exempt`: this failure does not apply to the target. */
   readonly entries: readonly (Survival & { readonly exempt?: boolean })[];
-  /** Untried changes, as unified diffs. */
+  /** Untested fixes, as unified diffs. */
   readonly proposals: readonly { readonly title: string; readonly diff: string; readonly caution?: string }[];
   /** The worst run as the text of a `.kubarium.json` file. */
   readonly recording?: string;

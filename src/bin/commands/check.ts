@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { MAX_LESSON } from '../../course/parse.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import { checkLesson, MAX_SEEDS } from '../../course/check/check.ts';
-import { parseWords, UsageError } from '../command.ts';
+import { parseWords, UsageError } from '../../lib/node-arguments.ts';
 
 /** A character takes up to four bytes. */
 const MAX_BYTES = 4 * MAX_LESSON;
@@ -10,7 +10,7 @@ const MAX_BYTES = 4 * MAX_LESSON;
 function readLessonFile(file: string): string {
   const stats = statSync(file, { throwIfNoEntry: false });
   if (stats?.isFile() !== true) throw new Error(stats === undefined ? 'there is no such file' : 'this is not a file');
-  if (stats.size > MAX_BYTES) throw new Error(`a lesson has at most ${MAX_LESSON} characters`);
+  if (stats.size > MAX_BYTES) throw new Error(`a lesson is limited to ${MAX_LESSON} characters`);
   return decodeText(readFileSync(file));
 }
 

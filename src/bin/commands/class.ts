@@ -37,14 +37,14 @@ function announcement({ invitation, port }: ClassServer, bound: string, interfac
     '',
     `Students open ${invitation.address} and type the code ${invitation.code}, or scan:`,
     qrCode(invitation.link),
-    `The same as a link: ${invitation.link}`,
+    `Direct link: ${invitation.link}`,
     '',
     isLoopback
       ? `Only this computer can reach ${bound}.`
       : `If a firewall asks, allow incoming TCP connections to port ${port} for ${process.execPath}.`,
-    ...others.map(({ address, name }) => `For students in the network of ${name}: --class-address ${address}`),
-    'Students receive everything that you type in the page or send with kubectl. Use no real password or token.',
-    'The class uses plain http. Others on the network can read and alter it.',
+    ...others.map(({ address, name }) => `For students on the ${name} network: --class-address ${address}`),
+    'Students receive everything you type in the page or send with kubectl, so never use real passwords or tokens.',
+    'The class uses plain HTTP, so others on the network can read and alter its traffic.',
   ].join('\n');
 }
 

@@ -1,19 +1,22 @@
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
-import { marked } from 'marked';
+import { createTwoFilesPatch } from 'diff';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { skipOnWindows } from '../../lib/posix.testing.ts';
 import { readApplication } from '../../drill/application/read.ts';
-import type { DrillInput, FailureResult } from '../../drill/result.ts';
+import type { fixDrill } from '../../drill/fix/fix.ts';
+import { CHART, resultWith, WARNING } from '../../drill/report/results.testing.ts';
+import type { DrillInput } from '../../drill/result.ts';
 import { shopFiles } from '../../drill/shop.testing.ts';
 import type { Recording } from '../../sim/session.ts';
 import { drillFiles } from './drill.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'kubarium drill '));
 afterAll(() => rmSync(root, { recursive: true }));
-afterEach(() => void vi.restoreAllMocks());
+afterEach(() => void vi.restoreAllMocks().unstubAllEnvs());
 
 function save(name: string, content: string | Uint8Array): string {
   mkdirSync(dirname(join(root, name)), { recursive: true });
@@ -23,37 +26,53 @@ function save(name: string, content: string | Uint8Array): string {
 
 const MANIFEST = shopFiles()['shop.yaml'] ?? '';
 const SHOP = save('base/shop.yaml', MANIFEST);
-const recording = { seed: 7 } as Recording;
+const PASSED = resultWith([{}]);
+const FAILED = resultWith([{ status: 'failed', recording: { seed: 7 } as Recording }]);
 
-async function command(words: readonly string[], ...rows: readonly Partial<FailureResult>[]) {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  let input: DrillInput = { files: {} };
-  const failures = rows.map((row): FailureResult => ({
-    name: 'drain',
-    survived: true,
-    outcome: 'Fine.',
-    entries: [],
-    proposals: [],
-    ...row,
-  }));
-  const code = await drillFiles(
-    words,
-    async (given) => ((input = given), { name: 'shop', setting: '', assumptions: [], failures }),
-  );
-  return { code, input, output: String(log.mock.lastCall?.[0]) };
+async function command(words: readonly string[], result = PASSED, findFix?: typeof fixDrill) {
+  let bytes = Buffer.alloc(0);
+  vi.spyOn(process.stdout, 'write').mockImplementationOnce((chunk, done: unknown) => {
+    bytes = Buffer.from(chunk);
+    (done as () => void)();
+    return true;
+  });
+  const drill = vi.fn(async (_input: DrillInput, _options: object) => result);
+  const code = await drillFiles(words, drill, findFix);
+  const [input = { files: {} }, options] = drill.mock.lastCall ?? [];
+  return { code, input, options, bytes, output: bytes.toString() };
 }
 
-const entries = [{ name: 'Service db', survived: null, outcome: 'It has no pods.' }];
+const addReplica: typeof fixDrill = async ({ files }) => {
+  const [name = '', before = ''] = Object.entries(files)[0] ?? [];
+  const after = before.replace('replicas: 1', 'replicas: 2');
+  return {
+    before: FAILED,
+    after: PASSED,
+    patch: createTwoFilesPatch(`a/${name}`, `b/${name}`, before, after),
+    files: { [name]: after },
+    changes: [{ workload: 'web', title: 'two replicas', caution: 'It may be a singleton.' }],
+    unfixed: [],
+  };
+};
 
-it.each<[string, Partial<FailureResult>[], number]>([
-  ['a failure that is left out', [{}, { survived: null }], 0],
-  ['an entry with unknown costs', [{ name: 'rush', entries }], 0],
-  ['a failed row', [{ survived: null, recording }, { survived: false }], 1],
-  ['a run without a verdict', [{}, { survived: null, recording }], 2],
-  ['an entry without a verdict', [{ entries }], 2],
-  ['no judged row', [{ survived: null }], 2],
-])('has the exit code for %s', async (_, rows, code) => {
-  expect(await command([SHOP], ...rows)).toMatchObject({ code });
+it.each([
+  [0, 'passed', true, [], resultWith([{}, { status: 'accepted' }], { warnings: [WARNING] })],
+  [1, 'failed', false, ['--strict'], resultWith([{}], { warnings: [WARNING] })],
+  [1, 'failed', false, [], FAILED],
+  [2, 'not-judged', null, [], resultWith([{}], { unjudged: [CHART] })],
+])('exits with code %i when the status is %s', async (expected, status, survived, flags, result) => {
+  const { code, output } = await command([SHOP, '--json', ...flags], result);
+  expect(code).toBe(expected);
+  expect(JSON.parse(output)).toMatchObject({ status, survived, warnings: result.warnings, unjudged: result.unjudged });
+  expect(output.includes('fails in strict mode')).toBe(flags.length > 0);
+  expect(output).not.toMatch(/findings|recording/);
+});
+
+it('checks its flags before it runs', async () => {
+  expect((await command([SHOP, '--jobs=3'])).options).toMatchObject({ jobs: 3 });
+  await expect(command([SHOP, '--jobs=0'])).rejects.toThrow('at least 1');
+  await expect(command([SHOP, '--write'])).rejects.toThrow('--write needs --fix');
+  await expect(command(['-', '--fix', '--write'])).rejects.toThrow('cannot edit stdin');
 });
 
 it('prints JSON also for a missing file', async () => {
@@ -88,24 +107,56 @@ it('reads standard input beside a file, both in UTF-16', async () => {
   expect(await readApplication(input)).toMatchObject({ name: 'shop', settings: { skip: ['zone'] } });
 });
 
-it("writes reports in which the user's text is no markup", async () => {
+it("writes reports, saves each different run, and appends only to GitHub's summary", async () => {
   const out = join(root, 'out');
-  const cause = '<img src=x> | [a](b) \x1b[2J';
-  const proposals = [{ title: 'a change', diff: ' ```\n <img src=x>\n', files: {} }];
-  const words = [SHOP, `--junit=${out}/j.xml`, `--report=${out}/r.md`, `--save=${out}`];
-  const { output } = await command(
-    words,
-    {},
-    { name: 'zone', survived: false, cause, proposals, recording },
-    { name: 'rush', survived: null },
+  const report = save('out/r.md', 'Earlier');
+  const result = resultWith(
+    [7, 7, 8].map((seed, i) => ({
+      workload: `team/w${i}`,
+      failure: 'zone',
+      status: 'failed',
+      recording: { seed } as Recording,
+    })),
   );
-  expect(output).toMatch(
-    /\nzone +FAILS .*\ndrain +survives .*\nrush +not judged .*\n\nshop survives 1 of 2 failures\.$/,
+  vi.stubEnv('GITHUB_STEP_SUMMARY', report);
+  await command(
+    [SHOP, `--junit=${out}/j.xml`, `--sarif=${out}/s.sarif`, `--report=${report}`, `--save=${out}`],
+    result,
   );
-  expect(readdirSync(out)).toEqual(['j.xml', 'r.md', 'zone.kubarium.json']);
-  const [xml, html] = [readFileSync(`${out}/j.xml`, 'utf8'), await marked(readFileSync(`${out}/r.md`, 'utf8'))];
-  expect(xml).toContain('tests="3" failures="1" errors="0" skipped="1"');
-  expect(html).toContain('<td>Fine. &lt;img src=x&gt; | [a](b)');
-  expect(xml + html).not.toContain('<img');
-  expect(xml + output).not.toContain('\x1b');
+  expect(readdirSync(out)).toEqual(['j.xml', 'r.md', 's.sarif', 'zone.kubarium.json', 'zone.team_w2.kubarium.json']);
+  expect(readFileSync(report, 'utf8')).toMatch(/^Earlier\n# shop/);
+  vi.stubEnv('GITHUB_STEP_SUMMARY', '');
+  await command([SHOP, `--report=${report}`]);
+  expect(readFileSync(report, 'utf8')).toMatch(/^# shop survives 1/);
+});
+
+it.each([
+  ['CRLF', 'replicas: 1\r\nkind: Deployment\r\n'],
+  ['Latin-1 and no final newline', '# caf\xe9\nreplicas: 1'],
+  ['a byte order mark', '\xef\xbb\xbfkind: Deployment\nreplicas: 1\n'],
+])('prints a fix that git applies to a file with %s, even in colour', async (_, text) => {
+  vi.stubEnv('FORCE_COLOR', '1');
+  const file = save('fix/web.yaml', Buffer.from(text, 'latin1'));
+  const { code, bytes, output } = await command([file, '--fix'], FAILED, addReplica);
+  expect(code).toBe(1);
+  expect(output).toContain('\x1b[31mFAIL');
+  expect(output).toMatch(/singleton.*Before: shop survives 0.*After: shop survives 1/s);
+  execFileSync('git', ['-c', 'core.autocrlf=false', 'apply'], { cwd: dirname(file), input: bytes, stdio: 'pipe' });
+  expect(readFileSync(file, 'latin1')).toBe(text.replace('1', '2'));
+});
+
+it('describes the files on disk after --write, even if writing fails', async () => {
+  const file = save('write/web.yaml', 'replicas: 1\n');
+  const words = [file, '--fix', '--write', '--json'];
+  const refused = await command(words, FAILED, (input, drill) => {
+    writeFileSync(file, 'replicas: 1 # edited\n');
+    return addReplica(input, drill, {});
+  });
+  expect(refused.code).toBe(1);
+  expect(JSON.parse(refused.output).fix).toMatchObject({ written: false, error: expect.stringContaining('changed') });
+
+  const { code, output } = await command(words, FAILED, addReplica);
+  expect(code).toBe(0);
+  expect(JSON.parse(output)).toMatchObject({ status: 'passed', fix: { written: true, before: { status: 'failed' } } });
+  expect(readFileSync(file, 'utf8')).toBe('replicas: 2 # edited\n');
 });

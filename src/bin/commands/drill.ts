@@ -1,19 +1,7 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { junitOf } from '../../drill/report/junit.ts';
-import { markdownOf } from '../../drill/report/markdown.ts';
-import {
-  distinctProposals,
-  entryTable,
-  hasSurvived,
-  reasonText,
-  SCOPE,
-  sortedRows,
-  survivalText,
-  titleOf,
-  UNTRIED,
-} from '../../drill/report/summary.ts';
+import { fixDrill } from '../../drill/fix/fix.ts';
+import type { FixOutcome } from '../../drill/report/sections.ts';
+import { fixText, printable, resultText } from '../../drill/report/terminal.ts';
 import {
   FAILURE_NAMES,
   withoutVerdict,
@@ -21,41 +9,67 @@ import {
   type DrillProgress,
   type DrillResult,
   type FailureName,
+  type FixResult,
 } from '../../drill/result.ts';
+import { allCells, drillStatus } from '../../drill/status.ts';
 import { decodeText } from '../../lib/decode-text.ts';
+import { parseWords, UsageError } from '../../lib/node-arguments.ts';
 import { readPaths } from '../../library/drill/read-paths.ts';
 import { drillReportOf } from '../../library/drill/report.ts';
-import { parseWords, UsageError, type Words } from '../command.ts';
-import { columnsOf, listOf, showProgress } from '../output.ts';
+import type { ThreadOptions } from '../../library/drill/threads.ts';
+import { writeFiles } from '../../library/drill/write-files.ts';
+import { printBytes, showProgress, usesColour } from '../output.ts';
+import { writeReports } from './drill-reports.ts';
 
-type Driller = (input: DrillInput, onProgress: (progress: DrillProgress) => void) => Promise<DrillResult>;
+type Driller = (input: DrillInput, options: ThreadOptions) => Promise<DrillResult>;
+type Options = ReturnType<typeof parseOptions>;
+
+interface Outcome {
+  /** It describes the files as they are on disk now. */
+  readonly result: DrillResult;
+  readonly fix?: FixOutcome;
+  /** The folder that the patch's paths are relative to. */
+  readonly root?: string;
+}
+
+const EXIT_CODES = { passed: 0, failed: 1, 'not-judged': 2 };
+const MAX_COLUMNS = 100;
 
 const SYNTAX = {
-  flags: ['only', 'seed', 'junit', 'report', 'save'],
-  switches: ['json'],
+  flags: ['only', 'seed', 'jobs', 'junit', 'sarif', 'report', 'save'],
+  switches: ['json', 'verbose', 'strict', 'fix', 'write'],
   operands: ['PATH'],
   takesMore: true,
   takesStdin: true,
 };
 
 /** Prints the result, and returns the exit code. */
-export async function drillFiles(words: readonly string[], drill: Driller): Promise<number> {
+export async function drillFiles(words: readonly string[], drill: Driller, findFix = fixDrill): Promise<number> {
+  const options = parseOptions(words);
+  // A script that waits for JSON or for a report also needs them after an error.
+  const outcome = await run(options, drill, findFix).catch((error: Error): Outcome => ({
+    result: withoutVerdict(error.message),
+  }));
+  showProgress('');
+  await printBytes(outputOf(outcome, options));
+  writeReports(options.flags, outcome.result, outcome.fix);
+  return EXIT_CODES[drillStatus(outcome.result, options.flags.has('strict'))];
+}
+
+function parseOptions(words: readonly string[]) {
   const { flags, operands } = parseWords(words, SYNTAX);
   const only = flags.get('only')?.split(',').map(parseFailure) ?? FAILURE_NAMES;
   const seed = flags.get('seed') ?? '1';
+  const jobs = flags.get('jobs');
+  const readsStdin = operands.includes('-');
   if (!/^\d{1,15}$/.test(seed)) throw new UsageError(`the seed must be a whole number: got ${seed}`);
-  const result = await readInput(operands)
-    .then((input) => {
-      showProgress('The application starts.');
-      return drill({ ...input, only, seed: Number(seed) }, tellProgress);
-    })
-    // A script that waits for JSON or for a report also needs them after an error.
-    .catch((error: Error) => withoutVerdict(error.message));
-  showProgress('');
-  const withoutRuns = (key: string, value: unknown): unknown => (key === 'recording' ? undefined : value);
-  console.log(flags.has('json') ? JSON.stringify(drillReportOf(result, only), withoutRuns, 2) : textOf(result));
-  writeFiles(result, flags);
-  return [true, false, null].indexOf(hasSurvived(result));
+  if (jobs !== undefined && !/^[1-9]\d*$/.test(jobs))
+    throw new UsageError(`--jobs must be a whole number of at least 1: got ${jobs}`);
+  if (flags.has('write') && !flags.has('fix')) throw new UsageError('--write needs --fix');
+  if (flags.has('write') && readsStdin)
+    throw new UsageError('--write cannot edit stdin: pass files, or use --fix alone to print the patch');
+  const paths = operands.filter((path) => path !== '-');
+  return { flags, paths, readsStdin, only, seed: Number(seed), jobs: jobs === undefined ? undefined : Number(jobs) };
 }
 
 function parseFailure(word: string): FailureName {
@@ -64,52 +78,56 @@ function parseFailure(word: string): FailureName {
   return name;
 }
 
-async function readInput(operands: readonly string[]): Promise<DrillInput> {
-  const paths = operands.filter((path) => path !== '-');
-  return readPaths(paths, operands.includes('-') ? { 'stdin.yaml': decodeText(await buffer(process.stdin)) } : {});
+async function run(
+  { flags, paths, readsStdin, only, seed, jobs }: Options,
+  drill: Driller,
+  findFix: typeof fixDrill,
+): Promise<Outcome> {
+  const { root, ...manifests } = readPaths(
+    paths,
+    readsStdin ? { 'stdin.yaml': decodeText(await buffer(process.stdin)) } : {},
+  );
+  const input = { ...manifests, only, seed };
+  showProgress('Starting the application…');
+  const before = await drill(input, { jobs, onProgress: showRuns });
+  if (!flags.has('fix')) return { result: before };
+
+  let fix: FixResult = { before, after: before, patch: '', files: {}, changes: [], unfixed: [] };
+  try {
+    const onProgress = (text: string): void => showProgress(printable(text));
+    fix = await findFix(input, (candidate) => drill(candidate, { jobs }), { before, onProgress });
+    const written = flags.has('write') && fix.patch !== '';
+    if (written) writeFiles(root, input.files, fix.files);
+    return { result: written ? fix.after : before, fix: { ...fix, written }, root };
+  } catch (error) {
+    if (!(error instanceof Error)) throw error;
+    return { result: before, fix: { ...fix, written: false, error: error.message }, root };
+  }
 }
 
-function tellProgress({ result, finishedRuns, runs }: DrillProgress): void {
-  const failed = result.failures.filter(({ survived }) => survived === false).map(({ name }) => name);
+function showRuns({ result, finishedRuns, runs }: DrillProgress): void {
+  const failed = new Set(allCells(result).flatMap(({ status, failure }) => (status === 'failed' ? failure : [])));
   showProgress(
-    `${finishedRuns} of ${runs} runs have ended.${failed.length > 0 ? ` Failed: ${failed.join(', ')}` : ''}`,
+    `${finishedRuns} of ${runs} runs finished.${failed.size > 0 ? ` Failed: ${[...failed].join(', ')}` : ''}`,
   );
 }
 
-function textOf(result: DrillResult): string {
-  const { setting, obstacle, assumptions } = result;
-  const rows = sortedRows(result).map((row) => [
-    row.name,
-    survivalText(row.survived),
-    reasonText(row) + (row.target === undefined ? '' : ` (${row.target})`),
-  ]);
-  // The verdicts come last, where a terminal still shows them.
-  const paragraphs = [
-    listOf('Assumptions', assumptions.length === 0 ? [] : [SCOPE, setting, ...assumptions.map(({ text }) => text)]),
-    ...distinctProposals(result).map(({ heading, caution, diff }) =>
-      [heading, caution, UNTRIED, diff.trimEnd()].filter(Boolean).join('\n'),
-    ),
-    columnsOf(entryTable(result)),
-    obstacle?.reason ?? columnsOf([['FAILURE', 'VERDICT', 'WHAT HAPPENED'], ...rows]),
-    `${titleOf(result)}.${hasSurvived(result) === null && result.failures.some(({ survived }) => survived) ? ' Some verdicts are missing.' : ''}`,
-  ];
-  // A manifest's text must not control the terminal.
-  return paragraphs
-    .filter(Boolean)
-    .join('\n\n')
-    .replace(/(?!\r?\n|\t)\p{Cc}/gu, ' ');
-}
-
-function writeFiles(result: DrillResult, flags: Words['flags']): void {
-  const [junit, report, folder] = ['junit', 'report', 'save'].map((name) => flags.get(name));
-  if (junit !== undefined) write(junit, junitOf(result));
-  if (report !== undefined) write(report, markdownOf(result));
-  if (folder === undefined) return;
-  for (const { name, recording } of [{ name: 'start', ...result.obstacle }, ...result.failures])
-    if (recording !== undefined) write(join(folder, `${name}.kubarium.json`), JSON.stringify(recording));
-}
-
-function write(path: string, text: string): void {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, text);
+function outputOf({ result, fix, root }: Outcome, { flags, only, readsStdin }: Options): string {
+  const strict = flags.has('strict');
+  if (flags.has('json')) {
+    const withoutRuns = (key: string, value: unknown): unknown => (key === 'recording' ? undefined : value);
+    return `${JSON.stringify(drillReportOf(result, only, strict, fix), withoutRuns, 2)}\n`;
+  }
+  const options = {
+    columns: Math.min(process.stdout.columns || MAX_COLUMNS, MAX_COLUMNS),
+    colour: usesColour(),
+    isTerminal: process.stdout.isTTY === true,
+    verbose: flags.has('verbose'),
+    strict,
+  };
+  if (fix === undefined) return resultText(result, options);
+  const advice = readsStdin
+    ? 'Make the same changes in the chart or files that produced the input.'
+    : `To apply the patch, add --write or pipe this output to git apply${root === process.cwd() ? '' : ` in ${root}`}.`;
+  return fixText(fix, fix.error === undefined ? advice : '', options);
 }

@@ -8,10 +8,10 @@ export function exportSite(site: string, folder: string): void {
   if (existsSync(target)) {
     if (!statSync(target).isDirectory()) throw new Error(`${target} is not a folder`);
     if (readdirSync(target).some((name) => !name.startsWith('.')) && !isExport(target))
-      throw new Error(`${target} has other files: name a new or empty folder`);
+      throw new Error(`${target} contains other files: choose a new or empty folder`);
   }
   cpSync(site, target, { recursive: true });
-  console.log(`The page is in ${target}. Any web server can serve it from any path.`);
+  console.log(`Exported the page to ${target}. You can host it on any web server, under any path.`);
   console.log('It runs faster if the server uses HTTPS and sends these headers:');
   for (const [name, value] of Object.entries(isolation)) console.log(`  ${name}: ${value}`);
 }

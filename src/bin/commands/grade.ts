@@ -6,7 +6,7 @@ import { RESULTS } from '../../course/homework/grade.ts';
 import { Gradebook, type Graders } from '../../course/homework/gradebook.ts';
 import type { Report, Row, Table } from '../../course/homework/report.ts';
 import { isClutter, type Source } from '../../course/homework/unpack.ts';
-import { parseWords } from '../command.ts';
+import { parseWords } from '../../lib/node-arguments.ts';
 import { columnsOf, listOf, showProgress } from '../output.ts';
 
 const SYNTAX = { flags: ['csv'], switches: ['json'], operands: ['FILE'], takesMore: true };
@@ -25,12 +25,12 @@ export async function gradeFiles(words: readonly string[], graders: Graders): Pr
   const report = book.report();
   console.log(flags.has('json') ? JSON.stringify(jsonOf(report), null, 2) : textOf(report));
   if (!isWhole) {
-    console.error(`Cancelled after ${report.graded} of ${report.total} works.`);
+    console.error(`Cancelled after ${report.graded} of ${report.total} tasks.`);
     return CANCELLED;
   }
   const csv = flags.get('csv');
   if (csv !== undefined) writeFileSync(csv, csvOf(report));
-  if (report.total === 0) console.error('There is no hand-in to grade.');
+  if (report.total === 0) console.error('There are no submissions to grade.');
   return report.total === 0 ? 1 : 0;
 }
 
@@ -46,7 +46,7 @@ function sourcesOf(path: string): Source[] {
   return [{ name: path, size: stats.size, read: async () => readFileSync(path) }];
 }
 
-function unread(name: string, reason = 'it is not a plain file'): Source[] {
+function unread(name: string, reason = 'it is not a regular file'): Source[] {
   return [{ name, size: 0, read: () => Promise.reject(new Error(`${reason}.`)) }];
 }
 
@@ -56,7 +56,7 @@ async function gradeWithProgress(book: Gradebook, graders: Graders): Promise<boo
   const cancel = (): void => cancelling.abort();
   const tell = (): void => {
     const { graded, total } = book.report();
-    showProgress(`Graded ${graded} of ${total} works. Ctrl-C cancels.`);
+    showProgress(`Graded ${graded} of ${total} tasks. Press Ctrl-C to cancel.`);
   };
   process.on('SIGINT', cancel);
   tell();
@@ -100,6 +100,6 @@ function paragraphsOf({ id, title, warning, lessons, rows, questions }: Table): 
     [...head, ...(warning === '' ? [] : [`WARNING: ${warning}`])].join('\n'),
     columnsOf([['STUDENT', ...lessons.map((_, i) => `LESSON ${i + 1}`), 'RIGHT GUESSES', 'DATE'], ...cells]),
     listOf('Notes', notes),
-    listOf('Questions that most got wrong', wrong),
+    listOf('Most missed questions', wrong),
   ];
 }

@@ -5,7 +5,8 @@ import { kubeconfigCommand } from '../../gateway/kubeconfig.ts';
 import { listenLocally } from '../../gateway/listen.ts';
 import { openPageGateway, type PageGateway } from '../../gateway/page-gateway.ts';
 import { createPageServer, type PageExtras } from '../../gateway/page-server.ts';
-import { parsePort, UsageError, type Syntax } from '../command.ts';
+import { UsageError, type Syntax } from '../../lib/node-arguments.ts';
+import { parsePort } from '../command.ts';
 import { startClass } from './class.ts';
 
 const CLASS_FLAGS = ['class-address', 'class-port', 'class-name'];
@@ -37,7 +38,7 @@ export async function servePage(
   } catch (error) {
     // The page leads a class with the gateway's secret.
     if (started !== undefined) throw error;
-    console.error(`no gateway for kubectl: ${error instanceof Error ? error.message : String(error)}`);
+    console.error(`could not start the kubectl gateway: ${error instanceof Error ? error.message : String(error)}`);
   }
   console.log(`Kubarium: ${page}`);
   if (gateway !== undefined) console.log(`kubectl, while the page is open: ${kubeconfigCommand(gateway.kubeconfig)}`);

@@ -1,7 +1,15 @@
 // An application as a drill has read it. It is plain data, so that it can pass between threads.
 import type { JsonObject } from '../../lib/json.ts';
 import type { CustomImage } from '../../oci/custom-image.ts';
-import type { Assumption, DrillFiles, FailureName } from '../result.ts';
+import type {
+  Assumption,
+  DrillFiles,
+  DrillWarning,
+  FailureName,
+  SourceLocation,
+  UnjudgedObject,
+  WarningId,
+} from '../result.ts';
 
 export interface Application {
   readonly name: string;
@@ -14,6 +22,9 @@ export interface Application {
   readonly workloads: readonly DrillWorkload[];
   readonly settings: DrillSettings;
   readonly assumptions: readonly Assumption[];
+  /** The warnings that arise while reading. `warnings/` finds the others. */
+  readonly warnings: readonly DrillWarning[];
+  readonly unjudged: readonly UnjudgedObject[];
 }
 
 export interface SourceObject {
@@ -30,8 +41,10 @@ export interface SourceObject {
 /** A Deployment, StatefulSet, DaemonSet, ReplicaSet, ReplicationController or Pod whose containers keep running. */
 export interface DrillWorkload extends SourceObject {
   readonly podLabels: Readonly<Record<string, string>>;
-  /** The container that serves the visitors. */
+  /** The container that serves the requests. */
   readonly container: string;
+  /** The container in the same Pod that forwards requests to it. */
+  readonly proxy?: string;
   /** That container runs as a stand-in, which answers every path by HTTP on all its ports. */
   readonly standIn: boolean;
   /** The drill file or a model gives the cost of a request to that container. */
@@ -46,7 +59,17 @@ export interface DrillSettings {
   /** Visits a second to each entry. Absent: the drill chooses. */
   readonly visits?: number;
   readonly skip: readonly FailureName[];
+  readonly accept: readonly AcceptEntry[];
+  /** Absent: the default size fits every Pod. */
+  readonly machineSize?: { readonly cpus: number; readonly memoryGi: number };
 }
+
+/** A known weakness. Objects are named as `web`, `team/web`, `Deployment/web` or `Deployment team/web`. */
+export type AcceptEntry = SourceLocation & { readonly reason: string } & (
+    | { readonly workload: string; readonly failures: readonly FailureName[] }
+    | { readonly warning: WarningId; readonly object?: string }
+    | { readonly unjudged: string }
+  );
 
 /** A mistake in the input. The message is for the user. */
 export class DrillInputError extends Error {

@@ -3,35 +3,43 @@ import { CliError } from '../../cli/kubectl/errors.ts';
 import { flatten, parseManifest } from '../../cli/kubectl/manifest.ts';
 import { at, record, str } from '../../cli/kubectl/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
+import { sortBy } from '../../lib/order.ts';
 import { resolvePath } from '../../unix/file-system.ts';
 import type { DrillInput } from '../result.ts';
 import { DrillInputError } from './application.ts';
-import type { Assumptions } from './assumptions.ts';
-import { InputFiles, isBelow } from './input-files.ts';
-import { isKustomization, kustomizationIn, kustomizedObjects, topKustomizations } from './kustomizations.ts';
+import { InputFiles, isBelow, isDataFile, isDrillInputFile, looksLikeWorkload } from './input-files.ts';
+import { chooseKustomizations, isKustomization, kustomizationIn, kustomizedObjects } from './kustomizations.ts';
+import type { InputNotes } from './notes.ts';
+import { outlinesOf, textAt } from './outline.ts';
+import { indentationProblem, syntaxProblem } from './syntax.ts';
 
 export interface InputDocument {
   readonly file: string;
   readonly object: JsonObject;
   readonly origin: 'file' | 'helm' | 'kustomize' | 'drill-file';
+  /** The index of the input path that led to it. */
+  readonly argument: number;
 }
 
-const DATA_FILE = /\.(?:ya?ml|json)$/i;
+const HELMFILE = /\/helmfile\.ya?ml(?:\.gotmpl)?$/;
 const DRILL_FILE = /(?:^|\/)drill\.ya?ml$/;
 const TOP_DRILL_FILE = '/drill.yaml';
-const NO_MANIFEST = 'The drill skips documents that are no manifests';
-const RENDER = 'Render it first: helm template CHART | kubarium drill -';
+const NO_MANIFEST = 'Skipped documents that are not manifests';
+const RENDER_CHART = 'Render it first with "helm template CHART | kubarium drill -"';
+const UNREAD_TEMPLATE =
+  'It looks like a template of manifests, so it was not read. Drill its rendered output, or accept it in the drill file.';
 
-export async function readDocuments(input: DrillInput, assumptions: Assumptions): Promise<InputDocument[]> {
+export async function readDocuments(input: DrillInput, notes: InputNotes): Promise<InputDocument[]> {
+  const { assumptions } = notes;
   const files = new InputFiles(input.files);
   const paths = [...new Set((input.paths ?? ['.']).map((path) => resolvePath('/', path)))];
   const named = paths.filter((path) => files.has(path));
   const folders = paths.filter((path) => !files.has(path));
   const absent = folders.find((folder) => folder !== '/' && files.list(folder) === undefined);
-  if (absent !== undefined) throw new DrillInputError(`${files.nameOf(absent)} does not exist, or it has no files.`);
+  if (absent !== undefined) throw new DrillInputError(`${files.nameOf(absent)} does not exist or is empty.`);
 
   const found = [...new Set([...named, ...folders.flatMap((folder) => files.below(folder))])];
-  const charts = found.filter((path) => path.endsWith('/Chart.yaml')).map((path) => resolvePath(path, '..'));
+  const charts = found.filter((path) => path.endsWith('/Chart.yaml'));
   const kustomizations = found.filter(isKustomization);
   const asked = [
     ...named.filter(isKustomization),
@@ -41,62 +49,107 @@ export async function readDocuments(input: DrillInput, assumptions: Assumptions)
     owners.some((owner) => isBelow(resolvePath(owner, '..'), path));
   const candidates = kustomizations.filter((path) => asked.includes(path) || !belongsTo(asked, path));
 
+  const { chosen, skipped } = chooseKustomizations(files, candidates, asked, assumptions);
+  const argumentOf = (path: string): number =>
+    named.includes(path) ? paths.indexOf(path) : paths.findLastIndex((folder) => isBelow(folder, path));
+
   const documents: InputDocument[] = [];
-  for (const path of topKustomizations(files, candidates, assumptions))
-    for (const object of await kustomizedObjects(files, path, assumptions))
-      documents.push({ file: files.nameOf(path), object, origin: 'kustomize' });
+  const read = (path: string) =>
+    documents.push(...documentsOf(files.nameOf(path), files.read(path) ?? '', argumentOf(path), notes));
+  for (const path of chosen)
+    for (const object of await kustomizedObjects(files, path, notes))
+      documents.push({ file: files.nameOf(path), object, origin: 'kustomize', argument: argumentOf(path) });
 
   for (const path of found) {
     const isNamed = named.includes(path);
-    if (files.used.has(path) || isKustomization(path) || !(isNamed || DATA_FILE.test(path))) continue;
+    if (files.used.has(path) || isKustomization(path)) continue;
+    if (!isNamed && (!isDrillInputFile(path) || (belongsTo(skipped, path) && !belongsTo(chosen, path)))) continue;
     const [file, text] = [files.nameOf(path), files.read(path) ?? ''];
-    const isWanted = isNamed || DRILL_FILE.test(path) || text.includes('kubarium-drill/');
-    const chart = charts.find((folder) => isBelow(folder, path));
-    if (isWanted) documents.push(...documentsOf(file, text, assumptions));
-    else if (chart !== undefined)
-      assumptions.add('skipped', 'The drill skips Helm charts that are not rendered', files.nameOf(chart));
+    if (isNamed || DRILL_FILE.test(path) || (isDataFile(path) && text.includes('kubarium-drill/'))) read(path);
+    else if (belongsTo(charts, path)) continue;
+    else if (isUnreadTemplate(files, path, text))
+      notes.addUnjudged({ file, line: 1, object: file, text: UNREAD_TEMPLATE });
+    else if (!isDataFile(path)) continue;
     else if (belongsTo(kustomizations, path))
-      assumptions.add('skipped', 'The drill skips files that the kustomization does not use', file);
-    else if (/\bapiVersion\b|^kind:/m.test(text)) documents.push(...documentsOf(file, text, assumptions));
+      assumptions.add('skipped', 'Skipped files that the kustomization does not use', file);
+    else if (/\bapiVersion\b|^kind:/m.test(text)) read(path);
     else assumptions.add('skipped', NO_MANIFEST, file);
   }
+  for (const chart of charts)
+    if (!belongsTo([...skipped, ...charts.filter((other) => other !== chart)], chart))
+      noteChart(files, chart, documents, notes);
   // The drill file of the top folder also holds for a chosen overlay.
   if (
     files.has(TOP_DRILL_FILE) &&
     !files.used.has(TOP_DRILL_FILE) &&
     !documents.some(({ origin }) => origin === 'drill-file')
   )
-    documents.push(...documentsOf(files.nameOf(TOP_DRILL_FILE), files.read(TOP_DRILL_FILE) ?? '', assumptions));
-  if (documents.some(({ origin }) => origin !== 'drill-file')) return documents;
-  throw new DrillInputError(
-    charts[0] === undefined
-      ? 'The input has no manifest. A manifest is a YAML or JSON document with apiVersion and kind.'
-      : `${files.nameOf(resolvePath(charts[0], 'Chart.yaml'))} belongs to a Helm chart. ${RENDER}`,
-  );
+    read(TOP_DRILL_FILE);
+  if (documents.some(({ origin }) => origin !== 'drill-file')) return sortBy(documents, ({ argument }) => argument);
+  throw notes.errorWithUnjudged('No manifests found. A manifest is a YAML or JSON document with apiVersion and kind.');
 }
 
-function documentsOf(file: string, text: string, assumptions: Assumptions): InputDocument[] {
+function isUnreadTemplate(files: InputFiles, path: string, text: string): boolean {
+  if (HELMFILE.test(path)) return true;
+  if (isDataFile(path))
+    return (
+      /\{[{%]/.test(text) &&
+      text.includes('apiVersion') &&
+      /: \{[{%].* is a placeholder/.test(syntaxProblem(path, text) ?? '')
+    );
+  const rendered = path.replace(/\.\w+$/, '');
+  return looksLikeWorkload(text) && !(isDataFile(rendered) && files.has(rendered));
+}
+
+function noteChart(files: InputFiles, path: string, documents: readonly InputDocument[], notes: InputNotes): void {
+  const [chart] = outlinesOf(files.read(path) ?? '');
+  const name = textAt(chart, 'name');
+  const folder = resolvePath(path, '..');
+  const isRendered = documents.some(
+    ({ file, origin }) => origin === 'helm' && notes.files[file]?.includes(`# Source: ${name}/`),
+  );
+  const isInHelmCharts = notes.unjudged.some(({ object }) => object === `Chart ${name}`);
+  if (isRendered || isInHelmCharts || textAt(chart, 'type') === 'library') return;
+  notes.addUnjudged({
+    file: files.nameOf(path),
+    line: 1,
+    object: files.nameOf(folder === '/' ? path : folder),
+    text: `It is an unrendered Helm chart. ${RENDER_CHART}, or accept it in the drill file.`,
+  });
+}
+
+function documentsOf(file: string, text: string, argument: number, notes: InputNotes): InputDocument[] {
   const origin = /^# Source: \S+\/templates\//m.test(text) ? 'helm' : 'file';
   return valuesOf(file, text).flatMap((value, index): InputDocument[] => {
     const object = record(value);
     const missing = ['apiVersion', 'kind'].filter((field) => str(object, field) === '');
-    if (missing.length === 0) return flatten(object).map((item) => ({ file, object: item, origin }));
+    if (missing.length === 0) return flatten(object).map((item) => ({ file, object: item, origin, argument }));
     if (str(object, 'format').startsWith('kubarium-drill') || DRILL_FILE.test(file))
-      return [{ file, object, origin: 'drill-file' }];
-    if (at(object, 'metadata', 'name') !== undefined)
-      throw new DrillInputError(`${file}: document ${index + 1} has no ${missing.join(' and no ')}.`);
-    assumptions.add('skipped', NO_MANIFEST, file);
+      return [{ file, object, origin: 'drill-file', argument }];
+    if (at(object, 'metadata', 'name') !== undefined) {
+      const outline = outlinesOf(text).find(
+        (root) => root.children.has('metadata') && missing.every((field) => textAt(root, field) === ''),
+      );
+      throw new DrillInputError(
+        `${file}:${outline?.line ?? 1}: document ${index + 1} has no ${missing.join(' and no ')}.`,
+      );
+    }
+    notes.assumptions.add('skipped', NO_MANIFEST, file);
     return [];
   });
 }
 
 function valuesOf(file: string, text: string): unknown[] {
+  const problem = indentationProblem(file, text);
+  if (problem !== undefined) throw new DrillInputError(problem);
   try {
     // jq and jsonnet write plain arrays.
     return parseManifest(file, text).flatMap(({ value }) => value);
   } catch (error) {
     if (!(error instanceof CliError)) throw error;
     const isTemplate = /\.Values\.|\.Release\.|\{\{-? *include /.test(text);
-    throw new DrillInputError(isTemplate ? `${file} is a template of a Helm chart. ${RENDER}` : error.message);
+    throw new DrillInputError(
+      isTemplate ? `${file} is a Helm template. ${RENDER_CHART}.` : (syntaxProblem(file, text) ?? error.message),
+    );
   }
 }

@@ -4,8 +4,8 @@ import { defaultTopology, namesOf, workerMachines, zonesOf } from '../../cluster
 import type { DrillSettings } from './application.ts';
 import type { Assumptions } from './assumptions.ts';
 
-const HOSTNAME = 'kubernetes.io/hostname';
-const ZONE = 'topology.kubernetes.io/zone';
+export const HOSTNAME = 'kubernetes.io/hostname';
+export const ZONE = 'topology.kubernetes.io/zone';
 
 /** Translates names of machines and zones, because they limit where a pod can go. Every worker passes for any other label. */
 export class MachineNames {
@@ -26,26 +26,26 @@ export class MachineNames {
     if (place === undefined || place.own.includes(name)) return name;
     if (!place.foreign.includes(name)) place.foreign.push(name);
     const own = place.own[place.foreign.indexOf(name) % place.own.length] ?? name;
-    this.#assumptions.add('cluster', 'Machines and zones have other names here', `${name} is ${own}`);
+    this.#assumptions.add('cluster', 'Node and zone names are mapped to this cluster', `${name} becomes ${own}`);
     return own;
   }
 
   #keeps(key: string, values: readonly string[]): boolean {
     if (this.#places.has(key)) return true;
     if (!values.includes('linux'))
-      this.#assumptions.add('cluster', 'The drill assumes that every worker fits these node labels', key);
+      this.#assumptions.add('cluster', 'The drill assumes that every worker matches these node labels', key);
     return false;
   }
 
   selector({ nodeSelectorTerms }: NodeSelector): NodeSelector {
-    const fitted = ({ matchExpressions = [] }: NodeSelectorTerm): NodeSelectorTerm => {
+    const adapt = ({ matchExpressions = [] }: NodeSelectorTerm): NodeSelectorTerm => {
       const kept = matchExpressions
         .filter(({ key, values = [] }) => this.#keeps(key, values))
         .map((rule) => ({ ...rule, values: (rule.values ?? []).map((name) => this.#translate(rule.key, name)) }));
       // An empty term matches no node.
       return { matchExpressions: kept.length > 0 ? kept : [{ key: HOSTNAME, operator: 'Exists' }] };
     };
-    return { nodeSelectorTerms: (nodeSelectorTerms ?? []).map(fitted) };
+    return { nodeSelectorTerms: (nodeSelectorTerms ?? []).map(adapt) };
   }
 
   pod(spec: PodSpec): PodSpec {

@@ -2,7 +2,8 @@ import { emitYaml } from '../../lib/yaml/index.ts';
 
 export const SHOP_IMAGE = 'registry.example.com/team/shop:1.0';
 
-export const yamlStream = (...objects: readonly object[]): string => objects.map((one) => emitYaml(one)).join('---\n');
+export const yamlStream = (...objects: readonly object[]): string =>
+  objects.map((object) => emitYaml(object)).join('---\n');
 
 export const bareObject = (apiVersion: string, kind: string, name: string, fields = {}, metadata = {}) => ({
   apiVersion,

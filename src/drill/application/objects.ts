@@ -1,15 +1,21 @@
 // Chooses the objects of a drill, and makes them fit for a new cluster.
-import { decode, DecodeError } from '../../api/decode.ts';
 import { GATEWAY_GROUP } from '../../api/gateway-api/types.ts';
 import { apiVersionOf, kindOf, KINDS, parseApiVersion } from '../../api/scheme.ts';
 import { annotationsOf, at, list, nameOf, namespaceOf, record, str, withValue } from '../../cli/kubectl/object.ts';
+import { must } from '../../lib/assert.ts';
 import { deepEqual, type JsonObject } from '../../lib/json.ts';
+import { listed } from '../../observe/selectors/words.ts';
 import { DrillInputError, type SourceObject } from './application.ts';
-import { objectText, type Assumptions } from './assumptions.ts';
+import { isArgoRollout, resolveRollouts, rolloutAsDeployment } from './argo-rollouts.ts';
+import { objectText } from './assumptions.ts';
+import { mayRunPods } from './custom-kinds.ts';
 import type { InputDocument } from './documents.ts';
+import { decodeFields } from './fields.ts';
+import { locate, locationText } from './locations.ts';
+import type { InputNotes } from './notes.ts';
 
 /** `value` has the types of its kind, so that the drill can read it without further checks. */
-export interface Checked extends SourceObject {
+export interface ValidatedObject extends SourceObject {
   readonly value: JsonObject;
 }
 
@@ -25,65 +31,110 @@ const CLUSTER_MADE = ['ControllerRevision', 'Endpoints', 'EndpointSlice', 'Event
 /** `helm template` asks no cluster, so many charts choose these old versions. Their fields are those of the present ones. */
 const RENAMED = ['policy/v1beta1', 'batch/v1beta1', 'autoscaling/v2beta2'];
 
+const NEEDS_CONTROLLER =
+  'It may run Pods through a controller that the drill does not have. Drill the manifests that it produces, or accept it in the drill file.';
+const UNKNOWN_KIND = 'Kubernetes v1.35 does not define this kind. Check its spelling, or accept it in the drill file.';
+
 const isExported = (object: JsonObject): boolean => str(object, 'metadata', 'uid') !== '';
 
-export function checkedObjects(documents: readonly InputDocument[], assumptions: Assumptions): Checked[] {
+interface Definition {
+  readonly validated: ValidatedObject;
+  readonly argument: number;
+}
+
+export function validateObjects(documents: readonly InputDocument[], notes: InputNotes): ValidatedObject[] {
   const names = new Set(documents.map(({ object }) => `${str(object, 'kind')}/${nameOf(object)}`));
   const release = releaseNamespace(documents);
-  const chosen = new Map<string, Checked>();
-  for (const { file, object, origin } of documents) {
-    const kind = str(object, 'kind');
-    const name = nameOf(object) || str(object, 'metadata', 'generateName').replace(/-$/, '');
-    const { group } = parseApiVersion(str(object, 'apiVersion'));
-    // Groups without a dot are built in, so a wrong one is a mistake and no custom kind.
-    const known =
-      kindOf(object) ??
-      KINDS.findLast(
-        (one) => one.kind.toLowerCase() === kind.toLowerCase() && (one.group === group || !group.includes('.')),
-      );
-    const isDefined = known !== undefined || (group === GATEWAY_GROUP && ROUTING_KINDS.includes(kind));
-    const isNamespaced = known?.namespaced ?? true;
-    const namespace = isNamespaced ? namespaceOf(object) || (origin === 'helm' ? release : 'default') : '';
-    const source = { kind, namespace, name, object, file, kustomized: origin === 'kustomize' };
-    const title = objectText(source);
-    const skipped = isDefined ? reasonToSkip(source, names) : 'kinds that Kubernetes v1.35 does not define';
-    if (skipped !== undefined) {
-      assumptions.add('skipped', `The drill skips ${skipped}`, title.trim());
-      continue;
-    }
-    const wrong = (problem: string) => new DrillInputError(`${file}: ${title.trim()}: ${problem}.`);
-    if (name === '') throw wrong('metadata.name is missing');
-    let value = object;
-    if (known !== undefined) {
-      const [written, apiVersion] = [str(object, 'apiVersion'), apiVersionOf(known)];
-      if (known.kind !== kind) throw wrong(`the kind must be ${known.kind}`);
-      if (written !== apiVersion) {
-        if (origin !== 'helm' || !RENAMED.includes(written))
-          throw wrong(`Kubernetes v1.35 serves this kind as ${apiVersion}, not as ${written}`);
-        assumptions.add('cluster', `Kubernetes v1.35 lacks ${written}, so the drill uses ${apiVersion}`, title);
-      }
-      try {
-        const decoded = decode(known.type, object);
-        for (const field of decoded.unknown) {
-          // kubectl refuses such a field, and helm only warns.
-          if (origin !== 'helm' && !isExported(object)) throw wrong(`unknown field "${field}"`);
-          assumptions.add('skipped', 'The cluster ignores unknown fields', `${field} of ${title}`);
-        }
-        value = { ...(decoded.value as JsonObject), apiVersion, kind };
-      } catch (error) {
-        throw error instanceof DecodeError ? wrong(error.message) : error;
-      }
-    }
-    const earlier = chosen.get(title);
-    if (earlier !== undefined && !deepEqual(earlier.object, object))
-      assumptions.add(
+  const byTitle = new Map<string, Definition[]>();
+  for (const document of documents) {
+    const validated = validateObject(document, release, names, notes);
+    if (validated === undefined) continue;
+    const title = objectText({ ...validated, kind: str(document.object, 'kind') });
+    byTitle.set(title, [...(byTitle.get(title) ?? []), { validated, argument: document.argument }]);
+  }
+  return resolveRollouts(
+    [...byTitle].map(([title, definitions]) => definitionInForce(title, definitions, notes)),
+    notes,
+  );
+}
+
+/** As in kubectl, the last one wins. But the files of a folder have no order that the user chose, so they must agree. */
+function definitionInForce(title: string, definitions: readonly Definition[], notes: InputNotes): ValidatedObject {
+  const last = must(definitions.at(-1), 'an object has a definition');
+  const differs = ({ value }: ValidatedObject): boolean => !deepEqual(value, last.validated.value);
+  const peers = definitions.filter(({ argument }) => argument === last.argument);
+  const choices = [...new Map(peers.map(({ validated }) => [validated.file, validated])).values()];
+  if (choices.some(differs) && nameOf(last.validated.object) !== '') {
+    const places = choices.map((choice) =>
+      choice.kustomized ? choice.file : locationText(locate(notes.files, choice)),
+    );
+    throw new DrillInputError(
+      `${title} is defined differently in ${listed(places, Infinity)}. Drill one environment by choosing only its files or folder.`,
+    );
+  }
+  for (const { validated } of definitions)
+    if (differs(validated))
+      notes.assumptions.add(
         'skipped',
         'A later document replaces an earlier one with the same name',
-        `${title} in ${earlier.file}`,
+        `${title} in ${validated.file}`,
       );
-    chosen.set(title, { ...source, value: withoutState(source, value) });
+  return last.validated;
+}
+
+/** Undefined: the drill leaves the object out. */
+function validateObject(
+  { file, object, origin }: InputDocument,
+  release: string,
+  names: ReadonlySet<string>,
+  notes: InputNotes,
+): ValidatedObject | undefined {
+  const manifest = isArgoRollout(object) ? rolloutAsDeployment(object) : object;
+  const [kind, written] = [str(manifest, 'kind'), str(manifest, 'apiVersion')];
+  const name = nameOf(object) || str(object, 'metadata', 'generateName').replace(/-$/, '');
+  const { group } = parseApiVersion(written);
+  // Groups without a dot are built in, so a wrong one is a mistake and no custom kind.
+  const known =
+    kindOf(manifest) ??
+    KINDS.findLast(
+      (candidate) =>
+        candidate.kind.toLowerCase() === kind.toLowerCase() && (candidate.group === group || !group.includes('.')),
+    );
+  const isNamespaced = known?.namespaced ?? true;
+  const namespace = isNamespaced ? namespaceOf(object) || (origin === 'helm' ? release : 'default') : '';
+  const source = { kind, namespace, name, object, file, kustomized: origin === 'kustomize' };
+  const title = objectText(source).trim();
+  const skipped = reasonToSkip(source, names);
+  if (skipped !== undefined) {
+    notes.assumptions.add('skipped', `Skipped ${skipped}`, title);
+    return undefined;
   }
-  return [...chosen.values()];
+  const isSupported =
+    group === GATEWAY_GROUP ? ROUTING_KINDS.includes(kind) : group === 'keda.sh' && kind === 'ScaledObject';
+  if (known === undefined && !isSupported) {
+    if (mayRunPods(group, kind)) notes.addUnjudgedObject(source, group.includes('.') ? NEEDS_CONTROLLER : UNKNOWN_KIND);
+    else notes.assumptions.add('skipped', 'Skipped kinds that Kubernetes v1.35 does not define', title);
+    return undefined;
+  }
+  if (name === '') throw notes.error(source, 'metadata.name is missing', ['metadata']);
+  if (known === undefined) return { ...source, value: withoutState(source, object) };
+
+  const apiVersion = apiVersionOf(known);
+  if (known.kind !== kind) throw notes.error(source, `the kind must be ${known.kind}`, ['kind']);
+  if (written !== apiVersion) {
+    if (origin !== 'helm' || !RENAMED.includes(written))
+      throw notes.error(source, `Kubernetes v1.35 serves this kind as ${apiVersion}, not as ${written}`, [
+        'apiVersion',
+      ]);
+    notes.assumptions.add(
+      'cluster',
+      `Kubernetes v1.35 no longer serves ${written}, so the drill uses ${apiVersion}`,
+      title,
+    );
+  }
+  // Helm 3 only warns of unknown fields, and an export may come from a newer cluster.
+  const value = decodeFields(known.type, manifest, source, origin !== 'helm' && !isExported(object), notes);
+  return { ...source, value: withoutState(source, { ...value, apiVersion, kind }) };
 }
 
 /** Charts often name the release's namespace in only some of their objects. */
@@ -95,17 +146,17 @@ function releaseNamespace(documents: readonly InputDocument[]): string {
 
 function reasonToSkip({ kind, namespace, name, object }: SourceObject, names: ReadonlySet<string>): string | undefined {
   if (annotationsOf(object)['helm.sh/hook']?.includes('install') === false)
-    return "Helm's tests, and hooks that do not run at an installation";
-  if (EXTENSIONS.includes(kind)) return 'extensions of the API, because it runs no operator and no webhook';
+    return 'Helm tests and hooks that do not run on install';
+  if (EXTENSIONS.includes(kind)) return 'API extensions, because the drill does not run operators or webhooks';
   const isMade =
     list(object, 'metadata', 'ownerReferences').some(
       (owner) =>
-        /^(?:apps\/|batch\/)?v1$/.test(str(owner, 'apiVersion')) &&
+        (/^(?:apps\/|batch\/)?v1$/.test(str(owner, 'apiVersion')) || isArgoRollout(owner)) &&
         names.has(`${str(owner, 'kind')}/${str(owner, 'name')}`),
     ) ||
     (isExported(object) && (CLUSTER_MADE.includes(kind) || name === 'kube-root-ca.crt')) ||
     (kind === 'Service' && namespace === 'default' && name === 'kubernetes');
-  return isMade ? 'objects that a cluster creates by itself' : undefined;
+  return isMade ? 'objects that the cluster creates automatically' : undefined;
 }
 
 const JOB_LABELS = ['controller-uid', 'batch.kubernetes.io/controller-uid'];

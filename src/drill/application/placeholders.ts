@@ -10,18 +10,24 @@ const withKeys = (keys: readonly string[]): JsonObject => Object.fromEntries(key
 /** For each kind: the assumption, and the fields of its placeholder. */
 const KINDS = {
   Namespace: ['The drill creates missing namespaces', () => ({})],
-  ServiceAccount: ['The drill creates missing service accounts', () => ({})],
-  Secret: ['Missing Secrets get placeholders with the keys that pods use', (keys) => ({ stringData: withKeys(keys) })],
-  ConfigMap: ['Missing ConfigMaps get placeholders with the keys that pods use', (keys) => ({ data: withKeys(keys) })],
-  PriorityClass: ['Missing priority classes get the value 0', () => ({ apiVersion: 'scheduling.k8s.io/v1', value: 0 })],
-  StorageClass: ['Missing storage classes get placeholders', () => DISK_CLASS],
+  ServiceAccount: ['The drill creates missing ServiceAccounts', () => ({})],
+  Secret: [
+    'Missing Secrets get placeholders with the keys that Pods reference',
+    (keys) => ({ stringData: withKeys(keys) }),
+  ],
+  ConfigMap: [
+    'Missing ConfigMaps get placeholders with the keys that Pods reference',
+    (keys) => ({ data: withKeys(keys) }),
+  ],
+  PriorityClass: ['Missing PriorityClasses get the value 0', () => ({ apiVersion: 'scheduling.k8s.io/v1', value: 0 })],
+  StorageClass: ['Missing StorageClasses get placeholders', () => DISK_CLASS],
   PersistentVolumeClaim: [
-    'A missing claim of a single pod gets a disk in one zone',
+    'Missing PersistentVolumeClaims used by a single Pod get a zonal disk',
     () => ({ spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } }),
   ],
 } satisfies Record<string, readonly [string, (keys: readonly string[]) => JsonObject]>;
 
-export interface Need {
+export interface Dependency {
   readonly kind: keyof typeof KINDS;
   readonly namespace: string;
   readonly name: string;
@@ -31,9 +37,9 @@ export interface Need {
 const BUILT_IN =
   /^(?:Namespace (?:default|kube-system|kube-public)|StorageClass standard|ServiceAccount default|ConfigMap kube-root-ca\.crt|PriorityClass system-\w+-critical)$/;
 
-export function isLacking(objects: readonly SourceObject[], { kind, namespace, name }: Need): boolean {
+export function isMissing(objects: readonly SourceObject[], { kind, namespace, name }: Dependency): boolean {
   if (name === '' || BUILT_IN.test(`${kind} ${name}`)) return false;
-  return !objects.some((one) => one.kind === kind && one.namespace === namespace && one.name === name);
+  return !objects.some((object) => object.kind === kind && object.namespace === namespace && object.name === name);
 }
 
 interface Source {
@@ -45,8 +51,8 @@ interface Source {
 }
 
 /** The objects without which a pod does not start. */
-export function needsOfPod(namespace: string, spec: PodSpec): Need[] {
-  const needs: Need[] = [
+export function podDependencies(namespace: string, spec: PodSpec): Dependency[] {
+  const needs: Dependency[] = [
     { kind: 'ServiceAccount', namespace, name: spec.serviceAccountName ?? spec.serviceAccount ?? '' },
     { kind: 'PriorityClass', namespace: '', name: spec.priorityClassName ?? '' },
   ];
@@ -81,8 +87,8 @@ export function needsOfPod(namespace: string, spec: PodSpec): Need[] {
   return needs;
 }
 
-export function placeholdersFor(needs: readonly Need[], assumptions: Assumptions): JsonObject[] {
-  const merged = new Map<string, Required<Need>>();
+export function placeholdersFor(needs: readonly Dependency[], assumptions: Assumptions): JsonObject[] {
+  const merged = new Map<string, Required<Dependency>>();
   for (const need of needs) {
     const keys = new Set([...(merged.get(objectText(need))?.keys ?? []), ...(need.keys ?? [])]);
     merged.set(objectText(need), { ...need, keys: [...keys] });

@@ -17,7 +17,7 @@ export function portsByContainer(
   for (const { name, readinessProbe, livenessProbe, startupProbe } of containers)
     for (const probe of [readinessProbe, livenessProbe, startupProbe])
       give(name, (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port);
-  const silent = containers.find(({ ports = [] }) => ports.length === 0);
-  if (silent !== undefined) for (const port of targets) give(silent.name, port);
+  const portless = containers.find(({ ports = [] }) => ports.length === 0);
+  if (portless !== undefined) for (const port of targets) give(portless.name, port);
   return new Map(containers.map(({ name }) => [name, [...owners.keys()].filter((port) => owners.get(port) === name)]));
 }

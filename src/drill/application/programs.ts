@@ -10,7 +10,8 @@ import { DrillInputError, type DrillWorkload, type SourceObject } from './applic
 import type { Assumptions } from './assumptions.ts';
 import type { DescribedImage } from './drill-file.ts';
 import { portsByContainer } from './ports.ts';
-import { endingStandIn, servingStandIn } from './stand-ins.ts';
+import { upstreamOf } from './proxies.ts';
+import { completingStandIn, servingStandIn } from './stand-ins.ts';
 
 /** The manifests say all that these programs do. Other models need data, passwords or neighbours that a drill may lack. */
 const PLAIN_PROGRAMS =
@@ -45,15 +46,16 @@ interface PodFacts {
   /** The manifests contain all files and variables of the pod. */
   readonly isComplete: boolean;
   readonly isJob: boolean;
+  readonly objects: readonly SourceObject[];
 }
 
-interface Programs extends Pick<DrillWorkload, 'container' | 'standIn' | 'costsKnown'> {
+interface Programs extends Pick<DrillWorkload, 'container' | 'proxy' | 'standIn' | 'costsKnown'> {
   readonly spec: PodSpec;
   readonly images: readonly CustomImage[];
 }
 
 export function choosePrograms(
-  { owner, spec, targets, isComplete, isJob }: PodFacts,
+  { owner, spec, targets, isComplete, isJob, objects }: PodFacts,
   described: readonly DescribedImage[],
   assumptions: Assumptions,
 ): Programs {
@@ -71,50 +73,77 @@ export function choosePrograms(
   const running = [...(isJob ? [] : containers), ...initContainers.filter(isSidecar)];
   const ports = portsByContainer(running, targets);
   const images: CustomImage[] = [];
+  const serves = (container: Container, target: IntOrString): boolean =>
+    typeof target === 'number'
+      ? (entryOf(container)?.given.ports ?? ports.get(container.name) ?? []).includes(target)
+      : (container.ports ?? []).some(({ name }) => name === target);
+  const [front] = targets.flatMap((target) => running.filter((container) => serves(container, target)));
+  const calls = front && entryOf(front)?.given.calls;
+  const configMaps = objects.filter(({ kind, namespace }) => kind === 'ConfigMap' && namespace === owner.namespace);
+  const upstream =
+    front &&
+    upstreamOf(front, spec, ports, configMaps, {
+      calls: calls && Object.values(calls).flat(),
+      isStandIn: !runsModel(front),
+    });
+  if (front && upstream) {
+    const { container, port } = upstream;
+    ports.set(container.name, [...new Set([port, ...(ports.get(container.name) ?? [])])]);
+    if (calls === undefined && !runsModel(front))
+      assumptions.add(
+        'stand-in',
+        'These proxies forward requests within their Pod, but answer probes themselves. To change that, set "calls" in a drill file',
+        `${front.name} to ${container.name}:${port} in ${owner.name}`,
+      );
+  }
 
-  const fitted = (container: Container): Container => {
+  const adapt = (container: Container): Container => {
     const entry = entryOf(container);
     if (runsModel(container)) {
       if (modelOf(container) === undefined)
         throw new DrillInputError(`${entry?.place}: Kubarium has no model of ${container.image}.`);
       assumptions.add(
         'model',
-        "These images run as Kubarium's models, with the commands and the configuration of the manifests",
+        "These images run as Kubarium's models, using the commands and configuration in your manifests",
         container.image,
       );
       return container.imagePullPolicy === 'Never' ? { ...container, imagePullPolicy: 'IfNotPresent' } : container;
     }
-    if (!running.includes(container)) return endingStandIn(container, owner, assumptions);
+    if (!running.includes(container)) return completingStandIn(container, owner, assumptions);
     if (entry === undefined && modelOf(container) !== undefined)
       assumptions.add(
         'model',
-        'Some stand-ins replace images that have a model, because it may need data or other programs. "run: model" in a drill file chooses the model',
+        'Some images have a built-in model but run as stand-ins, because the model may need data or other services. To use it, set "run: model" in a drill file',
       );
-    const standIn = servingStandIn(container, owner, ports.get(container.name) ?? [], entry?.given ?? {}, assumptions);
+    const standIn = servingStandIn(
+      container,
+      owner,
+      ports.get(container.name) ?? [],
+      entry?.given ?? {},
+      assumptions,
+      container === front ? upstream?.port : undefined,
+    );
     images.push(standIn.image);
     return standIn.container;
   };
   const result = {
     ...spec,
-    containers: containers.map(fitted),
-    ...(spec.initContainers && { initContainers: initContainers.map(fitted) }),
+    containers: containers.map(adapt),
+    ...(spec.initContainers && { initContainers: initContainers.map(adapt) }),
   };
 
-  const serves = (container: Container, target: IntOrString): boolean =>
-    typeof target === 'number'
-      ? (entryOf(container)?.given.ports ?? ports.get(container.name) ?? []).includes(target)
-      : (container.ports ?? []).some(({ name }) => name === target);
-  for (const target of isJob || running.some(runsModel) ? [] : targets)
-    if (!running.some((one) => serves(one, target)))
-      assumptions.add(
-        'stand-in',
-        'A target port of a Service stays closed if the containers declare only other ports',
-        `${target} of ${owner.name}`,
-      );
   const [main = { name: '' }] = [
-    ...targets.flatMap((target) => containers.filter((one) => serves(one, target))),
+    ...(upstream ? [upstream.container] : []),
+    ...targets.flatMap((target) => containers.filter((container) => serves(container, target))),
     ...containers,
   ];
   const cost = runsModel(main) ? modelOf(main)?.usage?.request : entryOf(main)?.given.request;
-  return { spec: result, images, container: main.name, standIn: !runsModel(main), costsKnown: cost?.cpu !== undefined };
+  return {
+    spec: result,
+    images,
+    container: main.name,
+    ...(front && upstream && { proxy: front.name }),
+    standIn: !runsModel(main),
+    costsKnown: cost?.cpu !== undefined,
+  };
 }

@@ -4,16 +4,18 @@ import { sortBy } from '../../lib/order.ts';
 import { listed } from '../../observe/selectors/words.ts';
 import type { DrillInput } from '../result.ts';
 import { DrillInputError, type Application, type DrillWorkload } from './application.ts';
-import { Assumptions } from './assumptions.ts';
+import { kedaAutoscaler } from './autoscalers.ts';
 import { readDocuments } from './documents.ts';
 import { readDrillFile, type DescribedImage } from './drill-file.ts';
 import { MachineNames } from './machine-names.ts';
-import { checkedObjects, ROUTING_KINDS, type Checked } from './objects.ts';
-import { isLacking, placeholdersFor, type Need } from './placeholders.ts';
+import { withMachineSize } from './machine-size.ts';
+import { InputNotes } from './notes.ts';
+import { validateObjects, ROUTING_KINDS, type ValidatedObject } from './objects.ts';
+import { isMissing, placeholdersFor, type Dependency } from './placeholders.ts';
 import { describes } from './programs.ts';
-import { SILENT_IMAGE } from './stand-ins.ts';
-import { DISK_CLASS, fittedClaim, isOnMachine, isSharedClaim, storageClassOf, withStaticClasses } from './storage.ts';
-import { fittedWorkload, templatePath, writtenContainers, type FittedObject, type Fitting } from './workloads.ts';
+import { PORTLESS_IMAGE } from './stand-ins.ts';
+import { DISK_CLASS, adaptClaim, isOnMachine, isSharedClaim, storageClassOf, withStaticClasses } from './storage.ts';
+import { adaptWorkload, templatePath, writtenContainers, type AdaptedObject, type AdaptContext } from './workloads.ts';
 
 const MAX_OBJECTS = 1000;
 const MAX_PODS = 300;
@@ -23,73 +25,96 @@ const FIRST = ['Namespace', 'StorageClass', 'PersistentVolume', 'ClusterRole', '
 
 /** Throws DrillInputError. */
 export async function readApplication(input: DrillInput): Promise<Application> {
-  const assumptions = new Assumptions();
-  const documents = await readDocuments(input, assumptions);
-  const { settings, images: described } = readDrillFile(documents.filter(({ origin }) => origin === 'drill-file'));
-  const objects = checkedObjects(
+  const notes = new InputNotes(input.files);
+  const { assumptions } = notes;
+  const documents = await readDocuments(input, notes);
+  const drillFile = readDrillFile(
+    documents.filter(({ origin }) => origin === 'drill-file'),
+    input.files,
+  );
+  const { settings, images: described } = drillFile;
+  const objects = validateObjects(
     documents.filter(({ origin }) => origin !== 'drill-file'),
-    assumptions,
+    notes,
   );
   if (objects.length > MAX_OBJECTS)
-    throw new DrillInputError(`The manifests have ${objects.length} objects. A drill takes at most ${MAX_OBJECTS}.`);
+    throw new DrillInputError(
+      `The manifests contain ${objects.length} objects, but a drill supports at most ${MAX_OBJECTS}.`,
+    );
 
-  const fitting = { objects, described, assumptions, machines: new MachineNames(settings, assumptions) };
-  const fitted = objects.flatMap((object) => fittedObject(object, fitting) ?? []);
-  const workloads = fitted.flatMap(({ workload }) => workload ?? []);
+  const context = { objects, described, notes, machines: new MachineNames(settings, assumptions) };
+  const adapted = objects.flatMap((object) => adaptObject(object, context) ?? []);
+  const workloads = adapted.flatMap(({ workload }) => workload ?? []);
   if (workloads.length === 0) {
     const skipped = assumptions.list().flatMap(({ kind, text }) => (kind === 'skipped' ? text : []));
-    throw new DrillInputError(
+    throw notes.errorWithUnjudged(
       [
-        'The manifests have nothing to visit: no Deployment, StatefulSet, DaemonSet or Pod keeps running.',
+        'There is nothing to test: the manifests contain no long-running Deployment, StatefulSet, DaemonSet or Pod.',
         ...skipped,
       ].join(' '),
     );
   }
-  const pods = fitted.reduce((sum, { pods = 0 }) => sum + pods, 0);
+  const demands = adapted.flatMap(({ demand }) => demand ?? []);
+  const pods = demands.reduce((sum, { pods }) => sum + pods, 0);
   if (pods > MAX_PODS)
-    throw new DrillInputError(`The manifests ask for ${pods} pods. A drill starts at most ${MAX_PODS}.`);
+    throw new DrillInputError(`The manifests ask for ${pods} Pods, but a drill supports at most ${MAX_PODS}.`);
   checkDescribed(described, objects);
 
   const needs = [
-    ...objects.map(({ namespace }): Need => ({ kind: 'Namespace', namespace: '', name: namespace })),
-    ...fitted.flatMap(({ needs = [] }) => needs),
+    ...objects.map(({ namespace }): Dependency => ({ kind: 'Namespace', namespace: '', name: namespace })),
+    ...adapted.flatMap(({ needs = [] }) => needs),
   ];
   const placeholders = placeholdersFor(
-    needs.filter((need) => isLacking(objects, need)),
+    needs.filter((need) => isMissing(objects, need)),
     assumptions,
   );
-  const all = [...placeholders, ...sortBy(fitted, ({ pods }) => Number(pods !== undefined)).map(({ value }) => value)];
+  const all = [
+    ...placeholders,
+    ...sortBy(adapted, ({ demand }) => Number(demand !== undefined)).map(({ value }) => value),
+  ];
   return {
     name: applicationName(workloads),
     files: input.files,
     objects: objects.map(({ value: _, ...source }) => source),
-    applied: sortBy(withStaticClasses(all), (value) => [...FIRST, str(value, 'kind')].indexOf(str(value, 'kind'))),
-    standIns: [SILENT_IMAGE, ...fitted.flatMap(({ images = [] }) => images)],
+    applied: sortBy(withStaticClasses(all), (value) => applyOrder(str(value, 'kind'))),
+    standIns: [PORTLESS_IMAGE, ...adapted.flatMap(({ images = [] }) => images)],
     workloads,
-    settings,
+    settings: withMachineSize(drillFile, demands, assumptions),
     assumptions: assumptions.list(),
+    warnings: notes.warnings,
+    unjudged: notes.unjudged,
   };
 }
 
+function applyOrder(kind: string): number {
+  const index = FIRST.indexOf(kind);
+  return index < 0 ? FIRST.length : index;
+}
+
 /** Undefined: the object is not applied. */
-function fittedObject(object: Checked, fitting: Fitting): FittedObject | undefined {
+function adaptObject(object: ValidatedObject, context: AdaptContext): AdaptedObject | undefined {
   const { kind, name, value } = object;
-  const { objects, machines, assumptions } = fitting;
+  const { objects, machines, notes } = context;
+  const { assumptions } = notes;
   if (ROUTING_KINDS.includes(kind)) return undefined;
   switch (kind) {
+    case 'ScaledObject': {
+      const autoscaler = kedaAutoscaler(object, notes);
+      return autoscaler && { value: autoscaler };
+    }
     case 'StorageClass':
-      assumptions.add('placeholder', 'Placeholders replace these storage classes', name);
+      assumptions.add('placeholder', 'These StorageClasses are replaced with placeholders', name);
       return name === 'standard' ? undefined : { value: { ...DISK_CLASS, kind, metadata: { name } } };
     case 'PersistentVolume': {
       if (!isOnMachine(value)) {
-        assumptions.add('skipped', 'The drill skips volumes outside of the cluster', name);
+        assumptions.add('skipped', 'Skipped PersistentVolumes backed by external storage', name);
         return undefined;
       }
       const { local: _, nodeAffinity: { required } = {}, ...spec } = record(value, 'spec') as PersistentVolumeSpec;
       const hostPath = { path: `/mnt/${name}`, type: 'DirectoryOrCreate' };
       assumptions.add(
         'placeholder',
-        'Volumes on machines are empty folders, and the drill does not check their data',
+        'Local and hostPath volumes start empty, and the drill does not check their data',
         name,
       );
       return {
@@ -103,18 +128,18 @@ function fittedObject(object: Checked, fitting: Fitting): FittedObject | undefin
     case 'PersistentVolumeClaim':
       if (isSharedClaim(value)) return undefined;
       return {
-        value: fittedClaim(value, name, objects, assumptions),
+        value: adaptClaim(value, name, objects, assumptions),
         needs: [{ kind: 'StorageClass', namespace: '', name: storageClassOf(value) }],
       };
     default: {
       const path = templatePath(object);
-      return path === undefined ? { value } : fittedWorkload(object, path, fitting);
+      return path === undefined ? { value } : adaptWorkload(object, path, context);
     }
   }
 }
 
 /** An entry with a misspelt name would change nothing. */
-function checkDescribed(described: readonly DescribedImage[], objects: readonly Checked[]): void {
+function checkDescribed(described: readonly DescribedImage[], objects: readonly ValidatedObject[]): void {
   const used = objects.flatMap((owner) =>
     writtenContainers(owner, templatePath(owner) ?? []).map((container) => ({ owner, container })),
   );
@@ -125,7 +150,7 @@ function checkDescribed(described: readonly DescribedImage[], objects: readonly 
   const { place, workload, image } = unused;
   const images = listed([...new Set(used.map(({ owner, container }) => `${container.image} in ${owner.name}`))], 10);
   throw new DrillInputError(
-    `${place}: no container${workload === undefined ? '' : ` of ${workload}`} has the image ${image}. The manifests have ${images}.`,
+    `${place}: no container${workload === undefined ? '' : ` in ${workload}`} uses the image ${image}. The manifests use ${images}.`,
   );
 }
 

@@ -1,5 +1,5 @@
 // Each container gets an image of its own, because one image often serves as a server, a worker and a migration.
-import type { Container, Probe } from '../../api/types.gen.ts';
+import type { Container, LifecycleHandler, Probe } from '../../api/types.gen.ts';
 import type { CustomImage } from '../../oci/custom-image.ts';
 import { NOT_RUN } from '../../oci/stand-in-notice.ts';
 import type { SourceObject } from './application.ts';
@@ -9,7 +9,7 @@ const REGISTRY = 'stand-in.example';
 const START_SECONDS = 5;
 
 /** It runs, but opens no port. */
-export const SILENT_IMAGE: CustomImage = {
+export const PORTLESS_IMAGE: CustomImage = {
   image: `${REGISTRY}/silent:1`,
   standIn: 'drill',
   ports: [],
@@ -20,7 +20,7 @@ export const SILENT_IMAGE: CustomImage = {
   calls: {},
 };
 
-const DEFAULTS = `Unless a drill file says otherwise, a stand-in listens after ${SILENT_IMAGE.startup}, answers every path, calls nobody, uses ${SILENT_IMAGE.memory} of memory, and exits at once at SIGTERM`;
+const DEFAULTS = `Unless a drill file says otherwise, a stand-in starts listening after ${PORTLESS_IMAGE.startup}, responds on every path, calls no other services, uses ${PORTLESS_IMAGE.memory} of memory, and exits immediately on SIGTERM`;
 
 /** Commands that look only at files and processes. */
 const LOCAL_CHECK = /^(?:\S*sh -\w*c )?(?:\S*\/)?(?:true|exit|echo|cat|ls|stat|test|\[|pgrep|pidof)(?: [^|;&`(\n]*)?$/;
@@ -36,6 +36,12 @@ function withoutProgram({
   return rest;
 }
 
+/** The shell's own `kill` needs the real server's pid, whereas the stand-in's `/bin/kill` finds the server itself. */
+function withKillProgram(hook: LifecycleHandler): LifecycleHandler {
+  const command = hook.exec?.command?.map((word) => word.replace(/(?<=^|[;&|\s])kill /g, '/bin/kill '));
+  return command === undefined ? hook : { exec: { command } };
+}
+
 /** The kubelet may kill a container that needs longer. */
 function secondsToStart({ startupProbe, livenessProbe }: Container): number {
   const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = startupProbe ?? livenessProbe ?? {};
@@ -43,13 +49,13 @@ function secondsToStart({ startupProbe, livenessProbe }: Container): number {
 }
 
 /** For an init container, and for the container of a Job. */
-export function endingStandIn(container: Container, { name }: SourceObject, assumptions: Assumptions): Container {
+export function completingStandIn(container: Container, { name }: SourceObject, assumptions: Assumptions): Container {
   assumptions.add(
     'stand-in',
-    'The stand-ins of Jobs and init containers succeed at once',
-    `${container.name} of ${name}`,
+    'Stand-ins for Jobs and init containers succeed immediately',
+    `${container.name} in ${name}`,
   );
-  return { ...withoutProgram(container), image: SILENT_IMAGE.image, command: ['true'] };
+  return { ...withoutProgram(container), image: PORTLESS_IMAGE.image, command: ['true'] };
 }
 
 export function servingStandIn(
@@ -58,12 +64,14 @@ export function servingStandIn(
   ports: readonly number[],
   given: Partial<CustomImage>,
   assumptions: Assumptions,
+  upstreamPort?: number,
 ): { readonly container: Container; readonly image: CustomImage } {
-  const isHurried = given.startup === undefined && secondsToStart(container) <= START_SECONDS;
+  const mustStartImmediately = given.startup === undefined && secondsToStart(container) <= START_SECONDS;
   const image = {
-    ...SILENT_IMAGE,
+    ...PORTLESS_IMAGE,
     ports,
-    ...(isHurried && { startup: '0s' }),
+    ...(mustStartImmediately && { startup: '0s' }),
+    ...(upstreamPort !== undefined && { calls: { '*': [`http://127.0.0.1:${upstreamPort}/`] } }),
     ...given,
     image: `${REGISTRY}/${namespace}/${kind.toLowerCase()}/${name}:${container.name}`,
   };
@@ -71,18 +79,22 @@ export function servingStandIn(
   const [port] = image.ports;
   const shown = container.image?.replace(/(@sha256:.{7}).*/, '$1…');
   assume(
-    'Stand-ins replace these images',
+    'These images are replaced with stand-ins',
     `${shown} (${port === undefined ? 'no port' : `port ${image.ports.join(', ')}`})`,
   );
   assume(DEFAULTS);
-  if (isHurried) assume('A stand-in listens at once if its probes allow no slower start', name);
-  if (Object.keys(given).length > 0) assume('The drill file describes', `${shown} (${Object.keys(given).join(', ')})`);
+  if (mustStartImmediately)
+    assume('These stand-ins listen immediately, because a slower start could fail their probes', name);
+  if (Object.keys(given).length > 0)
+    assume('Configured in the drill file', `${shown} (${Object.keys(given).join(', ')})`);
 
-  const fitted = (probe: Probe): Probe => {
+  const adapt = (probe: Probe): Probe => {
     if (probe.exec?.command === undefined) return probe;
     const passes = port === undefined || LOCAL_CHECK.test(probe.exec.command.join(' ').trim());
     assume(
-      passes ? 'An exec probe that asks no server always passes' : 'An exec probe passes while its stand-in listens',
+      passes
+        ? 'Exec probes that do not contact a server always pass'
+        : 'Exec probes pass as long as the stand-in is listening',
       name,
     );
     return { ...probe, exec: { command: passes ? ['true'] : ['nc', '-z', '127.0.0.1', String(port)] } };
@@ -93,19 +105,22 @@ export function servingStandIn(
   );
   if (preStop && !onlySleepsAtStop)
     assume(
-      "In a preStop hook, only shell commands such as sleep take time. The image's own programs return at once",
+      `In a preStop hook, the image's own programs return immediately, and commands such as "nginx -s quit" stop the server`,
       name,
     );
   if (postStart && !onlySleepsAtStart) assume('Stand-ins skip their postStart hooks', name);
-  const lifecycle = { ...(preStop && { preStop }), ...(postStart && onlySleepsAtStart && { postStart }) };
+  const lifecycle = {
+    ...(preStop && { preStop: withKillProgram(preStop) }),
+    ...(postStart && onlySleepsAtStart && { postStart }),
+  };
   return {
     image,
     container: {
       ...withoutProgram(container),
       image: image.image,
-      ...(readinessProbe && { readinessProbe: fitted(readinessProbe) }),
-      ...(livenessProbe && { livenessProbe: fitted(livenessProbe) }),
-      ...(startupProbe && { startupProbe: fitted(startupProbe) }),
+      ...(readinessProbe && { readinessProbe: adapt(readinessProbe) }),
+      ...(livenessProbe && { livenessProbe: adapt(livenessProbe) }),
+      ...(startupProbe && { startupProbe: adapt(startupProbe) }),
       ...(container.lifecycle && { lifecycle }),
     },
   };

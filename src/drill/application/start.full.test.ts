@@ -106,12 +106,25 @@ it('follows the drill file, and gives models and stand-ins new versions', async 
 });
 
 it.each([
-  [{ resources: { requests: { cpu: 64 } } }, /^Deployment shop does not start.*insufficient cpu/],
+  [{ resources: { requests: { cpu: 640 } } }, /^Deployment shop \(\S+:\d+\) did not start.*insufficient cpu/],
   [
     { image: 'busybox', command: ['sh', '-c', 'sleep 1; echo no licence; exit 3'] },
-    /exit code 3.*no licence.*run: stand-in/,
+    /exited with code 3.*no licence.*run: stand-in/,
   ],
-  [{ volumeMounts: [{ name: 'absent', mountPath: '/a' }] }, /^The cluster refuses.*Not found: "absent"/],
+  [
+    { volumeMounts: [{ name: 'absent', mountPath: '/a' }] },
+    /^The API server rejected the manifests. \S+:\d+: .*Not found: "absent"/,
+  ],
+  // The readiness probe's warnings must not use up the kubelet's budget for the Killing event.
+  [
+    {
+      image: 'busybox',
+      command: ['sleep', '999'],
+      readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 },
+      livenessProbe: { tcpSocket: { port: 80 }, initialDelaySeconds: 10 },
+    },
+    /its liveness probe failed/,
+  ],
 ])('tells why %j does not start', async (container, reason) => {
   expect((await start(deploymentWith('shop', container))).obstacle).toMatch(reason);
 });

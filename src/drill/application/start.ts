@@ -1,5 +1,5 @@
 import { isPodReady } from '../../api/pods.ts';
-import { keyOf, kindOf } from '../../api/scheme.ts';
+import { keyOf, KINDS } from '../../api/scheme.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { num } from '../../cli/kubectl/object.ts';
 import { emitYaml } from '../../lib/yaml/index.ts';
@@ -11,17 +11,20 @@ import type { StoredObject, World } from '../../observe/model/world.ts';
 import { membersOf } from '../../observe/selectors/members.ts';
 import { listed } from '../../observe/selectors/words.ts';
 import { objectOf, readAs } from '../../observe/store/stored.ts';
+import { NOT_RUN } from '../../oci/stand-in-notice.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { parseTime } from '../../lib/time.ts';
 import type { DrillRun } from '../drill-run.ts';
 import type { Application, DrillWorkload } from './application.ts';
 import { objectText } from './assumptions.ts';
+import { fieldPathOf } from './fields.ts';
+import { locate, locationText } from './locations.ts';
 
-const MAX_START = 30 * MINUTE;
+const STARTUP_TIMEOUT = 30 * MINUTE;
 /** The time without a further Ready pod, beyond the delays that the manifests and the drill file ask for. */
-const MAX_STANDSTILL = 90 * SECOND;
-const MAX_REFUSALS = 3;
+const PROGRESS_TIMEOUT = 90 * SECOND;
+const MAX_ERROR_LINES = 3;
 const SETTLING = 3 * SECOND;
 const MANIFEST = 'drill-application.yaml';
 
@@ -31,13 +34,17 @@ export async function startApplication(run: DrillRun, application: Application):
   for (const [index, image] of standIns.entries()) await run.save(`drill-image-${index}.yaml`, emitYaml(image));
   await run.must('for file in drill-image-*.yaml; do docker push $file; done');
   await run.save(MANIFEST, applied.map((object) => emitYaml(object)).join('---\n'));
-  const { status, output } = await run.type(`kubectl apply -f ${MANIFEST} > /dev/null`, MAX_START);
+  const { status, output } = await run.type(`kubectl apply -f ${MANIFEST} > /dev/null`, STARTUP_TIMEOUT);
   if (status !== 0) {
     const lines = output
       .trim()
       .split('\n')
       .filter((line) => !line.startsWith('Warning:'));
-    return `The cluster refuses the manifests. ${lines.slice(0, MAX_REFUSALS).join(' ').replaceAll(`error when creating "${MANIFEST}": `, '')}`;
+    return `The API server rejected the manifests. ${lines
+      .slice(0, MAX_ERROR_LINES)
+      .map((line) => withLocation(application, line))
+      .join(' ')
+      .replaceAll(`error when creating "${MANIFEST}": `, '')}`;
   }
 
   const { world, epoch } = run.model;
@@ -52,15 +59,26 @@ export async function startApplication(run: DrillRun, application: Application):
     workloads.filter((workload) => !hasStarted(world, workload) || !podsOf(world, workload).every(hasSettled));
   const readyPods = () =>
     workloads.flatMap((workload) => podsOf(world, workload)).filter((pod) => isPodReady(objectOf(pod) as Pod)).length;
-  const patience = MAX_STANDSTILL + longestDelay(application);
-  const end = run.now + MAX_START;
-  for (let most = 0; waiting().length > 0; most = readyPods())
-    if (!(await run.until(() => readyPods() > most || waiting().length === 0, Math.min(patience, end - run.now))))
-      break;
+  const progressTimeout = PROGRESS_TIMEOUT + longestDelay(application);
+  const end = run.now + STARTUP_TIMEOUT;
+  let lastReadyCount = 0;
+  const hasProgressed = () => readyPods() > lastReadyCount || waiting().length === 0;
+  while (waiting().length > 0) {
+    const timeout = Math.min(progressTimeout, end - run.now);
+    if (!(await run.until(hasProgressed, timeout))) break;
+    lastReadyCount = readyPods();
+  }
   const [first, ...others] = waiting();
   if (first === undefined) return undefined;
+  const { file, line } = locate(application.files, first);
   const more = others.length === 0 ? '' : ` Also not ready: ${listed(others.map(objectText))}.`;
-  return `${objectText(first)} does not start. ${reasonOf(run, first)}${more}`;
+  return `${objectText(first)} (${file}:${line}) did not start. ${reasonOf(run, first)}${more}`;
+}
+
+function withLocation({ files, objects }: Application, error: string): string {
+  const [, kind, name, field = ''] = /(\w+)[\w.]* "([^"]+)" is invalid: ?\[?([^:\s]*)/.exec(error) ?? [];
+  const source = objects.find((object) => object.kind === kind && object.name === name);
+  return source ? `${locationText(locate(files, source, fieldPathOf(field)))}: ${error}` : error;
 }
 
 function longestDelay({ applied, standIns }: Application): Micros {
@@ -70,8 +88,17 @@ function longestDelay({ applied, standIns }: Application): Micros {
   return 2 * seconds * SECOND + Math.max(...standIns.map(({ startup }) => parseDuration(startup)));
 }
 
-function storedOf(world: World, { object, namespace, name }: DrillWorkload): StoredObject | undefined {
-  return world.objects.get(keyOf(must(kindOf(object), 'a workload has a built-in kind'), namespace, name));
+function storedOf(world: World, { kind, namespace, name }: DrillWorkload): StoredObject | undefined {
+  return world.objects.get(
+    keyOf(
+      must(
+        KINDS.find((known) => known.kind === kind),
+        'a workload has a built-in kind',
+      ),
+      namespace,
+      name,
+    ),
+  );
 }
 
 function podsOf(world: World, workload: DrillWorkload): StoredObject[] {
@@ -92,8 +119,8 @@ function hasStarted(world: World, workload: DrillWorkload): boolean {
 
 function reasonOf({ model: { world, history, epoch } }: DrillRun, workload: DrillWorkload): string {
   const stored = storedOf(world, workload);
-  if (stored === undefined) return 'The cluster has deleted it.';
-  const pod = podsOf(world, workload).find((one) => !isPodReady(objectOf(one) as Pod));
+  if (stored === undefined) return 'It was deleted from the cluster.';
+  const pod = podsOf(world, workload).find((pod) => !isPodReady(objectOf(pod) as Pod));
   const {
     says,
     details = [],
@@ -103,8 +130,13 @@ function reasonOf({ model: { world, history, epoch } }: DrillRun, workload: Dril
   return [
     pod ? `Pod ${objectOf(pod).metadata?.name}: ${says}` : says,
     ...details,
-    ...log.slice(-1).map((line) => `Its log ends with: ${line}`),
-    ...(hasRun && !workload.standIn ? ['Its image runs as a model. "run: stand-in" in a drill file replaces it'] : []),
+    ...log
+      .slice(-1)
+      .filter((line) => !line.includes(NOT_RUN))
+      .map((line) => `Last log line: ${line}`),
+    ...(hasRun && !workload.standIn
+      ? ['Its image runs as a built-in model. To replace it, set "run: stand-in" in a drill file']
+      : []),
   ]
     .map((text) => text.trim().replace(/\.?$/, '.'))
     .join(' ');

@@ -5,7 +5,7 @@ import type { Volume } from '../../api/types.gen.ts';
 import { annotationsOf, at, nameOf, record, str, strings } from '../../cli/kubectl/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { Assumptions } from './assumptions.ts';
-import type { Checked } from './objects.ts';
+import type { ValidatedObject } from './objects.ts';
 
 export const DISK_CLASS: JsonObject = {
   apiVersion: 'storage.k8s.io/v1',
@@ -29,23 +29,19 @@ export const isSharedClaim = (claim: JsonObject): boolean =>
   strings(claim, 'spec', 'accessModes').some((mode) => mode.endsWith('Many'));
 
 /** A claim or its template gets a new disk, unless the manifests have a folder of a machine for it. */
-export function fittedClaim(
+export function adaptClaim(
   claim: JsonObject,
   title: string,
-  objects: readonly Checked[],
+  objects: readonly ValidatedObject[],
   assumptions: Assumptions,
 ): JsonObject {
   const { volumeName, selector: _, dataSource: __, dataSourceRef: ___, ...spec } = record(claim, 'spec');
-  const fits = ({ kind, name, value }: Checked): boolean =>
+  const fits = ({ kind, name, value }: ValidatedObject): boolean =>
     kind === 'PersistentVolume' &&
     isOnMachine(value) &&
     (volumeName ? name === volumeName : storageClassOf(value) === storageClassOf(claim));
   if (objects.some(fits)) return claim;
-  assumptions.add(
-    'placeholder',
-    'Each claim gets an empty disk, which stays in one zone and serves one machine at a time',
-    title,
-  );
+  assumptions.add('placeholder', 'Each claim gets an empty zonal disk that attaches to one node at a time', title);
   return { ...claim, spec: { ...spec, storageClassName: storageClassOf(claim) || 'standard' } };
 }
 
@@ -60,23 +56,23 @@ export function withStaticClasses(values: readonly JsonObject[]): JsonObject[] {
 }
 
 /** `isSingle`: the workload has one pod. Several pods suggest that a missing claim is a shared one. */
-export function fittedVolume(
+export function adaptVolume(
   volume: Volume,
-  { namespace, name }: Checked,
+  { namespace, name }: ValidatedObject,
   isSingle: boolean,
-  objects: readonly Checked[],
+  objects: readonly ValidatedObject[],
   assumptions: Assumptions,
 ): Volume {
   if (isFromManifests(volume)) return volume;
   const { claimName } = volume.persistentVolumeClaim ?? {};
   const claim = objects.find(
-    (one) => one.kind === 'PersistentVolumeClaim' && one.namespace === namespace && one.name === claimName,
+    (object) => object.kind === 'PersistentVolumeClaim' && object.namespace === namespace && object.name === claimName,
   );
   if (claimName !== undefined && (claim === undefined ? isSingle : !isSharedClaim(claim.value))) return volume;
   assumptions.add(
     'placeholder',
-    'These volumes become empty folders that every machine can mount',
-    `${volume.name} of ${name}`,
+    'These volumes are replaced with emptyDir volumes, which work on any node',
+    `${volume.name} in ${name}`,
   );
   return { name: volume.name, emptyDir: {} };
 }

@@ -8,75 +8,81 @@ import type { Container, IntOrString, PodSpec, ServiceSpec } from '../../api/typ
 import { annotationsOf, bool, labelsOf, list, num, record, str, withValue } from '../../cli/kubectl/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { CustomImage } from '../../oci/custom-image.ts';
-import { DrillInputError, type DrillWorkload } from './application.ts';
+import type { DrillWorkload } from './application.ts';
 import { objectText, type Assumptions } from './assumptions.ts';
+import { autoscaledReplicas } from './autoscalers.ts';
 import type { DescribedImage } from './drill-file.ts';
 import type { MachineNames } from './machine-names.ts';
-import type { Checked } from './objects.ts';
-import { isLacking, needsOfPod, type Need } from './placeholders.ts';
+import { effectiveRequests, type PodDemand } from './machine-size.ts';
+import type { InputNotes } from './notes.ts';
+import type { ValidatedObject } from './objects.ts';
+import { isMissing, podDependencies, type Dependency } from './placeholders.ts';
 import { choosePrograms } from './programs.ts';
-import { SILENT_IMAGE } from './stand-ins.ts';
-import { fittedClaim, fittedVolume, isFromManifests, storageClassOf } from './storage.ts';
+import { PORTLESS_IMAGE } from './stand-ins.ts';
+import { adaptClaim, adaptVolume, isFromManifests, storageClassOf } from './storage.ts';
+import { withKnownTopologyKeys } from './topology-keys.ts';
 
-export interface Fitting {
-  readonly objects: readonly Checked[];
+export interface AdaptContext {
+  readonly objects: readonly ValidatedObject[];
   readonly described: readonly DescribedImage[];
   readonly machines: MachineNames;
-  readonly assumptions: Assumptions;
+  readonly notes: InputNotes;
 }
 
-export interface FittedObject {
+export interface AdaptedObject {
   readonly value: JsonObject;
-  readonly needs?: readonly Need[];
+  readonly needs?: readonly Dependency[];
   readonly images?: readonly CustomImage[];
   readonly workload?: DrillWorkload;
-  readonly pods?: number;
+  readonly demand?: PodDemand;
 }
 
 /** The way to an object's pod template. Undefined: the object starts no pods. */
-export function templatePath({ kind, value }: Checked): string[] | undefined {
+export function templatePath({ kind, value }: ValidatedObject): string[] | undefined {
   if (kind === 'Pod') return [];
   const known = kind === 'PodTemplate' ? undefined : kindOf(value);
   return known && podTemplateOf(known, value as unknown as KubeObject)?.path.split('.');
 }
 
 /** Init containers too. */
-export function writtenContainers({ value }: Checked, path: readonly string[]): Container[] {
+export function writtenContainers({ value }: ValidatedObject, path: readonly string[]): Container[] {
   return ['containers', 'initContainers'].flatMap(
     (field) => list(value, ...path, 'spec', field) as unknown as Container[],
   );
 }
 
-export function fittedWorkload(
-  owner: Checked,
+export function adaptWorkload(
+  owner: ValidatedObject,
   path: readonly string[],
-  { objects, described, machines, assumptions }: Fitting,
-): FittedObject {
+  { objects, described, machines, notes }: AdaptContext,
+): AdaptedObject {
   const { value, ...source } = owner;
   const { kind, namespace } = source;
-  checkNames(owner, path);
+  const { assumptions } = notes;
+  checkNames(owner, path, notes);
   const written = record(value, ...path, 'spec') as unknown as PodSpec;
   const podLabels = labelsOf(record(value, ...path));
   const replicas = autoscaledReplicas(owner, objects, assumptions);
   const pods = replicas ?? num(value, 'spec', 'replicas') ?? num(value, 'spec', 'parallelism') ?? 1;
   const claims = list(value, 'spec', 'volumeClaimTemplates').map((claim) =>
-    fittedClaim(claim, objectText(owner), objects, assumptions),
+    adaptClaim(claim, objectText(owner), objects, assumptions),
   );
   const volumes = (written.volumes ?? [])
     // A claim template replaces the volume with its name.
     .filter(({ name }) => !claims.some((claim) => str(claim, 'metadata', 'name') === name))
-    .map((volume) => fittedVolume(volume, owner, pods <= 1 && kind !== 'DaemonSet', objects, assumptions));
-  const placed = { ...machines.pod(withoutAddons(written, owner, assumptions)), ...(written.volumes && { volumes }) };
-  const needs = needsOfPod(namespace, placed);
+    .map((volume) => adaptVolume(volume, owner, pods <= 1 && kind !== 'DaemonSet', objects, assumptions));
+  const portable = withKnownTopologyKeys(withoutAddons(written, owner, assumptions), assumptions);
+  const placed = { ...machines.pod(portable), ...(written.volumes && { volumes }) };
+  const needs = podDependencies(namespace, placed);
   const isComplete =
     claims.length === 0 &&
     (written.volumes ?? []).every(isFromManifests) &&
-    !needs.some((need) => need.keys !== undefined && isLacking(objects, need));
+    !needs.some((need) => need.keys !== undefined && isMissing(objects, need));
   const targets = targetPorts(namespace, podLabels, objects);
   const endsAlone = (written.restartPolicy ?? 'Always') !== 'Always' || 'helm.sh/hook' in annotationsOf(value);
   const isJob = kind.endsWith('Job') || (kind === 'Pod' && endsAlone && targets.length === 0);
   const { spec, images, ...main } = choosePrograms(
-    { owner, spec: placed, targets, isComplete, isJob },
+    { owner, spec: placed, targets, isComplete, isJob, objects },
     described,
     assumptions,
   );
@@ -88,69 +94,53 @@ export function fittedWorkload(
     value: result,
     needs: [
       ...needs,
-      ...claims.map((claim): Need => ({ kind: 'StorageClass', namespace: '', name: storageClassOf(claim) })),
+      ...claims.map((claim): Dependency => ({ kind: 'StorageClass', namespace: '', name: storageClassOf(claim) })),
     ],
     images,
-    pods,
+    demand: { pods, requests: effectiveRequests(spec, namespace, objects), isDaemon: kind === 'DaemonSet' },
     ...(!isJob && { workload: { ...source, podLabels, ...main, ...newVersionOf(owner, spec, main.container) } }),
   };
 }
 
 /** These names become parts of command lines and of the stand-ins' names. */
-function checkNames(owner: Checked, path: readonly string[]): void {
-  const [problem] = [
-    ...dns1123Subdomain(owner.name).map((text) => `the name is invalid: ${text}`),
-    ...dns1123Label(owner.namespace).map((text) => `the namespace is invalid: ${text}`),
-    ...(list(owner.value, ...path, 'spec', 'containers').length === 0 ? ['it has no containers'] : []),
-    ...writtenContainers(owner, path).flatMap(({ name = '', image }) => [
-      ...dns1123Label(name).map((text) => `the container name "${name}" is invalid: ${text}`),
-      ...(image ? [] : [`the container ${name} has no image`]),
-    ]),
-  ];
-  if (problem !== undefined) throw new DrillInputError(`${owner.file}: ${objectText(owner)}: ${problem}.`);
+function checkNames(owner: ValidatedObject, path: readonly string[], notes: InputNotes): void {
+  const check = (subject: string, [problem]: readonly string[], ...field: (string | number)[]): void => {
+    if (problem !== undefined) throw notes.error(owner, `${subject} is invalid: ${problem}`, field);
+  };
+  check('the name', dns1123Subdomain(owner.name), 'metadata', 'name');
+  check('the namespace', dns1123Label(owner.namespace), 'metadata', 'namespace');
+  const hint = 'If this is a patch, drill the kustomization that uses it';
+  if (list(owner.value, ...path, 'spec', 'containers').length === 0)
+    throw notes.error(owner, `it has no containers. ${hint}`, [...path, 'spec']);
+  for (const group of ['containers', 'initContainers'])
+    for (const [index, container] of list(owner.value, ...path, 'spec', group).entries()) {
+      const [name, field] = [str(container, 'name'), [...path, 'spec', group, index]];
+      check(`the container name "${name}"`, dns1123Label(name), ...field, 'name');
+      if (str(container, 'image') === '')
+        throw notes.error(owner, `the container ${name} has no image. ${hint}`, field);
+    }
 }
 
 function targetPorts(
   namespace: string,
   labels: Readonly<Record<string, string>>,
-  objects: readonly Checked[],
+  objects: readonly ValidatedObject[],
 ): IntOrString[] {
   return objects
-    .filter((one) => one.kind === 'Service' && one.namespace === namespace)
+    .filter((object) => object.kind === 'Service' && object.namespace === namespace)
     .map(({ value }) => record(value, 'spec') as ServiceSpec)
     .filter(({ selector = {} }) => Object.keys(selector).length > 0 && includesLabels(selector, labels))
     .flatMap(({ ports = [] }) => ports.filter(({ protocol = 'TCP' }) => protocol === 'TCP'))
     .map(({ port, targetPort }) => targetPort || port);
 }
 
-/** An autoscaler brings a quiet workload to its minimum, whatever `replicas` says. */
-function autoscaledReplicas(
-  { kind, namespace, name, value }: Checked,
-  objects: readonly Checked[],
-  assumptions: Assumptions,
-): number | undefined {
-  const scaler = objects.find((one) => {
-    const target = record(one.value, 'spec', 'scaleTargetRef');
-    return one.namespace === namespace && target['kind'] === kind && target['name'] === name;
-  });
-  const replicas = num(value, 'spec', 'replicas') ?? 1;
-  const least = num(scaler?.value, 'spec', 'minReplicas') ?? 1;
-  if (scaler === undefined || replicas === 0 || replicas === least) return undefined;
-  assumptions.add(
-    'cluster',
-    "A workload starts with its autoscaler's minReplicas, as in a quiet hour",
-    `${name} (${least})`,
-  );
-  return least;
-}
-
 /** Removes the fields that need a runtime, a scheduler, a controller or a device of another cluster. */
-function withoutAddons(spec: PodSpec, { name }: Checked, assumptions: Assumptions): PodSpec {
+function withoutAddons(spec: PodSpec, { name }: ValidatedObject, assumptions: Assumptions): PodSpec {
   const without = <T extends object>(fields: T, needsAddon: (key: string, value: unknown) => boolean): T =>
     Object.fromEntries(
       Object.entries(fields).filter(([key, value]) => {
         if (!needsAddon(key, value)) return true;
-        assumptions.add('cluster', 'The drill ignores fields that need an addon or a device', `${key} of ${name}`);
+        assumptions.add('cluster', 'The drill ignores fields that need an add-on or a device', `${key} in ${name}`);
         return false;
       }),
     ) as T;
@@ -173,16 +163,16 @@ function withoutAddons(spec: PodSpec, { name }: Checked, assumptions: Assumption
 }
 
 function newVersionOf(
-  { kind, namespace, name, value }: Checked,
+  { kind, namespace, name, value }: ValidatedObject,
   spec: PodSpec,
   container: string,
 ): Pick<DrillWorkload, 'newVersion'> {
   const isManual = bool(value, 'spec', 'paused') || str(value, 'spec', 'updateStrategy', 'type') === 'OnDelete';
   if (isManual || !['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind)) return {};
   const target = `${kind.toLowerCase()}/${name}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
-  const containers = [{ name: container, image: SILENT_IMAGE.image, command: null }];
+  const containers = [{ name: container, image: PORTLESS_IMAGE.image, command: null }];
   const broken = spec.containers.some((one) => one.name === container && one.command !== undefined)
     ? `kubectl patch ${target} -p '${JSON.stringify({ spec: { template: { spec: { containers } } } })}'`
-    : `kubectl set image ${target} ${container}=${SILENT_IMAGE.image}`;
+    : `kubectl set image ${target} ${container}=${PORTLESS_IMAGE.image}`;
   return { newVersion: { working: `kubectl rollout restart ${target}`, broken } };
 }

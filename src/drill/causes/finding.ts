@@ -10,18 +10,26 @@ export interface WorkloadName {
 export type DrillFinding =
   { readonly kind: 'unknown' } | ({ readonly workload: WorkloadName; readonly pods: number } & WorkloadFact);
 
+/** Why a preStop hook did not keep the port open. `cut-short`: the grace period ended first. */
+export type HookProblem = 'failed' | 'stopped-server' | 'too-short' | 'cut-short';
+
 export type WorkloadFact =
   /** `pinned`: the pods' own rules allowed no other machine. */
   | { readonly kind: 'power'; readonly place: 'machine' | 'zone'; readonly lost: number; readonly pinned: boolean }
   /** Visits went to a machine without power, while other pods ran. */
-  | { readonly kind: 'silent-machine' }
+  | { readonly kind: 'unreachable-node' }
   /** The last Ready pod left in this way. */
-  | { readonly kind: 'evicted' | 'replaced' | 'unready' }
-  | { readonly kind: 'crashed' | 'out-of-memory' | 'probe-killed' }
+  | { readonly kind: 'replaced' }
+  | { readonly kind: 'unready'; readonly probe?: string | undefined }
+  /** `budget`: one that selects the Pods but allowed it. `emptyBudget`: there is none, and this one selects no Pods at all. */
+  | { readonly kind: 'evicted'; readonly budget?: string | undefined; readonly emptyBudget?: string | undefined }
+  | { readonly kind: 'crashed' | 'out-of-memory' }
+  /** `probe`: `liveness` or `startup`. */
+  | { readonly kind: 'probe-killed'; readonly probe?: string | undefined; readonly container?: string | undefined }
   /** A visit reached a pod that had stopped after its deletion. */
-  | { readonly kind: 'early-stop' }
+  | { readonly kind: 'early-stop'; readonly container?: string | undefined; readonly hook?: HookProblem | undefined }
   /** A Ready pod refused a visit. */
-  | { readonly kind: 'early-ready'; readonly port: number }
+  | { readonly kind: 'early-ready'; readonly port: number; readonly container?: string | undefined }
   /** The Service publishes pods that are not Ready. */
   | { readonly kind: 'published' }
   | {
@@ -37,10 +45,15 @@ export type WorkloadFact =
   /** `plugin` of the scheduler rejected the most machines. */
   | { readonly kind: 'no-machine'; readonly plugin: string }
   /** A new pod is stuck, or the API server refuses it. */
-  | { readonly kind: 'disk-held' | 'never-ready' | 'not-created' }
+  | { readonly kind: 'disk-held' }
+  | { readonly kind: 'never-ready'; readonly probe?: string | undefined }
+  | { readonly kind: 'not-created'; readonly quota?: { readonly name: string; readonly usage: string } | undefined }
   /** These explain a survival. */
   | { readonly kind: 'held-back' | 'budget-waited' }
   | { readonly kind: 'scaled'; readonly to: number };
 
 export const isSameWorkload = (a: WorkloadName, b: WorkloadName): boolean =>
   a.kind === b.kind && a.namespace === b.namespace && a.name === b.name;
+
+export const isAbout = (finding: DrillFinding, workload: WorkloadName): boolean =>
+  finding.kind !== 'unknown' && isSameWorkload(finding.workload, workload);

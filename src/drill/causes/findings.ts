@@ -1,12 +1,19 @@
 import { outcomeOf } from '../../api/visitors.ts';
-import type { Visit } from '../../observe/model/history.ts';
+import type { VisitRecord } from '../../observe/model/history.ts';
 import type { Observed } from '../../observe/model/writes.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { FailureName } from '../result.ts';
 import type { DrillFinding, WorkloadName } from './finding.ts';
 import { findingsOfScaling } from './load.ts';
-import { aftermathOf, findingAbout, livesOf, podStateAt, readyBefore, type Aftermath } from './pod-lives.ts';
-import { refusingBudgets } from './stall.ts';
+import {
+  failureTraceOf,
+  findingAbout,
+  podHistoriesOf,
+  podStateAt,
+  readyBefore,
+  type FailureTrace,
+} from './pod-history.ts';
+import { blockingBudgets } from './stall.ts';
 import { findingOfVisit } from './visit.ts';
 
 /** One entry in one run. */
@@ -14,7 +21,7 @@ export interface JudgedVisits {
   readonly failure: FailureName;
   /** The start of the failure. */
   readonly from: Micros;
-  readonly visits: readonly Visit[];
+  readonly visits: readonly VisitRecord[];
   /** The workloads behind the entry. */
   readonly workloads: readonly WorkloadName[];
   readonly survived: boolean | null;
@@ -25,25 +32,33 @@ const MAX_DIAGNOSED_VISITS = 40;
 
 /** The main finding comes first. An entry that did not survive always has one. */
 export function findingsOf(observed: Observed, judged: JudgedVisits): DrillFinding[] {
-  const run = aftermathOf(observed, judged.from);
+  const run = { ...failureTraceOf(observed, judged.from), failure: judged.failure };
   if (judged.survived === false) return ofVisits(run, judged);
   if (judged.failure !== 'machine' && judged.failure !== 'zone')
     return judged.workloads.flatMap((workload) => ofSurvival(run, judged.failure, workload));
-  return ofVisits(run, judged).flatMap((one) =>
-    one.kind === 'power' && one.lost < one.pods ? [findingAbout(run, one.workload, { kind: 'silent-machine' })] : [],
+  return ofVisits(run, judged).flatMap((finding) =>
+    finding.kind === 'power' && finding.lost < finding.pods
+      ? [findingAbout(run, finding.workload, { kind: 'unreachable-node' })]
+      : [],
   );
 }
 
-function ofVisits(run: Aftermath, { failure, visits, workloads }: JudgedVisits): DrillFinding[] {
+function ofVisits(run: FailureTrace, { failure, visits, workloads }: JudgedVisits): DrillFinding[] {
   const { dropped, items } = run.history.trips;
-  const bad = visits.filter((one) => (failure === 'rush' ? outcomeOf(one) !== 'served' : outcomeOf(one) === 'failed'));
+  const bad = visits.filter((visit) =>
+    failure === 'rush' ? outcomeOf(visit) !== 'served' : outcomeOf(visit) === 'failed',
+  );
   const kept = bad.filter(({ at, took }) => dropped === 0 || at - took >= (items[0]?.at ?? 0));
   const all = kept.length > 0 ? kept : bad;
   const sample = all.filter((_, i) => i % Math.ceil(all.length / MAX_DIAGNOSED_VISITS) === 0);
   const found = sample.flatMap((visit) => findingOfVisit(run, visit, workloads) ?? []);
   const groups = new Map<string, { finding: DrillFinding; count: number }>();
   for (const finding of found) {
-    const key = JSON.stringify([finding.kind, 'workload' in finding && finding.workload]);
+    const key = JSON.stringify([
+      finding.kind,
+      'workload' in finding && finding.workload,
+      'container' in finding && finding.container,
+    ]);
     groups.set(key, { finding, count: (groups.get(key)?.count ?? 0) + 1 });
   }
   const findings = [...groups.values()]
@@ -56,15 +71,15 @@ function ofVisits(run: Aftermath, { failure, visits, workloads }: JudgedVisits):
 const isBrief = (finding: DrillFinding): boolean =>
   finding.kind === 'early-stop' || (finding.kind === 'power' && finding.lost < finding.pods);
 
-function ofSurvival(run: Aftermath, failure: FailureName, workload: WorkloadName): DrillFinding[] {
-  const lives = livesOf(run, [workload]);
+function ofSurvival(run: FailureTrace, failure: FailureName, workload: WorkloadName): DrillFinding[] {
+  const podHistories = podHistoriesOf(run, [workload]);
   if (failure === 'rush') return findingsOfScaling(run, workload);
-  if (failure === 'drain' && lives.some((life) => refusingBudgets(run, life).length > 0))
+  if (failure === 'drain' && podHistories.some((podHistory) => blockingBudgets(run, podHistory).length > 0))
     return [findingAbout(run, workload, { kind: 'budget-waited' })];
-  const added = lives.filter((life) => podStateAt(life, run.from) === undefined);
+  const added = podHistories.filter((podHistory) => podStateAt(podHistory, run.from) === undefined);
   const isHeld =
     added.length > 0 &&
     added.every(({ versions }) => versions.every(({ state }) => state !== 'ready')) &&
-    readyBefore(run, workload).some((life) => podStateAt(life, run.world.now) === 'ready');
+    readyBefore(run, workload).some((podHistory) => podStateAt(podHistory, run.world.now) === 'ready');
   return failure === 'bad-rollout' && isHeld ? [findingAbout(run, workload, { kind: 'held-back' })] : [];
 }

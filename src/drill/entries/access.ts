@@ -17,16 +17,16 @@ export function accessToService(service: Service): Change[] {
   if (spec.sessionAffinity === 'ClientIP')
     changes.push({
       line: patchLine('service', metadata, { spec: { sessionAffinity: 'None', sessionAffinityConfig: null } }),
-      assumption: `${name} runs without its session affinity, because each visit stands for another client.`,
+      assumption: `Session affinity is turned off for ${name}, because each request represents a different client.`,
     });
   if (usesBalancer(service) && spec.loadBalancerSourceRanges?.length)
     changes.push({
       line: patchLine('service', metadata, { spec: { loadBalancerSourceRanges: null } }),
-      assumption: `${name} runs without its source ranges.`,
+      assumption: `${name} runs without its loadBalancerSourceRanges.`,
     });
   if (!usesBalancer(service) && spec.externalTrafficPolicy === 'Local')
     changes.push({
-      assumption: `The external traffic policy of ${name} is not tested, because the drill does not know its load balancer.`,
+      assumption: `The externalTrafficPolicy of ${name} is not tested, because the drill knows nothing about its load balancer.`,
     });
   return changes;
 }
@@ -40,7 +40,7 @@ export function accessToIngress({ metadata, spec }: Ingress): Change {
   const ignored = Object.keys(metadata.annotations ?? {}).filter((key) => IGNORED.test(key));
   const annotations = Object.fromEntries([OLD_CLASS, ...ignored].map((key) => [key, null]));
   const wanted = spec.ingressClassName ?? metadata.annotations?.[OLD_CLASS] ?? 'nginx';
-  const instead = wanted === 'nginx' ? '' : ` in place of the class ${wanted}`;
+  const instead = wanted === 'nginx' ? '' : `, overriding its class ${wanted}`;
   const without = ignored.length === 0 ? '' : ` It ignores ${listed(ignored.map((key) => key.replace(/.*\//, '')))}.`;
   return {
     line: patchLine('ingress', metadata, { metadata: { annotations }, spec: { ingressClassName: DRILL_INGRESS } }),

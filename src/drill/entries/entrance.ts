@@ -57,6 +57,6 @@ export function entranceOf(run: DrillRun): EntranceNode {
     spec?.taints?.some(({ key }) => key === TAINT),
   );
   const ip = node?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
-  if (ip === undefined) throw new DrillObstacle('The machine of the visitors has left the cluster.');
+  if (ip === undefined) throw new DrillObstacle('The node that receives incoming traffic has left the cluster.');
   return { name: node?.metadata?.name ?? '', ip };
 }

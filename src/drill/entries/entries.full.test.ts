@@ -103,8 +103,11 @@ async function visitsAfter(faults: readonly string[], seconds: number) {
 }
 
 test('each entry gets an address that reaches its pods', () => {
-  expect(open.entries.map(({ name, url, workloads }) => `${name} ${url} ${workloads.map((one) => one.name).join()}`))
-    .toMatchInlineSnapshot(`
+  expect(
+    open.entries.map(
+      ({ name, url, workloads }) => `${name} ${url} ${workloads.map((workload) => workload.name).join()}`,
+    ),
+  ).toMatchInlineSnapshot(`
     [
       "Ingress default/tls https://drill.a.test/ web",
       "Ingress default/alb http://b.test/* web",
@@ -125,35 +128,39 @@ test('each entry gets an address that reaches its pods', () => {
 test('the assumptions name each change and each entry without visits', () => {
   expect(open.assumptions.map(({ text }) => text.replace(/web-\w+-\w+|10\.244[.\d]+/g, 'POD'))).toMatchInlineSnapshot(`
     [
-      "Visitors enter through the extra machine worker-3, which also runs the cluster's DNS. No failure hits it.",
-      "Service default/web runs without its session affinity, because each visit stands for another client.",
-      "Service default/outer runs without its source ranges.",
+      "Traffic enters through an extra node, worker-3, which also runs cluster DNS and is excluded from all failures.",
+      "Session affinity is turned off for Service default/web, because each request represents a different client.",
+      "Service default/outer runs without its loadBalancerSourceRanges.",
       "The drill's own ingress-nginx serves Ingress default/tls.",
-      "The drill's own ingress-nginx serves Ingress default/alb in place of the class alb.",
+      "The drill's own ingress-nginx serves Ingress default/alb, overriding its class alb.",
       "The drill's own ingress-nginx serves Ingress default/pattern.",
       "The drill's own ingress-nginx serves Ingress default/login. It ignores auth-url.",
       "The drill's own ingress-nginx serves Ingress default/moved.",
       "The drill's own ingress-nginx serves Ingress default/root.",
       "The drill's own ingress-nginx serves Ingress default/digits.",
       "The drill's own ingress-nginx serves Ingress default/lost.",
-      "A Gateway of Kubarium's own class stands in for infra/shared. It uses no TLS.",
-      "A Gateway of Kubarium's own class stands in for default/own. It uses no TLS.",
-      "NetworkPolicies are not tested. The network of this cluster lets all visits and calls pass.",
-      "Service default/cache:6379 does not answer HTTP, so an open connection counts as served.",
-      "Ingress default/moved is not visited. It only redirects.",
-      "Ingress default/lost has no verdict. The manifests have no pods behind the Service default/missing.",
-      "HTTPRoute default/alone rule 2 is not visited. A plain GET does not reach it.",
-      "HTTPRoute default/refused has no verdict. Its Gateway refuses it: No listener of the Gateway own has a hostname of this route.",
-      "Service default/peers is not visited. It gives names to single pods, and another Service leads clients to them.",
-      "Service default/ports:53/UDP is not visited. Visitors use only TCP.",
-      "Service default/alias is not visited. It is only another name for example.com.",
-      "Service default/typo has no verdict. Its selector matches no pod.",
-      "Service default/near:80 is not visited. Its traffic policy Local serves only clients on the machines of its pods.",
-      "Ingress default/digits has no verdict. A visit to http://k.test/v/drill got the status 404, but reached none of its pods.",
-      "Service default/ports:81 has no verdict. A visit to http://ports.default.svc:81/ failed. Refused: nothing listens on port 81 of POD. The Service ports led it to POD:81.",
+      "Gateway infra/shared is replaced with one that uses Kubarium's GatewayClass, without TLS.",
+      "Gateway default/own is replaced with one that uses Kubarium's GatewayClass, without TLS.",
+      "NetworkPolicies are not tested, because this cluster allows all traffic.",
+      "Service default/cache:6379 does not speak HTTP, so a TCP connection counts as a success.",
+      "Ingress default/moved was skipped. It only redirects.",
+      "HTTPRoute default/alone rule 2 was skipped. A plain GET request does not match it.",
+      "Service default/peers was skipped. It addresses individual Pods, which clients reach through another Service.",
+      "Service default/ports:53/UDP was skipped. The drill tests only TCP ports.",
+      "Service default/alias was skipped. It is only an alias for example.com.",
+      "Service default/near:80 was skipped. With internalTrafficPolicy: Local, it serves only clients on nodes that run its Pods.",
     ]
   `);
-  expect(open.unreachable).toHaveLength(5);
+  expect(open.unreachable.map(({ name, reason }) => `${name}: ${reason}`.replace(/web-\w+-\w+|10\.244[.\d]+/g, 'POD')))
+    .toMatchInlineSnapshot(`
+    [
+      "Ingress default/lost: The manifests define no Pods for Service default/missing.",
+      "HTTPRoute default/refused: Its Gateway rejected it: No listener of the Gateway own has a hostname of this route.",
+      "Service default/typo: Its selector matches no Pods.",
+      "Ingress default/digits: A request to http://k.test/v/drill returned 404 without reaching any of its Pods.",
+      "Service default/ports:81: A request to http://ports.default.svc:81/ failed. Refused: nothing is listening on port 81 of POD. Service ports forwarded it to POD:81.",
+    ]
+  `);
 });
 
 test('the way in needs neither the control plane nor another worker', async () => {
@@ -166,7 +173,7 @@ test('the way in needs neither the control plane nor another worker', async () =
 test('Why? finds a dead machine behind each kind of entry', async () => {
   const visits = await visitsAfter(['power-off worker-1'], 13);
   for (const { url } of open.entries) {
-    const path = pathOf(run.model.world, run.model.history, visits.find((one) => one.url === url)?.cause ?? '');
+    const path = pathOf(run.model.world, run.model.history, visits.find((visit) => visit.url === url)?.cause ?? '');
     expect(path?.reason, url).toMatchObject({ failure: { kind: 'dead-machine', host: 'worker-1' } });
   }
 });

@@ -10,7 +10,7 @@ const plan = (name: string, service: string, url = `http://${name}/`, resolve = 
 test('a Service with many ports does not displace another one', () => {
   const ports = Array.from({ length: MAX_DRILL_ENTRIES }, (_, i) => plan(`port-${i + 1}`, 'a'));
   expect(chooseEntries([...ports, plan('last', 'b')]).filter((one) => 'reason' in one)).toEqual([
-    { name: 'port-20', reason: 'A drill visits at most 20 entries.', skipped: true },
+    { name: 'port-100', reason: 'A drill tests at most 100 targets. Drill the application in parts.' },
   ]);
 });
 

@@ -1,8 +1,8 @@
-import type { Visit } from '../../api/visitors.ts';
+import type { Visit as RequestSpec } from '../../api/visitors.ts';
 import type { DrillWorkload } from '../application/application.ts';
 
 /** A port of a Service, or a way through an Ingress or a route. */
-export interface DrillEntry extends Visit {
+export interface DrillEntry extends RequestSpec {
   /** "Service default/shop:80" */
   readonly name: string;
   /** `namespace/name` */
@@ -13,7 +13,7 @@ export interface DrillEntry extends Visit {
 /** An entry before its first visit. */
 export interface EntryPlan extends Pick<DrillEntry, 'name' | 'services'> {
   /** The drill takes the first one that a pod of the Services answers. */
-  readonly visits: readonly Visit[];
+  readonly visits: readonly RequestSpec[];
 }
 
 export interface UnvisitedEntry {

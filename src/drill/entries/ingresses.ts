@@ -11,15 +11,15 @@ export function ingressEntries({ metadata, spec }: Ingress, ip: string): FoundEn
   const annotation = (name: string) => metadata.annotations?.[`nginx.ingress.kubernetes.io/${name}`];
   const secure = tls.length > 0 || annotation('force-ssl-redirect') === 'true';
   const port = secure ? 443 : 80;
-  const ways = [
+  const routes = [
     ...rules.flatMap(({ host = '', http }) =>
       (http?.paths ?? []).map(({ path = '/', backend }) => ({ host, path, backend })),
     ),
     ...(defaultBackend ? [{ host: rules[0]?.host ?? '', path: '', backend: defaultBackend }] : []),
   ];
   // A rule with the path "/" leaves nothing to the default backend.
-  const used = ways.filter(
-    ({ host, path }) => path !== '' || !ways.some((one) => one.host === host && one.path === '/'),
+  const used = routes.filter(
+    ({ host, path }) => path !== '' || !routes.some((route) => route.host === host && route.path === '/'),
   );
   const backends = [...new Set(used.map(({ backend }) => JSON.stringify(backend)))];
   const title = `Ingress ${metadata.namespace}/${metadata.name}`;
@@ -33,11 +33,11 @@ export function ingressEntries({ metadata, spec }: Ingress, ip: string): FoundEn
     const service = first?.backend.service?.name;
     // The controller of AWS names its own actions in this way.
     if (service === undefined || first?.backend.service?.port?.name === 'use-annotation')
-      return { name, reason: 'Its backend is no Service.', skipped: true };
-    const visits = own.flatMap((way) => {
-      const host = way.host.replace('*', OTHER) || ip;
+      return { name, reason: 'Its backend is not a Service.', skipped: true };
+    const visits = own.flatMap((route) => {
+      const host = route.host.replace('*', OTHER) || ip;
       const resolve = host === ip ? {} : { resolve: `${host}:${port}:${ip}` };
-      return pathsFor(way.path).map((path) => ({ url: formatUrl({ secure, host, port, path }), ...resolve }));
+      return pathsFor(route.path).map((path) => ({ url: formatUrl({ secure, host, port, path }), ...resolve }));
     });
     return { name, services: [`${metadata.namespace}/${service}`], visits };
   });

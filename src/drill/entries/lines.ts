@@ -1,7 +1,7 @@
-import { MAX_RATE, MAX_TOTAL_RATE, optionsText, type Visit } from '../../api/visitors.ts';
+import { MAX_RATE, MAX_TOTAL_RATE, optionsText, type Visit as RequestSpec } from '../../api/visitors.ts';
 import { shellWord } from '../../lib/shell-word.ts';
 
-export function lineOfVisit(visit: Visit): string {
+export function lineOfVisit(visit: RequestSpec): string {
   const resolve = visit.resolve === undefined ? '' : ` --resolve ${shellWord(visit.resolve)}`;
   return `visit ${shellWord(visit.url)}${optionsText(visit)}${resolve}`;
 }
@@ -10,7 +10,7 @@ export function lineOfVisit(visit: Visit): string {
 export const highestRate = (entries: number): number => Math.min(MAX_RATE, MAX_TOTAL_RATE / entries);
 
 /** The lines that start regular visits, or change their rate. */
-export function visitLines(entries: readonly Visit[], perSecond: number): string[] {
+export function visitLines(entries: readonly RequestSpec[], perSecond: number): string[] {
   return entries.map((entry) => lineOfVisit({ ...entry, every: Math.ceil(1000 / perSecond) }));
 }
 

@@ -28,7 +28,7 @@ export async function applyRoutes(run: DrillRun, { objects }: Application): Prom
   await run.until(() => routes().every(hasAddresses), MINUTE);
   return gateways.map(
     ({ metadata }) =>
-      `A Gateway of Kubarium's own class stands in for ${metadata.namespace}/${metadata.name}. It uses no TLS.`,
+      `Gateway ${metadata.namespace}/${metadata.name} is replaced with one that uses Kubarium's GatewayClass, without TLS.`,
   );
 }
 
@@ -51,7 +51,7 @@ export function gatewaysFor(routes: readonly HTTPRoute[], given: readonly Gatewa
     const [namespace = '', name = ''] = key.split('/');
     const wanted = new Map(
       parents
-        .filter((one) => one.key === key)
+        .filter((parent) => parent.key === key)
         .map(({ sectionName, port }) => [sectionName ?? `http${port ?? ''}`, port]),
     );
     const listeners: readonly Listener[] =
@@ -79,22 +79,22 @@ export function routeEntries(world: World, via: string): FoundEntry[] {
     const verdicts = (status?.parents ?? []).flatMap(({ conditions }) =>
       conditions.filter(({ type }) => type === 'Accepted'),
     );
-    const refusal = verdicts.every((one) => one.status === 'False') ? verdicts[0] : undefined;
+    const refusal = verdicts.every((verdict) => verdict.status === 'False') ? verdicts[0] : undefined;
     const title = `HTTPRoute ${keyOfReference(metadata)}`;
     const skip = (name: string, reason: string) => ({ name, reason, skipped: true as const });
-    if (parentsOf(route).length === 0) return skip(title, 'It names no Gateway.');
+    if (parentsOf(route).length === 0) return skip(title, 'It has no parent Gateway.');
     if (refusal?.reason === 'UnsupportedValue') return skip(title, `${refusal.message}.`);
-    if (refusal !== undefined) return { name: title, reason: `Its Gateway refuses it: ${refusal.message}.` };
+    if (refusal !== undefined) return { name: title, reason: `Its Gateway rejected it: ${refusal.message}.` };
     return rules.map((rule, i): FoundEntry => {
       const name = rules.length === 1 ? title : `${title} rule ${i + 1}`;
       const backends = (rule.backendRefs ?? []).filter(({ weight }) => weight !== 0);
-      if (backends.length === 0) return skip(name, 'It leads to no Service.');
-      const visits = visitsOfRoute(world, { ...route, spec: { ...spec, rules: [rule] } }).map((one) => ({
-        ...one,
+      if (backends.length === 0) return skip(name, 'It does not route to a Service.');
+      const visits = visitsOfRoute(world, { ...route, spec: { ...spec, rules: [rule] } }).map((visit) => ({
+        ...visit,
         via,
       }));
-      if (visits.length === 0) return skip(name, 'A plain GET does not reach it.');
-      return { name, services: backends.map((one) => keyOfReference(one, metadata.namespace)), visits };
+      if (visits.length === 0) return skip(name, 'A plain GET request does not match it.');
+      return { name, services: backends.map((backend) => keyOfReference(backend, metadata.namespace)), visits };
     });
   });
 }

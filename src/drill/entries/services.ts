@@ -1,6 +1,6 @@
 import { includesLabels } from '../../api/selector.ts';
 import type { Pod, Service, ServicePort } from '../../api/types.gen.ts';
-import type { Visit } from '../../api/visitors.ts';
+import type { Visit as RequestSpec } from '../../api/visitors.ts';
 import { formatUrl } from '../../lib/url.ts';
 import type { FoundEntry } from './entry.ts';
 
@@ -28,34 +28,41 @@ export function serviceEntries(
   via: string,
   isStandIn: (pod: Pod) => boolean,
 ): FoundEntry[] {
-  const forClients = new Set(services.filter((one) => !isForMembers(one)).flatMap((one) => podsBehind(one, allPods)));
+  const forClients = new Set(
+    services.filter((service) => !isForMembers(service)).flatMap((service) => podsBehind(service, allPods)),
+  );
   return services.flatMap((service): FoundEntry | FoundEntry[] => {
     const { metadata, spec, status } = service;
     const key = `${metadata.namespace}/${metadata.name}`;
     const skip = (reason: string, port = '') => ({ name: `Service ${key}${port}`, reason, skipped: true as const });
     const pods = podsBehind(service, allPods);
-    if (spec.type === 'ExternalName') return skip(`It is only another name for ${spec.externalName}.`);
+    if (spec.type === 'ExternalName') return skip(`It is only an alias for ${spec.externalName}.`);
     if (Object.keys(spec.selector ?? {}).length === 0) return skip('It has no selector.');
-    if (pods.length === 0) return { name: `Service ${key}`, reason: 'Its selector matches no pod.' };
+    if (pods.length === 0) return { name: `Service ${key}`, reason: 'Its selector matches no Pods.' };
     if (isForMembers(service) && pods.every((pod) => forClients.has(pod)))
-      return skip('It gives names to single pods, and another Service leads clients to them.');
+      return skip('It addresses individual Pods, which clients reach through another Service.');
     const declared = pods.flatMap((pod) => pod.spec.containers.flatMap(({ ports = [] }) => ports));
     const ports: readonly ServicePort[] = spec.ports?.length
       ? spec.ports
       : declared.slice(0, 1).map((one) => ({ ...one, port: one.containerPort }));
-    if (ports.length === 0) return skip('Neither it nor its pods name a port.');
+    if (ports.length === 0) return skip('Neither the Service nor its Pods declare a port.');
     return ports.flatMap((port): FoundEntry | FoundEntry[] => {
       const { protocol = 'TCP', targetPort = port.port } = port;
-      if (protocol !== 'TCP') return skip('Visitors use only TCP.', `:${port.port}/${protocol}`);
+      if (protocol !== 'TCP') return skip('The drill tests only TCP ports.', `:${port.port}/${protocol}`);
       const name = `Service ${key}:${port.port}`;
       const target =
-        typeof targetPort === 'number' ? targetPort : declared.find((one) => one.name === targetPort)?.containerPort;
-      if (target === undefined) return { name, reason: `None of its pods has a port named ${targetPort}.` };
+        typeof targetPort === 'number'
+          ? targetPort
+          : declared.find((containerPort) => containerPort.name === targetPort)?.containerPort;
+      if (target === undefined) return { name, reason: `None of its Pods has a port named ${targetPort}.` };
       const schemes = DATA_PORTS.includes(target) && !pods.every(isStandIn) ? ['tcp'] : schemesOf(port);
-      const way = wayTo(service, port, target, via);
-      const inner = way
-        ? { name, services: [key], visits: visitsAt(way, schemes) }
-        : skip('Its traffic policy Local serves only clients on the machines of its pods.', `:${port.port}`);
+      const address = serviceAddress(service, port, target, via);
+      const inner = address
+        ? { name, services: [key], visits: visitsAt(address, schemes) }
+        : skip(
+            'With internalTrafficPolicy: Local, it serves only clients on nodes that run its Pods.',
+            `:${port.port}`,
+          );
       const host = usesBalancer(service) ? status?.loadBalancer?.ingress?.[0]?.ip : undefined;
       if (host === undefined) return inner;
       return [
@@ -75,14 +82,14 @@ function isForMembers({ spec }: Service): boolean {
   return findsPeers || MEMBER_LABELS.some((label) => spec.selector?.[label] !== undefined);
 }
 
-type Way = Omit<Visit, 'url'> & { readonly host: string; readonly port: number };
+type Address = Omit<RequestSpec, 'url'> & { readonly host: string; readonly port: number };
 
-function wayTo(
+function serviceAddress(
   { metadata, spec }: Service,
   { port, nodePort }: ServicePort,
   target: number,
   via: string,
-): Way | undefined {
+): Address | undefined {
   const host = `${metadata.name}.${metadata.namespace}.svc`;
   if (spec.clusterIP === 'None') return { host, port: target, via };
   // A cluster IP never changes, so the visitors need no DNS.
@@ -96,7 +103,7 @@ function schemesOf({ name = '', appProtocol = name, port }: ServicePort): string
   return appProtocol.startsWith('http') || port === 80 ? ['http'] : ['http', 'tcp'];
 }
 
-function visitsAt({ host, port, ...options }: Way, schemes: readonly string[]): Visit[] {
+function visitsAt({ host, port, ...options }: Address, schemes: readonly string[]): RequestSpec[] {
   return schemes.map((scheme) => ({
     url: scheme === 'tcp' ? `tcp://${host}:${port}` : formatUrl({ secure: scheme === 'https', host, port, path: '/' }),
     ...options,

@@ -1,5 +1,6 @@
 import { SECOND } from '../../sim/env.ts';
 import { recovers } from '../rules.ts';
+import { subjectsOf } from '../stage.ts';
 import { workloadPods } from '../workload-pods.ts';
 import type { DrillFailure } from './failure.ts';
 import { awaitRecovery } from './recovery.ts';
@@ -11,16 +12,19 @@ const MAX_RESTART = 10 * SECOND;
 
 export const crashFailure: DrillFailure = {
   plan(stage) {
-    const groups = stage.entries.map(({ needs }) => needs);
+    const groups = subjectsOf(stage).map(({ needs }) => needs);
     const targets = workloadTargets(stage, [...new Set(groups.flat())], groups);
-    return targets.length > 0 ? targets : 'The visited Pods belong to no lasting workload.';
+    return targets.length > 0 ? targets : 'The Pods under test are not part of a long-running workload.';
   },
-  spares: (stage, target, { needs }) =>
-    needs.length > 0 && !hitWorkloads(stage, target).some((one) => needs.includes(one)),
-  async play(stage, target) {
+  isUnaffected: (stage, target, { needs }) =>
+    needs.length > 0 && !hitWorkloads(stage, target).some((workload) => needs.includes(workload)),
+  async inject(stage, target) {
     const { run } = stage;
     const victims = new Map(
-      hitWorkloads(stage, target).map((one) => [workloadPods(run, [one])[0]?.metadata.uid, one.container]),
+      hitWorkloads(stage, target).map((workload) => [
+        workloadPods(run, [workload])[0]?.metadata.uid,
+        workload.container,
+      ]),
     );
     const processes = () =>
       [...run.view.containers.values()]
@@ -30,7 +34,10 @@ export const crashFailure: DrillFailure = {
     // The length of the first outage depends on the phases of timers. The second has the kubelet's back-off of 10 s.
     const first = processes();
     for (const process of first) run.fault(`kill ${process}`);
-    await run.until(() => processes().filter((one) => !first.includes(one)).length === first.length, MAX_RESTART);
+    await run.until(
+      () => processes().filter((process) => !first.includes(process)).length === first.length,
+      MAX_RESTART,
+    );
     for (const process of processes()) run.fault(`kill ${process}`);
     await awaitRecovery(stage, RULE, RECOVERY);
     return { rule: RULE };

@@ -9,12 +9,12 @@ import type { DrillFailure, DrillStall } from './failure.ts';
 import { delayEndpoints, ReplacementWatch } from './replacement.ts';
 
 /** An upgrade does not wait for slow pods. Only a budget makes it wait. */
-const MAX_ABSENCE = 30 * SECOND;
+const MAX_NODE_DOWNTIME = 30 * SECOND;
 
 export const drainFailure: DrillFailure = {
   plan: () => [{ label: 'as in an upgrade' }],
   prepare: delayEndpoints,
-  async play(stage) {
+  async inject(stage) {
     const { run, machines } = stage;
     const workloads = stage.workloads.filter(({ kind }) => kind !== 'DaemonSet');
     const podsOn = (name: string) =>
@@ -25,16 +25,16 @@ export const drainFailure: DrillFailure = {
     const stalls: DrillStall[] = [];
     // The empty machines count as upgraded first. So they give the application no lucky pause.
     for (const name of namesOf(machines).filter((one) => podsOn(one).length > 0)) {
-      watch.restart();
+      watch.resetProgressTimer();
       if (!(await watch.follow(`kubectl drain ${name} --ignore-daemonsets --delete-emptydir-data --force`))) {
-        const left = workloads.filter((one) => podsOn(name).some((pod) => ownsPod(one, pod)));
-        stalls.push(...watch.stallsOf(`The drain of ${name}`, left));
-        if (workloads.every((one) => stalls.some((stall) => stall.workloads.includes(one)))) break;
+        const left = workloads.filter((workload) => podsOn(name).some((pod) => ownsPod(workload, pod)));
+        stalls.push(...watch.stallsOf(`The drain of ${name}`, left.length > 0 ? left : stage.workloads));
+        if (workloads.every((workload) => stalls.some((stall) => stall.workloads.includes(workload)))) break;
       }
       await run.runFor(SECOND);
-      await run.until(() => workloadPods(run, workloads).every(isPodReady), MAX_ABSENCE - SECOND);
+      await run.until(() => workloadPods(run, workloads).every(isPodReady), MAX_NODE_DOWNTIME - SECOND);
       await run.must(`kubectl uncordon ${name}`);
-      if (watch.state() === 'defeated') break;
+      if (watch.state() === 'failed') break;
     }
     await watch.finish();
     return { rule: noVisitFails, stalls };

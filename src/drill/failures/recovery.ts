@@ -6,11 +6,17 @@ import type { DrillStage } from '../stage.ts';
 import { workloadPods } from '../workload-pods.ts';
 
 /** The visits of this time show whether all are served again. */
-export const PROOF_OF_RECOVERY = 10 * SECOND;
+export const STABILITY_WINDOW = 10 * SECOND;
 /** A lost run lasts long enough to show that the cluster notices a silent machine. */
 const SHOWN_OUTAGE = 60 * SECOND;
 
-/** Runs until the application has been well for a while, or until the rule has all the visits that it needs. */
+/**
+ * Polls once a second until the application is in one of three final states:
+ *
+ * - Recovered: for STABILITY_WINDOW, every request was served in time and exactly the Pods on powered machines were Ready.
+ * - Failed: every entry had already broken the rule at SHOWN_OUTAGE.
+ * - Past the deadline: `within` plus STABILITY_WINDOW has elapsed, so the rule has all the requests it needs.
+ */
 export async function awaitRecovery(
   { run, entries, workloads }: DrillStage,
   rule: SurvivalRule,
@@ -18,18 +24,19 @@ export async function awaitRecovery(
 ): Promise<void> {
   const from = run.now;
   const hasFailed = (url: string) => rule(visitSpanOf(run.visits, url, from, run.visitsKnownUntil)) !== undefined;
-  let wellSince = run.now;
-  while (run.now < from + within + PROOF_OF_RECOVERY && run.visitsKnownUntil < wellSince + PROOF_OF_RECOVERY) {
+  let healthySince = run.now;
+  while (run.now < from + within + STABILITY_WINDOW && run.visitsKnownUntil < healthySince + STABILITY_WINDOW) {
     if (run.now === from + SHOWN_OUTAGE && entries.every(({ url }) => hasFailed(url))) return;
     const seen = run.visits.length;
     await run.runFor(SECOND);
     const hasBadVisit = run.visits
       .slice(seen)
-      .some((one) => outcomeOf(one) !== 'served' && entries.some(({ url }) => url === one.url));
+      .some((visit) => outcomeOf(visit) !== 'served' && entries.some(({ url }) => url === visit.url));
     // The cluster has not yet noticed a loss, or a pod is not back.
-    const isChanging = workloadPods(run, workloads).some(
-      (pod) => isPodReady(pod) === run.view.hostsOff.has(pod.spec.nodeName ?? ''),
-    );
-    if (hasBadVisit || isChanging) wellSince = run.now;
+    const isChanging = workloadPods(run, workloads).some((pod) => {
+      const isPoweredOff = run.view.hostsOff.has(pod.spec.nodeName ?? '');
+      return isPoweredOff ? isPodReady(pod) : !isPodReady(pod);
+    });
+    if (hasBadVisit || isChanging) healthySince = run.now;
   }
 }

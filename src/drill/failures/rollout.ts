@@ -1,27 +1,27 @@
+import { MAX_TOTAL_RATE } from '../../api/visitors.ts';
 import { num } from '../../cli/kubectl/object.ts';
 import { shellWord } from '../../lib/shell-word.ts';
 import type { DrillWorkload } from '../application/application.ts';
 import { visitLines } from '../entries/lines.ts';
 import { noVisitFails } from '../rules.ts';
-import { RUSH_FACTOR, type DrillStage, type StagedEntry } from '../stage.ts';
+import { SPIKE_FACTOR, subjectsOf, type DrillStage, type Subject } from '../stage.ts';
 import type { DrillFailure, DrillStall } from './failure.ts';
 import { delayEndpoints, ReplacementWatch } from './replacement.ts';
 import { hitWorkloads, workloadTargets } from './workload-targets.ts';
 
-const NO_ROLLOUT = 'The visited Pods belong to no workload that rolls out a new version by itself.';
+const NO_ROLLOUT = 'The Pods under test are not part of a workload with automatic rollouts.';
 
-export const exemptsFromRollout = (entry: StagedEntry) =>
-  entry.needs.some(({ newVersion }) => newVersion) ? undefined : NO_ROLLOUT;
+export const rolloutSkipReason = ({ needs }: Subject) =>
+  needs.some(({ newVersion }) => newVersion) ? undefined : NO_ROLLOUT;
 
 export function planRollouts(stage: DrillStage) {
   const { entries, workloads } = stage;
-  const reasons = entries.map(exemptsFromRollout);
-  if (!reasons.includes(undefined)) return [...new Set(reasons)].join(' ');
+  if (subjectsOf(stage).every(rolloutSkipReason)) return NO_ROLLOUT;
   // Workloads behind one entry can stand in for each other. A caller fails with a workload that it calls in any case.
   return workloadTargets(
     stage,
     workloads.filter(({ newVersion }) => newVersion),
-    entries.map((one) => one.workloads),
+    entries.map((entry) => entry.workloads),
   );
 }
 
@@ -31,16 +31,18 @@ const isPartial = (workloads: readonly DrillWorkload[]): boolean =>
 
 export const rolloutFailure: DrillFailure = {
   plan: planRollouts,
-  exempts: exemptsFromRollout,
+  skipReason: rolloutSkipReason,
   async prepare(stage) {
     // A rollout of few among many pods meets few visits. More visitors make its verdict sure, unless they could overload the pods.
     const partial = stage.entries.filter(
-      ({ workloads, needs }) => isPartial(workloads) && !needs.some((one) => one.costsKnown),
+      ({ workloads, needs }) => isPartial(workloads) && !needs.some((workload) => workload.costsKnown),
     );
-    for (const line of visitLines(partial, RUSH_FACTOR * stage.rate)) await stage.run.must(line);
+    const spare = MAX_TOTAL_RATE - stage.entries.length * stage.rate;
+    const rate = Math.min(SPIKE_FACTOR * stage.rate, stage.rate + Math.floor(spare / partial.length));
+    for (const line of visitLines(partial, rate)) await stage.run.must(line);
     await delayEndpoints(stage);
   },
-  async play(stage, target) {
+  async inject(stage, target) {
     const workloads = hitWorkloads(stage, target);
     const watch = new ReplacementWatch(stage);
     const stalls: DrillStall[] = [];

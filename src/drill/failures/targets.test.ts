@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { independentSets, MAX_WORKLOAD_RUNS, worstPlaces } from './targets.ts';
+import { independentSets, MAX_WORKLOAD_RUNS, worstFailureDomains } from './targets.ts';
 
 describe('the targets of a failure', () => {
-  const places = (text: string) => worstPlaces(text.split(' ').map((group) => group.split(''))).join('');
+  const places = (text: string) => worstFailureDomains(text.split(' ').map((group) => group.split(''))).join('');
 
   it('tries one of equal places, and the fullest place of each group', () => {
     expect(places('cab')).toBe('a');

@@ -4,9 +4,9 @@ import { sortBy } from '../../lib/order.ts';
 export const MAX_WORKLOAD_RUNS = 6;
 
 /** `groups`: for each group of pods, the place of each pod. The result has for each group a place with the most of its pods. */
-export function worstPlaces(groups: readonly (readonly string[])[]): string[] {
+export function worstFailureDomains(groups: readonly (readonly string[])[]): string[] {
   const fullest = (places: readonly string[]): string[] => {
-    const counts = places.map((place) => places.filter((one) => one === place).length);
+    const counts = places.map((place) => places.filter((other) => other === place).length);
     return [...new Set(places.filter((_, i) => counts[i] === Math.max(...counts)))];
   };
   const chosen: string[] = [];
@@ -26,8 +26,9 @@ export function independentSets<T>(items: readonly T[], groups: readonly (readon
   for (const [i, item] of items.entries()) {
     const related = groups.filter((group) => group.includes(item)).flat();
     const free = sets.find((set) => !set.some((one) => related.includes(one)));
-    if (free === undefined && sets.length < MAX_WORKLOAD_RUNS) sets.push([item]);
-    else (free ?? sets[i % MAX_WORKLOAD_RUNS])?.push(item);
+    if (free !== undefined) free.push(item);
+    else if (sets.length < MAX_WORKLOAD_RUNS) sets.push([item]);
+    else sets[i % MAX_WORKLOAD_RUNS]?.push(item);
   }
   return sets;
 }

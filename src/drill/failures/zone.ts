@@ -1,9 +1,9 @@
 import { namesOf } from '../../cluster/topology.ts';
 import type { FailureTarget } from '../job-data.ts';
-import type { DrillStage } from '../stage.ts';
+import { subjectsOf, type DrillStage } from '../stage.ts';
 import { workloadPods } from '../workload-pods.ts';
 import type { DrillFailure } from './failure.ts';
-import { planPowerLoss, playPowerLoss, runsElsewhere } from './power-loss.ts';
+import { planPowerLoss, injectPowerLoss, runsElsewhere } from './power-loss.ts';
 
 export const zoneFailure: DrillFailure = {
   plan(stage) {
@@ -11,15 +11,16 @@ export const zoneFailure: DrillFailure = {
     const plan = planPowerLoss(stage, ({ zone = '' }) => zone);
     return typeof plan === 'string' ? plan : [...plan, ...emptiestZone(stage)];
   },
-  spares: runsElsewhere,
-  play: playPowerLoss,
+  isUnaffected: runsElsewhere,
+  inject: injectPowerLoss,
 };
 
 /** In an empty cluster, a tie in the scheduler can spread pods by luck. In this run, one zone wins each tie. */
-function emptiestZone({ run, entries, machines }: DrillStage): FailureTarget[] {
-  if (entries.every(({ workloads }) => workloadPods(run, workloads).length < 2)) return [];
+function emptiestZone(stage: DrillStage): FailureTarget[] {
+  const { run, machines } = stage;
+  if (subjectsOf(stage).every(({ workloads }) => workloadPods(run, workloads).length < 2)) return [];
   const zone = machines[0]?.zone;
-  const inside = namesOf(machines.filter((one) => one.zone === zone));
-  const busy = namesOf(machines.filter((one) => one.zone !== zone));
+  const inside = namesOf(machines.filter((machine) => machine.zone === zone));
+  const busy = namesOf(machines.filter((machine) => machine.zone !== zone));
   return [{ label: `${zone}, which had the most room`, machines: inside, busy }];
 }

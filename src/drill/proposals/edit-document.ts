@@ -1,5 +1,5 @@
 // Changes one field in the text of a YAML or JSON document. All other characters stay.
-import { isCollection, isMap, isNode, isScalar, isSeq, parseDocument, stringify } from 'yaml';
+import { isCollection, isMap, isNode, isScalar, isSeq, Lexer, parseDocument, stringify } from 'yaml';
 import type { Node, Pair, YAMLMap, YAMLSeq } from 'yaml';
 import { at } from '../../cli/kubectl/object.ts';
 import { normalText } from '../../lib/decode-text.ts';
@@ -9,6 +9,7 @@ import { parseYaml, YamlError } from '../../lib/yaml/index.ts';
 export interface FieldChange {
   /** The length of a list, as an index, adds an item. */
   readonly path: readonly (string | number)[];
+  /** Null removes the field. */
   readonly value: Json;
   /** The field takes the place of this one. */
   readonly replaces?: string;
@@ -28,10 +29,9 @@ export function withChange(before: unknown, { path: [step, ...path], ...change }
   if (step === undefined) return change.value;
   const inner = withChange(at(before, step), { ...change, path });
   if (typeof step === 'number') return (Array.isArray(before) ? (before as Json[]) : []).toSpliced(step, 1, inner);
-  const kept = Object.entries(isObject(before) ? before : {}).filter(
-    ([key]) => path.length > 0 || key !== change.replaces,
-  );
-  return { ...(Object.fromEntries(kept) as Record<string, Json>), [step]: inner };
+  const removed = inner === null ? step : change.replaces;
+  const fields = Object.entries({ ...(isObject(before) && before), [step]: inner });
+  return Object.fromEntries(fields.filter(([key]) => path.length > 0 || key !== removed)) as Json;
 }
 
 /** Undefined: the edit would also change another field, as under an anchor that aliases share. */
@@ -60,13 +60,30 @@ type Parent = YAMLMap | YAMLSeq;
 function replace(text: string, parent: Parent, pair: Pair | undefined, old: Node, step: string | number, value: Json) {
   const start = startOf(pair?.key ?? old);
   const end = text.slice(0, endOf(old)).trimEnd().length;
+  const after = lineEnd(text, end);
+  if (value === null && parent.flow) {
+    const [head, tail] = [text.slice(0, start), text.slice(end)];
+    return /^\s*,/.test(tail) ? head + tail.replace(/^\s*, */, '') : head.replace(/,\s*$/, '') + tail;
+  }
+  if (value === null) {
+    const above = lineEnd(text, lineStart(text, start) - 1);
+    return text.slice(0, above) + below(text, start, commentsIn(text, start, after)) + text.slice(after);
+  }
+  if (isScalar(old) && old.type === 'BLOCK_LITERAL' && typeof value === 'string') {
+    const header = lineEnd(text, startOf(old));
+    const content = header + text.slice(header).search(/\S/);
+    return text.slice(0, header) + below(text, content, value.trimEnd().split('\n')) + text.slice(after);
+  }
   if (parent.flow || pair === undefined)
     return text.slice(0, start) + flowEntry(text, start, step, value) + text.slice(end);
-  // A comment stays on the key's line.
+  // The last comment stays on the key's line, and those inside the old value follow it.
   const [first = '', ...rest] = blockLines(text, { [step]: value });
-  const after = lineEnd(text, end);
-  return text.slice(0, start) + first + text.slice(end, after) + below(text, start, rest) + text.slice(after);
+  const lines = below(text, start, [...commentsIn(text, start, end), ...rest]);
+  return text.slice(0, start) + first + text.slice(end, after) + lines + text.slice(after);
 }
+
+const commentsIn = (text: string, start: number, end: number): string[] =>
+  [...new Lexer().lex(text.slice(start, end))].filter((token) => token.startsWith('#')).map((token) => token.trimEnd());
 
 /** Readers expect these fields above the long template. */
 const LEADING = ['replicas', 'minReplicas', 'strategy'];
@@ -102,7 +119,8 @@ const startsLine = (text: string, offset: number): boolean => marginOf(text, off
 
 function lineEnd(text: string, offset: number): number {
   const end = text.indexOf('\n', offset);
-  return end < 0 ? text.length : end - Number(text[end - 1] === '\r');
+  if (end < 0) return text.length;
+  return text[end - 1] === '\r' ? end - 1 : end;
 }
 
 /** Further lines in the column of `offset`. */

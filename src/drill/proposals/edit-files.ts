@@ -94,16 +94,19 @@ function editKustomization(files: DrillFiles, edit: ObjectEdit): DrillFiles | un
   // The affixes and the namespace apply after the patches.
   const name = source.name.slice(str(own, 'namePrefix').length, source.name.length - str(own, 'nameSuffix').length);
   const namespace = str(own, 'namespace') === '' ? namespaceOf(source.object) : '';
-  for (const resource of Object.keys(own).some((key) => OVERRULING.test(key)) ? [] : strings(own, 'resources')) {
+  const overridesResources = Object.keys(own).some((key) => OVERRULING.test(key));
+  const editableResources = overridesResources ? [] : strings(own, 'resources');
+  for (const resource of editableResources) {
     const file = folder + resource.replace(/^\.\//, '');
     const changed = Object.hasOwn(files, file) && editManifest(files, { ...edit, source: { ...source, name, file } });
     if (changed) return changed;
   }
   const changes: FieldChange[] = [];
   const counts = list(own, 'replicas');
-  const count = counts.length > 0 ? edit.changes.find(({ path }) => path.at(-1) === 'replicas') : undefined;
+  const countChanges = counts.length > 0 ? edit.changes.filter(({ path }) => path.at(-1) === 'replicas') : [];
+  const count = countChanges.at(-1);
   if (count !== undefined) {
-    const index = counts.findLastIndex((one) => [name, source.name].includes(str(one, 'name')));
+    const index = counts.findLastIndex((replicaCount) => [name, source.name].includes(str(replicaCount, 'name')));
     const { value } = count;
     changes.push(
       index < 0 ? appended(own, 'replicas', { name, count: value }) : { path: ['replicas', index, 'count'], value },
@@ -111,7 +114,7 @@ function editKustomization(files: DrillFiles, edit: ObjectEdit): DrillFiles | un
   }
   const operations = operationsOf(
     source.object,
-    edit.changes.filter((one) => one !== count),
+    edit.changes.filter((change) => !countChanges.includes(change)),
   );
   const target = { kind: source.kind, name, ...(namespace === '' ? {} : { namespace }) };
   if (operations.length > 0)
@@ -132,9 +135,13 @@ function operationsOf(before: Json, [change, ...rest]: readonly FieldChange[]): 
   if (change === undefined) return [];
   const after = withChange(before, change);
   const path = change.path.filter((_, depth) => (at(before, ...change.path.slice(0, depth)) ?? null) !== null);
+  const pointer = `/${path.join('/')}`;
+  const value = at(after, ...path);
+  // In a list, `add` would insert another item.
+  const op = typeof path.at(-1) === 'number' && at(before, ...path) !== undefined ? 'replace' : 'add';
   return [
     ...(change.replaces ? [{ op: 'remove', path: `/${path.with(-1, change.replaces).join('/')}` }] : []),
-    { op: 'add', path: `/${path.join('/')}`, value: at(after, ...path) ?? null },
+    value === undefined ? { op: 'remove', path: pointer } : { op, path: pointer, value },
     ...operationsOf(after, rest),
   ];
 }

@@ -27,7 +27,7 @@ async function propose(given: DrillFiles | object[], failure: FailureName, fact:
   execFileSync('git', ['-c', 'core.autocrlf=false', 'apply'], { cwd, input: proposal.diff, stdio: 'pipe' });
   for (const [path, text] of Object.entries(proposal.files)) expect(readFileSync(join(cwd, path), 'utf8')).toBe(text);
   const { objects } = await readApplication({ files: { ...files, ...proposal.files } });
-  const spec = (kind = 'Deployment') => at(objects.find((one) => one.kind === kind)?.object, 'spec');
+  const spec = (kind = 'Deployment') => at(objects.find((object) => object.kind === kind)?.object, 'spec');
   return { ...proposal, objects, spec, pod: at(spec(), 'template', 'spec') };
 }
 
@@ -39,6 +39,10 @@ const shop = (container = {}, pod = {}, spec = {}) =>
   deploymentWith('shop', { ports: [{ containerPort: 80 }], ...container }, pod, spec);
 const budget = (spec: object) =>
   bareObject('policy/v1', 'PodDisruptionBudget', 'keep', { spec: { selector: SELECTOR, ...spec } });
+const plainAndPatched = (text: string): DrillFiles[] => [
+  { 'app.yaml': text },
+  { 'app.yaml': text, 'kustomization.yaml': 'resources: [app.yaml]\npatches: []' },
+];
 const OTHER = bareObject('v1', 'ConfigMap', 'shop');
 const LIST = { apiVersion: 'v1', kind: 'List', items: [OTHER, shop()] };
 
@@ -91,7 +95,7 @@ describe("the user's text", () => {
     const files = { 'my café/app.yaml': MARKED.replace(/^\+.*\n/gm, '').replaceAll('\n', end) };
     const proposal = await propose(files, 'drain', EVICTED);
     expect(proposal?.files).toEqual({ 'my café/app.yaml': MARKED.replace(/^\+/gm, '').replaceAll('\n', end) });
-    expect(proposal?.title).toBe('more replicas, a budget, a readiness probe and a preStop sleep');
+    expect(proposal?.title).toBe('more replicas, a PodDisruptionBudget, a readiness probe and a preStop sleep');
   });
 
   const plain = yamlStream(shop());
@@ -167,12 +171,16 @@ describe('a proposal', () => {
   it.each([
     [{ image: 'bitnami/postgresql:17' }, {}, 'it seems to store data'],
     [{ ports: [{ containerPort: 3306 }] }, {}, 'it seems to store data'],
-    [{}, { volumes: [{ name: 'a', persistentVolumeClaim: { claimName: 'a' } }] }, 'only one machine can use its disk'],
+    [
+      {},
+      { volumes: [{ name: 'a', persistentVolumeClaim: { claimName: 'a' } }] },
+      'its volume attaches to only one node',
+    ],
   ])('adds no pod with %j %j, and says so', async (container, pod, reason) => {
     const data = deploymentWith('data', container, pod, { strategy: { type: 'Recreate' } });
     const proposal = await propose([data, shop(), deploymentWith('cart')], 'crash', CRASHED);
     expect(proposal?.objects.map(({ object }) => at(object, 'spec', 'replicas'))).toEqual([undefined, 2, 2]);
-    expect(proposal?.caution).toContain(`data: no change, because ${reason}`);
+    expect(proposal?.caution).toContain(`data: not changed, because ${reason}`);
     expect(await propose([data], 'rollout', { kind: 'replaced' })).toBeUndefined();
   });
 
@@ -184,11 +192,10 @@ describe('a proposal', () => {
   it.each([{ minAvailable: 2 }, { minAvailable: '60%' }, { maxUnavailable: 0 }])(
     'loosens the budget %j',
     async (spec) => {
-      const files = { 'app.yaml': yamlStream(shop({}, {}, { replicas: 2 }), budget(spec)) };
-      for (const all of [files, { ...files, 'kustomization.yaml': 'resources: [app.yaml]\npatches: []' }]) {
+      for (const all of plainAndPatched(yamlStream(shop({}, {}, { replicas: 2 }), budget(spec)))) {
         const proposal = await propose(all, 'drain', { kind: 'budget', budgets: ['keep'] }, 2);
         expect(proposal?.spec('PodDisruptionBudget')).toEqual({ selector: SELECTOR, maxUnavailable: 1 });
-        expect(proposal?.caution).toContain('may then evict');
+        expect(proposal?.caution).toContain('will be able to evict');
       }
     },
   );
@@ -201,16 +208,100 @@ describe('a proposal', () => {
     expect(proposal?.title).toBe('more replicas, a readiness probe and a preStop sleep');
   });
 
-  it('makes room for the sleep in the grace period, and keeps another hook', async () => {
+  it('makes room for the sleep in the grace period', async () => {
     const stop = (container: object, seconds?: number) =>
       propose([shop(container, seconds ? { terminationGracePeriodSeconds: seconds } : {})], 'rollout', {
         kind: 'early-stop',
       });
     expect((await stop({}, 10))?.pod).toMatchObject({ terminationGracePeriodSeconds: 15, containers: [SLEEP] });
     expect((await stop({}))?.pod).not.toHaveProperty('terminationGracePeriodSeconds');
-    const hook = { lifecycle: { preStop: { exec: { command: ['/drain'] } } } };
-    expect((await stop(hook, 1))?.title).toBe('a longer grace period');
-    expect(await stop(hook)).toBeUndefined();
+  });
+
+  const exec = (...command: string[]) => ({ exec: { command } });
+  it.each([
+    [exec('sleep 10'), { sleep: { seconds: 10 } }],
+    [exec('sh', '-c', 'sleep 1'), { sleep: { seconds: 5 } }],
+    [exec('sh', '-c', 'nginx -s quit; sleep 10'), exec('sh', '-c', 'sleep 5; nginx -s quit; sleep 10')],
+    [exec('bash', '-ec', '# Stop\nkill 1'), exec('bash', '-ec', 'sleep 5\n# Stop\nkill 1')],
+    [exec('/app/stop', 'a b'), exec('sh', '-c', "sleep 5; /app/stop 'a b'")],
+    [{ httpGet: { port: 80 } }, undefined],
+  ])('makes the hook %j wait first', async (preStop, changed) => {
+    for (const files of plainAndPatched(yamlStream(shop({ lifecycle: { preStop } })))) {
+      const proposal = await propose(files, 'rollout', { kind: 'early-stop' });
+      expect(at(proposal?.pod, 'containers', 0, 'lifecycle', 'preStop')).toEqual(changed);
+    }
+  });
+
+  it('only lengthens the grace period for a hook that was cut short', async () => {
+    const objects = [shop({ lifecycle: { preStop: exec('/drain') } }, { terminationGracePeriodSeconds: 1 })];
+    expect((await propose(objects, 'rollout', { kind: 'early-stop', hook: 'cut-short' }))?.title).toBe(
+      'a longer grace period',
+    );
+  });
+
+  it('removes an affinity between replicas, but keeps its comments', async () => {
+    const terms = [{ topologyKey: 'kubernetes.io/hostname', labelSelector: SELECTOR }];
+    const object = shop({}, { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } } });
+    const block = yamlStream(object).replace('podAffinity:', '$& # Faster');
+    for (const files of [...plainAndPatched(block), { 'app.json': JSON.stringify(object) }]) {
+      const proposal = await propose(files, 'machine', { kind: 'power', place: 'machine', lost: 1, pinned: true });
+      expect(Object.keys(proposal?.pod ?? {})).toEqual(['containers']);
+      expect(proposal?.files['app.yaml'] ?? block).toContain('# Faster');
+    }
+  });
+
+  it("adds no budget for another workload's Pods", async () => {
+    const labels = { app: 'shop', role: 'mailer' };
+    const template = { metadata: { labels }, spec: { containers: [{ name: 'app', image: 'mailer' }] } };
+    const selector = { matchLabels: labels };
+    const mailer = deploymentWith('mailer', {}, {}, { selector, template });
+    const proposal = await propose([shop(), mailer, budget({ selector, maxUnavailable: 1 })], 'drain', EVICTED);
+    expect(at(proposal?.spec('PodDisruptionBudget'), 'selector')).toEqual({
+      ...SELECTOR,
+      matchExpressions: [{ key: 'role', operator: 'DoesNotExist' }],
+    });
+  });
+
+  it("corrects a budget that has the workload's name but selects nothing", async () => {
+    const mistyped = {
+      ...budget({ selector: { matchLabels: { app: 'shpo' } }, minAvailable: 1 }),
+      metadata: { name: 'shop-pdb' },
+    };
+    expect((await propose([shop(), mistyped], 'drain', EVICTED))?.spec('PodDisruptionBudget')).toEqual({
+      selector: SELECTOR,
+      minAvailable: 1,
+    });
+  });
+
+  it('cautions about any second replica, and names a sign of a singleton', async () => {
+    const proposal = await propose(
+      [shop(), deploymentWith('tasks', { command: ['celery', 'beat'] })],
+      'crash',
+      CRASHED,
+    );
+    expect(proposal?.caution).toMatch(/^shop: it has run as a single Pod.* tasks: "beat" suggests a singleton/);
+  });
+
+  it("raises KEDA's minimum", async () => {
+    const spec = { scaleTargetRef: { name: 'shop' } };
+    const proposal = await propose(
+      [shop(), bareObject('keda.sh/v1alpha1', 'ScaledObject', 'shop', { spec })],
+      'crash',
+      CRASHED,
+    );
+    expect(proposal?.spec('ScaledObject')).toEqual({ ...spec, minReplicaCount: 2 });
+  });
+
+  it('edits an Argo Rollout as it is written', async () => {
+    const rollout = {
+      ...shop({}, {}, { replicas: 2, strategy: { canary: {} } }),
+      apiVersion: 'argoproj.io/v1alpha1',
+      kind: 'Rollout',
+    };
+    const proposal = await propose([rollout], 'rollout', { kind: 'not-created' }, 2);
+    expect(at(proposal?.objects[0]?.object, 'spec', 'strategy')).toEqual({
+      canary: { maxSurge: 0, maxUnavailable: 1 },
+    });
   });
 
   it('spreads by preference first, and warns of a strict rule', async () => {
@@ -226,7 +317,7 @@ describe('a proposal', () => {
       ...zones,
       whenUnsatisfiable: 'DoNotSchedule',
     });
-    expect(second?.caution).toContain('stays Pending');
+    expect(second?.caution).toContain('will stay Pending');
     expect(await propose([shop()], 'zone', { ...power, pinned: true }, 2)).toBeUndefined();
   });
 
@@ -236,6 +327,6 @@ describe('a proposal', () => {
   ])('changes the strategy %j', async (strategy, changed) => {
     const proposal = await propose([shop({}, {}, { strategy })], 'bad-rollout', { kind: 'replaced' });
     expect(at(proposal?.spec(), 'strategy')).toEqual(changed);
-    expect(proposal?.title).toBe('a rolling strategy and a readiness probe');
+    expect(proposal?.title).toBe('rolling updates and a readiness probe');
   });
 });

@@ -13,23 +13,26 @@ const STORE_PORTS = new Set([1433, 1521, 2181, 2379, 3306, 5432, 5672, 6379, 904
 const podOf = ({ object }: SourceObject) => record(object, 'spec', 'template', 'spec');
 
 /** The reason why a workload must not get a further pod. `objects`: those of its namespace. */
-export function dangerOfCopies(workload: SourceObject, objects: readonly SourceObject[]): string | undefined {
+export function scaleUpBlocker(workload: SourceObject, objects: readonly SourceObject[]): string | undefined {
   const isStore = list(podOf(workload), 'containers').some((container) => {
     const words = (str(container, 'image').split('/').at(-1) ?? '').replace(/[:@].*/, '').split(/[-_.]/);
     const ports = list(container, 'ports').map((port) => num(port, 'containerPort') ?? 0);
     return words.some((word) => STORES.has(word)) || ports.some((port) => STORE_PORTS.has(port));
   });
-  if (isStore) return 'it seems to store data, which a further Pod would not share';
+  if (isStore) return 'it seems to store data that another replica would not share';
   const hasDisk = list(podOf(workload), 'volumes').some((volume) => {
     const name = str(volume, 'persistentVolumeClaim', 'claimName');
-    const claim = objects.find((one) => one.kind === 'PersistentVolumeClaim' && one.name === name);
+    const claim = objects.find((object) => object.kind === 'PersistentVolumeClaim' && object.name === name);
     return name !== '' && !strings(claim?.object, 'spec', 'accessModes').some((mode) => mode.endsWith('Many'));
   });
-  return hasDisk ? 'only one machine can use its disk' : undefined;
+  return hasDisk ? 'its volume attaches to only one node' : undefined;
 }
 
-/** A warning for a workload that may not be made for several pods. */
-export function doubtAboutCopies(workload: SourceObject): string | undefined {
+const SINGLETON_WORD =
+  /\b(?:(?:celery)?beat|bot|clock|controller|crond?|leader|operator|poller|scheduler?|singleton)\b/;
+
+/** No manifest proves that a second Pod is safe, so there is always a caution. It names the strongest sign of a singleton. */
+export function singletonCaution(workload: SourceObject): string {
   const { kind, object } = workload;
   const mounts = list(podOf(workload), 'containers').flatMap((container) => list(container, 'volumeMounts'));
   const hasFiles = list(podOf(workload), 'volumes').some(
@@ -37,9 +40,15 @@ export function doubtAboutCopies(workload: SourceObject): string | undefined {
       !['configMap', 'secret', 'projected', 'downwardAPI'].some((type) => type in volume) &&
       mounts.some(({ name, mountPath, readOnly }) => name === volume['name'] && mountPath !== '/tmp' && !readOnly),
   );
-  const sign =
-    (kind === 'StatefulSet' && 'is a StatefulSet') ||
-    (str(object, 'spec', 'strategy', 'type') === 'Recreate' && 'has the strategy Recreate') ||
-    (hasFiles && 'keeps files in a volume');
-  return sign ? `it ${sign}, so check that its program can run as several Pods` : undefined;
+  const words = list(podOf(workload), 'containers').flatMap((container) => [
+    str(container, 'image'),
+    ...strings(container, 'command'),
+    ...strings(container, 'args'),
+  ]);
+  const [word] = SINGLETON_WORD.exec([workload.name, ...words].join(' ')) ?? [];
+  const advice = 'so check that the app supports multiple replicas';
+  if (word !== undefined) return `"${word}" suggests a singleton whose work a second Pod would repeat, ${advice}`;
+  if (kind === 'StatefulSet') return `it is a StatefulSet, ${advice}`;
+  if (str(object, 'spec', 'strategy', 'type') === 'Recreate') return `it uses the Recreate strategy, ${advice}`;
+  return `${hasFiles ? 'it keeps files in a volume' : 'it has run as a single Pod until now'}, ${advice}`;
 }

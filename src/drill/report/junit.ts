@@ -1,45 +1,47 @@
 import { escapeXml } from '../../lib/html-text.ts';
-import type { DrillResult, FailureResult } from '../result.ts';
-import { lacksVerdict, reasonText, SCOPE, survivalText } from './summary.ts';
+import type { DrillResult } from '../result.ts';
+import { checksOf, type Check } from './checks.ts';
+import { assumptionLines } from './details.ts';
+import { locationText } from './summary.ts';
 
-interface TestCase {
-  readonly name: string;
-  readonly element: 'failure' | 'error' | 'skipped' | undefined;
-  readonly message: string;
-  readonly details: readonly string[];
-}
+const ELEMENTS: Partial<Record<Check['status'], string>> = {
+  failed: 'failure',
+  'not-judged': 'error',
+  accepted: 'skipped',
+  'not-applicable': 'skipped',
+};
 
-/** A result in JUnit's format, which CI systems show. Each failure is a test case. */
-export function junitOf({ name, setting, obstacle, assumptions, failures }: DrillResult): string {
-  const cases: readonly TestCase[] =
-    obstacle === undefined
-      ? failures.map(caseOf)
-      : [{ name: 'start', element: 'error', message: obstacle.reason, details: [] }];
-  const count = (wanted: TestCase['element']): number => cases.filter(({ element }) => element === wanted).length;
-  const suite = escapeXml(name);
-  const output = (lines: readonly string[]): string => `<system-out>${lines.map(escapeXml).join('\n')}</system-out>`;
+/** Each cell is a test case, and so is anything else that affects the exit code. Times are simulated seconds. */
+export function junitOf(result: DrillResult, strict = false): string {
+  const checks = checksOf(result, strict);
+  const isRemark = ({ status }: Check): boolean => status === 'warning' || status === 'note';
+  const cases = checks.filter((check) => !isRemark(check));
+  const remarks = checks.filter(isRemark).map((check) => `${check.subject} [${check.rule}] ${locatedText(check)}`);
+  const count = (element: string): number => cases.filter(({ status }) => ELEMENTS[status] === element).length;
+  const time = cases.reduce((sum, { seconds = 0 }) => sum + seconds, 0).toFixed(3);
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<testsuites>',
-    `  <testsuite name="${suite}" tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}">`,
-    ...cases.flatMap(({ name, element, message, details }) => [
-      `    <testcase classname="${suite}" name="${name}">`,
-      ...(element === undefined
-        ? []
-        : [`      <${element} message="${escapeXml(message)}">${escapeXml(message)}</${element}>`]),
-      `      ${output([message, ...details])}`,
-      '    </testcase>',
-    ]),
-    `    ${output([SCOPE, setting, ...assumptions.map(({ text }) => text)])}`,
+    `  <testsuite name="${escapeXml(result.name)}" tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${time}">`,
+    ...cases.flatMap(caseLines),
+    `    <system-out>${[...remarks, ...assumptionLines(result)].map(escapeXml).join('\n')}</system-out>`,
     '  </testsuite>',
     '</testsuites>\n',
   ].join('\n');
 }
 
-function caseOf(row: FailureResult): TestCase {
-  const details = row.entries.map(({ name, survived, outcome }) => `${name}: ${survivalText(survived)}. ${outcome}`);
-  const common = { name: row.name, message: reasonText(row), details };
-  if (row.survived === false) return { ...common, element: 'failure' };
-  if (lacksVerdict(row)) return { ...common, element: 'error', message: `A verdict is missing. ${common.message}` };
-  return { ...common, element: row.survived ? undefined : 'skipped' };
+const locatedText = ({ location, text }: Check): string => (location ? `${locationText(location)}: ${text}` : text);
+
+function caseLines(check: Check): string[] {
+  const { rule, subject, status, text, location, accepted, seconds = 0 } = check;
+  const element = ELEMENTS[status];
+  const place = location ? ` file="${escapeXml(location.file)}" line="${location.line}"` : '';
+  const message = escapeXml(accepted === undefined ? text : `Accepted: ${accepted}`);
+  return [
+    `    <testcase classname="${escapeXml(subject)}" name="${rule}" time="${seconds.toFixed(3)}"${place}>`,
+    element === undefined
+      ? `      <system-out>${message}</system-out>`
+      : `      <${element} message="${message}">${escapeXml(locatedText(check))}</${element}>`,
+    '    </testcase>',
+  ];
 }

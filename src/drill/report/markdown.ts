@@ -1,44 +1,73 @@
-import { codeBlock, escaped } from '../../explain/markdown.ts';
-import { FAILURE_TEXTS } from '../failures/texts.ts';
-import type { DrillResult, FailureResult } from '../result.ts';
+import { code, codeBlock, escaped } from '../../explain/markdown.ts';
+import type { CellStatus, DrillResult } from '../result.ts';
+import { assumptionLines, failureDetails } from './details.ts';
 import {
-  distinctProposals,
-  entryTable,
-  reasonText,
-  SCOPE,
-  sortedRows,
-  survivalText,
-  titleOf,
-  UNTRIED,
-} from './summary.ts';
+  fixSections,
+  fixStateText,
+  resultSections,
+  rowOf,
+  type FixOutcome,
+  type Item,
+  type Section,
+} from './sections.ts';
+import { CELL_LABELS, locationText, summaryOf, titleOf } from './summary.ts';
 
-export function markdownOf(result: DrillResult): string {
-  const { setting, obstacle, assumptions, failures } = result;
-  const rules = failures.map(
-    ({ name }) => `${name}: ${FAILURE_TEXTS[name].action} The application survives if ${FAILURE_TEXTS[name].rule}.`,
-  );
+const ICONS: Readonly<Record<CellStatus, string>> = {
+  passed: '✅ ',
+  failed: '❌ ',
+  accepted: '☑️ ',
+  'not-judged': '❓ ',
+  'not-applicable': '',
+};
+
+export function markdownOf(result: DrillResult, strict = false, fix?: FixOutcome): string {
   const paragraphs = [
-    `# ${escaped(titleOf(result))}`,
-    escaped(obstacle?.reason ?? setting),
-    table([['Failure', 'Verdict', 'What happened'], ...sortedRows(result).map(cellsOf)]),
-    table(entryTable(result)),
-    ...distinctProposals(result).flatMap(({ heading, caution = '', diff }) => [
-      `## ${escaped(heading)}`,
-      escaped(`${caution} ${UNTRIED}`.trim()),
-      codeBlock('diff', diff),
-    ]),
-    '## Rules and assumptions',
-    [SCOPE, ...assumptions.map(({ text }) => text), ...rules].map((text) => `- ${escaped(text)}`).join('\n'),
+    `# ${escaped(titleOf(result, strict))}`,
+    escaped(result.obstacle?.reason ?? ''),
+    escaped(summaryOf(result)),
+    matrix(result),
+    ...resultSections(result).map((part) => section('##', part)),
+    ...(fix === undefined ? [] : fixParagraphs(fix, strict)),
+    '<details><summary>Rules and assumptions</summary>',
+    bullets(assumptionLines(result).map(escaped)),
+    ...failureDetails(result).flatMap(({ title, lines }) => [`### ${title}`, bullets(lines.map(escaped))]),
+    '</details>',
   ];
-  return `${paragraphs.filter(Boolean).join('\n\n')}\n`;
+  return `${paragraphs.filter(Boolean).join('\n\n')}\n`.replace(/(?!\r?\n|\t)\p{Cc}/gu, ' ');
 }
 
-function cellsOf(row: FailureResult): string[] {
-  const { title } = FAILURE_TEXTS[row.name];
-  return [row.target === undefined ? title : `${title} (${row.target})`, survivalText(row.survived), reasonText(row)];
+function fixParagraphs(fix: FixOutcome, strict: boolean): string[] {
+  // The report opens with the files on disk, so this part shows the other side of the patch.
+  const [label, other] = fix.written ? ['Before', fix.before] : ['After', fix.after];
+  const comparison = [
+    `${label} the patch, ${escaped(titleOf(other, strict))}.`,
+    matrix(other),
+    codeBlock('diff', fix.patch),
+  ];
+  return [
+    '## Fix',
+    escaped(fixStateText(fix)),
+    ...(fix.patch === '' ? [] : comparison),
+    ...fixSections(fix).map((part) => section('###', part)),
+  ];
 }
 
-function table([head = [], ...rows]: readonly (readonly string[])[]): string {
-  if (rows.length === 0) return '';
-  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.map(escaped).join(' | ')} |`).join('\n');
+function matrix(result: DrillResult): string {
+  if (result.failures.length === 0 || result.workloads.length === 0) return '';
+  const head = ['Workload', ...result.failures.map(({ name }) => name)];
+  const rows = result.workloads.map(({ id }) => [
+    escaped(id),
+    ...rowOf(result, id).map((status) => ICONS[status] + CELL_LABELS[status]),
+  ]);
+  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+}
+
+const bullets = (lines: readonly string[]): string => lines.map((line) => `- ${line}`).join('\n');
+
+const section = (level: string, { title, items }: Section): string =>
+  `${level} ${title}\n\n${bullets(items.map(itemText))}`;
+
+function itemText({ subject, location, text }: Item): string {
+  const head = [location && code(locationText(location)), subject && `**${escaped(subject)}**`];
+  return `${head.filter(Boolean).join(' ')}: ${escaped(text)}`;
 }

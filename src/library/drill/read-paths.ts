@@ -2,17 +2,18 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { KUSTOMIZATIONS } from '../../cli/kubectl/kustomize/kustomization.ts';
+import { isDataFile, isDrillInputFile, looksLikeWorkload } from '../../drill/application/input-files.ts';
 import type { DrillFiles, DrillInput } from '../../drill/result.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import { parseYaml, YamlError } from '../../lib/yaml/index.ts';
 
 const MAX_FILES = 2_000;
 const MAX_MEGABYTES = 32;
-const WANTED = /\.(?:ya?ml|json)$|^Kustomization$/i;
+const MAX_TEMPLATE_BYTES = 1e6;
 
-/** `texts` join the files. Throws an error with a message for the user. */
-export function readPaths(paths: readonly string[], texts: DrillFiles = {}): DrillInput {
-  if (paths.length === 0) return { files: texts };
+/** `texts` join the files, whose names are relative to the folder `root`. Throws an error with a message for the user. */
+export function readPaths(paths: readonly string[], texts: DrillFiles = {}): DrillInput & { readonly root: string } {
+  if (paths.length === 0) return { files: texts, root: process.cwd() };
   const missing = paths.find((path) => !existsSync(path));
   if (missing !== undefined) throw new Error(`${missing}: there is no such file or folder`);
   const named = paths.map((path) => resolve(path));
@@ -22,9 +23,11 @@ export function readPaths(paths: readonly string[], texts: DrillFiles = {}): Dri
   for (const path of found) {
     bytes += statSync(path).size;
     if (found.size > MAX_FILES || bytes > MAX_MEGABYTES * 1e6)
-      throw new Error(`A drill reads at most ${MAX_FILES} files and ${MAX_MEGABYTES} MB. Name only the manifests.`);
-    const text = decodeText(readFileSync(path));
-    files.set(path, text);
+      throw new Error(`A drill reads at most ${MAX_FILES} files and ${MAX_MEGABYTES} MB. Pass only the manifests.`);
+    const content = readFileSync(path);
+    const text = decodeText(content);
+    // A patch for the first line applies only if it includes the UTF-8 byte order mark.
+    files.set(path, content.toString('hex', 0, 3) === 'efbbbf' ? `\uFEFF${text}` : text);
     if (KUSTOMIZATIONS.includes(basename(path))) for (const part of partsOf(dirname(path), text)) found.add(part);
   }
   const top = topFolder([...named, ...found]);
@@ -32,10 +35,14 @@ export function readPaths(paths: readonly string[], texts: DrillFiles = {}): Dri
   return {
     files: { ...Object.fromEntries([...files].map(([path, text]) => [nameOf(path), text])), ...texts },
     paths: [...named.map(nameOf), ...Object.keys(texts)],
+    root: top,
   };
 }
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
+
+const isTemplate = (path: string): boolean =>
+  statSync(path).size <= MAX_TEMPLATE_BYTES && looksLikeWorkload(decodeText(readFileSync(path)));
 
 /** Follows no link to a folder, because it may lead in a circle. */
 function manifestsBelow(folder: string): string[] {
@@ -43,7 +50,7 @@ function manifestsBelow(folder: string): string[] {
     const path = join(folder, entry.name);
     if (entry.name.startsWith('.') || entry.name === 'node_modules') return [];
     if (entry.isDirectory()) return manifestsBelow(path);
-    return WANTED.test(entry.name) && isFile(path) ? path : [];
+    return isDrillInputFile(entry.name) && isFile(path) && (isDataFile(entry.name) || isTemplate(path)) ? path : [];
   });
 }
 

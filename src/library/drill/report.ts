@@ -1,18 +1,44 @@
-import { hasSurvived, reasonText, titleOf } from '../../drill/report/summary.ts';
+import type { FixOutcome } from '../../drill/report/sections.ts';
+import { reasonText, summaryOf, titleOf } from '../../drill/report/summary.ts';
 import { FAILURE_NAMES, type DrillResult, type FailureName } from '../../drill/result.ts';
-import type { DrillReport } from '../types.ts';
+import { allCells, drillStatus } from '../../drill/status.ts';
+import type { DrillFix, DrillReport, DrillVerdict } from '../types.ts';
+
+const SURVIVED = { passed: true, failed: false, 'not-judged': null };
 
 /** The public form of a result. After an obstacle, each failure gives it as its reason. */
-export function drillReportOf(result: DrillResult, only: readonly FailureName[] = FAILURE_NAMES): DrillReport {
-  const { name, setting, obstacle } = result;
+export function drillReportOf(
+  result: DrillResult,
+  only: readonly FailureName[] = FAILURE_NAMES,
+  strict = false,
+  fix?: FixOutcome,
+): DrillReport {
+  const { name, setting, obstacle, workloads, unjudged, unusedAccepts } = result;
+  const verdict = verdictOf(result, strict);
   const rows: DrillResult['failures'] =
     obstacle === undefined
       ? result.failures
-      : only.map((name) => ({ name, survived: null, outcome: obstacle.reason, entries: [], proposals: [] }));
+      : only.map((name) => ({ name, survived: null, outcome: obstacle.reason, cells: [], entries: [], proposals: [] }));
   return {
     name,
-    survived: hasSurvived(result),
-    reason: obstacle?.reason ?? `${titleOf(result)}.`,
+    survived: SURVIVED[verdict.status],
+    ...verdict,
+    ...(obstacle && {
+      cells: only.flatMap((failure) =>
+        workloads.map(({ id, file, line }) => ({
+          workload: id,
+          failure,
+          status: 'not-judged' as const,
+          outcome: obstacle.reason,
+          file,
+          line,
+          seconds: 0,
+        })),
+      ),
+    }),
+    workloads,
+    unjudged,
+    unusedAccepts,
     failures: rows.map((row) => ({
       name: row.name,
       survived: row.survived,
@@ -23,5 +49,34 @@ export function drillReportOf(result: DrillResult, only: readonly FailureName[] 
       ...(row.recording && { recording: JSON.stringify(row.recording) }),
     })),
     assumptions: [setting, ...result.assumptions.map(({ text }) => text)].filter(Boolean),
+    ...(fix && { fix: fixReportOf(fix, strict) }),
   };
+}
+
+function verdictOf(result: DrillResult, strict: boolean): DrillVerdict {
+  const status = drillStatus(result, strict);
+  const missing = status === 'not-judged' ? ` ${summaryOf(result)}` : '';
+  return {
+    status,
+    reason: result.obstacle?.reason ?? `${titleOf(result, strict)}.${missing}`,
+    cells: allCells(result).map(
+      ({ workload, failure, status, outcome, cause, accepted, target, file, line, seconds }) => ({
+        workload,
+        failure,
+        status,
+        outcome,
+        ...(cause !== undefined && { cause }),
+        ...(accepted !== undefined && { accepted }),
+        ...(target !== undefined && { target }),
+        file,
+        line,
+        seconds,
+      }),
+    ),
+    warnings: result.warnings,
+  };
+}
+
+function fixReportOf({ before, after, files: _, ...fix }: FixOutcome, strict: boolean): DrillFix {
+  return { ...fix, before: verdictOf(before, strict), after: verdictOf(after, strict) };
 }

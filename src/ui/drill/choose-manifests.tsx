@@ -24,7 +24,7 @@ export function ChooseManifests(): ReactNode {
     <div className={css.choose}>
       <DrillHead
         title="Does your application survive?"
-        line="A drill starts your manifests in a new cluster and sends visitors. Then it drains machines, rolls out versions, crashes containers and cuts the power."
+        line="A drill deploys your manifests to a new cluster and sends traffic while it drains nodes, rolls out new versions, crashes containers and cuts the power."
       >
         {work && (
           <DrillButton onClick={() => useDrill.setState({ screen: 'result' })}>Back to the last drill</DrillButton>
@@ -43,10 +43,7 @@ export function ChooseManifests(): ReactNode {
         </div>
       </section>
       <ul className={css.sources}>
-        <Source
-          title="A sample shop"
-          text="Two replicas on different machines, with a readiness probe. Is that enough?"
-        >
+        <Source title="A sample shop" text="Two replicas on different nodes, with a readiness probe. Is that enough?">
           <DrillButton isMain onClick={() => drillManifests(SAMPLE_SHOP)}>
             Drill the sample
           </DrillButton>
@@ -85,7 +82,7 @@ function PresentApplication(): ReactNode {
   const drill = (): void =>
     drillManifests({ files: withOwnImages({ 'application.yaml': manifestsOfObjects(objects) }, editorFiles(run)) });
   return (
-    <Source title="The present application" text={fewNames(names) || 'Your cluster has no application yet.'}>
+    <Source title="Your current application" text={fewNames(names) || 'Your cluster has no application yet.'}>
       <DrillButton disabled={objects.length === 0} onClick={drill}>
         Drill the application
       </DrillButton>
@@ -106,8 +103,8 @@ function LaptopFile(): ReactNode {
     drillManifests({ files: withOwnImages(files, laptop) }, { isFromLaptop: true });
   };
   return (
-    <Source title="From the editor" text="A file or a folder of the laptop, with your unsaved changes.">
-      <select aria-label="File of the laptop" value={chosen} onChange={({ target }) => choose(target.value)}>
+    <Source title="From the editor" text="A file or folder on the laptop, including unsaved changes.">
+      <select aria-label="File on the laptop" value={chosen} onChange={({ target }) => choose(target.value)}>
         {own.size > 1 && <option value="">all my files</option>}
         {[...paths].sort().map((path) => (
           <option key={path} translate="no">

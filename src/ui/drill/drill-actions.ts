@@ -1,10 +1,17 @@
 // Runs drills, and changes their manifests.
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { DrillFiles, DrillInput, FailureName, Proposal } from '../../drill/result.ts';
+import type { DrillFiles, DrillInput, DrillResult } from '../../drill/result.ts';
 import { messageOf } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
 import { drillInPool } from './drill-in-pool.ts';
-import { useDrill, type DrillAttempt, type DrillHost, type DrillWork } from './drill-store.ts';
+import {
+  useDrill,
+  type CellName,
+  type DrillAttempt,
+  type DrillHost,
+  type DrillState,
+  type DrillWork,
+} from './drill-store.ts';
 
 let running = new AbortController();
 
@@ -12,6 +19,9 @@ export const isSameInput = (a: DrillInput, b: DrillInput): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 
 export const showDrillProblem = (error: unknown): void => useDrill.setState({ problem: messageOf(error) });
+
+export const selectCell = ({ workload, failure }: CellName): void =>
+  useDrill.setState({ selected: { workload, failure } });
 
 const newId = (): string => bytesToHex(crypto.getRandomValues(new Uint8Array(8)));
 
@@ -27,11 +37,10 @@ interface Origin {
 /** Opens other manifests for editing. A newer form of the same files is compared with their last result. */
 export function takeManifests(input: DrillInput, { isFromLaptop, host }: Origin = {}): void {
   cancelDrill();
-  undoTrial();
   const { work } = useDrill.getState();
   const isRelated = work && Object.keys(work.input.files).every((path) => Object.hasOwn(input.files, path));
-  const next = { ...(isRelated && work), id: newId(), input, isFromLaptop };
-  useDrill.setState({ work: next, host, screen: 'edit', problem: undefined });
+  const next = { ...(isRelated && work), id: newId(), input, isFromLaptop, isFromLesson: host !== undefined };
+  useDrill.setState({ work: next, host, screen: 'edit', problem: undefined, selected: undefined, editAt: undefined });
 }
 
 export function drillManifests(input: DrillInput, origin?: Origin): void {
@@ -44,10 +53,10 @@ export function editManifests(edit: (files: DrillFiles) => DrillFiles): void {
   if (input !== undefined) change({ input: { ...input, files: edit(input.files) } });
 }
 
-/** An empty text applies the top folder. */
-export function applyOnly(folder: string): void {
+/** An empty list drills the top folder. */
+export function choosePaths(paths: readonly string[]): void {
   const { paths: _paths, ...input } = useDrill.getState().work?.input ?? { files: {} };
-  change({ input: folder === '' ? input : { ...input, paths: [folder] } });
+  change({ input: paths.length === 0 ? input : { ...input, paths } });
 }
 
 /** The editor cannot undo this, so the files as they were stay among the earlier manifests. */
@@ -59,18 +68,22 @@ export function replaceFiles(edit: (files: DrillFiles) => DrillFiles): void {
 export async function startDrill(): Promise<void> {
   const { work, host } = useDrill.getState();
   if (work === undefined) return;
-  const { attempt: last, trial } = work;
-  const input = trial ? { ...work.input, files: { ...work.input.files, ...trial.proposal.files } } : work.input;
+  const { attempt: last, input } = work;
+  const isRepeat = last !== undefined && isSameInput(last.input, input);
   const hasVerdicts = last?.status === 'done' && last.result?.obstacle === undefined;
-  if (hasVerdicts && !isSameInput(last.input, input)) change({ before: last });
-  running.abort();
+  if (hasVerdicts && !isRepeat) change({ before: last });
+  cancelDrill();
   const own = (running = new AbortController());
-  let attempt: DrillAttempt = { input, status: 'running' };
+  let attempt: DrillAttempt = {
+    input,
+    status: 'running',
+    ...(isRepeat && { fix: last.fix, isFixApplied: last.isFixApplied }),
+  };
   const tell = (news: Partial<DrillAttempt>): void => {
     if (!own.signal.aborted) change({ attempt: (attempt = { ...attempt, ...news }) });
   };
   tell({});
-  useDrill.setState({ screen: 'result', problem: undefined, lastWatched: undefined });
+  useDrill.setState({ screen: 'result', problem: undefined, hasWatched: false });
   try {
     tell({ status: 'done', result: await drillInPool(input, own.signal, tell) });
   } catch (error) {
@@ -83,35 +96,68 @@ export async function startDrill(): Promise<void> {
 
 export function cancelDrill(): void {
   running.abort();
+  useDrill.setState({ fixing: undefined });
   const attempt = useDrill.getState().work?.attempt;
   if (attempt?.status === 'running') change({ attempt: { ...attempt, status: 'stopped' } });
 }
 
-/** A proposal builds on the shown result, so it keeps a change that is still on trial. */
-export function tryProposal(failure: FailureName, proposal: Proposal): Promise<void> {
-  keepTrial();
-  const { attempt, before } = useDrill.getState().work ?? {};
-  change({ before: attempt, trial: { failure, proposal, earlier: before } });
-  return startDrill();
+/** Searches for a patch. The manifests stay as they are until the user applies it. */
+export async function fixAll(): Promise<void> {
+  const attempt = useDrill.getState().work?.attempt;
+  if (attempt?.result === undefined) return;
+  cancelDrill();
+  const { signal } = (running = new AbortController());
+  const tell = (news: DrillState['fixing']): void => {
+    if (!signal.aborted) useDrill.setState(({ fixing }) => ({ fixing: { ...fixing, ...news }, problem: undefined }));
+  };
+  const drill = (input: DrillInput): Promise<DrillResult> =>
+    drillInPool(input, signal, ({ finishedRuns, runs }) => tell({ finishedRuns, runs }));
+  tell({});
+  try {
+    const { fixDrill } = await import('../../drill/fix/fix.ts');
+    const onProgress = (step: string): void => tell({ step, finishedRuns: 0, runs: 0 });
+    const fix = await fixDrill(attempt.input, drill, { before: attempt.result, onProgress });
+    if (!signal.aborted) change({ attempt: { ...attempt, fix, isFixApplied: false } });
+  } catch (error) {
+    if (!signal.aborted) useDrill.setState({ problem: `Fix all has stopped. ${messageOf(error)}` });
+  }
+  if (!signal.aborted) cancelDrill();
 }
 
-export function keepTrial(): void {
+/** The shown drill, unless the manifests have changed since. */
+function currentAttempt(): DrillAttempt | undefined {
   const { work } = useDrill.getState();
-  if (work?.trial === undefined || work.attempt === undefined) return;
-  change({ input: work.attempt.input, trial: undefined });
+  return work?.attempt && isSameInput(work.input, work.attempt.input) ? work.attempt : undefined;
 }
 
-export function undoTrial(): void {
-  const { work } = useDrill.getState();
-  if (work?.trial === undefined) return;
-  running.abort();
-  change({ attempt: work.before, before: work.trial.earlier, trial: undefined });
+/** The new id keeps the unpatched files among the earlier manifests. */
+export function applyFix(): void {
+  const before = currentAttempt();
+  if (before?.fix === undefined) return;
+  const { fix } = before;
+  const input = { ...before.input, files: { ...before.input.files, ...fix.files } };
+  change({
+    id: newId(),
+    input,
+    before,
+    attempt: { input, status: 'done', result: fix.after, fix, isFixApplied: true },
+  });
+}
+
+export function undoFix(): void {
+  const before = useDrill.getState().work?.before;
+  if (before && currentAttempt()?.isFixApplied) change({ input: before.input, attempt: before, before: undefined });
+}
+
+export function closeFix(): void {
+  const attempt = useDrill.getState().work?.attempt;
+  if (attempt) change({ attempt: { ...attempt, fix: undefined } });
 }
 
 export async function copyToLaptop(run: Run, files: DrillFiles): Promise<void> {
   for (const [path, text] of Object.entries(files)) {
     if (!(await run.control.file(path, text)))
-      throw new Error(`The laptop did not take ${path}. ${run.view.getState().toast?.text ?? ''}`);
+      throw new Error(`Could not copy ${path} to the laptop. ${run.view.getState().toast?.text ?? ''}`);
     // The editor shows it at once, also while a paused laptop has not written the file.
     run.work.setDraft(path, text);
   }

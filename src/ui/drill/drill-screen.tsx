@@ -15,13 +15,13 @@ import { DrillButton } from './parts.tsx';
 import { ResultScreen } from './result-screen.tsx';
 import { ShareSheet } from './share-sheet.tsx';
 
-const UNSAVED = 'This browser cannot keep these manifests. Save the files before you leave the page.';
+const UNSAVED = 'This browser cannot store these manifests. Save the files before you leave the page.';
 
 export function DrillScreen(): ReactNode {
   const watched = useDrill((state) => state.watched);
   if (watched === undefined) return <Screen />;
   return (
-    <section className={css.watching} aria-label="A run of the drill">
+    <section className={css.watching} aria-label="Drill run">
       <DrillButton isMain autoFocus onClick={watched.leave}>
         ‹ Back to the drill
       </DrillButton>
@@ -33,13 +33,13 @@ export function DrillScreen(): ReactNode {
 }
 
 function Screen(): ReactNode {
-  const { screen, work, problem, isUnsaved, lastWatched } = useDrill();
+  const { screen, work, problem, isUnsaved, hasWatched } = useDrill();
   const element = useRef<HTMLDialogElement>(null);
   const isCovered = useView((view) => view.dialog !== undefined);
   useEffect(() => {
     element.current?.showModal();
-    element.current?.querySelector<HTMLElement>(lastWatched ? `[data-watch="${lastWatched}"]` : 'h2')?.focus();
-  }, [lastWatched]);
+    element.current?.querySelector<HTMLElement>(hasWatched ? '[aria-current=true] [data-watch]' : 'h2')?.focus();
+  }, [hasWatched]);
   // A pressed button often goes away. Without a focus, keys would reach the hidden cluster.
   useEffect(() => {
     if (!isCovered && document.activeElement === document.body) element.current?.querySelector('h2')?.focus();

@@ -1,5 +1,14 @@
 import { create } from 'zustand';
-import type { DrillInput, DrillProgress, DrillResult, FailureName, Proposal } from '../../drill/result.ts';
+import type {
+  DrillCell,
+  DrillInput,
+  DrillProgress,
+  DrillResult,
+  FixResult,
+  SourceLocation,
+} from '../../drill/result.ts';
+
+export type CellName = Pick<DrillCell, 'workload' | 'failure'>;
 
 /** One drill of one input. */
 export interface DrillAttempt extends Partial<DrillProgress> {
@@ -7,9 +16,13 @@ export interface DrillAttempt extends Partial<DrillProgress> {
   readonly status: 'running' | 'done' | 'stopped';
   /** The error that has stopped it. Undefined: the user has. */
   readonly error?: string;
+  /** What Fix all found. */
+  readonly fix?: FixResult | undefined;
+  /** `input` and `result` already include that patch. */
+  readonly isFixApplied?: boolean | undefined;
 }
 
-/** A lesson that drills its cluster. The learner makes each change there, so the drill tries no proposal. */
+/** A lesson that drills its cluster. The learner makes each change there. */
 export interface DrillHost {
   onResult(result: DrillResult, input: DrillInput): void;
   edit(): void;
@@ -21,13 +34,11 @@ export interface DrillWork {
   readonly id: string;
   readonly input: DrillInput;
   readonly isFromLaptop?: boolean | undefined;
+  /** The learner has to find the fixes. Unlike `host`, this survives a reload. */
+  readonly isFromLesson?: boolean;
   readonly attempt?: DrillAttempt | undefined;
   /** The last drill with verdicts before the manifests changed. */
   readonly before?: DrillAttempt | undefined;
-  /** Only `attempt` has this change, until the user keeps it. Undo makes `earlier` the drill before again. */
-  readonly trial?:
-    | { readonly failure: FailureName; readonly proposal: Proposal; readonly earlier: DrillAttempt | undefined }
-    | undefined;
 }
 
 export interface DrillState {
@@ -37,8 +48,13 @@ export interface DrillState {
   readonly host?: DrillHost | undefined;
   /** The page shows a run of the drill in place of the user's. */
   readonly watched?: { readonly title: string; readonly text: string; readonly leave: () => void } | undefined;
-  /** The row that gets the focus back after Watch. */
-  readonly lastWatched?: FailureName | undefined;
+  readonly selected?: CellName | undefined;
+  /** The selected cell gets the focus back after Watch. */
+  readonly hasWatched?: boolean;
+  /** Where the editor opens. */
+  readonly editAt?: SourceLocation | undefined;
+  /** The progress of Fix all, while it is running. */
+  readonly fixing?: Partial<Omit<DrillProgress, 'result'> & { readonly step: string }> | undefined;
   readonly problem?: string | undefined;
   /** The browser has refused to store the manifests. */
   readonly isUnsaved?: boolean;

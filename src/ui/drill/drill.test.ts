@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readApplication } from '../../drill/application/read.ts';
-import { FAILURE_NAMES, type DrillResult } from '../../drill/result.ts';
 import { imageYaml } from '../../cli/terminal/samples/image.ts';
 import { seal } from '../../lib/sealed-text.ts';
 import { filesWithSecrets, MAX_DRILL_LINK_BYTES, parseKeptDrills, sealDrill, unsealDrill } from './stored-manifests.ts';
 import { SAMPLE_SHOP } from './sample-shop.ts';
-import { pickedManifests, withOwnImages } from './sources.ts';
-import { stripInWords, trialVerdict } from './words.ts';
+import { pathChoices, pickedManifests, withOwnImages } from './sources.ts';
+import { fromTabJson, toTabJson } from './tab-json.ts';
+import { stripInWords } from './words.ts';
 
 const fixture = (name: string): string => readFileSync(`src/ui/drill/fixtures/${name}`, 'utf8');
 
@@ -19,14 +19,21 @@ describe('stored manifests', () => {
     expect(parseKeptDrills('{')).toEqual([]);
   });
 
+  it("stores a run's inputs once, however many cells show it", () => {
+    const inputs = ['manifests'];
+    const state = { cells: [{ inputs }, { inputs: ['other'] }, { inputs }], numbers: [[0], 1, null] };
+    expect(toTabJson(state).match(/manifests/g)).toHaveLength(1);
+    expect(fromTabJson(toTabJson(state))).toEqual(state);
+  });
+
   it('makes only links that it can open', () => {
     expect(unsealDrill(sealDrill(SAMPLE_SHOP) ?? '')).toEqual(SAMPLE_SHOP);
     expect(sealDrill({ files: { a: 'é'.repeat(MAX_DRILL_LINK_BYTES / 2) } })).toBeUndefined();
   });
 
   it.each([
-    [fixture('link-1.txt').slice(0, 40), 'lost its end'],
-    [seal('{}', { label: '2' }), 'A later version'],
+    [fixture('link-1.txt').slice(0, 40), 'is incomplete'],
+    [seal('{}', { label: '2' }), 'a newer version'],
     [seal('{"files":{"a":1}}', { label: '1' }), 'contains no manifests'],
     ['shpo', 'There is no sample "shpo"'],
   ])('names the mistake of the link %s', (link, message) => expect(() => unsealDrill(link)).toThrow(message));
@@ -44,6 +51,21 @@ describe('the files of a drill', () => {
     expect(paths({ 'base/a': '', 'prod/b': '' })).toEqual(['base/a', 'prod/b']);
   });
 
+  it('keeps templates, so that the drill can name them', async () => {
+    const picked = {
+      ...SAMPLE_SHOP.files,
+      'api.yaml.tpl': 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: {{ name }}\n',
+    };
+    const files = pickedManifests(new Map(Object.entries(picked)));
+    expect((await readApplication({ files })).unjudged).toMatchObject([{ file: 'api.yaml.tpl' }]);
+  });
+
+  it('offers folders and plain manifests as environments', () => {
+    const paths = ['eu/kustomization.yaml', 'eu/patch.yaml', 'plain/a.yaml', 'b.yaml', 'README.md', 'drill.yaml'];
+    const files = Object.fromEntries(paths.map((path) => [path, 'apiVersion: v1']));
+    expect(pathChoices(files)).toEqual(['eu', 'plain', 'b.yaml', 'plain/a.yaml']);
+  });
+
   it("takes the costs of the user's own image", async () => {
     const files = { 'shop.yaml': SAMPLE_SHOP.files['shop.yaml'] ?? '' };
     const own = imageYaml.replace('team/shop:1.0', 'shop:2.1').replace(/# (?=request:|login:)/g, '');
@@ -55,32 +77,8 @@ describe('the files of a drill', () => {
 });
 
 describe('the words of a result', () => {
-  const resultOf = (...verdicts: (boolean | null)[]): DrillResult => ({
-    name: 'shop',
-    setting: '',
-    assumptions: [],
-    failures: FAILURE_NAMES.map((name, i) => ({
-      name,
-      survived: verdicts[i] ?? null,
-      outcome: '',
-      entries: [],
-      proposals: [],
-    })),
-  });
-
-  it.each([
-    [true, true, true, 'It cured “Each machine is drained”.'],
-    [false, true, false, 'It did not cure “Each machine is drained”.'],
-    [true, false, false, 'It broke “A new version rolls out”.'],
-    [true, null, false, 'no longer judges “A new version rolls out”.'],
-  ])('judges a change after which its row is %s and another is %s', (drain, rollout, isCure, text) => {
-    const verdict = trialVerdict('drain', resultOf(false, true), resultOf(drain, rollout));
-    expect(verdict.isCure).toBe(isCure);
-    expect(verdict.text).toContain(text);
-  });
-
   it('tells a strip in words', () => {
     const bars = [0, 3, 1, 0].map((failed) => ({ served: 4 - failed, slow: 0, failed }));
-    expect(stripInWords({ seconds: 40, bars })).toBe('Visits in 40 s: 12 served, 4 failed between 10 s and 30 s');
+    expect(stripInWords({ seconds: 40, bars })).toBe('Requests over 40 s: 12 served, 4 failed between 10 s and 30 s');
   });
 });

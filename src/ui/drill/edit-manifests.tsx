@@ -1,19 +1,18 @@
 import { useState, type ReactNode } from 'react';
-import type { DrillInput } from '../../drill/result.ts';
-import { KUSTOMIZATIONS } from '../editor/apply-command.ts';
 import { FilePicker } from '../files/files-dialog.tsx';
 import { useRun } from '../session/use-run.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
-import { applyOnly, copyToLaptop, editManifests, replaceFiles, showDrillProblem, startDrill } from './drill-actions.ts';
+import { copyToLaptop, editManifests, replaceFiles, showDrillProblem, startDrill } from './drill-actions.ts';
 import { saveDrillFiles, takeDrillFiles } from './drill-files.ts';
 import { useDrill, type DrillWork } from './drill-store.ts';
 import css from './drill.module.css';
 import { DrillButton, DrillHead } from './parts.tsx';
+import { PathChoice } from './path-choice.tsx';
 
 const ManifestCode = late(async () => (await import('./manifest-code.tsx')).ManifestCode);
 
 const DRILL_FILE = 'drill.yaml';
-const TEMPLATE = `# Facts about your programs that manifests cannot give. Help explains all fields.
+const TEMPLATE = `# App behavior that the manifests don't describe. See Help for all fields.
 format: kubarium-drill/1
 # images:
 #   - image: registry.example.com/shop
@@ -21,13 +20,16 @@ format: kubarium-drill/1
 #     sigterm: 10s
 #     request: { cpu: 15ms }
 # skip: [zone]
+# accept:
+#   - { workload: cache, failure: crash, reason: It refills in seconds. }
 `;
 
 export function EditManifests({ work }: { readonly work: DrillWork }): ReactNode {
   const run = useRun();
   const { files } = work.input;
   const paths = Object.keys(files);
-  const [chosen, choose] = useState(paths.find((one) => /^kind:/m.test(files[one] ?? '')));
+  const editAt = useDrill((state) => state.editAt);
+  const [chosen, choose] = useState(editAt?.file ?? paths.find((one) => /^kind:/m.test(files[one] ?? '')));
   const [copied, setCopied] = useState<object>();
   const path = paths.find((one) => one === chosen) ?? paths[0] ?? 'manifests.yaml';
   const addDrillFile = (): void => {
@@ -36,7 +38,10 @@ export function EditManifests({ work }: { readonly work: DrillWork }): ReactNode
   };
   return (
     <>
-      <DrillHead title="The manifests" line="You edit a copy, which this browser keeps. Escape leaves the editor.">
+      <DrillHead
+        title="The manifests"
+        line="You are editing a copy stored in this browser. Press Escape to leave the editor."
+      >
         {work.attempt && (
           <DrillButton onClick={() => useDrill.setState({ screen: 'result' })}>Back to the result</DrillButton>
         )}
@@ -66,33 +71,12 @@ export function EditManifests({ work }: { readonly work: DrillWork }): ReactNode
             Copy to the laptop
           </DrillButton>
         )}
-        <FolderChoice input={work.input} />
         <small role="status">{copied === files && 'Copied.'}</small>
       </div>
-      <Boundary part="The editor" loading={<small>The editor loads…</small>}>
-        <ManifestCode path={path} />
+      <PathChoice input={work.input} />
+      <Boundary part="The editor" loading={<small>Loading the editor…</small>}>
+        <ManifestCode path={path} line={path === editAt?.file ? editAt.line : undefined} />
       </Boundary>
     </>
-  );
-}
-
-/** Overlays describe the same application several times, so the user chooses one. */
-export function FolderChoice({ input: { files, paths } }: { readonly input: DrillInput }): ReactNode {
-  const folders = Object.keys(files)
-    .filter((path) => KUSTOMIZATIONS.some((name) => path.endsWith(`/${name}`)))
-    .map((path) => path.slice(0, path.lastIndexOf('/')));
-  if (folders.length === 0 && paths === undefined) return null;
-  return (
-    <label>
-      Folder to apply{' '}
-      <select value={paths?.[0] ?? ''} onChange={({ target }) => applyOnly(target.value)}>
-        <option value="">the top folder</option>
-        {[...new Set([...folders, ...(paths ?? [])])].map((folder) => (
-          <option key={folder} translate="no">
-            {folder}
-          </option>
-        ))}
-      </select>
-    </label>
   );
 }

@@ -4,6 +4,7 @@ import { recall, remember } from '../base/remembered.ts';
 import { cancelDrill, isSameInput } from './drill-actions.ts';
 import { KEPT_DRILLS_FORMAT, parseKeptDrills, type KeptDrill } from './stored-manifests.ts';
 import { useDrill, type DrillState, type DrillWork } from './drill-store.ts';
+import { fromTabJson, toTabJson } from './tab-json.ts';
 
 const KEY = 'drills';
 const TAB_KEY = 'kubarium.drill';
@@ -44,7 +45,7 @@ function save({ work, screen }: DrillState): void {
   useDrill.setState({ isUnsaved: work !== undefined && !keepManifests(work) });
   try {
     sessionStorage.removeItem(TAB_KEY);
-    sessionStorage.setItem(TAB_KEY, JSON.stringify({ build: BUILD, work, screen }));
+    sessionStorage.setItem(TAB_KEY, toTabJson({ build: BUILD, work, screen }));
   } catch {
     // After a reload, the user runs the kept manifests again.
   }
@@ -53,7 +54,7 @@ function save({ work, screen }: DrillState): void {
 /** Only the build that wrote the results reads them, so they need no format. */
 function restoreTab(): void {
   try {
-    const kept = JSON.parse(sessionStorage.getItem(TAB_KEY) ?? '{}') as DrillState & { readonly build?: string };
+    const kept = fromTabJson(sessionStorage.getItem(TAB_KEY) ?? '{}') as DrillState & { readonly build?: string };
     if (kept.build === BUILD) useDrill.setState({ work: kept.work, screen: kept.screen });
   } catch {
     // The browser blocks its storage, so it has kept no result.

@@ -7,7 +7,7 @@ import css from './drill.module.css';
 
 const textAt = (path: string): string => useDrill.getState().work?.input.files[path] ?? '';
 
-export function ManifestCode({ path }: { readonly path: string }): ReactNode {
+export function ManifestCode({ path, line }: { readonly path: string; readonly line: number | undefined }): ReactNode {
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (place.current === null) return undefined;
@@ -19,12 +19,16 @@ export function ManifestCode({ path }: { readonly path: string }): ReactNode {
     model.onDidChangeContent(() => editManifests((files) => ({ ...files, [path]: model.getValue() })));
     const code = createCode(place.current);
     code.setModel(model);
-    if (text === '') code.focus();
+    if (line !== undefined) {
+      code.setPosition({ lineNumber: line, column: 1 });
+      code.revealLineInCenter(line, monaco.editor.ScrollType.Immediate);
+    }
+    if (text === '' || line !== undefined) code.focus();
     onEscape(place.current, (element) => element.closest('dialog')?.querySelector<HTMLElement>('[data-run]')?.focus());
     return () => {
       code.dispose();
       model.dispose();
     };
-  }, [path]);
+  }, [path, line]);
   return <div ref={place} className={css.code} />;
 }

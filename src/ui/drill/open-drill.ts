@@ -39,7 +39,7 @@ export function openDrillAddress(page: Page, value: string): void {
 
 export function closeDrill(): void {
   useDrill.getState().watched?.leave();
-  useDrill.setState({ isOpen: false, problem: undefined, lastWatched: undefined });
+  useDrill.setState({ isOpen: false, problem: undefined, hasWatched: false });
   markAddress(false);
 }
 

@@ -1,5 +1,4 @@
 import { useEffect, useRef, type ComponentProps, type ReactNode } from 'react';
-import type { Proposal } from '../../drill/result.ts';
 import app from '../widgets/app.module.css';
 import css from './drill.module.css';
 
@@ -13,11 +12,17 @@ interface Titled {
 }
 
 /** The title of a screen, the line below it, and its buttons. */
-export function DrillHead({ title, line, children }: Titled & { readonly line: ReactNode }): ReactNode {
+export function DrillHead({
+  title,
+  mark,
+  line,
+  children,
+}: Titled & { readonly mark?: ReactNode; readonly line: ReactNode }): ReactNode {
   return (
     <div className={css.head}>
       <div>
         <h2 tabIndex={-1} aria-live="polite">
+          {mark}
           {title}
         </h2>
         <p>{line}</p>
@@ -39,21 +44,5 @@ export function DrillSheet({ title, close, children }: Titled & { readonly close
       </header>
       {children}
     </dialog>
-  );
-}
-
-export function ProposalDiff({ proposal: { diff, caution } }: { readonly proposal: Proposal }): ReactNode {
-  return (
-    <>
-      <pre className={css.diff} translate="no" tabIndex={0} role="group" aria-label="The change">
-        {diff
-          .trimEnd()
-          .split('\n')
-          .map((line, index) => (
-            <span key={index} data-sign={/^(?:\+\+\+ |--- )/.test(line) ? '@' : line[0]}>{`${line}\n`}</span>
-          ))}
-      </pre>
-      {caution !== undefined && <p>{caution}</p>}
-    </>
   );
 }

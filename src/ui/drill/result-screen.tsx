@@ -1,18 +1,21 @@
 import { useState, type ReactNode } from 'react';
-import { titleOf } from '../../drill/report/summary.ts';
+import { summaryOf, titleOf } from '../../drill/report/summary.ts';
 import type { DrillResult } from '../../drill/result.ts';
+import { drillStatus } from '../../drill/status.ts';
 import { usePage } from '../session/use-run.ts';
-import { cancelDrill, isSameInput, keepTrial, startDrill, undoTrial } from './drill-actions.ts';
-import { saveDrillFiles } from './drill-files.ts';
+import { cancelDrill, fixAll, isSameInput, startDrill } from './drill-actions.ts';
 import { useDrill, type DrillAttempt, type DrillWork } from './drill-store.ts';
 import css from './drill.module.css';
-import { FolderChoice } from './edit-manifests.tsx';
+import { FixPanel } from './fix-panel.tsx';
 import { closeDrill } from './open-drill.ts';
-import { DrillButton, DrillHead, ProposalDiff } from './parts.tsx';
-import { ResultTable } from './result-table.tsx';
+import { DrillButton, DrillHead } from './parts.tsx';
+import { PathChoice } from './path-choice.tsx';
+import { ResultMatrix } from './result-matrix.tsx';
+import { ResultNotices } from './result-notices.tsx';
 import { RulesSheet } from './rules-sheet.tsx';
+import { NamedMark } from './status-mark.tsx';
 import { watchRun } from './watch-run.ts';
-import { assumptionsLine, scoreText, trialVerdict } from './words.ts';
+import { assumptionsLine, cellCounts, fewNames } from './words.ts';
 
 interface Props {
   readonly work: DrillWork;
@@ -21,58 +24,94 @@ interface Props {
 
 export function ResultScreen({ work, attempt }: Props): ReactNode {
   const [showsRules, setShowsRules] = useState(false);
-  const { status, result, error, finishedRuns, runs } = attempt;
+  const fixing = useDrill((state) => state.fixing);
+  const { input, status, result, error, fix, isFixApplied = false } = attempt;
   const before = work.before?.result;
-  const isStale = work.trial === undefined && !isSameInput(work.input, attempt.input);
-  const needsEdit = result?.obstacle !== undefined && !isStale;
-  const edit = (): void => {
-    const { host } = useDrill.getState();
-    keepTrial();
-    if (host === undefined) return useDrill.setState({ screen: 'edit' });
-    closeDrill();
-    host.edit();
-  };
+  const finished = status === 'done' ? result : undefined;
+  const isStale = !isSameInput(work.input, input);
   const line = (
     <>
-      {before && `Before your last change: ${scoreText(before)}. `}
-      {result?.setting}{' '}
-      <button type="button" className={css.link} onClick={() => setShowsRules(true)}>
-        Rules and assumptions
-      </button>
+      {finished && !finished.obstacle && `${summaryOf(finished)} `}
+      {before && !(fix && isFixApplied) && `Before your last change: ${cellCounts(before)}. `}
+      {input.paths && `Limited to ${fewNames(input.paths)}.`}
     </>
   );
   return (
     <>
-      <DrillHead title={headingOf(attempt)} line={line}>
-        {status === 'running' && (
-          <label>
-            <small>{runs ? `${finishedRuns} of ${runs} runs` : 'The application starts'}</small>
-            <progress value={finishedRuns ?? 0} max={runs || 1} />
-          </label>
-        )}
-        <DrillButton isMain={needsEdit} onClick={edit}>
-          Edit the manifests
-        </DrillButton>
-        <DrillButton
-          isMain={status !== 'running' && !needsEdit}
-          onClick={status === 'running' ? cancelDrill : () => void startDrill()}
-        >
-          {status === 'running' ? 'Cancel' : 'Run again'}
-        </DrillButton>
+      <DrillHead title={headingOf(attempt)} mark={finished && <NamedMark status={drillStatus(finished)} />} line={line}>
+        <Actions work={work} attempt={attempt} isStale={isStale} />
       </DrillHead>
-      {isStale && (
+      <p className={fixing ? css.note : 'visually-hidden'} role="status">
+        {fixing ? (
+          <>
+            <b>Looking for a fix.</b> {fixing.step}
+          </>
+        ) : (
+          fix && 'Fix all has finished.'
+        )}
+      </p>
+      {isStale && !result?.obstacle && (
         <p className={css.note}>You have changed the manifests since this drill. Run it again to test them.</p>
       )}
-      {result?.obstacle && <FolderChoice input={work.input} />}
-      <TrialNote work={work} attempt={attempt} />
+      {finished && fix && !work.isFromLesson && <FixPanel fix={fix} isApplied={isFixApplied} isStale={isStale} />}
+      {result && <ResultNotices result={result} />}
       {error !== undefined && <Obstacle reason={error} />}
       {result?.obstacle ? (
-        <Obstacle {...result.obstacle} />
+        <>
+          <Obstacle {...result.obstacle} />
+          <PathChoice input={work.input} isOpen />
+        </>
       ) : (
-        <ResultTable attempt={attempt} before={before} canTry={status === 'done' && !isStale} />
+        <ResultMatrix attempt={attempt} before={before} />
       )}
-      <small>{assumptionsLine(result?.assumptions ?? [])}</small>
+      <small>
+        {assumptionsLine(result?.assumptions ?? [])} {result?.setting}{' '}
+        <button type="button" className={css.link} onClick={() => setShowsRules(true)}>
+          Rules and assumptions
+        </button>
+      </small>
       {showsRules && <RulesSheet result={result} close={() => setShowsRules(false)} />}
+    </>
+  );
+}
+
+function Actions({ work, attempt, isStale }: Props & { readonly isStale: boolean }): ReactNode {
+  const { host, fixing } = useDrill();
+  const { status, result, fix } = attempt;
+  const { finishedRuns, runs } = fixing ?? attempt;
+  const isBusy = status === 'running' || fixing !== undefined;
+  const hasFailed = status === 'done' && result !== undefined && drillStatus(result) === 'failed';
+  const canFix = hasFailed && !isBusy && !isStale && !work.isFromLesson && fix === undefined;
+  const edit = (): void => {
+    if (host === undefined) return useDrill.setState({ screen: 'edit', editAt: undefined });
+    closeDrill();
+    host.edit();
+  };
+  return (
+    <>
+      {isBusy && (
+        <label>
+          <small>{runs ? `${finishedRuns} of ${runs} runs` : 'Starting the application'}</small>
+          <progress value={finishedRuns ?? 0} max={runs || 1} />
+        </label>
+      )}
+      <DrillButton
+        isMain={!isStale && (result?.obstacle !== undefined || (hasFailed && host !== undefined))}
+        onClick={edit}
+      >
+        Edit the manifests
+      </DrillButton>
+      <DrillButton
+        isMain={!isBusy && (isStale || status === 'stopped')}
+        onClick={isBusy ? cancelDrill : () => void startDrill()}
+      >
+        {isBusy ? 'Cancel' : 'Run again'}
+      </DrillButton>
+      {canFix && (
+        <DrillButton isMain onClick={() => void fixAll()}>
+          Fix all
+        </DrillButton>
+      )}
     </>
   );
 }
@@ -94,34 +133,5 @@ function Obstacle({ reason, recording }: NonNullable<DrillResult['obstacle']>): 
         </DrillButton>
       )}
     </div>
-  );
-}
-
-function TrialNote({ work: { trial, before }, attempt: { status, result } }: Props): ReactNode {
-  if (trial === undefined) return null;
-  const { proposal, failure } = trial;
-  const verdict = status === 'done' && result ? trialVerdict(failure, before?.result, result) : undefined;
-  return (
-    <section className={css.note} data-cure={verdict?.isCure} aria-label="The change on trial">
-      <div className={css.buttons}>
-        <p role="status">
-          <b>
-            {verdict ? 'You tried' : 'You try'}: {proposal.title}.
-          </b>{' '}
-          {verdict?.text ?? 'Only a whole drill shows whether it helps.'}
-        </p>
-        {verdict && (
-          <>
-            <DrillButton onClick={() => saveDrillFiles(proposal.files)}>Save the changed files</DrillButton>
-            <DrillButton onClick={keepTrial}>Keep the change</DrillButton>
-          </>
-        )}
-        <DrillButton onClick={undoTrial}>Undo the change</DrillButton>
-      </div>
-      <details open={verdict === undefined}>
-        <summary>The change</summary>
-        <ProposalDiff proposal={proposal} />
-      </details>
-    </section>
   );
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { FAILURE_TEXTS } from '../../drill/failures/texts.ts';
 import { SCOPE } from '../../drill/report/summary.ts';
 import type { DrillResult } from '../../drill/result.ts';
+import { RUN_TIMEOUT_MINUTES } from './drill-in-pool.ts';
 import { DrillSheet } from './parts.tsx';
 
 interface Props {
@@ -16,7 +17,7 @@ export function RulesSheet({ result, close }: Props): ReactNode {
         <thead>
           <tr>
             <th>Failure</th>
-            <th>The application survives if</th>
+            <th>A workload passes if</th>
           </tr>
         </thead>
         <tbody>
@@ -28,6 +29,10 @@ export function RulesSheet({ result, close }: Props): ReactNode {
           ))}
         </tbody>
       </table>
+      <p>
+        A run that takes more than {RUN_TIMEOUT_MINUTES} minutes in this browser is stopped, and its cells are not
+        judged.
+      </p>
       <h3>Assumptions</h3>
       <ul>
         <li>

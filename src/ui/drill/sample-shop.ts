@@ -1,6 +1,6 @@
 import type { DrillInput } from '../../drill/result.ts';
 
-const DRILL_FILE = `# Facts about your programs that manifests cannot give.
+const DRILL_FILE = `# App behavior that the manifests don't describe.
 format: kubarium-drill/1
 images:
   - image: registry.example.com/shop

@@ -19,19 +19,19 @@ export function ShareSheet({ input, close }: { readonly input: DrillInput; reado
     <DrillSheet title="Share this drill" close={close}>
       <p>
         {link === undefined
-          ? 'These files are too large for a link, so send the files.'
-          : `The link contains the whole text of ${fewNames(Object.keys(input.files))}. The receiver's browser runs the same drill.`}
+          ? 'These files are too large for a link, so send them directly.'
+          : `The link contains the full text of ${fewNames(Object.keys(input.files))}. Opening it runs the same drill.`}
       </p>
       {link !== undefined && link.length > MAX_LINK_LENGTH && (
         <p>
-          It has {thousands(link.length)} characters. Chats and mail programs cut links above{' '}
-          {thousands(MAX_LINK_LENGTH)}, so the files are safer there.
+          It is {thousands(link.length)} characters long. Chat and email apps may truncate links longer than{' '}
+          {thousands(MAX_LINK_LENGTH)}, so sending the files is more reliable.
         </p>
       )}
       {secrets.length > 0 && (
         <p className={app.problem} role="alert">
-          Secrets or passwords may be in {fewNames(secrets)}. Every receiver can read them. You can remove a Secret
-          first: the drill makes a placeholder for it.
+          {fewNames(secrets)} may contain Secrets or passwords, which any recipient can read. If you remove a Secret
+          first, the drill uses a placeholder instead.
         </p>
       )}
       <div className={css.buttons}>

@@ -16,10 +16,11 @@ export function sealDrill(input: DrillInput): string | undefined {
 export function unsealDrill(sealed: string): DrillInput {
   const version = /^\d+/.exec(sealed)?.[0];
   if (version === undefined)
-    throw new LinkError(`There is no sample "${sealed.slice(0, 40)}"`, 'The sample is "shop".');
-  if (version !== VERSION) throw new LinkError('A later version has made this link', 'Update Kubarium to open it.');
+    throw new LinkError(`There is no sample "${sealed.slice(0, 40)}"`, 'The only sample is "shop".');
+  if (version !== VERSION)
+    throw new LinkError('This link was created by a newer version', 'Update Kubarium to open it.');
   const input = drillInputOf(jsonOrNothing(unseal(sealed, { maxBytes: MAX_DRILL_LINK_BYTES, hasLabel: true })));
-  if (input === undefined) throw new LinkError('This link contains no manifests', 'Ask the sender for it once more.');
+  if (input === undefined) throw new LinkError('This link contains no manifests', 'Ask the sender for a new link.');
   return input;
 }
 

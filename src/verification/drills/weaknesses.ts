@@ -73,9 +73,15 @@ export interface Weakness {
   readonly files: DrillFiles;
   /** The rows that fail, each with a part of its cause. */
   readonly fails: Readonly<Partial<Record<FailureName, string>>>;
-  /** Default: the files with the proposal of a failed row. */
-  readonly cured?: DrillFiles;
 }
+
+export const SOUND_FILES = filesOf(SOUND, 'request: { cpu: 1ms }');
+
+/** Its weakness is in the program, so no change to the manifest fixes it. */
+export const NEEDS_API_SERVER: Weakness = {
+  files: filesOf(SOUND, 'calls: [https://kubernetes.default.svc/healthz]'),
+  fails: { 'control-plane': '' },
+};
 
 export const WEAKNESSES = {
   // A rollout adds the new pod first. The budget lets the only pod go.
@@ -84,20 +90,19 @@ export const WEAKNESSES = {
     fails: {
       drain: 'The only Pod was evicted',
       crash: 'The only Pod had to wait',
-      machine: 'The only Pod ran on this machine',
-      zone: 'The only Pod ran in this zone',
+      machine: 'The only Pod was on this machine',
+      zone: 'The only Pod was in this zone',
     },
   },
   // A constraint for machines turns off the scheduler's own preference for other zones.
   'no-zone-spreading': {
     files: filesOf(SOUND.replace(spreadOver(ZONE), '')),
-    fails: { zone: 'Both Pods ran in this zone' },
+    fails: { zone: 'Both Pods were in this zone' },
   },
   // The replacement of an evicted pod must join the other pod on the cordoned machine.
   'one-machine': {
     files: filesOf(SOUND.replace(SPREAD, affinity('podAffinity', MACHINE))),
-    fails: { drain: 'because of its affinity', machine: 'allows no other', zone: 'allows no other' },
-    cured: filesOf(SOUND),
+    fails: { drain: 'because of its affinity', machine: 'as the manifest requires', zone: 'as the manifest requires' },
   },
   // The next drain begins while the first replacement still starts.
   'no-budget': {
@@ -106,17 +111,17 @@ export const WEAKNESSES = {
   },
   'strict-budget': {
     files: filesOf(SOUND.replace('maxUnavailable: 1', 'minAvailable: 2')),
-    fails: { drain: 'The budget shop allowed no eviction' },
+    fails: { drain: 'PodDisruptionBudget shop blocked eviction' },
   },
   // Each new pod gets visitors before it listens.
   'no-readiness-probe': {
     files: filesOf(SOUND.replace(PROBE, '')),
-    fails: { drain: 'counted as Ready', rollout: 'counted as Ready', 'bad-rollout': 'counted as Ready' },
+    fails: { drain: 'were marked Ready', rollout: 'were marked Ready', 'bad-rollout': 'were marked Ready' },
   },
   // A broken version stops no old pod.
   'no-prestop': {
     files: filesOf(SOUND.replace(SLEEP, '')),
-    fails: { drain: 'still got visitors', rollout: 'still got visitors' },
+    fails: { drain: 'still receiving requests', rollout: 'still receiving requests' },
   },
   recreate: {
     files: filesOf(SOUND.replace('RollingUpdate', 'Recreate')),
@@ -125,11 +130,11 @@ export const WEAKNESSES = {
   // Three pods fill three zones, and 25 % of three lets no old pod go first.
   'no-room-to-roll': {
     files: filesOf(SOUND.replace('replicas: 2', 'replicas: 3').replace(SPREAD, affinity('podAntiAffinity', ZONE))),
-    fails: { rollout: 'found no machine because of its affinity' },
+    fails: { rollout: 'was unschedulable because of its affinity' },
   },
   // A pod answers 8 requests a second. One is enough for 4 visits, but two are too few for 20.
   'low-maximum': {
     files: filesOf(SOUND + AUTOSCALER, 'startup: 5s, request: { cpu: 25ms }'),
-    fails: { rush: 'reached their CPU limit, and the autoscaler was at its maximum' },
+    fails: { rush: 'reached their CPU limit, and the autoscaler was at maxReplicas' },
   },
 } as const satisfies Record<string, Weakness>;

@@ -1,0 +1,86 @@
+import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
+import { record, str } from '../../cli/kubectl/object.ts';
+import type { Json } from '../../lib/json.ts';
+import { withStoppedClock } from '../../lib/stopped-clock.ts';
+import type { Application, DrillWorkload, SourceObject } from '../application/application.ts';
+import { isSameWorkload } from '../causes/finding.ts';
+import type { DrillFiles } from '../result.ts';
+import { withChange } from './edit-document.ts';
+import { editFiles, type ObjectEdit } from './edit-files.ts';
+import type { RemedyStep } from './plan.ts';
+import type { RemedyEdit, WorkloadContext } from './remedy.ts';
+
+export type DraftSource = Pick<Application, 'files' | 'objects' | 'workloads'>;
+
+export const UNEDITABLE = 'the drill cannot safely edit its manifest';
+
+/** An Argo Rollout runs as a Deployment, but keeps its kind in the files. */
+const writtenKind = ({ kind, object }: SourceObject): string => str(object, 'kind') || kind;
+const keyOf = (source: SourceObject): string => `${writtenKind(source)}/${source.namespace}/${source.name}`;
+
+/** The user's files after some steps. Each step sees the objects as the earlier ones left them. */
+export class ManifestDraft {
+  /** The changed and the new files. */
+  readonly files: DrillFiles;
+  readonly applied = new Map<RemedyStep, RemedyEdit>();
+  readonly #application: DraftSource;
+  /** One for each object, so that a kustomization gets one patch for it. */
+  readonly #edits = new Map<string, ObjectEdit>();
+
+  constructor(application: DraftSource, steps: readonly RemedyStep[]) {
+    this.#application = application;
+    for (const step of steps) this.#add(step);
+    let { files } = application;
+    for (const [key, edit] of this.#edits) {
+      const edited = editFiles(files, edit);
+      if (edited === undefined) this.#discard(key);
+      else files = edited;
+    }
+    this.files = Object.fromEntries(Object.entries(files).filter(([path, text]) => text !== application.files[path]));
+  }
+
+  contextOf(workload: DrillWorkload): WorkloadContext {
+    const objects = this.#application.objects.filter(({ namespace }) => namespace === workload.namespace);
+    const withCompanion = (source: SourceObject): SourceObject[] => {
+      const object = this.#edits.get(keyOf(source))?.companion;
+      return [this.#edited(source), ...(object ? [{ ...source, kind: str(object, 'kind'), object }] : [])];
+    };
+    return { workload: this.#edited(workload), objects: objects.flatMap(withCompanion) };
+  }
+
+  /** `git apply` needs the mark of a missing last line break, which lib/unified-diff does not write. */
+  diff(): string {
+    const options = { context: 3, headerOptions: FILE_HEADERS_ONLY };
+    const diffs = Object.entries(this.files).map(([path, after]) => {
+      const before = this.#application.files[path];
+      const from = before === undefined ? '/dev/null' : `a/${path}`;
+      return withStoppedClock(() =>
+        createTwoFilesPatch(from, `b/${path}`, before ?? '', after, undefined, undefined, options),
+      );
+    });
+    return diffs.join('');
+  }
+
+  #add(step: RemedyStep): void {
+    const workload = this.#application.workloads.find((workload) => isSameWorkload(workload, step.workload));
+    const remedy = workload && step.recipe(this.contextOf(workload));
+    if (remedy === undefined || 'refusal' in remedy) return;
+    const key = keyOf(remedy.source);
+    const earlier = this.#edits.get(key) ?? {
+      source: { ...remedy.source, kind: writtenKind(remedy.source) },
+      changes: [],
+    };
+    this.#edits.set(key, { ...remedy, ...earlier, changes: [...earlier.changes, ...remedy.changes] });
+    this.applied.set(step, remedy);
+  }
+
+  #discard(key: string): void {
+    this.#edits.delete(key);
+    for (const [step, { source }] of this.applied) if (keyOf(source) === key) this.applied.delete(step);
+  }
+
+  #edited<T extends SourceObject>(source: T): T {
+    const changes = this.#edits.get(keyOf(source))?.changes ?? [];
+    return { ...source, object: record(changes.reduce<Json>(withChange, source.object)) };
+  }
+}

@@ -1,0 +1,77 @@
+import { FAILURE_TEXTS } from '../failures/texts.ts';
+import { FAILURE_NAMES, type DrillResult, type FailureName, type SourceLocation } from '../result.ts';
+import { checksOf, type Check } from './checks.ts';
+
+const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
+
+const LEVELS: Partial<Record<Check['status'], string>> = {
+  failed: 'error',
+  'not-judged': 'error',
+  warning: 'warning',
+  // Some viewers ignore suppressions, and must not fail a build for an accepted weakness.
+  accepted: 'note',
+  note: 'note',
+};
+
+const TITLES: Readonly<Record<Exclude<Check['rule'], FailureName>, string>> = {
+  start: 'The drill has no verdict',
+  unjudged: 'An object was not judged',
+  'unused-accept': 'An accept entry is no longer needed',
+  'pdb-no-match': 'A PodDisruptionBudget selects no Pods',
+  'cronjob-labels': "A Job's Pods share a workload's labels",
+  netpol: 'A NetworkPolicy blocks traffic',
+  quorum: 'One failure can break a quorum',
+  emptydir: 'Data is stored in an emptyDir',
+  'probe-port': 'A probe uses an undeclared port',
+  grace: 'Shutdown outlasts the grace period',
+  'hpa-replicas': 'An autoscaled workload sets replicas',
+  'name-typo': 'A reference looks misspelled',
+  'cloud-balancer': 'A cloud load balancer targets Pods directly',
+  'unknown-field': 'Kubernetes drops or rejects a field',
+  'worker-downtime': 'A workload had no Ready Pod',
+};
+
+/** A result in SARIF 2.1.0, which code scanning shows beside the manifests' lines. */
+export function sarifOf(result: DrillResult, strict = false): string {
+  const checks = checksOf(result, strict).filter(({ status }) => status in LEVELS);
+  // Code scanning needs a location for each result.
+  const obstacles = checks.filter(({ location }) => location === undefined);
+  const results = checks.flatMap((check) => (check.location ? resultOf(check, check.location) : []));
+  const run = {
+    tool: { driver: { name: 'Kubarium', rules: [...new Set(checks.map(({ rule }) => rule))].map(ruleOf) } },
+    invocations: [
+      {
+        executionSuccessful: obstacles.length === 0,
+        toolExecutionNotifications: obstacles.map(({ text }) => ({ level: 'error', message: messageOf(text) })),
+      },
+    ],
+    results,
+  };
+  return `${JSON.stringify({ $schema: SCHEMA, version: '2.1.0', runs: [run] }, undefined, 2)}\n`;
+}
+
+const isFailure = (rule: string): rule is FailureName => FAILURE_NAMES.some((name) => name === rule);
+
+function ruleOf(id: Check['rule']): object {
+  if (!isFailure(id)) return { id, shortDescription: { text: TITLES[id] } };
+  const { title, action, rule } = FAILURE_TEXTS[id];
+  return {
+    id,
+    shortDescription: { text: title },
+    fullDescription: { text: `${action} The application survives if ${rule}.` },
+  };
+}
+
+function resultOf({ rule, subject, status, text, accepted }: Check, { file, line }: SourceLocation): object {
+  const uri = file.split('/').map(encodeURIComponent).join('/');
+  return {
+    ruleId: rule,
+    level: LEVELS[status],
+    message: messageOf(`${subject}${status === 'not-judged' ? ' was not judged' : ''}: ${text}`),
+    locations: [{ physicalLocation: { artifactLocation: { uri }, region: { startLine: line } } }],
+    ...(accepted !== undefined && { suppressions: [{ kind: 'external', justification: accepted }] }),
+  };
+}
+
+/** In a SARIF message, brackets make links and braces make placeholders. */
+const messageOf = (text: string) => ({ text: text.replace(/[\\[\]]/g, '\\$&').replace(/[{}]/g, '$&$&') });
