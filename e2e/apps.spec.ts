@@ -19,7 +19,7 @@ test('the keyboard reaches pods, actions and faults, and the accessibility check
   await openApps(page);
   const terminal = page.locator('.xterm-rows:visible');
   const pods = page.locator('[data-pods]');
-  await page.getByRole('button', { name: 'One pod more of shop' }).press('Enter');
+  await page.getByRole('button', { name: 'Scale up shop' }).press('Enter');
   await passTimeUntil(page.locator('[data-pods][data-shape="running"]').nth(4));
   await expect(terminal).toContainText('kubectl scale deployment/shop --replicas=5');
   await expect(page.locator('[data-pods][data-shape="running"]')).toHaveCount(5);
@@ -79,9 +79,9 @@ test.describe('on a touch screen', () => {
 
   test('taps scale an application, show the system pods and inject a fault', async ({ page }) => {
     await openApps(page);
-    await page.getByRole('button', { name: 'One pod fewer of shop' }).tap();
-    await passTimeUntil(view(page).filter({ hasText: '3 wanted' }));
-    await page.getByRole('button', { name: /^Show \d+ system pods/ }).tap();
+    await page.getByRole('button', { name: 'Scale down shop' }).tap();
+    await passTimeUntil(view(page).filter({ hasText: '3 desired' }));
+    await page.getByRole('button', { name: /^Show \d+ system Pods/ }).tap();
     await expect(page.getByRole('region', { name: 'Deployment coredns' })).toBeVisible();
     await page.getByRole('button', { name: /^Namespaces/ }).tap();
     await page.getByRole('checkbox', { name: /^default/ }).tap();
@@ -95,7 +95,7 @@ test.describe('on a touch screen', () => {
 test('500 pods on 20 workers become counts that fit the window', async ({ page }) => {
   const cluster = await openPaused(page, '#controlPlanes=1&workers=20&placement=in-thread');
   await page.getByRole('tab', { name: 'Apps' }).click();
-  await expect(view(page)).toContainText('No application runs here yet');
+  await expect(view(page)).toContainText('No applications are running yet');
   await run(cluster, 'kubectl create deployment big --image=nginx --replicas=470');
   await run(cluster, 'kubectl create deployment small --image=nginx --replicas=30');
   await passTime(page, 45);

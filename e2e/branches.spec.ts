@@ -118,7 +118,9 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await page.getByRole('group', { name: 'power-off worker-2' }).getByRole('button', { name: 'Without it?' }).click();
   await expect(comparison()).toBeVisible();
   expect(await recordingOf(page)).toMatchObject({ until, inputs: inputs.filter(({ kind }) => kind !== 'fault') });
-  await expect(comparison().getByRole('row', { name: 'Failed visits' })).toHaveText(/visits[1-9]\d* of \d+0 of \d+$/);
+  await expect(comparison().getByRole('row', { name: 'Failed requests' })).toHaveText(
+    /requests[1-9]\d* of \d+0 of \d+$/,
+  );
   const [off = 0, healed = 0] = inputs.filter(({ kind }) => kind === 'fault').map(({ at }) => at);
   await expect(comparison()).toContainText(`Same until ${instant(off)}. First difference that a visitor could notice:`);
   const [, minutes, seconds] = /could notice: (\d+):(\d+\.\d+)/.exec(await comparison().innerText()) ?? [];
@@ -147,7 +149,7 @@ test('a dropped fault in the past starts a branch at that moment, and the presen
   const present = await recordingOf(page);
   const moment = await goBack();
   await dropFault(cluster, 'power-off', cluster.target('machine:worker-1'));
-  await expect(card()).toContainText(/^C starts at .+: power-off worker-1\. A stays as it was\./);
+  await expect(card()).toContainText(/^C starts at .+: power-off worker-1\. A is unchanged\./);
   await expect(cluster.target('machine:worker-1')).toHaveAttribute('data-state', 'off');
   const { inputs } = await recordingOf(page);
   expect(Math.abs((inputs.at(-1)?.at ?? 0) - moment)).toBeLessThan(1_000);
@@ -184,7 +186,7 @@ test('a typed line and a saved file in the past start branches; Esc gives one up
   await expect(page.getByRole('group', { name: 'the past' })).toBeVisible();
   expect(await ids()).toBe('ABCD');
   await button('Save').click();
-  await expect(card()).toContainText('save web.yaml. D stays as it was.');
+  await expect(card()).toContainText('save web.yaml. D is unchanged.');
   await arrived('E');
   await expect.poll(async () => JSON.stringify((await recordingOf(page)).inputs.at(-1))).toContain('web.yaml');
   await page.getByRole('tab', { name: 'Terminal 1' }).click();
@@ -202,14 +204,14 @@ test('a key and a button of the Apps view act in the past, and a branch can be c
   await arrived('E');
   await page.getByRole('tab', { name: 'Apps' }).click();
   await goBack();
-  await button('One pod more of web').click();
+  await button('Scale up web').click();
   await expect(card()).toContainText(/^F starts at .+--replicas=5/);
   await arrived('F');
   await resumeRun(page);
   await expect(cluster.terminal).toContainText('deployment.apps/web scaled');
   await showPanel(page, 'Checks');
   await button('Check the whole branch').click();
-  await expect(page.getByText('The checks ended at')).toHaveCount(0);
+  await expect(page.getByText('Checking stopped at')).toHaveCount(0);
   await arrived('F');
   await expect(page.getByText(/^\d+ checks pass$/)).toBeVisible();
   await expect(cluster.terminal).toContainText('deployment.apps/web scaled');
@@ -224,7 +226,7 @@ test('the dashboard starts the sixth branch, and a seventh is refused', async ()
   await page.getByRole('tab', { name: /^etcd/ }).click();
   await inList('A', 'Show');
   await button('Undo').click();
-  await expect(page.getByRole('dialog')).toContainText('A run has at most 6 branches. Delete one, and try again.');
+  await expect(page.getByRole('dialog')).toContainText('A run can have at most 6 branches. Delete one and try again.');
   await row('B').getByRole('textbox').fill('my <b>calm</b> day');
   await passesAxe('dialog');
   await button('Close').click();
@@ -235,12 +237,14 @@ test('an autosave and a file keep all branches', async () => {
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('calm</b> day')]);
   await page.reload();
   await button('Continue').click();
-  await expect(page.getByText('Your run continues where you left it.').first()).toBeAttached();
+  await expect(page.getByText('Your run has resumed where you left off.').first()).toBeAttached();
   await button('Branch A').click();
   await expect(row('B').getByRole('textbox')).toHaveValue('my <b>calm</b> day');
   await row('B').getByRole('button', { name: 'Compare with A' }).click();
   await arrived('B');
-  await expect(comparison().getByRole('row', { name: 'Failed visits' })).toHaveText(/visits[1-9]\d* of \d+0 of \d+$/);
+  await expect(comparison().getByRole('row', { name: 'Failed requests' })).toHaveText(
+    /requests[1-9]\d* of \d+0 of \d+$/,
+  );
   expect([await ids(), await faults()]).toEqual(['ABCDEF', []]);
 
   await comparison().getByRole('slider').press('Escape');

@@ -55,7 +55,7 @@ test('without nested workers, the page says so and runs the cluster in one threa
     await route.fulfill({ response, body: `delete globalThis.Worker;${await response.text()}` });
   });
   await page.goto(`./${SMALLEST}&placement=workers`);
-  await expect(page.getByRole('alert').filter({ hasText: 'no nested module workers' })).toBeVisible();
+  await expect(page.getByRole('alert').filter({ hasText: 'support nested module workers' })).toBeVisible();
   await booted(page);
   expect(await statusOf(page)).toMatchObject({ placement: 'in-thread' });
 });
@@ -64,7 +64,7 @@ test('without module workers, the page names browsers that have them', async ({ 
   // An old browser ignores the option `type`.
   await page.addInitScript('{ const Real = Worker; window.Worker = function (url) { return new Real(url); }; }');
   await page.goto('./');
-  await expect(page.getByText('Open the page in a current Firefox')).toBeVisible();
+  await expect(page.getByText('Open this page in a recent version of Firefox')).toBeVisible();
 });
 
 for (const [file, lacks] of [

@@ -15,7 +15,7 @@ test('charts cover the whole run, follow the selection, lead to a moment and com
   await passTime(page, 10);
 
   const timeline = page.getByRole('region', { name: 'timeline' });
-  const visits = page.getByRole('group', { name: 'Visits a second' });
+  const visits = page.getByRole('group', { name: 'Requests per second' });
   await timeline.getByRole('button', { name: 'Charts' }).click();
   await expect(visits).toContainText('2 failed');
   await expect(visits.getByRole('img')).toHaveAccessibleName(/^served: lowest 0, highest [23] at/);

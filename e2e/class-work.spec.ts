@@ -37,7 +37,7 @@ async function downloaded(page: Page, control: Locator): Promise<string> {
 test("links open their run on a class's server, and students get their work when it ends", async ({ browser }) => {
   const flags = `--port 0 --class --class-address 127.0.0.1 --class-port 0 --class-name ${NAME}`.split(' ');
   server = spawn(process.execPath, ['scripts/start.mjs', ...flags, '--kubeconfig', join(folder, 'kubeconfig')]);
-  const printed = await waitForOutput(server, /(Kubarium: [^]*read and alter it)/);
+  const printed = await waitForOutput(server, /(Kubarium: [^]*read and alter its traffic)/);
   const [, own = '', address = '', invitation = ''] =
     /Kubarium: (\S+)[^]*open (\S+) and[^]*link: (\S+)/.exec(printed) ?? [];
   const [teacher, student] = [await browser.newPage(), await (await browser.newContext()).newPage()];
@@ -46,7 +46,7 @@ test("links open their run on a class's server, and students get their work when
   await pauseRun(teacher);
   await student.addInitScript((text) => localStorage.setItem('kubarium.progress-1', text), PROGRESS);
   await student.goto(invitation);
-  await expect(bar(student)).toContainText('You follow the class.');
+  await expect(bar(student)).toContainText("You're following the class.");
   await button(student, 'Try it yourself').click();
   await booted(student);
   await run({ page: student, terminal: terminalOf(student), target: (id) => student.locator(id) }, 'echo my-work');
@@ -60,12 +60,12 @@ test("links open their run on a class's server, and students get their work when
   await test.step('a link opens in a second tab, which leaves the seat to the first', async () => {
     await tab.goto(link);
     await expect(terminalOf(tab)).toContainText('my-work');
-    await expect(bar(student)).toContainText('The class goes on.');
+    await expect(bar(student)).toContainText('The class is continuing.');
     await button(tab, 'Join the class').click();
-    await expect(bar(tab)).toContainText('You follow the class.');
+    await expect(bar(tab)).toContainText("You're following the class.");
     expect(tab.url()).toBe(`${address}/index.html`);
     await tab.getByRole('link', { name: 'Questions only' }).click();
-    await expect(tab.getByText('You are in.')).toBeVisible();
+    await expect(tab.getByText("You've joined.")).toBeVisible();
   });
 
   await test.step('lessons and examples open without a code, also at the short address', async () => {

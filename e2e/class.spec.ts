@@ -30,7 +30,7 @@ test.afterAll(() => {
 async function startServer() {
   const flags = `--port 0 --class --class-address 127.0.0.1 --class-port 0 --class-name ${NAME}`.split(' ');
   server = spawn(process.execPath, ['scripts/start.mjs', ...flags, '--kubeconfig', join(folder, 'kubeconfig')]);
-  const printed = await waitForOutput(server, /(Kubarium: [^]*read and alter it)/);
+  const printed = await waitForOutput(server, /(Kubarium: [^]*read and alter its traffic)/);
   const [, own = '', address = '', code = '', link = ''] =
     /Kubarium: (\S+)[^]*open (\S+) and type the code (\w+)[^]*█[^]*link: (\S+)/.exec(printed) ?? [];
   return { own, address, code, link, port: Number(new URL(address).port) };
@@ -121,7 +121,7 @@ async function askAndReveal(
 async function tryAndReturn(teacher: Page, laptop: Page): Promise<void> {
   const isKept = await keepsRun(laptop);
   await button(laptop, 'Run').click();
-  await expect(laptop.getByText('Your teacher moves this clock.')).toBeVisible();
+  await expect(laptop.getByText('Your teacher controls the clock.')).toBeVisible();
   await button(laptop, 'Try it yourself').click();
   await expect(bar(teacher)).toContainText('1 trying');
   await passTime(teacher, 2);
@@ -163,7 +163,7 @@ async function predictInLesson(teacher: Page, laptop: Page, phone: Page): Promis
   const lesson = new LessonPage(teacher);
   await teacher.evaluate((hash) => (location.hash = hash), `${fragmentOf({ text: LESSON })}&placement=in-thread`);
   await lesson.waitFor('predict');
-  await button(teacher, 'Ask the class this prediction').click();
+  await button(teacher, 'Ask the class to predict').click();
   await phone.getByRole('spinbutton').fill('3');
   await button(phone, 'Answer').click();
   await expectSameRun(teacher, laptop);
@@ -196,11 +196,11 @@ test('a class follows its teacher, answers, tries things, and outlasts lost conn
   await laptop.goto(address);
   await laptop.getByRole('textbox').fill('000000');
   await button(laptop, 'Join').click();
-  await expect(laptop.getByText('This code is wrong.')).toBeVisible();
+  await expect(laptop.getByText('That code is incorrect.')).toBeVisible();
   await laptop.getByRole('textbox').fill(code.toLowerCase());
   await button(laptop, 'Join').click();
   await phone.goto(link);
-  await expect(phone.getByText('You are in.')).toBeVisible();
+  await expect(phone.getByText("You've joined.")).toBeVisible();
   const crowd = Array.from({ length: CROWD }, () => student(port, `code.${code}`));
   await expect(bar(teacher)).toContainText('102 here · 100 behind');
 
@@ -217,7 +217,7 @@ test('a class follows its teacher, answers, tries things, and outlasts lost conn
       if (index >= 2) peer.send({ t: 'here', run: 1, at: now, hash: index === 2 ? '00' : hash });
     }
     await expect(bar(teacher)).toContainText('102 here · 2 behind · 1 differs');
-    await teacher.getByRole('checkbox', { name: 'Follow my eyes' }).check();
+    await teacher.getByRole('checkbox', { name: 'Share my view' }).check();
     await clusterOf(teacher).target('machine:worker-1').press('Enter');
     await expect(laptop.locator('[data-panel="inspector"]').first()).toContainText('worker-1');
   });
@@ -236,7 +236,7 @@ test('a class follows its teacher, answers, tries things, and outlasts lost conn
     await expectSameRun(teacher, laptop);
     const { now, hash } = await statusOf(teacher);
     await teacher.reload();
-    await expect(teacher.getByText('The class continues where you left it.').first()).toBeAttached();
+    await expect(teacher.getByText('The class has resumed where you left off.').first()).toBeAttached();
     expect(await statusOf(teacher)).toMatchObject({ now, hash, running: false });
     await passTime(teacher, 2);
     await expectSameRun(teacher, laptop);
@@ -257,7 +257,7 @@ test('a class follows its teacher, answers, tries things, and outlasts lost conn
     await phone.getByRole('link', { name: 'Watch the cluster' }).click();
     await expect(bar(phone)).toBeVisible();
     await expectSameRun(teacher, phone);
-    await expect(bar(phone)).toContainText('You follow the class.');
+    await expect(bar(phone)).toContainText("You're following the class.");
   });
   expect(problems).toEqual([]);
 });

@@ -14,7 +14,7 @@ test('the search runs commands, Escape ends one thing at a time, and tabs have a
   };
 
   await search('kubectl get pods');
-  await expect(dialog.getByRole('status')).toContainText('No command has these words');
+  await expect(dialog.getByRole('status')).toContainText('No matching commands');
   await keyboard.press('Enter');
   await dialog.getByRole('combobox').fill('');
   // The page's late parts add their commands. A command that does not apply is absent.

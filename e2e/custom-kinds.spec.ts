@@ -59,7 +59,7 @@ test('the dashboard finds a new kind by itself, and lists it with its columns', 
   await dashboard()
     .getByRole('row', { name: /blog red/ })
     .click();
-  await expect(inspector()).toContainText('Its status says: Ready.');
+  await expect(inspector()).toContainText('It reports this status: Ready.');
   await picture('dashboard');
   await dashboard().getByRole('button', { name: 'YAML' }).click();
   await expect(dashboard()).toContainText('colour: red');

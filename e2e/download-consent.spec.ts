@@ -22,7 +22,7 @@ test('a shared link downloads nothing without consent, also after a reload', asy
   const terminal = page.locator('.xterm-rows:visible');
   await expect(question).toContainText(`${FILES}first`);
   await resumeRun(page);
-  await question.getByRole('button', { name: 'Refuse' }).click();
+  await question.getByRole('button', { name: 'Deny' }).click();
   await expect(terminal).toContainText('you did not allow this download');
   await expect(question).toContainText(`${FILES}second`);
   expect(asked).toEqual([]);
@@ -35,7 +35,7 @@ test('a shared link downloads nothing without consent, also after a reload', asy
   await page.goto('about:blank');
   await page.goto('./#controlPlanes=1&workers=1&placement=in-thread');
   await page.getByRole('button', { name: 'Continue', exact: true }).click();
-  await expect(page.getByText('Your run continues where you left it.').first()).toBeAttached();
+  await expect(page.getByText('Your run has resumed where you left off.').first()).toBeAttached();
   await page.locator('.xterm:visible').click();
   await page.keyboard.type(`curl ${FILES}third\n`);
   await expect(question).toContainText(`${FILES}third`);

@@ -12,7 +12,7 @@ skip: [drain, rollout, bad-rollout, machine, zone, control-plane, rush]
 `,
 };
 
-test('a drill shows a weakness, proves its cause, tries the cure and loses no work', async ({ page, context }) => {
+test('a drill shows a weakness, proves its cause, fixes it and loses no work', async ({ page, context }) => {
   test.slow();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const cluster = await openCluster(page, SMALL);
@@ -26,19 +26,23 @@ test('a drill shows a weakness, proves its cause, tries the cure and loses no wo
       .setInputFiles(
         Object.entries(files).map(([name, text]) => ({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) })),
       );
-  const row = drill.locator('tbody tr').first();
+  const row = drill.getByRole('table', { name: 'Results for shop' }).locator('tbody tr').first();
   await run(cluster, 'kubectl create configmap mine');
   await page.evaluate(() => window.kubarium.session()?.pause());
   await chooseInMenu(page, 'Drill an application');
   await expect(drill.getByText('ConfigMap mine', { exact: true })).toBeVisible();
 
-  await choose({ 'broken.yaml': 'kind: [' });
+  await choose({ ...FILES, 'staging.yaml': SAMPLE_SHOP.files['shop.yaml'] ?? '' });
   await heading('no verdict');
-  await expect(drill.getByRole('alert')).toContainText('broken.yaml');
-  await button('New drill').click();
-  await choose(FILES);
+  await expect(drill.getByRole('alert')).toContainText('staging.yaml');
+  await drill.getByRole('checkbox', { name: 'shop.yaml' }).check();
+  await button('Run again').click();
   await heading('shop survives 0 of 1 failure');
   await expect(row.getByRole('img', { name: /\d+ failed between/ })).toBeVisible();
+  await button('shop, crash: failed').press('ArrowRight');
+  await expect(
+    drill.getByRole('gridcell', { selected: true }).getByRole('button', { name: 'shop, machine' }),
+  ).toBeFocused();
 
   await button('Watch: A container crashes').click();
   await page.getByRole('button', { name: 'Why did it fail?' }).waitFor();
@@ -49,9 +53,11 @@ test('a drill shows a weakness, proves its cause, tries the cure and loses no wo
   await page.getByRole('button', { name: 'Back to the drill' }).click();
   await expect(button('Watch: A container crashes')).toBeFocused();
 
-  await button(/^Try it/).click();
+  await button('Fix all').click();
+  await expect(drill.getByRole('group', { name: 'The patch' })).toContainText('-  replicas: 1');
+  await button('Apply the patch').click();
   await heading('shop survives 1 of 1 failure');
-  await expect(drill).toContainText('It cured “A container crashes”.');
+  await expect(drill).toContainText('Before: 1 failed. After: 1 passed.');
   await expect(row.getByRole('img', { name: 'failed', exact: true })).toBeVisible();
   const [saved] = await Promise.all([page.waitForEvent('download'), button('Save the changed files').click()]);
   expect(readFileSync(await saved.path(), 'utf8')).toMatch(/replicas: [23]/);
@@ -64,13 +70,15 @@ test('a drill shows a weakness, proves its cause, tries the cure and loses no wo
   await page.getByRole('button', { name: 'Drill an application' }).click();
   await drill.waitFor();
   await page.reload();
-  await button('Undo the change').click();
+  await button('Undo the patch').click();
   await heading('shop survives 0 of 1 failure');
+  await row.getByRole('button', { name: 'Edit shop.yaml:6' }).click();
+  await expect(drill.locator('.active-line-number')).toHaveText('6');
 
   await button('Share').click();
   await expect(drill.getByRole('alert')).toContainText('secret.yaml');
   await button('Copy the link anyway').click();
-  const link = await drill.getByRole('textbox').inputValue();
+  const link = await drill.getByRole('textbox', { name: 'Link to this drill' }).inputValue();
   await button('Close').click();
   // The pool's workers get no job from now on, so the drill cannot end before the click.
   await page.evaluate(() => {
@@ -85,7 +93,7 @@ test('a drill shows a weakness, proves its cause, tries the cure and loses no wo
   await button('Cancel').click();
   await heading('The drill was cancelled');
   await button('New drill').click();
-  await expect(drill.getByRole('region', { name: 'Earlier manifests' })).toContainText('broken.yaml');
+  await expect(drill.getByRole('region', { name: 'Earlier manifests' })).toContainText('staging.yaml');
   await button('‹ Back to the cluster').click();
   await expect(page.getByRole('region', { name: 'Continue your last run?' })).toContainText('configmap mine');
 });

@@ -76,7 +76,7 @@ test.describe.serial('slides', () => {
     iframe = await page.getByLabel('HTML for a slide').inputValue();
     const { secret } = (await recordingOf(page)).topology;
     await page.goto(`./${/#r=[^"]+/.exec(iframe)?.[0] ?? ''}`);
-    await expect(page.getByRole('region', { name: 'Shared run' })).toContainText('tells the same story');
+    await expect(page.getByRole('region', { name: 'Shared run' })).toContainText('has the same outcome');
     expect([secret, (await recordingOf(page)).topology['secret']]).toEqual([
       expect.stringMatching(/^\w{64}$/),
       expect.not.stringContaining(String(secret)),
@@ -124,7 +124,7 @@ test.describe.serial('slides', () => {
     ['space-time&about=command', /Save as SVG/],
     ['apps', /web.*nginx/s],
     ['lanes', /elections/],
-    ['charts&charts=deployment/web+pods', /Charts: web.*\d Ready, \d wanted/s],
+    ['charts&charts=deployment/web+pods', /Charts: web.*\d Ready, \d desired/s],
   ] as const)
     test(`a frame shows the view ${words}`, async ({ page }) => {
       const frame = await start(page, iframe.replace('view=map', `view=${words}`));
@@ -140,11 +140,11 @@ test('only embed.html may be framed, and a bad address names its cause', async (
   expect(await embed.text()).not.toContain('kubarium-door');
   expect(index.headers()['content-security-policy']).toContain("frame-ancestors 'none'");
   for (const [address, text] of [
-    ['#r=0123abcd.abc', 'This link lost its end on the way'],
+    ['#r=0123abcd.abc', 'This link is incomplete'],
     ['?view=pie#example=shop', 'view must be one of map, apps, why, lanes, space-time, charts: got pie'],
     ['?charts=worker-1+pie#example=shop', 'a chart must be one of cpu, memory: got pie'],
     ['#lesson=none', 'There is no lesson "none"'],
-    ['', 'The address needs'],
+    ['', 'The URL needs'],
   ] as const) {
     const frame = await show(page, frameOf(`${baseURL}/embed.html${address}`));
     await expect(frame.getByRole('status')).toContainText(text);
@@ -154,7 +154,7 @@ test('only embed.html may be framed, and a bad address names its cause', async (
 
 test('a frame sets up an example, whose steps work without a terminal', async ({ page, baseURL }) => {
   const frame = await start(page, frameOf(`${baseURL}/embed.html#example=self-healing&controlPlanes=1&workers=2`));
-  await frame.getByRole('button', { name: 'Delete a pod' }).click();
+  await frame.getByRole('button', { name: 'Delete a Pod' }).click();
   await expect(frame.getByRole('region', { name: 'story' })).toContainText(/deleted|replaced/);
 });
 

@@ -78,7 +78,7 @@ test('self-healing: a deleted pod gets a replacement', async () => {
   await press(page.getByRole('group', { name: 'actions' }).getByRole('button', { name: 'Delete' }), 2.5);
   await expect(terminal).toContainText(/kubectl delete pod shop-/);
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: /^shop-.*, (deleted|stopping) on/ })).toHaveCount(1);
+  await expect(page.getByRole('button', { name: /^shop-.*, (deleted|Terminating) on/ })).toHaveCount(1);
   await expect(page.getByRole('button', { name: /^shop-.*, (starting|not Ready) on/ })).toHaveCount(1);
   await expect(story).toContainText(/replac/);
   await picture();
@@ -92,7 +92,7 @@ test('rolling update: a broken image stops halfway, and the undo repairs it', as
   await expect(row('Deployment shop')).toContainText('updating');
   await passTime(page, 45);
   await step('Roll out a broken image', 20);
-  await expect(row('Deployment shop')).toContainText('update is stuck');
+  await expect(row('Deployment shop')).toContainText('rollout stuck');
   await expect(pods('pull')).toHaveCount(2);
   await expect(pods('running')).toHaveCount(3);
   await expect(card('visitors')).toContainText(' 0 failed');
@@ -104,15 +104,15 @@ test('rolling update: a broken image stops halfway, and the undo repairs it', as
 
 test('readiness: a busy pod and a wrong selector leave the Service', async () => {
   const { pods, step, card, picture } = await open('readiness');
-  await step('Make a pod busy', 5);
+  await step('Make a Pod busy', 5);
   await expect(pods('unready')).toHaveCount(1);
   await expect(pods('unready')).not.toHaveAttribute('data-endpoint');
-  await expect(card('service')).toContainText('2 endpoints 1 left out: not Ready');
+  await expect(card('service')).toContainText('2 endpoints 1 excluded: not Ready');
   await picture();
   await step('Make it Ready', 5);
   await expect(card('service')).toContainText('3 endpoints');
   await step('Mistype the selector', 5);
-  await expect(card('service')).toContainText('No pod has the label app=shoop');
+  await expect(card('service')).toContainText('No Pod has the label app=shoop');
   await expect(card('visitors')).toContainText(/[1-9]\d* failed/);
   await step('Correct it', 2);
   await expect(card('service')).toContainText('3 endpoints');
@@ -142,7 +142,7 @@ test('etcd: two members elect a leader, and one alone has no quorum', async () =
   await expect(story).toContainText(/leader|leads/);
   await step('Power off a second member', 15);
   await expect(story).toContainText('no quorum');
-  await expect(story).toContainText('still served');
+  await expect(story).toContainText('still succeeding');
   await expect(page.locator('[data-quorum="lost"]')).toHaveText('etcd: 1 of 3, needs 2');
   await picture();
   await page.getByRole('tab', { name: 'Apps' }).click();
@@ -150,7 +150,7 @@ test('etcd: two members elect a leader, and one alone has no quorum', async () =
   await expect(strip).toContainText('etcd 1 of 3, needs 2, no leader');
   await expect(strip).toHaveAttribute('data-bad');
   await step('Heal all', 60);
-  await expect(strip).toContainText(/etcd 3 of 3, cp-\d leads/);
+  await expect(strip).toContainText(/etcd 3 of 3, leader cp-\d/);
 });
 
 test('jobs: a Job makes progress, and a CronJob counts down', async () => {
@@ -172,11 +172,11 @@ test('StatefulSet: a pod on a lost node waits for a person, and its disk follows
   const { row, step, story, picture } = await open('stateful-set');
   const pod = page.getByRole('button', { name: /^db-1,/ });
   const before = await pod.getAttribute('data-host');
-  await step('Power off the node of db-1', 420);
+  await step('Power off db-1’s node', 420);
   await expect(pod).toHaveAccessibleName(`db-1, Terminating on ${before}`);
   await expect(story).toContainText('db-1');
   await expect(row('StatefulSet db')).toContainText(
-    `waits for ${before} to confirm its end, and blocks its replacement`,
+    `waiting for ${before} to confirm it stopped, which blocks its replacement`,
   );
   await picture();
   await step('Declare the node dead', 90);
@@ -196,7 +196,7 @@ test('DNS and NetworkPolicy: a policy is a barrier for one caller', async () => 
   await expect(row('Deployment api').locator('[data-anchor^="wall"]')).toBeVisible();
   await expect(page.locator('[data-barrier]')).toHaveCount(1);
   await picture();
-  await step('Stop the DNS', 15);
+  await step('Stop CoreDNS', 15);
   await expect(story).toContainText('DNS is down');
 });
 
@@ -224,22 +224,22 @@ test('autoscaling: a rush of visitors adds pods, and they go again', async () =>
   const { row, step, story, picture } = await open('autoscaling');
   await passTime(page, 45);
   // A crowded row hides the word "wanted", so the visible text can lack it.
-  const wanted = async () => Number(/(\d+) wanted/.exec((await row('Deployment shop').textContent()) ?? '')?.[1]);
+  const wanted = async () => Number(/(\d+) desired/.exec((await row('Deployment shop').textContent()) ?? '')?.[1]);
   const calm = await wanted();
-  await step('Send a rush of visitors', 1);
+  await step('Send a traffic spike', 1);
   await expect.poll(async () => (await passTime(page, 3), wanted()), { intervals: [400] }).toBeGreaterThan(calm);
   await expect(row('Deployment shop')).toContainText(/Autoscaler: CPU \d+ %, target 50 %/);
   await expect(story).toContainText(/autoscaler/i);
   await picture();
   await step('Stop the visitors', 400);
-  await expect(row('Deployment shop')).toContainText('1 wanted');
+  await expect(row('Deployment shop')).toContainText('1 desired');
 });
 
 for (const [name, harms, sentence, cures] of [
   ['noisy-neighbour', { 'Start the neighbour': 20 }, /batch/, { 'Request a core': 35 }],
   ['cpu-limit', { 'Limit it to 25m': 25 }, /CPU limit/, { 'Raise it to 400m': 30 }],
-  ['liveness-rush', { 'Send a rush': 30 }, /probe/i, { 'Make the probe patient': 5, 'Add a pod': 40 }],
-  ['retry-storm', { 'Send a rush': 5, 'End the rush': 20 }, /retr/i, { 'Stop the retries': 50 }],
+  ['liveness-rush', { 'Send a traffic spike': 30 }, /probe/i, { 'Raise the probe timeout': 5, 'Add a Pod': 40 }],
+  ['retry-storm', { 'Send a traffic spike': 5, 'End the spike': 20 }, /retr/i, { 'Stop the retries': 50 }],
 ] as const)
   test(`${name}: the steps overload the shop and cure it`, async () => {
     const { step, story, picture } = await open(name);

@@ -23,7 +23,8 @@ async function picture(page: Page, name: string): Promise<void> {
 const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
 const alert = (page: Page, text: string | RegExp) => page.getByRole('alert').filter({ hasText: text });
-const failures = (page: Page) => alert(page, /stopped working|could not be loaded|failed and|met an error/);
+const failures = (page: Page) =>
+  alert(page, /stopped working|could not be loaded|failed and|unexpected error occurred/);
 const problems = (page: Page) => page.getByRole('alert', { name: 'errors of the page' });
 const inspector = (page: Page) => page.getByRole('complementary', { name: 'inspector' });
 
@@ -122,7 +123,7 @@ test('values of a wrong shape harm no view, and an error of a reader is named on
   await picture(page, 'reader');
   await button(problems(page), 'Close').click();
   await page.evaluate(() => void setTimeout(() => void Promise.reject(new Error('a lost promise'))));
-  await expect(problems(page).locator('p')).toHaveText([/^The page met an error.*a lost promise/]);
+  await expect(problems(page).locator('p')).toHaveText([/^An unexpected error occurred.*a lost promise/]);
   await button(problems(page), 'Close').click();
   await page.evaluate(() => void setTimeout(() => dispatchEvent(new ErrorEvent('error', { message: 'a timer' }))));
   await expect(problems(page).locator('p')).toHaveText([/a timer/]);
@@ -217,14 +218,14 @@ test('a missing file fails one panel, which loads when the file is back', async 
   // Older browsers need the reload. It must not leave the page while the server is away.
   await page.route(/\/(#.*)?$/, (route) => route.abort(), { times: 1 });
   await button(page, 'Save and reload').click();
-  await expect(problems(page)).toContainText('The server does not answer');
+  await expect(problems(page)).toContainText("The server isn't responding");
   await button(problems(page), 'Close').click();
   missing = /^$/;
   await passTime(page, 3);
   const { now } = await statusOf(page);
   await Promise.all([page.waitForEvent('load'), button(page, 'Save and reload').click()]);
   await button(page, 'Continue').click();
-  await expect(page.getByText('Your run continues where you left it.').first()).toBeAttached();
+  await expect(page.getByText('Your run has resumed where you left off.').first()).toBeAttached();
   await expect(cluster.terminal).toContainText('kept2');
   expect((await statusOf(page)).now).toBeGreaterThanOrEqual(now);
   await tab(page, 'Dashboard').click();

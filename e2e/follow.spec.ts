@@ -1,6 +1,6 @@
 // "Follow my command": one sentence for each hop, with the map at its moment.
 import { expect, test } from '@playwright/test';
-import { openPaused, run, RUNNING_PODS, SMALL } from './cluster-page.ts';
+import { boxOf, openPaused, run, RUNNING_PODS, SMALL } from './cluster-page.ts';
 import { passTime } from './session.ts';
 
 test('a user steps through the chain of a command with buttons and keys', async ({ page }) => {
@@ -27,15 +27,22 @@ test('a user steps through the chain of a command with buttons and keys', async 
   for (const part of ['etcd', 'controller', 'controller', 'scheduler', 'kubelet', 'runtime', 'runtime', 'kubelet']) {
     await page.keyboard.press('ArrowRight');
     await expect(hop).toHaveAttribute('data-hop', part);
-    await expect(hop.locator('rect').first()).toBeVisible();
+    await expect(hop.locator('[data-frame]').first()).toBeVisible();
   }
   await expect(sentence).toContainText('Running, Ready');
   await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
   await page.keyboard.press('ArrowLeft');
-  await expect(sentence).toContainText('starts the container nginx');
+  await expect(sentence).toContainText('starts container nginx');
   await bar.getByRole('button', { name: 'Back' }).click();
   await expect(sentence).toContainText('pulls the image');
   await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
+  await bar.getByRole('button', { name: 'Look inside' }).click();
+  await expect(page.locator('figcaption')).toContainText('pull');
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.getByRole('region', { name: 'Inside the scheduler' })).toContainText('was bound to');
+  await page.keyboard.press('Escape');
+  await expect(hop.locator('text')).toHaveText(['watch event', 'write']);
   await bar.getByRole('button', { name: 'Close' }).click();
   await expect(hop).toHaveCount(0);
   await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
@@ -45,11 +52,30 @@ test('a user steps through the chain of a command with buttons and keys', async 
   await start.click();
   await expect(sentence).toContainText('kubectl sends GET');
   await page.keyboard.press('ArrowRight');
-  await expect(sentence).toContainText('answers 404');
+  await expect(sentence).toContainText('returns 404');
   await bar.getByRole('combobox', { name: 'command' }).selectOption({ index: 1 });
   await expect(sentence).toContainText('kubectl sends POST');
   // Another moment on the map ends the steps.
   await bar.getByRole('button', { name: 'Next' }).focus();
   await page.keyboard.press('.');
   await expect(bar).toHaveCount(0);
+
+  await page.keyboard.press('Escape');
+  await run(cluster, 'kubectl create service nodeport web --tcp=80 --node-port=30080');
+  await passTime(page, 2);
+  await run(cluster, 'visit http://10.0.0.21:30080/');
+  await passTime(page, 1);
+  await page.getByRole('button', { name: 'Follow a request' }).click();
+  const request = page.getByRole('group', { name: 'Follow a request' }).getByRole('status');
+  await expect(request).toContainText('connects to 10.0.0.21:30080');
+  await page.keyboard.press('ArrowRight');
+  await expect(request).toContainText('The iptables rules on worker-1');
+  const distanceToPod = async (): Promise<number> => {
+    const [frame, pod] = [await boxOf(hop.locator('[data-frame]')), await boxOf(page.locator(RUNNING_PODS))];
+    return Math.hypot(
+      frame.x + frame.width / 2 - pod.x - pod.width / 2,
+      frame.y + frame.height / 2 - pod.y - pod.height / 2,
+    );
+  };
+  await expect.poll(distanceToPod).toBeLessThan(2);
 });

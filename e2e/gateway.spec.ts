@@ -31,13 +31,13 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
   await steps.getByRole('button', { name: 'Break shop-v2' }).click();
   const later = async () => (await passTime(page, 10), share('shop-v2').textContent());
   await expect.poll(later).toContain('got 0 of 100 · 10 failed');
-  await expect(story).toContainText('The Service shop-v2 has no ready endpoint');
+  await expect(story).toContainText('Service shop-v2 has no ready endpoints');
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.emulateMedia({ colorScheme: 'dark' });
   await picture(page, 'empty');
   await card('visitors').getByRole('button').click();
   await expect(
-    page.getByText('The Gateway public answered 503: the Service shop-v2 has no ready endpoint.').first(),
+    page.getByText('Gateway public returned 503: the Service shop-v2 has no ready endpoint.').first(),
   ).toBeVisible();
   // The inspector leaves less room, and the second backend stays in view.
   await expect(page.getByRole('region', { name: 'Deployment shop-v2' })).toBeInViewport({ ratio: 0.9 });
@@ -59,7 +59,7 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
 test('a learner plays the lesson on a canary release', async ({ page }) => {
   const lesson = new LessonPage(page);
   await lesson.open('canary');
-  for (const [step, guess] of ([/more specific/, 30, /small part/, undefined, undefined] as const).entries()) {
+  for (const [step, guess] of ([/more specific/, 30, /small share/, undefined, undefined] as const).entries()) {
     await lesson.waitFor('predict', 'act');
     await picture(page, `lesson-${step}-before`);
     if (guess !== undefined) await lesson.answer(guess);

@@ -12,12 +12,12 @@ test('Help loads on demand, shows the manual and follows its links', async ({ pa
   const help = page.getByRole('dialog', { name: 'Help' });
   const heading = (name: string) => help.getByRole('heading', { name, exact: true });
   await page.getByRole('button', { name: 'Help', exact: true }).click();
-  await expect(heading('The page and its keys')).toBeVisible();
+  await expect(heading('Find your way around')).toBeVisible();
   expect(isLoaded()).toBe(true);
   await expect(help.getByRole('img').first()).toHaveJSProperty('naturalWidth', 1280);
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
 
-  await help.getByRole('button', { name: 'The terminal' }).click();
+  await help.getByRole('group', { name: 'Getting started' }).getByRole('button', { name: 'The terminal' }).click();
   await help.getByRole('link', { name: 'limits', exact: true }).click();
   await expect(heading('Limits')).toBeInViewport();
   await expect(heading('Limits')).toBeFocused();
@@ -27,5 +27,5 @@ test('Help loads on demand, shows the manual and follows its links', async ({ pa
   await page.keyboard.press('Escape');
   await expect(help).toHaveCount(0);
   await page.keyboard.press('?');
-  await expect(heading('The page and its keys')).toBeVisible();
+  await expect(heading('Find your way around')).toBeVisible();
 });

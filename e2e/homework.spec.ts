@@ -50,7 +50,7 @@ async function openItem(lesson, title, button) {
 }
 
 const SHOP = 'The shop does not answer';
-const appOf = async (lesson) => /application (\w+) online/.exec(await lesson.read())[1];
+const appOf = async (lesson) => /deployed (\w+)/.exec(await lesson.read())[1];
 
 async function handIn(lesson) {
   await lesson.press('Show the list');
@@ -99,6 +99,8 @@ test('three students do a homework, and an edited file does not pass', async ({ 
   lesson = await visit(context, link, 'Student B');
   await openItem(lesson, SHOP, 'Start');
   await lesson.press('Show me');
+  await expect(lesson.panel.getByRole('note', { name: 'solution' })).toHaveCount(0);
+  await lesson.press('Show it anyway');
   await lesson.waitFor('reveal');
   const second = await handIn(lesson);
 
@@ -115,13 +117,13 @@ test('three students do a homework, and an edited file does not pass', async ({ 
   await page.goto(`./${SMALL}`);
   await press(page, 'Course');
   await press(page, 'Grade homework');
-  await page.getByLabel('Add hand-ins').setInputFiles(files);
-  await expect(page.getByRole('dialog')).toContainText('All works are graded.');
+  await page.getByLabel('Add submissions').setInputFiles(files);
+  await expect(page.getByRole('dialog')).toContainText('Grading is complete.');
   const row = (name) => page.getByRole('row').filter({ hasText: name }).getByRole('cell');
   await expect(row('Élève A')).toHaveText([/^solved alone/, /^solved alone/, '0 of 1', '']);
   await expect(row('Student B')).toHaveText([/^shown/, /^not solved not started/, '', '']);
   await expect(row('=Student C')).toHaveText([/^not solved 0 of 1 step/, /^not solved/, '', '']);
-  await expect(page.getByRole('list', { name: 'Questions that most got wrong' })).toContainText('Who stores objects?');
+  await expect(page.getByRole('list', { name: 'Most missed questions' })).toContainText('Who stores objects?');
   await look(page, 'grades');
   const table = readFileSync(await save(page, 'Download CSV'), 'utf8');
   expect(table).toContain(`"'=Student C","not solved (0 of 1 step)"`);

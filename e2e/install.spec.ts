@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test, type Page } from '@playwright/test';
@@ -28,6 +28,8 @@ test.skip(() => !existsSync(kubectl), 'real kubectl is not here: node scripts/te
 
 /** A user's shell has none of the variables that npm sets for its scripts. */
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('npm_')));
+const node = process.env['PACKAGE_NODE'] ?? process.execPath;
+env['PATH'] = `${dirname(node)}:${env['PATH']}`;
 
 let scratch = '';
 const servers: ChildProcess[] = [];
@@ -96,7 +98,7 @@ async function expectServeAndReplay(project: string): Promise<void> {
 async function expectExample(project: string): Promise<void> {
   const [, example = ''] = /```js\n(.*?)```/s.exec(readFileSync('docs/real-clients.md', 'utf8')) ?? [];
   writeFileSync(join(project, 'failure.test.mjs'), example);
-  const report = await run(project, process.execPath, '--test', '--test-reporter=tap', 'failure.test.mjs');
+  const report = await run(project, node, '--test', '--test-reporter=tap', 'failure.test.mjs');
   expect(report).toContain('ok 1 - the pods move');
   const misuse = '// @ts-expect-error\nawait (await createCluster()).runFor(true);\n';
   writeFileSync(join(project, 'typed.mts'), example + misuse);
@@ -111,23 +113,28 @@ async function expectExample(project: string): Promise<void> {
     '--typeRoots',
     join(modules, '@types'),
   ];
-  await run(project, process.execPath, join(modules, 'typescript-native', 'bin', 'tsc'), ...flags, 'typed.mts');
+  await run(project, node, join(modules, 'typescript-native', 'bin', 'tsc'), ...flags, 'typed.mts');
 }
 
-/** The command finds a weakness, its diff applies, and the manual's example then passes. */
+/** The command finds a weakness, its patch applies, and the manual's example then passes. */
 async function expectDrill(project: string): Promise<void> {
   mkdirSync(join(project, 'k8s'));
   writeFileSync(join(project, 'k8s/shop.yaml'), shopFiles({ container: { lifecycle: undefined } })['shop.yaml'] ?? '');
-  const line = '"$0" drill k8s --only rollout --json --save runs; test $? = 1';
-  const { failures } = JSON.parse(await run(project, 'sh', '-c', line, commandIn(project)));
+  // --fix would run every other failure to check that its patch does no harm.
+  writeFileSync(
+    join(project, 'k8s/drill.yaml'),
+    'format: kubarium-drill/1\nskip: [drain, bad-rollout, crash, machine, zone, control-plane]',
+  );
+  const line = '"$0" drill k8s --only rollout --fix --json --save runs; test $? = 1';
+  const { failures, fix } = JSON.parse(await run(project, 'sh', '-c', line, commandIn(project)));
   expect(failures).toMatchObject([{ name: 'rollout', survived: false }]);
   expect(await run(project, commandIn(project), 'replay', 'runs/rollout.kubarium.json')).toContain('"exact"');
-  writeFileSync(join(project, 'change.diff'), failures[0].proposals[0].diff);
+  writeFileSync(join(project, 'change.diff'), fix.patch);
   await run(project, 'git', 'apply', 'change.diff');
   const [, example] = /```js\n(.*?)```/s.exec(readFileSync('docs/drills.md', 'utf8')) ?? [];
-  expect(
-    await run(project, process.execPath, '--input-type=module', '-e', `${example}console.log(failures[0].reason)`),
-  ).toContain('All visits were served.');
+  expect(await run(project, node, '--input-type=module', '-e', `${example}console.log(failures[0].reason)`)).toContain(
+    'All requests succeeded.',
+  );
 }
 
 test('the tarball gives the command and the library, which write nothing into the package', async ({ page }) => {
@@ -167,7 +174,7 @@ test('the command of a checkout builds what it lacks, and again after a change',
   for (const name of ['scripts', 'src', 'package.json', 'package-lock.json', 'tsconfig.json'])
     cpSync(name, join(scratch, name), { recursive: true });
   symlinkSync(resolve('node_modules'), join(scratch, 'node_modules'));
-  const check = () => run(scratch, process.execPath, 'scripts/kubarium.mjs', 'check', 'missing.md');
+  const check = () => run(scratch, node, 'scripts/kubarium.mjs', 'check', 'missing.md');
   await expect(check()).rejects.toThrow('missing.md: there is no such file');
   const source = join(scratch, 'src/bin/commands/check.ts');
   writeFileSync(source, readFileSync(source, 'utf8').replace('there is no such file', 'a newer text'));

@@ -40,7 +40,7 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
   await page.reload();
   await expect(offerOf(page)).toContainText('last command: kubectl create configmap kept');
   await button(page, 'Continue').click();
-  await said(page, 'Your run continues where you left it.');
+  await said(page, 'Your run has resumed where you left off.');
   await run(cluster, 'clear; kubectl get configmap kept -o name; cat made.txt');
   await expect(cluster.terminal).toContainText(/configmap\/kept\s*first-tab/);
   await downloadsWithoutConsent(cluster);
@@ -146,7 +146,7 @@ test('a pasted link opens, its replay can pause and end, and a hub that hangs is
   expect(await readFile(await download.path(), 'utf8')).toContain('"line": "echo before > kept.txt"');
   await page.keyboard.press('Escape');
   await button(page, 'Continue without the last input').click();
-  await said(page, 'Your run continues without its last input.');
+  await said(page, 'Your run has resumed without its last input.');
   await booted(page);
   await run(cluster, 'cat kept.txt');
   await expect(cluster.terminal).toContainText(/cat kept.txt\s*before/);

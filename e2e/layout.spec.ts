@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { boxOf, choose, openPaused, run, RUNNING_PODS, smallTargets, type ClusterPage } from './cluster-page.ts';
-import { passTime } from './session.ts';
+import { passTimeUntil, passTime } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
 
@@ -97,7 +97,7 @@ test('the etcd log hides lease renewals, and one click finds your last write', a
   // A low log hides this switch.
   for (let rem = 0; rem < 3; rem++) await edge('Terminal').press('ArrowUp');
   await page.getByRole('checkbox', { name: 'Lease renewals' }).check();
-  await expect(renewal.first()).toBeAttached();
+  await passTimeUntil(renewal);
   const own = log.getByRole('row').filter({ has: page.getByTitle('you wrote this') });
   await expect(own).toHaveCount(0);
   // Older rows become elements when they come into view.
@@ -122,7 +122,7 @@ test('events and beliefs are readable at 1280, with names instead of ids', async
   await page.getByLabel('Filter the events').fill('scaled DEPLOYMENT/many');
   await expect(page.getByRole('region', { name: 'events' }).locator('tbody tr')).toHaveText([/from 0 to 12/]);
   await page.getByLabel('Warnings only').check();
-  await expect(page.getByText('No event matches.')).toBeVisible();
+  await expect(page.getByText('No matching events.')).toBeVisible();
   const inspector = page.getByRole('complementary', { name: 'inspector' });
   await cluster.target('machine:cp-1').click({ position: { x: 100, y: 8 } });
   await inspector.getByRole('tab', { name: 'Belief' }).click();

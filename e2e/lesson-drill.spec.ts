@@ -10,7 +10,7 @@ test('a learner fails a drill, mends the application, and keeps the verdict afte
   const drill = async (title: RegExp, watches = false) => {
     await lesson.press('Run the drill');
     await page.getByRole('heading', { name: title }).waitFor();
-    await expect(page.getByRole('button', { name: /^Try it:/ })).toHaveCount(0);
+    await expect(page.getByRole('button', { name: /^Fix all|application\.yaml/ })).toHaveCount(0);
     if (watches) {
       await page.getByRole('button', { name: /^Watch/ }).click();
       await page.getByRole('button', { name: 'Back to the drill' }).click();
@@ -23,6 +23,7 @@ test('a learner fails a drill, mends the application, and keeps the verdict afte
   await expect(lesson.panel.getByRole('img', { name: 'Not met' })).toBeVisible();
   await lesson.type('kubectl scale deployment shop api --replicas=2');
   await expect(lesson.panel).toContainText('The objects have changed since the last drill.');
+  await expect(lesson.panel).toContainText('In the last drill:');
   await drill(/survives 1 of 1/, true);
   await expect(page.locator('select:has(option:text-is("redis.yaml"))')).toHaveValue('redis.yaml');
   await lesson.waitFor('reveal');

@@ -57,15 +57,15 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress @qui
 
   await lesson.answer(5);
   await picture(page, 'choice');
-  await lesson.answer('Every visit fails.');
+  await lesson.answer('Every request fails.');
   await picture(page, 'task');
   await dropFault({ page, terminal, target }, 'power-off', target('machine:worker-2'), { x: 0.3, y: 0.1 });
   await expect(story).toContainText('NotReady');
   await picture(page, 'wait');
   await lesson.skipToResult();
   await expect(panel).toContainText(/You said 5 s\. It took [45]\d s\./);
-  await expect(panel).toContainText('a machine without power cannot tell');
-  await expect(panel).toContainText('The run shows: Some visits fail.');
+  await expect(panel).toContainText('a machine without power can');
+  await expect(panel).toContainText('The run shows: Some requests fail.');
   await expect.poll(() => statusOf(page)).toMatchObject({ running: true, speed: 1 });
   await picture(page, 'result');
   await lesson.press('Why?');
@@ -82,7 +82,7 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress @qui
   await lesson.press('Next');
   await lesson.type('fault power-off worker-1');
   await lesson.choose('Restart the step');
-  await expect(page.getByText('The cluster is as it was at the start of this step.').first()).toBeAttached();
+  await expect(page.getByText('The cluster is back at the start of this step.').first()).toBeAttached();
   await lesson.waitFor('act');
   expect(await faultsOf(page)).toBe(1);
   await lesson.press('Show me');
@@ -90,7 +90,7 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress @qui
   await expect(panel.getByRole('button', { name: 'Stop', exact: true })).toHaveCount(0);
   await lesson.skipToResult();
   await lesson.press('Next');
-  await expect(panel).toContainText('A dead machine sends no message.');
+  await expect(panel).toContainText('report its own failure.');
   await picture(page, 'end');
 
   await lesson.press('All lessons');
@@ -105,7 +105,7 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress @qui
         lesson: 'silent-machine',
         isDone: false,
         isShown: true,
-        answers: [{ guess: '5 s' }, { fact: 'Some visits fail.' }],
+        answers: [{ guess: '5 s' }, { fact: 'Some requests fail.' }],
       },
     ],
   });
@@ -135,21 +135,23 @@ test('an exercise hides its diagnosis, refuses a dodge, and has variants', async
   await expect(lesson.terminal).toContainText('Endpoints:');
   await picture(page, 'exercise');
   await card.getByRole('button').first().click();
-  await expect(page.getByRole('tabpanel', { name: 'why' })).toContainText('The exercise hides the explanation.');
+  await expect(page.getByRole('tabpanel', { name: 'why' })).toContainText(
+    'The explanation is hidden in this exercise.',
+  );
   await expect(panel.getByRole('button', { name: 'Show me' })).toBeInViewport();
   await picture(page, 'inspector');
   await page.getByRole('tabpanel', { name: 'why' }).getByRole('button', { name: 'Show the diagnosis' }).click();
   await expect(page.getByRole('tabpanel', { name: 'why' })).toContainText('app=shpo');
 
   await lesson.type('kubectl delete deployment shop');
-  await expect(panel).toContainText('is no repair');
+  await expect(panel).toContainText("isn't a fix");
   await lesson.choose('Another variant');
-  await expect(panel).toContainText('application store');
+  await expect(panel).toContainText('deployed store');
   expect(page.url()).toContain('#lesson=no-answer&seed=2');
   await expect(story).toContainText('Something is wrong');
   await lesson.type('kubectl set selector service store app=store');
   await lesson.skipToResult();
-  await expect(panel).toContainText('The Service asked for Pods with name=store');
+  await expect(panel).toContainText('selector was name=store');
   await lesson.choose('All lessons');
   await expect(list.locator('[data-lesson="no-answer"]')).toContainText('Done');
   await list.getByRole('button', { name: 'Surprise me' }).click();
@@ -199,7 +201,7 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   await expect(lesson.terminal).not.toContainText('create namespace');
   await expect(page.getByRole('tab', { name: 'Apps' })).toHaveAttribute('aria-selected', 'true');
   await choose(page, 'Connect kubectl');
-  await expect(page.getByRole('dialog')).toContainText('without a way in for kubectl');
+  await expect(page.getByRole('dialog')).toContainText('without kubectl access');
   await page.keyboard.press('Escape');
   await lesson.press('Back to the editor');
   await load(text.replace('predict number', 'predict count'));
@@ -218,7 +220,7 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   await expect(findings.getByRole('button', { name: /^Line \d+:/ }).first()).toBeVisible();
   await load(text);
   await editor.getByRole('button', { name: 'Check', exact: true }).click();
-  await expect(findings).toContainText('The lesson passes its check.');
+  await expect(findings).toContainText('The lesson passed the check.');
   expect(await downloaded(page, 'Save as a file')).toBe(text);
   await editor.getByRole('button', { name: 'Copy a link' }).click();
   await expect(editor.getByLabel('link to this lesson')).toHaveValue(/#lesson-text=[\w-]+\.\w{8}$/);
@@ -241,7 +243,7 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   await picture(page, 'otherwise');
   await lesson.press('Back to the lesson');
   await lesson.press('Try it differently');
-  await expect(panel).toContainText('This is a branch');
+  await expect(panel).toContainText('This branch begins at the start of the step');
   expect(await faultsOf(page)).toBe(0);
   await lesson.type('fault power-off cp-1');
   await expect(panel).toContainText(/First run: worker-2\.\s*This branch: cp-1\./);
@@ -292,7 +294,7 @@ test('goals name a mistake, and Show me works after it', async ({ page }) => {
   await expect(lesson.panel).toContainText('The cluster is paused.');
   await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeEnabled();
   await lesson.type('kubectl run web --image=ngnix');
-  await expect(goals).toContainText('The Pod web cannot get its image ngnix.');
+  await expect(goals).toContainText('Pod web cannot pull its image ngnix.');
   await expect(goals.getByRole('img', { name: 'Not met' })).toHaveCount(1);
   await picture(page, 'goals');
   await expectAccessible(page, PANEL);
@@ -325,7 +327,7 @@ test('an exercise marks no fault, and never says that all is well', async ({ pag
   const clues = page.locator('[data-target] [title*="clock"], dd:has-text("clock")');
   await expect(clues).toHaveCount(0);
   await lesson.type('fault heal all');
-  await expect(lesson.story).toContainText('The page hides its diagnosis.');
+  await expect(lesson.story).toContainText('The diagnosis is hidden.');
   await lesson.type('fault clock-skew worker-1 +2s');
   await lesson.press('Show the diagnosis');
   await expect(clues).toHaveCount(2);
@@ -335,11 +337,11 @@ test('a beginner types a manifest key by key', async ({ page }) => {
   const lesson = new LessonPage(page);
   await lesson.open('first-pod');
   for (let step = 0; step < 2; step++) {
-    await lesson.press('Go on without a guess');
+    await lesson.press('Continue without a guess');
     await lesson.press('Next');
   }
-  await lesson.panel.getByText('The step before').click();
-  await expect(lesson.panel.getByText('holds your wish').first()).toBeVisible();
+  await lesson.panel.getByText('Previous step').click();
+  await expect(lesson.panel.getByText('describes its desired state').first()).toBeVisible();
   await page.locator('.monaco-editor .view-line').click();
   await page.keyboard.type('apiVersion: v');
   await expect(page.locator('.suggest-widget .monaco-list-row').first()).toContainText('v1');
@@ -357,10 +359,6 @@ test('a beginner types a manifest key by key', async ({ page }) => {
     await page.keyboard.press('Enter');
     if (line === 'spec:') await page.keyboard.press('Backspace');
     await page.keyboard.type(line);
-    // Monaco indents only after it has coloured the line.
-    await expect(
-      page.locator('.view-line', { hasText: line }).locator('span span:text-matches("^[a-z]+$")').first(),
-    ).toBeVisible();
   }
   await expect(lesson.panel).toContainText('your changes to pod.yaml only after you save them');
   await page.getByRole('button', { name: 'Apply', exact: true }).click();
@@ -408,7 +406,7 @@ test('a foreign lesson runs no code, sends no request, and gets no gateway', asy
   await lesson.ready();
   await lesson.type('echo private > mine.txt');
   await drop(page, hostile(MARKUP));
-  await expect(page.getByRole('dialog').getByRole('alert')).toContainText(/Line 11: .*(HTML|picture|link)/);
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText(/Line 11: .*(HTML|image|link)/);
   await page.keyboard.press('Escape');
   await drop(page, hostile('It says: {{markup}}'));
   await expect(panel).toContainText('<script>document.title=1</script>');

@@ -26,7 +26,7 @@ const pod = (name: string) =>
 
 test('a pod without a machine is on the map, where a click selects it', async () => {
   await run(cluster, `kubectl run big --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'`);
-  const waiting = page.getByRole('region', { name: 'pods without a machine' });
+  const waiting = page.getByRole('region', { name: 'unscheduled Pods' });
   for (const size of [
     { width: 1920, height: 1080 },
     { width: 1280, height: 720 },
@@ -35,7 +35,7 @@ test('a pod without a machine is on the map, where a click selects it', async ()
     await pod('big').click();
     await expect(title()).toHaveText('big');
     await waiting.getByRole('button', { name: '1 Pending' }).click();
-    await expect(title()).toHaveText('Pods without a machine');
+    await expect(title()).toHaveText('Unscheduled Pods');
     await expect(inspector().getByRole('button', { name: 'big' })).toBeVisible();
   }
   await run(cluster, 'kubectl delete pod big');
@@ -49,8 +49,8 @@ test('one click selects machines, components, links and everything around the cl
     ['machine:balancer', 'balancer', 'one address'],
     ['machine:internet', 'internet', 'Visitors'],
     ['machine:registry', 'registry', 'container images'],
-    ['component:cp-1/kube-scheduler', 'kube-scheduler on cp-1', 'chooses a machine'],
-    ['component:cp-1/etcd', 'etcd on cp-1', 'stores every object'],
+    ['component:cp-1/kube-scheduler', 'kube-scheduler on cp-1', 'chooses a node'],
+    ['component:cp-1/etcd', 'etcd on cp-1', 'stores all of the cluster'],
   ] as const) {
     await cluster.target(target).click(target.startsWith('machine') ? { position: { x: 12, y: 8 } } : {});
     await expect(title()).toHaveText(name);
@@ -72,7 +72,7 @@ test('a selected workload frames its pods, and the dashboard finds it', async ()
   await expect(row).toBeVisible();
   await row.click();
   await expect(title()).toHaveText('site');
-  await expect(inspector()).toContainText('All 3 pods that it asks for are Ready.');
+  await expect(inspector()).toContainText('All 3 desired Pods are Ready.');
   await expect(map().locator('[data-frame="thin"]')).toHaveCount(3);
   await expect(pod('alone')).toHaveAttribute('data-frame', 'none');
 
@@ -85,7 +85,7 @@ test('a selected workload frames its pods, and the dashboard finds it', async ()
   await page.keyboard.press('d');
   await expect(page.getByLabel('Describe')).toContainText('Replicas:');
   await run(cluster, 'kubectl delete deployment/site && kubectl run other --image=nginx');
-  await expect(page.getByText('It does not exist any more.')).toBeVisible();
+  await expect(page.getByText('This object no longer exists.')).toBeVisible();
 
   // Two rows are deleted together.
   await page.getByRole('button', { name: '‹ Back' }).click();
@@ -122,6 +122,11 @@ test('the click that opens the inspector moves nothing under the pointer, and fi
       await inspector().hover();
       await expect(cluster.target('machine:registry')).toBeInViewport({ ratio: 0.99 });
     }
+  // A selection that the inspector would cover stays in view, even while the pointer is on the map.
+  await page.getByRole('button', { name: 'Close the inspector' }).click();
+  await cluster.target('machine:worker-2').click({ position: { x: 30, y: 12 } });
+  await expect(inspector()).toBeVisible();
+  await expect(cluster.target('machine:worker-2')).toBeInViewport({ ratio: 0.99 });
   for (const part of await map().locator('[data-target^="component:"], [data-shape]').all()) {
     const { width, height } = await boxOf(part);
     expect(Math.min(width, height), (await part.getAttribute('data-target')) ?? '').toBeGreaterThanOrEqual(24);
@@ -138,8 +143,8 @@ test('a rollout shows two colours and its trouble in words, and the next selecti
     cluster,
     'kubectl scale deployment/shop --replicas=2 && kubectl set image deployment/shop nginx=nginx:nope',
   );
-  await expect(map().locator('[data-shape="pull"] text').last()).toHaveText('pull failed');
-  await expect(inspector()).toContainText('old pods');
+  await expect(map().locator('[data-shape="pull"] text').last()).toHaveText(/^(ErrImage|ImagePull)/);
+  await expect(inspector()).toContainText('old Pods');
   await cluster.target('component:cp-1/etcd').click();
   await expect(title()).toHaveText('etcd on cp-1');
   await expect(inspector().locator('[title^="shop-"]')).toHaveCount(0);
@@ -231,7 +236,7 @@ test('a request to worker-1 that ends on worker-2 is drawn through worker-1', as
   await page.getByLabel('how often').selectOption('every 500 ms');
   await page.getByRole('button', { name: 'Open', exact: true }).click();
   await expect.poll(isCrossed).toBe(true);
-  await page.getByRole('list', { name: 'regular visits' }).getByRole('button', { name: 'Stop' }).click();
+  await page.getByRole('list', { name: 'recurring requests' }).getByRole('button', { name: 'Stop' }).click();
 });
 
 test('Reality shows what runs, although the API has forgotten it; Belief shows the API', async () => {
@@ -241,7 +246,7 @@ test('Reality shows what runs, although the API has forgotten it; Belief shows t
   await run(cluster, 'kubectl get pods');
   await expect(cluster.terminal).toContainText('No resources found');
   await expect(pod('web')).toHaveAttribute('data-shape', 'running');
-  await expect(map()).toContainText('starting');
+  await expect(map()).toContainText('ContainerCreating');
   await run(cluster, 'ssh worker-2 crictl ps | grep default');
   await expect(cluster.terminal).toContainText(/Running\s+web/);
 

@@ -9,8 +9,8 @@ test('an address without parameters opens a shop with visitors and one invitatio
   const line = page.getByRole('region', { name: 'example' });
   await expect(line).toContainText('Drag Power off onto worker-2.');
   await expect(page.getByRole('tab', { name: 'Machines' })).toHaveAttribute('aria-selected', 'true');
-  await expect(page.getByRole('region', { name: 'story' })).toContainText(/served/);
-  await expect(page.getByRole('group', { name: 'visits' })).toHaveText(/^[1-9]\d* served0 failed$/);
+  await expect(page.getByRole('region', { name: 'story' })).toContainText(/succeeding/);
+  await expect(page.getByRole('group', { name: 'requests' })).toHaveText(/^[1-9]\d* served0 failed$/);
   await expect(page.getByRole('region', { name: 'etcd log' })).not.toContainText('apiservices');
   const controls = page.locator(
     ':is(button, a, input, select, [role=slider]):visible:not(main *, .xterm *, #timeline-tools *)',

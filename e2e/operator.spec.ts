@@ -63,7 +63,7 @@ test('a learner mends an operator, and its other replica takes over', async ({ p
   await pauseRun(page);
   await lesson.type(`fault power-off ${machine}`, false);
   await passTime(page, 5);
-  await expect(row).toContainText('holds it, but cannot renew it');
+  await expect(row).toContainText(/held by \S+, which cannot renew it/);
   await expect(leader).toHaveCount(0);
   await picture(page, 'operator-5-dead');
   await resumeRun(page);
@@ -72,7 +72,7 @@ test('a learner mends an operator, and its other replica takes over', async ({ p
   await expect(lesson.panel).toContainText(/took over after 1\d s/);
   await finishStep(lesson, 'operator-5');
 
-  await lesson.answer('It comes back');
+  await lesson.answer('recreated immediately');
   await lesson.type('kubectl delete deployment blog');
   await lesson.skipToResult();
   await expect(page.getByRole('region', { name: 'Deployment blog' })).toBeVisible();
@@ -87,8 +87,8 @@ test('a learner changes the rule of a scheduler', async ({ page }) => {
   await apply(page);
   await lesson.skipToResult();
   await lesson.press('Why?');
-  await expect(lesson.panel).toContainText('It waits for the scheduler my-scheduler');
-  await expect(lesson.story).toContainText('6 pods of guests are Pending');
+  await expect(lesson.panel).toContainText('It is waiting for the scheduler my-scheduler');
+  await expect(lesson.story).toContainText('6 guests Pods are Pending');
   await finishStep(lesson, 'scheduler-1');
 
   await lesson.answer('the same worker');

@@ -59,17 +59,18 @@ test.describe('a highly available cluster', () => {
 
     await page.getByLabel('how often').selectOption('every 500 ms');
     await page.getByRole('button', { name: 'Open', exact: true }).click();
-    const visits = page.getByRole('list', { name: 'regular visits' });
-    await expect(visits).toContainText(/\d answered/);
-    await page.getByTitle('Show its way through the cluster').first().click();
-    await expect(page.getByRole('list', { name: 'path of the request' })).toContainText('took the connection');
+    const visits = page.getByRole('list', { name: 'recurring requests' });
+    await expect(visits).toContainText(/\d served/);
+    await page.getByTitle('Show its path through the cluster').first().click();
+    await expect(page.getByRole('list', { name: 'path of the request' })).toContainText('accepted the connection');
     await visits.getByRole('button', { name: 'Stop' }).click();
     await expect(visits).toHaveCount(0);
 
     await page.locator(RUNNING_PODS).first().click();
     await expect(page.getByText('you typed')).toBeVisible();
     await page.getByText('3 of 6 nodes fit').click();
-    await expect(page.getByRole('complementary').getByRole('table')).toContainText('worker-3');
+    await expect(page.getByRole('region', { name: 'Inside the scheduler' })).toContainText('worker-3');
+    await page.getByRole('tab', { name: 'Machines' }).click();
     await showPanel(page, 'Checks');
     await expect(page.getByText(/^\d+ checks pass$/)).toBeVisible();
   });

@@ -16,7 +16,7 @@ test.beforeAll(async ({ browser }) => {
 test.afterAll(() => page.close());
 
 const past = () => page.getByRole('group', { name: 'the past' });
-const clock = () => page.getByTitle('the earlier moment that the page shows');
+const clock = () => page.getByTitle('the earlier moment you are viewing');
 const committed = async () => Number(/committed (\d+)/.exec(await page.getByText(/^committed \d+/).innerText())?.[1]);
 const type = async (line: string) => {
   await page.keyboard.type(line);

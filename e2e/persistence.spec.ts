@@ -55,7 +55,7 @@ test('a progress file opens by a button and by a drop, and joins the present pro
   const text = await readFile(PROGRESS, 'utf8');
   await page.goto('./#lesson=');
   await page.getByLabel('Open a progress file').setInputFiles('package.json');
-  await expect(list.getByRole('alert')).toContainText('This is no progress file.');
+  await expect(list.getByRole('alert')).toContainText('This is not a progress file.');
   expect(await requests()).toBe(0);
   await page.getByLabel('Open a progress file').setInputFiles(PROGRESS);
   await expect(list.locator('[data-lesson="it-comes-back"]')).toContainText('Done');
@@ -67,9 +67,9 @@ test('a progress file opens by a button and by a drop, and joins the present pro
   await page.reload();
   await button(page, 'Close').click();
   await drop(page, text.slice(0, 200));
-  await expect(page.getByRole('alert')).toContainText('cut or damaged');
+  await expect(page.getByRole('alert')).toContainText('truncated or damaged');
   await drop(page, `\ufeff${text.replace('it-comes-back', 'tour').replaceAll('\n', '\r\n')}`);
-  await expect(list.getByRole('status')).toContainText('1 done, 1 begun');
+  await expect(list.getByRole('status')).toContainText('1 done, 1 started');
   for (const name of ['tour', 'it-comes-back'])
     await expect(list.locator(`[data-lesson="${name}"]`)).toContainText('Done');
   await expect(cardOf(page)).toHaveCount(0);

@@ -20,7 +20,7 @@ test('a learner predicts, types with the row of keys, and powers a machine off',
   await expect(button('Predict')).toBeInViewport({ ratio: 1 });
   await panel.getByRole('slider').tap();
   await button('Predict').tap();
-  await panel.getByLabel('Every visit fails.').tap();
+  await panel.getByLabel('Every request fails.').tap();
   await button('Predict').tap();
 
   await tab('Terminal').tap();
@@ -45,7 +45,49 @@ test('a learner predicts, types with the row of keys, and powers a machine off',
 
   await tab('Lesson').tap();
   await lesson.skipToResult();
-  await expect(panel).toContainText('The run shows: Some visits fail.');
+  await expect(panel).toContainText('The run shows: Some requests fail.');
   await expect(button('Next')).toBeInViewport({ ratio: 1 });
   expect(lesson.problems).toEqual([]);
+});
+
+test('a beginner looks up a term, and finds Apply and the course’s search on the screen', async ({ page }) => {
+  const lesson = new LessonPage(page);
+  const tab = (name: string) => page.getByRole('tablist', { name: 'parts' }).getByRole('tab', { name });
+  let loadEditor = () => {};
+  const mayLoad = new Promise<void>((resolve) => (loadEditor = resolve));
+  await page.route('**/monaco-*.js', (route) => mayLoad.then(() => route.continue()));
+  await lesson.open('first-pod');
+  for (let step = 0; step < 2; step++) {
+    await lesson.press('Continue without a guess');
+    await lesson.press('Next');
+  }
+  await tab('Lesson').tap();
+  await lesson.panel.getByRole('term').filter({ hasText: 'manifest', visible: true }).tap();
+  await expect(page.getByRole('tooltip')).toContainText('YAML');
+
+  await tab('Terminal').tap();
+  // The lesson's file still opens if the learner switches tabs while the editor is loading.
+  for (const name of ['Terminal 1', 'Editor']) await page.getByRole('tab', { name }).tap();
+  loadEditor();
+  await expect(page.locator('[data-editor]')).toHaveAttribute('data-editor', 'pod.yaml');
+  await page.locator('.monaco-editor .view-line').tap();
+  await page.keyboard.type('apiVersion: v1\nkind: Pod\nmetadata:\nname: hello\n');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.type('spec:\ncontainers:\n- name: web\nimage: nginx:1.27');
+  for (const name of ['Save', 'Apply'])
+    await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 });
+
+  // The lesson's command saves the edits first.
+  await tab('Lesson').tap();
+  await lesson.press('kubectl apply -f pod.yaml');
+  await expect(lesson.terminal).toContainText('pod/hello created');
+
+  await tab('Lesson').tap();
+  await lesson.choose('All lessons');
+  await expect(page.getByRole('searchbox')).not.toBeFocused();
+  await page.getByRole('link', { name: 'Famous outages' }).tap();
+  await expect(page.getByRole('heading', { name: 'Famous outages' })).toBeInViewport();
+
+  await page.getByRole('searchbox').fill('zalando DNS');
+  await expect(page.locator('[data-lesson]')).toHaveText([/Zalando/]);
 });

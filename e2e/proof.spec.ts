@@ -48,15 +48,15 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
   await expect(card.locator('[data-verdict]')).toHaveText('Of your 4 actions, this one was needed. ✓ proved');
   expect((await shown.jsonValue()).join('\n')).toMatch(/Run \dwithout kubectl [^\n]*\d:\d\d of \d:\d\d/);
   await expect(card.getByRole('list', { name: 'Needed' }).getByRole('code')).toHaveText([CORDON]);
-  await card.getByText('This one built the scene').click();
-  await expect(card.getByRole('list', { name: /scene/ })).toContainText('kubectl run web');
+  await card.getByText('Part of the setup').click();
+  await expect(card.getByRole('list', { name: /setup/ })).toContainText('kubectl run web');
   expect((await new AxeBuilder({ page }).include('[aria-label=proof]').analyze()).violations).toEqual([]);
   expect(await statusOf(page)).toMatchObject({ now: before.now, hash: before.hash });
 
   await card.getByRole('button', { name: 'Copy as report' }).click();
   await expect(card.getByRole('button', { name: 'Copied' })).toBeVisible();
   const report = await page.evaluate(() => navigator.clipboard.readText());
-  expect(report).toMatch(/^# The pod web waits for a node/);
+  expect(report).toMatch(/^# Pod web is waiting to be scheduled/);
   expect(report.split('## Chain of causes\n\n')[1]?.split('\n')[0]).toContain(CORDON);
   expect(report).toMatch(/## Charts\n\n`pod\/web`.* {4}[._]+ +Ready: always 0/s);
   expect(report).toMatch(/\[Open this run\]\(<http.*#r=/);

@@ -54,23 +54,23 @@ test('each of the fourteen questions has its answer after two clicks, in at most
   await expect(inspector.getByRole('list', { name: 'questions' }).getByRole('button')).toHaveCount(14);
   expect((await new AxeBuilder({ page }).include('aside').analyze()).violations).toEqual([]);
   for (const [question, sentence] of [
-    ['Who leads etcd', /^cp-\d leads in term \d, because its election time-out ran out/],
+    ['Who leads etcd', /^cp-\d is the leader for term \d because its election timeout expired/],
     ['Did my write commit', /^Yes: etcd committed it as entry \d+/],
-    ['What is in the log', /^The log of cp-\d has/],
+    ['What is in the log', /^The log on cp-\d holds/],
     ['Who created this object', /created it at/],
-    ['Why is this pod here', /worker-\d/],
+    ['Why is this Pod here', /worker-\d/],
     ['Why is it Pending', /^No node fits \(2 nodes: didn't match/],
     ['Why was it deleted', /^Your command deleted it: k run brief/],
-    ['What does the scheduler believe', /^It believes that 5 of 5 nodes are Ready and 1 of \d+ pods wait/],
+    ['What does the scheduler believe', /^It believes that 5 of 5 nodes are Ready and 1 of \d+ Pods are unscheduled/],
     [
       'Why 50 s',
-      /^The node controller waits 50 s for the lease of worker-2, and then web-\S+ tolerates the taint for 300 s/,
+      /^The node controller waits 50 s for worker-2 to renew its Lease, and then web-\S+ tolerates the taint for 300 s/,
     ],
-    ['still get traffic', /^The API still calls the pod Ready/],
-    ['Why 503', /^Timed out: worker-2 is dead/],
-    ['Which rule routed', /^The rule KUBE-SEP-\w+ on worker-1 led it to 10\.244/],
-    ['What happens if I kill it', /^The node worker-1 becomes NotReady/],
-    ['happened otherwise', /^A branch can tell/],
+    ['still get traffic', /^The API still shows the Pod as Ready/],
+    ['Why a 503', /^Timed out: worker-2 is down/],
+    ['Which rule routed', /^Rule KUBE-SEP-\w+ on worker-1 forwarded it to 10\.244/],
+    ['What happens if I kill it', /^Node worker-1 becomes NotReady/],
+    ['happened otherwise', /^To find out, replay this run/],
   ] as const) {
     await ask(question);
     await expect(answer.locator('b').first(), question).toHaveText(sentence);
@@ -107,10 +107,10 @@ test('"?" lists the questions of the selection, and a step shows its moment, its
 
 test('a write, an election and a visit have diagrams, with keys and a file', async () => {
   const spoken = page.locator('[data-records]').getByRole('status');
-  await ask('Why 503');
-  await inspector.getByRole('button', { name: 'Diagram of the visit' }).click();
+  await ask('Why a 503');
+  await inspector.getByRole('button', { name: 'Diagram of the request' }).click();
   await expect(diagram.locator('[data-lost]')).toHaveCount(4);
-  await expect(diagram.locator('[data-gap]').first()).toContainText('1.0 sno answer');
+  await expect(diagram.locator('[data-gap]').first()).toContainText('1.0 sno response');
   await page.keyboard.press('Escape');
 
   await ask('Who leads etcd');

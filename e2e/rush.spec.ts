@@ -30,7 +30,7 @@ test('the slider starts a rush, and the pod shows that it is at its limit', asyn
   await slider.focus();
   for (let i = 0; i < 6; i++) await page.keyboard.down('ArrowRight');
   await page.keyboard.up('ArrowRight');
-  await expect.poll(later(3)).toMatch(/20 a second [1-9]\d* % slow/);
+  await expect.poll(later(3)).toMatch(/20 per second [1-9]\d* % slow/);
   await expect(slider).toBeFocused();
   await expect(page.locator('[data-stream]')).toHaveCount(2);
   await expect(page.locator('[data-request]')).toHaveCount(0);
@@ -46,6 +46,6 @@ test('the slider starts a rush, and the pod shows that it is at its limit', asyn
   ]);
   await page.getByRole('tab', { name: 'Machines' }).click();
   await page.locator('[data-held]').click();
-  await expect(page.getByText(/\d+m of its limit of 500m/)).toBeVisible();
+  await expect(page.getByText(/\d+m of its 500m limit/)).toBeVisible();
   expect(problems).toEqual([]);
 });

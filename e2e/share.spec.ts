@@ -79,7 +79,7 @@ test.describe.serial('a shared run', () => {
     );
     await page.goto(`./${TINY}`);
     await button(page, 'Continue').click();
-    await said(page, 'Your run continues where you left it.');
+    await said(page, 'Your run has resumed where you left off.');
     await expect.poll(() => autosavesOf(page)).toEqual([expect.not.stringContaining('"ffffffff"')]);
     await pauseRun(page);
   });
@@ -87,7 +87,7 @@ test.describe.serial('a shared run', () => {
   test('a cut link says so, and opens nothing', async () => {
     await page.goto('about:blank');
     await page.goto(link.slice(0, -20));
-    await expect(page.getByRole('alert')).toContainText('This link lost its end on the way');
+    await expect(page.getByRole('alert')).toContainText('This link is incomplete');
     expect(await page.evaluate(() => window.kubarium.session() === undefined)).toBe(true);
   });
 
@@ -103,9 +103,9 @@ test.describe.serial('a shared run', () => {
     await expect(clockOf(page)).toHaveAttribute('title', 'virtual time');
   });
 
-  test('a recording of another build tells the same story', async () => {
+  test('a recording of another build has the same outcome', async () => {
     await openFile(ofAnotherBuild(file));
-    await expect(cardOf(page)).toContainText('The replay tells the same story.');
+    await expect(cardOf(page)).toContainText('The replay has the same outcome.');
     await button(page, 'Go to the moment').click();
     await expect(cardOf(page)).toHaveCount(0);
     await expect(clockOf(page)).toHaveText(moment);
@@ -116,7 +116,9 @@ test.describe.serial('a shared run', () => {
     const difference = page.getByRole('alert', { name: 'The replay differs' });
     const go = difference.getByRole('button', { name: /^Go to \d:\d\d$/ });
     const time = (await go.textContent())?.slice(-4) ?? '';
-    await expect(difference).toContainText(`At ${time}, kubectl delete pod x ended with 1; the recording has 0.`);
+    await expect(difference).toContainText(
+      `At ${time}, kubectl delete pod x exited with code 1 instead of the recorded 0.`,
+    );
     await expectAccessible(page, '[aria-label="The replay differs"]');
     expect(moment).not.toContain(time);
     await go.click();
@@ -133,14 +135,14 @@ test.describe.serial('a shared run', () => {
     };
     await page.goto(`./#run=${deflateRawSync(JSON.stringify(old)).toString('base64url')}`);
     await expect(cardOf(page)).toContainText('This run is 0:02 long.');
-    await expect(page.getByRole('alert', { name: 'A run of an older release' })).toContainText('may end differently');
+    await expect(page.getByRole('alert', { name: 'A run from an older release' })).toContainText('may end differently');
     await button(page, 'What has changed').click();
     await expect(page.getByRole('article', { name: 'Changelog' })).toContainText('CoreDNS');
     await page.keyboard.press('Escape');
     await expect(page.locator('.xterm-rows:visible')).toContainText('from-an-old-link');
     await button(page, 'Share').click();
     await button(page, 'Copy a link').click();
-    await expect(page.getByRole('dialog')).toContainText(/The link would have \d,\d+ characters/);
+    await expect(page.getByRole('dialog')).toContainText(/The link would be \d,\d+ characters/);
     await expect(page.getByLabel('link to this run')).toHaveCount(0);
   });
 });

@@ -26,7 +26,7 @@ test('the large sentence follows a lost worker, and skips its waits', async ({ p
   const story = page.getByRole('region', { name: 'story' });
   const skip = story.getByRole('button', { name: 'Skip the wait' });
   await run(cluster, 'kubectl create deployment shop --image=nginx --replicas=4');
-  await passTimeUntil(story.filter({ hasText: 'All is well. The cluster has 3 nodes and runs 4 Ready pods.' }));
+  await passTimeUntil(story.filter({ hasText: 'All is well. The cluster has 3 nodes and 4 Ready Pods.' }));
   await run(cluster, 'fault power-off worker-2');
   await passTime(page, 1);
   const lostAt = (await statusOf(page)).now;
@@ -42,7 +42,7 @@ test('the large sentence follows a lost worker, and skips its waits', async ({ p
 
   await test.step('a paused run skips to the next notice and is paused again', async () => {
     await skip.click();
-    await expect(story).toContainText(/worker-2 is off and NotReady\. 2 pods of shop are evicted in [45]:\d\d\./);
+    await expect(story).toContainText(/worker-2 is off and NotReady\. 2 Pods of shop will be evicted in [45]:\d\d\./);
     await expect(skip).toBeVisible();
     await expect(story).toContainText(/in (5:00|4:5[5-9])\./);
     expect(await statusOf(page)).toMatchObject({ running: false, speed: 1 });
@@ -65,7 +65,7 @@ test('the large sentence follows a lost worker, and skips its waits', async ({ p
     await page.keyboard.press('Home');
     await expect(story).toContainText('The cluster is starting.');
     while (Number(await playhead.getAttribute('aria-valuenow')) < lostAt / 1_000) await page.keyboard.press('PageUp');
-    await expect(story).toContainText('does not know yet');
+    await expect(story).toContainText("hasn't noticed yet");
     await skip.click();
     await expect(story).toContainText('worker-2 is off and NotReady.');
     expect((await statusOf(page)).now).toBe(now);
@@ -81,6 +81,6 @@ test('the large sentence follows a lost worker, and skips its waits', async ({ p
     await page.keyboard.press('Escape');
     await expect(story).toContainText('worker-2 is off');
     await story.getByRole('button', { name: 'Why?' }).click();
-    await expect(page.getByRole('complementary')).toContainText('its kubelet does not renew its lease');
+    await expect(page.getByRole('complementary')).toContainText("its kubelet isn't renewing its Lease");
   });
 });

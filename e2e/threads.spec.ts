@@ -33,10 +33,10 @@ test('workers end in a long hurry and come back, and the user can choose one thr
 
   await choose(page, 'Threads');
   const dialog = page.getByRole('dialog', { name: 'Threads' });
-  await expect(dialog.getByRole('radio', { name: /Automatic.*gets Web Workers/ })).toBeChecked();
+  await expect(dialog.getByRole('radio', { name: /Automatic.*uses Web Workers/ })).toBeChecked();
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
   await dialog.getByRole('radio', { name: /^One thread/ }).check();
-  await expect(dialog.getByRole('status')).toHaveText('The cluster runs in one thread.');
+  await expect(dialog.getByRole('status')).toHaveText('The cluster is running in one thread.');
   await onlyTheHub();
   await pauseRun(page);
   const recording = await recordingOf(page);
@@ -47,7 +47,7 @@ test('workers end in a long hurry and come back, and the user can choose one thr
   await booted(page);
   await choose(page, 'Threads');
   await expect(dialog.getByRole('radio', { name: /^One thread/ })).toBeChecked();
-  await expect(dialog.getByRole('status')).toHaveText('The cluster runs in one thread.');
+  await expect(dialog.getByRole('status')).toHaveText('The cluster is running in one thread.');
 });
 
 test('a phone uses one thread until its user asks for workers', async ({ browser }) => {
@@ -56,8 +56,8 @@ test('a phone uses one thread until its user asks for workers', async ({ browser
   await page.goto(`./${SMALLEST}`);
   await booted(page);
   await choose(page, 'Threads');
-  await expect(page.getByRole('radio', { name: /Automatic.*gets one thread/ })).toBeChecked();
-  await expect(page.getByRole('dialog').getByRole('status')).toHaveText('The cluster runs in one thread.');
+  await expect(page.getByRole('radio', { name: /Automatic.*uses one thread/ })).toBeChecked();
+  await expect(page.getByRole('dialog').getByRole('status')).toHaveText('The cluster is running in one thread.');
   expect(page.workers()).toHaveLength(1);
   await page.getByRole('radio', { name: /^Web Workers/ }).tap();
   await page.getByRole('button', { name: 'Close' }).tap();

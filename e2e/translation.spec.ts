@@ -11,7 +11,7 @@ const plain = async (locator: Locator): Promise<string> => ((await locator.textC
 
 async function expectSound(page: Page): Promise<void> {
   expect.soft(await page.evaluate(wronglyTranslated)).toEqual([]);
-  await expect(page.getByRole('alert').filter({ hasText: /stopped working|met an error/ })).toHaveCount(0);
+  await expect(page.getByRole('alert').filter({ hasText: /stopped working|unexpected error occurred/ })).toHaveCount(0);
 }
 
 async function expectClockMoves(page: Page): Promise<void> {
@@ -31,7 +31,7 @@ test('a translated lesson works from the guess to Why?', async ({ page }) => {
   await expect(panel.locator('p').first()).toContainText('«');
   await panel.getByRole('slider').press('ArrowRight');
   await press(panel, 'Predict');
-  await panel.getByLabel('Every visit fails.').check();
+  await panel.getByLabel('Every request fails.').check();
   await press(panel, 'Predict');
   await expectSound(page);
   await dropFault({ page, terminal, target }, 'power-off', target('machine:worker-2'), { x: 0.5, y: 0.1 });

@@ -51,7 +51,7 @@ async function expectWorkAfterUpdate(page: Page): Promise<void> {
   await offer(page).getByRole('button', { name: 'Save and reload' }).click();
   await page.getByRole('button', { name: 'Continue', exact: true }).click();
   await expect(page.locator('script[src^="./assets/new/"]')).toBeAttached();
-  await expect(page.getByText('Your run continues where you left it.').first()).toBeAttached();
+  await expect(page.getByText('Your run has resumed where you left off.').first()).toBeAttached();
   await expect(page.locator('[aria-busy="false"] > .xterm')).toBeVisible();
   await run(cluster, 'cat notes.txt');
   await expect(cluster.terminal).toContainText('kept2');

@@ -20,16 +20,16 @@ test('Why? and the large sentence name the webhook', async ({ page }) => {
   await run(cluster, 'kubectl run bad --image=nginx --labels=webhook-e2e-test=webhook-disallow');
   await page.getByRole('button', { name: 'Follow my command' }).click();
   await page.getByRole('button', { name: 'Did it commit?' }).click();
-  await expect(answer).toContainText('The webhook check.guard.example.org denied the request to create the Pod bad.');
+  await expect(answer).toContainText('The webhook check.guard.example.org denied the request to create Pod bad.');
 
   await run(cluster, 'kubectl -n guard scale deployment guard --replicas=0');
   await passTime(page, 5);
   await run(cluster, 'kubectl create deployment web --image=nginx');
   await passTime(page, 5);
   await page.keyboard.press('Escape');
-  await expect(page.getByText(/label.guard.example.org fails, so the API server refuses/).first()).toBeVisible();
+  await expect(page.getByText(/label.guard.example.org is failing, so the API server rejects/).first()).toBeVisible();
   await page.getByRole('button', { name: 'Why?', exact: true }).first().click();
-  await expect(answer).toContainText('Its Service guard/guard has no ready pod.');
+  await expect(answer).toContainText('Its Service guard/guard has no Ready Pods.');
   await expect(inspector.getByRole('list', { name: 'recorded causes' })).toContainText('--replicas=0');
   expect((await new AxeBuilder({ page }).include('[data-panel="inspector"]').analyze()).violations).toEqual([]);
 });

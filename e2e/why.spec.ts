@@ -46,7 +46,7 @@ test('a pod that cannot start shows the reason first and its causes without scro
     expect(await causes.getByRole('listitem').count()).toBeLessThanOrEqual(7);
   }
   const story = page.getByRole('region', { name: 'story' });
-  for (const place of [answer, story]) await expect(place).toContainText(/Kubarium cannot know.*Use a stand-in/);
+  for (const place of [answer, story]) await expect(place).toContainText(/Kubarium can't tell.*Use a stand-in/);
   await story.getByRole('button', { name: 'Use a stand-in' }).click();
   await passTimeUntil(cluster.terminal.filter({ hasText: /\$ stand-in nginxx.*serves a stand-in/ }), 0.2);
   await passTime(page, 45);
@@ -63,7 +63,7 @@ test('a stand-in says so, and a new pod with its name has a story of its own', a
   await passTime(page, 5);
   await expect(answer).toContainText('It was deleted at');
   await choosePod('twin');
-  await expect(inspector).toContainText('Kubarium runs a model of nginx.');
+  await expect(inspector).toContainText('Kubarium runs a model of nginx,');
   await expect(causes.getByRole('listitem').last()).toContainText('you typed kubectl run twin --image=nginx');
 });
 
@@ -71,14 +71,14 @@ test('a new pod on a healed machine traces back to the command that made it', as
   await fault('power-off worker-1');
   await passTime(page, 60);
   await cluster.target('machine:worker-1').getByText('worker-1', { exact: true }).click();
-  await expect(answer).toContainText('NotReady because its kubelet does not renew its lease');
+  await expect(answer).toContainText("NotReady because its kubelet isn't renewing its Lease");
   await expect(answer).toContainText('worker-1 has no power');
   await fault('heal all');
   await passTime(page, 20);
   await run(cluster, `kubectl run test --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'`);
   await passTime(page, 20);
   await choosePod('test');
-  await expect(answer).toContainText('It runs on worker-1.');
+  await expect(answer).toContainText('It is running on worker-1.');
   await expect(causes.getByRole('listitem').last()).toContainText('you typed kubectl run test');
   await expect(causes).not.toContainText('heal');
 });
@@ -92,5 +92,5 @@ test('no scheduler or controller manager keeps its crown once its lease has expi
   await expect(crowns).toHaveCount(0);
   await expect(page.locator('[data-target$="/kube-controller-manager"][data-leads="true"]')).toHaveCount(0);
   await cluster.target(`component:${leader}/kube-scheduler`).click();
-  await expect(answer).toContainText('etcd has no majority');
+  await expect(answer).toContainText('etcd has no quorum');
 });

@@ -62,8 +62,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 
 /** The folders of `ui/`, from the lowest to the highest. `ui/README.md` explains them. */
 const PAGE_FOLDERS = `base stores selectors session widgets commands
-  share saved-work files help editor terminal drill examples palette follow machines apps dashboard space-time records timeline charts etcd-log
-  proof branches headline inside why inspector lessons homework class frame embed`.split(/\s+/);
+  share saved-work files help glossary editor terminal drill examples palette follow machines apps dashboard space-time records timeline charts etcd-log
+  proof branches headline inside tour why inspector lessons homework class frame embed`.split(/\s+/);
 
 const banned: readonly (readonly [RegExp, string])[] = [
   [/\bMath\.random\b|\bcrypto\.(randomUUID|getRandomValues|subtle)\b/, 'env.random'],
@@ -184,6 +184,7 @@ const buildsOwnPatterns: ReadonlySet<string> = new Set([
   'images/data/mongo/shell.ts',
   'images/data/sql/replication.ts',
   'oci/tags.ts',
+  'ui/glossary/terms.ts',
   'images/data/vault/vault.ts',
 ]);
 

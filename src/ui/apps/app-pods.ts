@@ -1,4 +1,3 @@
-import { containerProblemOf } from '../../observe/diagnosis/pod-report.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { colourOf } from '../../observe/model/colours.ts';
@@ -6,6 +5,7 @@ import type { PodShape, PodView } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 import type { PodMarkText } from '../../observe/selectors/pod-marks.ts';
 import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';
+import { statusFor, statusText } from '../selectors/pod-status.ts';
 import type { AppPod } from './model.ts';
 import { groupBy, type Entry, type Objects } from './objects.ts';
 
@@ -81,7 +81,7 @@ function isStuck({ shape }: PodView, { metadata }: Partial<Pod>): boolean {
 
 /** A StatefulSet's next pod would have the same name. */
 function waitText({ node }: PodView, entry: Entry<'pods'> | undefined): string {
-  return `waits for ${node} to confirm its end${entry?.owner?.kind === 'StatefulSet' ? ', and blocks its replacement' : ''}`;
+  return `waiting for ${node} to confirm it stopped${entry?.owner?.kind === 'StatefulSet' ? ', which blocks its replacement' : ''}`;
 }
 
 function isLeaving({ shape }: PodView, { metadata }: Partial<Pod>): boolean {
@@ -103,42 +103,39 @@ const MAX_NAME = 12;
 function shortName({ name }: PodView, { metadata }: Partial<Pod>): string {
   const prefix = metadata?.generateName ?? '';
   const isNumbered = metadata?.labels?.['apps.kubernetes.io/pod-index'] !== undefined;
-  if (metadata === undefined || (prefix !== '' && !isNumbered)) return name.slice(-5);
+  if (metadata === undefined || (prefix !== '' && !isNumbered)) return `…${name.slice(-5)}`;
   return name.length <= MAX_NAME ? name : `…${name.slice(1 - MAX_NAME)}`;
 }
 
 function wordOf(view: PodView, pod: Partial<Pod>, words: PodSources['words']): string {
   const { shape, node } = view;
   if (node === '' && shape === 'pending') return waitsFor(pod);
-  if (isLeaving(view, pod)) return 'deleted';
+  if (isLeaving(view, pod) || isStuck(view, pod)) return 'Terminating';
   if (shape === 'running') return '';
-  if (isStuck(view, pod)) return 'Terminating';
-  const problem = containerProblemOf(pod)?.kind;
-  if (shape === 'pending' && problem === 'bad-config') return 'bad config';
-  return shape === 'crash' && problem === 'out-of-memory' ? 'out of memory' : words[shape].word;
+  return statusText({ shape, status: statusFor(shape, pod) }, words);
 }
 
 /** The scheduler's reasons in few words. The taint of control planes comes last, because every cluster has it. */
 const REASONS: readonly (readonly [RegExp, string])[] = [
-  [/Insufficient cpu/, 'too little CPU'],
-  [/Insufficient memory/, 'too little memory'],
-  [/Insufficient/, 'too few resources'],
-  [/Too many pods/, 'too many pods'],
-  [/PersistentVolume|persistentvolumeclaim|volume/, 'waits for its disk'],
-  [/free ports/, 'port is taken'],
+  [/Insufficient cpu/, 'Insufficient cpu'],
+  [/Insufficient memory/, 'Insufficient memory'],
+  [/Insufficient/, 'Insufficient resources'],
+  [/Too many pods/, 'Too many pods'],
+  [/PersistentVolume|persistentvolumeclaim|volume/, 'waiting for volume'],
+  [/free ports/, 'port in use'],
   [/anti-affinity/, 'anti-affinity'],
-  [/topology spread/, 'spread rule'],
+  [/topology spread/, 'topology spread'],
   [/node affinity\/selector/, 'no node matches'],
-  [/affinity/, 'pod affinity'],
+  [/affinity/, 'Pod affinity'],
   [/were unschedulable/, 'nodes cordoned'],
   [/taint/, 'nodes tainted'],
-  [/scheduling gates/, 'gated'],
+  [/scheduling gates/, 'SchedulingGated'],
 ];
 
 function waitsFor({ spec, status }: Partial<Pod>): string {
   const message = status?.conditions?.find(({ type }) => type === 'PodScheduled')?.message;
   const other = otherScheduler(spec);
-  if (message === undefined) return other === undefined ? 'not scheduled' : `for ${other}`;
+  if (message === undefined) return other === undefined ? 'Pending' : `for ${other}`;
   const [verdict = ''] = message.split(' preemption:');
   return REASONS.find(([pattern]) => pattern.test(verdict))?.[1] ?? 'no node fits';
 }
@@ -152,6 +149,6 @@ function disksOf(
     if (persistentVolumeClaim === undefined) return [];
     const { claimName } = persistentVolumeClaim;
     const claim = claims.get(`${namespace}/${claimName}`)?.object;
-    return `${claimName} · ${claim === undefined ? 'missing' : (claim.status?.capacity?.['storage'] ?? 'no disk yet')}`;
+    return `${claimName} · ${claim === undefined ? 'missing' : (claim.status?.capacity?.['storage'] ?? 'not bound')}`;
   });
 }

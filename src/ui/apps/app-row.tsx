@@ -159,7 +159,7 @@ function NextRun({ cronJob }: { readonly cronJob: StoredObject }): ReactNode {
   const { epoch } = useRun().options;
   const now = useTrace(({ status }) => status.now - ((epoch + status.now) % SECOND));
   const next = nextRunOf(cronJob, epoch, now);
-  return next === undefined ? 'waits' : `next run in ${duration(next - now)}`;
+  return next === undefined ? 'waiting' : `next run in ${duration(next - now)}`;
 }
 
 function Scaler({ row, wanted }: { readonly row: Row; readonly wanted: number }): ReactNode {
@@ -167,7 +167,7 @@ function Scaler({ row, wanted }: { readonly row: Row; readonly wanted: number })
   const button = (sign: string, label: string, replicas: number): ReactNode => (
     <button
       type="button"
-      aria-label={`One pod ${label} of ${row.name}`}
+      aria-label={`Scale ${label} ${row.name}`}
       title={`Types into the terminal:\n${scaleCommand(row, replicas)}`}
       disabled={replicas < 0}
       onClick={() => runInTerminal(run, [scaleCommand(row, replicas)])}
@@ -177,12 +177,12 @@ function Scaler({ row, wanted }: { readonly row: Row; readonly wanted: number })
   );
   return (
     <span className={css.scaler}>
-      {button('−', 'fewer', wanted - 1)}
+      {button('−', 'down', wanted - 1)}
       <span>
         {wanted}
-        <span> wanted</span>
+        <span> desired</span>
       </span>
-      {button('+', 'more', wanted + 1)}
+      {button('+', 'up', wanted + 1)}
     </span>
   );
 }
@@ -222,7 +222,7 @@ function NoteLabel({ note }: { readonly note: Note }): ReactNode {
   );
 }
 
-const RESULTS = { open: '', refused: ': refused', lost: ': no answer', barred: ': blocked by a policy' } as const;
+const RESULTS = { open: '', refused: ': refused', lost: ': no response', barred: ': blocked by a policy' } as const;
 
 function CallLabel({ name, connection, result }: CallNote): ReactNode {
   const told = useVeil() === 'exercise' && result === 'barred' ? 'lost' : result;

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
 import { NO_COLOUR } from '../../observe/model/colours.ts';
+import type { Dial } from '../../observe/model/world.ts';
 import { useGuide } from '../stores/guide.ts';
 import type { Size } from '../widgets/panes/frame.ts';
 import type { Apps } from './apps.ts';
@@ -17,16 +18,17 @@ import { DetailsSwitch, useDetails } from './details.tsx';
 import { Links } from './links.tsx';
 import { MachineColumn, Zones } from './machine-column.tsx';
 import { NamespaceFilter, SystemPods } from './namespace-filter.tsx';
-import { useApps } from './use-apps.ts';
+import { useApps, useFailedLookup } from './use-apps.ts';
 
 /** The cluster by its applications: rows are owners, columns are machines, and traffic enters from the left. */
 export function AppsView(): ReactNode {
   const pane = useRef<HTMLElement>(null);
-  const apps = useApps();
+  const lookup = useFailedLookup();
+  const apps = useApps(lookup !== undefined);
   const belief = useView((view) => view.belief);
   return (
     <main ref={pane} className={css.apps} aria-label="applications of the cluster" data-belief={belief || undefined}>
-      <Grid apps={apps} belief={belief} />
+      <Grid apps={apps} belief={belief} lookup={lookup} />
       <div className={css.foot}>
         <NamespaceFilter namespaces={apps.namespaces} />
         <SystemPods namespaces={apps.namespaces} />
@@ -41,7 +43,15 @@ export function AppsView(): ReactNode {
 /** The width of a machine's head in a stacked picture, in em. */
 const STACKED_HEAD = 8;
 
-function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean }): ReactNode {
+function Grid({
+  apps,
+  belief,
+  lookup,
+}: {
+  readonly apps: Apps;
+  readonly lookup: Dial | undefined;
+  readonly belief: boolean;
+}): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
   const size = useSize(scroller);
   const isStacked = size.width < MIN_GRID_WIDTH;
@@ -60,7 +70,7 @@ function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean 
   );
   const hosts = useSame(columns.map(({ id, hosts, look }) => ({ id, hosts, isOff: look === 'off' })));
   // A component knows objects. It does not see the traffic.
-  const calls = belief ? [] : callsOf(world, apps);
+  const calls = belief ? [] : callsOf(world, apps, lookup);
   const { lanes, template, scale, compact, isTight, isLow, machineWidth, rowHeight } = isStacked
     ? stacked(apps, size)
     : arrange(apps, calls, columns, size, maxScale);
@@ -90,15 +100,18 @@ function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean 
         data-compact={compact || undefined}
         data-tight={isTight || undefined}
       >
-        {columns.map((column, i) => (
-          <MachineColumn
-            key={column.id}
-            column={column}
-            place={lanes.length + 2 + i}
-            width={isStacked ? STACKED_HEAD : machineWidth}
-            isLow={isLow && !showsRequests}
-          />
-        ))}
+        {columns.map(
+          (column, i) =>
+            (column.id !== '' || apps.pods.some(({ node }) => node === '')) && (
+              <MachineColumn
+                key={column.id}
+                column={column}
+                place={lanes.length + 2 + i}
+                width={isStacked ? STACKED_HEAD : machineWidth}
+                isLow={isLow && !showsRequests}
+              />
+            ),
+        )}
         <Zones columns={columns} first={lanes.length + 2} />
         {!isLow && (
           <p className={css.key} style={{ gridColumn: lanes.length + 1 }}>
@@ -138,7 +151,7 @@ function Empty({ lanes }: { readonly lanes: number }): ReactNode {
   const isInLesson = useGuide(({ isOpen }) => isOpen);
   return (
     <p className={css.empty} style={{ gridColumn: `${lanes + 1} / span 2` }}>
-      No application runs here yet.{' '}
+      No applications are running yet.{' '}
       {!isInLesson && (
         <button type="button" onClick={() => view.getState().set({ dialog: 'examples' })}>
           Open an example

@@ -52,7 +52,7 @@ it('folds the system pods away, and shows every kind of owner when asked', () =>
   const kinds = apps({ namespaces: { 'kube-system': true, default: false } }).rows.map(
     (one) => `${one.kind} ${one.name}`,
   );
-  expect(kinds).toEqual(expect.arrayContaining(['Deployment coredns', 'DaemonSet kube-proxy', 'Static pod etcd']));
+  expect(kinds).toEqual(expect.arrayContaining(['Deployment coredns', 'DaemonSet kube-proxy', 'Static Pod etcd']));
   expect(kinds).not.toContain('Deployment shop');
 });
 
@@ -73,14 +73,15 @@ it('leads visitors through the load balancer and the Service to the pod that ans
 it('shows a broken image as a stuck line of another colour, and its undo', async () => {
   const before = world.now;
   await type(20, imageCommand({ kind: 'Deployment', name: 'shop' }, 'nginx', 'nginx:typo'));
+  const cannotPull: unknown = expect.stringMatching(/^(ErrImagePull|ImagePullBackOff)$/);
   const { state, bad, lines } = row('shop');
-  expect([state, bad]).toEqual(['update is stuck', true]);
+  expect([state, bad]).toEqual(['rollout stuck', true]);
   expect(lines.map(({ title, detail, pods }) => [title, detail, pods.map(({ word }) => word)])).toEqual([
     ['nginx:1.27', 'revision 1 · 3 of 3 Ready', ['', '', '']],
-    ['nginx:typo', 'revision 2 · 0 of 2 Ready', ['pull failed', 'pull failed']],
+    ['nginx:typo', 'revision 2 · 0 of 2 Ready', [cannotPull, cannotPull]],
   ]);
   expect(lines[0]?.colour).not.toBe(lines[1]?.colour);
-  expect(card('shop')).toEqual(['3 endpoints', '2 left out: not Ready']);
+  expect(card('shop')).toEqual(['3 endpoints', '2 excluded: not Ready']);
   const past = pictureAt(model, before, 1);
   const then = appsOf(past.world, past.history, machines, { namespaces: {}, believer: undefined });
   expect(row('shop', then).lines.map(({ colour }) => colour)).toEqual([lines[0]?.colour]);
@@ -101,11 +102,11 @@ it('names the objects around a row, and says when a selector matches nothing', a
     'kubectl set selector service/shop app=shoop',
   );
   expect(row('shop').notes.map(({ text }) => text)).toEqual([
-    expect.stringMatching(/^Autoscaler: CPU (unknown|\d+ %), target 50 % · 4 to 6 pods$/),
-    'Budget: keep 4 · none may go',
+    expect.stringMatching(/^Autoscaler: CPU (unknown|\d+ %), target 50 % · 4 to 6 Pods$/),
+    'PodDisruptionBudget: minAvailable 4 · 0 evictable',
   ]);
   expect(row('paint').notes).toMatchObject([{ text: 'ConfigMap colours is missing', bad: true }]);
-  expect(card('shop')).toEqual(['No pod has the label app=shoop']);
+  expect(card('shop')).toEqual(['No Pod has the label app=shoop']);
   await type(1, 'kubectl set selector service/shop app=shop');
 });
 
@@ -120,7 +121,7 @@ it('gives pods without a node their reason, and pods of any other owner a row', 
     `kubectl run helper --image=nginx --overrides='${JSON.stringify(owned)}'`,
     `kubectl run huge --image=nginx --overrides='${JSON.stringify(huge)}'`,
   );
-  expect(podsOfRow(row('no owner'))).toMatchObject([{ name: 'huge', node: '', word: 'too little CPU' }]);
+  expect(podsOfRow(row('no owner'))).toMatchObject([{ name: 'huge', node: '', word: 'Insufficient cpu' }]);
   expect(
     apps()
       .rows.filter(({ kind }) => kind === 'Service')
@@ -167,7 +168,7 @@ it('marks endpoints on a dead machine, which the scheduler still believes to run
   const there = (all = apps()) => podsOfRow(row('shop', all)).filter(({ node }) => node === 'worker-2');
   expect(there().length).toBeGreaterThan(0);
   expect(new Set(there().map(({ shape, endpoint }) => `${shape} ${endpoint}`))).toEqual(new Set(['unknown dead']));
-  expect(card('shop')).toEqual(['4 endpoints', `${there().length} cannot answer`]);
+  expect(card('shop')).toEqual(['4 endpoints', `${there().length} not responding`]);
   expect(column('worker-2')).toMatchObject({ look: 'off', remarks: ['The API still says Ready'] });
   const believed = there(apps({ believer: { host: 'cp-1', program: 'kube-scheduler' } }));
   expect(new Set(believed.map(({ shape, endpoint }) => `${shape} ${endpoint}`))).toEqual(new Set(['running live']));
@@ -179,7 +180,9 @@ it('marks the replacements of lost pods as new, and says why the lost ones stay'
   await cluster.runFor(8 * MINUTE);
   const pods = podsOfRow(row('shop'));
   expect(pods.filter(({ isNew }) => isNew).map(({ node }) => node)).toEqual(lost.map(() => ''));
-  expect(pods.flatMap(({ waits }) => waits ?? [])).toEqual(lost.map(() => 'waits for worker-2 to confirm its end'));
+  expect(pods.flatMap(({ waits }) => waits ?? [])).toEqual(
+    lost.map(() => 'waiting for worker-2 to confirm it stopped'),
+  );
 });
 
 it('shows names while there is room, then marks, then counts', () => {

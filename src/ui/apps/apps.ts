@@ -10,6 +10,7 @@ import { appPodsOf } from './app-pods.ts';
 import { silentMachines } from './columns.ts';
 import { withCustomResources } from './custom-rows.ts';
 import { entrancesOf, type Entrances } from './entrances.ts';
+import { DNS_DEPLOYMENT, DNS_SERVICE } from './failed-lookups.ts';
 import { heldLeases, leaseNotes, withLeaders } from './leases.ts';
 import { podsOfRow, type AppPod, type Row, type ServiceCard } from './model.ts';
 import { notesOf } from './notes.ts';
@@ -30,6 +31,8 @@ export interface AppsChoice {
   /** The user's choice for each namespace. Without one, the view hides the cluster's own namespaces. */
   readonly namespaces: Readonly<Record<string, boolean>>;
   readonly believer: Believer | undefined;
+  /** CoreDNS and its Service appear even though their namespace is hidden. */
+  readonly showsDns?: boolean;
 }
 
 export function showsNamespace(chosen: AppsChoice['namespaces'], namespace: string): boolean {
@@ -38,24 +41,29 @@ export function showsNamespace(chosen: AppsChoice['namespaces'], namespace: stri
 
 /** The applications of a cluster, as they are or as one component believes them to be. */
 export function appsOf(world: World, history: History, machines: readonly MachineInfo[], choice: AppsChoice): Apps {
-  const { believer } = choice;
+  const { believer, showsDns = false } = choice;
   const isShown = (namespace: string): boolean => showsNamespace(choice.namespaces, namespace);
+  const mayShow = (namespace: string): boolean => isShown(namespace) || (showsDns && namespace === 'kube-system');
   const objects = believer === undefined ? storedObjects(world) : believedObjects(world, history, believer);
   const all = believer === undefined ? podsOf(world) : podsIn(world, objects);
   const leases = heldLeases(world);
   const shown = appPodsOf(
-    all.filter(({ namespace }) => isShown(namespace)),
+    all.filter(({ namespace, owner }) => isShown(namespace) || (mayShow(namespace) && owner === 'coredns')),
     believer === undefined
       ? { world, objects, words: REAL_MARKS, silent: silentMachines(world, machines) }
       : { world, objects, words: API_MARKS, silent: new Set() },
   );
   const pods = withLeaders(shown, leases);
-  const workloads = rowsOf(world, objects, pods, isShown).map((row) => ({
-    ...row,
-    notes: [...leaseNotes(podsOfRow(row), leases), ...notesOf(row, objects)],
-  }));
+  const workloads = rowsOf(world, objects, pods, mayShow)
+    .filter(({ namespace, key }) => isShown(namespace) || key === DNS_DEPLOYMENT)
+    .map((row) => ({
+      ...row,
+      notes: [...leaseNotes(podsOfRow(row), leases), ...notesOf(row, objects)],
+    }));
   const rows = withCustomResources(world, objects, workloads, isShown);
-  const services = serviceCards(objects, rows, isShown);
+  const services = serviceCards(objects, rows, mayShow).filter(
+    ({ namespace, key }) => isShown(namespace) || key === DNS_SERVICE,
+  );
   const namespaces = new Map(rows.flatMap(({ namespace }) => (namespace === '' ? [] : [[namespace, 0]])));
   for (const { namespace } of all) namespaces.set(namespace, (namespaces.get(namespace) ?? 0) + 1);
   return { objects, rows, pods, services, namespaces, ...entrancesOf({ world, objects, machines, isShown }, services) };

@@ -1,4 +1,5 @@
 // Sizes of the Apps view. All lengths are em of its grid, so that one font size scales the whole picture.
+import { abbreviated } from '../selectors/pod-name.ts';
 import type { Size } from '../widgets/panes/frame.ts';
 import type { Apps } from './apps.ts';
 import type { Call } from './calls.ts';
@@ -142,11 +143,10 @@ const AROUND_NAME = 2.5;
 
 /** Cuts the start of a name that is too long for its column, because the end tells pods apart. `signs`: other letters of the mark. */
 export function fitName(name: string, width: number, signs = 0): string {
-  const most = Math.floor((width - AROUND_NAME) / LETTER) - signs;
-  return name.length <= most ? name : `…${name.slice(1 - most)}`;
+  return abbreviated(name, Math.floor((width - AROUND_NAME) / LETTER) - signs);
 }
 
-/** A tile fills its column, and says that it is a Pod. */
+/** A tile fills its column, and shows as much of the Pod's name as fits. */
 const TILE = { width: 8.4, least: 2.2, most: 4, below: 1.8 };
 
 /** The height of a row's tiles. Undefined: they have no room. `most`: the pods of each line's fullest cell, together. */

@@ -28,10 +28,10 @@ export interface Call {
 const FAILURE_LASTS: Micros = 2 * MINUTE;
 
 /** The calls between the shown applications, from the connections of their pods. */
-export function callsOf(world: World, apps: Apps): Call[] {
+export function callsOf(world: World, apps: Apps, failedLookup?: Dial): Call[] {
   const callOf = callReader(apps);
   const calls = new Map<string, Call>();
-  for (const dial of world.calls.values()) {
+  for (const dial of [...world.calls.values(), ...(failedLookup ? [failedLookup] : [])]) {
     const call = dial.result !== 'open' && world.now - dial.at > FAILURE_LASTS ? undefined : callOf(dial);
     if (call !== undefined && (calls.get(call.id)?.dial.at ?? 0) <= dial.at) calls.set(call.id, call);
   }
@@ -86,6 +86,8 @@ export interface Travel {
   readonly pod: string | undefined;
   readonly failed: boolean;
   readonly slow?: boolean;
+  /** It has no response yet. */
+  readonly isWaiting?: boolean;
   readonly isVisit?: true;
 }
 
@@ -125,7 +127,16 @@ function visitOf(world: World, history: History, apps: Apps, { cause = '', at }:
   const slow = answer === undefined ? world.now - at > SLOW_AFTER : outcomeOf(answer) === 'slow';
   // Without a pod, a request that no rule refused has not come as far as the Service.
   const stops = pod === undefined && service !== undefined && way.length > 2 && !service.lines.some(({ bad }) => bad);
-  return { id: cause, at, way: stops ? way.slice(0, -1) : way, pod, failed, slow, isVisit: true };
+  return {
+    id: cause,
+    at,
+    way: stops ? way.slice(0, -1) : way,
+    pod,
+    failed,
+    slow,
+    isWaiting: answer === undefined,
+    isVisit: true,
+  };
 }
 
 /** The route and the Service that a Gateway chose. While its proxy waits for a pod, only the connection tells them. */

@@ -1,21 +1,21 @@
 import { etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
-import { PREFIX, readAs } from '../../observe/store/stored.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
 import { reachOf } from '../../observe/diagnosis/reach.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
+import { DNS_DEPLOYMENT } from './failed-lookups.ts';
 
 /** One part of the control plane in a few words. */
 export interface Part {
   readonly name: string;
   readonly text: string;
   readonly bad: boolean;
+  readonly isAddOn?: boolean;
   /** The component that tells most about it. */
   readonly target: Target | undefined;
 }
-
-const COREDNS = `${PREFIX.deployments}kube-system/coredns`;
 
 /** The control plane in one line. `silent`: machines that are off, paused or cut off. */
 export function controlPlaneOf(world: World, machines: readonly MachineInfo[], silent: ReadonlySet<string>): Part[] {
@@ -37,23 +37,24 @@ export function controlPlaneOf(world: World, machines: readonly MachineInfo[], s
   const leads = etcdLeader(world)?.host;
   const needs = etcd.bad ? `, needs ${reachOf(world).quorum.needed}` : '';
   const dns = podsOf(world).filter(({ namespace, owner }) => namespace === 'kube-system' && owner === 'coredns');
-  const deployment = world.objects.get(COREDNS);
+  const deployment = world.objects.get(DNS_DEPLOYMENT);
   const wanted = deployment === undefined ? dns.length : (readAs('deployments', deployment).spec?.replicas ?? 1);
   const answering = dns.filter(({ shape, node }) => shape === 'running' && !silent.has(node)).length;
   return [
     count('API', 'kube-apiserver', hosts),
     {
       ...etcd,
-      text: `${etcd.text}${needs}, ${leads === undefined ? 'no leader' : `${leads} leads`}`,
+      text: `${etcd.text}${needs}, ${leads === undefined ? 'no leader' : `leader ${leads}`}`,
       bad: etcd.bad || !leads,
     },
     leader('scheduler', 'kube-scheduler'),
     leader('controllers', 'kube-controller-manager'),
     {
-      name: 'DNS',
-      text: wanted === 0 ? 'has no pods' : `${answering} of ${wanted}`,
+      name: 'CoreDNS',
+      isAddOn: true,
+      text: wanted === 0 ? 'has no Pods' : `${answering} of ${wanted}`,
       bad: answering === 0 || answering < wanted,
-      target: { kind: 'object', key: COREDNS },
+      target: { kind: 'object', key: DNS_DEPLOYMENT },
     },
   ];
 }

@@ -17,16 +17,18 @@ export function ControlStrip(): ReactNode {
     <button
       type="button"
       className={css.strip}
-      title={['Show the control plane in the Machines view', ...parts.map(({ name, text }) => `${name} ${text}`)].join(
-        '\n',
-      )}
+      title={[
+        'Show the control plane and the add-ons in the Machines view',
+        ...parts.map(({ name, text }) => `${name} ${text}`),
+      ].join('\n')}
       data-bad={troubled !== undefined || undefined}
       onClick={() => set({ mode: 'machines', ...(troubled === undefined ? {} : { selected: troubled.target }) })}
     >
       <b>Control plane</b>
-      {parts.map(({ name, text, bad }) => (
+      {parts.map(({ name, text, bad, isAddOn }) => (
         <span key={name} data-bad={bad || undefined}>
           {' '}
+          {isAddOn && <b>Add-on </b>}
           <span translate="no">{name}</span> {text}
         </span>
       ))}

@@ -17,7 +17,7 @@ export function DetailsSwitch(): ReactNode {
   const details = useDetails();
   if (useVeil() === 'exercise') return null;
   return (
-    <label className={css.switch} title="Labels beside selectors, taints beside tolerations, and requests as blocks">
+    <label className={css.switch} title="Show labels, selectors, taints, tolerations and resource requests">
       <input type="checkbox" checked={details} onChange={({ target }) => set({ details: target.checked })} />
       Details
     </label>

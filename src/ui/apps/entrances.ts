@@ -129,7 +129,7 @@ function ingressCard(ingress: Entry<'ingresses'>, services: readonly ServiceCard
   const lines = [
     ...found.slice(0, MAX_RULES).map(({ line }) => line),
     ...(found.length > MAX_RULES ? [{ text: `and ${found.length - MAX_RULES} more` }] : []),
-    ...(address === '' ? [{ text: 'No controller has given it an address', bad: true }] : []),
+    ...(address === '' ? [{ text: 'No controller has assigned an address', bad: true }] : []),
   ];
   const reached = found.flatMap(({ service }) => service ?? []);
   const place = { row: reached[0]?.row ?? key, next: [...new Set(reached.map(({ id }) => id))] };

@@ -50,9 +50,9 @@ it('leads each visit through the Gateway and its route to the Service whose pod 
     return [...way.slice(1).map((id) => id.replace(/.*\//, '')), row?.name].join(' ');
   });
   expect(new Set(ways)).toEqual(new Set(['public shop shop-v1 shop-v1', 'public shop shop-v2 shop-v2']));
-  expect(lastVisit(200)?.says).toMatch(/^It was answered by shop-v1-/);
+  expect(lastVisit(200)?.says).toMatch(/^It was served by shop-v1-/);
   expect(lastVisit(200)?.steps.map(({ does }) => does)).toContain(
-    'chose rule 1 of the HTTPRoute shop, and the Service shop-v1',
+    'matched rule 1 of HTTPRoute shop and chose Service shop-v1',
   );
 });
 
@@ -63,12 +63,12 @@ it('tells the errors of the Gateway from those of a pod', async () => {
     ],
   };
   await type(12, patch('deployment/shop-v2', { template: { spec: failing } }));
-  expect(lastVisit(503)?.says).toMatch(/^It reached shop-v2-.*, and the program there answered with the error 503/);
+  expect(lastVisit(503)?.says).toMatch(/^It reached shop-v2-.*, but the app returned error 503/);
   await type(6, patch('service/shop-v2', { ports: [{ port: 80, targetPort: 81 }] }));
-  expect(lastVisit(502)?.says).toMatch(/^The Gateway public answered 502: the endpoint \S+:81 of the Service shop-v2/);
-  expect(story().says).toBe('The HTTPRoute shop sends visitors to the Service shop-v2, which gives no answer.');
+  expect(lastVisit(502)?.says).toMatch(/^Gateway public returned 502: the endpoint \S+:81 of the Service shop-v2/);
+  expect(story().says).toBe('HTTPRoute shop sends requests to Service shop-v2, which is not responding.');
   await type(6, 'kubectl delete service shop-v2');
-  expect(lastVisit(500)?.says).toBe('The Gateway public answered 500: the Service shop-v2 does not exist.');
+  expect(lastVisit(500)?.says).toBe('Gateway public returned 500: the Service shop-v2 does not exist.');
 });
 
 it('knows the node ports of a Gateway, and curl takes an address for each name', async () => {
@@ -110,13 +110,13 @@ it('does not trust the status of a Gateway whose controller is gone', async () =
   await type(8, 'kubectl -n gateway-system scale deployment gateway-controller --replicas=0');
   const [problems, answer] = [problemsOf(GATEWAY), stateOf(GATEWAY)];
   await type(10, 'kubectl -n gateway-system scale deployment gateway-controller --replicas=1');
-  expect(problems).toEqual(['No pod of its controller is Ready']);
-  expect(answer).toMatchObject({ bad: true, says: 'No pod of its controller is Ready.' });
-  expect(stateOf(GATEWAY)).toMatchObject({ bad: false, says: 'It takes requests at 203.0.113.100.' });
+  expect(problems).toEqual(['Its controller has no Ready Pods']);
+  expect(answer).toMatchObject({ bad: true, says: 'Its controller has no Ready Pods.' });
+  expect(stateOf(GATEWAY)).toMatchObject({ bad: false, says: 'It accepts requests at 203.0.113.100.' });
   await type(1, 'fault power-off worker-1');
   const whileOff = stateOf(GATEWAY);
   await type(60, 'fault power-on worker-1');
-  expect(whileOff).toMatchObject({ bad: true, says: expect.stringContaining('1 of them cannot answer') });
+  expect(whileOff).toMatchObject({ bad: true, says: expect.stringContaining("1 of them can't respond") });
 });
 
 it('says why a route or a Gateway serves nothing', async () => {
@@ -127,9 +127,9 @@ it('says why a route or a Gateway serves nothing', async () => {
     says: expect.stringContaining('no HTTPRoute matches shop.example/'),
   });
   await type(1, patch('httproute/shop', { parentRefs: [{ name: 'private' }] }));
-  expect(problemsOf(ROUTE)).toEqual(['The Gateway private does not exist']);
+  expect(problemsOf(ROUTE)).toEqual(['Gateway private does not exist']);
   await type(1, patch('gateway/public', { gatewayClassName: 'nginx' }));
-  expect(stateOf(GATEWAY)).toMatchObject({ bad: true, says: 'The GatewayClass nginx does not exist.' });
+  expect(stateOf(GATEWAY)).toMatchObject({ bad: true, says: 'GatewayClass nginx does not exist.' });
   await type(1, 'kubectl delete gatewayclass kubarium');
   expect(stateOf(GATEWAY)?.details?.[0]).toContain('kubectl -n gateway-system rollout restart');
 });

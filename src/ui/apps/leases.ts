@@ -35,8 +35,8 @@ export function leaseNotes(pods: readonly AppPod[], leases: readonly HeldLease[]
   return leases.flatMap((lease) => {
     const holder = pods.find((pod) => holds(pod, lease));
     if (holder === undefined) return [];
-    const plain = `Lease ${lease.name}: ${holder.short} holds it`;
+    const plain = `Lease ${lease.name}: held by ${holder.short}`;
     const bad = holder.shape === 'unknown' || holder.shape === 'crash';
-    return { key: lease.key, text: bad ? `${plain}, but cannot renew it` : plain, bad, plain };
+    return { key: lease.key, text: bad ? `${plain}, which cannot renew it` : plain, bad, plain };
   });
 }

@@ -71,7 +71,7 @@ function Load({
   blocks,
   hasBlocks,
 }: Shares & { readonly name: string; readonly hasBlocks: boolean }) {
-  const text = `${name}: ${percent(requested)} % requested, ${used === undefined ? 'use unknown' : `${percent(used)} % used`}`;
+  const text = `${name}: ${percent(requested)} % requested, ${used === undefined ? 'usage unknown' : `${percent(used)} % used`}`;
   return (
     <span role="img" aria-label={text} title={text}>
       <small>{name}</small>

@@ -31,7 +31,7 @@ export function NamespaceFilter({ namespaces }: Props): ReactNode {
                 checked={shown.includes(name)}
                 onChange={({ target }) => set({ namespaces: { ...chosen, [name]: target.checked } })}
               />
-              <span translate="no">{name}</span> <small>{counted(namespaces.get(name) ?? 0, 'pod')}</small>
+              <span translate="no">{name}</span> <small>{counted(namespaces.get(name) ?? 0, 'Pod')}</small>
             </label>
           </li>
         ))}
@@ -51,7 +51,7 @@ export function SystemPods({ namespaces }: Props): ReactNode {
     set({ namespaces: { ...chosen, ...Object.fromEntries(system.map(([name]) => [name, !isOpen])) } });
   return (
     <button type="button" className={css.fold} aria-expanded={isOpen} onClick={toggle}>
-      {isOpen ? 'Hide' : 'Show'} {counted(count, 'system pod')}
+      {isOpen ? 'Hide' : 'Show'} {counted(count, 'system Pod')}
     </button>
   );
 }

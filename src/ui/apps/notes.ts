@@ -43,7 +43,7 @@ export function labelsOf(row: Row): Readonly<Record<string, string>>[] {
 
 function autoscalerNote({ key, object: { spec, status } }: Entry<'horizontalpodautoscalers'>): Note {
   const metrics = (spec?.metrics ?? []).map((metric, i) => metricText(metric, status?.currentMetrics?.[i]));
-  const text = `Autoscaler: ${[...metrics, `${spec?.minReplicas ?? 1} to ${spec?.maxReplicas} pods`].join(' · ')}`;
+  const text = `Autoscaler: ${[...metrics, `${spec?.minReplicas ?? 1} to ${spec?.maxReplicas} Pods`].join(' · ')}`;
   return { key, text, bad: cannotScale(status) };
 }
 
@@ -65,11 +65,11 @@ function metricText(metric: MetricSpec, status: MetricStatus | undefined): strin
 }
 
 function budgetNote({ key, object: { spec, status } }: Entry<'poddisruptionbudgets'>): Note {
-  let rule = 'only a selector';
-  if (spec?.minAvailable !== undefined) rule = `keep ${spec.minAvailable}`;
-  if (spec?.maxUnavailable !== undefined) rule = `at most ${spec.maxUnavailable} down`;
+  let rule = 'no limit set';
+  if (spec?.minAvailable !== undefined) rule = `minAvailable ${spec.minAvailable}`;
+  if (spec?.maxUnavailable !== undefined) rule = `maxUnavailable ${spec.maxUnavailable}`;
   const allowed = status?.disruptionsAllowed ?? 0;
-  return { key, text: `Budget: ${rule} · ${allowed === 0 ? 'none' : allowed} may go`, bad: false, plain: 'Budget' };
+  return { key, text: `PodDisruptionBudget: ${rule} · ${allowed} evictable`, bad: false, plain: 'PodDisruptionBudget' };
 }
 
 function policyNote({ key, name, object: { spec } }: Entry<'networkpolicies'>): Note {
@@ -94,7 +94,7 @@ function policyNote({ key, name, object: { spec } }: Entry<'networkpolicies'>): 
 }
 
 function sideText(word: 'from' | 'to', rules: readonly (readonly NetworkPolicyPeer[] | undefined)[]): string {
-  if (rules.length === 0) return word === 'from' ? 'nothing comes in' : 'nothing goes out';
+  if (rules.length === 0) return word === 'from' ? 'denies ingress' : 'denies egress';
   if (rules.some((peers) => (peers ?? []).length === 0)) return `${word} any address`;
   return `only ${word} ${rules
     .flatMap((peers) => peers ?? [])
@@ -104,8 +104,8 @@ function sideText(word: 'from' | 'to', rules: readonly (readonly NetworkPolicyPe
 
 function peerText({ ipBlock, podSelector, namespaceSelector }: NetworkPolicyPeer): string {
   if (ipBlock !== undefined) return ipBlock.cidr;
-  const pods = formatSelector(labelSelector(podSelector ?? {})) || 'pods';
-  if (namespaceSelector === undefined) return pods === 'pods' ? 'its namespace' : pods;
+  const pods = formatSelector(labelSelector(podSelector ?? {})) || 'Pods';
+  if (namespaceSelector === undefined) return pods === 'Pods' ? 'its namespace' : pods;
   const namespaces = formatSelector(labelSelector(namespaceSelector)).replace('kubernetes.io/metadata.name=', '');
   return `${pods} in ${namespaces || 'all namespaces'}`;
 }

@@ -5,6 +5,7 @@ import type { AppPod } from './model.ts';
 import { groupBy } from './objects.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { shownLoad } from '../selectors/pod-load.ts';
+import { statusParts, symptomOf } from '../selectors/pod-status.ts';
 import { useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
@@ -79,16 +80,18 @@ export const PodCell = memo(function PodCell(props: Props): ReactNode {
         width > MIN_WORDS_WIDTH &&
         [...words].map(([word, all]) => (
           <small key={word} className={css.summary} data-shape={all[0]?.shape}>
-            {all.length} {word}
+            {all.length} {wrappable(word)}
           </small>
         ))}
     </div>
   );
 }, isSame);
 
-/** The words for these shapes can name the cause, which the learner of an exercise must find. */
-const SYMPTOMS: Partial<Record<AppPod['shape'], string>> = { pending: 'Pending', crash: 'crashes' };
-const withoutCause = (pod: AppPod): AppPod => ({ ...pod, word: SYMPTOMS[pod.shape] ?? pod.word });
+const withoutCause = (pod: AppPod): AppPod => ({ ...pod, word: symptomOf(pod.shape, pod.word) });
+
+/** Lets a long status wrap between its words in a narrow column. */
+const wrappable = (text: string): ReactNode =>
+  statusParts(text).flatMap((part, i) => (i === 0 ? [part] : [<wbr key={i} />, part]));
 
 function wordsOf({ word, standIn, stale }: AppPod): string {
   return [word, standIn ? 'stand-in' : '', stale ? 'out of date' : ''].filter((text) => text !== '').join(', ');
@@ -104,7 +107,8 @@ interface PodProps {
   readonly isFirst: boolean;
 }
 
-const POD = 'Pod ';
+/** A tile has more padding and a larger font. */
+const TILE_TEXT_SHARE = 0.88;
 const SIGNS: Partial<Record<AppPod['shape'], string>> = { done: '✓', pull: '↓', crash: '✕' };
 
 function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactNode {
@@ -118,10 +122,9 @@ function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactN
     useShallow(({ model }) => (isReal ? shownLoad(model.world, uid, veil === 'exercise') : undefined)),
   );
   const words = wordsOf(pod);
-  const traffic =
-    endpoint === undefined ? '' : endpoint === 'live' ? ', an endpoint' : ', an endpoint that cannot answer';
-  const who = others.length === 0 ? name : `${counted(others.length + 1, 'pod')}, first ${name}`;
-  const label = `${who}, ${words || 'running'}${host === '' ? '' : ` on ${host}`}${pod.isNew ? ', new' : ''}${traffic}${load?.words ? `, ${load.words}` : ''}`;
+  const traffic = endpoint === undefined ? '' : endpoint === 'live' ? ', an endpoint' : ', an unresponsive endpoint';
+  const who = others.length === 0 ? name : `${counted(others.length + 1, 'Pod')}, first ${name}`;
+  const label = `${who}, ${words || 'Running'}${host === '' ? '' : ` on ${host}`}${pod.isNew ? ', new' : ''}${traffic}${load?.words ? `, ${load.words}` : ''}`;
   return (
     <div className={css.place} style={tint(pod.colour)}>
       <button
@@ -140,9 +143,8 @@ function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactN
       >
         <span translate="no">
           {density !== 'counts' && SIGNS[shape]}
-          {isTile && POD}
           {density === 'names'
-            ? fitName(short, width, (SIGNS[shape]?.length ?? 0) + (isTile ? POD.length : 0))
+            ? fitName(isTile ? name : short, isTile ? width * TILE_TEXT_SHARE : width, SIGNS[shape]?.length)
             : density === 'counts'
               ? others.length + 1
               : ''}
@@ -157,7 +159,7 @@ function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactN
         <>
           {details && <Chips texts={labelTexts(pod.labels)} />}
           <small data-shape={shape} data-waits={host === '' || undefined} data-new={pod.isNew || undefined}>
-            {pod.isNew ? ['new', ...(words === '' ? [] : [words])].join(', ') : words}
+            {wrappable(pod.isNew ? ['new', ...(words === '' ? [] : [words])].join(', ') : words)}
             {load?.words && <em>{load.words}</em>}
           </small>
           {isExplained && pod.waits !== undefined && <small>{pod.waits}</small>}

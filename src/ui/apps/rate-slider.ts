@@ -45,8 +45,8 @@ export function useRateSlider(visit: RegularVisit | undefined, now: Micros) {
     max: RATES.length - 1,
     value: RATES.findIndex((one) => one >= rate),
     title: `Types into the terminal:\n${visitCommand(visit, Math.round(1_000 / rate))}`,
-    'aria-label': `rate of visits to ${visit.url}`,
-    'aria-valuetext': `${rateText(rate)} a second`,
+    'aria-label': `request rate for ${visit.url}`,
+    'aria-valuetext': `${rateText(rate)} per second`,
     // A screen reader changes the value without a pointer or a key.
     onChange: ({ target }) => (isHeld.current ? setDragged : type)(RATES[target.valueAsNumber] ?? rate),
     onPointerDown: hold,

@@ -80,21 +80,30 @@ function Request({ travel, way, share }: { readonly travel: Travel; readonly way
     return () => clearInterval(timer);
   });
   if (points.length === 0) return null;
+  const result = resultOf(travel);
   const hasEnded = share >= 1 || isStill;
   return (
     <>
       <svg className={css.links} aria-hidden="true">
-        <path className={css.way} data-failed={travel.failed || undefined} d={pathText(inside)} />
+        <path className={css.way} data-result={result} d={pathText(inside)} />
       </svg>
       <i
         ref={dot}
         className={css.request}
         style={{ translate: placeText(along(points, hasEnded ? 1 : share)) }}
-        data-request={hasEnded ? (travel.failed ? 'failed' : travel.slow ? 'slow' : 'landed') : 'travels'}
+        data-request={hasEnded ? result : 'travels'}
+        data-result={result}
         data-lands={travel.pod}
       />
     </>
   );
+}
+
+/** Only a request that got its response is green. */
+function resultOf({ failed, slow, isWaiting }: Travel): string {
+  if (failed) return 'failed';
+  if (slow) return 'slow';
+  return isWaiting ? 'waiting' : 'landed';
 }
 
 const placeText = ([x, y]: Point): string => `${x}px ${y}px`;

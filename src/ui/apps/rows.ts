@@ -89,8 +89,8 @@ function deploymentRow({ world, objects, take }: Sources, entry: Entry<'deployme
   const isBroken = (lines.find(({ id }) => id === newest[0]?.uid)?.pods ?? []).some(isFailing);
   const isStuck = isUpdating && (isBroken || conditionOf(status?.conditions, 'Progressing')?.status === 'False');
   const refused = isConditionTrue(status?.conditions, 'ReplicaFailure');
-  const update = spec?.paused === true ? 'update paused' : isStuck ? 'update is stuck' : 'updating';
-  const state = refused ? 'cannot create pods' : isUpdating ? update : sizeText(status?.readyReplicas, wanted, lines);
+  const update = spec?.paused === true ? 'rollout paused' : isStuck ? 'rollout stuck' : 'updating';
+  const state = refused ? 'cannot create Pods' : isUpdating ? update : sizeText(status?.readyReplicas, wanted, lines);
   const aged = lines.map((line): Line => ({ ...line, age: line.id === newest[0]?.uid ? 'new' : 'old' }));
   const row = rowOf(entry, 'Deployment', spec?.template);
   return { ...row, wanted, state, bad: isStuck || refused, lines: isUpdating ? aged : lines };
@@ -121,7 +121,7 @@ function revisionLines({ objects, take }: Sources, owner: Entry, template: PodSp
   const lines = [...groups].map(([hash, pods]) => {
     const number = Number(revisions.find(({ name }) => name.endsWith(hash))?.object.revision ?? 0);
     const spec = objects('pods').find(({ uid }) => uid === pods[0]?.uid)?.object.spec;
-    const detail = `revision ${number} · ${counted(pods.length, 'pod')}`;
+    const detail = `revision ${number} · ${counted(pods.length, 'Pod')}`;
     return { number, id: hash, title: imageOf(spec ?? template), detail, colour: pods[0]?.colour ?? NO_COLOUR, pods };
   });
   return lines.sort((a, b) => a.number - b.number);
@@ -205,8 +205,8 @@ function otherRows(pods: readonly AppPod[], entries: ReadonlyMap<string, Entry<'
     if (entry === undefined) return { ...row, kind: 'Pods', name: 'deleted', state: 'still on their machines' };
     const kind = entry.owner?.kind;
     if (kind === undefined) return { ...row, kind: 'Pods', name: 'no owner', state: 'nothing replaces them' };
-    const state = WORKLOADS.has(kind) ? 'deleted' : counted(own.length, 'pod');
-    return { ...row, kind: kind === 'Node' ? 'Static pod' : kind, name: first.owner, state, owner: entry.owner };
+    const state = WORKLOADS.has(kind) ? 'deleted' : counted(own.length, 'Pod');
+    return { ...row, kind: kind === 'Node' ? 'Static Pod' : kind, name: first.owner, state, owner: entry.owner };
   });
 }
 

@@ -28,9 +28,9 @@ function cardOf(
   const selected = near.filter((row) => wanted !== '' && labelsOf(row).some((own) => includesLabels(selector, own)));
   const lines =
     externalName !== undefined
-      ? [{ text: `is ${externalName}` }]
+      ? [{ text: `alias for ${externalName}` }]
       : wanted !== '' && selected.length === 0
-        ? [{ text: `No pod has the label ${wanted}`, bad: true, plain: 'no endpoints' }]
+        ? [{ text: `No Pod has the label ${wanted}`, bad: true, plain: 'no endpoints' }]
         : endpointLines(slices, dead);
   const kind = clusterIP === 'None' ? 'Headless Service' : 'Service';
   return {
@@ -63,7 +63,7 @@ function endpointLines(slices: readonly Entry<'endpointslices'>[], dead: Readonl
   const unready = staying.length - ready.length;
   return [
     ready.length === 0 ? { text: 'no endpoints', bad: true } : { text: counted(ready.length, 'endpoint'), dot: true },
-    ...(failing > 0 ? [{ text: `${failing} cannot answer`, bad: true, dot: true }] : []),
-    ...(unready > 0 ? [{ text: `${unready} left out: not Ready` }] : []),
+    ...(failing > 0 ? [{ text: `${failing} not responding`, bad: true, dot: true }] : []),
+    ...(unready > 0 ? [{ text: `${unready} excluded: not Ready` }] : []),
   ];
 }

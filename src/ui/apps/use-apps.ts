@@ -1,9 +1,12 @@
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { NEW_FOR } from './app-pods.ts';
 import { appsOf, type Apps } from './apps.ts';
 import { heldLeases } from './leases.ts';
 import { DEFINITIONS, definitionsIn, prefixOf } from '../../observe/selectors/custom-resources.ts';
-import { useRunState, useTrace, useView } from '../session/use-run.ts';
+import { failedLookup } from './failed-lookups.ts';
+import type { Dial } from '../../observe/model/world.ts';
+import { SECOND } from '../../sim/env.ts';
+import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
@@ -12,7 +15,10 @@ import { useTick, useWorld } from '../session/use-world.ts';
 const SHOWN = Object.values(PREFIX).filter((prefix) => prefix !== PREFIX.leases && prefix !== PREFIX.events);
 
 /** The applications at the displayed moment. The object stays the same while the cluster rests. */
-export function useApps(): Apps {
+export function useApps(hasFailedLookup: boolean): Apps {
+  // Once DNS has been the trouble, it stays in view, so that its recovery shows too.
+  const [showsDns, setShowsDns] = useState(false);
+  if (hasFailedLookup && !showsDns) setShowsDns(true);
   const world = useWorld('objects', 'pods', 'machines', 'traffic');
   const history = useTrace((state) => state.model.history);
   const machines = useRunState((state) => state.machines);
@@ -26,13 +32,14 @@ export function useApps(): Apps {
   const young = pods.length - pods.findLastIndex(({ createdAt }) => world.now - createdAt >= NEW_FOR);
   const holders = JSON.stringify(heldLeases(world));
   return useMemo(
-    () => appsOf(world, history, machines, { namespaces, believer }),
+    () => appsOf(world, history, machines, { namespaces, believer, showsDns }),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the other values tell that it changed
     [
       world,
       machines,
       namespaces,
       believer,
+      showsDns,
       faults,
       changed,
       power,
@@ -43,4 +50,14 @@ export function useApps(): Apps {
       world.visits.size,
     ],
   );
+}
+
+/** Checked once per virtual second. */
+export function useFailedLookup(): Dial | undefined {
+  const { trace } = useRun();
+  const second = useTrace(({ status }) => Math.floor(status.now / SECOND));
+  return useMemo(() => {
+    void second;
+    return failedLookup(trace.getState().model);
+  }, [trace, second]);
 }

@@ -53,7 +53,7 @@ export function VisitorsCard({ card }: { readonly card: Card }): ReactNode {
           <Counts {...totals.reduce(add, NO_VISITS)} />
         )}
         {isFailing && !rushes && (
-          <small data-bad> {failure.status === 0 ? 'no answer' : `error ${failure.status}`}</small>
+          <small data-bad> {failure.status === 0 ? 'no response' : `error ${failure.status}`}</small>
         )}
       </button>
       {slider !== undefined && <input className={css.rate} {...slider.input} />}
@@ -86,7 +86,7 @@ function Shares({ rate, served, slow, failed }: VisitCounts & { readonly rate: s
   return (
     <>
       <span className={css.perSecond}>
-        <strong>{rate}</strong> <small>a second</small>
+        <strong>{rate}</strong> <small>per second</small>
       </span>{' '}
       <span data-slow={slow > 0 || undefined}>
         <b>{share(slow)}</b> slow

@@ -9,5 +9,5 @@ export async function copyText(text: string): Promise<void> {
   addEventListener('copy', fill, true);
   const isCopied = document.execCommand('copy');
   removeEventListener('copy', fill, true);
-  if (!isCopied) throw new Error('The browser does not let this page copy. Select the text and press Ctrl+C.');
+  if (!isCopied) throw new Error('The browser blocked clipboard access. Select the text and press Ctrl+C.');
 }

@@ -9,7 +9,7 @@ export function BarTools(): ReactNode {
   const last = useBranchesState((state) => state.last?.text);
   const shown = useBranchesState((state) => state.shown);
   const hasSeveral = useBranchesState((state) => state.list.length > 1);
-  const hint = last === undefined ? 'There is nothing to undo' : `Go back before: ${last}`;
+  const hint = last === undefined ? 'There is nothing to undo' : `Go back to before: ${last}`;
   return (
     <>
       {hasSeveral && (

@@ -44,7 +44,7 @@ export function BranchCard(): ReactNode {
           <progress aria-label="progress of the branch" value={arriving.now} max={arriving.until} />
           {branches.canGiveUp && (
             <button type="button" className={app.button} aria-keyshortcuts="Escape" onClick={() => branches.giveUp()}>
-              Give up <kbd translate="no">Esc</kbd>
+              Cancel <kbd translate="no">Esc</kbd>
             </button>
           )}
         </div>

@@ -15,8 +15,8 @@ export function BranchesDialog(): ReactNode {
   return (
     <Modal title="Branches">
       <p>
-        Move the playhead back and act there, or press Undo: a new branch begins, and the others stay. A run has at most{' '}
-        {BRANCH_IDS.length} branches.
+        To start a branch, move the playhead back and make a change, or press Undo. Existing branches are kept, up to{' '}
+        {BRANCH_IDS.length} per run.
       </p>
       <ul className={css.list}>
         {list.map((branch) => (
@@ -66,7 +66,7 @@ function Row({ branch }: { readonly branch: Branch }): ReactNode {
           <span role="alert">You cannot undo this.</span>
         ) : (
           <>
-            {from !== undefined && `leaves ${from.branch} at ${instant(from.at)} · `}
+            {from !== undefined && `forked from ${from.branch} at ${instant(from.at)} · `}{' '}
             {duration(branch.recording()?.until ?? 0)} long{id === shown && ' · shown'}
           </>
         )}

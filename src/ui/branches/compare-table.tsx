@@ -16,11 +16,11 @@ const seconds = (time: number): string =>
   time === 0 ? '0 s' : time < 60 * SECOND ? `${(time / SECOND).toFixed(1)} s` : duration(time);
 
 const ofVisits: Row['text'] = (count, { visits }) =>
-  visits === 0 ? 'no visits' : `${thousands(count)} of ${thousands(visits)}`;
+  visits === 0 ? 'no requests' : `${thousands(count)} of ${thousands(visits)}`;
 
 const ROWS: readonly Row[] = [
-  { name: 'Failed visits', value: ({ failedVisits }) => failedVisits, text: ofVisits },
-  { name: 'Slow visits', value: ({ slowVisits }) => slowVisits, text: ofVisits },
+  { name: 'Failed requests', value: ({ failedVisits }) => failedVisits, text: ofVisits },
+  { name: 'Slow requests', value: ({ slowVisits }) => slowVisits, text: ofVisits },
   { name: 'Time without an etcd leader', value: ({ leaderless }) => leaderless, text: seconds },
   {
     name: 'Pod-seconds not Ready',
@@ -28,11 +28,11 @@ const ROWS: readonly Row[] = [
     text: thousands,
   },
   {
-    name: 'Time until all was well',
+    name: 'Time to recovery',
     value: ({ wellAfter }) => wellAfter ?? Infinity,
     text: (time) => (time === Infinity ? 'not yet' : seconds(time)),
   },
-  { name: 'Refused writes', value: ({ refusedWrites }) => refusedWrites, text: thousands },
+  { name: 'Rejected writes', value: ({ refusedWrites }) => refusedWrites, text: thousands },
 ];
 
 interface Props {
@@ -50,8 +50,8 @@ export function CompareTable({ ids, models: [a, b], span }: Props): ReactNode {
     noticed !== undefined
       ? `First difference that a visitor could notice: ${instant(noticed)}.`
       : both.some(({ visits }) => visits > 0)
-        ? 'No visit failed or was slow in only one of them.'
-        : 'No visitor came after that.';
+        ? 'No request was fine in one branch but slow or failed in the other.'
+        : 'There were no requests after that.';
   return (
     <div className={css.figures}>
       <table>

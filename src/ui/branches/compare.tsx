@@ -117,12 +117,12 @@ function Head({ sides, span }: Props): ReactNode {
       <p>
         {count === undefined
           ? `${other?.branch.id} has not reached ${moment}.`
-          : `At ${moment}, ${count === 0 ? 'no shown machine or pod differs in its state' : count === 1 ? '1 outlined thing differs' : `${count} outlined things differ`} from ${other?.branch.id}.`}
+          : `At ${moment}, ${count === 0 ? 'no visible machine or Pod differs' : count === 1 ? '1 outlined item differs' : `${count} outlined items differ`} from ${other?.branch.id}.`}
         {skipped !== '' && <strong> {skipped}</strong>}
       </p>
       {longer.now - shorter.now >= SECOND && (
         <button type="button" className={app.button} onClick={catchUp}>
-          Run {shorter.branch.id} on to {duration(longer.now)}
+          Run {shorter.branch.id} until {duration(longer.now)}
         </button>
       )}
       <button type="button" className={app.button} onClick={() => toggleCharts(run)}>
@@ -171,7 +171,7 @@ function BothLanes({ sides, span }: Props): ReactNode {
   return (
     <div className={css.lanes} data-charts={hasCharts}>
       {hasCharts ? (
-        <Boundary part="The view of charts">
+        <Boundary part="The charts view">
           <Charts end={scale.end} sides={sides.map((side) => ({ id: side.branch.id, run: side.run }))} />
         </Boundary>
       ) : (

@@ -48,7 +48,7 @@ export function Charts({ end, sides }: Props): ReactNode {
   }, [run, words, end, progress]);
   useEffect(() => followSelection(run), [run]);
   if (sheet === undefined)
-    return <p className={css.empty}>The charts have not loaded. If this lasts, reload the page.</p>;
+    return <p className={css.empty}>The charts have not loaded. If this continues, reload the page.</p>;
   const flags = placeFlags(isVeiled ? [] : allFlags(modelOf(run)), end);
   return (
     <div className={css.charts}>
@@ -86,7 +86,7 @@ function followSelection(run: Run): () => void {
 
 function allFlags({ history, series }: Model): Flag[] {
   const rates = (series?.rates.items ?? []).map(({ at, rate }): Flag => {
-    const text = rate === 0 ? 'no visitors' : `${amountText(rate, 'count')} ${rate === 1 ? 'visit' : 'visits'}/s`;
+    const text = rate === 0 ? 'no visitors' : `${amountText(rate, 'count')} ${rate === 1 ? 'request' : 'requests'}/s`;
     return { at, kind: 'command', text };
   });
   return [...flagsOf(history), ...rates];
@@ -109,7 +109,7 @@ function Rows({ sheet, flags }: { readonly sheet: Sheet; readonly flags: readonl
         </button>
       )}
       {charts.length === 0 && (
-        <p className={css.empty}>This run has no {subjectText(subject)} so far. The menu lists all that has charts.</p>
+        <p className={css.empty}>This run has no {subjectText(subject)} yet. The menu lists the available charts.</p>
       )}
       {shown.map((chart) => (
         <div key={chart.name} className={css.row} role="group" aria-label={chart.title}>

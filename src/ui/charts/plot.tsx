@@ -1,7 +1,7 @@
 import { memo, useEffect, useMemo, useRef, type ReactNode } from 'react';
 import uPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';
-import { amountText, type Look } from '../../explain/charts/kinds.ts';
+import { amountText, type Appearance } from '../../explain/charts/kinds.ts';
 import { DASHES, HEADROOM, shapeOf } from '../../explain/charts/shape.ts';
 import type { Chart, Sheet } from '../../explain/charts/sheet.ts';
 import { chartText } from '../../explain/charts/texts.ts';
@@ -56,7 +56,7 @@ export const Plot = memo(function Plot({ chart, sheet }: { readonly chart: Chart
     <div className={css.plot} role="img" aria-label={chartText(chart, step)}>
       <div ref={holder} className={css.canvas} style={{ clipPath: `inset(0 ${percent(end - until, end)} 0 0)` }} />
       <span className={css.highest}>
-        {lines.length === 0 ? 'Nothing was measured so far.' : highest > 0 && amountText(highest, chart.unit)}
+        {lines.length === 0 ? 'No data yet.' : highest > 0 && amountText(highest, chart.unit)}
       </span>
       {labels.map(({ line: { name, colour, style }, value, y }) => (
         <span key={name} className={css.label} style={{ left: percent(until, end), top: percent(y, 1) }}>
@@ -69,7 +69,7 @@ export const Plot = memo(function Plot({ chart, sheet }: { readonly chart: Chart
   );
 });
 
-function optionsOf(lines: readonly Look[], width: number, height: number): uPlot.Options {
+function optionsOf(lines: readonly Appearance[], width: number, height: number): uPlot.Options {
   const hidden = { show: false };
   const series = lines.map(({ colour, style }): uPlot.Series => {
     const paths =

@@ -18,7 +18,9 @@ function AnswersPage(): ReactNode {
   return (
     <main className={css.page}>
       <h1>Kubarium class</h1>
-      <LinkStatus link={link}>{hasJoined && poll === undefined && 'You are in. Questions appear here.'}</LinkStatus>
+      <LinkStatus link={link}>
+        {hasJoined && poll === undefined && "You've joined. Questions will appear here."}
+      </LinkStatus>
       {hasJoined ? (
         <>
           <WorkSection />
@@ -53,7 +55,7 @@ function CodeForm(): ReactNode {
       }}
     >
       <label>
-        The code that your teacher shows
+        Class code from your teacher
         <input
           className={css.field}
           required
@@ -70,7 +72,7 @@ function CodeForm(): ReactNode {
       <button type="submit" className={css.main}>
         Join
       </button>
-      <p className={css.quiet}>Others on this network can read this connection. Send nothing private.</p>
+      <p className={css.quiet}>Others on this network can read this connection, so don't send anything private.</p>
     </form>
   );
 }

@@ -11,7 +11,7 @@ import type { ClassRun, Position } from './class-run.ts';
 
 /** A copy that catches up looks at the class again after this much of the run. */
 const MAX_STEP: Micros = 10 * SECOND;
-const NOT_YOURS = 'Your teacher moves this clock. "Try it yourself" gives you a cluster of your own.';
+const NOT_YOURS = 'Your teacher controls the clock. Choose "Try it yourself" to get your own cluster.';
 
 /** A student's execution of the teacher's run. It is branch A of the page, and only the teacher's clock moves it. */
 export class Copy implements Position {

@@ -22,7 +22,7 @@ export async function restoreRun(page: Page, { recording: held, clock }: HeldSta
     drafts: saved?.drafts ?? new Map(),
     isOwn: saved?.isOwn ?? false,
     isPaused: !clock.running,
-    note: 'The class continues where you left it.',
+    note: 'The class has resumed where you left off.',
     ...(saved !== undefined && isSameBranch && { saved: { id: saved.id, savedAt: saved.savedAt } }),
   });
   if (clock.speed !== 'max') await run?.control.setSpeed(clock.speed);

@@ -66,7 +66,7 @@ function declineOffers(): () => void {
 /** The bar has a root of its own, because the page's components start anew with each run and branch. */
 function showBar(bar: ReactNode): void {
   createRoot(document.body.appendChild(document.createElement('div'))).render(
-    <Boundary part="The bar of the class" frame={inCard}>
+    <Boundary part="The class bar" frame={inCard}>
       {bar}
     </Boundary>,
   );

@@ -9,7 +9,7 @@ import { WorkCard } from './work-card.tsx';
 const STANDING: Readonly<Record<Following['standing'], string>> = {
   waiting: "Waiting for the teacher's cluster.",
   behind: 'Catching up with the class.',
-  following: 'You follow the class.',
+  following: "You're following the class.",
   differs: "Your cluster differs from the teacher's. Reload this page.",
 };
 
@@ -17,7 +17,7 @@ export function StudentBar({ link, follower }: LinkProps & { readonly follower: 
   const { standing, isTrying } = useFollowing();
   const poll = useStudent((student) => student.poll);
   const isOutside = useStudent((student) => student.link === 'outside');
-  const own = isOutside ? 'This cluster is your own.' : 'This cluster is your own. The class goes on.';
+  const own = isOutside ? 'This is your own cluster.' : 'This is your own cluster. The class is continuing.';
   return (
     <section className={css.bar} aria-label="Class">
       <LinkStatus link={link}>

@@ -143,11 +143,11 @@ export class StudentLink {
 /** The trouble with the connection, if there is one. */
 export function troubleOf({ link, refusal, hasTeacher }: Student): string | undefined {
   if (link === 'connecting') return 'Connecting to the class.';
-  if (link === 'replaced') return 'You are in the class in another tab.';
+  if (link === 'replaced') return "You've joined the class in another tab.";
   if (link === 'in') return hasTeacher ? undefined : "Waiting for the teacher's page.";
-  if (refusal === 'wrong-code') return 'This code is wrong. Compare it with the one that your teacher shows.';
+  if (refusal === 'wrong-code') return 'That code is incorrect. Check it against the one your teacher is showing.';
   if (refusal === 'locked')
-    return 'Too many wrong codes came from your network. This page tries yours again within a minute. The QR code works at once.';
-  if (refusal === 'full') return 'The class is full. This page waits for a free seat.';
-  return link === 'lost' ? 'No connection to the class. This page keeps trying.' : undefined;
+    return 'Too many wrong codes came from your network. This page will retry within a minute, or you can scan the QR code to join now.';
+  if (refusal === 'full') return 'The class is full. Waiting for a free seat.';
+  return link === 'lost' ? 'No connection to the class. Trying to reconnect.' : undefined;
 }

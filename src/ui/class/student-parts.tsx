@@ -33,7 +33,7 @@ export function StudentPoll({ link, poll }: LinkProps & { readonly poll: Poll })
     <>
       <QuestionText poll={poll} />
       <p role="status">
-        {answer === undefined ? 'You gave no answer.' : 'Your answer: '}
+        {answer === undefined ? "You didn't answer." : 'Your answer: '}
         {answer !== undefined && <b>{answerText(poll, answer)}</b>}
       </p>
       {poll.counts === undefined ? (

@@ -14,10 +14,10 @@ interface Props {
 
 const STANDING = {
   connecting: 'Connecting to the class.',
-  waiting: 'Another page leads the class. Students do not see this one.',
+  waiting: "Another page is leading the class. Students can't see this one.",
   lost: (
     <span>
-      The server does not answer. Start it again with <span translate="no">--class</span>, then reload this page.
+      The server isn't responding. Restart it with <span translate="no">--class</span>, then reload this page.
     </span>
   ),
 };
@@ -46,7 +46,7 @@ export function TeacherBar({ link }: Props): ReactNode {
       <button
         type="button"
         className={css.button}
-        title="Show the address, the code and the QR code large"
+        title="Show the address, class code and QR code in large print"
         onClick={() => setDialog('invitation')}
       >
         Invite <code translate="no">{invitation.code}</code>
@@ -54,19 +54,19 @@ export function TeacherBar({ link }: Props): ReactNode {
       {roster !== undefined && <b>{rosterText(roster)}</b>}
       <Hands link={link} hands={roster?.hands ?? []} />
       <p className={`${css.fill} ${problem === undefined ? css.quiet : css.trouble}`} role="status">
-        {problem ?? 'Students receive all that you type.'}
+        {problem ?? 'Students receive everything you type.'}
       </p>
-      <label className={css.check} title="Students see your view, your selection and the moment that you show">
+      <label className={css.check} title="Students see your view, your selection and your position on the timeline">
         <input
           type="checkbox"
           checked={sharesView}
           onChange={({ target }) => useTeacher.setState({ sharesView: target.checked })}
         />
-        Follow my eyes
+        Share my view
       </label>
       {prediction !== undefined && prediction.id !== poll?.question.id && (
         <button type="button" className={css.main} onClick={() => ask(prediction)}>
-          Ask the class this prediction
+          Ask the class to predict
         </button>
       )}
       <button type="button" className={css.button} onClick={() => setDialog('ask')}>

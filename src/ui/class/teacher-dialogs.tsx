@@ -46,7 +46,7 @@ export function InvitationDialog({
       <QrCode text={invitation.link} />
       <form method="dialog" className={css.row}>
         <p className={css.quiet}>
-          Students receive everything that the teacher types. Others on this network can read and alter the class.
+          Students receive everything the teacher types. Others on this network can read and alter class traffic.
         </p>
         <b role="status">{here} here</b>
         <button type="submit" className={css.button}>
@@ -110,7 +110,7 @@ export function AskDialog({
         </div>
         {kind === 'choice' && (
           <label>
-            Answers, one in each line (2 to {MAX_ROWS})
+            Answers, one per line (2 to {MAX_ROWS})
             <textarea
               className={css.field}
               rows={4}

@@ -31,7 +31,7 @@ function OpenCard({ hasEnded }: { readonly hasEnded: boolean }): ReactNode {
   ));
   return (
     <div className={css.card}>
-      {problem !== undefined && <p className={css.trouble}>{`The browser blocks its storage: ${problem}`}</p>}
+      {problem !== undefined && <p className={css.trouble}>{`Browser storage is blocked: ${problem}`}</p>}
       <WorkList runs={rows} hasEnded={hasEnded} otherwise={<p>You have no saved work yet.</p>} />
     </div>
   );

@@ -59,8 +59,8 @@ export function WorkList({ runs, hasEnded, otherwise }: WorkListProps): ReactNod
     <section className={css.work} aria-label="Your work">
       <h2 aria-live="polite">{hasEnded ? 'Has the class ended? Download your work' : 'Download your work'}</h2>
       <p className={css.quiet}>
-        This page cannot open again without your teacher's computer. To continue elsewhere, drop a downloaded file on
-        any Kubarium page.
+        You can't reopen this page without your teacher's computer. To continue elsewhere, drop a downloaded file on any
+        Kubarium page.
       </p>
       <ul>
         {lessons.length > 0 && (

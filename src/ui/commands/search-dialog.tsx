@@ -33,7 +33,7 @@ export function SearchDialog(): ReactNode {
           ))}
         </Search.List>
         <Search.Empty>
-          <p role="status">No command has these words. kubectl runs in the terminal.</p>
+          <p role="status">No matching commands. To run kubectl, use the terminal.</p>
         </Search.Empty>
       </Search>
       <div className={app.row}>

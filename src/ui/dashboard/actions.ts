@@ -55,7 +55,7 @@ function ask(question: Question): void {
 /** Runs a command in a terminal. Where there is none, the user gets the command to run it elsewhere. */
 function inTerminal({ type }: Cluster, command: string): void {
   if (type !== undefined) return type(command);
-  copy(command, 'Copied: run it in your terminal.');
+  copy(command, 'Copied. Run it in your terminal.');
 }
 
 /** `done`: the message after a success. */
@@ -64,7 +64,7 @@ export function copy(text: string, done?: string): void {
     useDashboard.getState().set({ said: { command: text, text: said, bad } });
   copyText(text).then(
     () => done !== undefined && say(done, false),
-    () => say('The browser does not let this page copy. Select the text and press Ctrl+C.', true),
+    () => say('The browser blocked clipboard access. Select the text and press Ctrl+C.', true),
   );
 }
 
@@ -168,9 +168,9 @@ export const ACTIONS: readonly Action[] = [
       void valueOf(cluster, about, path).then((value) => {
         const port = value.split(' ')[0] || '80';
         ask({
-          text: `Forward a port of your machine to ${nameOf(about)}:`,
+          text: `Forward a local port to ${nameOf(about)}:`,
           confirm: 'Forward',
-          field: { label: 'own port:port', value: `8080:${port}`, type: 'text' },
+          field: { label: 'local:remote', value: `8080:${port}`, type: 'text' },
           run: (ports) => inTerminal(cluster, `kubectl port-forward ${argumentsOf(about).join(' ')} ${ports} &`),
         });
       });
@@ -191,7 +191,7 @@ export const ACTIONS: readonly Action[] = [
     applies: is('deployments', 'statefulsets', 'daemonsets'),
     run: (cluster, _, all) =>
       ask({
-        text: `Restart ${nameOf(...all)}? New pods replace all pods, one after the other.`,
+        text: `Restart ${nameOf(...all)}? All Pods will be replaced gradually.`,
         confirm: 'Restart',
         run: () => void perform(cluster, ...inNamespaces(all, (names) => ['rollout', 'restart', ...names])),
       }),
@@ -228,7 +228,7 @@ export const ACTIONS: readonly Action[] = [
     applies: is('nodes'),
     run: (cluster, { name }) =>
       ask({
-        text: `Drain ${name}? All its pods move to other nodes, except those of DaemonSets.`,
+        text: `Drain ${name}? This evicts all its Pods except DaemonSet Pods.`,
         confirm: 'Drain',
         run: () => void perform(cluster, ['drain', name, '--ignore-daemonsets', '--delete-emptydir-data']),
       }),

@@ -54,7 +54,7 @@ export function Dashboard({ cluster, readOnly, roomy, waits, leave }: DashboardP
       {help ? (
         <Help />
       ) : kinds.all.size === 0 ? (
-        kinds.error === undefined && <p className={css.empty}>Asking the API server</p>
+        kinds.error === undefined && <p className={css.empty}>Waiting for the API server</p>
       ) : place.view === 'text' ? (
         <TextView key={place.argv.join(' ')} cluster={cluster} place={place} kinds={kinds.all} />
       ) : (
@@ -81,21 +81,21 @@ export function Problem({ text }: { readonly text: string }): ReactNode {
 
 const KEYS: readonly (readonly [string, string])[] = [
   [':', 'go to a kind: po, deploy, svc, ns …; all: objects of all kinds'],
-  ['/', 'filter; !text leaves out, -l app=web takes labels'],
+  ['/', 'filter; !text excludes, -l app=web selects by label'],
   ['Enter', 'open'],
   ['Esc [', 'back'],
-  ['-', 'the list before'],
+  ['-', 'previous list'],
   ['0 1', 'all namespaces, default'],
-  ['Space', 'mark, to delete, restart or scale several together'],
+  ['Space', 'mark rows to delete, restart or scale together'],
   ['Ctrl + Space', 'mark up to here'],
   ['Ctrl + \\', 'unmark all'],
   ['w', 'wide columns'],
   ['Shift + N A S R T O P C M', 'sort by name, age, status, ready, restarts, node, namespace, CPU, memory'],
   ['j k g G', 'down, up, first, last'],
-  ['Shift + J', 'to the owner'],
-  ['o', 'to the node of a pod'],
-  ['c n', 'copy the name, the namespace'],
-  ['Ctrl + K', 'delete a pod at once'],
+  ['Shift + J', 'go to the owner'],
+  ['o', 'go to the Pod’s node'],
+  ['c n', 'copy the name or namespace'],
+  ['Ctrl + K', 'delete a Pod immediately'],
 ];
 
 function Help(): ReactNode {

@@ -87,7 +87,7 @@ function KindList({ cluster, kinds }: ListProps): ReactNode {
         counts.get(type) ?? '',
         shortNames.join(', '),
         group === '' ? version : `${group}/${version}`,
-        namespaced ? 'in a namespace' : 'cluster',
+        namespaced ? 'namespaced' : 'cluster',
       ],
     };
   });
@@ -249,7 +249,7 @@ function Items({ listing, cluster, kinds }: ItemsProps): ReactNode {
     <>
       {listing.error !== undefined && (
         <p className={css.problem} role="alert">
-          {listing.error} <i>The list shows what was known before.</i>
+          {listing.error} <i>The list shows the last known state.</i>
         </p>
       )}
       <div
@@ -326,11 +326,11 @@ function Items({ listing, cluster, kinds }: ItemsProps): ReactNode {
           </tbody>
         </table>
         {listing.loaded && items.length === 0 && (
-          <p className={css.empty}>{filter === '' ? 'There are none.' : 'None of them matches the filter.'}</p>
+          <p className={css.empty}>{filter === '' ? 'No resources found.' : 'Nothing matches the filter.'}</p>
         )}
-        {!listing.loaded && <p className={css.empty}>Asking the API server</p>}
+        {!listing.loaded && <p className={css.empty}>Waiting for the API server</p>}
         {items.length > MOST_ROWS && (
-          <p className={css.empty}>{items.length - MOST_ROWS} more: filter the list to see them.</p>
+          <p className={css.empty}>{items.length - MOST_ROWS} more. Filter the list to see them.</p>
         )}
       </div>
       <p className={css.count}>{count(items.length, listing.items.length)}</p>
@@ -388,7 +388,7 @@ const MOST_SQUARES = 24;
 /** Pods as the map draws them, those of an old version first. */
 function Squares({ pods }: { readonly pods: readonly Square[] }): ReactNode {
   if (pods.length === 0) return null;
-  if (pods.length > MOST_SQUARES) return `${pods.length} pods`;
+  if (pods.length > MOST_SQUARES) return `${pods.length} Pods`;
   const old = pods.filter((pod) => pod.old).length;
   const gap = old > 0 && old < pods.length ? VERSIONS_APART : 0;
   const width = pods.length * STEP + gap;

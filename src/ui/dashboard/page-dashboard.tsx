@@ -43,11 +43,11 @@ export function PageDashboard(): ReactNode {
   const paused = useTrace((state) => !state.live.status.running);
   const large = useView((view) => view.large);
   const set = useView((view) => view.set);
-  if (!ready) return <p className={css.empty}>The dashboard opens when the run has started.</p>;
+  if (!ready) return <p className={css.empty}>The dashboard opens once the cluster has started.</p>;
   if (past || isReadOnly)
     return (
       <p className={css.empty}>
-        {past ? 'The dashboard shows the present only.' : 'The dashboard cannot ask a run that is not yours.'}{' '}
+        {past ? 'The dashboard only shows the current state.' : 'The dashboard cannot query someone else’s run.'}{' '}
         <button type="button" className={css.button} onClick={() => void branchesOf(page).start({ running: true })}>
           Use it in a new branch from this moment
         </button>
@@ -55,7 +55,7 @@ export function PageDashboard(): ReactNode {
     );
   const waits = paused && (
     <p className={css.paused}>
-      The run is paused. It goes on for a second at most, so that the API server can answer.{' '}
+      The run is paused. It advances by up to a second so that the API server can respond.{' '}
       <button type="button" className={css.button} onClick={run.playhead.toggle}>
         Resume
       </button>

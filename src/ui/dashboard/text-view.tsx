@@ -29,7 +29,7 @@ function Followed({
   const [row] = table.rows.values();
   return (
     <>
-      {table.loaded && row === undefined && <p className={css.note}>It does not exist any more.</p>}
+      {table.loaded && row === undefined && <p className={css.note}>This object no longer exists.</p>}
       {table.error !== undefined && (
         <p className={css.problem} role="alert">
           {table.error}

@@ -234,7 +234,7 @@ function Actions({
   const all = useDashboard(useShallow(targetsOf));
   const [reference] = all;
   if (reference === undefined)
-    return <span className={`${css.actions} ${css.hint}`}>Choose a row to see its actions.</span>;
+    return <span className={`${css.actions} ${css.hint}`}>Select a row to see its actions.</span>;
   const several = all.length > 1;
   return (
     <span

@@ -7,7 +7,7 @@ export interface Version {
   readonly resourceVersion?: string | undefined;
 }
 
-export const CHANGED = 'It has changed since you opened it. Saving changes only what you edit.';
+export const CHANGED = 'The object has changed since you opened it. Saving applies only your edits.';
 
 /** Whether somebody has changed an object since kubectl wrote this text about it. */
 export function hasChanged(text: string, now: Version | undefined): boolean {

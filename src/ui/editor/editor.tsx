@@ -113,20 +113,20 @@ function useCustomKinds(): void {
   useEffect(() => setCustomKinds(definitions), [definitions]);
 }
 
-/** By the run's work. The page can show another run for a while, such as one of a drill. */
-const lastFiles = new WeakMap<object, string>();
+/** By the run's view, which its branches share. The page can show another run for a while, such as one of a drill. */
+const lastFiles = new WeakMap<object, { readonly file: string; readonly request: object | undefined }>();
 
 /** The user chooses the file, and so do other panels. The editor starts with a draft, if there is one. */
 function useOpenFile(): readonly [string, (file: string) => void] {
-  const { work } = useRun();
-  const wanted = useView(({ left }) => (left.kind === 'editor' && left.file !== undefined ? left : undefined));
+  const { work, view: viewStore } = useRun();
+  const request = useView((view) => view.fileRequest);
   const [chosen, setChosen] = useState(() => {
     const draft = [...work.state.getState().drafts.keys()].findLast((path) => !path.startsWith('/'));
-    return { file: wanted?.file ?? draft ?? lastFiles.get(work) ?? 'web.yaml', wanted };
+    return lastFiles.get(viewStore) ?? { file: draft ?? 'web.yaml', request: undefined };
   });
-  if (wanted?.file !== undefined && wanted !== chosen.wanted) setChosen({ file: wanted.file, wanted });
-  useEffect(() => void lastFiles.set(work, chosen.file), [work, chosen.file]);
-  return [chosen.file, (file) => setChosen({ file, wanted })];
+  if (request !== undefined && request !== chosen.request) setChosen({ file: request.file, request });
+  useEffect(() => void lastFiles.set(viewStore, chosen), [viewStore, chosen]);
+  return [chosen.file, (file) => setChosen({ file, request })];
 }
 
 /** Warns if the object of a `kubectl edit` changes meanwhile. */

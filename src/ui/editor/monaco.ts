@@ -32,20 +32,30 @@ function setUpMonaco(): void {
     schemas: schemas(),
   };
   yaml = configureMonacoYaml(withWorkers() as unknown as typeof monaco, options);
-  monaco.languages.onLanguage('yaml', () => void indentListItems());
 }
 
-/** After `- name: web`, the next line starts below `name`. */
-async function indentListItems(): Promise<void> {
-  // This waits for Monaco's lazy definition of YAML, whose rules would replace these.
-  await monaco.editor.colorize('', 'yaml', {});
-  const indentAction = monaco.languages.IndentAction.Indent;
-  monaco.languages.setLanguageConfiguration('yaml', {
-    onEnterRules: [
-      { beforeText: /^\s*- [\w./-]+:\s*$/, action: { indentAction, appendText: '  ' } },
-      { beforeText: /^\s*- [\w./-]+: |:\s*$/, action: { indentAction } },
-    ],
+/** Monaco's own rules apply only once a line has been coloured, so on a busy computer the indentation would vary. */
+function indentOnEnter(code: Code): void {
+  const action = code.addAction({
+    id: 'kubarium.new-line',
+    label: 'Start an indented line',
+    keybindings: [monaco.KeyCode.Enter],
+    precondition: 'editorLangId == yaml && !editorHasMultipleSelections',
+    keybindingContext: 'editorTextFocus && !suggestWidgetHasFocusedSuggestion',
+    run() {
+      const { startLineNumber = 1, startColumn = 1 } = code.getSelection() ?? {};
+      const before =
+        code
+          .getModel()
+          ?.getLineContent(startLineNumber)
+          .slice(0, startColumn - 1) ?? '';
+      // After `- name: web`, the next line starts below `name`.
+      const keyColumn = /^ *(- (?=[\w./-]+:(\s|$)))?/.exec(before)?.[0].length ?? 0;
+      code.pushUndoStop();
+      code.trigger('indent', 'type', { text: `\n${' '.repeat(/:\s*$/.test(before) ? keyColumn + 2 : keyColumn)}` });
+    },
   });
+  code.onDidDispose(() => action.dispose());
 }
 
 function schemas(): NonNullable<MonacoYamlOptions['schemas']> {
@@ -85,7 +95,7 @@ export function createCode(element: HTMLElement): Code {
   defineThemes(element);
   element.translate = false;
   const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);
-  return monaco.editor.create(element, {
+  const code = monaco.editor.create(element, {
     automaticLayout: true,
     minimap: { enabled: false },
     fontFamily: '"Fira Mono", ui-monospace, monospace',
@@ -103,6 +113,8 @@ export function createCode(element: HTMLElement): Code {
     padding: { top: 4 },
     ariaLabel: 'manifest',
   });
+  indentOnEnter(code);
+  return code;
 }
 
 /** Creates two themes from the tokens. */

@@ -54,7 +54,7 @@ async function readSource(words: URLSearchParams): Promise<Pick<Embedded, 'sourc
     return { source: { kind: 'lesson' }, title, summary };
   }
   const name = words.get('example') ?? (words.has('inside') ? OPENING.name : null);
-  if (name === null) throw new Error('The address needs #r=…, #run=…, #example=NAME or #lesson=NAME.');
+  if (name === null) throw new Error('The URL needs #r=…, #run=…, #example=NAME or #lesson=NAME.');
   const example = exampleNamed(name);
   if (example === undefined)
     throw new Error(`example must be one of ${EXAMPLES.map((one) => one.name).join(', ')}: got ${name}`);

@@ -27,7 +27,7 @@ export function AnswerSheet({
   const answer = view === 'why' ? <Answer about={about} /> : <Diagram about={about} />;
   return (
     <main className={css.sheet}>
-      {isReady ? <Unveiled>{answer}</Unveiled> : <p role="status">The page calculates the run.</p>}
+      {isReady ? <Unveiled>{answer}</Unveiled> : <p role="status">Computing the run.</p>}
     </main>
   );
 }

@@ -103,7 +103,7 @@ function refuseDialogs(run: Run): () => void {
   return run.view.subscribe(({ dialog, toast, set }) => {
     if (dialog === undefined) return;
     set({ dialog: undefined });
-    if (toast?.bad !== true) tell(run, 'This needs the full page. The link above opens it.');
+    if (toast?.bad !== true) tell(run, 'This only works on the full page. Use the link above to open it.');
   });
 }
 

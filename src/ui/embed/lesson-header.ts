@@ -13,5 +13,5 @@ export function lessonHeader(words: URLSearchParams): Header {
   }
   const { lesson, mistakes } = parseLesson(source.text);
   if (lesson !== undefined) return lesson;
-  throw new Error(`This lesson has a mistake in line ${mistakes[0]?.line}: ${mistakes[0]?.message}`);
+  throw new Error(`This lesson has an error on line ${mistakes[0]?.line}: ${mistakes[0]?.message}`);
 }

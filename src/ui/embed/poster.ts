@@ -11,7 +11,7 @@ const text = must(root.querySelector('p'));
 const button = must(root.querySelector('button'));
 
 function showProblem(error: unknown): void {
-  heading.textContent = 'This frame cannot open';
+  heading.textContent = 'This frame could not be opened';
   text.textContent = messageOf(error);
   button.hidden = true;
 }

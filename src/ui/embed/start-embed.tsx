@@ -20,13 +20,15 @@ const useReady = create<boolean>()(() => false);
 /** The page gets no offer of a gateway. Autosave and the offline copy belong to the full page, so they never start. */
 export function startEmbed(root: HTMLElement, embedded: Embedded): void {
   if (!workersSupported())
-    throw new Error('This browser cannot run threads. Use a current Firefox, Chrome, Edge or Safari.');
+    throw new Error(
+      "This browser doesn't support Web Workers. Use a recent version of Firefox, Chrome, Edge or Safari.",
+    );
   const hub = connectHub((failure) => page.fail(failure));
   const whole = createPage(hub, undefined);
   // One thread needs no shared memory, and leaves room for the other frames of a deck.
   const page: Page = Object.assign(whole, { open: inOneThread(whole.open) });
   const opening = open(page, embedded).catch((error: unknown) =>
-    page.fail({ title: 'This frame cannot open', text: messageOf(error) }),
+    page.fail({ title: 'This frame could not be opened', text: messageOf(error) }),
   );
   void opening.then(() => useReady.setState(true, true));
   obeyParent(page, opening);

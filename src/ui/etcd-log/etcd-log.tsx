@@ -56,7 +56,7 @@ export function EtcdLog(): ReactNode {
   return (
     <div className={`${css.etcd} ${entry === undefined ? '' : css.reading}`}>
       <div className={css.log}>
-        {members.joint && <p className={css.joint}>Two majorities are needed: of the old voters and of the new.</p>}
+        {members.joint && <p className={css.joint}>Commits need a majority of both the old and the new voters.</p>}
         <div className={css.top}>
           <table>
             <thead>
@@ -90,7 +90,7 @@ export function EtcdLog(): ReactNode {
               className={css.own}
               aria-pressed={entry !== undefined && entry === own}
               disabled={own === undefined}
-              title={own === undefined ? 'You have written nothing yet' : 'Scroll to your last write'}
+              title={own === undefined ? 'You have not written anything yet' : 'Scroll to your last write'}
               onClick={() => set({ entry: entry === own ? undefined : own })}
             >
               Your last write
@@ -113,7 +113,7 @@ export function EtcdLog(): ReactNode {
           <i style={{ height: `calc(${above} * var(--target))` }} />
         </div>
       </div>
-      <Boundary part="The view of this entry" shows={entry}>
+      <Boundary part="This entry" shows={entry}>
         {entry !== undefined && <EntryCard world={world} history={history} index={entry} hosts={column} />}
       </Boundary>
     </div>
@@ -161,7 +161,7 @@ const Row = memo(
     }, [chosen]);
     const { subject, change } =
       row.written === undefined
-        ? { subject: row.text, change: row.committed ? '' : 'waits for a majority' }
+        ? { subject: row.text, change: row.committed ? '' : 'waiting for quorum' }
         : writeText(run.trace.getState().model.history, row.written);
     const look = [last ? css.commit : '', row.committed ? '' : css.open, chosen ? css.chosen : ''].join(' ');
     return (

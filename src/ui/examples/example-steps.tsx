@@ -4,13 +4,16 @@ import { openPanel } from '../widgets/panes/frame-store.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import { exampleNamed, OPENING, type Example } from './examples.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
-import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useIsUntouched, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useTick } from '../session/use-world.ts';
+import { CommandButton } from '../commands/command-button.tsx';
+import { TOUR } from './tour-command.ts';
 import css from './examples.module.css';
 
 /** Says what to try in the open example. Each step is a button that types its command into the terminal. */
 export function ExampleSteps({ name, isReady }: { readonly name: string; readonly isReady: boolean }): ReactNode {
   const set = useView((view) => view.set);
+  const isUntouched = useIsUntouched();
   const example = exampleNamed(name);
   if (example === undefined) return null;
   return (
@@ -18,6 +21,7 @@ export function ExampleSteps({ name, isReady }: { readonly name: string; readonl
       {example === OPENING ? <Invitation isReady={isReady} /> : <Steps example={example} isReady={isReady} />}
       <button
         type="button"
+        hidden={example === OPENING && isUntouched}
         className={css.close}
         aria-label="Close this line"
         onClick={() => set({ example: undefined })}
@@ -89,7 +93,7 @@ function Invitation({ isReady }: { readonly isReady: boolean }): ReactNode {
   return (
     <>
       <p className={css.invitation}>
-        {!isReady && 'A whole Kubernetes cluster starts in this tab. It will run a small shop.'}
+        {!isReady && 'A whole Kubernetes cluster is starting in this tab to run a small shop.'}
         {invites && (
           <>
             This cluster serves a shop.{' '}
@@ -97,13 +101,14 @@ function Invitation({ isReady }: { readonly isReady: boolean }): ReactNode {
             notice?
           </>
         )}
-        {isReady && hasTried && 'The sentence under the map tells what happens.'}
+        {isReady && hasTried && 'The status line explains what is happening.'}
       </p>
       {isReady && hasTried && mode === 'machines' && (
         <button type="button" onClick={() => view.getState().set({ mode: 'apps' })}>
           See what the visitors see
         </button>
       )}
+      {!hasTried && <CommandButton command={TOUR} className={css.link} />}
       {hasTried && (
         <button type="button" className={css.link} onClick={() => view.getState().set({ dialog: 'lessons' })}>
           Take the course

@@ -22,7 +22,7 @@ export function ExamplesDialog(): ReactNode {
   };
   return (
     <Modal title="Examples">
-      <p>Each example starts a new cluster in place of the present one, and says what to try.</p>
+      <p>Each example replaces your current cluster with a new one and suggests things to try.</p>
       <ol className={css.list}>
         {EXAMPLES.map((example) => (
           <li key={example.name}>

@@ -48,7 +48,7 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
   if ((await run.state.getState().session?.status())?.speed === HURRY) await run.control.setSpeed(1);
   const lines = visits === undefined ? [] : visitCommands({ world: model.world, machines }, visits);
   for (const line of lines) await typeSetUp(run, line);
-  if (!stands) tell(run, 'The example is not complete: this cluster lacks something that it needs.', true);
+  if (!stands) tell(run, 'The example could not be fully set up because this cluster lacks something it needs.', true);
   if (run.view.getState().example !== undefined) run.view.getState().set({ example: { name, isReady: true } });
 }
 

@@ -36,8 +36,8 @@ export function DropZone({ take }: Props): ReactNode {
     isOver && (
       <div className={css.drop} data-drop>
         {take
-          ? 'Drop manifests to drill them'
-          : 'Drop files or folders for the laptop, or a recording, a lesson, homework or your progress to open it'}
+          ? 'Drop manifests to run a drill on them'
+          : 'Drop files or folders to copy them to the laptop. Recordings, lessons, homework and progress files will open.'}
       </div>
     )
   );

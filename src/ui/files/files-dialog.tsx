@@ -8,10 +8,10 @@ import { useOffline, type OfflineState } from '../saved-work/offline.ts';
 import { downloadFile, downloadFiles, FILE_LIMITS, ownFiles, takeFiles, type Picked } from './user-files.ts';
 
 const OFFLINE: Readonly<Record<OfflineState, string>> = {
-  none: 'Offline use: the browser has no copy of Kubarium yet.',
+  none: "Offline use: Kubarium isn't saved in this browser yet.",
   loaded: 'Offline use: the parts that you have used are ready. The rest is loading.',
   whole: 'Offline use: all of Kubarium is ready.',
-  failed: 'Offline use: some parts are missing. They load when the network and the storage allow it.',
+  failed: 'Offline use: some parts are missing. They will download when the network and storage space allow.',
 };
 
 export function FilesDialog(): ReactNode {
@@ -24,8 +24,8 @@ export function FilesDialog(): ReactNode {
   return (
     <Modal title="Your files">
       <p>
-        {files.length === 0 ? 'You have made no file in' : 'You made or changed these files in'} the laptop's home
-        directory. You can drop files and folders anywhere on the page: {FILE_LIMITS}.
+        {files.length === 0 ? "You haven't created any files in" : 'You created or changed these files in'} the laptop's
+        home directory. You can drop files and folders anywhere on the page: {FILE_LIMITS}.
       </p>
       <ul className={css.list}>
         {files.map(([path, text]) => (

@@ -17,7 +17,7 @@ import { writeFiles } from './user-files.ts';
 export function continueRun(page: Page, { id, savedAt, isOwn, recording, files, drafts }: SavedRun): void {
   const earlier = { files, drafts, isOwn, saved: { id, savedAt } };
   if (typeof recording !== 'string') return void page.open(optionsOfRecording(recording, page.hasGateway), earlier);
-  const note = `The run cannot be replayed. This new cluster has its files. ${recording}`;
+  const note = `The run can't be replayed, but its files were copied to this new cluster. ${recording}`;
   void page.open(optionsOf(1, {}, page.hasGateway), { ...earlier, note });
 }
 
@@ -29,10 +29,10 @@ export function SavedRunsDialog(): ReactNode {
   return (
     <Modal title="Saved runs">
       <p>
-        This browser keeps the last {MAX_SAVED_RUNS} runs in which you did something.
-        {isAtRisk && <span> It may delete them. {DELETION} Download the runs that you need.</span>}
+        This browser keeps the last {MAX_SAVED_RUNS} runs that you worked on.{' '}
+        {isAtRisk && <span> It may delete them. {DELETION} Download any runs you need.</span>}
       </p>
-      {runs?.length === 0 && <p>There is no saved run.</p>}
+      {runs?.length === 0 && <p>There are no saved runs.</p>}
       <ul className={css.list}>
         {runs?.map((saved) => (
           <SavedRow key={saved.id} saved={saved} isShown={saved.id === shownId} />
@@ -77,7 +77,7 @@ function SavedRow({ saved, isShown }: { readonly saved: SavedRun; readonly isSho
           <button
             type="button"
             className={app.button}
-            title="Copies the files to the laptop of the present cluster"
+            title="Copies the files to the current cluster's laptop"
             onClick={() => void writeFiles(run, files)}
           >
             Copy files here

@@ -16,8 +16,8 @@ export { downloadFiles, ownFiles } from '../saved-work/saved-work.tsx';
 const MAX_FILES = 1_000;
 const MAX_MB = 10;
 const SKIPPED = /(?:^|\/)(?:\.git|node_modules)(?:\/|$)/;
-export const FILE_LIMITS = `${MAX_FILES} files and ${MAX_MB} MB at a time, without .git and node_modules`;
-const TOO_MUCH = `No file was copied. The limit is ${FILE_LIMITS}.`;
+export const FILE_LIMITS = `${MAX_FILES} files and ${MAX_MB} MB at a time, excluding .git and node_modules`;
+const TOO_MUCH = `No files were copied. The limit is ${FILE_LIMITS}.`;
 
 /** A path below the home directory, and the file for it. */
 export type Picked = readonly [string, File];
@@ -35,7 +35,11 @@ export async function takeFiles(page: Page, run: Run, picked: readonly Picked[])
     return openShared(page, parseRecording(text));
   if (only !== undefined && isProgressFile(text)) return takeProgress(run, only[1]);
   if (isLesson(only?.[0] ?? '', text)) return (await import('../lessons/open-lesson.ts')).openLesson(page, { text });
-  await writeFiles(run, await readPicked(files), picked.length > files.length ? ', without .git and node_modules' : '');
+  await writeFiles(
+    run,
+    await readPicked(files),
+    picked.length > files.length ? ', excluding .git and node_modules' : '',
+  );
 }
 
 const megabytesOf = (files: readonly Picked[]): number =>
@@ -44,7 +48,7 @@ const megabytesOf = (files: readonly Picked[]): number =>
 export async function readPicked(picked: readonly Picked[]): Promise<Files> {
   const files = picked.filter(([path]) => !SKIPPED.test(path));
   if (files.length > MAX_FILES || megabytesOf(files) > MAX_MB) throw new Error(TOO_MUCH);
-  if (files.length === 0) throw new Error('There is no file to copy.');
+  if (files.length === 0) throw new Error('There are no files to copy.');
   return new Map(await Promise.all(files.map(async ([path, file]) => [path, await textOf(file)] as const)));
 }
 

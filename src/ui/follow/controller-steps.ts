@@ -1,11 +1,15 @@
 // The decisions of controllers that followed from a command.
-import { isPodActor } from '../../sim/action.ts';
+import { isPodActor, podActor } from '../../sim/action.ts';
+import { nameOfProcess } from '../../observe/model/leaders.ts';
 import { MAX_RECORDS, type CommandChain, type Write } from '../../observe/model/command-chains.ts';
-import { parseObject } from '../../observe/store/stored.ts';
-import { uidOf } from '../../observe/model/writes.ts';
+import { parseObject, partsOfKey } from '../../observe/store/stored.ts';
+import { uidOf, type Observed } from '../../observe/model/writes.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
 import { isDecision } from '../../explain/why.ts';
 import { objectText, type FollowStep } from '../../observe/model/follow-step.ts';
+import { recordSubject } from '../../observe/model/cutaways.ts';
+import { actorOf } from './actors.ts';
+import { watchArrows, writeArrows } from './hand-offs.ts';
 
 /** The older format repeats the EndpointSlices, and a revision repeats its template. */
 const REPEATS = ['Endpoints', 'ControllerRevision'];
@@ -13,7 +17,11 @@ const REPEATS = ['Endpoints', 'ControllerRevision'];
 const NO_CONTROLLERS = ['kubelet', 'scheduler'];
 
 /** One step for all writes that a controller did in the same way. `pods`: the uids of the pods that the chain follows. */
-export function controllerSteps(command: CommandChain, pods: readonly string[]): FollowStep[] {
+export function controllerSteps(
+  { world, history }: Observed,
+  command: CommandChain,
+  pods: readonly string[],
+): FollowStep[] {
   const groups = new Map<string, Write[]>();
   for (const write of command.writes) {
     const action = command.causes.get(write.cause ?? '')?.action;
@@ -24,7 +32,7 @@ export function controllerSteps(command: CommandChain, pods: readonly string[]):
     const key = `${action.component} ${verbOf(write)} ${action.kind}`;
     groups.set(key, [...(groups.get(key) ?? []), write]);
   }
-  return [...groups].flatMap(([key, writes]) => {
+  return [...groups].flatMap(([key, writes]): FollowStep[] => {
     const write = writes.find((one) => pods.includes(uidOf(one))) ?? writes[0];
     const cause = command.causes.get(write?.cause ?? '');
     if (write === undefined || cause?.action.by !== 'component') return [];
@@ -33,13 +41,28 @@ export function controllerSteps(command: CommandChain, pods: readonly string[]):
     const more = others === 0 ? '' : ` and ${command.writes.length >= MAX_RECORDS ? 'at least ' : ''}${others} more`;
     const change = verbOf(write).startsWith('changes') ? changeText(write) : undefined;
     const does = `${verbOf(write).split(':')[0] ?? ''} ${objectText(write)}${change === undefined ? more : ` (${change})`}`;
-    const program = component.endsWith('-controller') ? 'kube-controller-manager' : component;
-    const actors = [isPodActor(component) ? { host } : { host, program }];
-    const step = { key, at: write.at, part: 'controller', actors, lines: [wayOfWrite(command, write)] } as const;
+    // A Pod's action is recorded by the API server, so its process has to be found by name.
+    const process = isPodActor(component)
+      ? [...command.watches.keys()].find((id) => podActor(nameOfProcess(world, id)) === `${component} on ${host}`)
+      : cause.source;
+    const actor = process === undefined ? { host } : actorOf(world, process);
+    const watch = watchArrows(command, process ?? '', actor, cause.at);
+    const names = writes.map((own) => ` ${partsOfKey(own.key).name}`);
+    const pass = history.reconciles
+      .get(component)
+      ?.find(
+        ({ at, detail }) =>
+          at >= write.at && detail?.actions.first.some((text) => names.some((name) => text.includes(name))),
+      );
     return [
       {
-        ...step,
-        says: `The ${component} on ${host} reacts: it ${does}.`,
+        key,
+        at: write.at,
+        part: 'controller',
+        actors: [actor],
+        arrows: [...watch, ...writeArrows(command, actor, write)],
+        inside: pass && { view: 'controllers', subject: recordSubject(pass) },
+        says: `The ${component} on ${host} ${watch.length > 0 ? 'gets a watch event from the API server, and ' : ''}${does}.`,
         ...(kind === 'Pod' ? { pod: uidOf(write) } : {}),
       },
     ];
@@ -53,13 +76,4 @@ function verbOf(write: Write): string {
   if (write.value === undefined || change.includes('marked for deletion')) return 'deletes';
   const [, from, to] = /replicas (\d+) → (\d+)/.exec(change) ?? [];
   return Number(to) < Number(from) ? 'changes: down' : 'changes';
-}
-
-/** The machines from the writing component to the API server that stored the write. */
-export function wayOfWrite({ calls, servers }: CommandChain, { cause = '' }: Write): string[] {
-  const path =
-    calls.find((call) => call.cause === cause && call.protocol !== 'cri' && call.label?.shape === 'request')?.path ??
-    [];
-  const server = servers.get(cause);
-  return path.length === 0 || server === undefined || path.at(-1) === server ? [...path] : [...path, server];
 }

@@ -1,44 +1,56 @@
-import { useEffect, useEffectEvent, useMemo, useRef, type ReactNode } from 'react';
-import { isIn, keyOf, takeKeys, TEXT_FIELDS } from '../commands/keyboard.ts';
+import { useEffect, useMemo, useRef, type ReactNode } from 'react';
+import { recentRequests } from '../../observe/selectors/recent-requests.ts';
 import { chainOfCommand, commandText } from './follow.ts';
 import type { FollowStep } from '../../observe/model/follow-step.ts';
 import { span } from '../../observe/selectors/time-text.ts';
 import type { Run } from '../session/run.ts';
 import { useRun, useTrace, useView } from '../session/use-run.ts';
-import { isPast } from '../stores/trace-store.ts';
+import type { Followed } from '../stores/view-store.ts';
+import { isPast, type Model } from '../stores/trace-store.ts';
 import { ask } from '../widgets/panes/ask.ts';
 import css from './follow.module.css';
+import { JOURNEYS, stopFollowing } from './open.ts';
+import { chainOfRequest } from './request-chain.ts';
+import { useStepKeys } from './step-keys.ts';
 
 /** Updates of the present between two looks for new steps. There are about ten per second. */
 const BEATS = 5;
 
-/** One step of a command's chain at a time, with Back and Next. The cluster goes on meanwhile, so the chain can grow. */
-export function FollowBar(): ReactNode {
+const MAX_REQUESTS = 20;
+
+/** One step of a journey at a time, on the map or inside its component. The cluster goes on meanwhile, so a command's chain can grow. */
+export function FollowBar({ kind, id: chosen, step: shown }: Followed): ReactNode {
   const run = useRun();
-  const id = useView((view) => view.follow?.command);
-  const shown = useView((view) => view.follow?.step);
+  const isZoomed = useView((view) => view.inside !== undefined);
   const beat = useTrace(({ live }) => (live.status.running ? Math.floor(live.beat / BEATS) : -live.beat));
   const { model } = run.trace.getState().live;
-  // eslint-disable-next-line react-hooks/exhaustive-deps -- the model is mutable: the beat tells that it changed
-  const chain = useMemo(() => chainOfCommand(model, id), [model, id, beat]);
+  const id = chosen ?? subjectsOf(model, kind).latest;
+  // A request's steps stay, even after newer traffic has displaced its records.
+  const version = kind === 'command' ? beat : 0;
+  const chain = useMemo(
+    () => (kind === 'command' ? chainOfCommand : chainOfRequest)(model, id),
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- the model is mutable: the version tells that it changed
+    [model, kind, id, version],
+  );
   const steps: readonly FollowStep[] = chain.steps;
   const index = Math.max(
     0,
     steps.findIndex(({ key }) => key === shown?.key),
   );
   const step = steps[index];
-  const move = (by: number): void => show(run, id, steps[index + by] ?? step);
+  const move = (by: number): void => show(run, { kind, id, step: steps[index + by] ?? step });
   useEffect(() => {
-    if (step?.key !== shown?.key || step?.at !== shown?.at) show(run, id, step);
-  }, [run, id, step, shown]);
-  useEnd(run);
-  useKeys(run, move);
+    if (step?.key !== shown?.key || step?.at !== shown?.at) show(run, { kind, id, step });
+  }, [run, kind, id, step, shown]);
+  usePlayhead(run);
+  const zoom = (): void => run.view.getState().set({ inside: isZoomed ? undefined : step?.inside });
+  useStepKeys(move, () => (isZoomed ? zoom() : stopFollowing(run)));
   const next = useRef<HTMLButtonElement>(null);
   useEffect(() => next.current?.focus(), []);
   return (
-    <div className={`${css.follow} ${step?.bad === true ? css.bad : ''}`} role="group" aria-label="Follow my command">
+    <div className={`${css.follow} ${step?.bad === true ? css.bad : ''}`} role="group" aria-label={JOURNEYS[kind]}>
       <div className={css.chain}>
-        <CommandChoice id={id} />
+        <SubjectChoice kind={kind} id={id} />
         <ol aria-label="steps">
           {steps.map(({ key, part }) => (
             <li key={key} aria-current={key === step?.key ? 'step' : undefined}>
@@ -68,80 +80,79 @@ export function FollowBar(): ReactNode {
       >
         Next
       </button>
-      {id !== undefined && (
+      <button type="button" aria-disabled={!isZoomed && !step?.inside} onClick={zoom}>
+        {isZoomed ? 'Show the map' : 'Look inside'}
+      </button>
+      {kind === 'command' && id !== undefined && (
         <button type="button" onClick={() => askCommit(run, id)}>
           Did it commit?
         </button>
       )}
-      <button type="button" aria-keyshortcuts="Escape" onClick={() => close(run)}>
+      <button type="button" aria-keyshortcuts="Escape" onClick={() => stopFollowing(run)}>
         Close
       </button>
     </div>
   );
 }
 
-/** A button may type several commands, and users often read the state after a change. So earlier commands are on offer, too. */
-function CommandChoice({ id }: { readonly id: string | undefined }): ReactNode {
+function subjectsOf(model: Model, kind: Followed['kind']): ReturnType<typeof recentRequests> {
+  if (kind === 'request') return recentRequests(model, MAX_REQUESTS);
+  const listed = model.history.chains.list
+    .toReversed()
+    .map((command) => ({ id: command.id, label: commandText(command) }));
+  return { listed, latest: listed[0]?.id };
+}
+
+/** A button may type several commands, and users often read the state after a change. So earlier ones are on offer, too. */
+function SubjectChoice({ kind, id }: Followed): ReactNode {
   const { view, trace } = useRun();
-  const { list } = trace.getState().live.model.history.chains;
-  if (list.length === 0) return null;
+  const { listed } = subjectsOf(trace.getState().live.model, kind);
+  if (listed.length === 0) return null;
   return (
     <select
-      aria-label="command"
+      aria-label={kind}
       value={id ?? ''}
-      onChange={({ target }) => view.getState().set({ follow: { command: target.value } })}
+      onChange={({ target }) => view.getState().set({ follow: { kind, id: target.value } })}
     >
-      {!list.some((command) => command.id === id) && <option value={id ?? ''}>Choose a command</option>}
-      {list.toReversed().map((command) => (
-        <option translate="no" key={command.id} value={command.id}>
-          {commandText(command)}
+      {!listed.some((subject) => subject.id === id) && <option value={id ?? ''}>{`Choose another ${kind}`}</option>}
+      {listed.map((subject) => (
+        <option translate="no" key={subject.id} value={subject.id}>
+          {subject.label}
         </option>
       ))}
     </select>
   );
 }
 
-function show({ view, playhead }: Run, command: string | undefined, step: FollowStep | undefined): void {
-  view.getState().set({ follow: { command, step }, ...(step === undefined ? {} : { mode: 'machines' }) });
-  if (step === undefined) playhead.backToNow();
-  else playhead.lookAt(step.at);
+function show(run: Run, follow: Followed): void {
+  const { inside, set } = run.view.getState();
+  set({ follow, mode: 'machines', inside: inside && follow.step?.inside });
+  movePlayhead(run);
+}
+
+/** The map shows the step's moment. A cutaway tells the component's whole part, which may end later, so it needs the present. */
+function movePlayhead({ view, playhead }: Run): void {
+  const { follow, inside } = view.getState();
+  if (follow?.step === undefined || inside) playhead.backToNow();
+  else playhead.lookAt(follow.step.at);
 }
 
 function askCommit(run: Run, id: string): void {
-  close(run);
+  stopFollowing(run);
   ask(run, { kind: 'command', id });
 }
 
-function close({ view, playhead }: Run): void {
-  view.getState().set({ follow: undefined });
-  playhead.backToNow();
-  document.querySelector<HTMLElement>('[data-follow]')?.focus();
-}
-
-/** The steps end when the map shows another moment: the user has moved the playhead, or gone back to now. */
-function useEnd({ trace, view }: Run): void {
+/** The journey ends when the map shows another moment: the user has moved the playhead, or gone back to now. */
+function usePlayhead(run: Run): void {
+  useEffect(() => run.view.subscribe((now, before) => !now.inside !== !before.inside && movePlayhead(run)), [run]);
   useEffect(
     () =>
-      trace.subscribe((state) => {
-        const { follow, set } = view.getState();
-        const at = follow?.step?.at;
+      run.trace.subscribe((state) => {
+        const { follow, inside, set } = run.view.getState();
+        const at = inside ? undefined : follow?.step?.at;
         if (at !== undefined && (isPast(state) ? state.status.now !== Math.round(at) : state.status.now > at))
           set({ follow: undefined });
       }),
-    [trace, view],
+    [run],
   );
-}
-
-const OWN_KEYS = `${TEXT_FIELDS}, input, select, [role="slider"], [role="separator"]`;
-
-function useKeys(run: Run, move: (by: number) => void): void {
-  const press = useEffectEvent((event: KeyboardEvent): boolean => {
-    const key = isIn(event, OWN_KEYS) ? undefined : keyOf(event);
-    if (key === 'Escape') close(run);
-    else if ((key === 'ArrowLeft' || key === 'ArrowRight') && !isIn(event, '[role="tab"]'))
-      move(key === 'ArrowRight' ? 1 : -1);
-    else return false;
-    return true;
-  });
-  useEffect(() => takeKeys('mode', (event) => press(event)), []);
 }

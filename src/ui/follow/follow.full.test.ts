@@ -41,11 +41,40 @@ it('follows a new Deployment to one running pod, along machines of the cluster',
   expect(parts(steps)).toBe(`${WRITE}, controller, controller, ${START}`);
   expect(text(steps)).toMatch(/\([23] of 3\) has the change on disk: Deployment web now exists/);
   expect(text(steps)).toMatch(
-    /it creates Pod (web-\S+) and 1 more\.\n.* assigns \1 to worker-1[^]*starts the container nginx of \1\./,
+    /watch event from the API server, and creates Pod (web-\S+) and 1 more\.\n.* binds \1 to worker-1[^]*starts container nginx in \1\./,
   );
-  const hosts = steps.flatMap(({ lines, actors }) => [...lines.flat(), ...actors.map(({ host }) => host)]);
-  expect(hosts.filter((host) => !model.world.machines.has(host))).toEqual([]);
-  expect(steps.filter(({ lines }) => lines.length === 0).map(({ key }) => key)).toEqual(['run']);
+  const arrows = steps.flatMap((step) => step.arrows ?? []);
+  expect(arrows.filter(({ from, to }) => ![from, to].every(({ host }) => model.world.machines.has(host)))).toEqual([]);
+  const controller = [
+    'kube-apiserver watch event kube-controller-manager',
+    'kube-controller-manager write kube-apiserver',
+  ];
+  expect(
+    arrows.map(({ from, to, label = '>' }) => `${from.program ?? from.host} ${label} ${to.program ?? to.host}`),
+  ).toEqual([
+    'laptop > balancer',
+    'balancer > kube-apiserver',
+    'kube-apiserver write etcd',
+    ...controller,
+    ...controller,
+    'kube-apiserver watch event kube-scheduler',
+    'kube-scheduler write kube-apiserver',
+    'kube-apiserver watch event kubelet',
+    'kubelet CRI containerd',
+    'registry image containerd',
+    'kubelet write kube-apiserver',
+  ]);
+  // The scheduler and the kubelet keep one connection, so each watches the API server that it writes to.
+  for (const program of ['kube-scheduler', 'kubelet'])
+    expect(arrows.find(({ to }) => to.program === program)?.from).toEqual(
+      arrows.findLast(({ from }) => from.program === program)?.to,
+    );
+  expect(
+    [...(model.history.chains.list.at(-1)?.watches.values() ?? [])].filter((servers) => servers.length > 1),
+  ).toEqual([]);
+  expect(steps.map(({ inside }) => inside?.view).join(' ')).toBe(
+    'apiserver apiserver etcd controllers controllers scheduler node node node node',
+  );
 });
 
 it('follows a change of replicas, a deletion and a new image', async () => {
@@ -55,7 +84,7 @@ it('follows a change of replicas, a deletion and a new image', async () => {
   const deleted = text(await follow('kubectl delete pod -l app=web', 3));
   const [, old, fresh] = /Pod (\S+) is marked for deletion[^]*creates Pod (\S+)\./.exec(deleted) ?? [];
   expect(deleted).toContain(`asks the runtime to stop ${old ?? ''}.`);
-  expect(deleted).toContain(`starts the container nginx of ${fresh ?? ''}.`);
+  expect(deleted).toContain(`starts container nginx in ${fresh ?? ''}.`);
   const rolled = await follow('kubectl set image deployment/web nginx=nginx:1.27', 6);
   expect(parts(rolled)).toBe(
     `${WRITE}, controller, controller, ${START}, controller, controller, kubelet, runtime, kubelet`,
@@ -72,24 +101,24 @@ it('keeps the chains of two commands apart', async () => {
     await follow(`kubectl run two --image=nginx --overrides='{"spec":{"nodeSelector":{"a":"b"}}}'`, 2),
   );
   expect(second).toMatch(/Pod two now exists\.\n! The scheduler on cp-\d finds no node for two: .*\.$/);
-  expect(text(chainOfCommand(model, first).steps)).toContain('starts the container one of one.');
+  expect(text(chainOfCommand(model, first).steps)).toContain('starts container one in one.');
 });
 
 it('says what happened to a read and to commands that failed', async () => {
   expect(text(await follow('kubectl get pods'))).toMatch(
-    /^kubectl sends GET \/api\/v1\/namespaces\/default\/pods to .*\n.*a read changes nothing\.\nkubectl prints the answer\.$/,
+    /^kubectl sends GET \/api\/v1\/namespaces\/default\/pods to .*\n.*a read changes nothing\.\nkubectl prints the response\.$/,
   );
   expect(text(await follow('kubectl get pod nope'))).toMatch(
-    /\n! .* answers 404: .*\n! kubectl prints “Error from server \(NotFound\)/,
+    /\n! .* returns 404: .*\n! kubectl prints “Error from server \(NotFound\)/,
   );
   expect(text(await follow('kubectl create deployment web --image=nginx'))).toMatch(
-    /\n! .* answers 409: .*\n! .*already exists”$/,
+    /\n! .* returns 409: .*\n! .*already exists”$/,
   );
   expect(text(await follow('kubectl create configmap c --dry-run=server'))).toContain(
-    'answers 201, and nothing changes in etcd.',
+    'returns 201, and nothing changes in etcd.',
   );
   expect(text(await follow('kubectl frob'))).toMatch(
-    /^! No request of this command reached the API server: .*unknown command/,
+    /^! No request from this command reached the API server: .*unknown command/,
   );
 });
 
@@ -108,7 +137,7 @@ it('names only the members that have the write, and a write without a majority',
 }, 60_000);
 
 it('says that the records of an old command are gone', () => {
-  const gone = { steps: [], reason: expect.stringContaining('records of this command are gone') };
+  const gone = { steps: [], reason: expect.stringContaining('history is no longer stored') };
   expect(chainOfCommand(model, 'forgotten')).toEqual(gone);
   const journal = { segments: [{ start: model.world, most: 1, events: [], bytes: 0 }] };
   expect(chainOfCommand({ ...model, journal }, lastId())).toEqual(gone);

@@ -1,5 +1,6 @@
 import { sentenceOf } from '../../sim/action.ts';
 import type { CommandChain } from '../../observe/model/command-chains.ts';
+import { recordSubject, writeSubject, type Inside } from '../../observe/model/cutaways.ts';
 import { oldest } from '../stores/journal.ts';
 import type { Model } from '../stores/trace-store.ts';
 import { controllerSteps } from './controller-steps.ts';
@@ -13,7 +14,7 @@ export type Chain =
 
 /** The chain of a command from its recorded causes, in the order of time. `id`: the command's cause. */
 export function chainOfCommand(
-  { history, journal }: Pick<Model, 'history' | 'journal'>,
+  { world, history, journal }: Pick<Model, 'world' | 'history' | 'journal'>,
   id: string | undefined,
 ): Chain {
   if (id === undefined)
@@ -22,12 +23,13 @@ export function chainOfCommand(
   if (command === undefined || command.at < oldest(journal))
     return {
       steps: [],
-      reason: 'The records of this command are gone: the page keeps only the newest. Run it again to follow it.',
+      reason: 'This command’s history is no longer stored. Run it again to follow it.',
     };
   const [started, stopped] = [startedPod(command), stoppedPod(command)];
   const steps = [
     ...requestSteps(command),
     ...controllerSteps(
+      { world, history },
       command,
       [started, stopped].filter((uid) => uid !== undefined),
     ),
@@ -35,7 +37,41 @@ export function chainOfCommand(
     ...(stopped === undefined ? [] : stopSteps(command, stopped)),
     ...proxySteps(command),
   ];
-  return { steps: steps.sort((a, b) => a.at - b.at) };
+  return {
+    steps: steps.sort((a, b) => a.at - b.at).map((step) => ({ inside: cutawayOfStep(history, id, step), ...step })),
+  };
+}
+
+function cutawayOfStep(
+  history: Model['history'],
+  command: string,
+  { part, at, pod = '' }: FollowStep,
+): Inside | undefined {
+  switch (part) {
+    case 'kubectl':
+    case 'API server': {
+      const own = history.userRequests.items.filter(({ cause }) => cause === command);
+      const request = own.find((answered) => answered.at >= at) ?? own.at(-1);
+      return request && { view: 'apiserver', subject: recordSubject(request) };
+    }
+    case 'etcd': {
+      const entry = history.proposals.items.findLast((proposal) => proposal.cause === command && proposal.at <= at);
+      return { view: 'etcd', subject: entry ? writeSubject(entry) : 'live' };
+    }
+    case 'scheduler':
+      return { view: 'scheduler', subject: pod };
+    case 'kubelet':
+    case 'runtime':
+      return {
+        view: 'node',
+        subject: pod,
+        step: history.lifecycles.get(pod)?.findLastIndex((entry) => entry.at <= at),
+      };
+    case 'proxy':
+      return { view: 'network' };
+    default:
+      return undefined;
+  }
 }
 
 /** The typed line, or the words for a request of another client. */

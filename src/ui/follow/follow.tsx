@@ -1,51 +1,61 @@
 import { Suspense, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
-import { useIsUntouched, useRun, useView } from '../session/use-run.ts';
+import { useIsUntouched, useRun, useTrace, useView } from '../session/use-run.ts';
+import { useVeil } from '../stores/guide.ts';
+import type { Followed } from '../stores/view-store.ts';
+import { JOURNEYS, startFollowing, stopFollowing } from './open.ts';
 import css from './follow-button.module.css';
 
 const FollowBar = late(async () => (await import('./follow-bar.tsx')).FollowBar);
 const FollowedHop = late(async () => (await import('./followed-hop.tsx')).FollowedHop);
+const RequestPath = late(async () => (await import('./followed-hop.tsx')).RequestPath);
 
-/** Starts and ends "Follow my command". */
-export function FollowButton(): ReactNode {
-  const { view, trace, playhead } = useRun();
+const TITLES = {
+  command: 'Step through everything that your last command caused',
+  request: 'Step through a request’s path to its Pod',
+};
+
+/** Starts and ends a journey. */
+export function FollowButton({ kind }: Pick<Followed, 'kind'>): ReactNode {
+  const run = useRun();
   const isUntouched = useIsUntouched();
-  const following = useView((state) => state.follow !== undefined);
-  const toggle = (): void => {
-    const command = trace.getState().live.model.history.chains.list.at(-1)?.id;
-    if (!following) return view.getState().set({ follow: { command }, mode: 'machines', belief: false, large: false });
-    view.getState().set({ follow: undefined });
-    playhead.backToNow();
-  };
-  if (isUntouched && !following) return null;
+  const hasTraffic = useTrace(({ live: { model } }) => model.world.visits.size + model.world.calls.size > 0);
+  const following = useView((state) => state.follow?.kind === kind);
+  const isVeiled = useVeil() !== undefined;
+  if ((kind === 'command' ? isUntouched : isVeiled || !hasTraffic) && !following) return null;
   return (
     <button
       type="button"
       className={css.start}
-      data-follow
-      title="Step through all that your last command caused"
+      data-follow={kind}
+      title={TITLES[kind]}
       aria-pressed={following}
-      onClick={toggle}
+      onClick={() => (following ? stopFollowing(run) : startFollowing(run, { kind }))}
     >
-      Follow my command
+      {JOURNEYS[kind]}
     </button>
   );
 }
 
-/** The steps, while the user follows a command. */
+/** The steps, while the user follows a command or a request. */
 export function FollowSteps(): ReactNode {
-  const following = useView((view) => view.follow !== undefined);
+  const followed = useView((view) => view.follow);
   return (
-    following && (
+    followed && (
       <Boundary part="The list of steps">
-        <FollowBar />
+        <FollowBar key={followed.kind} {...followed} />
       </Boundary>
     )
   );
 }
 
-/** The hop of the shown step, on the map of machines. */
+/** The hop of the shown step or the path of the selected request, on the map of machines. */
 export function FollowOverlay(): ReactNode {
   const step = useView((view) => view.follow?.step ?? view.lit);
-  return <Suspense fallback={null}>{step !== undefined && <FollowedHop step={step} />}</Suspense>;
+  const request = useView(({ selected }) => (selected?.kind === 'request' ? selected.id : undefined));
+  return (
+    <Suspense fallback={null}>
+      {step ? <FollowedHop step={step} /> : request !== undefined && <RequestPath id={request} />}
+    </Suspense>
+  );
 }

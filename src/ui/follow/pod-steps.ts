@@ -4,8 +4,8 @@ import type { CommandChain, Note } from '../../observe/model/command-chains.ts';
 import { hostOf } from '../../observe/model/world.ts';
 import { uidOf } from '../../observe/model/writes.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
-import { wayOfWrite } from './controller-steps.ts';
-import type { FollowStep } from '../../observe/model/follow-step.ts';
+import { watchArrows, writeArrows } from './hand-offs.ts';
+import type { Actor, FollowStep } from '../../observe/model/follow-step.ts';
 
 type NoteOf<T extends TraceNote['type']> = Note & { readonly note: Extract<TraceNote, { type: T }> };
 
@@ -15,6 +15,8 @@ function notesOf<T extends TraceNote['type']>({ notes }: CommandChain, type: T):
 
 const REGISTRY = 'registry';
 
+const kubeletOn = (host: string): Actor => ({ host, program: 'kubelet' });
+const runtimeOn = (host: string): Actor => ({ host, program: 'containerd' });
 const nameOf = (pod: string): string => pod.slice(pod.indexOf('/') + 1);
 
 /** The uid of the first pod that ran. Without one, the pod that came farthest. */
@@ -36,14 +38,14 @@ export function startSteps(command: CommandChain, uid: string): FollowStep[] {
   const steps = scheduleSteps(command, uid);
   if (first === undefined) return steps;
   const { node, pod } = first.note;
-  const runtime = { part: 'runtime', actors: [{ host: node, program: 'containerd' }], pod: uid } as const;
+  const runtime = { part: 'runtime', actors: [runtimeOn(node)], pod: uid } as const;
   steps.push(
     ...askSteps(
       command,
       first,
       /(RunPodSandbox|CreateContainer)$/,
       'start',
-      `sees that ${nameOf(pod)} must run there, and asks the runtime to start it`,
+      `asks the container runtime to start ${nameOf(pod)}`,
     ),
   );
   const pull = notesOf(command, 'pull').find(
@@ -53,26 +55,33 @@ export function startSteps(command: CommandChain, uid: string): FollowStep[] {
   if (pull !== undefined) {
     const bad = pull.note.state === 'failed';
     const says = `The runtime on ${node} ${bad ? 'cannot pull' : 'pulls'} the image ${pull.note.image}.`;
-    steps.push({ ...runtime, key: 'pull', at: pull.at, says, lines: bad ? [] : [[REGISTRY, node]], bad });
+    steps.push({
+      ...runtime,
+      key: 'pull',
+      at: pull.at,
+      says,
+      arrows: bad ? [] : [{ from: { host: REGISTRY }, to: runtimeOn(node), label: 'image' }],
+      bad,
+    });
   }
   if (running !== undefined) {
-    const says = `The runtime on ${node} starts the container ${running.note.container} of ${nameOf(pod)}.`;
-    steps.push({ ...runtime, key: 'run', at: running.at, says, lines: [] });
+    const says = `The runtime on ${node} starts container ${running.note.container} in ${nameOf(pod)}.`;
+    steps.push({ ...runtime, key: 'run', at: running.at, says });
   }
   const report = command.writes.find(
     (write) => uidOf(write) === uid && /(?<!longer )Ready|ErrImage|Succeeded|Failed/.test(changeText(write) ?? ''),
   );
   if (report !== undefined && report.at >= first.at) {
     const state = changeText(report) ?? '';
-    const says = `The kubelet on ${node} reports the state of ${nameOf(pod)} to the API server: ${state}.`;
-    const actors = [{ host: node, program: 'kubelet' }];
+    const says = `The kubelet on ${node} reports the status of ${nameOf(pod)} to the API server: ${state}.`;
+    const actors = [kubeletOn(node)];
     steps.push({
       key: 'report',
       at: report.at,
       part: 'kubelet',
       says,
       actors,
-      lines: [wayOfWrite(command, report)],
+      arrows: writeArrows(command, kubeletOn(node), report),
       pod: uid,
       bad: /ErrImage|Failed/.test(state),
     });
@@ -86,14 +95,16 @@ function scheduleSteps(command: CommandChain, uid: string): FollowStep[] {
   if (found === undefined) return [];
   const { pod, node, verdicts, message = 'no node fits' } = found.note;
   const host = hostOf(found.source);
-  const step = { key: 'schedule', part: 'scheduler', actors: [{ host, program: 'kube-scheduler' }], pod: uid } as const;
+  const scheduler = { host, program: 'kube-scheduler' };
+  const watch = watchArrows(command, found.source, scheduler, found.at);
+  const step = { key: 'schedule', part: 'scheduler', actors: [scheduler], pod: uid } as const;
   if (node === undefined) {
     const [reason = ''] = message.split(/\.(?: |$)/);
     return [
       {
         ...step,
         at: found.at,
-        lines: [],
+        arrows: watch,
         bad: true,
         says: `The scheduler on ${host} finds no node for ${nameOf(pod)}: ${reason}.`,
       },
@@ -101,35 +112,35 @@ function scheduleSteps(command: CommandChain, uid: string): FollowStep[] {
   }
   const binding = command.writes.find(({ cause }) => cause === found.cause);
   const fit = verdicts.filter(({ rejectedBy }) => rejectedBy === undefined).length;
-  const says = `The scheduler on ${host} assigns ${nameOf(pod)} to ${node}, ${fit === 1 ? 'the only node that fits' : `the best of ${fit} nodes that fit`}.`;
+  const says = `The scheduler on ${host} watches the API server for Pods without a node, and binds ${nameOf(pod)} to ${node}, ${fit === 1 ? 'the only node that fits' : `the best of ${fit} nodes that fit`}.`;
   return [
-    { ...step, at: binding?.at ?? found.at, lines: binding === undefined ? [] : [wayOfWrite(command, binding)], says },
+    { ...step, at: binding?.at ?? found.at, arrows: [...watch, ...writeArrows(command, scheduler, binding)], says },
   ];
 }
 
 /** The kubelet's call that led to a note of the runtime. */
 function askSteps(
-  { calls }: CommandChain,
+  command: CommandChain,
   { cause, at, note }: NoteOf<'container' | 'pod.sandbox'>,
   name: RegExp,
   key: string,
   does: string,
 ): FollowStep[] {
   const { node: host, uid: pod } = note;
-  const call = calls.findLast(
+  const call = command.calls.findLast(
     (one) => one.cause === cause && one.at <= at && hostOf(one.from) === host && name.test(one.label?.text ?? ''),
   );
   if (call === undefined) return [];
-  const actors = [{ host, program: 'kubelet' }];
-  const news = calls.find((one) => one.cause === cause && one.to === call.from && one.at <= call.at);
+  const actors = [kubeletOn(host)];
+  const watch = watchArrows(command, call.from, kubeletOn(host), call.at);
   return [
     {
       key,
       at: call.at,
       part: 'kubelet',
-      says: `The kubelet on ${host} ${does}.`,
+      says: `The kubelet on ${host} ${watch.length > 0 ? 'watches the API server for its Pods, and ' : ''}${does}.`,
       actors,
-      lines: news === undefined ? [] : [news.path],
+      arrows: [...watch, { from: kubeletOn(host), to: runtimeOn(host), label: 'CRI' }],
       pod,
     },
   ];
@@ -139,7 +150,7 @@ export function stopSteps(command: CommandChain, uid: string): FollowStep[] {
   const stopping = notesOf(command, 'container').find(({ note }) => note.uid === uid && note.state === 'stopping');
   if (stopping === undefined) return [];
   const { node, pod, container } = stopping.note;
-  const says = `The runtime on ${node} tells the container ${container} of ${nameOf(pod)} to end.`;
+  const says = `The runtime on ${node} signals container ${container} in ${nameOf(pod)} to stop.`;
   const steps: FollowStep[] = [
     ...askSteps(command, stopping, /StopContainer$/, 'stop', `asks the runtime to stop ${nameOf(pod)}`),
     {
@@ -147,19 +158,26 @@ export function stopSteps(command: CommandChain, uid: string): FollowStep[] {
       at: stopping.at,
       part: 'runtime',
       says,
-      actors: [{ host: node, program: 'containerd' }],
-      lines: [],
+      actors: [runtimeOn(node)],
       pod: uid,
     },
   ];
   const removal = command.writes.find((write) => write.value === undefined && uidOf(write) === uid);
   const action = command.causes.get(removal?.cause ?? '')?.action;
   if (removal === undefined || action?.by !== 'component' || action.component !== 'kubelet') return steps;
-  const gone = `The kubelet on ${node} confirms that ${nameOf(pod)} has ended, and the API forgets the pod.`;
-  const actors = [{ host: node, program: 'kubelet' }];
+  const gone = `The kubelet on ${node} confirms that ${nameOf(pod)} has stopped, and the Pod is removed from the API.`;
+  const actors = [kubeletOn(node)];
   return [
     ...steps,
-    { key: 'gone', at: removal.at, part: 'kubelet', says: gone, actors, lines: [wayOfWrite(command, removal)] },
+    {
+      key: 'gone',
+      at: removal.at,
+      part: 'kubelet',
+      says: gone,
+      actors,
+      pod: uid,
+      arrows: writeArrows(command, kubeletOn(node), removal),
+    },
   ];
 }
 
@@ -169,7 +187,7 @@ export function proxySteps(command: CommandChain): FollowStep[] {
   const hosts = [...new Set(syncs.map(({ note }) => note.node))];
   const last = syncs.at(-1);
   if (last === undefined) return [];
-  const says = `kube-proxy on ${hosts.length === 1 ? last.note.node : `${hosts.length} machines`} updates the packet rules that lead to the pods.`;
+  const says = `kube-proxy on ${hosts.length === 1 ? last.note.node : `${hosts.length} nodes`} watches Services and EndpointSlices, and updates the iptables rules.`;
   return [
     {
       key: 'proxy',
@@ -177,7 +195,7 @@ export function proxySteps(command: CommandChain): FollowStep[] {
       part: 'proxy',
       says,
       actors: hosts.map((host) => ({ host, program: 'kube-proxy' })),
-      lines: [],
+      arrows: watchArrows(command, last.source, { host: last.note.node, program: 'kube-proxy' }, last.at),
     },
   ];
 }

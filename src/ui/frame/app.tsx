@@ -2,7 +2,7 @@ import { type CSSProperties, type ReactNode } from 'react';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import { Bar } from './bar/bar.tsx';
 import { Dock } from './dock/dock.tsx';
-import { FollowSteps } from '../follow/follow.tsx';
+import { FollowButton, FollowSteps } from '../follow/follow.tsx';
 import { Stage } from './stage.tsx';
 import { Timeline, TimelineButton } from '../timeline/timeline.tsx';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
@@ -26,12 +26,14 @@ import { Toolbar } from './toolbar.tsx';
 const Inspector = late(async () => (await import('../inspector/inspector.tsx')).Inspector);
 const HeadlineBar = late(async () => (await import('../headline/headline-bar.tsx')).HeadlineBar);
 const LessonPanel = late(async () => (await import('../lessons/lesson-panel.tsx')).LessonPanel);
+const TourBar = late(async () => (await import('../tour/tour-bar.tsx')).TourBar);
 const Keeping = late(async () => (await import('./keeping.tsx')).Keeping);
 
 export function App(): ReactNode {
   usePageCommands();
   const dragging = useView((view) => (view.drag !== undefined && view.armed === undefined) || view.pull !== undefined);
   const selected = useView((view) => (view.selected === undefined ? undefined : targetName(view.selected)));
+  const isTouring = useView((view) => view.isTouring);
   const failure = useRunState((state) => state.failure);
   const past = useTrace(isPast);
   const frame = useFrame();
@@ -57,7 +59,7 @@ export function App(): ReactNode {
         </Boundary>
       </PanelBox>
       {showsPicture && <Toolbar />}
-      <Stage isHidden={!showsPicture} />
+      <Stage mapTools={!isTouring && <FollowButton kind="request" />} isHidden={!showsPicture} />
       {hasInspector && (
         <PanelBox panel="inspector" frame={frame.inspector} label={selected}>
           <Boundary part="The inspector" area="inspector" shows={selected} buttons={<CloseInspector />}>
@@ -70,9 +72,10 @@ export function App(): ReactNode {
           tools={(isPhone ? showsPicture : layout !== 'explore') && <TimelineButton isOpen={frame.timeline.open} />}
         >
           <FollowSteps />
+          {isTouring && <TourBar />}
         </HeadlineBar>
       </Boundary>
-      <PanelBox panel="timeline" frame={frame.timeline} label={past ? 'Timeline: the page shows the past' : undefined}>
+      <PanelBox panel="timeline" frame={frame.timeline} label={past ? 'Timeline: viewing the past' : undefined}>
         <Boundary part="The timeline" area="timeline">
           <Timeline lanes={hasLanes(frame.timeline)} />
         </Boundary>

@@ -32,17 +32,17 @@ export function GatewayDialog(): ReactNode {
 function sentence(gateway: GatewayLinkState): string {
   switch (gateway.kind) {
     case 'none':
-      return 'This page comes from static files, and kubectl needs a server to connect to. The command kubarium, or npm start in a checkout, serves this page so that your own kubectl, helm and client libraries can connect.';
+      return 'This is a static page, and kubectl needs a server to connect to. To use your own kubectl, helm or client libraries, serve the page with the kubarium command, or with npm start in a checkout.';
     case 'without':
-      return 'This run started without a way in for kubectl. Start another run to connect.';
+      return 'This run was started without kubectl access. Start a new run to connect.';
     case 'connecting':
-      return 'Connecting to the server of this page.';
+      return 'Connecting to the Kubarium server.';
     case 'yours':
-      return 'kubectl, helm and client libraries on this computer can reach the cluster in this page. The run records their requests, as it records your own actions.';
+      return 'kubectl, helm and client libraries on this computer can reach the cluster in this page. Their requests are recorded in the run along with your own actions.';
     case 'held':
-      return 'Another page is connected: kubectl reaches the cluster there.';
+      return "Another page is connected, so kubectl is using that page's cluster.";
     case 'lost':
-      return 'The server of this page does not answer. Start it again, then reload the page.';
+      return "The Kubarium server isn't responding. Restart it, then reload the page.";
   }
 }
 
@@ -62,8 +62,8 @@ function Address({ gateway }: { readonly gateway: OpenGateway }): ReactNode {
         </button>
       </div>
       <p className={css.small}>
-        This file makes you the cluster's administrator (kubernetes-admin). Each new run writes it again with new
-        certificates. It works on this computer, while this page is open.
+        This file gives you administrator access (kubernetes-admin) from this computer while the page is open. Each new
+        run rewrites it with new certificates.
       </p>
     </>
   );

@@ -181,14 +181,14 @@ function HangCard(): ReactNode {
   const before = work.beforeLastAction();
   const undo = (): void => {
     if (before === undefined) return;
-    const note = 'Your run continues without its last input.';
+    const note = 'Your run has resumed without its last input.';
     const earlier = { ...work.state.getState(), isOwn: work.isOwn, note };
     const recording = recordingOfAll(branches.state.getState(), before.recording) ?? before.recording;
     void page.open(optionsOfRecording(recording, page.hasGateway), earlier);
   };
   return (
     <section className={css.card} role="alert">
-      <h2>The simulation does not answer</h2>
+      <h2>The simulation is not responding</h2>
       <p>You can wait for it. Your files are safe.</p>
       {before !== undefined && (
         <p>

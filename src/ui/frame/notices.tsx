@@ -61,7 +61,7 @@ export function BootNote(): ReactNode {
     session === undefined
       ? 'Starting the machines'
       : world.revision === 0
-        ? 'Machines are on: etcd and the API servers start'
+        ? 'Machines are on: starting etcd and the API servers'
         : `${ready} of ${nodes.length} nodes have joined`;
   return (
     <div className={css.boot} role="status">

@@ -35,7 +35,7 @@ const LAYOUTS: readonly Command[] = [
   { name: 'Layout: Explore', act: () => chooseLayout('explore') },
   { name: 'Layout: Work', act: () => chooseLayout('work') },
   {
-    name: 'Layout: Present, or back',
+    name: 'Layout: toggle Present',
     key: 'M',
     act() {
       togglePresent();
@@ -73,8 +73,8 @@ const VIEW: readonly Command[] = [
       return () => set({ belief, believer, selected, tab });
     },
   },
-  { name: 'Show the belief of the previous component', key: '[', act: ({ run }) => showNextBelief(run, -1) },
-  { name: 'Show the belief of the next component', key: ']', act: ({ run }) => showNextBelief(run, 1) },
+  { name: "Show the previous component's belief", key: '[', act: ({ run }) => showNextBelief(run, -1) },
+  { name: "Show the next component's belief", key: ']', act: ({ run }) => showNextBelief(run, 1) },
   {
     name: 'Show or hide the details: labels, taints and requests',
     act({ run }) {
@@ -90,7 +90,7 @@ const VIEW: readonly Command[] = [
   THEME,
   ...DOCK_COMMANDS,
   {
-    name: 'Ask Why? about the selection, or else open Help',
+    name: 'Ask Why? about the selection, or open Help',
     key: '?',
     act({ run }) {
       const { selected, set } = run.view.getState();

@@ -16,7 +16,7 @@ export function PhoneTabs(): ReactNode {
         className={undefined}
         tabs={[
           { value: 'cluster', children: 'Cluster' },
-          { value: 'lesson', children: <>Lesson {hasNews && <small>goes on</small>}</> },
+          { value: 'lesson', children: <>Lesson {hasNews && <small>updated</small>}</> },
           { value: 'terminal', children: 'Terminal' },
         ]}
         chosen={tab}

@@ -13,12 +13,18 @@ const Cutaway = late(async () => (await import('../inside/cutaway.tsx')).Cutaway
 const ExampleSteps = late(async () => (await import('../examples/example-steps.tsx')).ExampleSteps);
 
 /** The picture of the cluster, by machines or by applications. The steps of an example stand above it. */
-export function Stage({ isHidden = false }: { readonly isHidden?: boolean }): ReactNode {
+export function Stage({
+  isHidden = false,
+  mapTools,
+}: {
+  readonly mapTools?: ReactNode;
+  readonly isHidden?: boolean;
+}): ReactNode {
   const mode = useView((view) => view.mode);
   const isPhone = useIsPhone();
   const example = useView((view) => view.example);
   const inside = useView((view) => view.inside?.view);
-  const map = mode === 'apps' ? <AppsView /> : isPhone ? <MachineStack /> : <ClusterMap />;
+  const map = mode === 'apps' ? <AppsView /> : isPhone ? <MachineStack /> : <ClusterMap tools={mapTools} />;
   useDoubleClick();
   return (
     <div className={css.stage} hidden={isHidden}>

@@ -36,8 +36,8 @@ export function startPage(hub: Hub | undefined): Page {
   if (hub !== undefined) followAddress(page);
   else
     page.fail({
-      title: 'This browser cannot run threads',
-      text: 'The cluster runs in threads of its own. Open the page in a current Firefox, Chrome, Edge or Safari.',
+      title: "This browser doesn't support Web Workers",
+      text: 'The cluster needs them to run. Open this page in a recent version of Firefox, Chrome, Edge or Safari.',
     });
   return page;
 }
@@ -99,6 +99,10 @@ async function openAddress(page: Page): Promise<void> {
     if (words.has('assignment') || words.has('homework'))
       return await (await import('../homework/open-assignment.ts')).openHomeworkAddress(page, words);
     const options = optionsFromUrl(location.hash, page.hasGateway);
+    if (words.has('tour')) {
+      if (words.get('tour') !== 'architecture') throw new Error(`tour must be architecture: got ${words.get('tour')}`);
+      return await (await import('../tour/tour.ts')).openTour(page, options);
+    }
     const name = words.size === 0 ? OPENING.name : words.get('example');
     const example = name === null ? undefined : exampleNamed(name);
     if (name !== null && example === undefined)
@@ -112,7 +116,7 @@ async function openAddress(page: Page): Promise<void> {
       return isLoadError(error) ? reportUnexpected(error) : tell(run, `The link is damaged. ${messageOf(error)}`, true);
     page.fail({
       title: 'The link is damaged',
-      text: 'This link names no valid run. Ask for it once more, or start a new run.',
+      text: "This link doesn't point to a valid run. Ask the sender for a new link, or start a new run.",
       detail: messageOf(error),
     });
   }

@@ -15,8 +15,8 @@ export function ThreadsDialog(): ReactNode {
   const threads = useTrace((state) => state.live.status.threads);
   const workers = useRunState((state) => state.workers);
   const choices: readonly (readonly [ThreadChoice, string, string])[] = [
-    ['automatic', 'Automatic', `This device gets ${usesWorkers('automatic') ? 'Web Workers' : 'one thread'}.`],
-    ['workers', 'Web Workers', 'Components run apart, as in a real cluster. This needs much more memory.'],
+    ['automatic', 'Automatic', `This device uses ${usesWorkers('automatic') ? 'Web Workers' : 'one thread'}.`],
+    ['workers', 'Web Workers', 'Components run separately, as in a real cluster. This needs much more memory.'],
     ['one', 'One thread', 'For phones, tablets and computers with little memory.'],
   ];
   const choose = (choice: ThreadChoice): void => {
@@ -28,8 +28,8 @@ export function ThreadsDialog(): ReactNode {
       <p role="status" className={own.now}>
         <b>
           {placement === 'in-thread'
-            ? 'The cluster runs in one thread.'
-            : `The cluster runs in ${threads} Web Workers.`}
+            ? 'The cluster is running in one thread.'
+            : `The cluster is running in ${threads} Web Workers.`}
         </b>{' '}
         {outlook(workers, placement === 'in-thread')}
       </p>
@@ -61,17 +61,17 @@ export function ThreadsDialog(): ReactNode {
 function outlook(workers: WorkersState | undefined, isInThread: boolean): string {
   switch (workers?.kind) {
     case undefined:
-      return 'It cannot move while it runs, so your choice applies to the next cluster.';
+      return "It can't switch mid-run, so your choice applies to the next cluster.";
     case 'off':
-      return isInThread ? '' : 'It moves into one thread when it goes on.';
+      return isInThread ? '' : 'It will switch to one thread when it resumes.';
     case 'rerunning':
-      return `Web Workers repeat the run, and then they take over: ${workers.percent} % done.`;
+      return `Web Workers are replaying the run before they take over: ${workers.percent}% done.`;
     case 'failed':
       return workers.reason;
     case 'waiting':
     case 'following':
       return isInThread
-        ? 'Web Workers take over at normal speed, if this computer has time for them.'
+        ? 'Web Workers will take over at normal speed if this computer can keep up.'
         : 'Above normal speed it uses one thread, which is faster.';
   }
 }

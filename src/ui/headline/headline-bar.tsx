@@ -102,7 +102,7 @@ function Buttons({ headline: { subject, next, waits, bad, image } }: { readonly 
         <button
           type="button"
           className={css.skip}
-          title="Runs at full speed until something happens, for 10 minutes of the cluster's time at most"
+          title="Runs at full speed until something happens, for up to 10 minutes of cluster time"
           aria-disabled={!canSkip && !skipping}
           onFocus={({ target }) => setFocused(target.matches(':focus-visible'))}
           onBlur={() => setFocused(false)}

@@ -11,19 +11,19 @@ export function veiled(headline: Headline, moment: Moment, veil: Guide['veil']):
       topic: veil,
       rank: headline.rank,
       bad: false,
-      says: 'The page hides its diagnosis.',
+      says: 'The diagnosis is hidden.',
       more: visitsText(moment),
     };
   if (veil === undefined || headline.topic === 'boot' || headline.topic === 'calm') return headline;
   const { topic, rank, bad, says, subject, next, waits } = headline;
   const more = visitsText(moment);
   if (veil === 'future') return { topic, rank, bad, says, subject, more, waits: waits ?? next !== undefined };
-  if (veil === 'prediction') return { topic: veil, rank, bad: false, says: 'The lesson waits for your prediction.' };
+  if (veil === 'prediction') return { topic: veil, rank, bad: false, says: 'Waiting for your prediction.' };
   return {
     topic: veil,
     rank,
     bad,
-    says: bad ? 'Something is wrong. Find the cause.' : 'The cluster is at work.',
+    says: bad ? 'Something is wrong. Find the cause.' : 'Changes are in progress.',
     more,
   };
 }

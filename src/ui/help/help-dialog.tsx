@@ -4,7 +4,7 @@ import { closeDialog, Modal } from '../widgets/modal.tsx';
 import { Markdown, type LinkAction } from '../widgets/markdown.tsx';
 import { useRun } from '../session/use-run.ts';
 import css from './help.module.css';
-import { CHANGELOG, PAGES, pictureOf, placeOf, type Place } from './pages.ts';
+import { CHANGELOG, PAGES, pictureOf, placeOf, SECTIONS, type Place } from './pages.ts';
 
 const STARTS: Readonly<Record<string, readonly Place[]>> = {
   changes: [CHANGELOG],
@@ -29,10 +29,15 @@ export function HelpDialog(): ReactNode {
     <Modal title="Help">
       <div className={css.help}>
         <nav aria-label="Pages">
-          {PAGES.map(({ file, title }) => (
-            <button key={file} type="button" aria-current={file === page.file} onClick={() => go({ file })}>
-              {title}
-            </button>
+          {SECTIONS.map(({ heading, pages }) => (
+            <div key={heading} role="group" aria-label={heading}>
+              <strong aria-hidden>{heading}</strong>
+              {pages.map(({ file, title }) => (
+                <button key={file} type="button" aria-current={file === page.file} onClick={() => go({ file })}>
+                  {title}
+                </button>
+              ))}
+            </div>
           ))}
         </nav>
         <article ref={article} aria-label={page.title} tabIndex={0}>

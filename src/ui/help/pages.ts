@@ -11,9 +11,6 @@ const PICTURES = import.meta.glob<string>('../../../docs/pictures/*.png', {
 
 export const pictureOf = (href: string): string | undefined => PICTURES[`../../../docs/${href}`];
 
-const ORDER =
-  'page cutaways branches why drills lessons lesson-format teaching homework curricula class faults load charts terminal gateway-api images image-list javascript extending admission saved-runs real-clients limits settings performance';
-
 export interface HelpPage {
   /** The file in docs/. */
   readonly file: string;
@@ -21,10 +18,10 @@ export interface HelpPage {
   readonly text: string;
 }
 
-const MANUAL: readonly HelpPage[] = ORDER.split(' ').map((name) => {
+function manualPage(name: string): HelpPage {
   const text = TEXTS[`../../../docs/${name}.md`] ?? '';
   return { file: `${name}.md`, title: /^# (.*)/.exec(text)?.[1] ?? name, text };
-});
+}
 
 export const CHANGELOG: HelpPage = {
   file: '../CHANGELOG.md',
@@ -32,7 +29,43 @@ export const CHANGELOG: HelpPage = {
   text: (TEXTS['../../../CHANGELOG.md'] ?? '').replaceAll('](docs/', ']('),
 };
 
-export const PAGES: readonly HelpPage[] = [...MANUAL, CHANGELOG];
+interface HelpSection {
+  readonly heading: string;
+  readonly pages: readonly HelpPage[];
+}
+
+const REFERENCE = [
+  'glossary',
+  'course',
+  'curricula',
+  'interface',
+  'terminal-reference',
+  'saved-runs',
+  'teaching-reference',
+  'lesson-format',
+  'drill-reference',
+  'command',
+  'image-list',
+  'javascript',
+  'load',
+  'gateway-api',
+  'extending',
+  'admission',
+  'settings',
+  'limits',
+  'performance',
+];
+
+/** The manual, grouped by reader as in the README. */
+export const SECTIONS: readonly HelpSection[] = [
+  { heading: 'Getting started', pages: ['page', 'terminal', 'faults'].map(manualPage) },
+  { heading: 'Learning', pages: ['lessons', 'cutaways', 'why', 'branches', 'charts'].map(manualPage) },
+  { heading: 'Teaching', pages: ['teaching', 'class', 'homework', 'write-a-lesson'].map(manualPage) },
+  { heading: 'Testing your manifests', pages: ['drills', 'images', 'real-clients'].map(manualPage) },
+  { heading: 'Reference', pages: [...REFERENCE.map(manualPage), CHANGELOG] },
+];
+
+export const PAGES: readonly HelpPage[] = SECTIONS.flatMap(({ pages }) => pages);
 
 /** A page, or one of its headings. */
 export interface Place {

@@ -99,9 +99,9 @@ function Uses({ assignment, children }: { readonly assignment: Assignment; reado
     <>
       <p className={css.sum} role="status">
         {items.length === 0
-          ? `Pick up to ${MAX_ITEMS} lessons and exercises. Students need no account.`
-          : `${counted(items.length, 'lesson')}, about ${minutesOf(items)} minutes. Save the file, too: the grading compares the hand-ins with it.`}
-        {url.length > MAX_LINK_LENGTH && ' The link is long, and mail or chat programs may cut it. A file is safer.'}
+          ? `Pick up to ${MAX_ITEMS} lessons and exercises. Students don't need an account.`
+          : `${counted(items.length, 'lesson')}, about ${minutesOf(items)} minutes. Save the file too, because submissions are checked against it.`}
+        {url.length > MAX_LINK_LENGTH && ' The link is long, so email or chat apps may truncate it. A file is safer.'}
       </p>
       {link?.text === text && <CopiedText name="link to this assignment" text={url} click={link} />}
       <div className={`${app.row} ${css.tools}`}>

@@ -20,14 +20,14 @@ export function GradeDialog(): ReactNode {
     <Modal title="Grade homework">
       <p>
         {report === undefined
-          ? 'Drop the hand-ins or a ZIP of them here, with your assignment file. Kubarium replays each run and judges it again. The files stay on this computer.'
-          : "Click a result to open the student's run. Hints, Show me and guesses are the student's own report."}
+          ? 'Drop your assignment file and the submissions (or a ZIP of them) here. Kubarium grades each run by replaying it. The files stay on this computer.'
+          : "Click a result to open the student's run. Hints, Show me and guesses are self-reported."}
       </p>
       {report !== undefined && <Progress report={report} isBusy={isBusy} resume={() => grade([])} />}
       <div className={css.results}>{report !== undefined && <Results report={report} />}</div>
       <div className={`${app.row} ${css.tools}`}>
         <label className={`${app.button} ${css.file}`}>
-          Add hand-ins
+          Add submissions
           <input
             type="file"
             multiple
@@ -47,6 +47,15 @@ export function GradeDialog(): ReactNode {
               onClick={() => download('grades.csv', csvOf(report), 'text/csv')}
             >
               Download CSV
+            </button>
+            <button
+              type="button"
+              className={app.button}
+              disabled={isBusy}
+              title="For Excel in regions that use a decimal comma"
+              onClick={() => download('grades.csv', csvOf(report, ';'), 'text/csv')}
+            >
+              CSV with semicolons
             </button>
             <button type="button" className={app.button} onClick={clearGrades}>
               Clear
@@ -70,13 +79,13 @@ interface ProgressProps {
 function Progress({ report: { graded, total }, isBusy, resume }: ProgressProps): ReactNode {
   const isLeft = graded < total;
   const idle =
-    total === 0 ? 'There is no hand-in to grade.' : isLeft ? 'You cancelled the grading.' : 'All works are graded.';
+    total === 0 ? 'There are no submissions to grade.' : isLeft ? 'Grading was cancelled.' : 'Grading is complete.';
   return (
     <div className={css.progress}>
-      <span role="status">{!isBusy ? idle : isLeft ? 'Kubarium replays the runs.' : 'Kubarium reads the files.'}</span>
+      <span role="status">{!isBusy ? idle : isLeft ? 'Replaying the runs.' : 'Reading the files.'}</span>
       {isLeft && (
         <>
-          <progress aria-label="graded works" value={graded} max={total} />
+          <progress aria-label="graded tasks" value={graded} max={total} />
           <span>
             {graded} of {total}
           </span>

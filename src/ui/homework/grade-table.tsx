@@ -38,8 +38,8 @@ export function GradeTable({ table }: { readonly table: Table }): ReactNode {
       </div>
       {questions.length > 0 && (
         <>
-          <h4>Questions that most got wrong</h4>
-          <ol aria-label="Questions that most got wrong">
+          <h4>Most missed questions</h4>
+          <ol aria-label="Most missed questions">
             {questions.map(({ lesson, question, wrong, answered }, i) => (
               <li key={i}>
                 <b>
@@ -88,7 +88,7 @@ function Result({ grade: { kind }, recording, student }: ResultProps): ReactNode
     useGrades.setState({ opened: page.state.getState().opened, student });
   };
   return (
-    <button type="button" data-result={kind} title={`Open the run of ${student}`} onClick={open}>
+    <button type="button" data-result={kind} title={`Open ${student}'s run`} onClick={open}>
       {RESULTS[kind]}
     </button>
   );

@@ -110,7 +110,7 @@ function Offer({ assignment }: { readonly assignment: Assignment }): ReactNode {
         />
       </label>
       <p>
-        Write it as your teacher knows it. The name chooses your variant of each lesson, so you cannot change it later.
+        Use the name your teacher knows you by. It determines your variant of each lesson, so you can't change it later.
       </p>
       <div className={app.row}>
         <Close />
@@ -150,8 +150,8 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
   return (
     <div className={css.homework}>
       <p>
-        Homework of <b translate="no">{name}</b>. This browser keeps your work, so you can go on another day.{' '}
-        {isAtRisk && `It may delete it. ${DELETION} A hand-in file brings it back.`}
+        Homework for <b translate="no">{name}</b>. This browser saves your work, so you can continue another day.{' '}
+        {isAtRisk && `It may also delete saved data. ${DELETION} You can restore your work from a submission file.`}
       </p>
       <ol className={css.list} aria-label="lessons of the homework">
         {assignment.items.map((item, i) => (
@@ -166,8 +166,8 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
       </ol>
       <p role="status">
         {saved === undefined
-          ? 'Hand in saves one file with your name, your guesses, your use of hints and Show me, and everything that you typed.'
-          : `Give the file ${saved} to your teacher. Kubarium sends nothing.`}
+          ? '“Hand in” saves a file with your name, your guesses, your use of hints and Show me, and everything you typed.'
+          : `Give the file ${saved} to your teacher. Kubarium doesn't send it for you.`}
       </p>
       <div className={`${app.row} ${css.tools}`}>
         <Delete handIn={handIn} />
@@ -212,8 +212,8 @@ function All(): ReactNode {
   return (
     <div className={css.homework}>
       <p>
-        Open your teacher's link or assignment file to start. To go on at another computer, open your own hand-in file
-        here.
+        Open your teacher's link or assignment file to start. To continue work from another computer, open your
+        submission file here.
       </p>
       <Stored handIns={[...all.values()]} />
       <div className={`${app.row} ${css.tools}`}>

@@ -1,7 +1,7 @@
 // Opens an assignment, and the lessons of a student's homework.
 import { assignmentJson, MAX_ASSIGNMENT, parseAssignment, seedOf } from '../../course/homework/assignment.ts';
 import type { Assignment } from '../../course/homework/assignment.ts';
-import { lessonHash } from '../../course/homework/hand-in.ts';
+import { isVersionOf, lessonHash } from '../../course/homework/hand-in.ts';
 import { seal, unseal } from '../../lib/sealed-text.ts';
 import type { Homework } from '../lessons/lesson-run.ts';
 import { CONTINUED, load } from '../lessons/open-lesson.ts';
@@ -31,7 +31,7 @@ export async function openHomeworkAddress(page: Page, words: URLSearchParams): P
     if (sealed !== null) return await openAssignment(page, unseal(sealed, { maxBytes: MAX_ASSIGNMENT }));
     await readHomework();
     const handIn = useHomework.getState().all.get(key);
-    if (handIn === undefined) throw new Error("This browser does not have this homework. Open your teacher's link.");
+    if (handIn === undefined) throw new Error("This homework isn't saved in this browser. Open your teacher's link.");
     await openItem(page, handIn, Number(words.get('item')) - 1);
   } catch (error) {
     showDialog(page, messageOf(error));
@@ -59,7 +59,8 @@ export async function openItem(page: Page, handIn: HandIn, index: number): Promi
   const placement = fixed === true ? asked : undefined;
   const loaded = await load(item, { placement });
   const seed = seedOf(assignment, index, name, loaded.lesson);
-  const hash = lessonHash(loaded.text);
+  // Work that began on an earlier wording keeps that hash, so that it still merges with its stored copies.
+  const hash = work && isVersionOf(loaded.text, work.lessonHash) ? work.lessonHash : lessonHash(loaded.text);
   const homework: Homework = {
     student: name,
     help: work ? { hints: work.hints, shown: work.shown } : NO_HELP,

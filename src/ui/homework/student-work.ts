@@ -104,7 +104,7 @@ export async function addWork(handIn: HandIn): Promise<void> {
     await Promise.all([store.put(text, key), done]).finally(() => connection.close());
     useHomework.setState({ problem: undefined });
   } catch (error) {
-    const problem = `This browser does not keep your homework. Hand it in before you leave the page. ${messageOf(error)}`;
+    const problem = `This browser can't save your homework. Hand it in before you leave the page. ${messageOf(error)}`;
     useHomework.setState({ problem });
   }
 }

@@ -4,7 +4,7 @@ import type { Header } from '../../course/lesson.ts';
 import { entryNamed } from '../lessons/catalogue.ts';
 
 export function headerOf(item: Item): Pick<Header, 'title' | 'minutes'> {
-  if ('text' in item) return parseHeader(item.text) ?? { title: 'A lesson with a mistake', minutes: 0 };
+  if ('text' in item) return parseHeader(item.text) ?? { title: 'A lesson with an error', minutes: 0 };
   return entryNamed(item.name) ?? { title: `${item.name} (not in this version of Kubarium)`, minutes: 0 };
 }
 

@@ -12,7 +12,8 @@ import { membersAt, tallyAt } from './etcd/members.ts';
 import { etcdStory } from './etcd/model.ts';
 import { controllersStory } from './controllers/model.ts';
 import { networkStory } from './network/model.ts';
-import { podAt, serviceRulesOf } from './network/route.ts';
+import { podAt } from '../../observe/model/fold-traffic.ts';
+import { dnsRules, serviceRulesOf } from './network/route.ts';
 import { containersOf } from './node/containers.ts';
 import { nodeStory } from './node/model.ts';
 import { schedulerStory } from './scheduler/model.ts';
@@ -234,6 +235,24 @@ describe('the controllers', () => {
     });
   });
 
+  it('shows a Job’s comparison, and the changes of controllers that have a loop of their own', async () => {
+    await run.type(
+      'kubectl create namespace brief',
+      'sleep 1',
+      'kubectl -n brief create quota q --hard=pods=5',
+      'sleep 1',
+      'kubectl -n brief create job once --image=nginx',
+      'sleep 3',
+    );
+    const [{ metadata }] = (await get('pods -n brief')).items;
+    expect(detailOf('job-controller').compared).toContainEqual(expect.objectContaining({ desired: 1, current: 0 }));
+    expect(detailOf('resourcequota-controller').actions.first).toEqual(['update usage of ResourceQuota q']);
+    await run.type('kubectl -n brief delete job once', 'sleep 3');
+    expect(detailOf('garbage-collector-controller').actions.first).toEqual([`delete Pod ${metadata.name}`]);
+    await run.type('kubectl delete namespace brief');
+    expect(controllersStory(run.model, 'namespace-controller').pass.key).toBe('brief');
+  });
+
   it('shows no pass for a replica that doesn’t hold the Lease', async () => {
     const [leader] = (await get('lease -n kube-system kube-controller-manager')).spec.holderIdentity.split('_');
     expect(
@@ -243,6 +262,11 @@ describe('the controllers', () => {
 });
 
 describe('the network', () => {
+  it('has the rules of the DNS Service to show without any request', async () => {
+    const { host, endpoints } = dnsRules(run.model.world);
+    expect(endpoints).toEqual((await type(`ssh ${host} iptables-save`)).match(/(?<=kube-dns:dns -> )[\d.:]+/g));
+  });
+
   async function request() {
     await type('kubectl exec client -- curl -s -m 1 shop');
     const { steps } = networkStory(run.model, undefined);
@@ -267,6 +291,11 @@ describe('the network', () => {
       target: { state: 'gone' },
     });
     run.cluster.fault('heal all');
+  });
+
+  it('follows a Pod’s call to itself only once', async () => {
+    await run.type('kubectl expose pod client --port=80', 'sleep 2', 'kubectl exec client -- curl -s client');
+    expect(networkStory(run.model, undefined).path.hops).toHaveLength(1);
   });
 
   it('counts a terminating endpoint that still serves when none is ready', async () => {

@@ -11,8 +11,9 @@ import { faultsOnLink } from '../../observe/selectors/links.ts';
 import type { Layout } from '../stores/map-layout.ts';
 import { loadBalancersOf } from '../selectors/load-balancers.ts';
 import { disksOn } from '../machines/map-view.ts';
-import { countStates, isSelected, membersOf } from '../../observe/selectors/members.ts';
+import { isSelected, membersOf } from '../../observe/selectors/members.ts';
 import { API_MARKS, REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
+import { countStatuses, kubectlStatus, withStatus } from '../selectors/pod-status.ts';
 import { wiresOf } from '../selectors/map-routes.ts';
 import { controllerOf, WAITING_PODS, type Subject } from '../../explain/subject.ts';
 import { duration, span } from '../../observe/selectors/time-text.ts';
@@ -35,6 +36,8 @@ interface Place {
   readonly world: World;
   readonly history: History;
   readonly layout: Layout;
+  /** An exercise hides the statuses that name a cause. */
+  readonly isVeiled?: boolean;
 }
 
 /** State first, then the parts that it works with. */
@@ -46,11 +49,11 @@ export function factsOf(place: Place, subject: Subject): Fact[] {
     case 'component':
       return componentFacts(place, target, subject.leads);
     case 'pod':
-      return podFacts(place.world, target, subject.stored?.key ?? '');
+      return podFacts(place, target, subject.stored?.key ?? '');
     case 'link':
       return linkFacts(place, target);
     case 'object':
-      return objectFacts(place.world, target.key, subject.stored !== undefined);
+      return objectFacts(place, target.key, subject.stored !== undefined);
     case 'request':
     case 'command':
     case 'run':
@@ -67,7 +70,7 @@ const READY: Readonly<Record<string, string>> = {
 function machineFacts({ world, layout }: Place, host: string): Fact[] {
   const machine = world.machines.get(host);
   const since = duration(world.now - (machine?.since ?? 0));
-  const states = { on: `running for ${since}`, off: `without power for ${since}`, paused: `paused for ${since}` };
+  const states = { on: `running for ${since}`, off: `powered off for ${since}`, paused: `paused for ${since}` };
   const facts: Fact[] = [
     {
       name: 'machine',
@@ -92,7 +95,7 @@ function machineFacts({ world, layout }: Place, host: string): Fact[] {
   }
   const disks = disksOn(world, host);
   if (disks.length > 0) facts.push({ name: 'disks', text: disks.join(', ') });
-  facts.push({ name: 'pods', peers: podPeers(podsOf(world).filter((pod) => pod.node === host && !pod.hasChip)) });
+  facts.push({ name: 'Pods', peers: podPeers(podsOf(world).filter((pod) => pod.node === host && !pod.hasChip)) });
   return facts.filter(({ text, peers }) => text !== undefined || (peers?.length ?? 0) > 0);
 }
 
@@ -115,11 +118,11 @@ function componentFacts(place: Place, target: Extract<Target, { kind: 'component
   const facts: Fact[] = [
     {
       name: 'process',
-      text: process.state === 'exited' ? `ended ${since} ago${code}` : `${process.state} for ${since}`,
+      text: process.state === 'exited' ? `exited ${since} ago${code}` : `${process.state} for ${since}`,
     },
   ];
   if (program === 'etcd') facts.push(...memberFacts(world, host));
-  else if (leads) facts.push({ name: 'role', text: 'leader: the others wait until it loses its lease' });
+  else if (leads) facts.push({ name: 'role', text: 'leader: the others are on standby until it loses its Lease' });
   facts.push({ name: 'machine', peers: [machinePeer(host)] });
   const peers = correspondentsOf(history, world.now, process.id).flatMap((id) => processPeer(world, id));
   if (peers.length > 0) facts.push({ name: 'talks to', peers });
@@ -130,7 +133,7 @@ function memberFacts(world: World, host: string): Fact[] {
   const member = world.members.get(host);
   if (member === undefined) return [];
   const row = memberRows(world, [...world.members.keys()]).rows.find((each) => each.host === host);
-  const leader = member.leader === undefined || member.leader === host ? '' : `, follows ${member.leader}`;
+  const leader = member.leader === undefined || member.leader === host ? '' : `, following ${member.leader}`;
   return [
     { name: 'role', text: `${member.role} in term ${member.term}${leader}` },
     { name: 'member', text: row?.id ?? 'no longer part of the cluster' },
@@ -142,21 +145,28 @@ function memberFacts(world: World, host: string): Fact[] {
 }
 
 /** `key`: '' if the API does not have this pod. */
-function podFacts(world: World, { uid, host }: Extract<Target, { kind: 'pod' }>, key: string): Fact[] {
+function podFacts(
+  { world, isVeiled = false }: Place,
+  { uid, host }: Extract<Target, { kind: 'pod' }>,
+  key: string,
+): Fact[] {
   const real = podsOf(world).find((pod) => pod.uid === uid);
   const api = podsInApi(world).find((pod) => pod.uid === uid);
   const node = real?.node ?? host;
   const facts: Fact[] = [];
   if (node !== '')
-    facts.push({ name: 'containers', text: real === undefined ? 'Nothing of it runs.' : REAL_MARKS[real.shape].means });
+    facts.push({ name: 'containers', text: real === undefined ? 'None are running.' : REAL_MARKS[real.shape].means });
+  const stored = world.pods.get(key);
+  const status = stored === undefined || isVeiled ? '' : kubectlStatus(readAs('pods', stored));
+  if (status !== '') facts.push({ name: 'status', text: status });
   facts.push({ name: 'in the API', text: api === undefined ? 'no object' : API_MARKS[api.shape].means });
   const ip = world.sandboxes.get(uid)?.ip;
   if (ip !== undefined) facts.push({ name: 'address', text: ip });
   facts.push(node === '' ? { name: 'machine', text: 'none yet' } : { name: 'machine', peers: [machinePeer(node)] });
   const owner = controllerOf(world, key);
-  if (owner !== undefined) facts.push({ name: 'belongs to', peers: [objectPeer(owner)] });
+  if (owner !== undefined) facts.push({ name: 'owned by', peers: [objectPeer(owner)] });
   const services = servicesOf(world, key);
-  if (services.length > 0) facts.push({ name: 'reached by', peers: services });
+  if (services.length > 0) facts.push({ name: 'Services', peers: services });
   return facts;
 }
 
@@ -178,7 +188,7 @@ function linkFacts({ world, history, layout }: Place, { a, b }: Extract<Target, 
   const facts: Fact[] = [
     {
       name: 'latency',
-      text: latency === undefined ? `unknown: no packet in ${seconds} s` : `${span(latency)} one way`,
+      text: latency === undefined ? `unknown: no packets in ${seconds} s` : `${span(latency)} one way`,
     },
     {
       name: `last ${seconds} s`,
@@ -203,21 +213,25 @@ function linkFacts({ world, history, layout }: Place, { a, b }: Extract<Target, 
   return facts;
 }
 
-function objectFacts(world: World, key: string, exists: boolean): Fact[] {
-  if (key === WAITING_PODS) return [{ name: 'pods', peers: podPeers(podsOf(world).filter((pod) => pod.node === '')) }];
+function objectFacts({ world, isVeiled = false }: Place, key: string, exists: boolean): Fact[] {
+  if (key === WAITING_PODS) return [{ name: 'Pods', peers: podPeers(podsOf(world).filter((pod) => pod.node === '')) }];
   if (!exists) return [{ name: 'in the API', text: 'no object' }];
   const facts: Fact[] = [];
   const { resource, name } = partsOfKey(key);
   const members = membersOf(world, key);
   const old = members.filter((pod) => pod.old);
   const groups = [
-    { name: old.length === 0 ? 'pods' : 'new pods', pods: members.filter((pod) => !pod.old) },
-    { name: 'old pods', pods: old },
+    { name: old.length === 0 ? 'Pods' : 'new Pods', pods: members.filter((pod) => !pod.old) },
+    { name: 'old Pods', pods: old },
   ];
-  for (const { name: group, pods } of groups)
-    if (pods.length > 0) facts.push({ name: group, text: countStates(pods) }, { name: '', peers: podPeers(pods) });
+  for (const { name: group, pods } of groups) {
+    if (pods.length === 0) continue;
+    const shown = pods.map((pod) => withStatus(pod, world.pods.get(pod.key), isVeiled));
+    const counts = countStatuses(shown, REAL_MARKS).map(([status, count]) => `${count} ${status}`);
+    facts.push({ name: group, text: counts.join(', ') }, { name: '', peers: podPeers(pods) });
+  }
   const owner = controllerOf(world, key);
-  if (owner !== undefined) facts.push({ name: 'belongs to', peers: [objectPeer(owner)] });
+  if (owner !== undefined) facts.push({ name: 'owned by', peers: [objectPeer(owner)] });
   const stored = world.objects.get(key);
   const owned = stored === undefined ? [] : ownedBy(world, stored).filter((one) => !world.pods.has(one.key));
   if (owned.length > 0) facts.push({ name: 'owns', peers: owned.slice(0, MAX_OWNED).map(ownedPeer) });

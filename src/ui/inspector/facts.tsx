@@ -17,7 +17,10 @@ export function Facts({ subject }: { readonly subject: Subject }): ReactNode {
   const history = useTrace((state) => state.model.history);
   const hidesFaults = useVeil() === 'exercise';
   const facts = useMemo(
-    () => factsOf({ world, history, layout }, subject).filter(({ name }) => !hidesFaults || name !== 'faults'),
+    () =>
+      factsOf({ world, history, layout, isVeiled: hidesFaults }, subject).filter(
+        ({ name }) => !hidesFaults || name !== 'faults',
+      ),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
     [world, history, layout, subject, tick, hidesFaults],
   );

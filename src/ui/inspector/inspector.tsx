@@ -92,7 +92,7 @@ export function Inspector(): ReactNode {
       </header>
       <FaultActions target={subject.target} />
       {purpose !== undefined && !isAsked && <p className={css.purpose}>{purpose}</p>}
-      <Boundary part="The row of actions" shows={selected}>
+      <Boundary part="The action bar" shows={selected}>
         <Actions target={subject.target} />
       </Boundary>
       {subject.target.kind === 'pod' && <Load uid={subject.target.uid} />}

@@ -18,7 +18,7 @@ export function EventsTab({ subject }: Props): ReactNode {
   const world = useWorld('objects');
   useTick('objects');
   const rows = subject.involved === undefined ? [] : eventsOf(world, subject.involved);
-  if (rows.length === 0) return <p className={css.empty}>No event is about it.</p>;
+  if (rows.length === 0) return <p className={css.empty}>No events.</p>;
   return <EventTable rows={rows} ofOne />;
 }
 
@@ -32,7 +32,7 @@ export function LogsTab({ subject }: Props): ReactNode {
   const lines = subject.processes
     .flatMap((process) => (history.outputs.get(process)?.items ?? []).map((line) => ({ ...line, process })))
     .filter((line) => line.at <= world.now);
-  if (lines.length === 0) return <p className={css.empty}>It has printed nothing.</p>;
+  if (lines.length === 0) return <p className={css.empty}>No log output.</p>;
   const shown = lines.sort((a, b) => a.at - b.at).slice(-LINES);
   return (
     <pre translate="no" className={css.log}>
@@ -50,7 +50,7 @@ export function BeliefTab({ subject }: Props): ReactNode {
   const world = useWorld('beliefs', 'objects');
   if (subject.target.kind !== 'component') return <SeenBy subject={subject} />;
   const rows = beliefRows(world, subject.target.host, subject.target.program);
-  if (rows.length === 0) return <p className={css.empty}>It watches nothing.</p>;
+  if (rows.length === 0) return <p className={css.empty}>It has no watches.</p>;
   const late = rows.filter((row) => row.behind > 0);
   return (
     <>
@@ -58,11 +58,11 @@ export function BeliefTab({ subject }: Props): ReactNode {
         <section className={css.now}>
           <p>
             <b>
-              Its watch of {late.map((row) => pluralOf(row.resource)).join(', ')} is{' '}
-              {Math.max(...late.map((row) => row.behind))} revisions late.
+              Its watch on {late.map((row) => pluralOf(row.resource)).join(', ')} is{' '}
+              {Math.max(...late.map((row) => row.behind))} revisions behind.
             </b>
           </p>
-          <p className={css.asideText}>It decides by the old state until the news arrives.</p>
+          <p className={css.asideText}>It acts on stale data until the watch catches up.</p>
         </section>
       )}
       <table className={css.seen}>
@@ -71,7 +71,7 @@ export function BeliefTab({ subject }: Props): ReactNode {
             <th>kind</th>
             <th>seen at</th>
             <th>now</th>
-            <th>last heard</th>
+            <th>last update</th>
           </tr>
         </thead>
         <tbody>
@@ -98,7 +98,7 @@ function pluralOf(resource: string): string {
 
 function SeenBy({ subject }: Props): ReactNode {
   const world = useWorld('beliefs', 'objects');
-  if (subject.stored === undefined) return <p className={css.empty}>The API has no object for it.</p>;
+  if (subject.stored === undefined) return <p className={css.empty}>It has no API object.</p>;
   const rows = watchersOf(world, subject.stored);
   if (rows.length === 0) return <p className={css.empty}>No component watches this kind.</p>;
   const late = rows.filter((row) => row.late).length;
@@ -106,7 +106,7 @@ function SeenBy({ subject }: Props): ReactNode {
   return (
     <>
       <p className={css.asideText}>
-        Its newest version is rv {revision}.{' '}
+        The latest version is rv {revision}.{' '}
         {late === 0
           ? 'All components that watch this kind have seen it.'
           : `${late} of ${rows.length} components that watch this kind have not seen it yet.`}
@@ -138,7 +138,7 @@ export function RulesTab({ subject }: Props): ReactNode {
   const world = useWorld('tables');
   const tables = subject.host === undefined ? undefined : world.tables.get(subject.host);
   const text = useMemo(() => (tables === undefined ? '' : printTables(tables)), [tables]);
-  if (text === '') return <p className={css.empty}>{subject.host} has no packet rules.</p>;
+  if (text === '') return <p className={css.empty}>{subject.host} has no iptables rules.</p>;
   return (
     <pre translate="no" className={css.yaml}>
       {text}

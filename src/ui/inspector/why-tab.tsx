@@ -80,7 +80,7 @@ function AllQuestions({ predicts }: { readonly predicts: boolean }): ReactNode {
 }
 
 function nameOf({ target, title, under }: Subject): string {
-  if (target.kind === 'request') return 'a visit';
+  if (target.kind === 'request') return 'a request';
   if (target.kind === 'run') return '';
   if (target.kind === 'component') return target.host;
   return target.kind === 'command' ? under : title;

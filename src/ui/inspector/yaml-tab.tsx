@@ -9,7 +9,7 @@ import css from '../widgets/details.module.css';
 /** The object as it is stored, without the bookkeeping of field managers. */
 export function YamlTab({ subject }: { readonly subject: Subject }): ReactNode {
   const text = useMemo(() => subject.stored && textOf(subject.stored), [subject.stored]);
-  if (text === undefined) return <p className={css.empty}>The API has no object for it.</p>;
+  if (text === undefined) return <p className={css.empty}>It has no API object.</p>;
   return (
     <pre translate="no" className={css.yaml}>
       {text}

@@ -1,4 +1,4 @@
-import { useEffect, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { ViewState } from '../stores/view-store.ts';
 import app from '../widgets/app.module.css';
 import { Icon } from '../base/icons.tsx';
@@ -14,7 +14,7 @@ import { FileButton } from './file-button.tsx';
 import type * as Opener from './open-lesson.ts';
 import { progressText, useProgress } from '../saved-work/progress.ts';
 
-const UNSAVED = 'This browser does not keep your progress: download it.';
+const UNSAVED = "This browser can't save your progress, so download it.";
 const AT_RISK = `This browser may delete your progress. ${DELETION} Download it to keep it.`;
 
 const EXERCISES = 'Repair exercises';
@@ -25,6 +25,15 @@ type Mark = 'done' | 'shown' | undefined;
 const forgetOpened = (): void => useProgress.setState({ opened: undefined });
 
 const partOf = ({ kind, part }: Entry): string => (kind === 'exercise' ? EXERCISES : part || 'Lessons');
+
+/** What an exercise teaches would give its cause away. */
+function matches({ name, title, summary, part, kind, learned }: Entry, search: string): boolean {
+  const text = [name, title, summary, part, kind === 'lesson' ? learned : ''].join(' ').toLowerCase();
+  return search
+    .toLowerCase()
+    .split(' ')
+    .every((word) => text.includes(word));
+}
 
 /** The list of lessons and exercises. */
 export function CourseDialog(): ReactNode {
@@ -37,6 +46,10 @@ export function CourseDialog(): ReactNode {
     const own = lessons.filter(({ lesson }) => presentName(lesson) === name);
     return own.some(({ isDone }) => isDone) ? 'done' : own.some(({ isShown }) => isShown) ? 'shown' : undefined;
   };
+  const [search, setSearch] = useState('');
+  const list = useRef<HTMLDivElement>(null);
+  const found = COURSE.filter((entry) => matches(entry, search));
+  const parts = [...new Set(found.map(partOf))];
   const next = COURSE.find((entry) => markOf(entry) === undefined);
   const start = (how: (opener: typeof Opener) => Promise<void>): void => {
     import('./open-lesson.ts').then(how, () =>
@@ -47,32 +60,50 @@ export function CourseDialog(): ReactNode {
   return (
     <Modal title="Lessons">
       <p>
-        You predict what the cluster does, and then you try it. Each lesson starts a new cluster in place of the present
-        one. <span>{isUnsaved ? UNSAVED : isAtRisk ? AT_RISK : 'Your progress stays in this browser.'}</span>
+        Predict what the cluster will do, then try it. Each lesson replaces your current cluster with a new one.{' '}
+        <span>{isUnsaved ? UNSAVED : isAtRisk ? AT_RISK : 'Your progress stays in this browser.'}</span>
       </p>
       {opened !== undefined && (
         <p role="status">
           <b>{opened}</b>
         </p>
       )}
-      <div className={css.course}>
-        {[...new Set(COURSE.map(partOf))].map((part) => (
+      <nav className={css.index} aria-label="parts of the course">
+        {parts.map((part, index) => (
+          <button key={part} type="button" role="link" onClick={() => list.current?.children[index]?.scrollIntoView()}>
+            {part}
+          </button>
+        ))}
+        {/* Not first, or the dialog would focus it and open the keyboard on a phone. */}
+        <input
+          type="search"
+          aria-label="Search the course"
+          placeholder="Search"
+          value={search}
+          onChange={({ target }) => setSearch(target.value)}
+        />
+      </nav>
+      <div ref={list} className={css.course}>
+        {found.length === 0 && <p role="status">No lesson matches your search.</p>}
+        {parts.map((part) => (
           <section key={part}>
             <h3>{part}</h3>
             <ol>
-              {part === EXERCISES && (
+              {part === EXERCISES && search === '' && (
                 <li>
                   <button type="button" onClick={() => start(({ openSurprise }) => openSurprise(page))}>
                     <span className={css.number}>?</span> <b>Surprise me</b>{' '}
-                    <span className={css.summary}>Starts one of these exercises, and does not say which.</span>
+                    <span className={css.summary}>Starts one of these exercises without telling you which.</span>
                   </button>
                 </li>
               )}
-              {COURSE.filter((entry) => partOf(entry) === part).map((entry) => (
-                <li key={entry.name}>
-                  <Row entry={entry} mark={markOf(entry)} isNext={entry === next} open={open} />
-                </li>
-              ))}
+              {found
+                .filter((entry) => partOf(entry) === part)
+                .map((entry) => (
+                  <li key={entry.name}>
+                    <Row entry={entry} mark={markOf(entry)} isNext={entry === next} open={open} />
+                  </li>
+                ))}
             </ol>
           </section>
         ))}

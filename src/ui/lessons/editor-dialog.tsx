@@ -19,7 +19,9 @@ import { openLesson } from './open-lesson.ts';
 import { usePlayer } from './player.ts';
 import { useCheck, type Check } from './use-check.ts';
 
-const FORMAT = PAGES.find(({ file }) => file === 'lesson-format.md')?.text ?? '';
+const FORMAT = PAGES.filter(({ file }) => ['write-a-lesson.md', 'lesson-format.md'].includes(file))
+  .map(({ text }) => text)
+  .join('\n');
 
 function textOfRun({ work, view }: Run): string {
   const recording = work.recording();
@@ -45,7 +47,7 @@ export function EditorDialog(): ReactNode {
     if (place.current === null) return undefined;
     const made = createLessonCode(place.current, first, (next) => {
       setText(next);
-      setNote(keepDraft(next) ? '' : 'This browser does not keep your draft. Save it as a file.');
+      setNote(keepDraft(next) ? '' : "This browser can't store your draft. Save it as a file.");
     });
     code.current = made;
     return () => made.dispose();
@@ -57,7 +59,7 @@ export function EditorDialog(): ReactNode {
   useEffect(() => code.current?.mark(mistakes), [mistakes]);
   const replace = (next: string): void => {
     code.current?.replace(next);
-    setNote((warning) => warning || 'Ctrl+Z in the text brings your earlier draft back.');
+    setNote((warning) => warning || 'Press Ctrl+Z in the editor to restore your earlier draft.');
   };
   return (
     <Modal title="Write a lesson">
@@ -66,7 +68,7 @@ export function EditorDialog(): ReactNode {
         <div ref={place} className={css.code} />
         <div className={css.side}>
           <Findings mistakes={mistakes} check={check} goTo={(line) => code.current?.goTo(line)} />
-          <article aria-label="The format of lessons" tabIndex={0}>
+          <article aria-label="Lesson format" tabIndex={0}>
             <Markdown text={FORMAT} topLevel={3} actionOf={() => undefined} />
           </article>
         </div>
@@ -89,13 +91,13 @@ interface FindingsProps {
 }
 
 function Findings({ mistakes, check, goTo }: FindingsProps): ReactNode {
-  const count = mistakes.length === 1 ? '1 mistake' : `${mistakes.length} mistakes`;
+  const count = mistakes.length === 1 ? '1 error' : `${mistakes.length} errors`;
   const fine =
-    check === undefined ? 'The text has no mistake. Check runs it as a test.' : 'The lesson passes its check.';
+    check === undefined ? 'No errors found. Choose Check to run the lesson as a test.' : 'The lesson passed the check.';
   const isRunning = check !== undefined && check.report === undefined;
   return (
     <section className={css.findings} aria-label="mistakes" tabIndex={0}>
-      <b role="status">{isRunning ? 'The check runs.' : mistakes.length > 0 ? count : fine}</b>
+      <b role="status">{isRunning ? 'Checking the lesson.' : mistakes.length > 0 ? count : fine}</b>
       {isRunning && <progress aria-label="check" />}
       {isRunning && <small>{check.doing}</small>}
       <ul>
@@ -163,7 +165,7 @@ function Uses({ text, title, check, startCheck, tell }: UsesProps): ReactNode {
   const share = (): void => {
     const url = new URL(`#${fragmentOf({ text })}`, location.href).href;
     setLink({ text, url });
-    if (url.length > MAX_LINK_LENGTH) tell('The link is long, and mail or chat programs may cut it. A file is safer.');
+    if (url.length > MAX_LINK_LENGTH) tell('The link is long, so email or chat apps may truncate it. A file is safer.');
   };
   const preview = (): void => {
     keepDraft(text);

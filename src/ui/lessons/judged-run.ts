@@ -20,7 +20,7 @@ export interface RunEvents {
 
 /** A run with the judge that reads its trace. */
 export class JudgedRun implements TraceListener {
-  readonly part = "The lesson's judge";
+  readonly part = 'The lesson checker';
   readonly run: Run;
   readonly judge: Judge;
   readonly #events: RunEvents;

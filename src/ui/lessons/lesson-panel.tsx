@@ -6,6 +6,7 @@ import { counted } from '../../observe/selectors/words.ts';
 import type { Page } from '../session/page.ts';
 import { usePage, useRun, useView } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
+import { KeyTerms } from '../glossary/definitions.tsx';
 import { entryAfter } from './catalogue.ts';
 import css from './lesson.module.css';
 import { LessonText } from './lesson-text.tsx';
@@ -69,7 +70,7 @@ function Lesson({ player }: Props): ReactNode {
       {homework !== undefined && <HomeworkLine student={homework.student} />}
       <Body player={player} />
       <p className="visually-hidden" role="status">
-        {step?.stage === 'reveal' && step.step.goal !== undefined && 'The step is done. The lesson shows its result.'}
+        {step?.stage === 'reveal' && step.step.goal !== undefined && 'Step complete. See the lesson for the result.'}
       </p>
     </section>
   );
@@ -93,7 +94,7 @@ function HomeworkLine({ student }: { readonly student: string }): ReactNode {
   const set = useView((view) => view.set);
   return (
     <p className={css.origin}>
-      Homework of <span translate="no">{student}</span>.{' '}
+      Homework for <span translate="no">{student}</span>.{' '}
       <button type="button" className={css.link} onClick={() => set({ dialog: 'homework' })}>
         Show the list
       </button>
@@ -123,7 +124,7 @@ function Body({ player }: Props): ReactNode {
         {player.opening.isSurprise !== true && <LessonText text={summary} />}
         <p className={css.note}>It takes about {minutes} minutes.</p>
         <p className={css.status} role="status">
-          {phase === 'boot' ? 'The cluster starts.' : 'The lesson sets up its cluster.'}
+          {phase === 'boot' ? 'Starting the cluster.' : "Setting up the lesson's cluster."}
         </p>
         <progress aria-label="set-up" value={phase === 'boot' ? undefined : 0.5 + share / 2} />
       </Sheet>
@@ -167,7 +168,7 @@ function End({ player, learned }: Props & { readonly learned: string }): ReactNo
       <LessonText text={learned} />
       {shown.length > 0 && homework === undefined && (
         <p className={css.status}>
-          You took Show me in {counted(shown.length, 'step')}, so it does not count as done.{' '}
+          You used Show me in {counted(shown.length, 'step')}, so it does not count as done.{' '}
           <button type="button" className={css.link} onClick={() => player.restart()}>
             Do it yourself
           </button>
@@ -182,6 +183,7 @@ function End({ player, learned }: Props & { readonly learned: string }): ReactNo
         {variant !== undefined && <Button onClick={() => variant.open(page)}>{variant.name}</Button>}
         <Button onClick={() => player.close()}>Keep playing with this cluster</Button>
       </p>
+      {(lesson.lang ?? 'en').startsWith('en') && <KeyTerms markdown={player.opening.text} />}
     </Sheet>
   );
 }

@@ -10,6 +10,8 @@ import { useGuide } from '../stores/guide.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { InspectorTab } from '../stores/view-store.ts';
 import { openPanel } from '../widgets/panes/frame-store.ts';
+import { termMarker } from '../glossary/definitions.tsx';
+import { unsavedFiles } from './unsaved-files.ts';
 import { clickableOf } from './commands.ts';
 import css from './lesson.module.css';
 import { openLesson } from './open-lesson.ts';
@@ -19,7 +21,15 @@ import { shortName } from './predictions.ts';
 const ExplanationOf = late(async () => (await import('../why/explanation.tsx')).ExplanationOf);
 
 /** Markdown of a lesson. A click on a command types it into the terminal, and a link can lead to another lesson. */
-export function LessonText({ text, isOurs = false }: { readonly text: string; readonly isOurs?: boolean }): ReactNode {
+export function LessonText({
+  text,
+  isOurs = false,
+  definesTerms = false,
+}: {
+  readonly text: string;
+  readonly definesTerms?: boolean;
+  readonly isOurs?: boolean;
+}): ReactNode {
   const lang = use(Language);
   const page = usePage();
   const run = useRun();
@@ -31,6 +41,7 @@ export function LessonText({ text, isOurs = false }: { readonly text: string; re
     <Markdown
       text={text}
       lang={isOurs ? undefined : lang}
+      createMarker={definesTerms && (lang ?? 'en').startsWith('en') ? termMarker : undefined}
       topLevel={3}
       actionOf={actionOf}
       codeOf={(...code) => commandButton(run, ...code)}
@@ -48,17 +59,23 @@ function commandButton(run: Run, code: string, language?: string): ReactNode {
     );
   if (clickable === undefined) return undefined;
   const { lines, start } = clickable;
-  const type = (): void => {
+  const type = async (): Promise<void> => {
     run.playhead.backToNow();
     openPanel('dock', true);
+    // The command must read what the learner sees in the editor.
+    for (const [path, text] of unsavedFiles(run.work.state.getState().drafts))
+      if (!(await run.control.file(path, text))) return;
     if (start === undefined) return runInTerminal(run, lines);
     showTerminal(run);
     // Ctrl-E and Ctrl-U empty the line.
     run.terminals.press(`\x05\x15${start}`);
   };
-  const title = start === undefined ? 'Runs this in the terminal' : 'Types the start of this line into the terminal';
+  const title =
+    start === undefined
+      ? 'Saves your edits and runs this in the terminal'
+      : 'Types the start of this line into the terminal';
   return (
-    <button translate="no" type="button" className={css.command} title={title} onClick={type}>
+    <button translate="no" type="button" className={css.command} title={title} onClick={() => void type()}>
       <CommandText text={code} />
     </button>
   );
@@ -73,7 +90,7 @@ interface PartsProps {
 
 export function Parts({ parts, judge, fill = judge.fill }: PartsProps): ReactNode {
   return parts.map((part) => {
-    if (part.kind === 'text') return <LessonText key={part.line} text={fill(part.markdown)} />;
+    if (part.kind === 'text') return <LessonText key={part.line} definesTerms text={fill(part.markdown)} />;
     if (part.kind === 'why') return <Why key={part.line} words={judge.command(part.target)} />;
     const { line, select, tab } = part;
     const target = select === undefined ? undefined : judge.target(select);

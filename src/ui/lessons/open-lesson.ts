@@ -14,7 +14,7 @@ import { keptPlace } from './place.ts';
 import { Player } from './player.ts';
 
 const MAX_SHOWN_MISTAKES = 3;
-export const CONTINUED = 'The lesson continues where you left it.';
+export const CONTINUED = 'The lesson has resumed where you left off.';
 
 type Choices = Partial<Pick<Opening, 'seed' | 'placement'>>;
 
@@ -79,7 +79,7 @@ export async function load(source: Source, { seed, placement }: Choices): Promis
   if (lesson === undefined) {
     const lines = new Set(mistakes.map(({ line, message }) => `Line ${line}: ${message}`));
     const shown = [...lines].slice(0, MAX_SHOWN_MISTAKES);
-    const count = mistakes.length === 1 ? 'a mistake' : `${mistakes.length} mistakes`;
+    const count = mistakes.length === 1 ? 'an error' : `${mistakes.length} errors`;
     throw new Error([`This lesson has ${count}.`, ...shown].join('\n'));
   }
   const isDraft = name === undefined && text === readDraft();

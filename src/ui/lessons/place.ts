@@ -1,7 +1,7 @@
 // The learner's place in the open lesson. It outlasts a reload of its tab. fixtures/place-1.json is an example.
 import { parseRecording } from '../../recording/recording.ts';
 import type { DrillVerdict } from '../../course/drill-goal.ts';
-import type { Work } from '../../course/homework/hand-in.ts';
+import { isVersionOf, lessonHash, type Work } from '../../course/homework/hand-in.ts';
 import type { Start } from '../../course/judge.ts';
 import type { Guess } from '../../course/lesson.ts';
 import { isObject } from '../../lib/json.ts';
@@ -46,7 +46,9 @@ export function parsePlace(owner: Owner, stored: string): Place | undefined {
   try {
     const value: unknown = JSON.parse(stored);
     if (!isObject(value) || value['format'] !== FORMAT) return undefined;
-    return value['text'] === owner.text && value['seed'] === owner.seed ? readPlace(value) : undefined;
+    return isVersionOf(owner.text, lessonHash(String(value['text']))) && value['seed'] === owner.seed
+      ? readPlace(value)
+      : undefined;
   } catch {
     return undefined;
   }

@@ -224,7 +224,7 @@ export class Player {
     const asked = this.opening.lesson.steps.slice(0, position.index).flatMap(({ predictions }) => predictions);
     const guesses = new Map([...this.state.getState().guesses].filter(([name]) => asked.some((p) => p.name === name)));
     const place = { help: this.state.getState().help, drafts: [...(home?.run.work.state.getState().drafts ?? [])] };
-    const note = 'The cluster is as it was at the start of this step.';
+    const note = 'The cluster is back at the start of this step.';
     new Player(this.#page, this.opening, { ...place, start, recording, cursor: position.index, guesses, note });
   }
 
@@ -337,7 +337,7 @@ export class Player {
     if (this.state.getState().solution === 'running') return;
     this.state.setState({ solution: 'running', problem: undefined });
     const { isShown, error } = await this.#scripts.play(script, starts, index);
-    const problem = error === undefined ? undefined : `The solution has failed. ${textOf(error)}`;
+    const problem = error === undefined ? undefined : `The solution failed. ${textOf(error)}`;
     this.#needsPace ||= isShown;
     if (isShown) this.#change({ solution: 'shown', problem });
   }

@@ -54,7 +54,7 @@ function Stopwatch({
 }): ReactNode {
   const passed = Math.max(0, useSlowNow() - result.origin);
   const mark = Object.hasOwn(result.times, name)
-    ? markOf(result.times[name], 'Fact: ', 'fact')
+    ? markOf(result.times[name], 'Actual: ', 'fact')
     : markOf(passed, '', 'passed');
   return <TimeScale marks={[...markOf(guess, 'You: ', 'guess'), ...mark]} />;
 }
@@ -72,7 +72,7 @@ export function Result(props: Props): ReactNode {
         <LessonText text={fill(prediction.question)} />
       </div>
       <LessonText isOurs text={sentenceOf(props, fact, verdict?.isRight === true)} />
-      {isTime && <TimeScale marks={[...markOf(guess, 'You: ', 'guess'), ...markOf(fact, 'Fact: ', 'fact')]} />}
+      {isTime && <TimeScale marks={[...markOf(guess, 'You: ', 'guess'), ...markOf(fact, 'Actual: ', 'fact')]} />}
       {verdict !== undefined && verdict.say !== '' && <LessonText text={verdict.say} />}
     </div>
   );
@@ -91,9 +91,9 @@ function sentenceOf(props: Props, fact: Guess | undefined, isRight: boolean): st
 }
 
 function whyNoFact({ prediction, proofProblem }: Props): string {
-  if (!needsProof(prediction)) return 'Your run took another way, so it does not answer this question.';
-  if (proofProblem !== undefined) return `The further runs have failed: ${proofProblem}`;
-  return 'Further runs are finding the answer. This takes a moment.';
+  if (!needsProof(prediction)) return "Your run took a different path, so it doesn't answer this question.";
+  if (proofProblem !== undefined) return `The extra runs failed: ${proofProblem}`;
+  return 'Running more simulations to find the answer. This takes a moment.';
 }
 
 /** The fact of the lesson's own run beside the fact of a branch. */

@@ -22,10 +22,7 @@ export function applyShow(run: Run, judge: Judge, show: Show): void {
   if (details !== undefined) set({ details: details === 'on' });
   if (charts !== undefined) set({ charts: charts === 'off' ? undefined : judge.fill(charts) });
   if (editor !== undefined) set({ left: { kind: 'editor', file: editor } });
-  if (follow === 'on') {
-    const command = run.trace.getState().live.model.history.chains.list.at(-1)?.id;
-    set({ follow: { command }, mode: 'machines', belief: false });
-  }
+  if (follow === 'on') set({ follow: { kind: 'command' }, mode: 'machines', belief: false });
   if (follow === 'off') {
     set({ follow: undefined });
     run.playhead.backToNow();

@@ -71,7 +71,7 @@ export class Scripts {
     const { shown } = branches.state.getState();
     if (isOwnTry && this.#attempt !== undefined && this.#attempt !== shown) branches.remove(this.#attempt);
     if (isOwnTry) this.#attempt = shown;
-    const note = `Show me starts from an earlier state. Your try stays as ${this.#attempt ?? shown}.`;
+    const note = `Show me starts from an earlier state. Your attempt is kept as branch ${this.#attempt ?? shown}.`;
     this.#isRewinding = true;
     const starting = branches.start({ at, name: 'Show me' }, note);
     this.#isRewinding = false;

@@ -1,4 +1,4 @@
-import { useCallback, type ReactNode } from 'react';
+import { useCallback, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { goalsOf } from '../../course/goals.ts';
 import type { Judge } from '../../course/judge.ts';
@@ -16,6 +16,7 @@ import type { Position } from './position.ts';
 import { PredictionInput } from './prediction-input.tsx';
 import { optionAt, questionOf } from './predictions.ts';
 import { Difference, Pending, Result } from './result.tsx';
+import { unsavedFiles } from './unsaved-files.ts';
 
 interface Props {
   readonly player: Player;
@@ -78,9 +79,9 @@ function PredictView({ player, judge, position, prediction }: Props & { readonly
         onGuess={(guess) => player.guess(prediction, guess)}
       />
       <p className={css.note}>
-        The cluster waits for you.{' '}
+        The cluster is waiting for you.{' '}
         <button type="button" className={css.link} onClick={() => player.guess(prediction, undefined)}>
-          Go on without a guess
+          Continue without a guess
         </button>
       </p>
     </Sheet>
@@ -88,26 +89,36 @@ function PredictView({ player, judge, position, prediction }: Props & { readonly
 }
 
 function ActView({ player, judge, position: { index, step } }: Props): ReactNode {
-  const { guesses, hints, solution } = useStore(player.state);
+  const { guesses, hints, solution, help } = useStore(player.state);
   const isVeiled = useGuide(({ veil }) => veil === 'exercise');
   const { actedAt, isLate = false } = judge.results[index] ?? {};
   const goals = useGoals(judge, index);
   const isMissed = goals.some(({ mark }) => mark === 'missed');
   const isWaiting = actedAt !== undefined || step.solution.length === 0;
   const hasAsked = step.predictions.length > 0;
+  const [isConfirming, setConfirming] = useState(false);
+  const showMe = (): void => {
+    const asks = !isConfirming && player.opening.homework !== undefined && help.shown.length === 0;
+    setConfirming(asks);
+    if (!asks) void player.showMe();
+  };
   const buttons =
     solution === 'running' ? (
       <Button onClick={() => player.stopScript()}>Stop</Button>
     ) : (
       <>
         {hints < step.hints.length && <Button onClick={() => player.hint()}>{hints ? 'Next hint' : 'Hint'}</Button>}
-        {step.solution.length > 0 && <Button onClick={() => void player.showMe()}>Show me</Button>}
+        {step.solution.length > 0 && <Button onClick={() => isConfirming || showMe()}>Show me</Button>}
         <SkipButton player={player} isMain={!isMissed && (isWaiting || goals.some(({ isLasting }) => isLasting))} />
       </>
     );
   return (
-    <Sheet title={judge.fill(step.title)} buttons={buttons} news={[hints, solution, isMissed, isWaiting].join()}>
-      <Earlier judge={judge} parts={textsOf(judge.lesson.steps[index - 1])} label="The step before" />
+    <Sheet
+      title={judge.fill(step.title)}
+      buttons={buttons}
+      news={[hints, solution, isMissed, isWaiting, isConfirming].join()}
+    >
+      <Earlier judge={judge} parts={textsOf(judge.lesson.steps[index - 1])} label="Previous step" />
       {hasAsked && <Earlier judge={judge} parts={step.intro} />}
       <Parts judge={judge} parts={hasAsked ? step.task : [...step.intro, ...step.task]} />
       {step.predictions.map((prediction) => (
@@ -129,9 +140,18 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
       <Unsaved />
       {solution !== 'running' && <Status hasGoals={goals.length > 0} isWaiting={isWaiting} />}
       <Trouble player={player} judge={judge} isStuck={isLate && isWaiting} />
+      {isConfirming && (
+        <div className={css.hint} role="alert">
+          <p>If you look at the solution, this task is graded as “shown” instead of “solved”. You can’t undo that.</p>
+          <p className={css.row}>
+            <Button onClick={showMe}>Show it anyway</Button>
+            <Button onClick={() => setConfirming(false)}>Keep trying</Button>
+          </p>
+        </div>
+      )}
       {isVeiled && (
         <p className={css.note}>
-          The page hides its explanations.{' '}
+          Explanations are hidden.{' '}
           <button type="button" className={css.link} onClick={askForDiagnosis}>
             Show the diagnosis
           </button>
@@ -153,8 +173,7 @@ function useGoals(judge: Judge, index: number): ReturnType<typeof goalsOf> {
 /** Beginners edit a file and then type a command, which reads the old text. */
 function Unsaved(): ReactNode {
   const drafts = useStore(useRun().work.state, (state) => state.drafts);
-  // `kubectl edit` uses absolute paths, and Show me sets drafts aside as `my-NAME`.
-  const paths = [...drafts.keys()].filter((path) => !/^\/|(^|\/)my-[^/]*$/.test(path));
+  const paths = unsavedFiles(drafts).map(([path]) => path);
   if (paths.length === 0) return null;
   return (
     <p className={css.note}>
@@ -168,7 +187,7 @@ function Status({ hasGoals, isWaiting }: { readonly hasGoals: boolean; readonly 
   const isHolding = useGuide((guide) => guide.isHolding === true);
   const isSkipping = useRunState(({ skipping }) => skipping);
   const isPaused = useTrace(({ live }) => !live.status.running) && !isHolding && !isSkipping;
-  const turn = isWaiting ? 'The lesson waits for the cluster.' : 'Your turn.';
+  const turn = isWaiting ? 'Waiting for the cluster.' : 'Your turn.';
   return (
     <p className={isPaused || !hasGoals ? css.status : 'visually-hidden'} role="status">
       {isPaused ? 'The cluster is paused. Your next command resumes it. ' : turn}
@@ -275,7 +294,7 @@ function RevealView({ player, judge, position: { index, step } }: Props): ReactN
           <Button onClick={() => void player.tryDifferently(true)}>What if: {judge.fill(step.otherwise.label)}</Button>
         </p>
       )}
-      {isHolding && <p className={css.note}>The cluster waits for your next prediction. Commands still work.</p>}
+      {isHolding && <p className={css.note}>The cluster is waiting for your next prediction. Commands still work.</p>}
     </Sheet>
   );
 }
@@ -300,8 +319,8 @@ function TrialView({ player, judge, position: { index, step } }: Props): ReactNo
     <Sheet key={String(isDone)} isOurs title={title} buttons={buttons}>
       <p className={css.status} role="status">
         {isArriving || other === undefined
-          ? 'The cluster returns to the start of this step.'
-          : "This is a branch from the start of the step. The lesson's own run stays as it was."}
+          ? 'Rewinding to the start of this step.'
+          : "This branch begins at the start of the step. The lesson's original run is unchanged."}
       </p>
       {otherwise === undefined ? (
         <Earlier judge={judge} parts={[...step.intro, ...step.task]} />

@@ -77,16 +77,16 @@ describe('progress', () => {
     const [first, second] = parseProgress(stored);
     expect(useProgress.getState()).toMatchObject({
       lessons: [{ ...first, answers: [...own.answers, ...(first?.answers ?? [])] }, entry(true, '1 s'), second],
-      opened: 'Your progress now includes the file. Lessons in it: 1 done, 1 begun.',
+      opened: 'Progress imported. Lessons in the file: 1 done, 1 started.',
     });
   });
 
   it.each([
-    ['', 'This is no progress file'],
-    ['{"format":"kubarium/2"}', 'This is no progress file'],
-    [stored.slice(0, 200), 'cut or damaged'],
+    ['', 'This is not a progress file'],
+    ['{"format":"kubarium/2"}', 'This is not a progress file'],
+    [stored.slice(0, 200), 'truncated or damaged'],
     [stored.replace('/1', '/2'), 'needs a newer version'],
-    ['{"format":"kubarium-progress/1","lessons":7}', 'contains no lesson'],
+    ['{"format":"kubarium-progress/1","lessons":7}', 'contains no readable lessons'],
   ])('%#: says why a file does not open', (text, message) => {
     addProgress(entry(true, '5 s'));
     expect(() => openProgress(text)).toThrow(message);
@@ -95,7 +95,7 @@ describe('progress', () => {
 
   it('counts the damaged entries of a file', () => {
     openProgress(stored.replace('"guess"', '"x"').replace('"title": "Pull the plug"', '"title": {}'));
-    expect(useProgress.getState().opened).toMatch(/1 done, 0 begun. Damaged entries that were left out: 2.$/);
+    expect(useProgress.getState().opened).toMatch(/1 done, 0 started. Damaged entries skipped: 2.$/);
   });
 
   it('lasts as long as the page if the storage is blocked', () => {
@@ -121,7 +121,7 @@ describe('the link of a lesson', () => {
   });
 
   it('says that it was cut', () => {
-    expect(() => open(link.slice(0, -20))).toThrow('lost its end');
+    expect(() => open(link.slice(0, -20))).toThrow('is incomplete');
   });
 });
 

@@ -1,24 +1,17 @@
 import type { History } from '../../observe/model/history.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
-import {
-  byAge,
-  nodeReady,
-  podsInApiOn,
-  readinessOf,
-  samePods,
-  viewInApi,
-  type PodView,
-} from '../../observe/model/pods.ts';
+import { byAge, nodeReady, podsInApiOn, readinessOf, viewInApi } from '../../observe/model/pods.ts';
 import { versionsOf } from '../../observe/model/versions.ts';
 import type { Revision, StoredObject, World } from '../../observe/model/world.ts';
 import { beliefRows, prefixOfResource, type BeliefRow, type Believer } from '../../observe/selectors/beliefs.ts';
+import { sameShownPods, withStatus, type ShownPod } from '../selectors/pod-status.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import type { MachineView, MapView } from './map-view.ts';
 import { span } from '../../observe/selectors/time-text.ts';
 
 export interface BelievedMap {
   readonly view: MapView;
-  readonly waiting: readonly PodView[];
+  readonly waiting: readonly ShownPod[];
   /** Uids of pods that have changed since the component saw them. */
   readonly stale: ReadonlySet<string>;
   readonly tags: ReadonlyMap<string, readonly [string, string]>;
@@ -41,7 +34,7 @@ export function createBeliefViewer(): typeof believedMap {
 
 function sameView(a: MachineView, b: MachineView): boolean {
   const same = a.machine === b.machine && a.signature === b.signature && a.headline === b.headline;
-  return same && samePods(a.pods, b.pods);
+  return same && sameShownPods(a.pods, b.pods);
 }
 
 /** The map as one component sees it: each kind at the last revision that the component has received. */
@@ -51,6 +44,7 @@ function believedMap(
   machines: readonly MachineInfo[],
   real: MapView,
   believer: Believer,
+  isVeiled = false,
 ): BelievedMap {
   const rows = beliefRows(world, believer.host, believer.program);
   const [podRow, nodeRow] = [PREFIX.pods, PREFIX.nodes].map((prefix) =>
@@ -64,14 +58,15 @@ function believedMap(
     return lateNodes.has(key) ? readinessOf(lateNodes.get(key)) : nodeReady(world, host);
   };
   const late = lateByMachine(world, latePods);
-  const podsFor = (host: string): readonly PodView[] => {
+  const podsFor = (host: string): readonly ShownPod[] => {
     if (podRow === undefined) return [];
     const now = podsInApiOn(world, host).filter((pod) => !pod.hasChip);
     const ready = readyOn(host);
-    if (!late.has(host) && ready === nodeReady(world, host)) return now;
+    if (!late.has(host) && ready === nodeReady(world, host))
+      return now.map((pod) => withStatus(pod, world.pods.get(pod.key), isVeiled));
     const known = now.flatMap(({ key }) => (latePods.has(key) ? [] : (world.pods.get(key) ?? [])));
     return [...known, ...(late.get(host) ?? [])]
-      .map((stored) => viewInApi(stored, ready, versionsOf(world), world.sandboxes))
+      .map((stored) => withStatus(viewInApi(stored, ready, versionsOf(world), world.sandboxes), stored, isVeiled))
       .sort(byAge);
   };
   const stale = new Set<string>();
@@ -102,8 +97,8 @@ function believedMap(
 function truthOf(world: World, history: History, key: string): string {
   const now = world.objects.get(key);
   return now === undefined
-    ? `in fact deleted at rv ${deletedAt(history, key)}`
-    : `in fact changed at rv ${now.revision}`;
+    ? `actually deleted at rv ${deletedAt(history, key)}`
+    : `actually changed at rv ${now.revision}`;
 }
 
 /** A component's outdated view of objects of a kind that have changed since. Undefined: it knows no such object. */

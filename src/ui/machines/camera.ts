@@ -1,7 +1,9 @@
 import { useReactFlow } from '@xyflow/react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
+import { targetBox } from '../base/target-box.ts';
+import { targetId } from '../stores/view-store.ts';
 import { fitOf, prefersLow, stretchFor } from './fit.ts';
-import { layoutOf } from '../stores/map-layout.ts';
+import { layoutOf, stretchForCards } from '../stores/map-layout.ts';
 import { useRun, useRunState } from '../session/use-run.ts';
 
 export type CameraMove = 'fit' | 'in' | 'out';
@@ -15,7 +17,8 @@ export function moveCamera(move: CameraMove): void {
 
 /**
  * Fits the whole cluster into the pane at the start, after each change of its size, and when the user resets the view. A panel that opens
- * beside the map moves nothing under the pointer: the workers get narrower, and the rest waits until the pointer has left.
+ * beside the map moves nothing under the pointer: the workers get narrower, and the rest waits until the pointer has left. Only a
+ * selection that the panel would cover makes the map fit at once.
  */
 export function useCamera(pane: RefObject<HTMLElement | null>): {
   readonly moved: boolean;
@@ -52,6 +55,11 @@ export function useCamera(pane: RefObject<HTMLElement | null>): {
       const { x, zoom } = getViewport();
       stretchTo(Math.max(stretchFor(layout, (element.clientWidth - x) / zoom), stretchUnderPointer(element)));
       mode.current = 'held';
+      requestAnimationFrame(() => {
+        const { selected } = run.view.getState();
+        const box = selected && targetBox(element, targetId(selected), element.getBoundingClientRect(), 1);
+        if (box && box.x + box.width > element.clientWidth) fit();
+      });
     };
     act = (move) => {
       if (move === 'fit') return fit();
@@ -84,7 +92,7 @@ export function useCamera(pane: RefObject<HTMLElement | null>): {
 
 /** The stretch that keeps the pods under the pointer in their places. */
 function stretchUnderPointer(pane: HTMLElement): number {
-  return Number(pane.querySelector<SVGElement>('[data-stretch]:hover')?.dataset['stretch'] ?? 0);
+  return stretchForCards(Number(pane.querySelector<SVGElement>('[data-stretch]:hover')?.dataset['stretch'] ?? 0));
 }
 
 interface PaneListener {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PodView } from '../../observe/model/pods.ts';
+import { statusText } from '../selectors/pod-status.ts';
 import { cardPods, type CardKind } from './card-pods.ts';
 import { CARD } from '../stores/map-layout.ts';
 import { podGrid, type PodGrid } from './pod-grid.ts';
@@ -58,8 +59,14 @@ describe('pods in a card', () => {
     const all = pods(5, 2);
     expect(textsOf(onCard('worker', all))).toBe('owner-0 | owner-1');
     const wide = cardPods(all, 'worker', { ...CARD.worker, width: 520 }, REAL_MARKS);
-    expect(textsOf(wide)).toContain('x0k2p | Pod | x2k2p | Pod');
+    expect(textsOf(wide)).toContain('…x0k2p | Pod | …x2k2p | Pod');
     expect(cardPods(all, 'worker', { ...CARD.worker, width: Math.ceil(wide.width) }, REAL_MARKS)).toEqual(wide);
+  });
+
+  it('shorten a long status in a narrow tile', () => {
+    const all = pods(1, 1, { shape: 'crash' }).map((pod) => ({ ...pod, status: 'CrashLoopBackOff' }));
+    const texts = [104, 65, 48].map((width) => podGrid(all, width, 44).squares[0]?.lines[1]?.text);
+    expect(texts).toEqual(['CrashLoopBackOff', 'CrashLoop…', 'CrashLoop…']);
   });
 
   it('have a shape for each state', () => {
@@ -73,7 +80,7 @@ describe.each(KINDS)('a card of the kind %s', (kind) => {
       for (const marks of [REAL_MARKS, API_MARKS])
         for (const shape of SHAPES.filter((each) => each !== 'running'))
           expect(textsOf(onCard(kind, [...pods(others, 1), ...pods(1, 1, { shape })], marks))).toContain(
-            marks[shape].word,
+            statusText({ shape }, marks),
           );
       expect(textsOf(onCard(kind, [...pods(others, 1), ...pods(1, 1, { standIn: true })]))).toContain('stand-in');
     }

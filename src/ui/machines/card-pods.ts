@@ -1,8 +1,8 @@
-import type { PodView } from '../../observe/model/pods.ts';
+import { statusSummary, type ShownPod } from '../selectors/pod-status.ts';
 import { CARD, LOW_CARD, RING_LEFT, type Box } from '../stores/map-layout.ts';
 import { flow, podGrid, type PodGrid, type PodLabel, type PodSquare } from './pod-grid.ts';
 import { CORE_DNS, groupsOf, isMinor, isSystem, widthOf, type Group } from './pod-groups.ts';
-import { wordsOf, type PodMarks } from '../../observe/selectors/pod-marks.ts';
+import type { PodMarks } from '../../observe/selectors/pod-marks.ts';
 
 /** `ringless`: a control plane whose etcd has its own machine. `waiting`: the area of pods without a machine. */
 export type CardKind = 'worker' | 'small' | 'control' | 'ringless' | 'waiting';
@@ -24,7 +24,7 @@ const LOW_STEP = 25;
  * pods of a control plane, stand in the bottom line. In a low card, they stand at its right end.
  */
 export function cardPods(
-  pods: readonly PodView[],
+  pods: readonly ShownPod[],
   kind: CardKind,
   { width, height }: Pick<Box, 'width' | 'height'>,
   marks: PodMarks,
@@ -61,7 +61,7 @@ function moved(grid: PodGrid, dx: number, dy: number, right: number): PodGrid {
 const GAP = 5;
 
 /** Each group has its text behind its squares. CoreDNS and applications get theirs first. */
-function line(pods: readonly PodView[], width: number, marks: PodMarks, wanted = LINE): PodGrid {
+function line(pods: readonly ShownPod[], width: number, marks: PodMarks, wanted = LINE): PodGrid {
   const rank = (group: Group): number => (group.owner === CORE_DNS ? 0 : isMinor(group) ? 2 : 1);
   const groups = groupsOf(pods).sort((a, b) => rank(a) - rank(b));
   const dns = groups[0]?.owner === CORE_DNS ? CORE_DNS : '';
@@ -91,7 +91,7 @@ function textsOf(groups: readonly Group[], room: number, marks: PodMarks): strin
     const needed = texts.with(i, text).reduce((sum, each) => sum + (each === '' ? 0 : widthOf(each) + GAP), 0);
     if (needed <= room) texts[i] = text;
   };
-  const words = groups.map(({ pods }) => wordsOf(pods, marks));
+  const words = groups.map(({ pods }) => statusSummary(pods, marks));
   const whole = groups.map(({ owner = '' }, i) => (words[i] === '' ? owner : `${owner}: ${words[i]}`));
   groups.forEach(({ owner }, i) => owner === CORE_DNS && offer(i, owner));
   groups.forEach(({ owner }, i) => offer(i, (owner === CORE_DNS ? whole[i] : words[i]) ?? ''));

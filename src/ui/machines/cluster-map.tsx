@@ -23,7 +23,6 @@ import { WaitingPods } from './waiting-pods.tsx';
 import { Threatened, Wires } from './wires.tsx';
 
 const CrowdCanvas = late(async () => (await import('./crowd-canvas.tsx')).CrowdCanvas);
-const RequestLine = late(async () => (await import('./request-line.tsx')).RequestLine);
 
 interface Shown {
   readonly view: MapView;
@@ -36,20 +35,20 @@ const Chosen = createContext<ReadonlySet<string>>(new Set());
 type CardNode = Node<{ readonly host: string }, 'machine'>;
 
 /** The cluster: machines in their places, what runs in them, and what passes between them. */
-export function ClusterMap(): ReactNode {
+export function ClusterMap({ tools }: { readonly tools: ReactNode }): ReactNode {
   return (
     <ReactFlowProvider>
-      <Flow />
+      <Flow tools={tools} />
     </ReactFlowProvider>
   );
 }
 
-function Flow(): ReactNode {
+function Flow({ tools }: { readonly tools: ReactNode }): ReactNode {
   const layout = useRunState((state) => state.layout);
   const belief = useView((view) => view.belief);
   const pull = useView((view) => view.pull);
   // Other packets would hide the hop of a followed command.
-  const following = useView((view) => view.follow?.step !== undefined);
+  const following = useView((view) => (view.follow?.step ?? view.lit) !== undefined);
   const selected = useView((view) => (view.selected === undefined ? '' : targetId(view.selected)));
   const aimed = useView((view) => (view.drag?.over === undefined ? '' : targetId(view.drag.over)));
   const { shown, believed, cuts } = useShownMap();
@@ -135,11 +134,6 @@ function Flow(): ReactNode {
                 detail={detail}
               />
               <FollowOverlay />
-              {selected.startsWith('request:') && (
-                <Suspense fallback={null}>
-                  <RequestLine layout={layout} id={selected.slice('request:'.length)} />
-                </Suspense>
-              )}
               {layout.crowd.length > 0 && (
                 <NearWorkers
                   pane={pane}
@@ -168,7 +162,7 @@ function Flow(): ReactNode {
           Reset view <kbd translate="no">0</kbd>
         </button>
       )}
-      <Legend belief={belief} shown={believed ?? shown} />
+      <Legend tools={tools} belief={belief} shown={believed ?? shown} />
     </main>
   );
 }

@@ -107,7 +107,7 @@ function Pulled({ pull }: { readonly pull: Pull }): ReactNode {
         <span>
           <kbd translate="no">Tab</kbd>
           <kbd translate="no">X</kbd>
-          <kbd translate="no">Enter</kbd>the same without a mouse: pick {pull.host}, X, Enter
+          <kbd translate="no">Enter</kbd>with the keyboard: select {pull.host}, X, Enter
         </span>
       </footer>
     </>

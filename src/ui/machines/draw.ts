@@ -1,8 +1,9 @@
 import type { Picture } from '../stores/trace-store.ts';
 import { timerShare } from '../../observe/model/leaders.ts';
 import { HUES, type Flight, type Flights, type Hue } from '../stores/flights.ts';
-import { RING_LEFT, type Layout, type Point } from '../stores/map-layout.ts';
+import { RING_LEFT, type Box, type Layout, type Point } from '../stores/map-layout.ts';
 import { alongPath, cutPoint, routeAlong, routeOf, shareNear } from '../selectors/map-routes.ts';
+import { ARRIVAL, drawArrival } from './draw-arrivals.ts';
 import { textAreas } from './text-areas.ts';
 
 /** Colours of the canvas, read from the same custom properties as all others, once per theme. */
@@ -48,6 +49,7 @@ export interface Scene {
   readonly all: boolean;
   readonly faded: boolean;
   readonly reduced: boolean;
+  readonly podBox: (uid: string) => Box | undefined;
 }
 
 export function drawScene(context: CanvasRenderingContext2D, scene: Scene): void {
@@ -64,6 +66,12 @@ export function drawScene(context: CanvasRenderingContext2D, scene: Scene): void
   drawQueues(context, scene);
   context.globalAlpha = 1;
   for (const { x, y, width, height } of textAreas(scene.layout)) context.clearRect(x, y, width, height);
+  context.fillStyle = context.strokeStyle = scene.ink.fill.pod;
+  for (const flight of scene.faded ? [] : flights.live) {
+    const elapsed = flights.shown - flight.start - flight.takes;
+    const pod = flight.pod && elapsed > 0 && flight.fate === undefined && scene.podBox(flight.pod);
+    if (pod) drawArrival(context, scene.layout, flight, pod, scene.reduced ? ARRIVAL : elapsed);
+  }
 }
 
 /** Forgets the packets that have arrived, and lets the links cool. */
@@ -86,7 +94,7 @@ export function stillOf(scene: Pick<Scene, 'model' | 'all'>): string | undefined
 }
 
 function endOf(flight: Flight): number {
-  return flight.start + flight.takes + (flight.fate === undefined ? 0 : 420);
+  return flight.start + flight.takes + (flight.fate !== undefined ? 420 : flight.pod ? ARRIVAL : 0);
 }
 
 const lines = new WeakMap<Layout, Map<string, readonly Point[] | null>>();
@@ -130,9 +138,19 @@ function drawFlight(context: CanvasRenderingContext2D, scene: Scene, flight: Fli
     return;
   }
   const point = alongPath(path, share);
+  if (flight.hue === 'pod' && flight.shape === 'request' && !flight.routine) drawLane(context, scene.ink, path);
   if (flight.shape === 'stream')
     drawTail(context, scene.ink, flight.hue, alongPath(path, Math.max(0, share - 0.05)), point);
   drawPacket(context, scene.ink, flight, point);
+}
+
+/** Requests also travel where the map has no link, such as between two workers. */
+function drawLane(context: CanvasRenderingContext2D, ink: Ink, path: readonly Point[]): void {
+  context.beginPath();
+  for (const { x, y } of path) context.lineTo(x, y);
+  context.strokeStyle = ink.fill.pod;
+  context.lineWidth = 1.5;
+  context.stroke();
 }
 
 function stopShare(scene: Scene, flight: Flight, path: readonly Point[]): number {

@@ -8,9 +8,13 @@ export interface Fit {
   readonly stretch: number;
 }
 
+/** Low cards would fill the width. The traffic gets this much of it, unless the map would have to shrink below its own size. */
+const LOW_TRAFFIC_ROOM = 30;
+
 /** Shows the whole map. Spare width goes to the workers, so a narrower pane changes little but them. `layout`: without stretch. */
 export function fitOf(layout: Layout, { width, height }: Pick<Box, 'width' | 'height'>): Fit {
-  const zoom = Math.min(width / layout.width, height / layout.height);
+  const reserved = layout.isLow && width > layout.width + LOW_TRAFFIC_ROOM ? LOW_TRAFFIC_ROOM : 0;
+  const zoom = Math.min(width / (layout.width + reserved), height / layout.height);
   const stretch = stretchFor(layout, width / zoom);
   const x = (width - (layout.width + stretch * layout.columns) * zoom) / 2;
   return { x: Math.floor(Math.max(0, x)), y: (height - layout.height * zoom) / 2, zoom, stretch };

@@ -3,6 +3,8 @@ import { HUE_WORDS, recentHues, type Hue } from '../stores/flights.ts';
 import { API_MARKS, REAL_MARKS, SHAPES } from '../../observe/selectors/pod-marks.ts';
 import type { ShownMap } from './map-view.ts';
 import { totalLoad } from '../../observe/selectors/load.ts';
+import type { PodShape } from '../../observe/model/pods.ts';
+import { statusText } from '../selectors/pod-status.ts';
 import { holdText } from '../selectors/pod-hold.ts';
 import { useVeil } from '../stores/guide.ts';
 import { useRun, useView } from '../session/use-run.ts';
@@ -11,35 +13,61 @@ import css from './legend.module.css';
 import { PodMark } from './pod-mark.tsx';
 
 /** Explains only the marks that the map shows now, so that it stays one short line. */
-export function Legend({ belief, shown }: { readonly belief: boolean; readonly shown: ShownMap }): ReactNode {
-  const shapes = useMemo(() => {
-    const found = new Set(['running', 'pending', ...shown.waiting.map(({ shape }) => shape)]);
-    for (const { pods } of shown.view.values()) for (const { shape } of pods) found.add(shape);
-    return SHAPES.filter((shape) => found.has(shape)).join(' ');
-  }, [shown]);
+export function Legend({
+  belief,
+  shown,
+  tools,
+}: {
+  readonly tools: ReactNode;
+  readonly belief: boolean;
+  readonly shown: ShownMap;
+}): ReactNode {
+  const entries = useMemo(() => entriesOf(shown, belief), [shown, belief]);
   return (
     <div className={css.legend} data-legend>
       <div className={css.shapes}>
-        <Shapes belief={belief} shapes={shapes} />
+        {entries.map(({ shape, text }) => (
+          <Shape key={shape} belief={belief} shape={shape} text={text} />
+        ))}
         {!belief && <Held />}
       </div>
       <Traffic />
+      {tools}
     </div>
   );
 }
 
-const Shapes = memo(function Shapes({ belief, shapes }: { readonly belief: boolean; readonly shapes: string }) {
+interface Entry {
+  readonly shape: PodShape;
+  readonly text: string;
+}
+
+/** Each shape on the map, with the statuses of the Pods that have it. Running and pending are always listed. */
+function entriesOf({ view, waiting }: ShownMap, belief: boolean): Entry[] {
+  const found = new Map(SHAPES.toReversed().map((shape) => [shape, new Set<string>()]));
+  for (const pod of waiting) found.get(pod.shape)?.add(statusText(pod, API_MARKS));
+  for (const { pods } of view.values())
+    for (const pod of pods) found.get(pod.shape)?.add(statusText(pod, belief ? API_MARKS : REAL_MARKS));
+  const always: Partial<Record<PodShape, string>> = {
+    running: 'Running',
+    pending: belief ? 'Pending' : 'ContainerCreating',
+  };
+  return [...found].flatMap(([shape, statuses]) => {
+    const text = [...statuses].sort().join(' / ') || always[shape];
+    return text === undefined ? [] : { shape, text };
+  });
+}
+
+const Shape = memo(function Shape({ belief, shape, text }: Entry & { readonly belief: boolean }) {
   const marks = belief ? API_MARKS : REAL_MARKS;
-  return SHAPES.filter((shape) => shapes.includes(shape))
-    .reverse()
-    .map((shape) => (
-      <span key={shape} title={marks[shape].means}>
-        <svg viewBox="0 0 14 14">
-          <PodMark shape={shape} size={14} />
-        </svg>
-        {marks[shape].word}
-      </span>
-    ));
+  return (
+    <span title={marks[shape].means}>
+      <svg viewBox="0 0 14 14">
+        <PodMark shape={shape} size={14} />
+      </svg>
+      {text}
+    </span>
+  );
 });
 
 function Held(): ReactNode {
@@ -50,11 +78,11 @@ function Held(): ReactNode {
     [...loads.values()].some((load) => load.throttled + load.contended > 0 && holdText(totalLoad([load])));
   return (
     isHeld && (
-      <span title="The pod is at its CPU limit, or other pods take the cores.">
+      <span title="The Pod is throttled at its CPU limit, or other Pods are using the cores.">
         <svg viewBox="0 0 14 14">
           <path d="M7 1l7 12H0z" fill="var(--kubelet)" />
         </svg>
-        waits for CPU
+        waiting for CPU
       </span>
     )
   );
@@ -79,7 +107,7 @@ const Traffic = memo(function Traffic(): ReactNode {
             <svg viewBox="0 0 11 11">
               <circle cx={5.5} cy={5.5} r={3.4} fill="var(--raised)" stroke="var(--ink-2)" strokeWidth={2.2} />
             </svg>
-            answer
+            response
           </span>
         )}
       </div>

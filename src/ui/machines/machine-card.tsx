@@ -51,7 +51,7 @@ function classes(props: Props, ...more: (string | undefined)[]): string {
 
 const WORDS: Readonly<Record<MachineView['state'], string>> = {
   on: 'on',
-  off: 'without power',
+  off: 'powered off',
   paused: 'paused',
   waiting: 'not yet powered on',
 };
@@ -62,7 +62,7 @@ function selectMachine(run: Run, view: MachineView): void {
 
 /** `worker-1, worker, on, 2 pods` */
 function nameOf({ machine: { name, role }, changing, headline, state, pods }: MachineView): string {
-  const count = pods.length === 1 ? '1 pod' : `${pods.length} pods`;
+  const count = pods.length === 1 ? '1 Pod' : `${pods.length} Pods`;
   return [
     name,
     ...(role === name ? [] : [role]),
@@ -132,7 +132,7 @@ function ComputerCard(props: Props): ReactNode {
         ))}
         {small && view.state === 'on' && <Stopped chips={view.chips} />}
         {view.disks.length > 0 && (
-          <span className={css.disks} title={`Disks of the cloud: ${view.disks.join(', ')}`}>
+          <span className={css.disks} title={`Cloud disks: ${view.disks.join(', ')}`}>
             <Icon name="disk" />
             {view.disks.length}
           </span>
@@ -327,7 +327,7 @@ function SiteCard(props: Props): ReactNode {
       {view.machine.role === 'internet' && <VisitCounts />}
       {site?.under !== undefined && <span translate="no">{site.under}</span>}
       {view.machine.role === 'cloud' && Number(view.headline) > 0 && (
-        <span className={css.rents} title="Load balancers of Services">
+        <span className={css.rents} title="Service load balancers">
           <Icon name="balancer" />
           {view.headline}
         </span>

@@ -12,6 +12,7 @@ import type { MachineView } from './map-view.ts';
 import css from './map.module.css';
 import { Quorum } from './quorum.tsx';
 import { useMarksOf, useShownMap } from './shown-map.ts';
+import { FollowOverlay } from '../follow/follow.tsx';
 import stack from './stack.module.css';
 import { WaitingPods } from './waiting-pods.tsx';
 
@@ -52,10 +53,11 @@ export function MachineStack(): ReactNode {
               {all.slice(0, MAX_CARDS).map((one) => (
                 <Card key={one.machine.name} view={one} believed={believed} chosen={chosen} cuts={cuts} />
               ))}
-              {all.length > MAX_CARDS && <p>{all.length - MAX_CARDS} more need a larger screen.</p>}
+              {all.length > MAX_CARDS && <p>Use a larger screen to see {all.length - MAX_CARDS} more.</p>}
             </div>
           );
         })}
+        <FollowOverlay />
       </div>
       <Consequence pane={pane} />
     </main>
@@ -105,7 +107,7 @@ function Card({ view, believed, chosen, cuts }: CardProps): ReactNode {
       </div>
       {isCut && view.state !== 'off' && (
         <p className={stack.cut} data-cut={name}>
-          cut from {lost.length > MAX_NAMED_CUTS ? `${lost.length} machines` : shownNames(lost.join(', '))}
+          cut off from {lost.length > MAX_NAMED_CUTS ? `${lost.length} machines` : shownNames(lost.join(', '))}
         </p>
       )}
     </div>

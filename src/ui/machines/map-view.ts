@@ -1,6 +1,7 @@
 import type { Micros } from '../../sim/env.ts';
 import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
-import { podsOn, samePods, type PodView } from '../../observe/model/pods.ts';
+import { podsOn } from '../../observe/model/pods.ts';
+import { hasStatus, sameShownPods, withStatus, type ShownPod } from '../selectors/pod-status.ts';
 import { residentsOf } from '../../observe/model/residents.ts';
 import { hostOf, type MachineState, type ProcessState, type World } from '../../observe/model/world.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
@@ -16,7 +17,7 @@ export interface MachineView {
   /** Beside the name. For the cloud: its number of load balancers. */
   readonly headline: string;
   readonly chips: readonly ChipView[];
-  readonly pods: readonly PodView[];
+  readonly pods: readonly ShownPod[];
   readonly ring?: RingView;
   /** Faults that have no other sign on the map. */
   readonly faults: readonly FaultMark[];
@@ -70,14 +71,14 @@ export type MapView = ReadonlyMap<string, MachineView>;
 export interface ShownMap {
   readonly view: MapView;
   /** Pods that wait for a machine. */
-  readonly waiting: readonly PodView[];
+  readonly waiting: readonly ShownPod[];
 }
 
 /** The parts of the world that decide how a machine without faults looks. */
 interface Source {
   readonly power: MachineState | undefined;
   readonly processes: readonly ProcessState[];
-  readonly pods: readonly PodView[];
+  readonly pods: readonly ShownPod[];
   readonly disks: string;
   readonly changing: string | undefined;
 }
@@ -94,6 +95,8 @@ export function createMapViewer(
     const faults = marksFaults ? marksOf(world) : undefined;
     const view = new Map<string, MachineView>();
     const read = new Map<string, Source>();
+    const shown = (pods: readonly ShownPod[]): ShownPod[] =>
+      pods.filter((pod) => !pod.hasChip).map((pod) => withStatus(pod, world.pods.get(pod.key), !marksFaults));
     for (const machine of machines) {
       const { name } = machine;
       const source = sourceOf(world, name);
@@ -104,9 +107,9 @@ export function createMapViewer(
         view.set(name, old);
         continue;
       }
-      const pods = source.pods.filter((pod) => !pod.hasChip);
+      const pods = shown(source.pods);
       const fresh = machineView(world, machine, pods, marks, leader?.host, etcdRole, now);
-      const same = old?.signature === fresh.signature && samePods(old.pods, fresh.pods);
+      const same = old?.signature === fresh.signature && sameShownPods(old.pods, fresh.pods);
       view.set(name, same ? old : fresh);
     }
     sources = read;
@@ -137,6 +140,7 @@ function isSettled({ role }: MachineInfo, now: Source, before: Source | undefine
     now.power === before?.power &&
     now.processes === before.processes &&
     now.pods === before.pods &&
+    !now.pods.some(hasStatus) &&
     now.disks === before.disks &&
     now.changing === before.changing
   );
@@ -145,7 +149,7 @@ function isSettled({ role }: MachineInfo, now: Source, before: Source | undefine
 function machineView(
   world: World,
   machine: MachineInfo,
-  pods: readonly PodView[],
+  pods: readonly ShownPod[],
   faults: readonly FaultMark[],
   leader: string | undefined,
   etcdRole: Role,

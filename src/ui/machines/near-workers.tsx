@@ -13,9 +13,9 @@ import {
 } from './crowd.ts';
 import type { Layout, Place } from '../stores/map-layout.ts';
 import type { MachineView, MapView } from './map-view.ts';
+import { countStatuses, statusText } from '../selectors/pod-status.ts';
 import { REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
 import { wiresOf } from '../selectors/map-routes.ts';
-import type { PodShape } from '../../observe/model/pods.ts';
 import { useSlowTick } from '../session/use-world.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import { machineProps } from './machine-card.tsx';
@@ -170,7 +170,7 @@ function FarWorker({ place, view, layout, map }: FarProps): ReactNode {
               key={pod.uid}
               className={css.farPod}
               style={{ left: at.x / unit, top: at.y / unit, width: size, height: size }}
-              title={`${pod.name}: ${REAL_MARKS[pod.shape].word}`}
+              title={`${pod.name}: ${statusText(pod, REAL_MARKS)}`}
               data-target={`pod:${pod.uid}`}
               data-key={pod.key}
               data-host={name}
@@ -183,7 +183,7 @@ function FarWorker({ place, view, layout, map }: FarProps): ReactNode {
           );
         })}
       <span className={`${css.farName} ${under ? css.under : ''}`} style={{ scale: 1 / zoom }}>
-        <b translate="no">{name}</b> {view.headline}, {countOf(view.pods.length, 'pod')}
+        <b translate="no">{name}</b> {view.headline}, {countOf(view.pods.length, 'Pod')}
       </span>
     </div>
   );
@@ -195,18 +195,10 @@ function countOf(count: number, word: string): string {
 
 /** The picture in words. */
 function summaryOf({ crowd }: Layout, view: MapView): string {
-  let off = 0;
-  let pods = 0;
-  const shapes = new Map<PodShape, number>();
-  for (const { machine } of crowd) {
-    const shown = view.get(machine.name);
-    if (shown?.state === 'off') off++;
-    for (const { shape } of shown?.pods ?? []) {
-      pods++;
-      shapes.set(shape, (shapes.get(shape) ?? 0) + 1);
-    }
-  }
-  const states = [...shapes].map(([shape, count]) => `${count.toLocaleString('en')} ${REAL_MARKS[shape].word}`);
-  const power = off === 0 ? '' : `, ${off} without power`;
-  return `${countOf(crowd.length, 'worker')}${power}; ${countOf(pods, 'pod')}${pods === 0 ? '' : `: ${states.join(', ')}`}. Arrow keys go from worker to worker.`;
+  const workers = crowd.flatMap(({ machine }) => view.get(machine.name) ?? []);
+  const off = workers.filter(({ state }) => state === 'off').length;
+  const pods = workers.flatMap((worker) => worker.pods);
+  const states = countStatuses(pods, REAL_MARKS).map(([status, count]) => `${count.toLocaleString('en')} ${status}`);
+  const power = off === 0 ? '' : `, ${off} powered off`;
+  return `${countOf(crowd.length, 'worker')}${power}; ${countOf(pods.length, 'Pod')}${pods.length === 0 ? '' : `: ${states.join(', ')}`}. Use the arrow keys to move between workers.`;
 }

@@ -1,8 +1,9 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef, type ReactNode } from 'react';
-import { lifted, type Layout } from '../stores/map-layout.ts';
+import { lifted, type Box, type Layout } from '../stores/map-layout.ts';
 import { drawScene, readInk, settle, stillOf, type Ink } from './draw.ts';
 import { passTime } from '../stores/flights.ts';
+import { targetBox } from '../base/target-box.ts';
 import { useTheme } from '../base/theme.ts';
 import { useRun } from '../session/use-run.ts';
 import type { Pull } from '../stores/view-store.ts';
@@ -50,7 +51,11 @@ export function PacketCanvas(): ReactNode {
       context.clearRect(0, 0, element.width, element.height);
       context.setTransform(zoom * ratio, 0, 0, zoom * ratio, x * ratio, y * ratio);
       if (ink === undefined) return;
-      drawScene(context, { layout, model, ink, all, faded: belief, reduced: reduced.matches });
+      const podBox = (uid: string): Box | undefined => {
+        const corner = element.getBoundingClientRect();
+        return targetBox(element, `pod:${uid}`, { x: corner.x + x, y: corner.y + y }, zoom);
+      };
+      drawScene(context, { podBox, layout, model, ink, all, faded: belief, reduced: reduced.matches });
       if (status.running && !status.behind && !reduced.matches && flights.shown < flights.vivid) request();
     };
     const request = (): void => void (frame ??= requestAnimationFrame(draw));

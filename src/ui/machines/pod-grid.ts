@@ -1,11 +1,12 @@
-import type { PodView } from '../../observe/model/pods.ts';
+import { statusParts, statusSummary, statusText, type ShownPod } from '../selectors/pod-status.ts';
 import type { Box } from '../stores/map-layout.ts';
 import { CHARACTER, CORE_DNS, groupsOf, isMinor, widthOf, type Group } from './pod-groups.ts';
-import { REAL_MARKS, STAND_IN, wordsOf, type PodMarks } from '../../observe/selectors/pod-marks.ts';
+import { REAL_MARKS, STAND_IN, type PodMarks } from '../../observe/selectors/pod-marks.ts';
+import { abbreviated } from '../selectors/pod-name.ts';
 import { hasSign, SIGN } from './pod-parts.ts';
 
 export interface PodSquare extends Box {
-  readonly pod: PodView;
+  readonly pod: ShownPod;
   /** A pointer hits it this far outside, too. */
   readonly margin: number;
   /** Inside a large mark: the pod's name, and the word for its state or else "Pod". */
@@ -26,7 +27,7 @@ export interface PodLabel {
   readonly x: number;
   readonly y: number;
   /** The pods that it names. */
-  readonly pods: readonly PodView[];
+  readonly pods: readonly ShownPod[];
   /** The pods' workload. Undefined: there are several. */
   readonly owner?: string | undefined;
 }
@@ -63,7 +64,7 @@ const COUNTED = 7;
  * Pods by owner and revision, with the largest marks that fit. Names are shortened in the middle; where there are too many owners, the
  * smaller ones share a label. The word for a state is in a large mark, or in the label of small ones.
  */
-export function podGrid(pods: readonly PodView[], width: number, height: number, marks = REAL_MARKS): PodGrid {
+export function podGrid(pods: readonly ShownPod[], width: number, height: number, marks = REAL_MARKS): PodGrid {
   const groups = groupsOf(pods);
   for (let named = Math.min(groups.length, MOST_NAMES); named > 0; named--) {
     const grid = labelled(largest(groups, named), width, height, marks);
@@ -83,7 +84,7 @@ function largest(groups: readonly Group[], count: number): readonly Group[] {
 
 /** In as few rows as possible: pods fill one column after the other, so that a new one moves none. */
 function labelled(groups: readonly Group[], width: number, height: number, marks: PodMarks): PodGrid | undefined {
-  const worded = groups.map((group) => textOf(group, wordsOf(group.pods, marks)));
+  const worded = groups.map((group) => textOf(group, statusSummary(group.pods, marks)));
   for (const size of SIZES) {
     const texts = size.width === size.height ? worded : groups.map((group) => textOf(group, standInWord(group)));
     const most = Math.floor((height - LABEL_HEIGHT + size.gap) / (size.height + size.gap));
@@ -178,22 +179,35 @@ export function shorten(text: string, most: number): string {
 
 /** Width of a character of the mono font, as a share of its size. */
 const MONO = 0.6;
+/** The same for a status such as CrashLoopBackOff, in the text font. */
+const CAMEL_CASE = 0.56;
+const SMALLEST_FONT = 7.5;
 
-function linesOf(pod: PodView, { width, height }: Size, marks: PodMarks): PodText[] {
+/** Drops words from the end until the status is legible in a tile: `CrashLoop…`. The tooltip has all of it. */
+function fitStatus(status: string, width: number): string {
+  const room = (width - 4) / (SMALLEST_FONT * CAMEL_CASE);
+  const parts = statusParts(status);
+  let text = status;
+  while (text.length > room && parts.length > 1) {
+    parts.pop();
+    text = `${parts.join('')}…`;
+  }
+  return text;
+}
+
+function linesOf(pod: ShownPod, { width, height }: Size, marks: PodMarks): PodText[] {
   if (width === height) return [];
-  const word = pod.shape !== 'running' ? marks[pod.shape].word : pod.standIn ? STAND_IN : '';
+  const word = pod.shape !== 'running' ? fitStatus(statusText(pod, marks), width) : pod.standIn ? STAND_IN : '';
   const size = width > 60 ? 13 : 11;
   const left = hasSign(pod.shape) ? SIGN : 0;
   const room = Math.floor((width - left - 5) / (size * MONO));
-  // A controller's pods differ in the last part of their names.
-  const own = pod.name.length > room && pod.name !== pod.owner ? (pod.name.split('-').at(-1) ?? '') : pod.name;
-  const name = { text: shorten(own, room), x: (width + left) / 2, size, mono: true };
+  const name = { text: abbreviated(pod.name, room), x: (width + left) / 2, size, mono: true };
   if (word === '')
     return [
       { ...name, y: 26 },
       { text: 'Pod', x: width / 2, y: 12, size: 10, mono: false },
     ];
-  const small = Math.min(11, (width - 4) / (word.length * 0.5));
+  const small = Math.min(11, (width - 4) / (word.length * (statusParts(word).length > 1 ? CAMEL_CASE : 0.5)));
   return [
     { ...name, y: 14.5 },
     { text: word, x: width / 2, y: 26, size: small, mono: false },
@@ -205,14 +219,14 @@ function summarized(groups: readonly Group[], width: number, height: number, mar
   const pods = groups.flatMap((group) => group.pods);
   const dns = groups.some(({ owner }) => owner === CORE_DNS) ? [CORE_DNS] : [];
   // The legend has the words for the states, too, so they are dropped if there is no room.
-  const states = wordsOf(pods, marks).split(', ');
+  const states = statusSummary(pods, marks).split(', ');
   const standIn = states.at(-1)?.endsWith(STAND_IN) === true ? states.splice(-1) : [];
   const words = [...dns, ...standIn, ...states].filter((word) => word !== '');
   while (words.length > 1 && widthOf(words.join(', ')) > width) words.pop();
   const grid = flow(groups, width, words.length === 0 ? height : height - LABEL_HEIGHT);
   if (words.length === 0) return grid;
   const y = Math.max(...grid.squares.map((each) => each.y + each.height)) + LABEL_HEIGHT - 1;
-  return { ...grid, labels: [{ text: words.join(', '), x: 0, y, pods }] };
+  return { ...grid, labels: [{ text: shorten(words.join(', '), Math.ceil(width / CHARACTER)), x: 0, y, pods }] };
 }
 
 /** Squares row by row, with wider gaps between owners. */

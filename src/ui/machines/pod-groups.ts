@@ -1,4 +1,4 @@
-import type { PodView } from '../../observe/model/pods.ts';
+import type { ShownPod } from '../selectors/pod-status.ts';
 
 /** The pods of one revision of one workload. */
 export interface Group {
@@ -6,19 +6,19 @@ export interface Group {
   readonly owner?: string;
   /** A rollout will replace them. */
   readonly old?: boolean;
-  readonly pods: PodView[];
+  readonly pods: ShownPod[];
 }
 
 export const CORE_DNS = 'CoreDNS';
 /** Average width of a character at 11 px, with a margin. */
 export const CHARACTER = 5.9;
 
-export function isSystem({ namespace }: PodView): boolean {
+export function isSystem({ namespace }: ShownPod): boolean {
   return namespace === 'kube-system';
 }
 
 /** Groups and pods are in the order in which they came. */
-export function groupsOf(pods: readonly PodView[]): Group[] {
+export function groupsOf(pods: readonly ShownPod[]): Group[] {
   const groups = new Map<string, Group>();
   for (const pod of pods) {
     const key = `${pod.namespace}/${pod.owner}/${pod.controller === '' ? '' : pod.revision}`;

@@ -5,7 +5,7 @@ import type { PodLabel, PodSquare } from './pod-grid.ts';
 import { API_MARKS, REAL_MARKS, STAND_IN } from '../../observe/selectors/pod-marks.ts';
 import { workloadOf } from '../../explain/subject.ts';
 import { colourOf } from '../../observe/model/colours.ts';
-import type { PodView } from '../../observe/model/pods.ts';
+import { statusText, type ShownPod } from '../selectors/pod-status.ts';
 import { loadOfPod } from '../../observe/selectors/load.ts';
 import { holdText } from '../selectors/pod-hold.ts';
 import { useVeil } from '../stores/guide.ts';
@@ -14,7 +14,7 @@ import css from './map.module.css';
 import { PodMark } from './pod-mark.tsx';
 
 interface Props {
-  readonly pods: readonly PodView[];
+  readonly pods: readonly ShownPod[];
   readonly kind: CardKind;
   /** Of the card. */
   readonly width: number;
@@ -60,7 +60,7 @@ export const PodSquares = memo(function PodSquares(props: Props): ReactNode {
         style={{ width, height }}
         tabIndex={0}
         role="group"
-        aria-label={`${pods.length === 1 ? '1 pod' : `${pods.length} pods`} ${host === '' ? 'without a machine' : `on ${host}`}; arrow keys choose one`}
+        aria-label={`${pods.length === 1 ? '1 Pod' : `${pods.length} Pods`} ${host === '' ? 'without a node' : `on ${host}`}; select one with the arrow keys`}
         onKeyDown={move}
         data-stretch={kind === 'worker' || kind === 'small' ? Math.ceil(grid.width - least.width) : 0}
       >
@@ -71,7 +71,7 @@ export const PodSquares = memo(function PodSquares(props: Props): ReactNode {
           <Square
             key={square.pod.uid}
             square={square}
-            word={marks[square.pod.shape].word}
+            word={statusText(square.pod, marks)}
             hold={holds[i] ?? ''}
             colour={colourOf(world, square.pod.revision)}
             host={host}
@@ -96,9 +96,9 @@ const MOST_NAMES = 12;
 function Names({ pods, marks }: Pick<Props, 'pods'> & { readonly marks: typeof REAL_MARKS }): ReactNode {
   return (
     <ul translate="no" className={css.names} aria-hidden="true">
-      {pods.slice(0, MOST_NAMES).map(({ uid, name, shape }) => (
-        <li key={uid}>
-          {name} <span translate="yes">{marks[shape].word}</span>
+      {pods.slice(0, MOST_NAMES).map((pod) => (
+        <li key={pod.uid}>
+          {pod.name} <span>{statusText(pod, marks)}</span>
         </li>
       ))}
       {pods.length > MOST_NAMES && <li translate="yes">{pods.length - MOST_NAMES} more</li>}
@@ -114,7 +114,7 @@ function Label({ label, host }: { readonly label: PodLabel; readonly host: strin
     const target = workloadOf(run.trace.getState().model.world, pods, host);
     if (target !== undefined) run.view.getState().select(target);
   };
-  const name = `${owner ?? 'several workloads'}, ${pods.length === 1 ? '1 pod' : `${pods.length} pods`}${host === '' ? '' : ` on ${host}`}`;
+  const name = `${owner ?? 'several workloads'}, ${pods.length === 1 ? '1 Pod' : `${pods.length} Pods`}${host === '' ? '' : ` on ${host}`}`;
   return (
     <text
       className={css.owner}

@@ -66,10 +66,11 @@ function useBelieved(world: World, real: MapView): BelievedMap | undefined {
   const machines = useRunState((state) => state.machines);
   const history = useTrace((state) => state.model.history);
   const tick = useTick('beliefs', 'objects');
+  const isVeiled = useVeil() === 'exercise';
   const [beliefOf] = useState(createBeliefViewer);
   return useMemo(
-    () => (believer === undefined ? undefined : beliefOf(world, history, machines, real, believer)),
+    () => (believer === undefined ? undefined : beliefOf(world, history, machines, real, believer, isVeiled)),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [beliefOf, believer, world, history, machines, real, tick],
+    [beliefOf, believer, world, history, machines, real, tick, isVeiled],
   );
 }

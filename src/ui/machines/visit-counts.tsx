@@ -9,7 +9,7 @@ export function VisitCounts(): ReactNode {
   const sum = (result: 'served' | 'slow' | 'failed'): number => totals.reduce((all, total) => all + total[result], 0);
   if (totals.length === 0) return <span>no visitors</span>;
   return (
-    <div className={css.visits} role="group" aria-label="visits">
+    <div className={css.visits} role="group" aria-label="requests">
       <p>
         <strong>{thousands(sum('served'))}</strong> served
       </p>

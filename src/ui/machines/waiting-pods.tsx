@@ -26,12 +26,12 @@ export const WaitingPods = memo(function WaitingPods({ pods, box, stale, chosen 
       translate="no"
       className={css.waitingPods}
       style={{ left: x, top: y, width, height }}
-      aria-label="pods without a machine"
+      aria-label="unscheduled Pods"
     >
       <button
         type="button"
         aria-pressed={selected}
-        title="Pods that no scheduler has placed on a machine yet"
+        title="Pods that have not been scheduled to a node yet"
         onClick={() => run.view.getState().select({ kind: 'object', key: WAITING_PODS })}
       >
         {pods.length} Pending

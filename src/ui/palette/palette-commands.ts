@@ -44,7 +44,7 @@ export const faultCommand = ({ name, label, key, icon, accepts }: FaultKind): Co
   name: `Fault: ${label}`,
   label,
   icon,
-  hint: `Drag it onto ${accepts}, or click both`,
+  hint: `Drag it onto ${accepts}, or click it and then the target`,
   key: key.toUpperCase(),
   letter: 'arms',
   // A finger scrolls the menu.

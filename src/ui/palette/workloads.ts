@@ -34,7 +34,7 @@ export const WORKLOADS: readonly Workload[] = [
     ],
   },
   {
-    label: 'one pod',
+    label: 'one Pod',
     word: 'shell',
     key: '3',
     icon: 'speech',

@@ -20,7 +20,7 @@ const REPORT_STEPS = 40;
 export async function showWithout(page: Page, { run }: ProofRequest, action: UserAction): Promise<void> {
   const branches = branchesOf(page);
   const from = branches.state.getState().list.find((branch) => branch.run === run)?.id;
-  if (from === undefined) return tell(run, 'The branch of this proof was deleted.', true);
+  if (from === undefined) return tell(run, 'This proof’s branch was deleted.', true);
   // The proof does not know a heal that came after its effect.
   const whole = actionsIn(run).find(({ inputs }) => inputs[0] === action.inputs[0]);
   const without = [...new Set([...action.inputs, ...(whole?.inputs ?? [])])];

@@ -95,7 +95,7 @@ function Running({ progress }: { readonly progress: Progress | undefined }): Rea
         )}
       </p>
       <progress aria-label={`run ${run}`} value={now} max={until} />
-      <p className={css.note}>A copy of the cluster runs again. You can go on meanwhile.</p>
+      <p className={css.note}>Replaying on a copy of the cluster. You can keep working.</p>
     </>
   );
 }
@@ -186,7 +186,7 @@ function ActionRow({ request, action }: { readonly request: ProofRequest; readon
       <button
         type="button"
         className={css.link}
-        title="Opens a branch without this action, and compares it"
+        title="Opens a branch without this action for comparison"
         onClick={() => void showWithout(page, request, action)}
       >
         Without it?

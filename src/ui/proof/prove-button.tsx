@@ -15,7 +15,7 @@ export function ProveButton({ target }: { readonly target: Target }): ReactNode 
   return (
     <button
       type="button"
-      title="Runs the cluster again without your actions, and finds those that were needed"
+      title="Replays the run without your actions to find out which ones caused this"
       onClick={() => openProof({ run, effect, target })}
     >
       Prove it

@@ -42,7 +42,7 @@ export function EventList(): ReactNode {
   const [onlyWarnings, setOnlyWarnings] = useState(false);
   // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
   const all = useMemo(() => eventsOf(world), [world, tick]);
-  if (all.length === 0) return <p className={css.empty}>No component has reported an event yet.</p>;
+  if (all.length === 0) return <p className={css.empty}>No events yet.</p>;
   const words = text.toLowerCase().split(/\s+/);
   const rows = all.filter(({ event }) => (!onlyWarnings || event.type === 'Warning') && hasWords(event, words));
   return (
@@ -51,7 +51,7 @@ export function EventList(): ReactNode {
         <input
           type="search"
           aria-label="Filter the events"
-          placeholder="Filter: a name, a reason or any word"
+          placeholder="Filter by name, reason or any text"
           value={text}
           onChange={({ target }) => setText(target.value)}
         />
@@ -65,7 +65,7 @@ export function EventList(): ReactNode {
       </div>
       <div className={css.scroll} tabIndex={0} role="region" aria-label="events">
         {rows.length === 0 ? (
-          <p className={css.empty}>No event matches.</p>
+          <p className={css.empty}>No matching events.</p>
         ) : (
           <EventTable rows={rows.slice(0, SHOWN)} />
         )}

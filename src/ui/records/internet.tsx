@@ -24,7 +24,7 @@ export function Internet(): ReactNode {
       <Visitors visitors={world.visitors} answers={history.answers.items} now={world.now} />
       {answers.length === 0 && (
         <p className={css.empty}>
-          Nobody has visited the cluster yet. Open a Service of type NodePort or LoadBalancer here, once or regularly.
+          No requests yet. From here you can call a NodePort or LoadBalancer Service, once or repeatedly.
         </p>
       )}
       {answers.map((answer) => (
@@ -32,7 +32,7 @@ export function Internet(): ReactNode {
           <button
             type="button"
             className={`${css.request} ${MARKS[outcomeOf(answer)]}`}
-            title="Show its way through the cluster"
+            title="Show its path through the cluster"
             onClick={() => select({ kind: 'request', id: answer.cause ?? '' })}
           >
             <time className={css.mono}>{instant(answer.at)}</time> <span translate="no">{answer.url}</span>{' '}

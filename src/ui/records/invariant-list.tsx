@@ -12,7 +12,7 @@ export function InvariantList(): ReactNode {
   useSlowTick(3);
   const { model, live } = run.trace.getState();
   if (!model.checks || !live.model.checks)
-    return <p className={css.summary}>The checks have not loaded. If this lasts, reload the page.</p>;
+    return <p className={css.summary}>The checks have not loaded. If this continues, reload the page.</p>;
   const { broken } = model.checks;
   const { checkedUntil } = live.model;
   // Only the present state of the checks is known.
@@ -29,7 +29,7 @@ export function InvariantList(): ReactNode {
         </b>
         {checkedUntil !== undefined && (
           <span>
-            The checks ended at {instant(checkedUntil)}, where the branch began.{' '}
+            Checking stopped at {instant(checkedUntil)}, where the branch began.{' '}
             <button type="button" className={css.button} onClick={() => void replay()}>
               Check the whole branch
             </button>
@@ -37,7 +37,7 @@ export function InvariantList(): ReactNode {
         )}
         <span>{thousands(live.status.eventsPerSecond)} events/s</span>
         <span>seed {run.options.seed}</span>
-        <span>The checks test the simulation. They also pass when the cluster is broken.</span>
+        <span>These checks test the simulator, so they pass even when the cluster is broken.</span>
       </p>
       <table className={css.list}>
         <tbody>
@@ -53,7 +53,7 @@ export function InvariantList(): ReactNode {
                     ? checkedUntil === undefined
                       ? 'holds'
                       : 'held'
-                    : `broken at ${instant(failure.at)}`}
+                    : `violated at ${instant(failure.at)}`}
                 </td>
                 <td>
                   <b translate="no">{invariant.name}</b>
@@ -62,7 +62,7 @@ export function InvariantList(): ReactNode {
                   {failure?.text ?? invariant.says}
                   {exemptions.length > 0 && (
                     <div>
-                      <b>Exemption in force:</b> {exemptions.join(' ')}
+                      <b>Active exemption:</b> {exemptions.join(' ')}
                     </div>
                   )}
                 </td>

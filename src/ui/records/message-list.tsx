@@ -84,7 +84,7 @@ export function MessageList(): ReactNode {
                     <button
                       type="button"
                       className={css.request}
-                      title="Show the way of this connection"
+                      title="Show this connection’s path"
                       onClick={() => select({ kind: 'request', id: message.connection })}
                     >
                       {message.label?.text ?? message.protocol}

@@ -35,7 +35,7 @@ function Switch(): ReactNode {
   const isDiagram = useView((state) => state.diagram !== undefined);
   const newest = (): DiagramOf => choicesOf(trace.getState().model.history)[0]?.of ?? { kind: 'election', term: 1 };
   return (
-    <div className={css.switch} role="radiogroup" aria-label="form of the messages">
+    <div className={css.switch} role="radiogroup" aria-label="message view">
       <button
         type="button"
         role="radio"
@@ -71,7 +71,9 @@ function Chooser({ shown }: { readonly shown: DiagramOf }): ReactNode {
         view.getState().set({ diagram: choices.find(({ of }) => idOf(of) === target.value)?.of ?? shown })
       }
     >
-      {!choices.some(({ of }) => idOf(of) === idOf(shown)) && <option value={idOf(shown)}>this {shown.kind}</option>}
+      {!choices.some(({ of }) => idOf(of) === idOf(shown)) && (
+        <option value={idOf(shown)}>this {shown.kind === 'visit' ? 'request' : shown.kind}</option>
+      )}
       {choices.map(({ of, text }) => (
         <option key={idOf(of)} value={idOf(of)}>
           {text}

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import { isAnswered, optionsText, outcomeOf } from '../../api/visitors.ts';
 import { useRun } from '../session/use-run.ts';
-import type { Visit } from '../../observe/model/history.ts';
+import type { VisitRecord } from '../../observe/model/history.ts';
 import type { RegularVisit } from '../../observe/model/world.ts';
 import css from '../widgets/panes/dock.module.css';
 
 interface Props {
   readonly visitors: readonly RegularVisit[];
-  readonly answers: readonly Visit[];
+  readonly answers: readonly VisitRecord[];
   readonly now: number;
 }
 
@@ -19,7 +19,7 @@ export function Visitors({ visitors, answers, now }: Props): ReactNode {
   const run = useRun();
   if (visitors.length === 0) return null;
   return (
-    <ul className={css.visitors} aria-label="regular visits">
+    <ul className={css.visitors} aria-label="recurring requests">
       {visitors.map(({ url, every, ...options }) => {
         const recent = answers.filter((answer) => answer.regular && answer.url === url && answer.at > now - WINDOW);
         const failed = recent.filter((answer) => !isAnswered(answer));
@@ -32,7 +32,7 @@ export function Visitors({ visitors, answers, now }: Props): ReactNode {
             every {every < 1_000 ? `${every} ms` : `${every / 1_000} s`}
             {optionsText({ url, ...options })}
             {failed.length === 0 ? (
-              <b className={css.holds}>{recent.length} answered</b>
+              <b className={css.holds}>{recent.length} served</b>
             ) : (
               <button
                 type="button"

@@ -13,7 +13,7 @@ export function OfflineCard(): ReactNode {
   return (
     <section className={css.card} aria-label="Keep Kubarium for offline use?">
       <h2 aria-live="polite">Keep Kubarium for offline use?</h2>
-      <p>The page would download up to {SIZE} in the background. You can change your answer under Saved runs.</p>
+      <p>This downloads up to {SIZE} in the background. You can change this later under Saved runs.</p>
       <div className={css.buttons}>
         <button type="button" className={`${app.button} ${app.main}`} onClick={() => chooseOffline(true)}>
           Keep it
@@ -56,8 +56,8 @@ export function OfflineChoice(): ReactNode {
 }
 
 function textOf({ last, isWanted, pace }: OfflineCopy): string {
-  if (last?.state === 'whole') return 'This browser has all of Kubarium.';
-  if (last?.state === 'failed') return 'The copy has stopped: the server does not answer, or the storage is full.';
+  if (last?.state === 'whole') return 'All of Kubarium is available offline.';
+  if (last?.state === 'failed') return "The download stopped because the server isn't responding or storage is full.";
   if (isWanted !== true) return 'This browser keeps only the parts that you use.';
-  return pace === 'hurried' ? 'The page downloads the rest now.' : 'The page downloads the rest within ten minutes.';
+  return pace === 'hurried' ? 'Downloading the rest now.' : 'The rest will download within ten minutes.';
 }

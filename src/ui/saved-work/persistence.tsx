@@ -13,7 +13,7 @@ const WARNED = 'persistence-warned';
 /** Milliseconds. Firefox shows a prompt each time. Other browsers decide alone, and may agree after more visits. */
 const ASK_INTERVAL = 7 * 24 * 3_600_000;
 
-export const DELETION = 'Safari does so after seven days without a visit.';
+export const DELETION = "Safari does this if you don't visit for seven days.";
 
 interface Persistence {
   /** The browser has not promised to keep the data. */

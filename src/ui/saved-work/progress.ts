@@ -106,18 +106,18 @@ export const isProgressFile = (text: string): boolean =>
 /** Adds a downloaded file to this browser's progress. Throws an error with a message for the user. */
 export function openProgress(text: string): void {
   if (!isProgressFile(text))
-    throw new Error('This is no progress file. "Download my progress" saves one as kubarium-progress.json.');
+    throw new Error('This is not a progress file. "Download my progress" saves one as kubarium-progress.json.');
   const value = parsed(text.trim());
-  if (!isObject(value)) throw new Error('This progress file is cut or damaged. Your progress has not changed.');
+  if (!isObject(value)) throw new Error('This progress file is truncated or damaged. Your progress has not changed.');
   if (value['format'] !== PROGRESS_FORMAT) throw new Error('This progress file needs a newer version of Kubarium.');
   const lessons = parseProgress(text.trim());
-  if (lessons.length === 0) throw new Error('This progress file contains no lesson that can be read.');
+  if (lessons.length === 0) throw new Error('This progress file contains no readable lessons.');
   addProgress(...lessons);
   const done = lessons.filter(({ isDone }) => isDone).length;
   const damaged = countParts(listOf(value['lessons'])) - countParts(lessons);
-  const result = `Your progress now includes the file. Lessons in it: ${done} done, ${lessons.length - done} begun.`;
+  const result = `Progress imported. Lessons in the file: ${done} done, ${lessons.length - done} started.`;
   useProgress.setState({
-    opened: damaged === 0 ? result : `${result} Damaged entries that were left out: ${damaged}.`,
+    opened: damaged === 0 ? result : `${result} Damaged entries skipped: ${damaged}.`,
   });
 }
 

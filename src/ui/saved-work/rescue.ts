@@ -12,7 +12,7 @@ export async function downloadRun(page: Page): Promise<void> {
     () => undefined,
   );
   const recording = all ?? page.state.getState().run?.work.recording();
-  if (recording === undefined) throw new Error('The run has not begun.');
+  if (recording === undefined) throw new Error("The run hasn't started yet.");
   download('run.kubarium.json', JSON.stringify(recording), 'application/json');
 }
 

@@ -40,8 +40,8 @@ export function addressesOfObject(world: World, machines: readonly MachineInfo[]
 function addressesOfGatewayApi(world: World, key: string): Address[] {
   const route = routeAt(world, key);
   const visits = route === undefined ? visitsOfGateway(world, key) : visitsOfRoute(world, route);
-  const owner = `${route === undefined ? 'gateway' : 'route'} ${partsOfKey(key).name}`;
-  return visits.map((visit) => ({ ...visit, label: `${visit.url.replace('http://', '')} of ${owner}` }));
+  const owner = `${route === undefined ? 'Gateway' : 'HTTPRoute'} ${partsOfKey(key).name}`;
+  return visits.map((visit) => ({ ...visit, label: `${visit.url.replace('http://', '')} via ${owner}` }));
 }
 
 function addressesOfBalancers(stored: StoredObject): Address[] {
@@ -77,7 +77,7 @@ function addressesOfIngress(world: World, stored: StoredObject): Address[] {
     const paths = (http?.paths ?? []).map(({ path = '/' }) => (/[()*^$\\]/.test(path) ? '/' : path));
     return [...new Set(paths)].map((path) => {
       const url = `${scheme}://${host ?? address}${port === usual ? '' : `:${port}`}${path}`;
-      const label = `${host ?? '*'}${path} of ingress ${partsOfKey(stored.key).name}`;
+      const label = `${host ?? '*'}${path} via Ingress ${partsOfKey(stored.key).name}`;
       return { label, url, ...(host === undefined ? {} : { resolve: `${host}:${port}:${address}` }) };
     });
   });

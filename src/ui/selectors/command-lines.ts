@@ -107,8 +107,8 @@ function workloadActions(stored: StoredObject, object: Named): Action[] {
   // A Deployment sets the size of its ReplicaSets itself.
   const scales = SCALABLE.has(kind) && !(kind === 'ReplicaSet' && objectOf(stored).metadata?.ownerReferences?.length);
   return [
-    ...(scales ? [action('One pod more', scaleCommand(object, replicas + 1))] : []),
-    ...(scales && replicas > 0 ? [action('One pod fewer', scaleCommand(object, replicas - 1))] : []),
+    ...(scales ? [action('Scale up', scaleCommand(object, replicas + 1))] : []),
+    ...(scales && replicas > 0 ? [action('Scale down', scaleCommand(object, replicas - 1))] : []),
     ...(ROLLED_OUT.has(kind) ? [action('Undo the rollout', `kubectl rollout undo ${reference(object)}`)] : []),
     ...(templateOf(stored) === undefined ? [] : [action('Logs', `kubectl logs ${reference(object)} --tail=20`)]),
   ];

@@ -53,7 +53,9 @@ it('reads the keys of custom resources and of their definitions', () => {
   expect(partsOfKey('/registry/example.org/moons/io')).toEqual({ resource: 'moons.example.org', name: 'io' });
   const definition = '/registry/apiextensions.k8s.io/customresourcedefinitions/sites.example.org';
   expect(partsOfKey(definition)).toEqual({ resource: 'customresourcedefinitions', name: 'sites.example.org' });
-  expect(ask(definition, 'state')?.says).toBe('The API servers serve the kind Site. etcd has 1 object of it.');
+  expect(ask(definition, 'state')?.says).toBe(
+    'The API servers serve the kind Site. etcd stores 1 object of this kind.',
+  );
 });
 
 it('leads from a change of a custom resource through the operator to its Deployment', async () => {
@@ -67,10 +69,13 @@ it('leads from a change of a custom resource through the operator to its Deploym
     ]),
   );
   expect(chainOfCommand(model, history.chains.list.at(-1)?.id).steps.map(({ says }) => says)).toContain(
-    'The pod operator on worker-1 reacts: it changes Deployment blog (replicas 1 → 2).',
+    'The pod operator on worker-1 gets a watch event from the API server, and changes Deployment blog (replicas 1 → 2).',
   );
   expect(writes(BLOG)).toEqual(['Site blog: created by you', 'Site blog: Ready is True', 'Site blog: copies 1 → 2']);
-  expect(ask(BLOG, 'state')).toMatchObject({ says: 'Its status says: Ready.', details: ['It owns Deployment blog.'] });
+  expect(ask(BLOG, 'state')).toMatchObject({
+    says: 'It reports this status: Ready.',
+    details: ['It owns Deployment blog.'],
+  });
 });
 
 it('shows a custom resource above the workload that it owns', () => {

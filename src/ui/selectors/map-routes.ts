@@ -90,12 +90,16 @@ function route(layout: Layout, a: Place, b: Place, raft: boolean): Point[] {
     case 'WW':
       return [...outOfWorker(layout, a), ...[...outOfWorker(layout, b)].reverse()];
     case 'WO':
-      return [...outOfWorker(layout, a), { x: lanes.data, y: middleOf(b) }, { x: b.x, y: middleOf(b) }];
+      return [
+        ...outOfWorker(layout, a, lanes.external),
+        { x: lanes.external, y: middleOf(b) },
+        { x: b.x, y: middleOf(b) },
+      ];
     case 'OO':
       return [
         { x: a.x, y: middleOf(a) },
-        { x: lanes.data, y: middleOf(a) },
-        { x: lanes.data, y: middleOf(b) },
+        { x: lanes.sites, y: middleOf(a) },
+        { x: lanes.sites, y: middleOf(b) },
         { x: b.x, y: middleOf(b) },
       ];
     case 'CO':
@@ -173,13 +177,13 @@ function intoWorker(layout: Layout, place: Place, _from: number): Point[] {
   ];
 }
 
-function outOfWorker(layout: Layout, place: Place): Point[] {
+function outOfWorker(layout: Layout, place: Place, lane = layout.lanes.data): Point[] {
   const y = dataPort(place);
   const edge = place.x + place.width;
   if (layout.lanes.data - edge < 40)
     return [
       { x: edge, y },
-      { x: layout.lanes.data, y },
+      { x: lane, y },
     ];
   const gap = place.y + place.height + 5;
   const x = edge + 9;
@@ -187,15 +191,15 @@ function outOfWorker(layout: Layout, place: Place): Point[] {
     { x: edge, y },
     { x, y },
     { x, y: gap },
-    { x: layout.lanes.data, y: gap },
+    { x: lane, y: gap },
   ];
 }
 
 function outside(layout: Layout, place: Place): Point[] {
-  const { bottom, data } = layout.lanes;
+  const { bottom, external } = layout.lanes;
   return [
-    { x: data, y: bottom },
-    { x: data, y: middleOf(place) },
+    { x: external, y: bottom },
+    { x: external, y: middleOf(place) },
     { x: place.x, y: middleOf(place) },
   ];
 }

@@ -28,7 +28,7 @@ export function shownLoad(world: World, uid: string, isVeiled = false): ShownLoa
   return {
     percent,
     words,
-    use: `${load.cpu}m of ${limit === undefined ? `the machine's ${CORES} cores` : `its limit of ${limit}m`}`,
+    use: `${load.cpu}m of ${limit === undefined ? `the machine's ${CORES} cores` : `its ${limit}m limit`}`,
   };
 }
 

@@ -41,7 +41,7 @@ export async function saveNow(): Promise<void> {
   const saved = await listSavedRuns();
   const { id, problem } = useAutosave.getState();
   if (problem !== undefined || !saved.some((run) => run.id === id))
-    throw new Error(problem ?? 'The autosave has not started.');
+    throw new Error(problem ?? "Autosave hasn't started yet.");
 }
 
 /** Saves each run of the page under an id of its own, so tabs never overwrite each other. */
@@ -186,7 +186,7 @@ class Saver {
       if (stored.isClosed) unsaved.set(stored.id, stored);
       const isFull = error instanceof DOMException && error.name === 'QuotaExceededError';
       useAutosave.setState({
-        problem: isFull ? "The browser's storage is full." : `The browser blocks its storage: ${messageOf(error)}`,
+        problem: isFull ? "The browser's storage is full." : `Browser storage is blocked: ${messageOf(error)}`,
       });
     } finally {
       this.#writing--;

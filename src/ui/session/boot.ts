@@ -75,7 +75,7 @@ export async function replay(
   // Tells the page the new speed.
   await session.pause();
   await shown(trace, status.now);
-  if (status.error !== undefined) return { kind: 'different', text: `The replay has failed: ${status.error}` };
+  if (status.error !== undefined) return { kind: 'different', text: `The replay failed: ${status.error}` };
   if (status.now < until) return undefined;
   return judgeReplay(recording, { hash: status.hash, story: trace.getState().live.model.story.story() });
 }

@@ -54,7 +54,7 @@ function startWorker(lost: (failure: Failure) => unknown): Worker {
     if (!isLoaded && loadAgain()) return;
     lost({
       title: 'The simulation stopped',
-      text: 'Its thread ended with an error. Start again with the same seed to see the same run.',
+      text: 'Its thread crashed. Start again with the same seed to reproduce the run.',
       detail: isLoaded ? event.message : 'The thread could not be loaded.',
     });
   });

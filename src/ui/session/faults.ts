@@ -26,7 +26,7 @@ export async function injectFault({ state, trace }: RunStores, command: string):
     // The page shows faults with a delay, so only the run knows whether something is broken.
     return command === 'heal all'
       ? { text: 'Nothing is broken', bad: false }
-      : { text: 'Nothing happened: the target was gone by then', bad: true };
+      : { text: 'Nothing happened because the target no longer existed', bad: true };
   } catch (error) {
     return { text: messageOf(error), bad: true };
   }

@@ -1,6 +1,6 @@
 import type { RunStores } from './run-state.ts';
 
-export const REPLAYING = 'The recording is still being replayed: wait for its end, or choose "End here".';
+export const REPLAYING = 'The recording is still being replayed. Wait for it to finish, or choose "End here".';
 
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);

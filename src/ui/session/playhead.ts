@@ -60,7 +60,7 @@ export function createPlayhead(run: RunStores, control: Control): Playhead {
     stopReplay();
     const first = oldest(live.model.journal);
     const moment = Math.max(first, Math.round(at));
-    if (first > 0 && at < first) tell(run, `To save memory, the page keeps the past only from ${duration(first)} on.`);
+    if (first > 0 && at < first) tell(run, `To save memory, history before ${duration(first)} was discarded.`);
     if (moment >= live.status.now) return backToNow();
     const { speed } = status;
     const model = pictureAt(live.model, moment, speed);
@@ -114,7 +114,7 @@ function startReplay(trace: TraceStore, ended: () => void): Replay {
   const { guard } = trace.getState().live.model;
   const pump = createPump(
     picture,
-    (event) => guard('The view of the past', () => foldPicture(picture, event)),
+    (event) => guard('The history view', () => foldPicture(picture, event)),
     redraw,
     browser,
   );

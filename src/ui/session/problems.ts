@@ -36,12 +36,12 @@ export function logError(error: unknown): void {
   isLogging = false;
 }
 
-export const CHECK_CONNECTION = 'A part of the page could not be loaded. Check your connection, and try again.';
+export const CHECK_CONNECTION = 'Part of the page could not be loaded. Check your connection and try again.';
 
 export function reportUnexpected(error: unknown): void {
   const text = isLoadError(error)
     ? CHECK_CONNECTION
-    : 'The page met an error. Your last action may have had no effect.';
+    : 'An unexpected error occurred. Your last action may not have taken effect.';
   reportProblem(text, error);
 }
 

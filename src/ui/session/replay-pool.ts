@@ -33,7 +33,7 @@ function startWorker(): PoolThread<Remote<Replayer>> {
   const failure = new Promise<never>((_, reject) => {
     worker.addEventListener('error', (event) => {
       event.preventDefault();
-      reject(new Error(event instanceof ErrorEvent ? event.message : 'Its thread could not be loaded.'));
+      reject(new Error(event instanceof ErrorEvent ? event.message : 'The replay thread could not be loaded.'));
     });
   });
   return { api: wrap<Replayer>(worker), failure, terminate: () => worker.terminate() };

@@ -67,13 +67,13 @@ it('goes on when readers of the trace throw, and names each one once', async () 
   expect(model.world.members.get('cp-1')?.role).toBe('leader');
   expect(run.trace.getState().status.now).toBe(9);
   expect(told.toSorted()).toEqual([
-    'A part of the page',
+    'Part of the page',
     `The check "${electionSafety.name}"`,
+    'The cluster view',
     'The history',
     'The judge',
     'The notice "leader-elected"',
-    'The picture of the cluster',
-    "The run's story",
+    'The run summary',
     'The terminal',
   ]);
 });

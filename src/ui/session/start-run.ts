@@ -77,11 +77,11 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
     const { workers } = report;
     if (workers !== undefined) run.state.setState({ workers });
     if (workers?.kind === 'failed') {
-      tell(run, `${workers.reason} The cluster goes on where it runs now.`, true);
+      tell(run, `${workers.reason} The cluster keeps running as before.`, true);
       void checkForUpdate();
     }
     if (report.input?.kind === 'worker-lost') void checkForUpdate();
-    guard('The copy of your work', () => run.work.hear(report));
+    guard('The backup of your work', () => run.work.hear(report));
   };
   const opening = launch?.open(watch, hear) ?? hub.open(run.options, watch, hear);
   const openGateway = (opened: HubRun): void => {
@@ -158,16 +158,16 @@ function endsInTime(work: Promise<unknown>): Promise<boolean> {
   });
 }
 
-const EARLY = 'The replay ended here. The run is paused, and it is yours now.';
-const CONTINUED = 'Your run continues where you left it.';
+const EARLY = 'The replay ended here. The run is paused, and you can take over.';
+const CONTINUED = 'Your run has resumed where you left off.';
 const ONE_THREAD =
-  'This browser has no nested module workers, so the whole cluster runs in one thread. A current Firefox, Chrome, Edge or Safari has them.';
-const A_PART = 'A part of the page';
+  "This browser doesn't support nested module workers, so the whole cluster runs in one thread. Recent versions of Firefox, Chrome, Edge and Safari support them.";
+const A_PART = 'Part of the page';
 const STOPPED = {
   title: 'The simulation stopped',
-  text: 'An error of Kubarium ended this run. Your files are safe: start again, or choose another seed or size.',
+  text: 'An internal error ended this run, but your files are safe. Start again, or choose another seed or size.',
 };
 const NOT_STARTED = {
   title: 'The cluster could not be started',
-  text: 'Nothing was lost: start again, or choose another seed or size.',
+  text: 'Nothing was lost. Start again, or choose another seed or size.',
 };

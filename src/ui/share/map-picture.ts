@@ -15,7 +15,7 @@ export async function pictureOf(element: HTMLElement): Promise<Blob> {
   const canvas = Object.assign(document.createElement('canvas'), { width: width * SCALE, height: height * SCALE });
   canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
   const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
-  if (blob === null) throw new Error('The browser could not draw the picture.');
+  if (blob === null) throw new Error('The browser could not render the image.');
   return blob;
 }
 

@@ -16,7 +16,7 @@ export function goTo(run: Run, at: Micros): void {
   const first = oldest(run.trace.getState().live.model.journal);
   run.playhead.lookAt(at);
   if (at < first)
-    tell(run, `The page keeps this long run only from ${duration(first)} on, not from ${duration(at)}.`, true);
+    tell(run, `This run is long, so its history only goes back to ${duration(first)}, not ${duration(at)}.`, true);
 }
 
 /** Shows what the sender saw. */

@@ -33,8 +33,8 @@ export function offerLink(recording: Recording): { readonly link: string } | { r
   const size =
     link === undefined
       ? 'This run is too large for a link.'
-      : `The link would have ${thousands(link.length)} characters.`;
+      : `The link would be ${thousands(link.length)} characters long.`;
   return {
-    reason: `${size} Chats and mail programs cut links above ${thousands(MAX_LINK_LENGTH)} characters, so send the file.`,
+    reason: `${size} Chat and email apps truncate links over ${thousands(MAX_LINK_LENGTH)} characters, so send the file instead.`,
   };
 }

@@ -21,9 +21,8 @@ export function InvitationCard(): ReactNode {
     <section className={css.card} aria-label="Shared run">
       <h2>{title || 'A shared run'}</h2>
       <p role="status">
-        This run is {duration(until)} long. The sender saw {moment === until ? 'its end' : `it at ${duration(moment)}`}.{' '}
-        {wish !== undefined && 'The page first calculates the run.'}
-        {verdict?.kind === 'same' && verdict.text}
+        This run is {duration(until)} long. It was shared at {moment === until ? 'the end' : duration(moment)}.{' '}
+        {wish !== undefined && 'Computing the run first.'} {verdict?.kind === 'same' && verdict.text}
       </p>
       <div className={css.buttons}>
         <button type="button" className={MAIN} disabled={wish === 'play'} onClick={() => grant(invitation, 'play')}>
@@ -57,7 +56,11 @@ export function DifferenceCard(): ReactNode {
     goTo(run, at);
   };
   return (
-    <section className={css.card} role="alert" aria-label={isOld ? 'A run of an older release' : 'The replay differs'}>
+    <section
+      className={css.card}
+      role="alert"
+      aria-label={isOld ? 'A run from an older release' : 'The replay differs'}
+    >
       <p>
         {text.split('`').map((part, index) =>
           index % 2 === 0 ? (

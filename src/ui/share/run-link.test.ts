@@ -62,16 +62,18 @@ describe('a link', () => {
     fc.assert(fc.property(fc.array(input), holds), { seed: 1, numRuns: 150 });
   });
 
-  it('says that it lost its end, wherever it was cut', () => {
+  it('says that it is incomplete, wherever it was cut', () => {
     for (let length = 1; length < LINK.length; length++)
-      expect(() => open(LINK.slice(0, length))).toThrow('This link lost its end on the way');
+      expect(() => open(LINK.slice(0, length))).toThrow('This link is incomplete');
   });
 
   it('opens nothing if any character was changed or lost', () => {
     for (let place = 2; place < LINK.length; place++)
       for (const other of [LINK[place] === 'a' ? 'b' : 'a', ''])
-        expect(() => open(LINK.slice(0, place) + other + LINK.slice(place + 1))).toThrow(/^This link .* on the way/);
-    expect(() => open(LINK.replace('0123', '3210'))).toThrow('This link was changed on the way');
+        expect(() => open(LINK.slice(0, place) + other + LINK.slice(place + 1))).toThrow(
+          /^This link (is incomplete|has been altered)/,
+        );
+    expect(() => open(LINK.replace('0123', '3210'))).toThrow('This link has been altered');
   });
 
   it('survives wrapped lines and the punctuation of a sentence', () => {
@@ -101,7 +103,7 @@ describe('a link', () => {
       0.6 * oldLink(JSON.stringify({ ...RUN, inputs: recording.inputs })).length,
     );
     for (let length = 4; length < old.length - 1; length++)
-      expect(() => open(old.slice(0, length))).toThrow('lost its end');
+      expect(() => open(old.slice(0, length))).toThrow('truncated or altered');
   });
 });
 
@@ -114,7 +116,7 @@ it('Share offers a link up to 2,000 characters, and otherwise gives the reason f
   vi.unstubAllGlobals();
   expect(offers).toEqual([
     { link: expect.stringMatching(/^https:\/\/example.com\/k\/#r=.{1500,1975}$/) },
-    { reason: expect.stringMatching(/^The link would have 2,\d{3} characters\. .* above 2,000 characters/) },
+    { reason: expect.stringMatching(/^The link would be 2,\d{3} characters long\. .* over 2,000 characters/) },
     { reason: expect.stringContaining('too large for a link') },
   ]);
 });

@@ -93,7 +93,7 @@ function inflateOldLink(data: string): string {
   } catch (error) {
     if (error instanceof LinkError) throw error;
   }
-  throw new LinkError('The link is damaged', 'It lost its end or was changed on the way. Ask for it once more.');
+  throw new LinkError('The link is damaged', 'It was truncated or altered along the way. Ask for a new link.');
 }
 
 /** Throws RecordingError. */

@@ -97,7 +97,8 @@ function Contents(): ReactNode {
   return (
     <p>
       The run opens at {moment}, in the {view} view{selected !== undefined && `, with ${selected} selected`}. It
-      contains everything that you did, also your Secrets. A file keeps all branches, and a link keeps the shown one.
+      contains everything you did, including your Secrets. A file includes all branches, and a link only the current
+      one.
     </p>
   );
 }

@@ -20,7 +20,7 @@ export function Slides({ title }: { readonly title: string }): ReactNode {
   };
   const savePicture = async (): Promise<void> => {
     const map = document.querySelector<HTMLElement>('main[aria-label$="of the cluster"], [data-cutaway]');
-    if (map === null) throw new Error('The page shows no map at the moment.');
+    if (map === null) throw new Error("The map isn't visible right now.");
     download(`kubarium-${run.view.getState().mode}.png`, await pictureOf(map), 'image/png');
   };
   const button = (label: string, action: () => Promise<void>): ReactNode => (

@@ -31,7 +31,7 @@ it('a file keeps two branches, also inside an autosave, and the shown one tells 
   const recording: unknown = JSON.parse(textOf('format-2-branches.json'));
   expect(parseSavedRun({ format: 'kubarium-autosave/1', id: 'a', savedAt: 1, recording })?.recording).toEqual(FILE);
   expect(FILE.story?.commands.map(({ status }) => status)).toEqual([0, 0, 1, 0]);
-  expect(await messageOf(FILE)).toMatch(/tells the same story\.$/);
+  expect(await messageOf(FILE)).toMatch(/has the same outcome\.$/);
 });
 
 it('a link keeps its title, moment and view, and tells its story', async () => {
@@ -41,13 +41,13 @@ it('a link keeps its title, moment and view, and tells its story', async () => {
     view: { mode: 'machines', selected: { kind: 'machine', host: 'worker-2' } },
   });
   expect(LINK.story?.notices).toContainEqual({ at: 77_000_000, kind: 'node-not-ready', about: 'worker-2' });
-  expect(await messageOf(LINK)).toMatch(/tells the same story\.$/);
+  expect(await messageOf(LINK)).toMatch(/has the same outcome\.$/);
 });
 
 it('the recorded names count: with another seed, the deletion needs them', async () => {
   const other = { ...LINK, seed: 2, until: 28_000_000 };
-  expect(await messageOf(other)).toContain('tells the same story');
+  expect(await messageOf(other)).toContain('has the same outcome');
   expect(await messageOf({ ...other, choices: {} })).toMatch(
-    /At 0:25, `kubectl delete pod web-\S+` ended with 1; the recording has 0\.$/,
+    /At 0:25, `kubectl delete pod web-\S+` exited with code 1 instead of the recorded 0\.$/,
   );
 });

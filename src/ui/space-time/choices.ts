@@ -19,7 +19,7 @@ export function choicesOf({ proposals, elections, answers }: History): Choice[] 
       proposals.items.filter(({ text = '' }) => /^\S+ \/(?!registry\/(events|ipaddresses|ranges)\/)/.test(text)),
     ).map(({ at, index, cause, text = '' }): Choice => ({
       of: { kind: 'write', index, cause },
-      text: `${instant(at)} write of ${shorten(text.replace(/^\S+ /, ''))}`,
+      text: `${instant(at)} write to ${shorten(text.replace(/^\S+ /, ''))}`,
     })),
     ...newest(elections.items).map(({ at, term, host }): Choice => ({
       of: { kind: 'election', term },
@@ -27,7 +27,7 @@ export function choicesOf({ proposals, elections, answers }: History): Choice[] 
     })),
     ...newest(answers.items).map((visit): Choice => ({
       of: { kind: 'visit', cause: visit.cause ?? '' },
-      text: `${instant(visit.at)} ${{ served: 'visit', slow: 'slow visit', failed: 'failed visit' }[outcomeOf(visit)]} of ${visit.url}`,
+      text: `${instant(visit.at)} ${{ served: 'request', slow: 'slow request', failed: 'failed request' }[outcomeOf(visit)]} to ${visit.url}`,
     })),
   ];
 }

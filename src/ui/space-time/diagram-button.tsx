@@ -20,7 +20,7 @@ export function DiagramButton({
   };
   return (
     <button type="button" className={className} onClick={open}>
-      Diagram of the {of.kind}
+      Diagram of the {of.kind === 'visit' ? 'request' : of.kind}
     </button>
   );
 }

@@ -245,11 +245,11 @@ const LINE: readonly Point[] = [
 const ink = { stroke: 'var(--ink-2)', strokeWidth: 2.2 };
 
 const KEYS: readonly (readonly [x: number, text: string, mark: ReactNode])[] = [
-  [16, 'did cause it', <path key="" d="M0 0H26" {...ink} />],
+  [16, 'caused it', <path key="" d="M0 0H26" {...ink} />],
   [146, 'could have known of it', <Other key="" points={LINE} relation="known" />],
   [340, 'concurrent, or later', <Other key="" points={LINE} relation="concurrent" />],
-  [506, 'request', <circle key="" cx={20} r={4.5} fill="var(--ink-2)" {...ink} />],
-  [596, 'answer', <circle key="" cx={20} r={4.5} fill="none" {...ink} />],
+  [492, 'request', <circle key="" cx={20} r={4.5} fill="var(--ink-2)" {...ink} />],
+  [582, 'response', <circle key="" cx={20} r={4.5} fill="none" {...ink} />],
   [684, 'lost', <path key="" d={BURST} transform="translate(18 0)" {...ink} stroke="var(--fault-mark)" />],
   [764, 'stalled', <path key="" d="M0 0H26" strokeDasharray="6 5" {...ink} />],
   [852, 'leader', <path key="" d={CROWN} transform="translate(10 -7) scale(1.6)" />],

@@ -70,18 +70,18 @@ function roleMarks(records: Records, until: Micros): Mark[] {
         (one) => one.source === source && one.at < at && one.note.type === 'raft.role' && one.note.term === note.term,
       );
       if (began === undefined || note.vote === undefined) return [];
-      const does = `writes its vote for ${note.vote} in term ${note.term} to its disk`;
+      const does = `writes its vote for ${note.vote} in term ${note.term} to disk`;
       return [markOf(lane, began.at, `fsync: votes for ${note.vote}`, does, { kind: 'fsync', until: at })];
     }
     if (note.type !== 'raft.role') return [];
     if (note.role === 'pre-candidate')
       return [
-        markOf(lane, at, 'times out', 'has heard no leader, and its election time-out runs out', {
+        markOf(lane, at, 'times out', 'reaches its election timeout without hearing from a leader', {
           after: 'no heartbeat',
         }),
       ];
     return note.role === 'leader'
-      ? [markOf(lane, at, 'wins', `has a majority of the votes and leads term ${note.term}`, { kind: 'crown' })]
+      ? [markOf(lane, at, 'wins', `wins a majority and becomes leader for term ${note.term}`, { kind: 'crown' })]
       : [];
   });
 }

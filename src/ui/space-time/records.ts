@@ -26,7 +26,7 @@ export interface Records extends Source {
   readonly lanes: Map<string, Lane & { readonly place: number }>;
 }
 
-export const GONE = 'The page no longer has its records.';
+export const GONE = 'Its history is no longer stored.';
 
 /** The kernel records some packets a little before their time. */
 const DISORDER: Micros = 100_000;
@@ -117,7 +117,7 @@ export function arrowOf(records: Records, packet: Packet, label = textIn(packet)
   const resent = delivery !== undefined && delivery.at > packet.at ? delivery.at : undefined;
   const arrow = plainArrow(records, packet, label);
   const fate =
-    delivery === undefined ? ', but it does not arrive' : resent === undefined ? '' : ', but it is stalled at first';
+    delivery === undefined ? ', but it does not arrive' : resent === undefined ? '' : ', but it stalls at first';
   return {
     ...arrow,
     until: delivery?.arrives ?? packet.at,

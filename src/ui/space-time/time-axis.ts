@@ -34,7 +34,7 @@ function gapsOf(items: readonly Item[], times: readonly Micros[]): Gap[] {
 
 function nameOf(items: readonly Item[], from: Micros, to: Micros): string {
   const lasting = items.filter((item) => item.at <= from && item.until >= to).sort((a, b) => a.until - b.until)[0];
-  if (lasting?.kind === 'arrow') return lasting.resent === undefined ? 'on its way' : 'stalled';
+  if (lasting?.kind === 'arrow') return lasting.resent === undefined ? 'in flight' : 'stalled';
   if (lasting !== undefined) return 'fsync';
   const next = items.filter((item) => item.at === to);
   return (

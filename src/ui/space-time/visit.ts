@@ -42,7 +42,10 @@ export function visitEpisode(source: Source, cause: string): Episode | NoEpisode
   const visitor = laneOf(records, 'internet/internet');
   const result =
     answer === undefined
-      ? markOf(visitor, at, 'gives up', `gives up after ${span(took)}: ${error}`, { kind: 'fault', after: 'no answer' })
+      ? markOf(visitor, at, 'gives up', `gives up after ${span(took)}: ${error}`, {
+          kind: 'fault',
+          after: 'no response',
+        })
       : markOf(
           visitor,
           at,
@@ -54,33 +57,37 @@ export function visitEpisode(source: Source, cause: string): Episode | NoEpisode
     ...records.events.flatMap((event) => handshakeOf(records, event, cause)).slice(0, MAX_MESSAGES),
     ...packets.map((packet) => ({
       ...arrowOf(records, packet, textIn(packet).slice(0, 40) || 'data'),
-      after: 'no answer',
+      via: routing(
+        records,
+        source.history.trips.items.findLast(({ connection }) => connection === packet.connection)?.rules ?? [],
+      ).via,
+      after: 'no response',
     })),
     result,
   ];
   return finish(
     records,
-    `A visit of ${url}`,
+    `A request to ${url}`,
     items.filter(({ until }) => until <= at),
     packets,
   );
 }
 
-const rulesLane = (records: Records, host: string): string => addLane(records, host, 'packet rules', 'rules');
+const rulesLane = (records: Records, host: string): string => addLane(records, host, 'iptables rules', 'rules');
 
 function packet(lane: string, to: string, at: Micros, until: Micros, label: string, says: string): Arrow {
   return { kind: 'arrow', lane, to, at, until, label, says, hue: 'pod', isAnswer: false, isLost: false };
 }
 
-/** The first rule that changed the destination of a connection. */
+/** The first rule that changed the destination of a connection. Every later packet passes that node too, in both directions. */
 function routing(records: Records, rules: readonly RuleHit[]): { via?: string; note: string; label: string } {
   const hit = rules.find(destinationOf);
   if (hit === undefined) return { note: '', label: 'SYN' };
   const address = destinationOf(hit) ?? '';
   return {
     via: rulesLane(records, hit.host),
-    note: ` A rule on ${hit.host} leads it to ${address}.`,
-    label: `SYN, led to ${address}`,
+    note: ` An iptables rule on ${hit.host} forwards it to ${address}.`,
+    label: `SYN, routed to ${address}`,
   };
 }
 
@@ -97,7 +104,7 @@ function handshakeOf(records: Records, event: TraceEvent, cause: string): Item[]
         ...packet(lane, to, event.at, event.at, label, says),
         via: via === to ? undefined : via,
         isLost: true,
-        after: 'no answer',
+        after: 'no response',
       },
     ];
   }
@@ -121,12 +128,16 @@ function handshakeOf(records: Records, event: TraceEvent, cause: string): Item[]
   const dialled = event.state === 'open' ? event.dialled : event.to;
   const why = stopper?.comment === undefined ? '' : `: ${stopper.comment}`;
   const [answer, does] =
-    event.state === 'open' ? ['SYN-ACK', 'takes the connection'] : [`refused${why}`, `refuses it${why}`];
+    event.state === 'open' ? ['SYN-ACK', 'accepts the connection'] : [`refused${why}`, `refuses it${why}`];
   return [
     {
       ...packet(lane, to, began, turn, label, `${called(lane)} connects to ${dialled}.${note}`),
       via: via === to ? undefined : via,
     },
-    { ...packet(to, lane, turn, event.at, answer, `${called(to)} ${does}.`), isAnswer: true },
+    {
+      ...packet(to, lane, turn, event.at, answer, `${called(to)} ${does}.`),
+      via: via === to ? undefined : via,
+      isAnswer: true,
+    },
   ];
 }

@@ -50,7 +50,7 @@ export function writeEpisode(
   const commit = raft.items.find(({ label }) => label === 'commit');
   const end = Math.max(replies.at(-1)?.until ?? Infinity, commit?.at ?? 0);
   const own = [...requests, ...raft.items, ...replies].filter((item) => item.at <= end);
-  if (own.length === 0) return { reason: entry === undefined ? 'No request of it left its sender.' : GONE };
+  if (own.length === 0) return { reason: entry === undefined ? 'The request was never sent.' : GONE };
   const last = Math.min(end, Math.max(...own.map(({ until }) => until)));
   const faults = faultMarks(records, [...records.start.members.keys()], records.from, last);
   const title =
@@ -195,12 +195,12 @@ function marksOf(records: Records, { index, term, at: since, leader }: Appended,
   const stored =
     durable === undefined
       ? markOf(lane, appended, 'append', `appends entry ${index} to its log`)
-      : markOf(lane, appended, 'fsync', `appends entry ${index} and writes it to its disk`, {
+      : markOf(lane, appended, 'fsync', `appends entry ${index} and writes it to disk`, {
           kind: 'fsync',
           until: durable,
         });
   if (replaced !== undefined)
-    return [stored, markOf(lane, replaced, 'replaced', `replaces entry ${index} with that of a later leader`)];
+    return [stored, markOf(lane, replaced, 'replaced', `replaces entry ${index} with a newer leader’s entry`)];
   if (committed === undefined) return [stored];
   const does =
     host === leader

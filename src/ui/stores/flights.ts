@@ -2,6 +2,7 @@ import { isPerson } from '../../sim/action.ts';
 import type { Protocol } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { heardLeader } from '../../observe/model/fold-raft.ts';
+import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import { chainOf } from '../../observe/model/history.ts';
 import { hostOf, type World } from '../../observe/model/world.ts';
 import { isRoutine, type Causes } from './routine.ts';
@@ -23,6 +24,8 @@ export interface Flight {
   readonly local: boolean;
   /** See `isRoutine`. The map shows such packets only on request. */
   readonly routine: boolean;
+  /** The uid of the Pod that a request arrives at. */
+  readonly pod?: string | undefined;
   /** The link at which a lost or stalled packet ends or waits. */
   where?: readonly [string, string];
   fate?: 'dies' | 'waits';
@@ -151,7 +154,9 @@ function foldPacket(
   const latency = event.arrives === undefined ? 0 : (event.arrives - event.at) / 1_000 / speed;
   const shortest = local || protocol === 'raft' ? SHORTEST : SHORTEST * 1.6 * (path.length - 1);
   const takes = Math.min(LONGEST, Math.max(shortest, latency));
-  flights.live.push({ id, path, line, hue, shape, start, takes, local, column, routine });
+  const isDelivered = protocol === 'pod' && shape === 'request' && !routine && event.arrives !== undefined;
+  const pod = isDelivered ? podOfProcess(world, event.to)?.uid : undefined;
+  flights.live.push({ id, path, line, hue, shape, start, takes, local, column, routine, pod });
   if (!routine && start + takes > flights.vivid && isPersons(causes, event.cause)) flights.vivid = start + takes;
 }
 

@@ -44,7 +44,7 @@ export interface Layout {
   readonly height: number;
   /** Of workers. */
   readonly columns: number;
-  /** Each worker's card is this much wider than it has to be. */
+  /** Each column of workers has this much spare width, for its cards and the traffic beside them. */
   readonly stretch: number;
   /** The cards are wide and low. */
   readonly isLow: boolean;
@@ -67,8 +67,10 @@ export interface Lanes {
   readonly control: number;
   /** Left of the workers. */
   readonly api: number;
-  /** Right of the workers. */
+  /** Right of the workers: between two of them, between them and the outside, and between the sites outside. */
   readonly data: number;
+  readonly external: number;
+  readonly sites: number;
   /** Below everything. */
   readonly bottom: number;
   /** Above the load balancer, for links that bypass it. */
@@ -110,6 +112,12 @@ const CONTROL_PORT = 32;
 /** The distance of the etcd ring's centre from the left edge of its card. */
 export const RING_LEFT = 31;
 
+/** Spare width goes to the traffic's lanes first, and the rest to the workers' cards. */
+const MAX_TRAFFIC_ROOM = 48;
+
+/** The stretch at which a worker's card is this much wider than it has to be. */
+export const stretchForCards = (extra: number): number => (extra > 0 ? extra + MAX_TRAFFIC_ROOM : extra);
+
 export function ringOf({ x, y, height }: Box): Point {
   return { x: x + RING_LEFT, y: y + height / 2 };
 }
@@ -142,11 +150,14 @@ export function layoutOf(machines: readonly MachineInfo[], stretch = 0, prefersL
   const isLow = prefersLow && grid.step === STEP && workers.length <= MOST_LARGE;
   const [cards, step] = isLow ? [LOW_CARD, LOW_STEP] : [CARD, grid.step];
   const least = step === SMALL_STEP ? CARD.small : cards.worker;
-  const card = { ...least, width: least.width + stretch };
+  const spared = Math.min(MAX_TRAFFIC_ROOM, stretch);
+  const gutter = spared * columns;
+  const card = { ...least, width: least.width + stretch - spared };
   const controlLeft = etcd.length === 0 ? LEFT : LEFT + ETCD_COLUMN;
   const controlRight = controlLeft + cards.control.width;
   const workersLeft = controlRight + 102;
   const right = workersLeft + columns * card.width + (columns - 1) * COLUMN_GAP;
+  const outsideLeft = right + gutter + 22;
   const middle = TOP + CONTROL_PORT + (rows * step - (isLow ? LOW_STEP : STEP)) / 2;
   const bottom = TOP + rows * step - 3;
   const places = new Map<string, Place>();
@@ -164,9 +175,9 @@ export function layoutOf(machines: readonly MachineInfo[], stretch = 0, prefersL
     laptop: { x: 6, y: gateway ? middle - 74 : middle - 32, width: 72, height: 64 },
     door: { x: 6, y: middle + 10, width: 72, height: 64 },
     balancer: { x: controlRight + 23, y: middle - 31, width: 54, height: 62 },
-    internet: { x: right + 22, y: middle - 97, width: OUTSIDE, height: 62 },
-    cloud: { x: right + 22, y: middle - 18, width: OUTSIDE, height: 62 },
-    registry: { x: right + 22, y: middle + 35, width: OUTSIDE, height: 62 },
+    internet: { x: outsideLeft, y: middle - 97, width: OUTSIDE, height: 62 },
+    cloud: { x: outsideLeft, y: middle - 18, width: OUTSIDE, height: 62 },
+    registry: { x: outsideLeft, y: middle + 35, width: OUTSIDE, height: 62 },
   };
   const cloud = machines.some((machine) => machine.role === 'cloud');
   for (const machine of machines) {
@@ -184,7 +195,7 @@ export function layoutOf(machines: readonly MachineInfo[], stretch = 0, prefersL
       ...(etcd.length === 0 ? [] : [{ name: 'etcd', x: LEFT, y: caption }]),
       { name: 'control plane', x: controlLeft, y: caption },
       { name: 'workers', x: workersLeft, y: caption },
-      { name: 'outside', x: right + 22, y: caption },
+      { name: 'outside', x: outsideLeft, y: caption },
     ],
     bands: grid.bands.map(({ name, row }, i) => ({
       name,
@@ -193,7 +204,7 @@ export function layoutOf(machines: readonly MachineInfo[], stretch = 0, prefersL
       width: right - LEFT + 21,
       height: ((grid.bands[i + 1]?.row ?? grid.end) - row) * step - 3,
     })),
-    width: right + OUTSIDE + 27,
+    width: outsideLeft + OUTSIDE + 5,
     height: bottom + 7,
     columns,
     stretch,
@@ -204,6 +215,8 @@ export function layoutOf(machines: readonly MachineInfo[], stretch = 0, prefersL
       control: controlRight + 12,
       api: controlRight + 89,
       data: right + 12,
+      external: right + 12 + gutter / 2,
+      sites: right + 12 + gutter,
       bottom,
       over,
       middle,

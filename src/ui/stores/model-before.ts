@@ -167,6 +167,12 @@ function chainsAt({ list }: CommandChains, last: Micros): CommandChains {
       ...(hasEnded ? { ended } : { printed: '' }),
       causes: new Map(later < 0 ? causes : causes.slice(0, later)),
       servers: new Map(command.servers),
+      watches: new Map(
+        [...command.watches].flatMap(([process, all]) =>
+          until(all, last).length > 0 ? [[process, until(all, last)]] : [],
+        ),
+      ),
+      relayed: new Map(command.relayed),
       packets: until(command.packets, last),
       calls: until(command.calls, last),
       notes: until(command.notes, last),

@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand';
 import type { Inside } from '../../observe/model/cutaways.ts';
-import type { FollowStep } from '../../observe/model/follow-step.ts';
+import type { FollowStep, Highlight } from '../../observe/model/follow-step.ts';
 import type { DiagramOf, Target } from '../../observe/model/target.ts';
 
 export type InspectorTab = 'why' | 'yaml' | 'events' | 'logs' | 'belief' | 'rules';
@@ -32,6 +32,14 @@ export interface Pull {
   readonly far: boolean;
 }
 
+/** An open "Follow my command" or "Follow a request". */
+export interface Followed {
+  readonly kind: 'command' | 'request';
+  /** Default: the latest. */
+  readonly id?: string | undefined;
+  readonly step?: FollowStep | undefined;
+}
+
 export interface ViewState {
   readonly mode: Mode;
   /** The cutaway that takes the place of the map. Setting `mode` closes it. */
@@ -59,6 +67,8 @@ export interface ViewState {
   readonly largeLeft: boolean;
   /** The editor has a file open. It stays mounted behind other tabs. */
   readonly edited: boolean;
+  /** The latest request to open a file. It outlives `left`, because the editor may load after the user has switched tabs. */
+  readonly fileRequest?: { readonly file: string };
   readonly believer?: { readonly host: string; readonly program: string } | undefined;
   readonly belief: boolean;
   /** The map also shows heartbeats, lease renewals and health checks. */
@@ -71,13 +81,14 @@ export interface ViewState {
   readonly pull?: Pull | undefined;
   /** The next click or Enter on the map applies this fault. */
   readonly armed?: string | undefined;
-  /** "Follow my command" is open: the id of the command's cause, and the shown step. */
-  readonly follow?: { readonly command: string | undefined; readonly step?: FollowStep | undefined } | undefined;
+  readonly follow?: Followed | undefined;
+  /** The guided tour is open. */
+  readonly isTouring?: boolean;
   readonly entry?: number | undefined;
   /** The question that the user has chosen, and the `targetId` of its subject. `isDirect`: the question opened the inspector. */
   readonly asked?: { readonly about: string; readonly name: string; readonly isDirect: boolean } | undefined;
-  /** The map lights this step of an answer. */
-  readonly lit?: FollowStep | undefined;
+  /** The map lights this step of an answer or of the tour. */
+  readonly lit?: Highlight | undefined;
   /** Messages shows a diagram instead of the list. */
   readonly diagram?: DiagramOf | undefined;
   readonly dialog?:
@@ -136,9 +147,14 @@ export function createViewStore(before?: ViewState): ViewStore {
 /** A chosen tab comes to the front of its pane. */
 function frontAfter({ left, right }: Partial<ViewState>): Partial<ViewState> {
   if (left?.kind === 'terminal') return { session: left.session, showsRecords: false };
+  if (left?.kind === 'editor' && left.file !== undefined)
+    return { edited: true, showsRecords: false, fileRequest: { file: left.file } };
   if (left?.kind === 'editor') return { edited: true, showsRecords: false };
   return right === undefined ? {} : { showsRecords: true };
 }
+
+/** A journey or the tour may show the past, but the user hasn't chosen that moment, so their actions apply to the present. */
+export const isGuided = ({ follow, isTouring = false }: ViewState): boolean => isTouring || follow !== undefined;
 
 export function sameTarget(a: Target | undefined, b: Target | undefined): boolean {
   return a !== undefined && b !== undefined && targetId(a) === targetId(b);

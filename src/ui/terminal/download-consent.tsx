@@ -6,7 +6,7 @@ import app from '../widgets/app.module.css';
 import css from './download-consent.module.css';
 
 const CHOICES: readonly (readonly [Consent, string])[] = [
-  ['refuse', 'Refuse'],
+  ['refuse', 'Deny'],
   ['once', 'Download'],
   ['all', 'Allow all in this run'],
 ];
@@ -21,7 +21,7 @@ export function DownloadConsent(): ReactNode {
       <h2>Allow this download?</h2>
       <p>This run comes from a link or a recording. A command in its terminal wants to read from the real internet:</p>
       <code translate="no">{addressOf(question.request)}</code>
-      <p>GitHub then sees this request and your IP address.</p>
+      <p>GitHub will see this request and your IP address.</p>
       <div>
         {CHOICES.map(([consent, label]) => (
           <button

@@ -3,6 +3,7 @@ import type { Micros } from '../../sim/env.ts';
 import type { Run } from '../session/run.ts';
 import { isPast } from '../stores/trace-store.ts';
 import type { Write } from './screen-writer.ts';
+import { isGuided } from '../stores/view-store.ts';
 import css from './terminal.module.css';
 
 interface Mark {
@@ -29,7 +30,6 @@ export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement,
   let isLifted = false;
   const veil = document.createElement('p');
   veil.className = css.veil ?? '';
-  veil.textContent = 'What follows was printed later. A command that you type starts a branch here.';
 
   const cover = (): void => {
     const screen = terminal.element?.querySelector('.xterm-screen');
@@ -37,6 +37,7 @@ export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement,
     const row = screen.clientHeight / terminal.rows;
     const first = lineAt(shownAt) - terminal.buffer.active.viewportY;
     veil.style.top = `${Math.max(0, first) * row}px`;
+    veil.textContent = `The output below was printed later.${isGuided(run.view.getState()) ? '' : ' Typing a command starts a branch here.'}`;
     place.append(veil);
   };
   /** The line on which the terminal went on after a moment. */
@@ -65,8 +66,7 @@ export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement,
         if (marks.length > MOST_MARKS) for (const old of marks.splice(0, MOST_MARKS / 4)) old.marker.dispose();
       }),
     lift() {
-      // "Follow my command" shows the past, but the user has not chosen a moment.
-      if (run.view.getState().follow !== undefined) run.playhead.backToNow();
+      if (isGuided(run.view.getState())) run.playhead.backToNow();
       if (shownAt === undefined) return;
       isLifted = true;
       veil.remove();

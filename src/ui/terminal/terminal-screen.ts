@@ -273,7 +273,9 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const typist = (lines: readonly string[]): void => {
     ahead = [...ahead, ...lines];
     if (busy)
-      run.view.getState().set({ toast: { text: 'It runs when the command in the terminal ends: Ctrl-C', bad: false } });
+      run.view.getState().set({
+        toast: { text: 'This will run when the current command exits. Press Ctrl-C to stop that one.', bad: false },
+      });
     else ready(prompt);
   };
 

@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
-import { useRunState, useTrace } from '../session/use-run.ts';
+import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
 import { isPast } from '../stores/trace-store.ts';
+import { isGuided } from '../stores/view-store.ts';
 import css from './terminal.module.css';
 
 const PAUSED = 'The run is paused: commands run after you resume it.';
@@ -14,7 +15,8 @@ export function TerminalStatus(): ReactNode {
   const pause = useGuide(({ isOpen }) => (isOpen ? PAUSED_IN_LESSON : PAUSED));
   const isSkipping = useRunState(({ skipping }) => skipping);
   const paused = useTrace((state) => !state.live.status.running) && !isHeld && !isSkipping;
-  const past = useTrace(isPast);
+  const guided = useView(isGuided);
+  const past = useTrace(isPast) && !guided;
   const isReadOnly = useRunState((run) => run.isReadOnly === true);
   const note = past || isReadOnly ? 'A command starts a branch here.' : paused ? pause : '';
   return (

@@ -14,7 +14,7 @@ export const Line = memo(function Line({ end }: { readonly end: number; readonly
   const flags = useVeil() === 'exercise' ? [] : flagsOf(model.history);
   return (
     <div className={css.lane}>
-      <span className={css.name}>{visits.length > 0 ? 'Timeline and visits' : 'Timeline'}</span>
+      <span className={css.name}>{visits.length > 0 ? 'Timeline and traffic' : 'Timeline'}</span>
       <div className={css.track}>
         <svg className={css.strip} viewBox="0 0 360 10" preserveAspectRatio="none" shapeRendering="crispEdges">
           <rect className={css.ground} y={7} width={360} height={1} />

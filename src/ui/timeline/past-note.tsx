@@ -17,7 +17,7 @@ export function PastNote(): ReactNode {
   return (
     <div className={css.past} role="group" aria-label="the past">
       <span
-        title={`${paused ? 'The cluster is paused at its present.' : 'The cluster goes on in the present.'}${packets ? '' : ' The packets of this moment are no longer stored.'}`}
+        title={`${paused ? 'The live cluster is paused.' : 'The live cluster is still running.'}${packets ? '' : ' Packets from this moment are no longer stored.'}`}
       >
         {replaying && 'replaying, '}
         {behind} ago

@@ -124,7 +124,7 @@ export function visitsNear({ visits }: Pick<History, 'visits'>, at: Micros, end:
     count = sum(visits.get(bucket), count);
   const { answered, slow, failed } = count;
   if (answered + failed === 0) return '';
-  return `${answered} of ${answered + failed} ${answered + failed === 1 ? 'visit' : 'visits'} answered${slow > 0 ? `, ${slow} slowly` : ''}`;
+  return `${answered} of ${answered + failed} ${answered + failed === 1 ? 'request' : 'requests'} served${slow > 0 ? `, ${slow} slowly` : ''}`;
 }
 
 export interface Area {

@@ -29,7 +29,7 @@ export function Timeline({ lanes }: { readonly lanes: boolean }): ReactNode {
   return (
     <section className={`${css.timeline} ${hasCharts ? css.charted : lanes ? '' : css.low}`} aria-label="timeline">
       {hasCharts && (
-        <Boundary part="The view of charts" loading={inNote('Loading the charts…')} frame={inNote}>
+        <Boundary part="The chart view" loading={inNote('Loading the charts…')} frame={inNote}>
           <Charts end={scale.end} />
         </Boundary>
       )}
@@ -152,7 +152,7 @@ export const Lanes = memo(function Lanes({ end }: { readonly end: number; readon
           </svg>
         </Lane>
       )}
-      <Lane name="pod phases" tall>
+      <Lane name="Pod phases" tall>
         <svg className={css.spark} viewBox="0 0 360 16" preserveAspectRatio="none">
           {areas.map((area) => (
             <path key={area.shape} className={css[area.shape]} d={area.path} />

@@ -2,6 +2,7 @@ import { useState, type ReactNode } from 'react';
 import { MAYBE_REAL, type Answer } from '../../explain/answers/answer.ts';
 import type { Missing } from '../../explain/answers/duties.ts';
 import { countdown, instant, sinceText } from '../../observe/selectors/time-text.ts';
+import { termMarker } from '../glossary/definitions.tsx';
 import { standInCommand } from '../selectors/command-lines.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun } from '../session/use-run.ts';
@@ -16,7 +17,7 @@ export function AnswerBox({ answer, now }: { readonly answer: Answer; readonly n
   return (
     <section className={`${css.now} ${bad ? '' : css.fine}`} aria-label="answer">
       <p>
-        <b>{says}</b>
+        <b>{termMarker()(says)}</b>
       </p>
       {details.map((text) => (
         <Detail key={text} text={text} longest={image === undefined ? LONGEST : LONGEST / 3} />
@@ -60,7 +61,7 @@ function Detail({ text, longest }: { readonly text: string; readonly longest: nu
   const cut = text.length > longest && !whole;
   return (
     <p className={css.asideText}>
-      {cut ? `${text.slice(0, longest)}… ` : text}
+      {cut ? `${text.slice(0, longest)}… ` : termMarker()(text)}
       {cut && (
         <button type="button" className={css.link} onClick={() => setWhole(true)}>
           more
@@ -81,7 +82,7 @@ function MissingLine({ duty }: { readonly duty: Missing }): ReactNode {
     ...(due === undefined ? [] : [`due at ${instant(due)}`]),
   ];
   return (
-    <p className={css.missing} title="This did not happen, so nothing recorded it.">
+    <p className={css.missing} title="This did not happen, so there is no record of it.">
       <small>{blocker === undefined ? 'late' : 'blocked'}</small> {does}
       {times.length > 0 && ` (${times.join(', ')})`}
       {blocker !== undefined && (

@@ -12,7 +12,7 @@ export function WithoutButton({ action, text }: { readonly action: Named; readon
     <button
       type="button"
       className={css.button}
-      title={`Runs it again in a branch, without this: ${text}`}
+      title={`Replays the run in a branch without this action: ${text}`}
       onClick={() => void load().then(({ branchesOf }) => branchesOf(page).without(action))}
     >
       Without it?

@@ -2,6 +2,8 @@ import { useMemo, type ReactNode } from 'react';
 import { explainWords, type Explanation } from '../../explain/questions/index.ts';
 import type { Step } from '../../explain/why.ts';
 import { messageOf } from '../session/messages.ts';
+import { startFollowing } from '../follow/open.ts';
+import { useRun } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { Target } from '../../observe/model/target.ts';
 import inspector from '../widgets/details.module.css';
@@ -30,6 +32,7 @@ export function ExplanationView({ explanation, now, target, current, show }: Pro
   const { diagram, steps, origin, trial, list, bad, effect } = explanation;
   // A heal is no action of its own: it belongs to its fault.
   const doubts = list !== 'actions' && (bad || effect !== undefined) && origin?.command !== 'heal';
+  const run = useRun();
   const predicts = useVeil() === undefined;
   const shown = predicts ? explanation : { ...explanation, steps: steps.filter(({ by }) => by !== 'future') };
   return (
@@ -45,6 +48,11 @@ export function ExplanationView({ explanation, now, target, current, show }: Pro
       <div className={`${css.actions} ${list === 'history' ? '' : css.sticky}`}>
         {doubts && origin !== undefined && <WithoutButton action={origin} text={origin.text} />}
         {trial !== undefined && <TrialButton command={trial} />}
+        {target?.kind === 'request' && predicts && (
+          <button type="button" className={css.button} onClick={() => startFollowing(run, target)}>
+            Follow this request
+          </button>
+        )}
         {diagram !== undefined && <DiagramButton of={diagram} className={css.button} />}
       </div>
       <ProofSlot explanation={explanation} target={target} />
@@ -63,6 +71,7 @@ export function ExplanationOf({ words }: { readonly words: string }): ReactNode 
     }
   }, [facts, words]);
   const { shown, current, show } = useHeld(present);
-  if (shown.explanation === undefined) return <p className={inspector.empty}>There is no answer: {shown.problem}.</p>;
+  if (shown.explanation === undefined)
+    return <p className={inspector.empty}>No explanation is available: {shown.problem}.</p>;
   return <ExplanationView explanation={shown.explanation} now={shown.now} current={current} show={show} />;
 }

@@ -29,7 +29,7 @@ export function ProofSlot({ explanation, target }: Props): ReactNode {
         <button
           type="button"
           className={css.button}
-          title={`Runs the cluster again without this, and checks the effect: ${origin.text}`}
+          title={`Replays the run without this action and checks the outcome: ${origin.text}`}
           onClick={() => openProof({ run, effect, steps, only: origin })}
         >
           without{' '}
@@ -39,7 +39,7 @@ export function ProofSlot({ explanation, target }: Props): ReactNode {
       <button
         type="button"
         className={css.button}
-        title="Runs the cluster again without your actions, and finds those that were needed"
+        title="Replays the run without your actions to find out which ones caused this"
         onClick={() => openProof({ run, effect, steps })}
       >
         all actions

@@ -5,7 +5,6 @@ import type { Step } from '../../explain/why.ts';
 import { instant, span } from '../../observe/selectors/time-text.ts';
 import chain from '../widgets/details.module.css';
 import { LookInside } from '../inside/look-inside.tsx';
-import { Verdicts } from './verdicts.tsx';
 import type { Held } from './use-facts.ts';
 import css from './why.module.css';
 
@@ -82,14 +81,10 @@ function StepLine({
         {!isUntimed && by !== 'wait' && <time>{instant(at)}</time>}
       </button>
       {schedule !== undefined && (
-        <details>
-          <summary className={chain.link}>
-            {schedule.verdicts.filter(({ rejectedBy }) => rejectedBy === undefined).length} of{' '}
-            {schedule.verdicts.length} nodes fit
-          </summary>
-          <Verdicts schedule={schedule} />
-          <LookInside inside={{ view: 'scheduler', subject: schedule.uid }} label="Look inside the scheduler" />
-        </details>
+        <LookInside
+          inside={{ view: 'scheduler', subject: schedule.uid }}
+          label={`${schedule.verdicts.filter(({ rejectedBy }) => !rejectedBy).length} of ${schedule.verdicts.length} nodes fit: look inside`}
+        />
       )}
     </>
   );
@@ -100,7 +95,7 @@ function StepText({ step }: { readonly step: Step }): ReactNode {
   const { who, does, code } = says;
   return (
     <span className={code === undefined ? undefined : chain.typed} title={code}>
-      {by === 'missing' && <small title="This did not happen, so nothing recorded it.">missing</small>}{' '}
+      {by === 'missing' && <small title="This did not happen, so there is no record of it.">missing</small>}{' '}
       {lasts !== undefined && <b>{span(lasts)}:</b>}{' '}
       {by === 'you' || by === 'fault' ? who : <b translate="no">{who}</b>} {does}{' '}
       {code !== undefined && <code translate="no">{code}</code>}

@@ -89,7 +89,7 @@ function FailureMessage({ part, error, hasTried, retry, buttons }: FailureProps)
     available: 'Reload to get the new version of Kubarium.',
     checking: '',
     // Older browsers remember a failed import until the next reload.
-    none: hasTried ? 'If you are online, a reload helps.' : 'Check your connection.',
+    none: hasTried ? 'If you are online, try reloading.' : 'Check your connection.',
   };
   return (
     <>
@@ -156,7 +156,7 @@ async function loadFailedStyles(): Promise<boolean> {
 export function ReloadButton({ className }: { readonly className?: string }): ReactNode {
   const { save } = useContext(RescueContext);
   const reload = async (): Promise<void> => {
-    let problem = 'The server does not answer, so the page stays open. Try again when you are online.';
+    let problem = "The server isn't responding, so the page wasn't reloaded. Try again when you are online.";
     try {
       const { ok, status } = await fetch(location.href, { cache: 'no-store' });
       if (!ok) throw new Error(`HTTP ${status}`);

@@ -18,9 +18,12 @@ interface Props {
   readonly pictureOf?: (href: string) => string | undefined;
   /** Shows a piece of code in a way of its own. `language`: of a fenced block. Undefined: it shows as usual. */
   readonly codeOf?: (code: string, language?: string) => ReactNode;
+  /** Called once per rendering. Its result decorates the plain text outside links. */
+  readonly createMarker?: (() => (text: string) => ReactNode) | undefined;
 }
 
 interface Context extends Omit<Props, 'text'> {
+  readonly mark: ((text: string) => ReactNode) | undefined;
   readonly depth: number;
 }
 
@@ -32,7 +35,11 @@ export function Markdown({ text, lang, ...rest }: Props): ReactNode {
   const tokens = useMemo(() => parseMarkdown(text), [text]);
   return (
     <div className={css.markdown} lang={lang} data-markdown>
-      {tokens === undefined ? <pre translate="no">{text}</pre> : renderAll(tokens, { ...rest, depth: 0 })}
+      {tokens === undefined ? (
+        <pre translate="no">{text}</pre>
+      ) : (
+        renderAll(tokens, { ...rest, mark: rest.createMarker?.(), depth: 0 })
+      )}
     </div>
   );
 }
@@ -78,7 +85,9 @@ function renderBlock(token: MarkedToken, context: Context): ReactNode {
 function renderInline(token: MarkedToken, context: Context): ReactNode {
   switch (token.type) {
     case 'text':
-      return token.tokens === undefined ? decodeEntities(token.text) : renderAll(token.tokens, context);
+      return token.tokens === undefined
+        ? (context.mark ?? String)(decodeEntities(token.text))
+        : renderAll(token.tokens, context);
     case 'escape':
       return token.text;
     case 'image': {
@@ -105,7 +114,7 @@ function renderInline(token: MarkedToken, context: Context): ReactNode {
 const isComment = (html: string): boolean => html.startsWith('<!--') && html.indexOf('-->') === html.length - 3;
 
 function renderLink({ href, tokens }: Tokens.Link, context: Context): ReactNode {
-  const label = renderAll(tokens, context);
+  const label = renderAll(tokens, { ...context, mark: undefined });
   const url = externalUrl(href);
   if (url !== undefined)
     return (

@@ -49,7 +49,7 @@ function Problems({ children }: { readonly children: ReactNode }): ReactNode {
       {offersUpdate && (
         <p>
           <b>A new version of Kubarium is available.</b> This tab can no longer load parts of the old one.{' '}
-          {save !== undefined && 'After the reload, you can continue with your run and your files.'}
+          {save !== undefined && 'Your run and files will still be there after you reload.'}
         </p>
       )}
       {problems.map(({ text, detail }) => (

@@ -9,7 +9,7 @@ export function Unveiled({ children }: { readonly children: ReactNode }): ReactN
   if (veil !== 'exercise') return children;
   return (
     <p className={css.empty}>
-      The exercise hides the explanation.{' '}
+      The explanation is hidden in this exercise.{' '}
       <button type="button" className={css.link} onClick={askForDiagnosis}>
         Show the diagnosis
       </button>

@@ -1,5 +1,8 @@
 import { chooseTheme, useTheme } from '../../base/theme.ts';
 import { opens, type Command } from '../../commands/registry.ts';
+import { TOUR } from '../../examples/tour-command.ts';
+import { JOURNEYS, startFollowing } from '../../follow/open.ts';
+import { useGuide } from '../../stores/guide.ts';
 import { optionsOf } from '../../session/options.ts';
 import { ask } from '../../widgets/panes/ask.ts';
 
@@ -29,6 +32,12 @@ const EMPTY_CLUSTER: Command = {
 export const MENU_COMMANDS: readonly (readonly Command[])[] = [
   [
     opens('Search the commands', 'commands', 'Control+K'),
+    TOUR,
+    {
+      name: JOURNEYS.request,
+      applies: () => useGuide.getState().veil === undefined,
+      act: ({ run }) => startFollowing(run, { kind: 'request' }),
+    },
     { name: 'Questions', act: ({ run }) => ask(run, { kind: 'run' }) },
     {
       name: 'Drill an application',
@@ -40,7 +49,7 @@ export const MENU_COMMANDS: readonly (readonly Command[])[] = [
 ];
 
 export const THEME: Command = {
-  name: 'Switch between the light and the dark theme',
+  name: 'Switch between light and dark themes',
   act: () => chooseTheme(useTheme.getState() === 'dark' ? 'light' : 'dark'),
 };
 

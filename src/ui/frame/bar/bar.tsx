@@ -75,7 +75,7 @@ function FailedChecks(): ReactNode {
   if (broken === 0) return null;
   return (
     <button type="button" className={`${css.tool} ${css.broken}`} onClick={() => SHOW_RECORDS.invariants.act(context)}>
-      {broken === 1 ? '1 check fails' : `${broken} checks fail`}
+      {broken === 1 ? '1 check failing' : `${broken} checks failing`}
     </button>
   );
 }

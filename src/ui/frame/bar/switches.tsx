@@ -9,9 +9,9 @@ import { lookInside } from '../../inside/open.ts';
 import css from './bar.module.css';
 
 const LAYOUTS: readonly Tab<Layout>[] = [
-  { value: 'explore', children: 'Explore', title: 'The picture, the timeline, the terminal and the etcd log' },
+  { value: 'explore', children: 'Explore', title: 'The map, timeline, terminal and etcd log' },
   { value: 'work', children: 'Work', title: 'A large terminal, with the editor beside it' },
-  { value: 'present', children: 'Present', title: 'The picture and the sentence alone', 'aria-keyshortcuts': 'M' },
+  { value: 'present', children: 'Present', title: 'Only the map and the status line', 'aria-keyshortcuts': 'M' },
 ];
 
 export function LayoutSwitch(): ReactNode {
@@ -22,13 +22,13 @@ const MODES: readonly Tab<Mode | 'inside'>[] = [
   {
     value: 'machines',
     children: 'Machines',
-    title: 'The machines, their programs and the network',
+    title: 'The machines, their processes and the network',
     'aria-keyshortcuts': 'G',
   },
   {
     value: 'apps',
     children: 'Apps',
-    title: 'The applications, their pods and their visitors',
+    title: 'The applications, their Pods and their visitors',
     'aria-keyshortcuts': 'G',
   },
   { value: 'inside', children: 'Inside', title: 'Open a component and watch it work', 'aria-keyshortcuts': 'I' },
@@ -62,13 +62,13 @@ export function BeliefSwitch(): ReactNode {
         {
           value: 'reality',
           children: 'Reality',
-          title: 'The programs that really run on the machines',
+          title: 'What is actually running on the machines',
           'aria-keyshortcuts': 'B',
         },
         {
           value: 'belief',
           children: `Belief${whose}`,
-          title: 'The cluster as the selected component knows it, which can be old',
+          title: "The selected component's view of the cluster, which may be stale",
           'aria-keyshortcuts': 'B',
         },
       ]}

@@ -71,7 +71,7 @@ function Clock({ past }: { readonly past: boolean }): ReactNode {
   return (
     <output
       className={`${css.clock} ${past ? css.past : ''}`}
-      title={past ? 'the earlier moment that the page shows' : 'virtual time'}
+      title={past ? 'the earlier moment you are viewing' : 'virtual time'}
       aria-live="off"
       translate="no"
     >

@@ -68,7 +68,7 @@ export function PaneTabs({ area, hasEditor, hasRecords, front }: PaneProps & { r
           <CommandMenu label={hasRecords ? 'More panels' : 'More terminals'} className={css.more} groups={commands}>
             More
           </CommandMenu>
-          {front === 'terminal' && <FollowButton />}
+          {front === 'terminal' && <FollowButton kind="command" />}
           <span className={css.spacer} />
         </>
       )}

@@ -1,3 +1,4 @@
+import { recordSubject } from '../../../observe/model/cutaways.ts';
 import type { StagedRequest } from '../../../observe/model/kept-records.ts';
 import { nameOfProcess } from '../../../observe/model/leaders.ts';
 import { between, countUntil } from '../../../observe/model/ring.ts';
@@ -35,9 +36,8 @@ export const isRead = ({ verb }: StagedRequest): boolean => ['get', 'list', 'wat
 export const actionOf = ({ verb, resource, name }: StagedRequest): string => `${verb} ${resource} ${name}`.trim();
 export const senderOf = ({ user, code }: StagedRequest): string =>
   code === 401 ? 'unknown user' : user.replace(/^system:(serviceaccount:kube-system:)?/, '');
-const idOf = ({ at, seq }: StagedRequest): string => `${at} ${seq}`;
 const subjectOf = (request: StagedRequest): RequestSubject => ({
-  id: idOf(request),
+  id: recordSubject(request),
   label: `${actionOf(request)} (${senderOf(request)}, ${request.code})`,
   request,
 });
@@ -48,7 +48,9 @@ export function apiStory(records: Records, id: string | undefined): ApiStory {
   const listedRequests = [...users.slice(0, MAX_SUBJECTS / 2), ...components].slice(0, MAX_SUBJECTS);
   const subjects = listedRequests.map(subjectOf);
   const request =
-    id === undefined ? latest(users, components) : [...users, ...components].find((other) => idOf(other) === id);
+    id === undefined
+      ? latest(users, components)
+      : [...users, ...components].find((other) => recordSubject(other) === id);
   if (request === undefined) {
     const why =
       id === undefined

@@ -97,9 +97,11 @@ function Pipeline({ story, request, step }: Props): ReactNode {
                 <Fact key={fact} fact={fact} />
               ))}
               {result === 'rejected' && (
-                <b
-                  className={css.rejected}
-                >{`✗\u00a0${request.rejectedBy?.plugin ?? (id === 'authorize' ? 'no rule allows it' : 'rejected')}`}</b>
+                <b className={css.rejected}>
+                  {breakable(
+                    `✗\u00a0${request.rejectedBy?.plugin ?? (id === 'authorize' ? 'no rule allows it' : 'rejected')}`,
+                  )}
+                </b>
               )}
               {result === 'skipped' && !isAhead && <small>did not run</small>}
             </Card>
@@ -112,6 +114,16 @@ function Pipeline({ story, request, step }: Props): ReactNode {
   );
 }
 
+/** Lets a long name wrap, by default between the words of its camel case. */
+function breakable(text: string, at = /(?<=[a-z])(?=[A-Z])/): ReactNode {
+  return text.split(at).map((part, index) => (
+    <Fragment key={index}>
+      {part}
+      <wbr />
+    </Fragment>
+  ));
+}
+
 function Fact({ fact }: { readonly fact: string }): ReactNode {
   const colon = fact.indexOf(': ');
   const value = fact
@@ -122,15 +134,7 @@ function Fact({ fact }: { readonly fact: string }): ReactNode {
   if (value.startsWith('system:serviceaccounts')) return null;
   return (
     <p className={css.fact} translate="no" title={fact}>
-      <small>{fact.slice(0, colon)}</small>{' '}
-      <span>
-        {value.split(/(?<=[:.])/).map((part, index) => (
-          <Fragment key={index}>
-            {part}
-            <wbr />
-          </Fragment>
-        ))}
-      </span>
+      <small>{breakable(fact.slice(0, colon))}</small> <span>{breakable(value, /(?<=[:.])/)}</span>
     </p>
   );
 }

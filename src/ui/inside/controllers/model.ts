@@ -1,3 +1,4 @@
+import { recordSubject } from '../../../observe/model/cutaways.ts';
 import type { Reconcile } from '../../../observe/model/kept-records.ts';
 import { isSystem } from '../../../observe/selectors/system-namespaces.ts';
 import { duration, instant } from '../../../observe/selectors/time-text.ts';
@@ -25,9 +26,8 @@ export interface ControllersStory extends Story<LoopStep> {
   readonly idle?: string;
 }
 
-const idOf = ({ at, seq }: Reconcile): string => `${at} ${seq}`;
 const subjectOf = (pass: Reconcile) => ({
-  id: idOf(pass),
+  id: recordSubject(pass),
   label: `${pass.controller} ${pass.key} (${instant(pass.at)})`,
 });
 const differenceIn = ({ detail }: Reconcile) => detail?.compared.find(({ desired, current }) => desired !== current);
@@ -41,7 +41,8 @@ export function controllersStory({ world, history }: Records, id: string | undef
     chosenProgram === undefined ? undefined : instancesOf(world, chosenProgram).find((other) => other.host === host);
   const idle = replica && (replica.outage ?? (replica.isLeader ? undefined : 'a standby'));
   const candidates = passes.filter(
-    (other) => id === undefined || id === idOf(other) || id === other.controller || chosenProgram === programOf(other),
+    (other) =>
+      id === undefined || id === recordSubject(other) || id === other.controller || chosenProgram === programOf(other),
   );
   const pass = idle ? undefined : mostTelling(candidates);
   const newest = passes.filter((other) => history.reconciles.get(other.controller)?.at(-1) === other);
@@ -95,7 +96,7 @@ function stepsOf(pass: Reconcile): LoopStep[] {
   const finding = difference
     ? `It compared the ${difference.what}: desired ${difference.desired}, current ${difference.current}.`
     : 'It works from its cache of the API’s objects.';
-  const [event] = detail?.events.first ?? [];
+  const [event] = detail?.events?.first ?? [];
   return [
     ...(event === undefined
       ? []

@@ -70,7 +70,15 @@ function Loop({
         {arrowTo(3)}
         <small>write</small>
       </p>
-      {stage(0, 'Watch', hasEvents ? <Sample sample={events} /> : <small>no watch event</small>)}
+      {stage(
+        0,
+        'Watch',
+        hasEvents ? (
+          <Sample sample={events} />
+        ) : (
+          <small>{events ? 'no watch event' : 'not recorded for this controller'}</small>
+        ),
+      )}
       {arrowTo(1)}
       {stage(1, 'Queue', <p translate="no">{pass?.key || 'periodic check'}</p>)}
       {arrowTo(2)}

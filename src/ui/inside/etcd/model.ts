@@ -1,5 +1,6 @@
 import { obstacleText } from '../../../explain/answers/blockers.ts';
 import { diagnoseEtcd } from '../../../observe/diagnosis/etcd.ts';
+import { writeSubject } from '../../../observe/model/cutaways.ts';
 import { etcdLeader, processOf } from '../../../observe/model/leaders.ts';
 import { instant } from '../../../observe/selectors/time-text.ts';
 import type { Micros } from '../../../sim/env.ts';
@@ -43,7 +44,7 @@ function episodesOf(records: Records): Episode[] {
       steps: () => electionSteps(records, won),
     })),
     ...proposals.items.map((entry) => ({
-      id: `write ${entry.term} ${entry.index}`,
+      id: writeSubject(entry),
       at: entry.at,
       label: entry.text ?? `entry ${entry.index}`,
       steps: () => writeSteps(records, entry),

@@ -85,7 +85,7 @@ export function Ring({ members, cuts, step: { actor, messages } }: Props): React
           />
         ))}
       </div>
-      {members.length > 1 && <small>The pink arc is the election timer. Heartbeats reset it.</small>}
+      {members.length > 1 && <small>Without heartbeats, an election timer grows around each follower.</small>}
     </div>
   );
 }

@@ -1,10 +1,11 @@
 // What one connection met on its way, read from the cluster as it was at that time.
 import { readyIn } from '../../../observe/diagnosis/service.ts';
-import { partsOfAddress, routerOf, stopperOf, type Trip } from '../../../observe/model/trips.ts';
-import type { SandboxState, World } from '../../../observe/model/world.ts';
+import { routerOf, stopperOf, type Trip } from '../../../observe/model/trips.ts';
+import type { World } from '../../../observe/model/world.ts';
 import { storedUnder } from '../../../observe/selectors/stored-under.ts';
 import { PREFIX, readAs } from '../../../observe/store/stored.ts';
 import type { Tables } from '../../../sim/env.ts';
+import type { RuleHit } from '../../../sim/trace.ts';
 
 export interface ServiceRules {
   readonly host: string;
@@ -20,7 +21,24 @@ export interface ServiceRules {
 /** Undefined: no rule of kube-proxy matched. */
 export function serviceRulesOf(world: World, trip: Trip): ServiceRules | undefined {
   const router = routerOf(trip);
-  const hit = router ?? stopperOf(trip);
+  return rulesBehind(world, router ?? stopperOf(trip), router !== undefined);
+}
+
+/** Every cluster has the rules for its DNS Service, even before the first request. */
+export function dnsRules(world: World): ServiceRules | undefined {
+  const comment = 'kube-system/kube-dns:dns ';
+  for (const host of [...world.tables.keys()].reverse())
+    for (const [chain, { rules }] of Object.entries((world.tables.get(host) as Tables | undefined)?.['nat'] ?? {}))
+      if (chain.startsWith('KUBE-SVC') && rules.some((rule) => rule.comment?.startsWith(comment)))
+        return rulesBehind(world, { host, chains: [chain], comment }, true);
+  return undefined;
+}
+
+function rulesBehind(
+  world: World,
+  hit: Omit<RuleHit, 'does'> | undefined,
+  forwards: boolean,
+): ServiceRules | undefined {
   const [service, namespace, name] = /^([^/\s]+)\/([^:\s]+)/.exec(hit?.comment ?? '') ?? [];
   if (hit === undefined || service === undefined) return undefined;
   const { host, chains } = hit;
@@ -34,17 +52,12 @@ export function serviceRulesOf(world: World, trip: Trip): ServiceRules | undefin
   const ready = readyIn(slices);
   const serving = slices.flatMap(({ endpoints }) => endpoints ?? []).filter(({ conditions }) => conditions?.serving);
   const external = chains.includes('KUBE-NODEPORTS') ? 'NodePort' : 'external IP';
+  const entrance = chains.some((chain) => chain.startsWith('KUBE-EXT')) ? external : 'ClusterIP';
   return {
     host,
     service,
-    entrance: router && (chains.some((chain) => chain.startsWith('KUBE-EXT')) ? external : 'ClusterIP'),
+    entrance: forwards ? entrance : undefined,
     endpoints: [...new Set(rules.flatMap(({ comment }) => comment?.split(' -> ')[1] ?? []))],
     published: (ready.length > 0 ? ready : serving).flatMap(({ addresses }) => addresses),
   };
-}
-
-/** The Pod that has this address, or had it last. */
-export function podAt(world: World, address: string): SandboxState | undefined {
-  const { ip } = partsOfAddress(address);
-  return [...world.sandboxes.values()].findLast((sandbox) => sandbox.ip === ip);
 }

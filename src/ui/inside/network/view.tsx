@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { RequestPath } from '../../../explain/request-path.ts';
 import type { Hop } from '../../../observe/diagnosis/request.ts';
-import { nameOfProcess } from '../../../observe/model/leaders.ts';
+import { HOP_STAGES, lookupOf, peerName, type JourneyStep } from '../../../explain/request-journey.ts';
 import { addressOf, partsOfAddress, stopperOf } from '../../../observe/model/trips.ts';
 import type { World } from '../../../observe/model/world.ts';
 import { listed } from '../../../observe/selectors/words.ts';
@@ -12,9 +12,10 @@ import { Arrow, Card, Heading, TargetButton, type Tone } from '../parts/shapes.t
 import { Stepper } from '../parts/stepper.tsx';
 import { useStory, useWorldAt } from '../parts/use-story.ts';
 import { oldest } from '../../stores/journal.ts';
-import { HOP_STAGES, lookupsOf, networkStory, type NetworkStep } from './model.ts';
+import { networkStory } from './model.ts';
 import css from './network.module.css';
-import { podAt, serviceRulesOf, type ServiceRules } from './route.ts';
+import { podAt } from '../../../observe/model/fold-traffic.ts';
+import { dnsRules, serviceRulesOf, type ServiceRules } from './route.ts';
 
 const MAX_ENDPOINTS = 5;
 const MAX_EARLIER_HOPS = 3;
@@ -23,22 +24,42 @@ export function NetworkView(): ReactNode {
   const story = useStory(networkStory);
   return (
     <Stepper story={story}>
-      {(step) => story.path && step.hop && <Connection path={story.path} hop={step.hop} step={step} />}
+      {(step) =>
+        story.path && step.hop ? (
+          <Connection path={story.path} hop={step.hop} step={step} />
+        ) : (
+          story.subjects.length === 0 && <IdleRules />
+        )
+      }
     </Stepper>
+  );
+}
+
+const TEST_REQUEST = 'kubectl run client --image=busybox --restart=Never -- wget -O- kube-dns.kube-system:9153/metrics';
+
+function IdleRules(): ReactNode {
+  const world = useTrace(({ model }) => model.world);
+  const rules = dnsRules(world);
+  return (
+    <div className={css.network}>
+      <div className={css.column}>
+        <Card className={css.stop}>
+          <Heading title="Send a request" />
+          <code translate="no">{TEST_REQUEST}</code>
+        </Card>
+      </div>
+      <p className={css.link}>
+        <Arrow tone="plain" />
+      </p>
+      {rules && <Rules {...{ world, rules }} tone="plain" />}
+    </div>
   );
 }
 
 interface Props {
   readonly path: RequestPath;
   readonly hop: Hop;
-  readonly step: NetworkStep;
-}
-
-function nameOf(world: World, process: string): string {
-  if (process.startsWith('internet/')) return 'a visitor on the internet';
-  return world.processes.get(process)?.program === 'cloud-load-balancer'
-    ? 'the cloud load balancer'
-    : nameOfProcess(world, process);
+  readonly step: JourneyStep;
 }
 
 function Connection({ path, hop, step }: Props): ReactNode {
@@ -48,8 +69,8 @@ function Connection({ path, hop, step }: Props): ReactNode {
   if (isDropped) return <p>This request reused an old connection, whose history has been dropped.</p>;
   const { trip, failure } = hop;
   const rules = serviceRulesOf(world, trip);
-  const lookups = hop === path.hops[0] ? lookupsOf(path) : [];
-  const toneOf = (stage: NetworkStep['stage']): Tone =>
+  const lookup = hop === path.hops[0] ? lookupOf(path) : undefined;
+  const toneOf = (stage: JourneyStep['stage']): Tone =>
     stage === step.stage ? 'current' : HOP_STAGES.indexOf(stage) < HOP_STAGES.indexOf(step.stage) ? 'plain' : 'skipped';
   const earlier = path.hops.slice(0, path.hops.indexOf(hop));
   const hasEnded = step.stage === 'arrive';
@@ -68,30 +89,27 @@ function Connection({ path, hop, step }: Props): ReactNode {
             <Heading title="Client" />
             {earlier.slice(-MAX_EARLIER_HOPS).map(({ trip: { connection, from, dialled } }) => (
               <p key={connection}>
-                <small>{`${nameOf(present, from)} connected to ${dialled}`}</small>
+                <small>{`${peerName(present, from)} connected to ${dialled}`}</small>
               </p>
             ))}
           </Side>
         )}
-        {lookups.length > 0 && (
+        {lookup && (
           <Side direction="name lookup" tone={toneOf('dns')}>
             <Heading title="DNS" isCurrent={step.stage === 'dns'} />
             <small translate="no">
-              {lookups
-                .at(-1)
-                ?.does.replace(/^asked coredns\S+/, 'The client asked CoreDNS')
-                .replaceAll('.', '.\u200b')}
+              {lookup.does.replace(/^asked coredns\S+/, 'The client asked CoreDNS').replaceAll('.', '.\u200b')}
             </small>
           </Side>
         )}
         <Card tone={toneOf('connect')} className={css.stop}>
           <Heading title={earlier.length > 0 ? 'Passed on by' : 'Client'} />
-          <p translate="no">{nameOf(present, trip.from)}</p>
+          <p translate="no">{peerName(present, trip.from)}</p>
           {path.visit && <small translate="no">{`for ${path.visit.url}`}</small>}
         </Card>
       </div>
       {link(`to ${trip.dialled}`, step.stage !== 'dns')}
-      {rules && <Rules {...{ world, rules, hop }} tone={toneOf('rules')} />}
+      {rules && <Rules {...{ world, rules }} destination={addressOf(trip)} tone={toneOf('rules')} />}
       {rules && link(`to ${addressOf(trip)}`, toneOf('rules') !== 'skipped' && rules.entrance !== undefined)}
       {hasEnded && stopper && (
         <>
@@ -113,6 +131,18 @@ function Connection({ path, hop, step }: Props): ReactNode {
         isReached={hasEnded && !stopper}
         status={step.failed === undefined ? undefined : path.status}
       />
+      {step.failed && path.reason.kind === 'no-name' && (
+        <>
+          {link('name lookup', true)}
+          <div className={css.column}>
+            <Card tone="failed" className={css.stop}>
+              <Heading title="DNS" />
+              <p className={css.failure}>{`✗ no address for ${path.reason.name}`}</p>
+              {path.reason.outage && <small>No CoreDNS Pod is answering.</small>}
+            </Card>
+          </div>
+        </>
+      )}
     </div>
   );
 }
@@ -141,18 +171,18 @@ function Side({
 function Rules({
   world,
   rules,
-  hop: { trip },
+  destination,
   tone,
 }: {
   readonly world: World;
   readonly rules: ServiceRules;
-  readonly hop: Hop;
+  readonly destination?: string;
   readonly tone: Tone;
 }): ReactNode {
   const { host, service, entrance, endpoints, published } = rules;
   const outage = outageOf(world, host, 'kube-proxy');
-  const picked = tone === 'skipped' ? undefined : addressOf(trip);
-  const shown = endpoints.filter((address, index) => index < MAX_ENDPOINTS || address === addressOf(trip));
+  const picked = tone === 'skipped' ? undefined : destination;
+  const shown = endpoints.filter((address, index) => index < MAX_ENDPOINTS || address === destination);
   return (
     <div className={`${css.column} ${css.wide}`}>
       <Side
@@ -211,7 +241,7 @@ function Destination({
     <div className={css.column}>
       <Card tone={!isReached ? 'skipped' : failure ? 'failed' : 'current'} className={css.stop}>
         <Heading title={pod ? 'Pod' : 'Destination'} />
-        <p translate="no">{pod ? `${nameIn(pod.pod)} on ${pod.node}` : failure ? address : nameOf(world, trip.to)}</p>
+        <p translate="no">{pod ? `${nameIn(pod.pod)} on ${pod.node}` : failure ? address : peerName(world, trip.to)}</p>
         {pod?.state === 'gone' && <b className={css.failure}>no longer running</b>}
         {ports.length > 0 && <p>{`containerPort ${[...new Set(ports)].join(', ')}`}</p>}
         {!isReached && <small>not reached</small>}

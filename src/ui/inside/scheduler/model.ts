@@ -112,7 +112,7 @@ function withoutCycle(
   if (schedulerName !== 'default-scheduler')
     return {
       title: `${name} is waiting for the scheduler ${schedulerName}.`,
-      text: 'The default scheduler ignores Pods that name another one.',
+      text: 'The default scheduler ignores Pods that ask for a different scheduler.',
     };
   const title = `${name} is waiting for the scheduler.`;
   const leader = instances.find(({ isLeader }) => isLeader);

@@ -76,7 +76,7 @@ function wholeText(input: InputAction): string | undefined {
     }
     case Internet.process: {
       const visit = parseVisitorsInput(input.text);
-      return visit && ('stop' in visit ? `stop visits to ${visit.stop}` : `visit ${visit.url}`);
+      return visit && ('stop' in visit ? `stop requests to ${visit.stop}` : `visit ${visit.url}`);
     }
     default:
       return `input to ${input.process}`;

@@ -37,7 +37,7 @@ export function launchOf(branch: BranchRun, replay: Replay): Launch {
   };
 }
 
-const BUG = 'This is a bug in Kubarium: the page may show a past that this branch did not have.';
+const BUG = 'This is a bug in Kubarium, and the history shown for this branch may be wrong.';
 
 /** The run has the inputs and the records before the cut already. */
 function fromCut({ cut, isPause }: Route, { watch, report }: Listener): Listener {

@@ -6,6 +6,7 @@ import { must } from '../../../lib/assert.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { BranchId, InputAction } from '../../../sim/session.ts';
 import { instant } from '../../../observe/selectors/time-text.ts';
+import { isGuided } from '../../stores/view-store.ts';
 import { isPast } from '../../stores/trace-store.ts';
 import { REPLAYING, tell } from '../messages.ts';
 import type { Page } from '../page.ts';
@@ -32,8 +33,8 @@ export interface BranchesState {
 
 /** Milliseconds for which the branch that the page has just left keeps its session. */
 const SLEEP_TIMEOUT = 60_000;
-const FULL = `A run has at most ${stored.BRANCH_IDS.length} branches. Delete one, and try again.`;
-const HANGS = 'The simulation does not answer, so no other branch can run now.';
+const FULL = `A run can have at most ${stored.BRANCH_IDS.length} branches. Delete one and try again.`;
+const HANGS = 'The simulation is not responding, so no other branch can run now.';
 
 const known = new WeakMap<Page, Branches>();
 
@@ -82,7 +83,7 @@ export class Branches {
   async without(which: UserAction | Named): Promise<Branch | undefined> {
     const actions = actionsIn(this.#run);
     const action = 'inputs' in which ? which : actions[positionOf(which, actions) ?? -1];
-    if (action === undefined) return void tell(this.#run, 'This run has no such action of yours.', true);
+    if (action === undefined) return void tell(this.#run, "That action isn't part of this run.", true);
     const text = titleOf(action);
     const wish = { without: action.inputs, name: `without: ${text}`, compare: true };
     return this.start(wish, `Running it again without: ${text}`);
@@ -256,7 +257,14 @@ export class Branches {
     const [left, replaced] = [this.#shown, this.get(branch.id)];
     const run = must(branch.run);
     const { list, compared } = this.state.getState();
-    run.view.getState().set({ follow: undefined, armed: undefined, drag: undefined, toast: undefined });
+    run.view.getState().set({
+      follow: undefined,
+      isTouring: false,
+      lit: undefined,
+      armed: undefined,
+      drag: undefined,
+      toast: undefined,
+    });
     if (note !== undefined) run.view.getState().say(note);
     // Unsaved texts belong to the editor, and not to a branch.
     run.work.state.setState({ drafts: this.#run.work.state.getState().drafts });
@@ -314,14 +322,13 @@ export class Branches {
 
   #acting(run: Run, action: InputAction): Run | undefined {
     if (run !== this.#run) return this.#successors.get(run) ?? run;
-    // "Follow my command" shows the past, but the user has not chosen a moment.
-    if (run.view.getState().follow !== undefined) run.playhead.backToNow();
+    if (isGuided(run.view.getState())) run.playhead.backToNow();
     const trace = run.trace.getState();
     if (!isPast(trace) && run.state.getState().isReadOnly !== true) return run;
     const [parent, text] = [this.#shown, actionText(action)];
     const start = `${this.#freeId()} starts at ${instant(trace.status.now)}${text === undefined ? '' : `: ${text}`}.`;
     const wish = { running: trace.live.status.running || parent.isPinned, ...(text !== undefined && { name: text }) };
-    const branch = this.#fork(parent, wish, { note: `${start} ${parent.id} stays as it was.` });
+    const branch = this.#fork(parent, wish, { note: `${start} ${parent.id} is unchanged.` });
     if (branch?.run !== undefined) this.#successors.set(run, branch.run);
     return branch?.run;
   }

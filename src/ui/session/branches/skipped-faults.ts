@@ -14,5 +14,5 @@ export function skippedFaults(id: BranchId, inputs: readonly Input[], { faults }
     .filter(({ at }, i) => at >= from && at + LOOKAHEAD < now && !recorded.has(i + 1))
     .map(({ at, command }) => `“${shownNames(command)}” at ${duration(at)}`);
   if (skipped.length === 0) return '';
-  return `${id} skipped ${listed(skipped, 3)}: the target does not exist there, or is in another state.`;
+  return `${id} skipped ${listed(skipped, 3)}: the target does not exist there or is in a different state.`;
 }

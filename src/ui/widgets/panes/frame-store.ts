@@ -71,6 +71,14 @@ export function togglePresent(): void {
   choose({ ...choice, alone: choice.alone === undefined ? {} : undefined });
 }
 
+/** Shows Present without storing that choice. Returns the function that goes back. */
+export function presentTemporarily(): () => void {
+  const { alone } = useChoice.getState();
+  useChoice.setState({ alone: {} });
+  useScreen.setState({ tab: 'cluster' });
+  return () => useChoice.setState({ alone });
+}
+
 let measured: { readonly window: string; readonly rem: number } | undefined;
 
 /** Pixels of a rem: tokens.css makes it larger on large screens. Asking for a style costs a layout, so each size of the window asks once. */

@@ -64,6 +64,8 @@ const WORK_DOCK = 20.75;
 const MIN_PANE = 14;
 /** The rows of charts that a timeline shows at first. */
 const CHARTS = { explore: 4, work: 3, phone: 3 } as const;
+/** A chart that a lesson or an example names is there to be read. */
+const CHOSEN_CHART = 5.75;
 
 const NOTHING: Preferences = { sizes: {}, open: {} };
 const ABSENT: PanelFrame = { open: false, size: 0, taken: 0, least: 0, most: 0 };
@@ -135,7 +137,8 @@ function heightOfCharts({ charts }: Scene, layout: keyof typeof CHARTS): number 
   if (charts === undefined) return 0;
   const { subject, names } = choiceOf(charts);
   const isPhone = layout === 'phone';
-  const rows = names.length * chartHeight(isPhone, subject) || CHARTS[layout] * chartHeight(isPhone);
+  const rows =
+    names.length * Math.max(CHOSEN_CHART, chartHeight(isPhone, subject)) || CHARTS[layout] * chartHeight(isPhone);
   return TIMELINE.line * (isPhone ? 2 : 1) + rows;
 }
 

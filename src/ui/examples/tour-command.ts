@@ -1,0 +1,9 @@
+import type { Command } from '../commands/registry.ts';
+
+export const TOUR: Command = {
+  name: 'Tour: the architecture in ten minutes',
+  act({ page, run }) {
+    history.replaceState(null, '', '#tour=architecture');
+    void import('../tour/tour.ts').then(({ openTour }) => openTour(page, run.options));
+  },
+};

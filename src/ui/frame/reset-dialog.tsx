@@ -1,0 +1,127 @@
+import { useState, type ReactNode } from 'react';
+import { limits, parseTopology } from '../../cluster/topology.ts';
+import { optionsOf } from '../session/options.ts';
+import { usePage, useRun, useRunState } from '../session/use-run.ts';
+import css from '../widgets/app.module.css';
+import { closeDialog, complain, Modal } from '../widgets/modal.tsx';
+
+/** The dialog's choices. A link may ask for more. */
+const OFFERED = { controlPlanes: [1, 3, 5], workers: 20 } as const;
+
+export function ResetDialog(): ReactNode {
+  const page = usePage();
+  const run = useRun();
+  const options = run.options;
+  const machines = useRunState((state) => state.machines);
+  const count = (role: string): number => machines.filter((machine) => machine.role === role).length;
+  const before = parseTopology(options.topology);
+  const [etcd, setEtcd] = useState<string>(before.etcd);
+  const [seed, setSeed] = useState(String(options.seed));
+  const [controlPlanes, setControlPlanes] = useState(String(before.controlPlanes));
+  const [workers, setWorkers] = useState(String(count('worker')));
+  const [zones, setZones] = useState(String(before.zones));
+  const [cloud, setCloud] = useState(before.cloud);
+  const start = (): void => {
+    try {
+      const apart: Record<string, string> = etcd === 'stacked' ? {} : { etcd, etcdMembers: String(before.etcdMembers) };
+      const next = optionsOf(
+        Number(seed),
+        {
+          controlPlanes: Number(controlPlanes),
+          workers: Number(workers),
+          zones: Number(zones),
+          cloud,
+          ...(etcd === 'stacked' ? {} : { etcd, etcdMembers: before.etcdMembers }),
+        },
+        page.hasGateway,
+      );
+      history.replaceState(
+        null,
+        '',
+        `#${new URLSearchParams({ seed, controlPlanes, workers, zones, cloud: String(cloud), ...apart }).toString()}`,
+      );
+      closeDialog(run);
+      void page.open(next);
+    } catch (error) {
+      complain(run, error);
+    }
+  };
+  return (
+    <Modal title="New cluster">
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          start();
+        }}
+      >
+        <p>This replaces the current cluster. If you worked on it, you'll find it under “Saved runs”.</p>
+        <label>
+          Control-plane machines
+          <select value={controlPlanes} onChange={(event) => setControlPlanes(event.target.value)}>
+            {[...new Set([...OFFERED.controlPlanes, before.controlPlanes])].map((number) => (
+              <option key={number} value={number}>
+                {number}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label>
+          etcd
+          <select value={etcd} onChange={(event) => setEtcd(event.target.value)}>
+            <option value="stacked">with the control plane</option>
+            <option value="external">
+              on {before.etcdMembers} other {before.etcdMembers === 1 ? 'machine' : 'machines'}
+            </option>
+          </select>
+        </label>
+        <label>
+          Workers
+          <input
+            type="number"
+            min={limits.workers.least}
+            max={Math.max(OFFERED.workers, count('worker'))}
+            required
+            value={workers}
+            onChange={(event) => setWorkers(event.target.value)}
+          />
+        </label>
+        <label>
+          Zones
+          <select value={zones} onChange={(event) => setZones(event.target.value)}>
+            {limits.zones.map((number) => (
+              <option key={number} value={number}>
+                {number}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label title="Without a cloud provider, LoadBalancer Services stay pending and you can't add machines.">
+          Cloud provider
+          <input type="checkbox" checked={cloud} onChange={(event) => setCloud(event.target.checked)} />
+        </label>
+        <label title="The same seed, machines and actions always produce the same run.">
+          Seed
+          <input
+            type="number"
+            min={0}
+            max={999_999_999}
+            required
+            value={seed}
+            onChange={(event) => setSeed(event.target.value)}
+          />
+        </label>
+        <div className={css.row}>
+          <button type="button" className={css.button} onClick={() => run.view.getState().set({ dialog: 'saved' })}>
+            Saved runs
+          </button>
+          <button type="button" className={css.button} onClick={() => closeDialog(run)}>
+            Cancel
+          </button>
+          <button type="submit" className={`${css.button} ${css.main}`}>
+            Start
+          </button>
+        </div>
+      </form>
+    </Modal>
+  );
+}

@@ -1,0 +1,24 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { keyTermsOf, splitAtTerms, TERMS } from './terms.ts';
+
+const read = (path: string): string => readFileSync(`${import.meta.dirname}/${path}`, 'utf8');
+
+it('reads every entry of the manual’s page', () => {
+  expect(TERMS).toHaveLength(read('../../../docs/glossary.md').match(/^- /gm)?.length ?? -1);
+  for (const { name, url } of TERMS) expect(`${name} ${url}`).toMatch(/^[\w -]+ https:\/\/kubernetes\.io\/docs\//);
+});
+
+it('finds the longest term and plurals, but no part of a name and no everyday word', () => {
+  const pieces = splitAtTerms('Container runtimes, NetworkPolicies, a service, node-1 and node.kubernetes.io.');
+  expect(pieces.flatMap(({ term }) => term?.name ?? [])).toEqual(['container runtime', 'NetworkPolicy']);
+});
+
+it('has key terms for every lesson, starting with those in bold', () => {
+  expect(keyTermsOf('A Service, a Service, a Pod and a **replica**.').map(({ name }) => name)).toEqual([
+    'replica',
+    'Service',
+  ]);
+  const lessons = readdirSync(`${import.meta.dirname}/../../lessons`);
+  expect(lessons.filter((name) => keyTermsOf(read(`../../lessons/${name}`)).length === 0)).toEqual([]);
+});
