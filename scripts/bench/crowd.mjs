@@ -30,7 +30,7 @@ async function startPods(count) {
     process: 'laptop/terminal',
     text: JSON.stringify({ session: 1, kind: 'line', text }),
   });
-  const shown = `${count.toLocaleString('en')} running`;
+  const shown = `${count.toLocaleString('en')} Running`;
   const all = () => document.querySelector(`[role="group"][aria-label*=" workers"][aria-label*="${shown}"]`) !== null;
   while (!all()) await new Promise((resolve) => setTimeout(resolve, 500));
   await session.setSpeed(1);

@@ -43,7 +43,7 @@ async function outage(studio) {
   await studio.press('Close the inspector');
   await page.getByRole('button', { name: /^Action at .*power-off/ }).click();
   await page.getByRole('group', { name: 'power-off worker-2' }).getByRole('button', { name: 'Without it?' }).click();
-  await page.getByRole('row', { name: 'Failed visits' }).waitFor();
+  await page.getByRole('row', { name: 'Failed requests' }).waitFor();
   await studio.picture('branches');
 }
 
@@ -144,7 +144,7 @@ async function phone(studio) {
 async function operator(studio) {
   const { page } = studio;
   await studio.open('lesson=operator');
-  await studio.press('Go on without a guess');
+  await studio.press('Continue without a guess');
   await studio.press('Show me');
   await page.locator('[data-stage=reveal]').waitFor();
   await studio.picture('custom-resource');
@@ -169,7 +169,7 @@ async function poll(studio) {
 }
 
 async function drill(studio) {
-  await studio.page.setViewportSize({ width: 1280, height: 620 });
+  await studio.page.setViewportSize({ width: 1280, height: 660 });
   await studio.open('example=opening');
   await studio.press('Examples');
   await studio.press('Drill an application');

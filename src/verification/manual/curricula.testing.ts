@@ -11,75 +11,75 @@ type Competency = readonly [subject: string, lessons: string, missing?: string];
 type Curriculum = Readonly<Record<string, readonly Competency[]>>;
 
 export const CKAD: Curriculum = {
-  'Application design and build (20 %)': [
+  'Application design and build (20%)': [
     ['Building and changing images', 'own-image'],
-    ['Choosing a kind of workload', 'first-deployment jobs stateful-sets', 'DaemonSets'],
-    ['Pods with several containers', 'init-containers stuck-at-start'],
+    ['Choosing a workload type', 'first-deployment jobs stateful-sets', 'DaemonSets'],
+    ['Multi-container Pods', 'init-containers stuck-at-start'],
     ['Persistent and ephemeral volumes', 'init-containers volumes stateful-sets no-database'],
   ],
-  'Application deployment (20 %)': [
+  'Application deployment (20%)': [
     ['Release strategies', 'canary', 'Blue/green'],
     ['Deployments and rolling updates', 'first-deployment it-comes-back bad-image ravelin-outage'],
     ['Installing packages with Helm', ''],
     ['Kustomize', 'debug-and-kustomize'],
   ],
-  'Application observability and maintenance (15 %)': [
+  'Application observability and maintenance (15%)': [
     ['Deprecated APIs', ''],
     ['Probes', 'services probes not-ready liveness-rush'],
     ['Monitoring from the command line', 'look-inside too-few-pods'],
-    ['Logs of containers', 'look-inside stuck-at-start'],
+    ['Container logs', 'look-inside stuck-at-start'],
     ['Debugging', 'look-inside debug-and-kustomize no-container restarts old-version'],
   ],
-  'Application environment, configuration and security (25 %)': [
+  'Application environment, configuration and security (25%)': [
     ['Custom resources and operators', 'operator'],
     ['Authentication, authorization and admission', 'permissions pod-security dead-webhook no-report'],
     ['Requests, limits and quotas', 'pending quotas too-few-pods noisy-neighbour cpu-limit'],
-    ['Stating the resources of a container', 'pending quotas restarts noisy-neighbour cpu-limit'],
+    ['Defining resource requirements', 'pending quotas restarts noisy-neighbour cpu-limit'],
     ['ConfigMaps', 'configuration no-container'],
     ['Secrets', 'configuration ingress old-version'],
     ['ServiceAccounts', 'permissions no-report'],
     ['Security contexts and capabilities', 'pod-security'],
   ],
-  'Services and networking (20 %)': [
+  'Services and networking (20%)': [
     ['NetworkPolicies', 'dns-and-policies no-connection'],
-    ['Services and their repair', 'first-service two-tiers services no-answer refused'],
+    ['Creating and troubleshooting Services', 'first-service two-tiers services no-answer refused'],
     ['Ingress rules', 'ingress not-found'],
   ],
 };
 
 export const CKA: Curriculum = {
-  'Storage (10 %)': [
+  'Storage (10%)': [
     ['StorageClasses and dynamic provisioning', 'volumes no-database'],
-    ['Types of volumes, access modes and reclaim policies', 'init-containers volumes'],
+    ['Volume types, access modes and reclaim policies', 'init-containers volumes'],
     ['PersistentVolumes and their claims', 'volumes stateful-sets no-database'],
   ],
-  'Workloads and scheduling (15 %)': [
+  'Workloads and scheduling (15%)': [
     ['Deployments, rolling updates and rollbacks', 'first-deployment bad-image ravelin-outage'],
     ['ConfigMaps and Secrets', 'configuration no-container'],
-    ['Autoscaling of workloads', 'autoscaling'],
-    ['Applications that heal themselves', 'it-comes-back services probes five-minutes liveness-rush'],
-    ['Admission and scheduling of Pods', 'scheduling pending spreading quotas idle-worker grafana-outage'],
+    ['Workload autoscaling', 'autoscaling'],
+    ['Self-healing applications', 'it-comes-back services probes five-minutes liveness-rush'],
+    ['Pod admission and scheduling', 'scheduling pending spreading quotas idle-worker grafana-outage'],
   ],
-  'Services and networking (20 %)': [
+  'Services and networking (20%)': [
     ['Connections between Pods', 'two-tiers dns-and-policies load-balancers'],
     ['NetworkPolicies', 'dns-and-policies no-connection'],
-    ['Types of Services, and endpoints', 'first-service services packet-rules load-balancers'],
+    ['Service types and endpoints', 'first-service services packet-rules load-balancers'],
     ['The Gateway API', 'canary'],
     ['Ingresses and their controllers', 'ingress not-found'],
     ['CoreDNS', 'dns-and-policies no-calls zalando-outage render-outage'],
   ],
-  'Troubleshooting (30 %)': [
+  'Troubleshooting (30%)': [
     ['Clusters and nodes', 'silent-machine explain-outage node-not-ready thrown-out does-not-return'],
-    ['Components of the cluster', 'slow-disk dead-webhook always-pending render-outage openai-outage'],
-    ['Watching the use of resources', 'autoscaling too-few-pods noisy-neighbour cpu-limit', 'The use of whole nodes'],
-    ['Output of containers', 'look-inside stuck-at-start'],
+    ['Cluster components', 'slow-disk dead-webhook always-pending render-outage openai-outage'],
+    ['Monitoring resource usage', 'autoscaling too-few-pods noisy-neighbour cpu-limit', 'Node-level usage'],
+    ['Container output', 'look-inside stuck-at-start'],
     ['Services and the network', 'packet-rules no-answer no-connection refused no-calls now-and-then'],
   ],
-  'Cluster architecture, installation and configuration (25 %)': [
+  'Cluster architecture, installation and configuration (25%)': [
     ['RBAC', 'permissions no-report'],
     ['Preparing machines for a cluster', ''],
     ['Clusters with kubeadm', ''],
-    ['The life cycle of a cluster', 'replace-member restore-backup drain-hangs', 'Upgrades'],
+    ['Cluster lifecycle', 'replace-member restore-backup drain-hangs', 'Upgrades'],
     ['A highly available control plane', 'api-servers etcd-leader majority replace-member', 'Setting one up'],
     ['Installing components with Helm and Kustomize', 'debug-and-kustomize operator', 'Helm'],
     ['Extension interfaces: CNI, CSI and CRI', ''],
@@ -88,24 +88,24 @@ export const CKA: Curriculum = {
 };
 
 export const KCNA: Curriculum = {
-  'Kubernetes fundamentals (44 %)': [
+  'Kubernetes fundamentals (44%)': [
     ['Core concepts', 'tour first-pod first-deployment first-service it-comes-back'],
     ['Administration', 'look-inside quotas no-control-plane restore-backup drain-hangs'],
     ['Scheduling', 'scheduling pending spreading scheduler grafana-outage'],
     ['Containers', 'first-pod own-image'],
   ],
-  'Container orchestration (28 %)': [
+  'Container orchestration (28%)': [
     ['Networking', 'first-service packet-rules dns-and-policies load-balancers ingress'],
     ['Security', 'dns-and-policies permissions pod-security'],
     ['Troubleshooting', 'explain-outage no-answer restarts node-not-ready retry-storm zalando-outage'],
     ['Storage', 'volumes stateful-sets'],
   ],
-  'Cloud native application delivery (16 %)': [
-    ['Delivery of applications', 'bad-image debug-and-kustomize canary', 'GitOps, CI/CD and Helm'],
+  'Cloud native application delivery (16%)': [
+    ['Application delivery', 'bad-image debug-and-kustomize canary', 'GitOps, CI/CD and Helm'],
     ['Debugging', 'look-inside debug-and-kustomize'],
   ],
-  'Cloud native architecture (12 %)': [
-    ['Observability', 'look-inside', 'Systems for metrics and traces'],
+  'Cloud native architecture (12%)': [
+    ['Observability', 'look-inside', 'Metrics and tracing systems'],
     ['The ecosystem and its principles', ''],
     ['The community', ''],
   ],

@@ -15,6 +15,6 @@ export function lessonList(): string {
       .filter(({ part }) => part === name)
       .map(({ file, title, summary, minutes }) => [title, code(lessonName(file)), String(minutes), summary]);
   return [...new Set(all.map(({ part }) => part))]
-    .map((part) => `### ${part}\n\n${table([['Title', 'Name', 'Minutes', 'Subject'], ...rowsOf(part)])}`)
+    .map((part) => `### ${part}\n\n${table([['Title', 'Name', 'Minutes', 'Summary'], ...rowsOf(part)])}`)
     .join('\n\n');
 }

@@ -56,7 +56,7 @@ import { BRANCH_COMMANDS } from '../../ui/branches/branch-commands.ts';
 import { shownKey } from '../../ui/commands/registry.ts';
 import { PAGE_COMMANDS } from '../../ui/frame/page-commands.ts';
 import { anchorOf } from '../../lib/markdown.ts';
-import { PAGES } from '../../ui/help/pages.ts';
+import { PAGES, SECTIONS } from '../../ui/help/pages.ts';
 import * as clone from '../../ui/session/clone.ts';
 import * as download from '../../ui/session/download.ts';
 import { MAX_SAVED_RUNS } from '../../ui/session/saved-runs.ts';
@@ -80,46 +80,46 @@ const mebibytes = (bytes: number): string => `${bytes / MEBIBYTE} MiB`;
 
 const LIMITS = [
   ['Workers', count(limits.workers.most)],
-  ['Cloud disks on one machine', count(MOST_DISKS)],
-  ['Regular visits at once', count(MOST_VISITORS)],
-  ['Visits a second', `${MAX_RATE} to one address, ${MAX_TOTAL_RATE} in total`],
-  ['Visits that wait for an answer', count(MAX_WAITING_VISITS)],
-  ['One visit', `${MAX_RETRIES} retries, ${MAX_TIMEOUT / 1000} s for each attempt`],
-  ['Requests that wait in one container', count(MAX_WAITING_REQUESTS)],
+  ['Cloud disks per machine', count(MOST_DISKS)],
+  ['Repeating `visit` commands', count(MOST_VISITORS)],
+  ['Visitor requests per second', `${MAX_RATE} per URL, ${MAX_TOTAL_RATE} in total`],
+  ['Visitor requests in progress', count(MAX_WAITING_VISITS)],
+  ['One visitor request', `${MAX_RETRIES} retries, ${MAX_TIMEOUT / 1000} s per attempt`],
+  ['Queued requests per container', count(MAX_WAITING_REQUESTS)],
   ['Threads in `image.yaml`', count(MAX_THREADS)],
-  ['One text or file', mebibytes(MAX_TEXT_LENGTH)],
-  ['Items in one list', count(MAX_ITEMS)],
+  ['String or file size', mebibytes(MAX_TEXT_LENGTH)],
+  ['Items per list', count(MAX_ITEMS)],
   ['Levels of nested syntax', count(MAX_DEPTH)],
-  ['Nested calls in the shell', count(MAX_NESTING)],
-  ['Processes in one container', count(MAX_PROCESSES)],
-  ['Output to a terminal or log', `${OUTPUT_RATE / 1024} KiB in each virtual second; faster programs wait`],
-  ['Files on one disk', `${count(MAX_FILES)} files, ${mebibytes(MAX_STORED)}`],
+  ['Nested shell calls', count(MAX_NESTING)],
+  ['Processes per container', count(MAX_PROCESSES)],
+  ['Output to a terminal or log', `${OUTPUT_RATE / 1024} KiB per simulated second; faster programs wait`],
+  ['Files per disk', `${count(MAX_FILES)} files, ${mebibytes(MAX_STORED)}`],
   ['Directories in a path', count(MAX_PATH_DEPTH)],
   ['YAML', `${mebibytes(YAML_LENGTH)}, ${count(MAX_ALIASES)} aliases`],
   ['Regular expression', `${count(MAX_PATTERN_LENGTH)} characters`],
   ['Back-references and look-around', `${count(BACKTRACK_STEPS)} steps`],
   ['Go template', `${count(TEMPLATE_STEPS)} steps`],
   ['jq', `${count(JQ_STEPS)} steps`],
-  ['Function of awk', `${count(AWK_STEPS)} steps`],
-  ['Concurrent requests of `hey` and `ab`', count(MAX_WORKERS)],
+  ['awk function', `${count(AWK_STEPS)} steps`],
+  ['Concurrent requests in `hey` and `ab`', count(MAX_WORKERS)],
   ['ingress-nginx', `tries a request ${MAX_TRIES} times at most`],
-  ['Elasticsearch', `keeps the newest ${count(MOST_DOCUMENTS)} documents of an index`],
-  ['Prometheus', `keeps the newest ${count(MOST_POINTS)} to ${count(2 * MOST_POINTS)} values of a series`],
+  ['Elasticsearch', `keeps the newest ${count(MOST_DOCUMENTS)} documents per index`],
+  ['Prometheus', `keeps the newest ${count(MOST_POINTS)} to ${count(2 * MOST_POINTS)} samples per series`],
   ['Download', `${download.MAX_MB} MB, ${download.TIMEOUT_SECONDS} s of real time`],
   ['`git clone`', `${clone.MAX_FILES} files of ${clone.MAX_FILE_MB} MB, ${clone.MAX_TOTAL_MB} MB in total`],
   ['Dropped files', FILE_LIMITS],
   ['Recording', `${count(MAX_INPUTS)} inputs; ${MAX_RECORDING_MB} MB as a dropped file`],
   [
     'Recording in a link',
-    `Share makes links of ${count(MAX_LINK_LENGTH)} characters; the page opens ${MAX_LINK_BYTES / 1e6} MB before compression`,
+    `Share makes links of up to ${count(MAX_LINK_LENGTH)} characters; the page opens up to ${MAX_LINK_BYTES / 1e6} MB before compression`,
   ],
-  ['Story of a recording', `the first ${count(MAX_STORY_ENTRIES)} commands and notices`],
+  ["A recording's story", `the first ${count(MAX_STORY_ENTRIES)} commands and notices`],
   ['Autosaves', `the last ${MAX_SAVED_RUNS} runs`],
-  ['Skip the wait', `${MAX_SKIP / MINUTE} minutes of the cluster's time at once`],
+  ['Skip the wait', `${MAX_SKIP / MINUTE} simulated minutes at a time`],
   ['Follow my command', `the last ${MAX_COMMANDS} commands`],
   ['Apps view', `${MAX_COLUMNS} machine columns`],
   ['Real clients', `${count(GATEWAY_LIMITS.connections)} connections, ${count(GATEWAY_LIMITS.open)} open requests`],
-  ["A real client's request", `${mebibytes(BODY_LIMIT)} of body, ${mebibytes(UNREAD_LIMIT)} of unread answer`],
+  ["A real client's request", `${mebibytes(BODY_LIMIT)} of body, ${mebibytes(UNREAD_LIMIT)} of unread response`],
 ];
 
 function parameters(): string {
@@ -129,16 +129,21 @@ function parameters(): string {
     ['`seed`', 'a whole number with up to nine digits', '1'],
     ['`controlPlanes`', limits.controlPlanes.join(', '), `${controlPlanes}`],
     ['`workers`', `${limits.workers.least} to ${limits.workers.most}`, `${workers}`],
-    ['`etcd`', '`stacked`, or `external` on machines of its own', code(etcd)],
+    ['`etcd`', '`stacked`, or `external` for dedicated machines', code(etcd)],
     ['`etcdMembers`', `${limits.etcdMembers.join(', ')}, for external etcd`, `${etcdMembers}`],
     ['`zones`', limits.zones.join(', '), `${zones}`],
     ['`cloud`', '`false`: Services get no load balancers', '`true`'],
-    ['`placement`', '`workers`, `pool` (machines share workers) or `in-thread`', '[automatic](performance.md#threads)'],
-    ['`example`', 'the name of an [example](teaching.md#the-examples)', ''],
+    [
+      '`placement`',
+      '`workers`, `pool` (machines share Web Workers) or `in-thread`',
+      '[automatic](performance.md#threads)',
+    ],
+    ['`example`', 'the name of an [example](course.md#the-examples)', ''],
+    ['`tour`', '`architecture`: the [guided tour](cutaways.md#use-it-in-class)', ''],
     ['`inside`', 'the name of a [cutaway](cutaways.md)', ''],
-    ['`lesson`', 'the name of a [lesson](lessons.md#the-course), which takes only `seed` and `placement`', ''],
-    ['`lesson-text`', 'the text of a [shared lesson](lessons.md#write-a-lesson)', ''],
-    ['`assignment`, `homework`', "an [assignment](homework.md), or a student's own work on one in this browser", ''],
+    ['`lesson`', 'the name of a [lesson](course.md#the-course); combines only with `seed` and `placement`', ''],
+    ['`lesson-text`', 'the text of a [shared lesson](write-a-lesson.md)', ''],
+    ['`assignment`, `homework`', "an [assignment](homework.md), or a student's work saved in this browser", ''],
     ['`drill`', 'opens a [drill](drills.md#in-the-page): empty, `shop`, or shared manifests', ''],
     ['`r`, `run`', 'a recording, which replaces all other parameters', ''],
   ]);
@@ -151,7 +156,7 @@ function settingsOf({ component, flags, fields }: Settings): string {
         .map(([name, { values }]) => `${prefix}${name}${values === undefined ? '' : `=${values.join('|')}`}`)
         .sort(),
     );
-  const file = fields === undefined ? [] : ['Fields of its configuration file:', list(fields, '')];
+  const file = fields === undefined ? [] : ['Configuration file fields:', list(fields, '')];
   return [`### ${component}`, list(flags, '--'), ...file].join('\n\n');
 }
 
@@ -165,7 +170,7 @@ function imagesByRegistry(): string {
     .map((registry) => {
       const own = repositories.filter((repository) => repository.startsWith(`${registry}/`));
       const paths = own.map((repository) => repository.slice(registry.length + 1).replace(/^library\//, ''));
-      return `## ${registry}\n\n${names(paths.sort())}`;
+      return `### ${registry}\n\n${names(paths.sort())}`;
     })
     .join('\n\n');
 }
@@ -176,7 +181,7 @@ function figures(): string {
   const cell = (start: string, column = 1): string => must(rows.find(([name]) => name?.startsWith(start))?.[column]);
   const specs = must(matches(readPage('limits.md'), /passes \*\*(.*?)\*\* specs/g)[0]);
   return [
-    `- Upstream's [conformance suite](docs/limits.md#conformance) passes ${specs} specs.`,
+    `- Kubarium passes ${specs} specs in the upstream [conformance suite](docs/limits.md#conformance).`,
     `- On [two cores](docs/performance.md#figures), six nodes are Ready ${cell('From opening')} after the page opens. At full speed, five idle minutes take ${cell('Five idle')}.`,
     `- The tab needs ${cell('After one minute')} of [memory](docs/performance.md#memory) after a minute, or ${cell('After one minute', 2)} in one thread. After a long skip, it can need ${cell('Back at')} or more.`,
   ].join('\n');
@@ -194,7 +199,7 @@ const LISTS: Readonly<Record<string, () => string>> = {
       [
         `### ${index + 1}. ${title}`,
         shows,
-        `- Address: \`#example=${name}\`\n- Manifests: ${names(files)}\n- Steps: ${steps.map(({ label }) => label).join(' → ')}`,
+        `- URL: \`#example=${name}\`\n- Manifests: ${names(files)}\n- Steps: ${steps.map(({ label }) => label).join(' → ')}`,
       ].join('\n\n'),
     ).join('\n\n'),
   'fault-usage': () => codeBlock('text', faults.map(({ usage }) => usage).join('\n')),
@@ -229,7 +234,7 @@ const LISTS: Readonly<Record<string, () => string>> = {
     [API_SERVER, MANAGER, SCHEDULER, CLOUD_MANAGER, ETCD, KUBELET, PROXY, COREDNS, METRICS_SERVER, AUTOSCALER]
       .map(settingsOf)
       .join('\n\n'),
-  verbs: () => `Its verbs: ${names(VERBS.flatMap(({ name, hidden }) => (hidden === true ? [] : name)).sort())}`,
+  verbs: () => `Subcommands: ${names(VERBS.flatMap(({ name, hidden }) => (hidden === true ? [] : name)).sort())}`,
 };
 
 function withLists(text: string): string {
@@ -255,6 +260,12 @@ describe('the manual', () => {
     expect(inReadme.sort()).toEqual([...PAGE_FILES].sort());
   });
 
+  it('groups the pages the same way in Help and in the README', () => {
+    const inReadme = matches(readPage('../README.md'), /^\| (?:\*\*|\[)([^*\]]+)/gm);
+    const inHelp = SECTIONS.flatMap(({ heading, pages }) => [heading, ...pages.map(({ title }) => title)]);
+    expect(inHelp).toEqual([...inReadme, 'Changelog']);
+  });
+
   it.each(ALL_FILES)('%s links to pages, headings and pictures that exist', (file) => {
     const broken = matches(readPage(file), /\[[^\]]*\]\((?!https:)([^)]*)\)/g).filter((href) => {
       const [path = '', anchor] = href.split('#');
@@ -276,7 +287,7 @@ describe('the manual', () => {
   });
 
   it('has a tutorial whose lesson passes its checks, and fails them with the suggested mistake', async () => {
-    const [tutorial = ''] = readPage('lesson-format.md').split('\n## Front matter');
+    const tutorial = readPage('write-a-lesson.md');
     const lesson = matches(tutorial, /^````markdown\n(.*?)^````/gms).join('\n');
     const { mistakes, measured } = await checkLesson(lesson);
     expect(mistakes).toEqual([]);

@@ -27,7 +27,7 @@ const aliasesOf = async (recording: Recording) =>
 
 it('a recording tells its story, and its link and its autosave have the same inputs', async () => {
   expect(FILE.story?.commands.map(({ status }) => status)).toEqual(Array(9).fill(0));
-  expect((await replay(FILE)).message).toMatch(/tells the same story\.$/);
+  expect((await replay(FILE)).message).toMatch(/has the same outcome\.$/);
   const autosave = parseSavedRun(JSON.parse(textOf('autosave.json')));
   expect([LINK, autosave?.recording]).toMatchObject([{ inputs: FILE.inputs }, { inputs: FILE.inputs }]);
   expect(new Map(autosave?.files).get('note.txt')).toBe('Grüße\n');
@@ -41,7 +41,7 @@ it('a lesson passes its check, and progress opens', async () => {
 it('a link finds its pods and its container after the templates have changed, also if it is saved again', async () => {
   const link = withNewTemplates(LINK);
   const choices = neededChoices({ ...link, choices: must(await choicesFor(link)) });
-  expect((await replay({ ...link, build: BUILD, hash: '', choices })).message).toMatch(/tells the same story\.$/);
+  expect((await replay({ ...link, build: BUILD, hash: '', choices })).message).toMatch(/has the same outcome\.$/);
 });
 
 it('the id of a container is enough to match the templates, and a name that the run never had is not', async () => {

@@ -32,7 +32,7 @@ it('a link tells its story, and its recording and its autosave have the same inp
   expect(story?.commands.map(({ status }) => status)).toEqual(Array(10).fill(0));
   expect([link, autosave?.recording]).toMatchObject([{ inputs }, { inputs }]);
   expect(new Map(autosave?.files).get('note.txt')).toBe('Grüße\n');
-  expect((await replayRecording(link, createInThread(programs))).message).toMatch(/tells the same story\.$/);
+  expect((await replayRecording(link, createInThread(programs))).message).toMatch(/has the same outcome\.$/);
 });
 
 it('a lesson passes its check, and its place and progress open', async () => {
@@ -58,7 +58,10 @@ it('an assignment opens from its link, and its submissions keep their grades', a
   );
   expect(await gradeFiles([...files, '--csv', csv], { size: 1, grade: (task) => gradeWork(task) })).toBe(0);
   const withoutPaths = (text: string): string => text.replace(/,"[^"]*\.json"|\r/g, '');
-  expect(withoutPaths(readFileSync(csv, 'utf8'))).toBe(withoutPaths(textOf('grades.csv')));
+  const rows = withoutPaths(readFileSync(csv, 'utf8'));
+  const lastColumn = /,"[^"]*"$/gm;
+  expect(rows.match(lastColumn)).toEqual([',"Total solved"', ',"2"', ',"0"', ',"0"']);
+  expect(rows.replace(lastColumn, '')).toBe(withoutPaths(textOf('grades.csv')));
 });
 
 it('a drill opens from its link and from the browser, with its drill file', async () => {
