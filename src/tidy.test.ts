@@ -25,7 +25,9 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   // The registry serves the images.
   'infrastructure/registry': [...BASE, 'oci', 'images'],
   'addons/*': ['lib', 'sim', 'api', 'client'],
-  'cli/terminal': [...BASE, ...COMMANDS],
+  'cli/terminal': [...BASE, ...COMMANDS, 'cli/helm'],
+  // Helm reaches the cluster with kubectl's client, as upstream's does.
+  'cli/helm': [...BASE, 'cli/kubectl', 'cli/text'],
   'cli/*': ['lib', 'sim', 'api', 'client', 'unix', 'cli/text'],
   os: [...BASE, ...COMMANDS],
   images: [...BASE, ...COMMANDS, 'oci', 'os'],
@@ -35,7 +37,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   proof: ['lib', 'sim', 'api', 'observe', 'cluster', 'cli/terminal'],
   explain: ['lib', 'sim', 'api', 'observe', 'proof'],
   course: ['lib', 'sim', 'api', 'cluster', ...READERS, 'drill', 'cli/terminal'],
-  drill: [...BASE, 'oci', 'images', 'cluster', ...READERS, 'cli/kubectl', 'cli/terminal', 'cli/text'],
+  drill: [...BASE, 'oci', 'images', 'cluster', ...READERS, 'cli/helm', 'cli/kubectl', 'cli/terminal', 'cli/text'],
   gateway: ['lib', 'sim', 'api', 'client', 'observe', 'cluster', 'recording'],
   class: ['lib', 'sim', 'api', 'cluster', 'recording', 'gateway'],
   library: ['lib', 'sim', 'api', 'observe', 'cluster', 'recording', 'drill', 'gateway', 'cli/kubectl'],
@@ -56,8 +58,21 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
     'library',
     'verification',
   ],
-  // The page reads the terminal's messages and sample manifests, which are data.
-  ui: ['lib', 'sim', 'api', 'client', 'cluster', ...READERS, 'course', 'drill', 'class', 'cli/kubectl', 'cli/terminal'],
+  // The page reads the terminal's messages and sample manifests, which are data, and renders charts for the editor's preview.
+  ui: [
+    'lib',
+    'sim',
+    'api',
+    'client',
+    'cluster',
+    ...READERS,
+    'course',
+    'drill',
+    'class',
+    'cli/helm',
+    'cli/kubectl',
+    'cli/terminal',
+  ],
 };
 
 /** The folders of `ui/`, from the lowest to the highest. `ui/README.md` explains them. */

@@ -1,0 +1,2 @@
+/** A failure that Helm reports to the user. The message lacks the `Error: ` prefix. */
+export class HelmError extends Error {}
