@@ -1,5 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { packChart } from '../src/cli/helm/chart/archive.ts';
+import { SHOP_CHART } from '../src/drill/chart/chart.testing.ts';
+import { textToBytes } from '../src/lib/byte-text.ts';
 import { SAMPLE_SHOP } from '../src/ui/drill/sample-shop.ts';
 import { choose as chooseInMenu, openCluster, run, SMALL } from './cluster-page.ts';
 
@@ -24,13 +27,27 @@ test('a drill shows a weakness, proves its cause, fixes it and loses no work', a
       .locator('input[type=file]')
       .first()
       .setInputFiles(
-        Object.entries(files).map(([name, text]) => ({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) })),
+        Object.entries(files).map(([name, text]) => ({
+          name,
+          mimeType: 'text/yaml',
+          buffer: Buffer.from(textToBytes(text)),
+        })),
       );
   const row = drill.getByRole('table', { name: 'Results for shop' }).locator('tbody tr').first();
   await run(cluster, 'kubectl create configmap mine');
   await page.evaluate(() => window.kubarium.session()?.pause());
   await chooseInMenu(page, 'Drill an application');
   await expect(drill.getByText('ConfigMap mine', { exact: true })).toBeVisible();
+
+  // Both errors come from rendering, so no cluster has to start.
+  const chart = packChart('shop', new Map(Object.entries({ ...SHOP_CHART, 'values.yaml': 'pdb: {}' })));
+  await choose({ 'shop.tgz': chart, 'prod.yaml': 'image: shop' });
+  await expect(drill.getByRole('alert')).toContainText('image is required');
+  await drill.getByRole('checkbox', { name: 'prod.yaml' }).check();
+  await drill.getByRole('textbox', { name: 'Overrides' }).fill('scale=many');
+  await button('Run again').click();
+  await expect(drill.getByRole('alert')).toContainText('shop.tgz/templates/web.yaml:14');
+  await button('New drill').click();
 
   await choose({ ...FILES, 'staging.yaml': SAMPLE_SHOP.files['shop.yaml'] ?? '' });
   await heading('no verdict');

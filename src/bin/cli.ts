@@ -34,9 +34,9 @@ const COMMANDS: readonly Command[] = [
   {
     name: 'drill',
     usage:
-      'PATH… [--fix [--write]] [--strict] [--verbose] [--only NAME,…] [--seed 1] [--jobs N] [--json] [--junit FILE] [--sarif FILE] [--report FILE.md] [--save DIR]',
+      'PATH… [-f VALUES] [--set KEY=VALUE] [--fix [--write]] [--strict] [--verbose] [--only NAME,…] [--seed 1] [--jobs N] [--json] [--junit FILE] [--sarif FILE] [--report FILE.md] [--save DIR]',
     summary:
-      'Tests your manifests against eight failures. PATH is a file, folder or kustomization, or - for stdin. Exits with code 0 if the application survives, 1 if it fails, and 2 if something was not judged.',
+      'Tests your manifests against eight failures. PATH is a file, folder, kustomization or Helm chart, or - for stdin. Exits with code 0 if the application survives, 1 if it fails, and 2 if something was not judged.',
     flags: [
       ['--fix', 'Print one patch, tested by another drill.'],
       ['--write', 'With --fix, also apply the patch to your files.'],
@@ -51,6 +51,10 @@ const COMMANDS: readonly Command[] = [
       ['--sarif FILE', 'Write causes and warnings for code scanning.'],
       ['--report FILE.md', 'Write Markdown, or append it to $GITHUB_STEP_SUMMARY.'],
       ['--save DIR', 'Save the runs, so that you can watch them in the page.'],
+      ['-f, --values FILE', 'Render the chart with this values file. Repeatable.'],
+      ['--set KEY=VALUE', 'Override a value. Also --set-string and --set-json.'],
+      ['--release NAME', "Name the release (default: the chart's name)."],
+      ['-n, --namespace NS', 'Install the release in this namespace.'],
     ],
     errorCode: 2,
     async run(words) {

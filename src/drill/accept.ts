@@ -6,7 +6,7 @@ import { FAILURE_NAMES, type DrillCell, type DrillResult, type UnjudgedObject } 
 import { allCells } from './status.ts';
 
 /** `object` is `Kind name`, `Kind namespace/name` or a path. `written` may leave out the kind, the namespace or leading folders. */
-function isNamed(object: string, written: string): boolean {
+export function isNamed(object: string, written: string): boolean {
   const [, kind, namespace = 'default', name] = /^(\w+) (?:(\S+)\/)?(\S+)$/.exec(object) ?? [];
   if (`/${object}`.endsWith(`/${written}`)) return true;
   const forms = [`${name}`, `${namespace}/${name}`].flatMap((form) => [form, `${kind}/${form}`.toLowerCase()]);

@@ -25,6 +25,18 @@ export interface DrillInput {
   readonly paths?: readonly string[];
   readonly only?: readonly FailureName[];
   readonly seed?: number;
+  readonly helm?: HelmOptions;
+}
+
+/** How to render the chart among the input's paths. */
+export interface HelmOptions {
+  /** Keys of the input's `files`. Later ones win. */
+  readonly values?: readonly string[];
+  readonly set?: readonly string[];
+  readonly setString?: readonly string[];
+  readonly setJson?: readonly string[];
+  readonly release?: string;
+  readonly namespace?: string;
 }
 
 export interface DrillResult {
@@ -45,7 +57,7 @@ export interface DrillResult {
 }
 
 export interface SourceLocation {
-  /** A key of the input's `files`. */
+  /** A key of the input's `files`, or a template inside an archive, such as `shop.tgz/templates/web.yaml`. */
   readonly file: string;
   /** Starts at 1. */
   readonly line: number;
@@ -116,7 +128,7 @@ export interface DrillWarning extends UnjudgedObject {
 }
 
 export interface Assumption {
-  readonly kind: 'stand-in' | 'model' | 'placeholder' | 'skipped' | 'visit' | 'cluster';
+  readonly kind: 'stand-in' | 'model' | 'placeholder' | 'skipped' | 'visit' | 'cluster' | 'chart';
   readonly text: string;
 }
 
@@ -178,6 +190,8 @@ export interface FixResult {
   readonly patch: string;
   /** The changed and the new files. */
   readonly files: DrillFiles;
+  /** One of `files`, which takes effect only when it is passed as a values file. */
+  readonly newValuesFile?: string;
   /** `title`: "a preStop sleep". `caution`: whole sentences. */
   readonly changes: readonly { readonly workload: string; readonly title: string; readonly caution?: string }[];
   /** The cells that still fail. `reason`: whole sentences. */
@@ -196,3 +210,11 @@ export function withoutVerdict(reason: string): DrillResult {
   const lists = { assumptions: [], failures: [], workloads: [], warnings: [], unjudged: [], unusedAccepts: [] };
   return { name: 'The application', setting: '', obstacle: { reason }, ...lists };
 }
+
+export type DrillPatch = Pick<FixResult, 'files' | 'newValuesFile'>;
+
+export const patchedInput = (input: DrillInput, { files, newValuesFile }: DrillPatch): DrillInput => ({
+  ...input,
+  files: { ...input.files, ...files },
+  ...(newValuesFile !== undefined && { helm: { ...input.helm, values: [newValuesFile] } }),
+});

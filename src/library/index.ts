@@ -4,7 +4,7 @@ import type { DrillInput } from '../drill/result.ts';
 import { parseRecording } from '../recording/recording.ts';
 import { replayRecording } from '../recording/replay.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
-import { readPaths } from './drill/read-paths.ts';
+import { readInput } from './drill/read-paths.ts';
 import { drillReportOf } from './drill/report.ts';
 import { RunningCluster } from './running-cluster.ts';
 import type { Cluster, ClusterOptions, DrillOptions, DrillReport, ReplayResult } from './types.ts';
@@ -40,15 +40,22 @@ export async function replay(text: string): Promise<ReplayResult> {
 /** Tries each failure on an application, in several threads. Rejects a path that cannot be read. */
 export async function drill(input: string | readonly string[] | DrillOptions): Promise<DrillReport> {
   const options: DrillOptions = typeof input === 'string' || 'length' in input ? { paths: [input].flat() } : input;
-  const { paths = [], files, signal, strict, jobs, fix, ...choices } = options;
+  const { paths = [], files = {}, signal, strict, jobs, fix, ...rest } = options;
+  const { values, set, setString, setJson, release, namespace, ...choices } = rest;
   const unknown = Object.keys(choices).find((key) => key !== 'only' && key !== 'seed');
   if (unknown !== undefined)
-    throw new Error(`unknown option ${unknown}: drill takes paths, files, only, seed, strict, jobs, fix and signal`);
+    throw new Error(
+      `unknown option ${unknown}: drill takes paths, files, only, seed, strict, jobs, fix and signal, and for a chart values, set, setString, setJson, release and namespace`,
+    );
+  const lists = { values, set, setString, setJson };
+  for (const [name, list = []] of Object.entries(lists))
+    if (!Array.isArray(list) || list.some((item) => typeof item !== 'string'))
+      throw new Error(`${name} must be a list of strings`);
   if (jobs !== undefined && (!Number.isInteger(jobs) || jobs < 1))
     throw new Error(`jobs must be a whole number of at least 1: got ${jobs}`);
   const { drillInThreads } = await import('./drill/threads.ts');
   const run = (drillInput: DrillInput) => drillInThreads(drillInput, { jobs, cancel: signal });
-  const manifests = { ...readPaths(paths, files), ...choices };
+  const manifests = { ...(await readInput(paths, files, { ...lists, release, namespace })), ...choices };
   const before = await run(manifests);
   if (fix !== true) return drillReportOf(before, choices.only, strict);
   const { fixDrill } = await import('../drill/fix/fix.ts');

@@ -66,10 +66,20 @@ export interface ReplayResult {
 }
 
 export interface DrillOptions {
-  /** Files, folders and kustomizations on this computer. */
+  /** Files, folders, kustomizations and at most one Helm chart on this computer. */
   readonly paths?: readonly string[];
   /** Manifest contents, by file name. */
   readonly files?: Readonly<Record<string, string>>;
+  /** A chart's values files, as paths or as names in `files`. Later ones win. */
+  readonly values?: readonly string[];
+  /** As for Helm's --set, --set-string and --set-json: `['replicaCount=2']`. */
+  readonly set?: readonly string[];
+  readonly setString?: readonly string[];
+  readonly setJson?: readonly string[];
+  /** The release's name. Default: the chart's name. */
+  readonly release?: string;
+  /** The release's namespace. Default: `default`. */
+  readonly namespace?: string;
   /** Default: all failures. */
   readonly only?: readonly DrilledFailure['name'][];
   /** The same manifests and the same seed give the same result. Default: 1. */
@@ -132,6 +142,8 @@ export interface DrillVerdict {
 export interface DrillFix {
   /** One unified diff. Empty if nothing helped or nothing was needed. */
   readonly patch: string;
+  /** The patch creates this file for a packaged chart. It takes effect only when you pass it as a values file. */
+  readonly newValuesFile?: string;
   /** `--write` has changed the files, so the rest of the report describes `after`. */
   readonly written: boolean;
   readonly before: DrillVerdict;

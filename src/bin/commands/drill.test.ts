@@ -7,6 +7,7 @@ import { createTwoFilesPatch } from 'diff';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { skipOnWindows } from '../../lib/posix.testing.ts';
 import { readApplication } from '../../drill/application/read.ts';
+import { SHOP_CHART } from '../../drill/chart/chart.testing.ts';
 import type { fixDrill } from '../../drill/fix/fix.ts';
 import { CHART, resultWith, WARNING } from '../../drill/report/results.testing.ts';
 import type { DrillInput } from '../../drill/result.ts';
@@ -159,4 +160,20 @@ it('describes the files on disk after --write, even if writing fails', async () 
   expect(code).toBe(0);
   expect(JSON.parse(output)).toMatchObject({ status: 'passed', fix: { written: true, before: { status: 'failed' } } });
   expect(readFileSync(file, 'utf8')).toBe('replicas: 2 # edited\n');
+});
+
+it("reads a chart with its sibling dependency, and applies values in Helm's order", async () => {
+  for (const [name, text] of Object.entries(SHOP_CHART)) save(`charts/shop/${name}`, text);
+  save('charts/shop/Chart.yaml', `${SHOP_CHART['Chart.yaml']}dependencies: [{ name: common, version: 2.x }]`);
+  save('charts/common/Chart.yaml', 'apiVersion: v2\nname: common\nversion: 2.1.0\ntype: library');
+  const values = ['-f', save('a.yaml', 'scale: 2\nimage: a'), '--values', save('b.yaml', 'scale: 3')];
+  const flags = ['--set', 'image=mine', '--set', 'pdb.enabled=true', '--release', 'web', '-n', 'team'];
+  const { input } = await command([join(root, 'charts/shop'), ...flags, ...values]);
+  const { workloads, objects, assumptions } = await readApplication(input);
+  const spec = { replicas: 3, template: { spec: { containers: [{ image: 'mine' }] } } };
+  expect(workloads).toMatchObject([{ name: 'web', namespace: 'team', object: { spec } }]);
+  expect(objects).toHaveLength(3);
+  const { output } = await command([SHOP], { ...PASSED, assumptions });
+  expect(output).toMatch(/Chart:.*a\.yaml, b\.yaml and 2 --set overrides.*common/s);
+  expect(await command([SHOP, '-f', 'absent.yaml'])).toMatchObject({ code: 2 });
 });

@@ -14,7 +14,7 @@ import {
 import { allCells, drillStatus } from '../../drill/status.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import { parseWords, UsageError } from '../../lib/node-arguments.ts';
-import { readPaths } from '../../library/drill/read-paths.ts';
+import { readInput } from '../../library/drill/read-paths.ts';
 import { drillReportOf } from '../../library/drill/report.ts';
 import type { ThreadOptions } from '../../library/drill/threads.ts';
 import { writeFiles } from '../../library/drill/write-files.ts';
@@ -35,8 +35,10 @@ interface Outcome {
 const EXIT_CODES = { passed: 0, failed: 1, 'not-judged': 2 };
 const MAX_COLUMNS = 100;
 
+const HELM_FLAGS = ['values', 'set', 'set-string', 'set-json', 'release', 'namespace'];
 const SYNTAX = {
-  flags: ['only', 'seed', 'jobs', 'junit', 'sarif', 'report', 'save'],
+  flags: ['only', 'seed', 'jobs', 'junit', 'sarif', 'report', 'save', ...HELM_FLAGS],
+  shorts: { values: 'f', namespace: 'n' },
   switches: ['json', 'verbose', 'strict', 'fix', 'write'],
   operands: ['PATH'],
   takesMore: true,
@@ -57,7 +59,7 @@ export async function drillFiles(words: readonly string[], drill: Driller, findF
 }
 
 function parseOptions(words: readonly string[]) {
-  const { flags, operands } = parseWords(words, SYNTAX);
+  const { flags, lists, operands } = parseWords(words, SYNTAX);
   const only = flags.get('only')?.split(',').map(parseFailure) ?? FAILURE_NAMES;
   const seed = flags.get('seed') ?? '1';
   const jobs = flags.get('jobs');
@@ -69,7 +71,23 @@ function parseOptions(words: readonly string[]) {
   if (flags.has('write') && readsStdin)
     throw new UsageError('--write cannot edit stdin: pass files, or use --fix alone to print the patch');
   const paths = operands.filter((path) => path !== '-');
-  return { flags, paths, readsStdin, only, seed: Number(seed), jobs: jobs === undefined ? undefined : Number(jobs) };
+  const helm = {
+    values: lists.get('values')?.flatMap((names) => names.split(',')),
+    set: lists.get('set'),
+    setString: lists.get('set-string'),
+    setJson: lists.get('set-json'),
+    release: flags.get('release'),
+    namespace: flags.get('namespace'),
+  };
+  return {
+    flags,
+    paths,
+    helm,
+    readsStdin,
+    only,
+    seed: Number(seed),
+    jobs: jobs === undefined ? undefined : Number(jobs),
+  };
 }
 
 function parseFailure(word: string): FailureName {
@@ -79,13 +97,14 @@ function parseFailure(word: string): FailureName {
 }
 
 async function run(
-  { flags, paths, readsStdin, only, seed, jobs }: Options,
+  { flags, paths, readsStdin, only, seed, jobs, helm }: Options,
   drill: Driller,
   findFix: typeof fixDrill,
 ): Promise<Outcome> {
-  const { root, ...manifests } = readPaths(
+  const { root, ...manifests } = await readInput(
     paths,
     readsStdin ? { 'stdin.yaml': decodeText(await buffer(process.stdin)) } : {},
+    helm,
   );
   const input = { ...manifests, only, seed };
   showProgress('Starting the application…');

@@ -14,6 +14,8 @@ import type {
 export interface Application {
   readonly name: string;
   readonly files: DrillFiles;
+  /** The absolute path of the rendered chart among `files`. */
+  readonly chartPath?: string;
   /** The user's objects without the skipped ones. Their images and probes are as written. */
   readonly objects: readonly SourceObject[];
   /** The objects for the cluster, in order, with placeholders and stand-ins. Those of the Gateway API are only in `objects`. */
@@ -27,6 +29,18 @@ export interface Application {
   readonly unjudged: readonly UnjudgedObject[];
 }
 
+export interface InputDocument {
+  readonly file: string;
+  readonly object: JsonObject;
+  /** `helm` is output that the user rendered, while the drill renders a `chart` itself. */
+  readonly origin: 'file' | 'helm' | 'chart' | 'kustomize' | 'drill-file';
+  /** The index of the input path that led to it. */
+  readonly argument: number;
+  /** For a chart: the template's text and the release's namespace. */
+  readonly template?: string;
+  readonly namespace?: string;
+}
+
 export interface SourceObject {
   readonly kind: string;
   /** Empty for a kind without namespaces. */
@@ -36,6 +50,8 @@ export interface SourceObject {
   /** A key of `files`: the manifest, or the kustomization that built the object. */
   readonly file: string;
   readonly kustomized: boolean;
+  /** The text of `file`, if that is a chart's template. */
+  readonly template?: string;
 }
 
 /** A Deployment, StatefulSet, DaemonSet, ReplicaSet, ReplicationController or Pod whose containers keep running. */

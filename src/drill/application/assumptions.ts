@@ -5,7 +5,7 @@ import type { SourceObject } from './application.ts';
 
 /** Names in one assumption. */
 const MAX_NAMES = 40;
-const ORDER = ['stand-in', 'model', 'placeholder', 'cluster', 'skipped'];
+const ORDER = ['chart', 'stand-in', 'model', 'placeholder', 'cluster', 'skipped'];
 
 /** `Deployment shop`, `Secret team/db` */
 export function objectText({ kind, namespace, name }: Pick<SourceObject, 'kind' | 'namespace' | 'name'>): string {

@@ -2,30 +2,24 @@
 import { CliError } from '../../cli/kubectl/errors.ts';
 import { flatten, parseManifest } from '../../cli/kubectl/manifest.ts';
 import { at, record, str } from '../../cli/kubectl/object.ts';
-import type { JsonObject } from '../../lib/json.ts';
 import { sortBy } from '../../lib/order.ts';
 import { resolvePath } from '../../unix/file-system.ts';
+import { isNamed as matchesName } from '../accept.ts';
 import type { DrillInput } from '../result.ts';
-import { DrillInputError } from './application.ts';
-import { InputFiles, isBelow, isDataFile, isDrillInputFile, looksLikeWorkload } from './input-files.ts';
+import { DrillInputError, type InputDocument } from './application.ts';
+import { readDrillFile } from './drill-file.ts';
+import { InputFiles, isBelow, isChartArchive, isDataFile, isDrillInputFile, looksLikeWorkload } from './input-files.ts';
 import { chooseKustomizations, isKustomization, kustomizationIn, kustomizedObjects } from './kustomizations.ts';
 import type { InputNotes } from './notes.ts';
 import { outlinesOf, textAt } from './outline.ts';
 import { indentationProblem, syntaxProblem } from './syntax.ts';
 
-export interface InputDocument {
-  readonly file: string;
-  readonly object: JsonObject;
-  readonly origin: 'file' | 'helm' | 'kustomize' | 'drill-file';
-  /** The index of the input path that led to it. */
-  readonly argument: number;
-}
-
 const HELMFILE = /\/helmfile\.ya?ml(?:\.gotmpl)?$/;
 const DRILL_FILE = /(?:^|\/)drill\.ya?ml$/;
 const TOP_DRILL_FILE = '/drill.yaml';
 const NO_MANIFEST = 'Skipped documents that are not manifests';
-const RENDER_CHART = 'Render it first with "helm template CHART | kubarium drill -"';
+const RENDER_CHART = "Choose the chart's own folder to drill it";
+const UNRENDERED_CHART = `It is an unrendered Helm chart. ${RENDER_CHART}, or accept it in the drill file.`;
 const UNREAD_TEMPLATE =
   'It looks like a template of manifests, so it was not read. Drill its rendered output, or accept it in the drill file.';
 
@@ -60,9 +54,10 @@ export async function readDocuments(input: DrillInput, notes: InputNotes): Promi
     for (const object of await kustomizedObjects(files, path, notes))
       documents.push({ file: files.nameOf(path), object, origin: 'kustomize', argument: argumentOf(path) });
 
+  const valuesFiles = input.helm?.values?.map((path) => resolvePath('/', path)) ?? [];
   for (const path of found) {
     const isNamed = named.includes(path);
-    if (files.used.has(path) || isKustomization(path)) continue;
+    if (files.used.has(path) || isKustomization(path) || isChartArchive(path) || valuesFiles.includes(path)) continue;
     if (!isNamed && (!isDrillInputFile(path) || (belongsTo(skipped, path) && !belongsTo(chosen, path)))) continue;
     const [file, text] = [files.nameOf(path), files.read(path) ?? ''];
     if (isNamed || DRILL_FILE.test(path) || (isDataFile(path) && text.includes('kubarium-drill/'))) read(path);
@@ -75,9 +70,6 @@ export async function readDocuments(input: DrillInput, notes: InputNotes): Promi
     else if (/\bapiVersion\b|^kind:/m.test(text)) read(path);
     else assumptions.add('skipped', NO_MANIFEST, file);
   }
-  for (const chart of charts)
-    if (!belongsTo([...skipped, ...charts.filter((other) => other !== chart)], chart))
-      noteChart(files, chart, documents, notes);
   // The drill file of the top folder also holds for a chosen overlay.
   if (
     files.has(TOP_DRILL_FILE) &&
@@ -85,7 +77,28 @@ export async function readDocuments(input: DrillInput, notes: InputNotes): Promi
     !documents.some(({ origin }) => origin === 'drill-file')
   )
     read(TOP_DRILL_FILE);
-  if (documents.some(({ origin }) => origin !== 'drill-file')) return sortBy(documents, ({ argument }) => argument);
+
+  const toRender = named.filter(isChartArchive);
+  for (const chart of charts) {
+    if (belongsTo([...skipped, ...charts.filter((other) => other !== chart)], chart)) continue;
+    if (!needsRendering(files, chart, documents, notes)) continue;
+    const folder = resolvePath(chart, '..');
+    const object = files.nameOf(folder === '/' ? chart : folder);
+    // A chart that is merely inside a folder may be installed with any values, and the drill never guesses.
+    if (folders.includes(folder) && !isAccepted(object, documents, input)) toRender.push(folder);
+    else notes.addUnjudged({ file: files.nameOf(chart), line: 1, object, text: UNRENDERED_CHART });
+  }
+  const [chartPath, second] = toRender;
+  if (second !== undefined) throw new DrillInputError('A drill renders one chart at a time, so choose only one.');
+  if (chartPath !== undefined) {
+    const { describeRelease, readRelease, renderRelease } = await import('../chart/render.ts');
+    const release = readRelease(input, chartPath);
+    notes.chartPath = chartPath;
+    for (const text of describeRelease(release, input)) notes.addChartNote(text);
+    documents.push(...renderRelease(release, notes, paths.indexOf(chartPath)));
+  } else if (input.helm !== undefined)
+    throw notes.errorWithUnjudged('Values and release options need a chart to render. Choose its folder or .tgz file.');
+  if (chartPath !== undefined || hasManifests(documents)) return sortBy(documents, ({ argument }) => argument);
   throw notes.errorWithUnjudged('No manifests found. A manifest is a YAML or JSON document with apiVersion and kind.');
 }
 
@@ -101,21 +114,32 @@ function isUnreadTemplate(files: InputFiles, path: string, text: string): boolea
   return looksLikeWorkload(text) && !(isDataFile(rendered) && files.has(rendered));
 }
 
-function noteChart(files: InputFiles, path: string, documents: readonly InputDocument[], notes: InputNotes): void {
+const hasManifests = (documents: readonly InputDocument[]): boolean =>
+  documents.some(({ origin }) => origin !== 'drill-file');
+
+/** Whether the user wants a verdict on the other manifests without this chart. */
+function isAccepted(chart: string, documents: readonly InputDocument[], { files, helm }: DrillInput): boolean {
+  if (helm !== undefined || !hasManifests(documents)) return false;
+  const { settings } = readDrillFile(
+    documents.filter(({ origin }) => origin === 'drill-file'),
+    files,
+  );
+  return settings.accept.some((entry) => 'unjudged' in entry && matchesName(chart, entry.unjudged));
+}
+
+function needsRendering(
+  files: InputFiles,
+  path: string,
+  documents: readonly InputDocument[],
+  notes: InputNotes,
+): boolean {
   const [chart] = outlinesOf(files.read(path) ?? '');
   const name = textAt(chart, 'name');
-  const folder = resolvePath(path, '..');
   const isRendered = documents.some(
     ({ file, origin }) => origin === 'helm' && notes.files[file]?.includes(`# Source: ${name}/`),
   );
   const isInHelmCharts = notes.unjudged.some(({ object }) => object === `Chart ${name}`);
-  if (isRendered || isInHelmCharts || textAt(chart, 'type') === 'library') return;
-  notes.addUnjudged({
-    file: files.nameOf(path),
-    line: 1,
-    object: files.nameOf(folder === '/' ? path : folder),
-    text: `It is an unrendered Helm chart. ${RENDER_CHART}, or accept it in the drill file.`,
-  });
+  return !isRendered && !isInHelmCharts && textAt(chart, 'type') !== 'library';
 }
 
 function documentsOf(file: string, text: string, argument: number, notes: InputNotes): InputDocument[] {

@@ -6,8 +6,7 @@ import { parseUrl } from '../../lib/url.ts';
 import { fieldText, IMAGE_FIELDS, readCustomImage, type CustomImage } from '../../oci/custom-image.ts';
 import { MINUTE } from '../../sim/env.ts';
 import { FAILURE_NAMES, WARNING_IDS, type DrillFiles, type FailureName, type SourceLocation } from '../result.ts';
-import { DrillInputError, type AcceptEntry, type DrillSettings } from './application.ts';
-import type { InputDocument } from './documents.ts';
+import { DrillInputError, type AcceptEntry, type DrillSettings, type InputDocument } from './application.ts';
 import { locationText } from './locations.ts';
 import { nearestField, outlinesOf, type FieldPath } from './outline.ts';
 

@@ -13,6 +13,8 @@ const OTHER_SUFFIXES = new Set(
 
 export const isDataFile = (name: string): boolean => /\.(?:ya?ml|json)$|(?:^|\/)Kustomization$/i.test(name);
 
+export const isChartArchive = (name: string): boolean => /\.(?:tgz|tar\.gz)$/.test(name);
+
 /** Whether a file in a folder may be a manifest or a template of one. */
 export function isDrillInputFile(name: string): boolean {
   const suffix = name.slice(name.lastIndexOf('.') + 1).toLowerCase();
@@ -61,6 +63,11 @@ export class InputFiles {
 
   below(folder: string): string[] {
     return [...this.#keys.keys()].filter((path) => path !== folder && isBelow(folder, path));
+  }
+
+  /** The exact content, which may be binary. */
+  raw(path: string): string | undefined {
+    return this.has(path) ? this.#files[this.nameOf(path)] : undefined;
   }
 
   read(path: string): string | undefined {

@@ -1,6 +1,7 @@
 import { KUSTOMIZATIONS } from '../../cli/kubectl/kustomize/kustomization.ts';
 import { namespaceOf, str } from '../../cli/kubectl/object.ts';
 import { resolvePath } from '../../unix/file-system.ts';
+import { templateLine } from '../chart/template-line.ts';
 import type { DrillFiles, SourceLocation } from '../result.ts';
 import type { SourceObject } from './application.ts';
 import { itemsAt, nearestField, outlinesOf, textAt, type FieldPath, type Outline } from './outline.ts';
@@ -24,7 +25,8 @@ interface Layer {
 
 /** Where the user wrote this field, or else the nearest field above it. */
 export function locate(files: DrillFiles, source: SourceObject, path: FieldPath = []): SourceLocation {
-  const { file, object, name, kustomized } = source;
+  const { file, object, name, kustomized, template } = source;
+  if (template !== undefined) return { file, line: templateLine(template, str(object, 'kind'), path) };
   const identity = { kind: str(object, 'kind'), name, namespace: namespaceOf(object) };
   const layers = kustomized ? kustomizedLayers(files, file, identity, new Set()) : definitionIn(files, file, identity);
   let best = { file, line: 1, depth: -1 };

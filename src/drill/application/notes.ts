@@ -14,9 +14,14 @@ export class InputNotes {
   readonly warnings: DrillWarning[] = [];
   readonly unjudged: UnjudgedObject[] = [];
   readonly files: DrillFiles;
+  chartPath: string | undefined;
 
   constructor(files: DrillFiles) {
     this.files = files;
+  }
+
+  addChartNote(text: string): void {
+    this.assumptions.add('chart', text.replace(/\.$/, ''));
   }
 
   addUnjudged(entry: UnjudgedObject): void {

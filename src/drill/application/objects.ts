@@ -5,11 +5,10 @@ import { annotationsOf, at, list, nameOf, namespaceOf, record, str, withValue } 
 import { must } from '../../lib/assert.ts';
 import { deepEqual, type JsonObject } from '../../lib/json.ts';
 import { listed } from '../../observe/selectors/words.ts';
-import { DrillInputError, type SourceObject } from './application.ts';
+import { DrillInputError, type InputDocument, type SourceObject } from './application.ts';
 import { isArgoRollout, resolveRollouts, rolloutAsDeployment } from './argo-rollouts.ts';
 import { objectText } from './assumptions.ts';
 import { mayRunPods } from './custom-kinds.ts';
-import type { InputDocument } from './documents.ts';
 import { decodeFields } from './fields.ts';
 import { locate, locationText } from './locations.ts';
 import type { InputNotes } from './notes.ts';
@@ -63,7 +62,9 @@ function definitionInForce(title: string, definitions: readonly Definition[], no
   const last = must(definitions.at(-1), 'an object has a definition');
   const differs = ({ value }: ValidatedObject): boolean => !deepEqual(value, last.validated.value);
   const peers = definitions.filter(({ argument }) => argument === last.argument);
-  const choices = [...new Map(peers.map(({ validated }) => [validated.file, validated])).values()];
+  // A chart's output is one stream, in which a hook may share its name with another object.
+  const streamOf = ({ file, template }: ValidatedObject): string => (template === undefined ? file : '');
+  const choices = [...new Map(peers.map(({ validated }) => [streamOf(validated), validated])).values()];
   if (choices.some(differs) && nameOf(last.validated.object) !== '') {
     const places = choices.map((choice) =>
       choice.kustomized ? choice.file : locationText(locate(notes.files, choice)),
@@ -84,7 +85,7 @@ function definitionInForce(title: string, definitions: readonly Definition[], no
 
 /** Undefined: the drill leaves the object out. */
 function validateObject(
-  { file, object, origin }: InputDocument,
+  { file, object, origin, template, namespace: fallback = 'default' }: InputDocument,
   release: string,
   names: ReadonlySet<string>,
   notes: InputNotes,
@@ -101,8 +102,16 @@ function validateObject(
         candidate.kind.toLowerCase() === kind.toLowerCase() && (candidate.group === group || !group.includes('.')),
     );
   const isNamespaced = known?.namespaced ?? true;
-  const namespace = isNamespaced ? namespaceOf(object) || (origin === 'helm' ? release : 'default') : '';
-  const source = { kind, namespace, name, object, file, kustomized: origin === 'kustomize' };
+  const namespace = isNamespaced ? namespaceOf(object) || (origin === 'helm' ? release : fallback) : '';
+  const source = {
+    kind,
+    namespace,
+    name,
+    object,
+    file,
+    kustomized: origin === 'kustomize',
+    ...(template !== undefined && { template }),
+  };
   const title = objectText(source).trim();
   const skipped = reasonToSkip(source, names);
   if (skipped !== undefined) {
@@ -133,7 +142,8 @@ function validateObject(
     );
   }
   // Helm 3 only warns of unknown fields, and an export may come from a newer cluster.
-  const value = decodeFields(known.type, manifest, source, origin !== 'helm' && !isExported(object), notes);
+  const isStrict = origin !== 'helm' && origin !== 'chart' && !isExported(object);
+  const value = decodeFields(known.type, manifest, source, isStrict, notes);
   return { ...source, value: withoutState(source, { ...value, apiVersion, kind }) };
 }
 

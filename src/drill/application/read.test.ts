@@ -95,7 +95,7 @@ describe('the input of a drill', () => {
 
   it.each<[string, DrillFiles]>([
     ['No manifests found', { 'a.yaml': '' }],
-    ['helm template CHART', { 'Chart.yaml': 'apiVersion: v2', 'templates/a.yaml': SHOP }],
+    ['The chart cannot be rendered', { 'Chart.yaml': 'apiVersion: v2', 'templates/a.yaml': SHOP }],
     ['Not judged: a.yaml. It looks like a template', { 'a.yaml': 'apiVersion: {{ .Values.a }}' }],
     ['a.yaml:1: invalid YAML', { 'a.yaml': 'apiVersion: [' }],
     ['document 1 has no kind', { 'a.yaml': SHOP.replace('kind: Deployment', '') }],

@@ -75,6 +75,7 @@ export async function readApplication(input: DrillInput): Promise<Application> {
   return {
     name: applicationName(workloads),
     files: input.files,
+    ...(notes.chartPath !== undefined && { chartPath: notes.chartPath }),
     objects: objects.map(({ value: _, ...source }) => source),
     applied: sortBy(withStaticClasses(all), (value) => applyOrder(str(value, 'kind'))),
     standIns: [PORTLESS_IMAGE, ...adapted.flatMap(({ images = [] }) => images)],

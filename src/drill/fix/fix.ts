@@ -38,7 +38,7 @@ export async function fixDrill(
   before ??= await drill(input);
   if (failedCells(before).length === 0)
     return { before, after: before, patch: '', files: {}, changes: [], unfixed: [] };
-  const trials = new FixTrials(await readApplication(input), input, drill, before);
+  const trials = new FixTrials(await readDraftSource(input), input, drill, before);
   const otherFailures = FAILURE_NAMES.filter((name) => !trials.failures.includes(name));
   const harmful = new Map<string, string>();
   for (;;) {
@@ -54,6 +54,13 @@ export async function fixDrill(
     }
     harmful.set(harm.key, harm.reason);
   }
+}
+
+async function readDraftSource(input: DrillInput): Promise<DraftSource> {
+  const application = await readApplication(input);
+  if (application.chartPath === undefined) return application;
+  const { chartDraft } = await import('../chart/find-values.ts');
+  return { ...application, chart: chartDraft(input, application.chartPath) };
 }
 
 const failedCells = (result: DrillResult): DrillCell[] => allCells(result).filter(({ status }) => status === 'failed');
@@ -104,8 +111,12 @@ function planCell({ application, harmful, draft, result, steps: earlier }: Attem
       if (harm !== undefined) reasons.push(harm);
       else if (cellIn(result, { ...cell, workload: id })?.status === 'accepted')
         reasons.push(`It depends on ${id}, whose weakness the drill file accepts.`);
-      else if (new ManifestDraft(application, [...own, step]).applied.has(step)) steps.push(step);
-      else refuse(UNEDITABLE);
+      else {
+        const { applied, refusals } = new ManifestDraft(application, [...own, step]);
+        if (applied.has(step)) steps.push(step);
+        else if (refusals.has(step)) reasons.push(`For ${id}, ${refusals.get(step)}.`);
+        else refuse(UNEDITABLE);
+      }
     }
   }
   return { steps, reasons };
@@ -123,7 +134,7 @@ function describeFix(attempt: Attempt, kept: readonly RemedyStep[], after: Drill
     failure: cell.failure,
     reason: whyUnfixed(attempt, cellIn(attempt.result, cell) ?? cell),
   }));
-  return { after, patch: draft.diff(), files: draft.files, changes, unfixed };
+  return { after, patch: draft.diff(), ...draft.patch, changes, unfixed };
 }
 
 function whyUnfixed(attempt: Attempt, cell: DrillCell): string {

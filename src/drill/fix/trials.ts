@@ -2,6 +2,7 @@ import { ManifestDraft, type DraftSource } from '../proposals/draft.ts';
 import type { RemedyStep } from '../proposals/plan.ts';
 import {
   FAILURE_NAMES,
+  patchedInput,
   type CellStatus,
   type DrillCell,
   type DrillInput,
@@ -50,8 +51,7 @@ export class FixTrials {
     );
     if (known !== undefined) return known.result;
     const result = await this.#drill({
-      ...this.#input,
-      files: { ...this.#input.files, ...draft.files },
+      ...patchedInput(this.#input, draft.patch),
       ...(only && { only }),
     });
     this.#done.push({ patch, failures, result });

@@ -9,8 +9,9 @@ import { parseYaml, YamlError } from '../../lib/yaml/index.ts';
 export interface FieldChange {
   /** The length of a list, as an index, adds an item. */
   readonly path: readonly (string | number)[];
-  /** Null removes the field. */
+  /** Null removes the field, unless `keepsNull` is set. */
   readonly value: Json;
+  readonly keepsNull?: boolean;
   /** The field takes the place of this one. */
   readonly replaces?: string;
 }
@@ -29,7 +30,7 @@ export function withChange(before: unknown, { path: [step, ...path], ...change }
   if (step === undefined) return change.value;
   const inner = withChange(at(before, step), { ...change, path });
   if (typeof step === 'number') return (Array.isArray(before) ? (before as Json[]) : []).toSpliced(step, 1, inner);
-  const removed = inner === null ? step : change.replaces;
+  const removed = inner === null && !change.keepsNull ? step : change.replaces;
   const fields = Object.entries({ ...(isObject(before) && before), [step]: inner });
   return Object.fromEntries(fields.filter(([key]) => path.length > 0 || key !== removed)) as Json;
 }
@@ -48,8 +49,10 @@ export function editDocument(text: string, change: FieldChange): string | undefi
       node = child;
       continue;
     }
-    const value = at(wanted, ...change.path.slice(0, depth + 1)) ?? null;
-    const edited = isNode(child) ? replace(text, node, pair, child, step, value) : insert(text, node, step, value);
+    const value = at(wanted, ...change.path.slice(0, depth + 1));
+    const edited = isNode(child)
+      ? replace(text, node, pair, child, step, value)
+      : insert(text, node, step, value ?? null);
     return deepEqual(documentValue(edited), wanted) ? edited : undefined;
   }
   return undefined;
@@ -57,15 +60,15 @@ export function editDocument(text: string, change: FieldChange): string | undefi
 
 type Parent = YAMLMap | YAMLSeq;
 
-function replace(text: string, parent: Parent, pair: Pair | undefined, old: Node, step: string | number, value: Json) {
+function replace(text: string, parent: Parent, pair: Pair | undefined, old: Node, step: string | number, value?: Json) {
   const start = startOf(pair?.key ?? old);
   const end = text.slice(0, endOf(old)).trimEnd().length;
   const after = lineEnd(text, end);
-  if (value === null && parent.flow) {
+  if (value === undefined && parent.flow) {
     const [head, tail] = [text.slice(0, start), text.slice(end)];
     return /^\s*,/.test(tail) ? head + tail.replace(/^\s*, */, '') : head.replace(/,\s*$/, '') + tail;
   }
-  if (value === null) {
+  if (value === undefined) {
     const above = lineEnd(text, lineStart(text, start) - 1);
     return text.slice(0, above) + below(text, start, commentsIn(text, start, after)) + text.slice(after);
   }

@@ -69,5 +69,5 @@ const section = (level: string, { title, items }: Section): string =>
 
 function itemText({ subject, location, text }: Item): string {
   const head = [location && code(locationText(location)), subject && `**${escaped(subject)}**`];
-  return `${head.filter(Boolean).join(' ')}: ${escaped(text)}`;
+  return [head.filter(Boolean).join(' '), escaped(text)].filter(Boolean).join(': ');
 }

@@ -3,7 +3,7 @@ import { sortBy } from '../../lib/order.ts';
 import { listed } from '../../observe/selectors/words.ts';
 import type { CellStatus, DrillCell, DrillResult, FixResult, SourceLocation, UnjudgedObject } from '../result.ts';
 import { allCells } from '../status.ts';
-import { isOpen } from './summary.ts';
+import { chartNotes, isOpen } from './summary.ts';
 
 export interface Section {
   readonly title: string;
@@ -30,6 +30,7 @@ export function resultSections(result: DrillResult): Section[] {
   const warnings = result.warnings.map((warning) => ({ ...warning, object: `${warning.object} [${warning.id}]` }));
   const nothingApplies = allCells(result).every(({ status }) => status === 'not-applicable');
   return [
+    { title: 'Chart', items: chartNotes(result).map((text) => ({ subject: '', text })) },
     { title: 'Failed', items: causeItems(cells('failed')) },
     {
       title: 'Not judged',
@@ -80,10 +81,11 @@ export function fixSections({ changes, unfixed }: FixResult): Section[] {
   ].filter(({ items }) => items.length > 0);
 }
 
-export function fixStateText({ files, patch, written, error }: FixOutcome): string {
+export function fixStateText({ files, patch, written, error, newValuesFile }: FixOutcome): string {
   if (error !== undefined) return `The fix failed: ${error}`;
-  if (written) return `Wrote the changes to ${listed(Object.keys(files))}.`;
-  return patch === '' ? 'There is no patch to apply.' : 'Your files are unchanged.';
+  const usage = newValuesFile === undefined ? '' : ` The new values apply only with -f ${newValuesFile}.`;
+  if (written) return `Wrote the changes to ${listed(Object.keys(files))}.${usage}`;
+  return patch === '' ? 'There is no patch to apply.' : `Your files are unchanged.${usage}`;
 }
 
 /** The statuses of one workload, in the order of the failures. */

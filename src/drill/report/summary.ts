@@ -72,6 +72,10 @@ function unjudgedWorkloads(cells: readonly DrillCell[]): string[] {
   });
 }
 
+/** How the chart was rendered. Unlike other assumptions, these are always shown. */
+export const chartNotes = ({ assumptions }: DrillResult): string[] =>
+  assumptions.flatMap(({ kind, text }) => (kind === 'chart' ? text : []));
+
 export const SCOPE = 'A drill tests your manifests in a simulation, without running your code.';
 
 export const reasonText = ({ outcome, cause }: Pick<DrillCell, 'outcome' | 'cause'>): string =>

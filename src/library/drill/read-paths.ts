@@ -2,8 +2,13 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { KUSTOMIZATIONS } from '../../cli/kubectl/kustomize/kustomization.ts';
-import { isDataFile, isDrillInputFile, looksLikeWorkload } from '../../drill/application/input-files.ts';
-import type { DrillFiles, DrillInput } from '../../drill/result.ts';
+import {
+  isChartArchive,
+  isDataFile,
+  isDrillInputFile,
+  looksLikeWorkload,
+} from '../../drill/application/input-files.ts';
+import type { DrillFiles, DrillInput, HelmOptions } from '../../drill/result.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import { parseYaml, YamlError } from '../../lib/yaml/index.ts';
 
@@ -11,13 +16,39 @@ const MAX_FILES = 2_000;
 const MAX_MEGABYTES = 32;
 const MAX_TEMPLATE_BYTES = 1e6;
 
+type DiskInput = DrillInput & { readonly root: string };
+type GivenOptions = { readonly [Name in keyof HelmOptions]?: HelmOptions[Name] | undefined };
+
+/** Like `readPaths`, but also reads charts, their dependencies and values files. */
+export async function readInput(
+  paths: readonly string[],
+  texts: DrillFiles,
+  options: GivenOptions,
+): Promise<DiskInput> {
+  const helm: HelmOptions = Object.fromEntries(Object.entries(options).filter(([, value]) => value?.length));
+  const onDisk = helm.values?.filter((name) => !Object.hasOwn(texts, name)) ?? [];
+  const missing = onDisk.find((path) => !isFile(path));
+  if (missing !== undefined) throw new Error(`${missing}: there is no such values file`);
+  const extra = onDisk.map((path) => resolve(path));
+  for (const path of paths)
+    if (isFile(isChartArchive(path) ? path : join(path, 'Chart.yaml')))
+      extra.push(...(await import('./read-chart.ts')).chartFilePaths(resolve(path)));
+  const input = readPaths(paths, texts, extra);
+  if (Object.keys(helm).length === 0) return input;
+  const values = helm.values?.map((name) => (onDisk.includes(name) ? nameIn(input.root, name) : name)) ?? [];
+  return { ...input, helm: { ...helm, values } };
+}
+
+const nameIn = (root: string, path: string): string => relative(root, path).replaceAll(sep, '/');
+
 /** `texts` join the files, whose names are relative to the folder `root`. Throws an error with a message for the user. */
-export function readPaths(paths: readonly string[], texts: DrillFiles = {}): DrillInput & { readonly root: string } {
-  if (paths.length === 0) return { files: texts, root: process.cwd() };
+export function readPaths(paths: readonly string[], texts: DrillFiles = {}, extra: readonly string[] = []): DiskInput {
+  if (paths.length + extra.length === 0) return { files: texts, root: process.cwd() };
   const missing = paths.find((path) => !existsSync(path));
   if (missing !== undefined) throw new Error(`${missing}: there is no such file or folder`);
   const named = paths.map((path) => resolve(path));
   const found = new Set(named.flatMap((path) => (statSync(path).isDirectory() ? manifestsBelow(path) : path)));
+  for (const path of extra) found.add(path);
   const files = new Map<string, string>();
   let bytes = 0;
   for (const path of found) {
@@ -31,10 +62,10 @@ export function readPaths(paths: readonly string[], texts: DrillFiles = {}): Dri
     if (KUSTOMIZATIONS.includes(basename(path))) for (const part of partsOf(dirname(path), text)) found.add(part);
   }
   const top = topFolder([...named, ...found]);
-  const nameOf = (path: string): string => relative(top, path).replaceAll(sep, '/');
+  const nameOf = (path: string): string => nameIn(top, path);
   return {
     files: { ...Object.fromEntries([...files].map(([path, text]) => [nameOf(path), text])), ...texts },
-    paths: [...named.map(nameOf), ...Object.keys(texts)],
+    ...(named.length > 0 && { paths: [...named.map(nameOf), ...Object.keys(texts)] }),
     root: top,
   };
 }

@@ -15,7 +15,7 @@ import css from './drill.module.css';
 import { forgetDrill, keptDrills } from './kept-drills.ts';
 import { DrillButton, DrillHead } from './parts.tsx';
 import { SAMPLE_SHOP } from './sample-shop.ts';
-import { manifestsOfObjects, withOwnImages } from './sources.ts';
+import { chartsIn, manifestsOfObjects, withOwnImages } from './sources.ts';
 import { fewNames } from './words.ts';
 
 export function ChooseManifests(): ReactNode {
@@ -33,8 +33,8 @@ export function ChooseManifests(): ReactNode {
       <section className={css.target}>
         <h3>Drop your manifests here</h3>
         <p>
-          Files, a folder, a kustomization or the output of <code>helm template</code>. They stay in this browser, and
-          private images get stand-ins.
+          Files, a folder, a kustomization or a Helm chart (a folder or <code>.tgz</code>). They stay in this browser,
+          and private images get stand-ins.
         </p>
         <div className={css.buttons}>
           <FilePicker label="Choose files" take={takeDrillFiles} />
@@ -95,8 +95,12 @@ function LaptopFile(): ReactNode {
   const [laptop, own] = [editorFiles(run), editorFiles(run, {})];
   const manifestsIn = (files: Files): string[] =>
     [...files].flatMap(([path, text]) => (/\.(?:ya?ml|json)$/.test(path) && /\bkind"?:/.test(text) ? path : []));
-  const [chosen, choose] = useState(manifestsIn(own).at(-1) ?? 'web.yaml');
-  const paths = new Set(manifestsIn(laptop).flatMap((path) => [path, path.replace(/\/.*/, '/')]));
+  // A template can't be drilled without its chart.
+  const charts = chartsIn(Object.fromEntries(laptop));
+  const wholeOf = (path: string): string =>
+    charts.map((chart) => `${chart}/`).find((folder) => path.startsWith(folder)) ?? path;
+  const [chosen, choose] = useState(wholeOf(manifestsIn(own).at(-1) ?? 'web.yaml'));
+  const paths = new Set(manifestsIn(laptop).flatMap((path) => [wholeOf(path), path.replace(/\/.*/, '/')]));
   const drill = (): void => {
     const isChosen = (path: string): boolean => (chosen.endsWith('/') ? path.startsWith(chosen) : path === chosen);
     const files = Object.fromEntries(chosen === '' ? own : [...laptop].filter(([path]) => isChosen(path)));

@@ -1,6 +1,12 @@
 // Runs drills, and changes their manifests.
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { DrillFiles, DrillInput, DrillResult } from '../../drill/result.ts';
+import {
+  patchedInput,
+  type DrillFiles,
+  type DrillInput,
+  type DrillResult,
+  type HelmOptions,
+} from '../../drill/result.ts';
 import { messageOf } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
 import { drillInPool } from './drill-in-pool.ts';
@@ -12,6 +18,7 @@ import {
   type DrillState,
   type DrillWork,
 } from './drill-store.ts';
+import { withOnlyChart } from './sources.ts';
 
 let running = new AbortController();
 
@@ -59,6 +66,12 @@ export function choosePaths(paths: readonly string[]): void {
   change({ input: paths.length === 0 ? input : { ...input, paths } });
 }
 
+export function chooseValues(part: HelmOptions): void {
+  const { helm: before, ...input } = useDrill.getState().work?.input ?? { files: {} };
+  const options = Object.entries({ ...before, ...part }).filter(([, value]) => value.length > 0);
+  change({ input: options.length === 0 ? input : { ...input, helm: Object.fromEntries(options) } });
+}
+
 /** The editor cannot undo this, so the files as they were stay among the earlier manifests. */
 export function replaceFiles(edit: (files: DrillFiles) => DrillFiles): void {
   change({ id: newId() });
@@ -68,7 +81,8 @@ export function replaceFiles(edit: (files: DrillFiles) => DrillFiles): void {
 export async function startDrill(): Promise<void> {
   const { work, host } = useDrill.getState();
   if (work === undefined) return;
-  const { attempt: last, input } = work;
+  const [last, input] = [work.attempt, withOnlyChart(work.input)];
+  change({ input });
   const isRepeat = last !== undefined && isSameInput(last.input, input);
   const hasVerdicts = last?.status === 'done' && last.result?.obstacle === undefined;
   if (hasVerdicts && !isRepeat) change({ before: last });
@@ -135,7 +149,7 @@ export function applyFix(): void {
   const before = currentAttempt();
   if (before?.fix === undefined) return;
   const { fix } = before;
-  const input = { ...before.input, files: { ...before.input.files, ...fix.files } };
+  const input = patchedInput(before.input, fix);
   change({
     id: newId(),
     input,

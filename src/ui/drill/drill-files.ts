@@ -1,7 +1,7 @@
 // Manifests between the drill and the user's computer.
 import type { DrillFiles } from '../../drill/result.ts';
 import { downloadFile, downloadFiles, readPicked, type Picked } from '../files/user-files.ts';
-import { drillManifests, replaceFiles, showDrillProblem } from './drill-actions.ts';
+import { chooseValues, drillManifests, replaceFiles, showDrillProblem } from './drill-actions.ts';
 import { useDrill } from './drill-store.ts';
 import { pickedManifests } from './sources.ts';
 
@@ -12,6 +12,18 @@ export async function takeDrillFiles(picked: Picked[] | Promise<Picked[]>): Prom
     const files = pickedManifests(await readPicked(await picked));
     if (useDrill.getState().screen !== 'edit') return drillManifests({ files });
     replaceFiles((others) => ({ ...others, ...files }));
+  } catch (error) {
+    showDrillProblem(error);
+  }
+}
+
+/** Adds values files to the chart's drill, and selects them. */
+export async function takeValuesFiles(picked: Picked[]): Promise<void> {
+  try {
+    const files = await readPicked(picked);
+    const earlier = useDrill.getState().work?.input.helm?.values ?? [];
+    replaceFiles((others) => ({ ...others, ...Object.fromEntries(files) }));
+    chooseValues({ values: [...new Set([...earlier, ...files.keys()])] });
   } catch (error) {
     showDrillProblem(error);
   }

@@ -5,7 +5,7 @@ import { imageYaml } from '../../cli/terminal/samples/image.ts';
 import { seal } from '../../lib/sealed-text.ts';
 import { filesWithSecrets, MAX_DRILL_LINK_BYTES, parseKeptDrills, sealDrill, unsealDrill } from './stored-manifests.ts';
 import { SAMPLE_SHOP } from './sample-shop.ts';
-import { pathChoices, pickedManifests, withOwnImages } from './sources.ts';
+import { pathChoices, pickedManifests, withOwnImages, valuesChoices, withOnlyChart } from './sources.ts';
 import { fromTabJson, toTabJson } from './tab-json.ts';
 import { stripInWords } from './words.ts';
 
@@ -58,6 +58,22 @@ describe('the files of a drill', () => {
     };
     const files = pickedManifests(new Map(Object.entries(picked)));
     expect((await readApplication({ files })).unjudged).toMatchObject([{ file: 'api.yaml.tpl' }]);
+  });
+
+  it('selects a lone chart, offers its values files, and keeps the choice in a link', () => {
+    const files = {
+      'shop/Chart.yaml': 'apiVersion: v2',
+      'shop/charts/db.tgz': '\0\udc8b',
+      'shop/templates/a.yaml': 'apiVersion: v1',
+      'shop/values.yaml': '',
+      'shop/prod.yaml': '',
+    };
+    const input = withOnlyChart({ files: pickedManifests(new Map(Object.entries(files))) });
+    expect(input).toEqual({ files, paths: ['shop'] });
+    expect(valuesChoices(input)).toEqual(['shop/prod.yaml']);
+    expect(withOnlyChart({ files: { ...files, ...SAMPLE_SHOP.files } }).paths).toBeUndefined();
+    const chosen = { ...input, helm: { values: ['shop/prod.yaml'], set: ['a=1'] } };
+    expect(unsealDrill(sealDrill(chosen) ?? '')).toEqual(chosen);
   });
 
   it('offers folders and plain manifests as environments', () => {

@@ -8,6 +8,7 @@ import { useDrill, type DrillWork } from './drill-store.ts';
 import css from './drill.module.css';
 import { DrillButton, DrillHead } from './parts.tsx';
 import { PathChoice } from './path-choice.tsx';
+import { ValuesChoice } from './values-choice.tsx';
 
 const ManifestCode = late(async () => (await import('./manifest-code.tsx')).ManifestCode);
 
@@ -74,8 +75,13 @@ export function EditManifests({ work }: { readonly work: DrillWork }): ReactNode
         <small role="status">{copied === files && 'Copied.'}</small>
       </div>
       <PathChoice input={work.input} />
+      <ValuesChoice input={work.input} />
       <Boundary part="The editor" loading={<small>Loading the editor…</small>}>
-        <ManifestCode path={path} line={path === editAt?.file ? editAt.line : undefined} />
+        {files[path]?.includes('\0') ? (
+          <small>This file is binary, so you cannot edit it here.</small>
+        ) : (
+          <ManifestCode path={path} line={path === editAt?.file ? editAt.line : undefined} />
+        )}
       </Boundary>
     </>
   );

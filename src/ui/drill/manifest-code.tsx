@@ -14,8 +14,10 @@ export function ManifestCode({ path, line }: { readonly path: string; readonly l
     const text = textAt(path);
     // The API's schema applies to names that end with `.yaml`.
     const isManifest = text === '' || /^kind: (?!Kustomization|Component)/m.test(text);
+    // A template is not valid YAML until it is rendered.
+    const isYaml = /\.(?:ya?ml|json)$/.test(path) && !(path.includes('templates/') && text.includes('{{'));
     const uri = monaco.Uri.file(isManifest ? '/drill/manifest.yaml' : '/drill/other');
-    const model = monaco.editor.createModel(text, /\.(?:ya?ml|json)$/.test(path) ? 'yaml' : 'plaintext', uri);
+    const model = monaco.editor.createModel(text, isYaml ? 'yaml' : 'plaintext', uri);
     model.onDidChangeContent(() => editManifests((files) => ({ ...files, [path]: model.getValue() })));
     const code = createCode(place.current);
     code.setModel(model);

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { summaryOf, titleOf } from '../../drill/report/summary.ts';
+import { chartNotes, summaryOf, titleOf } from '../../drill/report/summary.ts';
 import type { DrillResult } from '../../drill/result.ts';
 import { drillStatus } from '../../drill/status.ts';
 import { usePage } from '../session/use-run.ts';
@@ -13,7 +13,9 @@ import { PathChoice } from './path-choice.tsx';
 import { ResultMatrix } from './result-matrix.tsx';
 import { ResultNotices } from './result-notices.tsx';
 import { RulesSheet } from './rules-sheet.tsx';
+import { pathChoices } from './sources.ts';
 import { NamedMark } from './status-mark.tsx';
+import { ValuesChoice } from './values-choice.tsx';
 import { watchRun } from './watch-run.ts';
 import { assumptionsLine, cellCounts, fewNames } from './words.ts';
 
@@ -29,11 +31,14 @@ export function ResultScreen({ work, attempt }: Props): ReactNode {
   const before = work.before?.result;
   const finished = status === 'done' ? result : undefined;
   const isStale = !isSameInput(work.input, input);
+  const notes = result ? chartNotes(result) : [];
+  const isOnlyChart = notes.length > 0 && pathChoices(input.files).length === 1;
   const line = (
     <>
       {finished && !finished.obstacle && `${summaryOf(finished)} `}
       {before && !(fix && isFixApplied) && `Before your last change: ${cellCounts(before)}. `}
-      {input.paths && `Limited to ${fewNames(input.paths)}.`}
+      {input.paths && !isOnlyChart && `Limited to ${fewNames(input.paths)}. `}
+      {notes.join(' ')}
     </>
   );
   return (
@@ -50,6 +55,7 @@ export function ResultScreen({ work, attempt }: Props): ReactNode {
           fix && 'Fix all has finished.'
         )}
       </p>
+      {!result?.obstacle && <ValuesChoice input={work.input} />}
       {isStale && !result?.obstacle && (
         <p className={css.note}>You have changed the manifests since this drill. Run it again to test them.</p>
       )}
@@ -60,6 +66,7 @@ export function ResultScreen({ work, attempt }: Props): ReactNode {
         <>
           <Obstacle {...result.obstacle} />
           <PathChoice input={work.input} isOpen />
+          <ValuesChoice input={work.input} isOpen />
         </>
       ) : (
         <ResultMatrix attempt={attempt} before={before} />

@@ -13,7 +13,7 @@ import { fewNames } from './words.ts';
 export function ShareSheet({ input, close }: { readonly input: DrillInput; readonly close: () => void }): ReactNode {
   const sealed = useMemo(() => sealDrill(input), [input]);
   const link = sealed && new URL(`./#drill=${sealed}`, location.href).href;
-  const secrets = filesWithSecrets(input.files);
+  const secrets = filesWithSecrets({ ...input.files, '--set': input.helm?.set?.join() ?? '' });
   const [click, setClick] = useState<object>();
   return (
     <DrillSheet title="Share this drill" close={close}>

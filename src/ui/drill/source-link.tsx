@@ -10,10 +10,10 @@ export function SourceLink({
   readonly file: string;
   readonly line: number | undefined;
 }): ReactNode {
-  const canEdit = useDrill(
-    ({ work }) => work !== undefined && !work.isFromLesson && Object.hasOwn(work.input.files, file),
-  );
-  if (!canEdit) return null;
+  const files = useDrill(({ work }) => (work?.isFromLesson ? undefined : work?.input.files));
+  if (files === undefined) return null;
+  // A template inside an archive can't be edited.
+  if (!Object.hasOwn(files, file)) return <span translate="no">{`${file}:${line}`}</span>;
   return (
     <button
       type="button"

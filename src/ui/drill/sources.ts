@@ -1,7 +1,7 @@
 // The files of a drill: from the user's computer, from the laptop, or from the objects of the present cluster.
-import { isDrillInputFile } from '../../drill/application/input-files.ts';
+import { isChartArchive, isDrillInputFile } from '../../drill/application/input-files.ts';
 import { manifestOfObject, withoutKeys } from '../../drill/own-objects.ts';
-import type { DrillFiles } from '../../drill/result.ts';
+import type { DrillFiles, DrillInput } from '../../drill/result.ts';
 import { isObject } from '../../lib/json.ts';
 import { emitYaml, parseYaml, splitYamlDocuments, YamlError } from '../../lib/yaml/index.ts';
 import type { Stored } from '../../observe/store/stored.ts';
@@ -10,28 +10,67 @@ import type { Files } from '../session/laptop-files.ts';
 
 const yamlOf = (value: unknown): string => emitYaml(value, 'editor');
 
-/** Leaves out binary files, and the folder that holds all others. Any text file may be a template or part of a kustomization. */
+/** Each ends with a slash, except for the top folder. */
+const chartFolders = (paths: Iterable<string>): string[] =>
+  [...paths].flatMap((path) => /^(.*\/|)Chart\.yaml$/.exec(path)?.[1] ?? []);
+
+/**
+ * Leaves out binary files, and the folder that holds all others. Any text file may be a template or part of a kustomization. A chart keeps
+ * all its files, and also its folder, so that dependencies can be added beside it.
+ */
 export function pickedManifests(picked: Files): DrillFiles {
-  const texts = [...picked].filter(([, text]) => !text.includes('\0'));
-  if (texts.length === 0) throw new Error('No text files found. A drill reads YAML and JSON.');
+  const charts = chartFolders(picked.keys());
+  const isOfChart = (path: string): boolean =>
+    charts.some((folder) => path.startsWith(folder)) || (isChartArchive(path) && !path.includes('/'));
+  const texts = [...picked].filter(([path, text]) => !text.includes('\0') || isOfChart(path));
+  if (texts.length === 0) throw new Error('No text files found. A drill reads YAML, JSON and Helm charts.');
   const top = /^[^/]*\//.exec(texts[0]?.[0] ?? '')?.[0] ?? '';
-  const cut = texts.every(([path]) => path.startsWith(top)) ? top.length : 0;
+  const cut = !charts.includes(top) && texts.every(([path]) => path.startsWith(top)) ? top.length : 0;
   return Object.fromEntries(texts.map(([path, text]) => [path.slice(cut), text]));
 }
 
-/** The folders and manifests that can be drilled separately. A kustomization's files only make sense together. */
+/** The folders and archives that can be installed. */
+export function chartsIn(files: DrillFiles): string[] {
+  const folders = chartFolders(Object.keys(files));
+  return [...folders, ...Object.keys(files).filter(isChartArchive)]
+    .filter((path) => !folders.some((other) => other !== path && path.startsWith(other)))
+    .filter((path) => !/^type: *["']?library/m.test(files[`${path}Chart.yaml`] ?? ''))
+    .map((path) => path.replace(/\/$/, '') || '.');
+}
+
+/** Selects a chart if there is nothing else to drill. */
+export function withOnlyChart(input: DrillInput): DrillInput {
+  const paths = chartsIn(input.files);
+  const isAlone = paths.length === 1 && pathChoices(input.files).length === 1;
+  return isAlone && input.paths === undefined ? { ...input, paths } : input;
+}
+
+/** The YAML files that could hold values for the selected chart. */
+export function valuesChoices({ files, paths = ['.'] }: DrillInput): string[] {
+  const folders = chartFolders(Object.keys(files));
+  const allows = (folder: string, path: string): boolean =>
+    paths.includes(folder.slice(0, -1) || '.') &&
+    !/^(?:templates\/|crds\/|(?:values|Chart|requirements)\.yaml$)/.test(path.slice(folder.length));
+  return Object.keys(files)
+    .filter((path) => /\.ya?ml$/.test(path) && !/^apiVersion:|kubarium-drill\//m.test(files[path] ?? ''))
+    .filter((path) => folders.every((folder) => !path.startsWith(folder) || allows(folder, path)))
+    .sort();
+}
+
+/** The charts, folders and manifests that can be drilled separately. The files of a chart or kustomization only make sense together. */
 export function pathChoices(files: DrillFiles): string[] {
   const foldersOf = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
   const kustomizations = Object.keys(files).filter((path) =>
     KUSTOMIZATIONS.some((name) => `/${path}`.endsWith(`/${name}`)),
   );
-  const kustomized = kustomizations.map((path) => path.replace(/[^/]*$/, ''));
+  const wholes = [...kustomizations.map((path) => path.replace(/[^/]*$/, '')), ...chartFolders(Object.keys(files))];
   const manifests = Object.entries(files)
     .filter(([path, text]) => isDrillInputFile(path) && /\bapiVersion\b|kubarium-drill\//.test(text))
     .map(([path]) => path)
     // The top folder's drill file always applies.
-    .filter((path) => path !== 'drill.yaml' && !kustomized.some((folder) => path.startsWith(folder)));
-  return [...new Set([...kustomizations, ...manifests].flatMap(foldersOf).sort()), ...manifests.sort()];
+    .filter((path) => path !== 'drill.yaml' && !wholes.some((folder) => path.startsWith(folder)));
+  const folders = [...kustomizations, ...manifests].flatMap(foldersOf);
+  return [...new Set([...chartsIn(files), ...folders].sort()), ...manifests.sort()];
 }
 
 /** Adds the laptop's drill file, or else makes one from the image files that the manifests use. */

@@ -52,22 +52,26 @@ function jsonOrNothing(text: string): unknown {
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string';
+const textsIn = (value: unknown): string[] => (Array.isArray(value) ? value.filter(isText) : []);
 
 /** Undefined: the value has another shape. */
 function drillInputOf(value: unknown): DrillInput | undefined {
   if (!isObject(value)) return undefined;
-  const { files, paths, only, seed } = value;
+  const { files, paths, only, seed, helm } = value;
   if (!isObject(files) || !Object.values(files).every(isText)) return undefined;
   return {
     files: files as DrillFiles,
     ...(Array.isArray(paths) && { paths: paths.filter(isText) }),
     ...(Array.isArray(only) && { only: FAILURE_NAMES.filter((name) => only.includes(name)) }),
     ...(typeof seed === 'number' && Number.isSafeInteger(seed) && seed >= 0 && { seed }),
+    ...(isObject(helm) && { helm: { values: textsIn(helm['values']), set: textsIn(helm['set']) } }),
   };
 }
 
 const SECRET_TEXT = /\bkind["']?\s*:\s*["']?Secret\b|\bsecretGenerator\b|PRIVATE KEY-----|passw(?:or)?d|api_?key/i;
 
-/** It reads the text, so it also finds a Secret in a comment or in a file with a mistake. */
+/** It reads the text, so it also finds a Secret in a comment or in a file with a mistake. An archive could hold anything. */
 export const filesWithSecrets = (files: DrillFiles): string[] =>
-  Object.entries(files).flatMap(([path, text]) => (/\.env\b/.test(path) || SECRET_TEXT.test(text) ? [path] : []));
+  Object.entries(files).flatMap(([path, text]) =>
+    /\.(?:env|tgz|gz)\b/.test(path) || SECRET_TEXT.test(text) ? [path] : [],
+  );

@@ -1,0 +1,112 @@
+// Renders the chart of a drill. It imports Helm's renderer, so load it with `import()`.
+import { ClusterDefaults } from '../../api/ports.ts';
+import { apiVersionOf, KINDS } from '../../api/scheme.ts';
+import type { Chart, FileReader, Values } from '../../cli/helm/chart/chart.ts';
+import { readChart, withDependencies } from '../../cli/helm/chart/load.ts';
+import { renderChart } from '../../cli/helm/chart/render.ts';
+import { userValues } from '../../cli/helm/chart/set-values.ts';
+import { HelmError } from '../../cli/helm/errors.ts';
+import { CliError } from '../../cli/kubectl/errors.ts';
+import { flatten, parseManifest } from '../../cli/kubectl/manifest.ts';
+import { record, str } from '../../cli/kubectl/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
+import { counted, listed } from '../../observe/selectors/words.ts';
+import { DrillInputError, type InputDocument } from '../application/application.ts';
+import { InputFiles } from '../application/input-files.ts';
+import type { InputNotes } from '../application/notes.ts';
+import type { DrillInput } from '../result.ts';
+
+/** 2026-01-01, when every drill's cluster boots. */
+const RENDER_TIME_MS = 1_767_225_600_000;
+const API_VERSIONS = [...new Set(KINDS.flatMap((kind) => [apiVersionOf(kind), `${apiVersionOf(kind)}/${kind.kind}`]))];
+
+export interface ChartRelease {
+  readonly chart: Chart;
+  readonly name: string;
+  readonly namespace: string;
+  /** The user's values. */
+  readonly values: Values;
+  readonly seed: string;
+  /** Where missing dependencies were found. */
+  readonly notes: readonly string[];
+}
+
+function withHelmErrors<T>(action: () => T): T {
+  try {
+    return action();
+  } catch (error) {
+    throw error instanceof HelmError ? new DrillInputError(`The chart cannot be rendered: ${error.message}`) : error;
+  }
+}
+
+/** Throws DrillInputError, as do the functions below. */
+export const readWholeChart = (reader: FileReader, path: string): Pick<ChartRelease, 'chart' | 'notes'> =>
+  withHelmErrors(() => withDependencies(readChart(reader, path), reader));
+
+export function readRelease({ files, helm = {}, seed = 1 }: DrillInput, path: string): ChartRelease {
+  const input = new InputFiles(files);
+  const { chart, notes } = readWholeChart({ read: (name) => input.raw(name), list: (name) => input.list(name) }, path);
+  if (chart.metadata.type === 'library') throw new DrillInputError('A library chart cannot be installed or drilled.');
+  const read = (name: string): string => {
+    const text = input.read(name);
+    if (text === undefined) throw new DrillInputError(`The values file ${name} does not exist.`);
+    return text;
+  };
+  const { values = [], set = [], setString = [], setJson = [] } = helm;
+  return {
+    chart,
+    // The input's root is not that of the user's disk.
+    notes: notes.map((note) => note.replace(' from /', ' from ')),
+    name: helm.release || chart.metadata.name,
+    namespace: helm.namespace || 'default',
+    values: withHelmErrors(() => userValues({ files: values, set, setString, setJson }, read)),
+    seed: String(seed),
+  };
+}
+
+export function describeRelease(release: ChartRelease, { helm = {} }: DrillInput): string[] {
+  const { values = [], set = [], setString = [], setJson = [] } = helm;
+  // Overrides often hold passwords, so reports only count them.
+  const overrides = set.length + setString.length + setJson.length;
+  const sources = [...values, ...(overrides > 0 ? [counted(overrides, '--set override')] : [])];
+  const { name, version } = release.chart.metadata;
+  const used = sources.length > 0 ? listed(sources, Infinity) : 'its default values';
+  return [`Rendered chart ${name} ${version} as release ${release.name}, with ${used}`, ...release.notes];
+}
+
+const templatesOf = ({ path, templates, subcharts }: Chart): (readonly [string, string])[] => [
+  ...[...templates].map(([name, text]) => [`${path}/${name}`, text] as const),
+  ...subcharts.flatMap(templatesOf),
+];
+
+export function renderRelease(release: ChartRelease, notes: InputNotes, argument = 0): InputDocument[] {
+  const { chart, name, namespace, values, seed } = release;
+  const { manifests, hooks, warnings } = withHelmErrors(() =>
+    renderChart(chart, {
+      release: { name, namespace, revision: 1, isUpgrade: false },
+      values,
+      seed,
+      now: RENDER_TIME_MS,
+      kubeVersion: ClusterDefaults.kubernetesVersion,
+      apiVersions: API_VERSIONS,
+    }),
+  );
+  for (const warning of warnings) notes.addChartNote(warning);
+  const templates = new Map(templatesOf(chart));
+  return [...manifests, ...hooks].flatMap(({ source, path = `/${source}`, text }) => {
+    const [file, template] = [path.slice(1), templates.get(path) ?? ''];
+    return objectsIn(file, text).map((object) => ({ file, template, object, namespace, origin: 'chart', argument }));
+  });
+}
+
+function objectsIn(file: string, text: string): JsonObject[] {
+  try {
+    return parseManifest(file, `${text}\n`).flatMap(({ value }) => {
+      const missing = ['apiVersion', 'kind'].find((field) => str(value, field) === '');
+      if (missing !== undefined) throw new DrillInputError(`${file} renders a document that has no ${missing}.`);
+      return flatten(record(value));
+    });
+  } catch (error) {
+    throw error instanceof CliError ? new DrillInputError(`In the rendered output: ${error.message}`) : error;
+  }
+}
