@@ -9,7 +9,8 @@ import { applyJsonPatch } from './api/patch/json-patch.ts';
 import { parseQuantity, QuantityError } from './api/quantity.ts';
 import { parseSelector, SelectorError } from './api/selector.ts';
 import { ApiError } from './api/status.ts';
-import { parseTemplate, renderTemplate, TemplateError } from './cli/kubectl/go-template.ts';
+import { parseTemplate, renderTemplate } from './cli/kubectl/go-template.ts';
+import { TemplateError } from './cli/text/template/value.ts';
 import { JsonPathError, parseJsonPath, renderJsonPath } from './lib/jsonpath.ts';
 import { GoJsonError, parseGoJson } from './cli/text/go-json-parse.ts';
 import { parseRecording, RecordingError } from './recording/recording.ts';
@@ -280,7 +281,7 @@ describe('short input with a huge result', () => {
 
   it.each<[name: string, run: () => unknown]>([
     ['Go template', () => runTemplate(`${'{{range $.a}}'.repeat(30)}x${'{{end}}'.repeat(30)}`)],
-    ['printf of a Go template', () => runTemplate('{{printf "%999999999d" 1}}')],
+    ['printf of a Go template', () => runTemplate(`{{printf "${'%999999[1]d'.repeat(40)}" 1}}`)],
     ['JSONPath', () => runJsonPath(`${'{range $}{.b}'.repeat(40)}`)],
     ['PromQL', () => runPromql('max_over_time(max_over_time(vector(1)[10h:1s])[10h:1s])')],
   ])('ends at a limit: %s', (_name, run) => {

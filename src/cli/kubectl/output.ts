@@ -9,7 +9,8 @@ import { GET_TABS, Tabwriter } from '../text/tabwriter.ts';
 import { kindPrefix } from './discovery.ts';
 import { CliError } from './errors.ts';
 import type { FlagSpec } from './flags.ts';
-import { parseTemplate, renderTemplate, TemplateError } from './go-template.ts';
+import { parseTemplate, renderTemplate } from './go-template.ts';
+import { TemplateError } from '../text/template/value.ts';
 import { JsonPathError, parseJsonPath, renderJsonPath, renderJsonPathAsJson } from '../../lib/jsonpath.ts';
 import { list, nameOf, splitApiVersion, str, withoutManagedFields } from './object.ts';
 import type { Obj } from './server.ts';
@@ -196,14 +197,14 @@ function templatePrinter(context: Context, format: Format): Printer {
     throw new CliError('template format specified but no template given');
   const text = format.name.endsWith('file') ? fileText(context, format.argument, '', '--template') : format.argument;
   const template = orCliError(
-    () => parseTemplate(text),
-    (message) => `error parsing template ${text}, template: output:1: ${message}`,
+    () => parseTemplate(text, context.flags.bool('allow-missing-template-keys')),
+    (message) => `error parsing template ${text}, ${message}`,
   );
   return plain((object) =>
     context.out(
       orCliError(
         () => renderTemplate(template, object),
-        (message) => `error executing template ${goQuote(text)}: template: output:1: ${message}`,
+        (message) => `error executing template ${goQuote(text)}: ${message}`,
       ),
     ),
   );

@@ -16,7 +16,7 @@ import {
   MOST_VISITORS,
 } from '../../api/visitors.ts';
 import { COMMANDS as VERBS } from '../../cli/kubectl/commands/index.ts';
-import { MAX_STEPS as TEMPLATE_STEPS } from '../../cli/kubectl/go-template.ts';
+import { MAX_STEPS as TEMPLATE_STEPS } from '../../cli/text/template/limits.ts';
 import { samples } from '../../cli/terminal/samples/index.ts';
 import { laptopCommands } from '../../cli/terminal/session.ts';
 import type { Session } from '../../cli/terminal/laptop.ts';
