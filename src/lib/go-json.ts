@@ -16,6 +16,8 @@ export interface GoJsonOptions {
   readonly indent?: string;
   /** Sorts keys, as Go does for maps. Structs keep their order. */
   readonly sorted?: boolean;
+  /** Objects that keep their order in spite of `sorted`. */
+  readonly structs?: ReadonlySet<object>;
   readonly escapeHtml?: boolean;
 }
 
@@ -50,7 +52,8 @@ function write(value: unknown, options: GoJsonOptions, margin: string): string {
     );
   }
   if (!isObject(value)) return 'null';
-  const keys = (options.sorted === true ? sortedKeys(value) : Object.keys(value)).filter((k) => value[k] !== undefined);
+  const sorts = options.sorted === true && options.structs?.has(value) !== true;
+  const keys = (sorts ? sortedKeys(value) : Object.keys(value)).filter((k) => value[k] !== undefined);
   const colon = options.indent === undefined ? ':' : ': ';
   const parts = keys.map(
     (key) => `${quoteJson(key, options.escapeHtml !== false)}${colon}${write(value[key], options, inner)}`,

@@ -2,7 +2,8 @@ import { isObject } from '../json.ts';
 import { plainIsString } from './scalar.ts';
 
 interface Style {
-  readonly sortsKeys: boolean;
+  /** The version of go-yaml whose key order, numbers and escapes to imitate. */
+  readonly goYaml?: 2 | 3;
   readonly listIndent: number;
   /** Text is folded at the first space after this column. */
   readonly width: number;
@@ -10,9 +11,11 @@ interface Style {
 
 const STYLES = {
   /** As sigs.k8s.io/yaml prints it. */
-  kubectl: { sortsKeys: true, listIndent: 0, width: 80 },
+  kubectl: { goYaml: 2, listIndent: 0, width: 80 },
+  /** As go-yaml v3 prints it for Helm's toYamlPretty. */
+  pretty: { goYaml: 3, listIndent: 2, width: Infinity },
   /** As people and yq write it. */
-  editor: { sortsKeys: false, listIndent: 2, width: Infinity },
+  editor: { listIndent: 2, width: Infinity },
 } satisfies Record<string, Style>;
 
 /** Prints data so that Kubernetes reads the same data back. Models goyaml.v2's emitter. */
@@ -21,6 +24,12 @@ export function emitYaml(value: unknown, style: keyof typeof STYLES = 'kubectl')
   emitter.node(value, -1, 'root');
   return emitter.finish();
 }
+
+const MAX_SIMPLE_KEY = 128;
+const MIN_INT64 = Number(-(1n << 63n));
+const UINT64_END = Number(1n << 64n);
+/** go-yaml counts emoji and other characters above U+FFFF as unprintable. */
+const ASTRAL = /[\u{10000}-\u{10ffff}]/u;
 
 type Place = 'root' | 'value' | 'item';
 
@@ -42,7 +51,7 @@ class Emitter {
     if (Array.isArray(value) && value.length > 0) return this.sequence(value, indent, place);
     if (isObject(value)) {
       const keys = Object.keys(value).filter((key) => value[key] !== undefined);
-      if (this.style.sortsKeys) keys.sort(compareYamlKeys);
+      if (this.style.goYaml !== undefined) keys.sort((a, b) => compareYamlKeys(a, b, this.style.goYaml));
       if (keys.length > 0) return this.mapping(value, keys, indent, place);
     }
     if (place === 'value' || place === 'item') this.put(place === 'value' ? ' ' : '');
@@ -62,6 +71,13 @@ class Emitter {
     const own = place === 'root' ? 0 : indent + 2;
     keys.forEach((key, index) => {
       if (!(index === 0 && place !== 'value')) this.newline(own);
+      if (this.style.goYaml !== undefined && (key.length > MAX_SIMPLE_KEY || key.includes('\n'))) {
+        this.put('? ');
+        this.scalarText(key, own, false);
+        this.newline(own);
+        this.put(': ');
+        return this.node(value[key], own, 'item');
+      }
       this.scalarText(key, own, true);
       this.put(':');
       this.node(value[key], own, 'value');
@@ -72,13 +88,13 @@ class Emitter {
     if (typeof value === 'string') return this.scalarText(value, indent, false);
     if (Array.isArray(value)) return this.put('[]');
     if (isObject(value)) return this.put('{}');
-    if (typeof value === 'number') return this.put(numberText(value));
+    if (typeof value === 'number') return this.put(numberText(value, this.style));
     this.put(value === null || value === undefined ? 'null' : String(value));
   }
 
   private scalarText(text: string, indent: number, key: boolean): void {
-    const facts = analyze(text);
-    const inner = indent < 0 ? 0 : indent + 2;
+    const facts = analyze(text, this.style);
+    const inner = Math.max(0, indent) + 2;
     if (text.includes('\n') && !key && facts.blockAllowed) return this.literal(text, inner);
     if (!text.includes('\n') && plainIsString(text)) {
       if (facts.plainAllowed) return this.folded(text, inner, key, false);
@@ -93,6 +109,7 @@ class Emitter {
 
   /** Breaks plain and single-quoted text at a space after the best width. */
   private folded(text: string, indent: number, key: boolean, quoted: boolean): void {
+    if (this.column + text.length <= this.style.width || !text.includes(' ')) return this.put(text);
     let spaces = false;
     for (let i = 0; i < text.length; i++) {
       const char = text[i] ?? '';
@@ -114,7 +131,7 @@ class Emitter {
       if (canBreak) {
         this.newline(indent);
         if (chars[i + 1] === ' ') this.put('\\');
-      } else this.put(escapeDouble(char));
+      } else this.put(escapeDouble(char, this.style));
       spaces = char === ' ';
     });
     this.put('"');
@@ -139,14 +156,17 @@ class Emitter {
 
   private put(text: string): void {
     this.out += text;
-    this.column += [...text].length;
+    this.column += ASTRAL.test(text) ? [...text].length : text.length;
   }
 }
 
-function numberText(value: number): string {
+function numberText(value: number, { goYaml }: Style): string {
   if (Number.isNaN(value)) return '.nan';
   if (!Number.isFinite(value)) return value > 0 ? '.inf' : '-.inf';
-  const text = String(value);
+  // sigs.k8s.io/yaml converts through JSON, which turns whole floats into integers.
+  const isInteger = goYaml === 2 && Number.isInteger(value) && value >= MIN_INT64 && value < UINT64_END;
+  const isExtreme = Math.abs(value) >= 1e6 || (value !== 0 && Math.abs(value) < 1e-4);
+  const text = goYaml !== undefined && isExtreme && !isInteger ? value.toExponential() : String(value);
   return text.replace(/e([+-])(\d)$/, 'e$10$2');
 }
 
@@ -157,15 +177,18 @@ interface ScalarFacts {
 }
 
 /** Models yaml_emitter_analyze_scalar, for block context. */
-function analyze(text: string): ScalarFacts {
+function analyze(text: string, { goYaml }: Style): ScalarFacts {
   if (text === '') return { plainAllowed: false, singleAllowed: true, blockAllowed: false };
-  const special = /[^\n\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]|\ufeff/u.test(text);
+  const unprintable =
+    (goYaml !== undefined && ASTRAL.test(text)) ||
+    /[^\t\n\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]|\ufeff/u.test(text);
+  const special = unprintable || text.includes('\t');
   const indicators =
     /^[#,[\]{}&*!|>'"%@`]/.test(text) ||
-    /^[-?:](?:\s|$)/.test(text) ||
+    /^[-?:](?:[ \u2028\u2029]|$)/.test(text) ||
     /^(?:---|\.\.\.)/.test(text) ||
-    /:(?:\s|$)/.test(text) ||
-    /\s#/.test(text);
+    /:(?:[ \u2028\u2029]|$)/.test(text) ||
+    /[ \u2028\u2029]#/.test(text);
   const edgeSpace = text.startsWith(' ') || text.endsWith(' ');
   const edgeBreak = text.startsWith('\n') || text.endsWith('\n');
   const spaceBreak = / \n/.test(text);
@@ -173,7 +196,7 @@ function analyze(text: string): ScalarFacts {
   return {
     plainAllowed: !special && !indicators && !edgeSpace && !edgeBreak && !multiline,
     singleAllowed: !special && !spaceBreak && !multiline,
-    blockAllowed: !special && !spaceBreak && !text.endsWith(' '),
+    blockAllowed: !(goYaml === 3 ? unprintable : special) && !spaceBreak && !text.endsWith(' '),
   };
 }
 
@@ -190,15 +213,15 @@ const DOUBLE_ESCAPES: Readonly<Record<string, string>> = {
   '"': '\\"',
   '\\': '\\\\',
   '\x85': '\\N',
-  '\xa0': '\\_',
   '\u2028': '\\L',
   '\u2029': '\\P',
 };
 
-function escapeDouble(char: string): string {
+function escapeDouble(char: string, { goYaml }: Style): string {
   const known = DOUBLE_ESCAPES[char];
   if (known !== undefined) return known;
   const code = char.codePointAt(0) ?? 0;
+  if (code > 0xffff && goYaml !== undefined) return `\\U${code.toString(16).toUpperCase().padStart(8, '0')}`;
   if ((code >= 0x20 && code <= 0x7e) || (code >= 0xa0 && code <= 0xd7ff) || (code >= 0xe000 && code !== 0xfeff))
     return char;
   return code <= 0xff
@@ -210,7 +233,7 @@ const LETTER = /\p{L}/u;
 const DIGIT = /\d/;
 
 /** Natural order: digits in keys compare as numbers, and other characters come before letters. Models goyaml.v2/sorter.go. */
-export function compareYamlKeys(a: string, b: string): number {
+export function compareYamlKeys(a: string, b: string, goYaml: 2 | 3 = 2): number {
   for (let i = 0; i < a.length && i < b.length; i++) {
     const x = a[i] ?? '';
     const y = b[i] ?? '';
@@ -218,7 +241,8 @@ export function compareYamlKeys(a: string, b: string): number {
     const xLetter = LETTER.test(x);
     const yLetter = LETTER.test(y);
     if (xLetter && yLetter) return x < y ? -1 : 1;
-    if (xLetter || yLetter) return yLetter ? -1 : 1;
+    const lettersFirst = goYaml === 3 && DIGIT.test(a[i - 1] ?? '');
+    if (xLetter || yLetter) return xLetter === lettersFirst ? -1 : 1;
     const one = digitsFrom(a, i, leadingDigit(a, b, i));
     const two = digitsFrom(b, i, leadingDigit(a, b, i));
     if (one.value !== two.value) return one.value < two.value ? -1 : 1;
