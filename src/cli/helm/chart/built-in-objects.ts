@@ -6,11 +6,11 @@ import { isObject } from '../../../lib/json.ts';
 import { Budget } from '../../../lib/limits.ts';
 import { spend, spendText } from '../../text/template/limits.ts';
 import type { Dict, Value } from '../../text/template/value.ts';
-import { fail, fn, fromJson, Int, nilIfEmpty, stringList, Struct, typed } from '../../text/template/value.ts';
+import { fail, fn, fromJson, Int, nilIfEmpty, stringList, Struct, typed, viewOf } from '../../text/template/value.ts';
 import { HelmError } from '../errors.ts';
 import { toYaml } from '../functions/encoding.ts';
 import { DEFAULT_API_VERSIONS, DEFAULT_KUBE_VERSION, HELM_VERSION } from './capabilities.ts';
-import type { ChartFiles, Metadata, RenderOptions, Values } from './chart.ts';
+import type { ChartFiles, Metadata, RenderOptions } from './chart.ts';
 import { METADATA } from './metadata.ts';
 import type { GoType } from './unmarshal.ts';
 import { valueAt } from './values.ts';
@@ -89,19 +89,19 @@ function fieldValue(data: unknown, type: GoType): Value {
   return typed(nilIfEmpty(fromJson(data ?? {}, 'float64') as Dict), type.name);
 }
 
-export function valuesObject(values: Values): Dict {
-  return typed(values, 'common.Values', {
-    AsMap: fn([], () => values),
+export function valuesObject(map: Dict): Dict {
+  return typed(viewOf(map), 'common.Values', (values) => ({
+    AsMap: fn([], () => viewOf(values)),
     YAML: fn([], () => `${toYaml(values)}\n`),
     Table: fn(['string'], (path) => {
       const table = valueAt(values, path);
-      return table instanceof Map ? table : fail(`"${path}" is not a table`);
+      return table instanceof Map ? valuesObject(table) : fail(`"${path}" is not a table`);
     }),
     PathValue: fn(['string'], (path) => {
       const value = valueAt(values, path);
       return value === undefined || value instanceof Map ? fail(`"${path}" is not a value`) : value;
     }),
-  });
+  }));
 }
 
 export function filesObject(files: ChartFiles): Dict {

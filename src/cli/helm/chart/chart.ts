@@ -105,6 +105,8 @@ export interface Rendered {
   readonly hooks: readonly Hook[];
   /** Whole files from the `crds/` folders of all enabled charts. */
   readonly crds: readonly Pick<Manifest, 'source' | 'path' | 'text'>[];
+  /** Each template's whole output, before it is split into documents. */
+  readonly files: readonly Pick<Manifest, 'source' | 'path' | 'text'>[];
   readonly notes: string;
   readonly warnings: readonly string[];
 }

@@ -28,7 +28,7 @@ export class Engine {
       return fail(message);
     };
     const functions: Functions = {
-      ...chartFunctions({ seed, now }),
+      ...chartFunctions({ seed, now, warn }),
       include: fn(['string', 'any'], (name, data) => this.#templates.execute(name, data)),
       tpl: fn(['string', 'any'], (text, data) => this.#tpl(text, data)),
       fail: fn(['string'], (message) => reject(message, 'level=INFO msg="funcMap fail"')),

@@ -104,6 +104,7 @@ export function readChartFiles(reader: FileReader, root: string): ChartFiles {
 export function withDependencies(root: Chart, reader: FileReader): { chart: Chart; notes: string[] } {
   const notes = new Set<string>();
   const budget = new Budget(MAX_SUBCHARTS, 'subcharts');
+  const size = sizeBudget();
   const complete = (chart: Chart, ancestors: readonly Chart[]): Chart => {
     if (chart.metadata.dependencies === undefined) return chart;
     const lineage = [...ancestors, chart];
@@ -117,6 +118,7 @@ export function withDependencies(root: Chart, reader: FileReader): { chart: Char
         missing.push(chart === root ? dependency.name : `${dependency.name} (needed by ${chart.metadata.name})`);
         return dependency;
       }
+      for (const text of found.raw.values()) size.spend(text.length);
       const { name, version } = found.metadata;
       const wanted = dependency.version || version;
       const fits = satisfies(version, wanted);

@@ -9,11 +9,13 @@ export type RenderedFile = Pick<Manifest, 'source' | 'path' | 'text'>;
 
 /** The templates ran, but what they produced isn't valid YAML. `--debug` prints the output anyway. */
 export class InvalidManifestError extends HelmError {
+  readonly files: readonly RenderedFile[];
   readonly output: string;
 
-  constructor(message: string, output: string) {
+  constructor(message: string, files: readonly RenderedFile[]) {
     super(message);
-    this.output = output;
+    this.files = files;
+    this.output = manifestText(files);
   }
 }
 
@@ -72,7 +74,7 @@ function headOf({ source, text }: RenderedFile, files: readonly RenderedFile[]):
     return unmarshal(text, HEAD) as Head;
   } catch (error) {
     if (!(error instanceof HelmError)) throw error;
-    throw new InvalidManifestError(`YAML parse error on ${source}: ${error.message}`, manifestText(files));
+    throw new InvalidManifestError(`YAML parse error on ${source}: ${error.message}`, files);
   }
 }
 

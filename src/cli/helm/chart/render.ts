@@ -1,7 +1,7 @@
 import { Budget } from '../../../lib/limits.ts';
 import { sortBy } from '../../../lib/order.ts';
 import { resolvePath } from '../../../unix/file-system.ts';
-import { fn, typed, type Dict } from '../../text/template/value.ts';
+import type { Dict } from '../../text/template/value.ts';
 import { HelmError } from '../errors.ts';
 import { MAX_CHART_SIZE } from './archive.ts';
 import {
@@ -48,7 +48,7 @@ export function renderChart(original: Chart, options: RenderOptions): Rendered {
     warn,
   );
   const notes = files.find(({ source }) => source === `${chart.metadata.name}/templates/NOTES.txt`)?.text ?? '';
-  return { manifests, hooks, crds: crdsOf(chart), notes, warnings: [...warnings] };
+  return { manifests, hooks, crds: crdsOf(chart), files, notes, warnings: [...warnings] };
 }
 
 function scopesOf(root: Chart, rootValues: Values, options: RenderOptions): Scope[] {
@@ -74,7 +74,7 @@ function scopesOf(root: Chart, rootValues: Values, options: RenderOptions): Scop
         visit(subchart, `${prefix}/charts/${name}`, table instanceof Map ? table : new Map<string, Value>()),
       );
     }
-    return typed(dot, 'common.Values', { AsMap: fn([], () => dot) });
+    return dot;
   };
   visit(root, root.metadata.name, rootValues);
   return scopes;
@@ -117,7 +117,7 @@ function renderTemplates(scopes: readonly Scope[], engine: Engine): RenderedFile
     .filter(([source]) => !isPartial(source))
     .map(([source, { scope, file }]) => {
       scope.dot.set('Template', dictOf({ Name: source, BasePath: `${scope.prefix}/templates` }));
-      const text = engine.render(source, scope.dot);
+      const text = engine.render(source, valuesObject(scope.dot));
       withContext(source, () => size.spend(text.length));
       return { ...file, text };
     });

@@ -1,9 +1,12 @@
 // Parses values.schema.json, checks that it is well formed, and resolves its references.
 import { isObject } from '../../../lib/json.ts';
-import { goRegexpOf, type Regexp } from '../../../lib/regexp.ts';
+import { Budget } from '../../../lib/limits.ts';
+import { goRegexpOf, type GoRegexp } from '../../../lib/regexp.ts';
 import { unescapeUrl } from '../../../lib/url.ts';
 import { parseGoJson } from '../../text/go-json-parse.ts';
 import { HelmError } from '../errors.ts';
+
+export const MAX_SCHEMA_STEPS = 500_000;
 
 /** In the order in which errors list them. */
 export const TYPES = ['null', 'boolean', 'number', 'integer', 'string', 'array', 'object'];
@@ -70,6 +73,7 @@ export function jsonType(value: unknown): string {
 }
 
 export class SchemaDocument {
+  readonly budget = new Budget(MAX_SCHEMA_STEPS, 'steps to validate values');
   readonly root: Schema;
   /** 4, 6, 7, 2019 or 2020. */
   readonly draft: number;
@@ -77,7 +81,7 @@ export class SchemaDocument {
   readonly #named = new Map<string, Keywords>();
   /** For each schema, the enclosing one that its `#/…` references start from. */
   readonly #bases = new Map<Keywords, unknown>();
-  readonly #patterns = new Map<string, Regexp>();
+  readonly #patterns = new Map<string, GoRegexp>();
 
   constructor(text: string) {
     const json = parseGoJson(text);
@@ -86,13 +90,20 @@ export class SchemaDocument {
     this.root = this.#checked(json, '', json);
   }
 
-  pattern(source: string): Regexp {
+  matches(pattern: string, text: string): boolean {
+    const { regexp, size } = this.#compile(pattern);
+    this.budget.spend(Math.floor((size * text.length) / 64));
+    return regexp.test(text);
+  }
+
+  #compile(source: string): GoRegexp {
     const known = this.#patterns.get(source);
     if (known !== undefined) return known;
     const compiled = goRegexpOf(source);
     if (typeof compiled === 'string') throw new HelmError(`'${source}' is not valid regex: ${compiled}`);
-    this.#patterns.set(source, compiled.regexp);
-    return compiled.regexp;
+    this.budget.spend(compiled.size);
+    this.#patterns.set(source, compiled);
+    return compiled;
   }
 
   /** Undefined if the reference leads to another document. */
@@ -133,7 +144,7 @@ export class SchemaDocument {
       throw malformed(`${path}/type`, `value must be one of '${TYPES.join("', '")}'`);
     if (schema.required !== undefined && !isNameList(schema.required))
       throw malformed(`${path}/required`, 'want an array of strings');
-    if (schema.pattern !== undefined) this.pattern(schema.pattern);
+    if (schema.pattern !== undefined) this.#compile(schema.pattern);
   }
 
   *#children(schema: Keywords): Generator<[string, unknown]> {

@@ -2,7 +2,7 @@
 // the browser's engine, which has another syntax than Go's and can take years for one match.
 import { formatCheckOf } from '../../../api/structural/formats.ts';
 import { deepEqual, isObject, stableStringify } from '../../../lib/json.ts';
-import { Budget, deeper } from '../../../lib/limits.ts';
+import { deeper, type Budget } from '../../../lib/limits.ts';
 import { goQuote } from '../../text/go-quote.ts';
 import { HelmError } from '../errors.ts';
 import type { Values } from './chart.ts';
@@ -10,7 +10,6 @@ import { withContext, type Warn } from './failures.ts';
 import { DEPENDENCIES, jsonType, SchemaDocument, TYPES, type Keywords, type Schema } from './schema-document.ts';
 import { valuesToJson } from './values.ts';
 
-export const MAX_SCHEMA_STEPS = 1_000_000;
 const GROUP = 'validation failed';
 const CHECKED_FORMATS = ['date', 'date-time', 'email', 'hostname', 'ipv4', 'ipv6', 'uri', 'uuid'];
 const UNCHECKED_FORMAT = /^(?:time|duration|period|regex|semver|iri|[iu]ri-\w+|.*json-pointer)$/;
@@ -37,7 +36,7 @@ export function schemaErrors(text: string, values: Values, warn: Warn): string[]
   try {
     return withContext('values.schema.json', () => {
       const document = new SchemaDocument(text);
-      const context = { document, warn, budget: new Budget(MAX_SCHEMA_STEPS, 'steps to validate values') };
+      const context = { document, warn, budget: document.budget };
       const problems = new Validation(context, valuesToJson(values), '').run(document.root);
       return lines(problems.length === 1 && problems[0]?.message === GROUP ? problems[0].causes : problems, '');
     });
@@ -145,7 +144,7 @@ class Validation {
     this.#required(schema, object);
     const forbidden: string[] = [];
     for (const key of keys) {
-      const matching = patterns.filter(([pattern]) => document.pattern(pattern).test(key)).map(([, child]) => child);
+      const matching = patterns.filter(([pattern]) => document.matches(pattern, key)).map(([, child]) => child);
       if (Object.hasOwn(properties, key)) matching.unshift(properties[key] ?? true);
       for (const child of matching) this.#checkMember(child, key, object[key]);
       if (matching.length > 0) continue;
@@ -212,7 +211,7 @@ class Validation {
     if (CHECKED_FORMATS.includes(format) && formatCheckOf(format)?.(text) === false)
       return this.#report(`${show(text)} is not valid ${format}`);
     this.#size(schema, 'Length', Array.from(text).length);
-    if (schema.pattern !== undefined && !document.pattern(schema.pattern).test(text))
+    if (schema.pattern !== undefined && !document.matches(schema.pattern, text))
       this.#report(`${show(text)} does not match pattern ${show(schema.pattern)}`);
   }
 

@@ -1,6 +1,6 @@
 // Models ProcessDependencies of pkg/chart/v2/util.
 import { Budget, checkDepth } from '../../../lib/limits.ts';
-import type { Chart, Dependency, Values } from './chart.ts';
+import type { Chart, Dependency, Value, Values } from './chart.ts';
 import { chartDefaults, computedValues } from './coalesce.ts';
 import { ignoreWarning, withContext, type Warn } from './failures.ts';
 import { satisfies } from './semver.ts';
@@ -8,14 +8,18 @@ import { valueAt } from './values.ts';
 
 /** Each alias counts, because nested aliases multiply. */
 export const MAX_SUBCHARTS = 250;
+const MAX_COPIED_VALUES = 2_000_000;
 
 /** Renames subcharts to their aliases, drops those that tags or conditions disable, and imports their values. */
 export function resolveSubcharts(root: Chart, userValues: Values, warn = ignoreWarning): Chart {
   const budget = new Budget(MAX_SUBCHARTS, 'subcharts');
+  const copies = new Budget(MAX_COPIED_VALUES, 'values for subcharts');
   const select = (chart: Chart, given: Values, prefix: string): Chart => {
     if (chart.metadata.dependencies === undefined) return chart;
     const candidates = aliased(chart.subcharts, chart.metadata.dependencies);
     budget.spend(candidates.length);
+    copies.spend(countValues(given));
+    for (const candidate of candidates) copies.spend(countDefaults(candidate));
     const values = computedValues({ ...chart, subcharts: candidates }, given);
     const dependencies = chart.metadata.dependencies.map((dependency) => ({
       ...dependency,
@@ -32,6 +36,15 @@ export function resolveSubcharts(root: Chart, userValues: Values, warn = ignoreW
     };
   };
   return withContext('chart dependencies processing failed', () => withImports(select(root, userValues, ''), warn));
+}
+
+function countValues(value: Value): number {
+  if (typeof value !== 'object' || value === null) return 1;
+  return [...value.values()].reduce<number>((sum, item) => sum + countValues(item), 1);
+}
+
+function countDefaults({ values, subcharts }: Chart): number {
+  return subcharts.reduce((sum, subchart) => sum + countDefaults(subchart), countValues(values));
 }
 
 /** A subchart that matches no dependency stays, under its own name. */

@@ -42,10 +42,10 @@ function copyValue(value: Value): Value {
 }
 
 /** Follows a path such as `db.auth.enabled`. */
-export function valueAt(values: Values, path: string): Value | undefined {
-  let value: Value | undefined = values;
+export function valueAt<T>(values: Map<string, T>, path: string): T | undefined {
+  let value: unknown = values;
   for (const key of path.split('.')) value = value instanceof Map ? value.get(key) : undefined;
-  return value;
+  return value as T | undefined;
 }
 
 /** Anything but an object gives empty values. */
