@@ -103,6 +103,7 @@ const LATE: Readonly<Record<string, () => Promise<{ readonly content: ImageConte
   mysql: async () => ({ content: (await import('./data/sql/mysql.ts')).mysql }),
   'nfs-server': () => import('./kubernetes/nfs-server.ts'),
   nginx: () => import('./web/nginx/program.ts'),
+  'nginx-bitnami': () => import('./web/nginx/bitnami.ts'),
   'node-exporter': () => import('./monitoring/prometheus/node-exporter.ts'),
   packages: async () => ({ content: await (await import('./linux/packages.ts')).everyPackage() }),
   postgres: () => import('./data/sql/postgres.ts'),

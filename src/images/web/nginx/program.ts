@@ -18,14 +18,16 @@ import { Visit } from './visit.ts';
 
 const two = (n: number): string => String(n).padStart(2, '0');
 
-const nginx: Command = async (task) => {
+const nginx: Command = (task) => runNginx(task, MAIN_CONF);
+
+export async function runNginx(task: Task, defaultConf: string): Promise<number> {
   const version = task.vars.get('NGINX_VERSION') ?? '1.29.3';
   const args = task.argv.slice(1);
   const after = (flag: string): string | undefined => {
     const at = args.indexOf(flag);
     return at < 0 ? undefined : args[at + 1];
   };
-  const given = after('-c') ?? MAIN_CONF;
+  const given = after('-c') ?? defaultConf;
   // A relative path starts in the prefix, and not in the working directory.
   const path = given.startsWith('/') ? given : task.path(`${after('-p') ?? '/etc/nginx'}/${given}`);
   if (args.includes('-v') || args.includes('-V')) {
@@ -52,7 +54,7 @@ const nginx: Command = async (task) => {
     return 0;
   }
   return new Master(task, version, path).run(prepared);
-};
+}
 
 async function notice(task: Task, text: string, level = 'notice'): Promise<void> {
   const t = toCivil(task.env.now());

@@ -17,5 +17,15 @@ const unprivileged = (repository: string, versions: string): ImageFamily => ({
 export const unprivilegedNginx: readonly ImageFamily[] = [
   unprivileged('docker.io/nginxinc/nginx-unprivileged', '1.* alpine alpine-slim stable stable-alpine mainline latest'),
   unprivileged('ghcr.io/nginxinc/nginx-unprivileged', '1.* alpine alpine-slim stable stable-alpine mainline latest'),
-  unprivileged('docker.io/bitnami/nginx', '1.* latest'),
+  {
+    ...nginx,
+    repository: 'docker.io/bitnami/nginx',
+    tags: { versions: '1.* latest', exact: true, variants: [{ layers: [29_780_000, 36_000_000] }] },
+    program: 'nginx-bitnami',
+    config: {
+      entrypoint: ['/opt/bitnami/scripts/nginx/entrypoint.sh'],
+      cmd: ['/opt/bitnami/scripts/nginx/run.sh'],
+      user: '1001',
+    },
+  },
 ];
