@@ -10,8 +10,10 @@ import type { Session } from './laptop.ts';
 const FILES =
   /^https?:\/\/(?:raw\.githubusercontent\.com|gist\.githubusercontent\.com|github\.com\/[^/]+\/[^/]+\/(?:raw|blob)|k8s\.io\/examples|kubernetes\.io\/examples)\//;
 
+export const isDownloadable = (url: string): boolean => FILES.test(url);
+
 export async function download(session: Session, url: string): Promise<Download | DownloadFailure | undefined> {
-  if (!FILES.test(url)) return undefined;
+  if (!isDownloadable(url)) return undefined;
   const answer = await session.ask({ kind: 'download', url });
   return answer === undefined ? undefined : parseDownload(answer);
 }
@@ -39,7 +41,7 @@ const reader =
   (session: Session, { other, target, lost, failed, refused }: Tool): Command =>
   async (task) => {
     const args = task.argv.slice(1);
-    const url = args.find((word) => FILES.test(word));
+    const url = args.find(isDownloadable);
     if (url === undefined) return other(task);
     const answer = await task.wait(download(session, url));
     const { host, pathname } = new URL(url);

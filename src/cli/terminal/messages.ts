@@ -1,4 +1,5 @@
 import { isObject } from '../../lib/json.ts';
+import type { SourcePart } from '../helm/repository/downloads.ts';
 
 /** The page sends each of these as one input of the run, as JSON. */
 export type TerminalInput =
@@ -18,8 +19,8 @@ export type TerminalRequest =
   | { readonly kind: 'fault'; readonly text: string }
   /** Reads a file of the real internet. download-answers.ts describes the answer. There is none if the host has no address. */
   | { readonly kind: 'download'; readonly url: string }
-  /** Reads the files of a repository, such as `owner/name`, in the same way. */
-  | { readonly kind: 'clone'; readonly repository: string; readonly branch: string };
+  /** Reads the files of a repository, such as `owner/name`, in the same way. With `part`, the answer is that of a download. */
+  | { readonly kind: 'clone'; readonly repository: string; readonly branch: string; readonly part?: SourcePart };
 
 /** The terminal prints these on its standard output, one line of JSON each. */
 export type TerminalOutput =

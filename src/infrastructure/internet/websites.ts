@@ -3,6 +3,7 @@ import { ClusterDefaults } from '../../api/ports.ts';
 import type { Env } from '../../sim/env.ts';
 import type { Exchange, HttpRequest } from '../../sim/net/http.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
+import { byteLength } from '../../lib/byte-text.ts';
 import { formatHttpDate } from '../../lib/time.ts';
 
 interface Website {
@@ -51,7 +52,9 @@ const SITES: Readonly<Record<string, Website>> = {
   'wikipedia.org': { title: 'Wikipedia', home: 'www.wikipedia.org' },
 };
 
-const DOMAINS: readonly string[] = [...Object.keys(SITES), ...OTHERS.trim().split(/\s+/)];
+const CHART_REPOSITORY = 'charts.kubarium.example';
+
+const DOMAINS: readonly string[] = [...Object.keys(SITES), ...OTHERS.trim().split(/\s+/), CHART_REPOSITORY];
 
 /** Path of the sites' certificate and key, without their endings. */
 export const SITES_PAIR = '/etc/ssl/sites';
@@ -90,6 +93,14 @@ function answer(env: Env, { request, respond, peer }: Exchange, secure: boolean)
     return send(status, status === 200 ? echo(host, request, client) : '', { 'content-type': 'application/json' });
   }
   if (domain === undefined) return send(404, page('404 Not Found'));
+  if (secure && host === CHART_REPOSITORY && request.path !== '/')
+    return env.spawn(async () => {
+      const { REPOSITORY_FILES } = await env.load(() => import('./chart-repository.ts'));
+      const file = REPOSITORY_FILES.get(request.path);
+      if (file === undefined) return send(404, page('404 Not Found'));
+      const type = request.path.endsWith('.tgz') ? 'application/gzip' : 'text/yaml';
+      send(200, file, { 'content-type': type, 'content-length': String(byteLength(file)) });
+    });
   const site: Website = SITES[domain] ?? { title: domain };
   const [, repository] = /^\/[^/]+\/([^/]+)\.git\/git-upload-pack$/.exec(request.path) ?? [];
   if (repository !== undefined && secure) return send(200, JSON.stringify(filesOf(repository)));

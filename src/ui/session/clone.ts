@@ -1,9 +1,8 @@
 import type { Download, DownloadFailure } from '../../cli/kubectl/io.ts';
 import type { Clone, MissingFiles } from '../../cli/terminal/download-answers.ts';
 import { isObject } from '../../lib/json.ts';
-import { download, RATE_LIMIT, RAW } from './download.ts';
+import { API, AT_ONCE, download, escaped, RATE_LIMIT, RAW } from './download.ts';
 
-const API = 'https://api.github.com/repos';
 /** A recording stores all files of a clone. */
 export const MAX_FILES = 300;
 export const MAX_FILE_MB = 1;
@@ -11,7 +10,6 @@ export const MAX_TOTAL_MB = 10;
 const MB = 1_000_000;
 /** No download starts after this time. */
 const TIMEOUT_SECONDS = 120;
-const AT_ONCE = 8;
 const MAX_EXAMPLES = 3;
 
 const BINARY =
@@ -44,8 +42,6 @@ export async function clone(
   const { files, failed } = await downloadAll(`${RAW}/${repository}/${escaped(branch)}`, paths, signal);
   return { files, missing: [...summary(leftOut, false), ...summary(failed, true)], truncated: tree.truncated };
 }
-
-const escaped = (path: string): string => path.split('/').map(encodeURIComponent).join('/');
 
 async function notFound(repository: string, branch: string, signal?: AbortSignal): Promise<DownloadFailure> {
   const about = branch === 'HEAD' ? undefined : await download(`${API}/${repository}`, signal);

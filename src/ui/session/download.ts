@@ -1,6 +1,7 @@
 import type { Download, DownloadFailure } from '../../cli/kubectl/io.ts';
 import { ByteDecoder } from '../../lib/byte-text.ts';
 
+export const API = 'https://api.github.com/repos';
 export const RAW = 'https://raw.githubusercontent.com';
 /** Addresses of files, and where GitHub lets every page read them. The page's policy allows no other host. */
 const PLACES: readonly (readonly [RegExp, string])[] = [
@@ -9,17 +10,21 @@ const PLACES: readonly (readonly [RegExp, string])[] = [
   [/^http:/, 'https:'],
 ];
 
+export const escaped = (path: string): string => path.split('/').map(encodeURIComponent).join('/');
+
 export const readableUrl = (url: string): string =>
   PLACES.reduce((address, [pattern, place]) => address.replace(pattern, place), url);
 
 /** The time for a whole answer, with its body. */
 export const TIMEOUT_SECONDS = 30;
 export const MAX_MB = 10;
+/** Parallel requests for the files of one repository. */
+export const AT_ONCE = 8;
 /** HTTP/2 sends no reason with a status. */
 const REASONS: Readonly<Record<number, string>> = { 403: 'Forbidden', 404: 'Not Found' };
-/** GitHub counts the requests of each public address. Only its API, which a clone needs, has the limit of 60. */
+/** GitHub counts the requests of each public address. Only its API, which clones and charts need, has the limit of 60. */
 export const RATE_LIMIT =
-  "your network has reached GitHub's rate limit. All computers of a school share it, and it allows 60 clones an hour. Try again later, or drop the files on the page";
+  "your network has reached GitHub's rate limit. All computers of a school share it, and it allows 60 clones or charts an hour. Try again later, or drop the files on the page";
 
 /** Reads a file that a command in the terminal wants. Undefined: this computer has no connection, or the signal ended the download. */
 export async function download(

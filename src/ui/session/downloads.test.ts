@@ -5,6 +5,7 @@ import { SECOND } from '../../sim/env.ts';
 import type { InputAction } from '../../sim/session.ts';
 import { createViewStore } from '../stores/view-store.ts';
 import { Downloads, type Consent } from './downloads.ts';
+import { mockGitHub } from './github.testing.ts';
 import { inputs } from './inputs.ts';
 import { Terminals } from './terminals.ts';
 
@@ -223,5 +224,59 @@ describe('a run from a recording', () => {
     await start(CLONE);
     await send(inputs.answer(1, answer));
     expect(await result()).toBe(shown);
+  });
+});
+
+describe('a well-known Helm repository', () => {
+  const SOURCE = 'https://github.com/bitnami/charts';
+  const TEMPLATE = 'helm template bitnami/shop';
+
+  beforeAll(() => run('helm repo add bitnami https://charts.bitnami.com/bitnami'), 60_000);
+
+  it('downloads a chart and its locked dependency once, and says where they came from', async () => {
+    const shown = `Note: shop 3.0.0 comes from its source, ${SOURCE}/tree/HEAD/bitnami/shop
+Note: common 2.0.0 comes from its source, ${SOURCE}/tree/common/2.0.0/bitnami/common
+versions: shop 3.0.0 with common 2.0.0
+[0]`;
+    connect(mockGitHub);
+    expect(await run(`${TEMPLATE} | grep versions:`)).toBe(shown);
+    expect(asked.filter((url) => url.includes('api.github.com'))).toHaveLength(2);
+    expect(asked.join()).not.toContain('/ci/');
+    connect(status(500));
+    expect(await run(`${TEMPLATE} | grep versions:`)).toBe(shown);
+    connect(mockGitHub);
+    await run(`helm repo update; ${TEMPLATE}`);
+    expect(asked).toEqual(['https://raw.githubusercontent.com/bitnami/charts/HEAD/bitnami/shop/Chart.yaml']);
+  });
+
+  it.each([
+    [`${TEMPLATE} --version ^1`, 'shop 1.10.0 with common 2.0.0'],
+    ['helm template oci://registry-1.docker.io/bitnamicharts/shop:1.9.0', 'shop 1.9.0 with'],
+    ['helm pull https://charts.bitnami.com/bitnami/shop-1.9.0.tgz; helm template shop-1.9.0.tgz', '1.9.0 with common'],
+    [`${TEMPLATE} --version 1.9.1`, /Error: .* 1.9.1 not found .* are 2.1.0, 2.0.0, 1.10.0, 1.9.0/],
+    [`${TEMPLATE} --version 2.0.0`, /Error: .* contains version 2.0.1 instead of 2.0.0/],
+    [`${TEMPLATE} --version 2.1.0`, 'Error: shop depends on common: chart "common" matching 2.0.5 not found'],
+    ['helm pull bitnami/moved', 'Error: chart "moved" not found on the default branch'],
+    ['helm search repo | cut -f1,2 | xargs', 'VERSION bitnami/common 2.1.0 bitnami/shop 3.0.0\n'],
+    ['helm search repo shop -l | cut -f2 | xargs', 'VERSION 3.0.0 2.1.0 2.0.0 1.10.0 1.9.0\n'],
+  ])('%s', async (line, shown) => {
+    connect(mockGitHub);
+    expect(await run(line)).toMatch(shown);
+  });
+
+  it.each<[string, string, Server]>([
+    ["GitHub's rate limit", '/trees/', status(403, 'API rate limit exceeded')],
+    ["isn't JSON", '/trees/', status(200, '<html>')],
+    ['truncated the list', '/trees/', repository([], undefined, { truncated: true })],
+    ['15 MB', '/trees/', repository([{ path: 'big', type: 'blob', size: 2e7 }])],
+    ['is a link', '/trees/', repository([{ path: 'link', type: 'blob', mode: '120000' }])],
+    ['GitHub answered 500', '/templates/', status(500)],
+    ['404 Not Found for templates/versions.yaml', '/templates/', status(404)],
+    ['no connection to GitHub', '/templates/', () => Promise.reject(new TypeError('offline'))],
+  ])('never uses or caches an incomplete chart: %s', async (cause, broken, server) => {
+    connect((url, signal) => (url.includes(broken) ? server(url, signal) : mockGitHub(url)));
+    expect(await run(`rm -rf .cache/helm; ${TEMPLATE}`)).toContain(cause);
+    connect(mockGitHub);
+    expect(await run(TEMPLATE)).toContain('shop 3.0.0 with common 2.0.0');
   });
 });

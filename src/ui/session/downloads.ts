@@ -1,8 +1,7 @@
 import { createStore } from 'zustand/vanilla';
-import type { DownloadFailure } from '../../cli/kubectl/io.ts';
-import { answerText } from '../../cli/terminal/download-answers.ts';
+import type { Download, DownloadFailure } from '../../cli/kubectl/io.ts';
+import { answerText, type Clone } from '../../cli/terminal/download-answers.ts';
 import type { TerminalRequest } from '../../cli/terminal/messages.ts';
-import { clone } from './clone.ts';
 import { download } from './download.ts';
 
 export type DownloadRequest = Extract<TerminalRequest, { readonly kind: 'clone' | 'download' }>;
@@ -17,6 +16,18 @@ export interface Question {
 export type Consent = 'once' | 'all' | 'refuse';
 
 const REFUSED: DownloadFailure = { failure: 'refused', text: 'you did not allow this download' };
+
+/** Undefined means that there is no connection, which is also why the code for a repository may fail to load. */
+async function read(
+  request: DownloadRequest,
+  signal: AbortSignal,
+): Promise<Clone | Download | DownloadFailure | undefined> {
+  if (request.kind === 'download') return download(request.url, signal);
+  const { repository, branch, part } = request;
+  const offline = (): undefined => undefined;
+  if (part === undefined) return (await import('./clone.ts').catch(offline))?.clone(request, signal);
+  return (await import('./chart-source.ts').catch(offline))?.readSource(repository, branch, part, signal);
+}
 
 /** Carries out the downloads of one run's terminals. Each terminal has at most one at a time. */
 export class Downloads {
@@ -63,7 +74,7 @@ export class Downloads {
     const controller = new AbortController();
     const { signal } = controller;
     this.#running.set(session, controller);
-    const found = await (request.kind === 'clone' ? clone(request, signal) : download(request.url, signal));
+    const found = await read(request, signal);
     if (signal.aborted) return;
     this.#running.delete(session);
     this.#answer(session, found && answerText(found));

@@ -40,5 +40,8 @@ export function DownloadConsent(): ReactNode {
 
 function addressOf(request: DownloadRequest): string {
   if (request.kind === 'download') return request.url;
-  return `https://github.com/${request.repository}${request.branch === 'HEAD' ? '' : ` (branch ${request.branch})`}`;
+  const { repository, branch, part } = request;
+  const home = `https://github.com/${repository}`;
+  if (part === undefined) return branch === 'HEAD' ? home : `${home} (branch ${branch})`;
+  return part.kind === 'tags' ? `${home}/tags (${part.path}*)` : `${home}/tree/${branch}/${part.path}`;
 }
