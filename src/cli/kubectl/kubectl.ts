@@ -171,7 +171,12 @@ const NO_SERVER = 'http://localhost:8080';
 /** These commands edit the kubeconfig, so errors in it do not stop them. */
 const CONFIG = 'kubectl config';
 
-function createContext(io: KubectlIo, path: string, flags: ParsedFlags, command: Command): Context {
+export function createContext(
+  io: KubectlIo,
+  path: string,
+  flags: ParsedFlags,
+  command: Pick<Command, 'flags'>,
+): Context {
   const kubeconfig = flags.string('kubeconfig');
   if (kubeconfig !== '' && io.files.read(kubeconfig) === undefined && !path.startsWith(CONFIG))
     throw new CliError(`stat ${kubeconfig}: no such file or directory`);

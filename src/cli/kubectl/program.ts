@@ -32,6 +32,14 @@ const START = 50 * MILLISECOND;
 
 /** kubectl as a command of a shell. */
 export function kubectlCommand(installation: Installation): Command {
+  return clientCommand(installation, (task, io) => kubectl(task.argv.slice(1), io));
+}
+
+/** A command that reaches the cluster the way kubectl does. */
+export function clientCommand(
+  installation: Installation,
+  main: (task: Task, io: KubectlIo) => Promise<number>,
+): Command {
   let ended = -START;
   return async (task) => {
     // Controllers work while a script starts its next kubectl. People type more slowly, so a typed command answers at once.
@@ -41,7 +49,7 @@ export function kubectlCommand(installation: Installation): Command {
     const clients: [RestClient, ...RestClient[]] = [installation.connect(installation.server, {})];
     try {
       return await interruptible(task, (onInterrupt) =>
-        kubectl(task.argv.slice(1), kubectlIo(installation, task, clients, onInterrupt)),
+        main(task, kubectlIo(installation, task, clients, onInterrupt)),
       );
     } finally {
       for (const client of clients) client.close();

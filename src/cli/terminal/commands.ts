@@ -3,6 +3,7 @@ import { lateCommand } from '../../unix/late-command.ts';
 import { jq } from '../../unix/commands/jq/late.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { etcdctlCommand } from '../etcdctl/command.ts';
+import type { Installation } from '../kubectl/program.ts';
 import { cloud } from './cloud.ts';
 import { curl, download, wget } from './download.ts';
 import { git } from './git.ts';
@@ -17,17 +18,16 @@ import { checked } from '../../unix/commands/usage/checked.ts';
 /** The commands that only the laptop has. */
 export function sessionCommands(session: Session): CommandTable {
   const { laptop } = session;
+  const installation: Installation = {
+    server: laptop.server,
+    configPath: LAPTOP_CONFIG,
+    connect: laptop.connect,
+    cache: laptop.cache,
+    edit: (path, text) => session.ask({ kind: 'edit', path, text }),
+    download: (url) => download(session, url),
+  };
   // The largest program of the laptop loads at its first use, so that it does not delay the cluster's start.
-  const runKubectl = lateCommand(async () =>
-    (await import('../kubectl/program.ts')).kubectlCommand({
-      server: laptop.server,
-      configPath: LAPTOP_CONFIG,
-      connect: laptop.connect,
-      cache: laptop.cache,
-      edit: (path, text) => session.ask({ kind: 'edit', path, text }),
-      download: (url) => download(session, url),
-    }),
-  );
+  const runKubectl = lateCommand(async () => (await import('../kubectl/program.ts')).kubectlCommand(installation));
   return {
     ab: lateCommand(async () => (await import('../../unix/commands/http-load.ts')).ab),
     clear: async (task) => {
@@ -59,12 +59,11 @@ export function sessionCommands(session: Session): CommandTable {
       await task.print(HELP);
       return 0;
     },
-    helm: async (task) => {
-      await task.printError(
-        'This laptop has no helm. On your own computer, "npm start" prints how the real helm reaches this cluster.\n',
-      );
-      return 1;
-    },
+    helm: lateCommand(async () => {
+      const { helmCommand } = await import('../helm/helm.ts');
+      const { chartDownloads } = await import('./chart-downloads.ts');
+      return helmCommand(installation, chartDownloads(session));
+    }),
     history: async (task) => {
       await task.print(session.history.map((line, index) => `${String(index + 1).padStart(5)}  ${line}\n`).join(''));
       return 0;
@@ -113,7 +112,7 @@ const HELP = `  kubectl create deployment my-app --image=nginx   run a web serve
   kubectl get pods -o wide                         see where each Pod runs
   fault power-off worker-1                         break something, and watch the map
   fault heal all                                   repair everything
-More: visit (send a request), cloud, ssh, etcdctl, minikube, docker, git, curl, jq
+More: visit (send a request), helm, cloud, ssh, etcdctl, minikube, docker, git, curl, jq
 `;
 
 /** Opens a file in the page's editor. */

@@ -1,0 +1,15 @@
+import { goQuote } from '../text/go-quote.ts';
+import type { Context } from './command.ts';
+
+/** Writes a line in the text format of Go's slog. */
+export function log(
+  { err }: Context,
+  level: 'DEBUG' | 'WARN' | 'ERROR',
+  msg: string,
+  fields: Readonly<Record<string, string>> = {},
+): void {
+  const pairs = Object.entries({ level, msg, ...fields }).map(
+    ([key, value]) => `${key}=${/[\s"=]/.test(value) ? goQuote(value) : value}`,
+  );
+  err(`${pairs.join(' ')}\n`);
+}
