@@ -11,6 +11,13 @@ import { parseSelector, SelectorError } from './api/selector.ts';
 import { ApiError } from './api/status.ts';
 import { parseTemplate, renderTemplate } from './cli/kubectl/go-template.ts';
 import { TemplateError } from './cli/text/template/value.ts';
+import { parseHelmignore } from './cli/helm/chart/helmignore.ts';
+import { loadChart } from './cli/helm/chart/load.ts';
+import { schemaErrors } from './cli/helm/chart/schema.ts';
+import { satisfies } from './cli/helm/chart/semver.ts';
+import { userValues } from './cli/helm/chart/set-values.ts';
+import { valuesFromJson } from './cli/helm/chart/values.ts';
+import { HelmError } from './cli/helm/errors.ts';
 import { JsonPathError, parseJsonPath, renderJsonPath } from './lib/jsonpath.ts';
 import { GoJsonError, parseGoJson } from './cli/text/go-json-parse.ts';
 import { parseRecording, RecordingError } from './recording/recording.ts';
@@ -226,6 +233,22 @@ const LANGUAGES: readonly Language[] = [
     (text) => parseLesson(`---\ntitle: a\n---\n${text}`),
     [],
     'a·\n·## ·```·\n```\n·\n```until\n·\n```setup\n·\n```predict when\n·\n```recording\n·\n```vary\n·wait ·suspect ·let · within 1s·- ·say: ·answer: ·{{a}}·> ·[·](·*·<·\\\n',
+  ],
+  ['--set', (text) => userValues({ set: [text] }, String), [HelmError], 'a·a=·a.·=·.·,·[0]·[·]·{·}·\\·-1·65536·null'],
+  ['--set-json', (text) => userValues({ setJson: [text] }, String), [HelmError], 'a=·a[1]=·,·[·]·{·}·"a":·"·\\·1· '],
+  ['version constraint', (text) => satisfies('1.2.3', text), [], '1·0·.·x·v·-·+· - · ·,·||·>=·!=·~·^'],
+  ['.helmignore', (text) => parseHelmignore(text)('a/b', true), [HelmError], 'a·/·*·?·[·]·!·#·\\·\n'],
+  [
+    'Chart.yaml',
+    (text) => loadChart(new Map([['Chart.yaml', `name: a\nversion: 1\n${text}`]])),
+    [HelmError],
+    '\ndependencies:·\nmaintainers:·\n- ·\n- name: a·\n  alias: ·\n  import-values: ·[~]·[{}]·[·1· ',
+  ],
+  [
+    'values.schema.json',
+    (text) => schemaErrors(`{${text}"title":""}`, valuesFromJson(DATA), () => {}),
+    [],
+    '"$ref":"#",·"$ref":"#/title",·"type":·"not":·"anyOf":·"required":·"properties":·{"a":{"items":false}},·[{}],·null,·{·},',
   ],
   ['label selector', parseSelector, [SelectorError], 'a·=·!=·!· in · notin ·(·)·,·>·1·/· '],
   ['field selector', parseFieldSelector, [FieldSelectorError], 'a·=·==·!=·,·\\·.'],

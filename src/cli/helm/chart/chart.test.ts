@@ -99,6 +99,10 @@ describe('rendering', () => {
     expect(() => render(chart)).toThrow(/templates\/a\.yaml.*limit of/s);
   });
 
+  it('limits the number of manifests', () => {
+    expect(() => render(chartOf({ 'templates/a.yaml': '---\na: 1\n'.repeat(10_001) }))).toThrow('10000 manifests');
+  });
+
   it('limits aliases that multiply', () => {
     const aliases = ['a', 'b', 'c', 'd'].map((alias) => ({ name: 'app', version: '*', alias }));
     const text = chartYaml('app', `dependencies: ${JSON.stringify(aliases)}`);

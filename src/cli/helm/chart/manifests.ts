@@ -1,4 +1,5 @@
 // Splits rendered files into documents, separates the hooks and sorts both. Models pkg/release/v1/util.
+import { limitText } from '../../../lib/limits.ts';
 import { sortBy } from '../../../lib/order.ts';
 import { HelmError } from '../errors.ts';
 import type { Hook, Manifest } from './chart.ts';
@@ -26,6 +27,7 @@ export const INSTALL_ORDER: readonly string[] = `PriorityClass Namespace Network
   HorizontalPodAutoscaler StatefulSet Job CronJob IngressClass Ingress APIService MutatingWebhookConfiguration
   ValidatingWebhookConfiguration`.split(/\s+/);
 
+export const MAX_DOCUMENTS = 10_000;
 const HOOK_EVENT = /^(?:test|(?:pre|post)-(?:install|upgrade|rollback|delete))$/;
 
 interface Head {
@@ -56,7 +58,7 @@ export function sortManifests(rendered: readonly RenderedFile[], warn: Warn): { 
   const files = sortBy(rendered, ({ source }) => source).filter(({ text }) => text.trim() !== '');
   const manifests: Manifest[] = [];
   const hooks: Hook[] = [];
-  for (const document of files.flatMap((file) => splitManifests(file.text).map((text) => ({ ...file, text })))) {
+  for (const document of documentsOf(files)) {
     const { kind = '', metadata: { name = '', annotations = {} } = {} } = headOf(document, files);
     const list = (key: string): string[] => annotations[key]?.split(',').map((word) => word.trim().toLowerCase()) ?? [];
     const events = list('helm.sh/hook').map((event) => (event === 'test-success' ? 'test' : event));
@@ -67,6 +69,16 @@ export function sortManifests(rendered: readonly RenderedFile[], warn: Warn): { 
     } else warn(`warning: skipping unknown hooks in ${document.source}: ${events.join(',')}`);
   }
   return { manifests: sortByKind(manifests), hooks: sortByKind(hooks) };
+}
+
+function documentsOf(files: readonly RenderedFile[]): RenderedFile[] {
+  let count = 0;
+  return files.flatMap((file) => {
+    const texts = splitManifests(file.text);
+    count += texts.length;
+    if (count > MAX_DOCUMENTS) throw new HelmError(`${file.source}: ${limitText(`${MAX_DOCUMENTS} manifests`)}`);
+    return texts.map((text) => ({ ...file, text }));
+  });
 }
 
 function headOf({ source, text }: RenderedFile, files: readonly RenderedFile[]): Head {

@@ -69,6 +69,7 @@ class Validation {
   }
 
   #report(message: string, causes: readonly Problem[] = []): void {
+    this.#context.budget.spend((this.#path.length + message.length) >> 4);
     this.#problems.push({ path: this.#path, message, causes });
   }
 

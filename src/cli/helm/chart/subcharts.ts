@@ -16,8 +16,8 @@ export function resolveSubcharts(root: Chart, userValues: Values, warn = ignoreW
   const copies = new Budget(MAX_COPIED_VALUES, 'values for subcharts');
   const select = (chart: Chart, given: Values, prefix: string): Chart => {
     if (chart.metadata.dependencies === undefined) return chart;
+    budget.spend(Math.max(chart.subcharts.length, chart.metadata.dependencies.length));
     const candidates = aliased(chart.subcharts, chart.metadata.dependencies);
-    budget.spend(candidates.length);
     copies.spend(countValues(given));
     for (const candidate of candidates) copies.spend(countDefaults(candidate));
     const values = computedValues({ ...chart, subcharts: candidates }, given);
