@@ -1,6 +1,6 @@
 // `npm run bench -- [--against COMMIT] [PART …]`: measures speed and prints one JSON line per figure. The baseline is the same figure of
-// the given commit, measured in turn. Without --against, it is a natural comparison: an idle page, the in-thread placement, or Debian's
-// etcd. Figures are medians of $RUNS (3) runs.
+// the given commit, measured in turn. Without --against, it is a natural comparison: an idle page, the in-thread placement, real Helm or
+// Debian's etcd. Figures are medians of $RUNS (3) runs.
 import { gzipSync } from 'node:zlib';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import { entryIn, programIn, readJson } from './bench/child.mjs';
 import { crowd } from './bench/crowd.mjs';
 import { drill } from './bench/drill.mjs';
 import { gateway, etcd, etcdPuts } from './bench/gateway.mjs';
+import { helm } from './bench/helm.mjs';
 import { memory } from './bench/memory.mjs';
 import { boot, cpu, idle, pause, pods, start, withPage } from './bench/page.mjs';
 import { visits } from './bench/visits.mjs';
@@ -32,6 +33,7 @@ const parts = {
   nodes: { measure: kernel('nodes'), once: true },
   'most-nodes': { measure: kernel('most-nodes'), once: true },
   'most-pods': { measure: kernel('most-pods'), once: true },
+  helm: { measure: helm },
   door: { measure: gateway, beside: etcd },
   boot: { measure: page(boot) },
   start: { measure: page(start) },
