@@ -32,7 +32,7 @@ export function parseDuration(text: string): number {
     rest = rest.slice(number?.[0].length ?? 0);
     const unitText = /^[^.\d]+/.exec(rest)?.[0];
     if (unitText === undefined) throw new DurationError(`time: missing unit in duration ${JSON.stringify(text)}`);
-    const unit = NANOSECONDS[unitText];
+    const unit = Object.hasOwn(NANOSECONDS, unitText) ? NANOSECONDS[unitText] : undefined;
     if (unit === undefined) {
       throw new DurationError(`time: unknown unit ${JSON.stringify(unitText)} in duration ${JSON.stringify(text)}`);
     }

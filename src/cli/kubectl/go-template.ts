@@ -11,7 +11,7 @@ const FUNCTIONS: Functions = {
       if (Array.isArray(value)) return value[Number(integerOf(key))];
       return value instanceof Map && typeof key === 'string' ? value.get(key) : undefined;
     }, start);
-    return found !== undefined && found !== null;
+    return keys.length === 0 || (found !== undefined && found !== null);
   }),
   base64decode: fn(['string'], (text) => {
     const error = decodeBase64Error(text);

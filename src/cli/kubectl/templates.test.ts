@@ -90,6 +90,8 @@ describe('go-template', () => {
     ['{{len .spec.containers}} {{printf "%s-%d" .metadata.name .status.count}}', '2 web-3'],
     ['{{with .metadata}}{{.name}}{{end}}{{"\\n"}}', 'web\n'],
     ['{{- if eq .status.phase "Running" -}} yes {{- end -}}', 'yes'],
+    ['{{$n := 0}}{{if eq .status.count 3}}{{$n = 1}}{{end}}{{$n}} {{print "a" "b"}} {{or 1 (len 1)}}', '1 ab 1'],
+    ['{{exists .spec "containers" 1}} {{exists . "x" "y"}} {{slice (base64decode "d2Vi") 1}}', 'true false eb'],
     ['{{range .none}}x{{else}}none{{end}}', 'none'],
     ['{{.metadata.name | printf "%q"}}', '"web"'],
   ])('%s', (template, text) => expect(renderTemplate(parseTemplate(template), POD)).toBe(text));

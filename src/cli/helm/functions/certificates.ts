@@ -33,7 +33,7 @@ export function certificateFunctions(random: RandomBytes, now: number, warn?: (m
     issuer: Signer | 'self' | 'authority',
     pem?: string,
   ): Struct => {
-    spend(CURVE_STEPS);
+    spend(CURVE_STEPS + name.length);
     const key = pem === undefined ? newKey() : readKey(pem);
     const [subject, publicKey] = [nameOf(name), publicKeyInfo(key)];
     const content = {

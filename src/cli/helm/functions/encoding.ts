@@ -37,7 +37,10 @@ export const ENCODING_FUNCTIONS: Functions = {
   fromJson: decoder('json', DICT_TYPE),
   fromJsonArray: decoder('json', LIST_TYPE),
   mustFromJson: fn(['string'], (text) => decode(text, 'json', fail)),
-  b64enc: fn(['string'], textToBase64),
+  b64enc: fn(['string'], (text) => {
+    spend(text.length >> 4);
+    return textToBase64(text);
+  }),
   b64dec: fn(['string'], (text) => decodeBase64Error(text) ?? base64ToText(text)),
   b32enc: fn(['string'], (text) => {
     spend(text.length);
@@ -88,11 +91,13 @@ function plainData(root: Value, { structs = new Set<object>(), keepsNil = true }
     }
     return object;
   };
-  return convert(root, 0, false);
+  const data = convert(root, 0, false);
+  spend(length >> 4);
+  return data;
 }
 
 function decode(text: string, format: 'json' | 'yaml', onError: (message: string) => Value): Value {
-  spend(text.length >> 4);
+  spend(text.length >> 3);
   try {
     return fromJson(format === 'json' ? parseGoJson(text) : parseYaml(text), 'float64');
   } catch (error) {

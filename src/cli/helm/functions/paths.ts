@@ -1,6 +1,6 @@
 import { bytesToText, byteText, textToBytes } from '../../../lib/byte-text.ts';
 import { percentEncode } from '../../text/template/builtins.ts';
-import { replaceEach } from '../../text/template/limits.ts';
+import { replaceEach, spend } from '../../text/template/limits.ts';
 import { quote } from '../../text/template/quote.ts';
 import { type Dict, fail, fn, type Functions, kindOf } from '../../text/template/value.ts';
 
@@ -15,6 +15,7 @@ export const PATH_FUNCTIONS: Functions = {
 };
 
 function clean(path: string): string {
+  spend(path.length >> 2);
   const root = path.startsWith('/') ? '/' : '';
   const parts: string[] = [];
   for (const part of path.split('/')) {

@@ -12,7 +12,7 @@ export function regexFunctions(): Functions {
     if (!cache.has(pattern)) spend(100 + pattern.length + (typeof compiled === 'string' ? 0 : compiled.size));
     cache.set(pattern, compiled);
     if (typeof compiled === 'string') return compiled;
-    spend((text.length * compiled.size) / 64);
+    spend((text.length * compiled.size) / 32);
     return compiled.regexp;
   };
 

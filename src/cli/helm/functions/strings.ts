@@ -1,11 +1,15 @@
-import { byteLength, sliceBytes } from '../../../lib/byte-text.ts';
+import { byteLength, bytesToText, byteText, sliceBytes, textToBytes } from '../../../lib/byte-text.ts';
 import { checkItems, checkLength, joined, MAX_ITEMS } from '../../../lib/limits.ts';
 import { replaceEach, spend } from '../../text/template/limits.ts';
 import { quote } from '../../text/template/quote.ts';
 import { fail, fn, type Functions, stringList, typed, type Value, variadic } from '../../text/template/value.ts';
 import { toText, toTexts } from './convert.ts';
 
-const trimAll = fn(['string', 'string'], (cutset, text) => trim(text, (char) => cutset.includes(char)));
+const trimAll = fn(['string', 'string'], (cutset, text) => {
+  spend(cutset.length >> 2);
+  const chars = new Set(cutset.split(''));
+  return trim(text, (char) => chars.has(char));
+});
 
 export const STRING_FUNCTIONS: Functions = {
   hello: fn([], () => 'Hello!'),
@@ -104,6 +108,7 @@ function trim(text: string, isCut: (char: string) => boolean): string {
   let [start, end] = [0, text.length];
   while (start < end && isCut(text.charAt(start))) start++;
   while (start < end && isCut(text.charAt(end - 1))) end--;
+  spend((start + text.length - end) >> 3);
   return text.slice(start, end);
 }
 
@@ -128,11 +133,13 @@ function indent(width: number, text: string): string {
   return margin + joined(split(text, '\n'), `\n${margin}`);
 }
 
-function wrap(text: string, width: number, breaksWords: boolean): string[] {
+/** The width is in bytes. */
+function wrap(original: string, width: number, breaksWords: boolean): string[] {
+  spend(original.length);
+  const text = Array.from(textToBytes(original), byteText).join('');
   const lines: string[] = [];
   let start = 0;
   while (text.length - start > width) {
-    spend(1);
     if (text[start] === ' ') {
       start++;
       continue;
@@ -143,7 +150,7 @@ function wrap(text: string, width: number, breaksWords: boolean): string[] {
     lines.push(text.slice(start, end));
     start = text[end] === ' ' ? end + 1 : end;
   }
-  return [...lines, text.slice(start)];
+  return [...lines, text.slice(start)].map((line) => bytesToText(textToBytes(line)));
 }
 
 const WORDS = /[-_\s]+|\p{P}+|\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|\p{N}+|[^\s\p{P}\p{Lu}\p{Ll}\p{N}]+/gu;

@@ -1,6 +1,6 @@
 // Go's time layouts, which spell out the reference time `Mon Jan 2 15:04:05 MST 2006`.
 import { DAY, fromCivil, MINUTE, parseTime, toCivil } from '../../../lib/time.ts';
-import { replaceEach } from '../../text/template/limits.ts';
+import { replaceEach, spend } from '../../text/template/limits.ts';
 import { notSimulated } from './convert.ts';
 
 const MONTHS = 'January February March April May June July August September October November December'.split(' ');
@@ -12,6 +12,7 @@ const padded = (value: number, width = 2, filler = '0'): string => String(value)
 
 /** `offset` is undefined for UTC. */
 export function formatLayout(layout: string, micros: number, offset?: number): string {
+  spend(32);
   const local = micros + (offset ?? 0);
   const { year, month, day, hour, minute, second, microsecond, weekday } = toCivil(local);
   const dayOfYear = Math.floor((local - fromCivil(year, 1, 1)) / DAY) + 1;

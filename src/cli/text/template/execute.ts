@@ -2,7 +2,7 @@ import { byteLength } from '../../../lib/byte-text.ts';
 import { checkDepth, checkItems, checkLength, LimitError } from '../../../lib/limits.ts';
 import { checkedArgument, constantArgument, nilArgument } from './arguments.ts';
 import { show } from './format.ts';
-import { MAX_CALL_DEPTH, MAX_NESTING, spend, spendText } from './limits.ts';
+import { MAX_CALL_DEPTH, MAX_NESTING, PIPELINE_LEVELS, spend, spendText } from './limits.ts';
 import type { Command, Control, Fields, Node, Operand, Pipeline, TemplateCall, Tree } from './nodes.ts';
 import { lineAt, nodeText } from './nodes.ts';
 import { quote } from './quote.ts';
@@ -141,7 +141,7 @@ export class Execution {
   }
 
   #pipeline(pipeline: Pipeline, dot: Slot): MaybeValue {
-    checkDepth(++this.#environment.nesting, MAX_NESTING);
+    checkDepth((this.#environment.nesting += PIPELINE_LEVELS), MAX_NESTING);
     this.#node = pipeline;
     let input: Input = NO_INPUT;
     let value: MaybeValue;
@@ -153,7 +153,7 @@ export class Execution {
       if (pipeline.assigns) this.#variable(name).slot = { value };
       else this.#variables.push({ name, slot: { value } });
     }
-    this.#environment.nesting--;
+    this.#environment.nesting -= PIPELINE_LEVELS;
     return value;
   }
 

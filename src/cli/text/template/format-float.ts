@@ -1,3 +1,5 @@
+import { spend } from './limits.ts';
+
 /** strconv.FormatFloat for a finite number that is not negative. Without a precision, it uses the fewest digits that identify the number. */
 export function formatFloat(value: number, verb: 'e' | 'f' | 'g', precision?: number): string {
   let decimal = precision === undefined ? shortest(value) : exact(value);
@@ -35,6 +37,7 @@ function shortest(value: number): Decimal {
 function exact(value: number): Decimal {
   let [scaled, fives, places] = [value, 1n, 0];
   for (; !Number.isInteger(scaled); places++) [scaled, fives] = [scaled * 2, fives * 5n];
+  spend(places);
   return decimalOf(BigInt(scaled) * fives, places);
 }
 

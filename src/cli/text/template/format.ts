@@ -13,6 +13,7 @@ interface Directive {
   readonly precision?: number | undefined;
 }
 
+const MAX_WIDTH = 1_000_000;
 const DIRECTIVE = /%([-+# 0]*)(?:\[(\d+)\])?(\*|\d{1,7})?(?:\.(\*|\d{0,7}))?(?:\[(\d+)\])?(.?)/gsu;
 const BASES: Readonly<Record<string, number>> = { v: 10, d: 10, b: 2, o: 8, O: 8, x: 16, X: 16 };
 const PREFIXES: Readonly<Record<string, string>> = { b: '0b', o: '0', O: '0o', x: '0x', X: '0x' };
@@ -36,10 +37,10 @@ export function sprint(values: readonly Value[]): string {
 
 export function sprintf(template: string, values: readonly Value[]): string {
   let [out, done, next, isReordered] = ['', 0, 0, false];
-  const size = (text: string | undefined, problem: string): number | undefined => {
+  const size = (text: string | undefined, min: number, problem: string): number | undefined => {
     if (text !== '*') return text === undefined ? undefined : Number(text);
     const number = Number(integerOf(values[next++]));
-    if (Math.abs(number) <= 1e6) return number;
+    if (number >= min && number <= MAX_WIDTH) return number;
     out += problem;
     return undefined;
   };
@@ -56,8 +57,8 @@ export function sprintf(template: string, values: readonly Value[]): string {
       else isBadIndex = true;
     };
     seek(earlyIndex);
-    const width = size(widthText, '%!(BADWIDTH)') ?? 0;
-    const precision = size(precisionText, '%!(BADPREC)');
+    const width = size(widthText, -MAX_WIDTH, '%!(BADWIDTH)') ?? 0;
+    const precision = size(precisionText, 0, '%!(BADPREC)');
     seek(lateIndex);
     if (verb === '') out += '%!(NOVERB)';
     else if (verb === '%') out += '%';

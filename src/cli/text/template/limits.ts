@@ -4,8 +4,10 @@ import { type Budget, checkLength, deeper } from '../../../lib/limits.ts';
 export const MAX_STEPS = 5_000_000;
 /** Templates that call each other. Go allows far more, but a worker's stack is small. */
 export const MAX_CALL_DEPTH = 100;
-/** Open blocks and parentheses in all of these templates together. */
+/** Open blocks and pipelines in all of these templates together. */
 export const MAX_NESTING = 400;
+/** A pipeline needs about three times as much stack as a block. */
+export const PIPELINE_LEVELS = 3;
 
 /** Templates run synchronously, so functions can share the budget of the running one without passing it around. */
 let budget: Budget | undefined;

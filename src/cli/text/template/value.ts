@@ -205,6 +205,7 @@ export function sortedEntries(map: Dict): [string, Value][] {
 
 /** Converts parsed JSON. Go's decoder makes every number a float64, while Kubernetes' decoder keeps integers as int64. */
 export function fromJson(json: unknown, integers: 'float64' | 'int64'): Value {
+  spend(1);
   if (typeof json === 'string' || typeof json === 'boolean') return json;
   if (typeof json === 'bigint') return integers === 'int64' ? json : Number(json);
   if (typeof json === 'number') return integers === 'int64' && Number.isSafeInteger(json) ? BigInt(json) : json;
