@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, Server } from 'node:http';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Connect, Plugin, PreviewServer, ViteDevServer } from 'vite';
 import { kubeconfigCommand } from './kubeconfig.ts';
 import { kubeconfigFor, openPageGateway, type PageGateway } from './page-gateway.ts';
@@ -17,7 +17,7 @@ export function gatewayPlugin(): Plugin {
     },
     configurePreviewServer(server) {
       const { root, build } = server.config;
-      offerGateway(server, () => readFile(join(root, build.outDir, 'index.html'), 'utf8'));
+      offerGateway(server, () => readFile(resolve(root, build.outDir, 'index.html'), 'utf8'));
     },
   };
 }
