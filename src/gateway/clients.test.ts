@@ -244,4 +244,31 @@ describe.skipIf(helmPath === undefined)('helm', () => {
     expect(await releases()).toEqual([]);
     expect(await deployment()).toMatchObject({ kind: 'Status', code: 404 });
   }, 240_000);
+
+  it("rolls back a release of the laptop's helm, and the reverse", async () => {
+    await helm('package', CHART);
+    const archive = 'greeter-0.1.0.tgz';
+    await bench.type(`echo ${readFileSync(join(bench.folder, archive), 'base64')} | base64 -d > ${archive}`);
+    const simulated = (...args: string[]): Promise<string> => bench.type(`helm ${args.join(' ')}`);
+    for (const [first, second] of [
+      [simulated, helm],
+      [helm, simulated],
+    ] as const) {
+      await first('install', 'hi', archive, '--set', 'replicas=0,greeting=grüezi');
+      await first('upgrade', 'hi', archive, '--set', 'replicas=0,greeting=moin');
+      expect(await greeting()).toBe('moin');
+      expect(await second('rollback', 'hi')).toBe('Rollback was a success! Happy Helming!\n');
+      expect(await greeting()).toBe('grüezi');
+      expect(JSON.parse(await first('history', 'hi', '-o', 'json'))).toMatchObject([
+        { status: 'superseded' },
+        { status: 'superseded' },
+        { status: 'deployed', description: 'Rollback to 1' },
+      ]);
+      // Real Helm prints times in this machine's zone.
+      const stored = async (client: typeof helm) => (await client('get', 'all', 'hi')).replace(/LAST DEPLOYED.*/, '');
+      expect(await stored(simulated)).toBe(await stored(helm));
+      await second('uninstall', 'hi');
+      expect(await deployment()).toMatchObject({ kind: 'Status', code: 404 });
+    }
+  }, 240_000);
 });

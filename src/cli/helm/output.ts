@@ -20,7 +20,8 @@ export function printOutput({ flags, out }: Context, data: unknown, text: string
 }
 
 /** Pads every cell, including the last of a row, and separates them with tabs. Models gosuri/uitable. */
-export function table(rows: readonly (readonly string[])[], maxWidth = Infinity): string {
+export function table(records: readonly (readonly string[])[], maxWidth = Infinity): string {
+  const rows = records.flatMap(splitLines);
   const widths: number[] = [];
   for (const row of rows)
     for (const [column, cell] of row.entries())
@@ -28,4 +29,11 @@ export function table(rows: readonly (readonly string[])[], maxWidth = Infinity)
   const fit = (cell: string, width = 0): string =>
     cell.length > width ? `${cell.slice(0, Math.max(0, width - 3))}...` : cell.padEnd(width);
   return `${rows.map((row) => row.map((cell, column) => fit(cell, widths[column])).join('\t')).join('\n')}\n`;
+}
+
+/** A cell with several lines continues in its own column. */
+function splitLines(record: readonly string[]): string[][] {
+  const cells = record.map((cell) => cell.split('\n'));
+  const length = Math.max(...cells.map((lines) => lines.length));
+  return Array.from({ length }, (_, index) => cells.map((lines) => lines[index] ?? ''));
 }

@@ -21,6 +21,8 @@ export interface ApiResource {
   /** This is the group's best version among those that serve the resource. */
   readonly preferred: boolean;
   readonly subresources: readonly string[];
+  /** Such as `Scale`. Helm lists these among a cluster's capabilities. */
+  readonly subresourceKinds?: readonly string[];
 }
 
 const AGGREGATED =
@@ -169,6 +171,7 @@ function fromAggregated(document: unknown): ApiResource[] {
         verbs: strings(resource, 'verbs'),
         preferred: index === 0,
         subresources: list(resource, 'subresources').map((each) => str(each, 'subresource')),
+        subresourceKinds: list(resource, 'subresources').map((each) => str(each, 'responseKind', 'kind')),
       })),
     ),
   );

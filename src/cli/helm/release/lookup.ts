@@ -17,9 +17,9 @@ type Query = Parameters<NonNullable<RenderOptions['lookup']>>;
 export async function clusterCapabilities(context: Context): Promise<Partial<RenderOptions>> {
   const kubeVersion = await serverVersion(context);
   const resources = await new Discovery(context.kube().server).refresh();
-  const apiVersions = resources.flatMap(({ group, version, kind }) => {
+  const apiVersions = resources.flatMap(({ group, version, kind, subresourceKinds = [] }) => {
     const apiVersion = apiVersionOf(group, version);
-    return [apiVersion, `${apiVersion}/${kind}`];
+    return [apiVersion, ...[kind, ...subresourceKinds].map((name) => `${apiVersion}/${name}`)];
   });
   return { kubeVersion, apiVersions: [...new Set(apiVersions)] };
 }
