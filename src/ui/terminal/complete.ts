@@ -3,6 +3,7 @@ import { faults } from '../../sim/faults/index.ts';
 import { partsOfKey } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 import { definitionsIn, prefixOf } from '../../observe/selectors/custom-resources.ts';
+import { helmCandidates, type Laptop } from './complete-helm.ts';
 
 export interface Completion {
   /** The unambiguous addition. */
@@ -10,7 +11,7 @@ export interface Completion {
   readonly choices: readonly string[];
 }
 
-const COMMANDS = ['cat', 'clear', 'crictl', 'etcdctl', 'fault', 'help', 'kubectl', 'ls', 'ssh', 'visit'];
+const COMMANDS = ['cat', 'clear', 'crictl', 'etcdctl', 'fault', 'helm', 'help', 'kubectl', 'ls', 'ssh', 'visit'];
 const VERBS = [
   'annotate',
   'api-resources',
@@ -59,10 +60,10 @@ const ON_PODS = new Set(['logs', 'exec']);
 const ON_NODES = new Set(['cordon', 'uncordon', 'drain']);
 
 /** Completes the word before the cursor from the page's data, without a request. */
-export function completeLine(before: string, world: World): Completion {
+export function completeLine(before: string, world: World, laptop?: Laptop): Completion {
   const words = before.split(/\s+/);
   const word = words.at(-1) ?? '';
-  const found = candidates(words, word, world)
+  const found = candidates(words, word, world, laptop)
     .filter((candidate) => candidate.startsWith(word))
     .sort();
   const [first] = found;
@@ -72,13 +73,15 @@ export function completeLine(before: string, world: World): Completion {
   return { insert: commonPrefix(found).slice(word.length), choices: found };
 }
 
-function candidates(words: readonly string[], word: string, world: World): readonly string[] {
+function candidates(words: readonly string[], word: string, world: World, laptop?: Laptop): readonly string[] {
   const [command = '', ...rest] = words;
   if (words.length <= 1) return COMMANDS;
   switch (command) {
     case 'kubectl':
     case 'k':
       return kubectl(rest, word, world);
+    case 'helm':
+      return helmCandidates(rest, (type) => names(world, type, namespaceOf(rest)), laptop);
     case 'fault':
       return rest.length === 1 ? FAULTS : [...world.machines.keys()];
     case 'visit':

@@ -1,6 +1,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { completeLine } from './complete.ts';
+import { visibleFiles } from '../session/laptop-files.ts';
 import type { Run } from '../session/run.ts';
 import { LineWidth } from './line-width.ts';
 import { createPastVeil } from './past-veil.ts';
@@ -201,7 +202,8 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const complete = (): void => {
     if (busy) return;
     const { world } = run.trace.getState().model;
-    const found = completeLine(line.text.slice(0, line.cursor), world);
+    const files = visibleFiles(run.work.state.getState().files);
+    const found = completeLine(line.text.slice(0, line.cursor), world, { files, prompt });
     if (found.insert !== '') redraw(() => (line = insert(line, found.insert)));
     else if (found.choices.length > 1)
       write(`${erase()}${dim(prompt)}${line.text}\n${columns(found.choices, cols)}\n${drawn()}`);
