@@ -88,7 +88,7 @@ function isLess(a: Value, b: Value): boolean {
   if (typeof x === 'object' || typeof y === 'object') fail('invalid type for comparison');
   if (typeof x !== typeof y) incompatible(a, b);
   if (typeof x === 'boolean') fail('invalid type for comparison');
-  return typeof x === 'string' ? compareStrings(x, String(y)) < 0 : x < y;
+  return typeof x === 'string' ? compareStrings(x, String(y)) < 0 : x < (y as typeof x);
 }
 
 function position(key: Value, length: number): number {
