@@ -31,7 +31,7 @@ export function table(records: readonly (readonly string[])[], maxWidth = Infini
   return `${rows.map((row) => row.map((cell, column) => fit(cell, widths[column])).join('\t')).join('\n')}\n`;
 }
 
-/** A cell with several lines continues in its own column. */
+/** A cell with several lines continues in its own column. Helm cuts the widest one short, which hides the cause of a failure. */
 function splitLines(record: readonly string[]): string[][] {
   const cells = record.map((cell) => cell.split('\n'));
   const length = Math.max(...cells.map((lines) => lines.length));

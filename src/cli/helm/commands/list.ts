@@ -38,7 +38,9 @@ export const list: Command = {
     const time = ({ info }: Release): number => (flags.bool('date') ? (parseTime(info.last_deployed) ?? 0) : 0);
     releases.sort((a, b) => time(a) - time(b) || compareStrings(a.name, b.name));
     if (flags.bool('reverse')) releases.reverse();
-    const page = releases.slice(flags.int('offset')).slice(0, flags.int('max') > 0 ? flags.int('max') : undefined);
+    const page = releases
+      .slice(Math.max(0, flags.int('offset')))
+      .slice(0, flags.int('max') > 0 ? flags.int('max') : undefined);
     const names = page.map(({ name }) => name);
     if (flags.bool('short')) return printOutput(context, names, names.map((name) => `${name}\n`).join(''));
     const entries = page.map((release) => ({
