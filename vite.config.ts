@@ -159,7 +159,9 @@ export default defineConfig({
     },
   },
   test: {
-    include: [bundles === undefined ? 'src/**/*.test.{ts,tsx}' : `${bundles}/**/*.test.js`],
+    // vi.mock can't replace a module inside a bundle, so tests that use it always run from their sources.
+    include:
+      bundles === undefined ? ['src/**/*.test.{ts,tsx}'] : [`${bundles}/**/*.test.js`, 'src/**/*.mocked.test.{ts,tsx}'],
     exclude: full ? [] : ['**/*.full.test.*'],
     server: { deps: { external: [/\/\.cache\/tests\/shared\//] } },
     testTimeout: 240_000,

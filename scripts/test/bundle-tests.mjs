@@ -26,7 +26,7 @@ const sourcePlaces = {
 export async function bundleTests() {
   const src = join(root, 'src');
   const outDir = join(root, '.cache', 'tests');
-  const tests = readdirSync(src, { recursive: true }).filter((path) => /\.test\.tsx?$/.test(path));
+  const tests = readdirSync(src, { recursive: true }).filter((path) => /(?<!\.mocked)\.test\.tsx?$/.test(path));
   const options = {
     ssr: true,
     outDir,
