@@ -251,9 +251,9 @@ function constantValue({ kind, text }: Token): Value {
     const code = value.codePointAt(0) ?? 0;
     return new Int(/^'\\[x\d]/.test(text) ? code & 0xff : code);
   }
-  if (/[ip]/i.test(text)) fail('Kubarium does not simulate complex numbers and hexadecimal floats');
+  if (text.endsWith('i')) fail('Kubarium does not simulate complex numbers');
   const integer = parseInteger(text);
   if (integer !== undefined && fitsInt64(integer)) return new Int(integer);
   const float = parseFloat64(text.replace(/(\d)_(?=\d)/g, '$1')) ?? fail(`illegal number syntax: ${quote(text)}`);
-  return /[.e]/i.test(text) ? float : fail(`integer overflow: ${quote(text)}`);
+  return /[.ep]/i.test(text) ? float : fail(`integer overflow: ${quote(text)}`);
 }

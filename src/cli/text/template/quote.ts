@@ -49,10 +49,20 @@ export function parseInteger(text: string): bigint | undefined {
   return text.startsWith('-') ? -magnitude : magnitude;
 }
 
-/** A decimal float64. */
+/** A finite float64, in decimal or hexadecimal. */
 export function parseFloat64(text: string): number | undefined {
-  const isValid = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(text) && Number.isFinite(Number(text));
-  return isValid ? Number(text) : undefined;
+  const value = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(text) ? Number(text) : parseHexFloat(text);
+  return Number.isFinite(value) ? value : undefined;
+}
+
+/** Charts write powers of two like this: `0x1p20` is one mebibyte. Any other text gives NaN. */
+function parseHexFloat(text: string): number {
+  const [, sign, whole = '', fraction = '', power] =
+    /^([-+]?)0x([\da-f]{0,99})(?:\.([\da-f]{0,99}))?p([-+]?\d{1,4})$/i.exec(text) ?? [];
+  const exponent = Number(power) - 4 * fraction.length;
+  let value = parseInt(whole + fraction, 16);
+  for (let i = 0; i < Math.abs(exponent); i++) value *= exponent < 0 ? 0.5 : 2;
+  return sign === '-' ? -value : value;
 }
 
 export const fitsInt64 = (value: bigint): boolean => BigInt.asIntN(64, value) === value;
