@@ -150,6 +150,7 @@ const MOVED: readonly (readonly [RegExp, string])[] = [
   [/^docker\.io\/bitnami\/redis-exporter$/, 'docker.io/oliver006/redis_exporter'],
   [/^docker\.io\/bitnami\/postgres-exporter$/, 'docker.io/prometheuscommunity/postgres-exporter'],
   [/^docker\.io\/bitnami\/thanos$/, 'quay.io/thanos/thanos'],
+  [/^ghcr\.io\/jkroepke\/kube-webhook-certgen$/, 'registry.k8s.io/ingress-nginx/kube-webhook-certgen'],
   [/^registry\.k8s\.io\/git-sync$/, 'registry.k8s.io/git-sync/git-sync'],
   [/^(?:lscr\.io|ghcr\.io)\/linuxserver\//, 'docker.io/linuxserver/'],
   [/^mcr\.microsoft\.com\/oss\/kubernetes\//, 'registry.k8s.io/'],

@@ -48,7 +48,7 @@ const sidecar: Command = async (task) => {
 
   const write = async (source: Source): Promise<void> => {
     const target = `${folder}/${source.metadata.annotations?.[variable('FOLDER_ANNOTATION', 'k8s-sidecar-target-directory')] ?? ''}`;
-    task.fs.makeDirectory(target.replace(/\/$/, ''));
+    if (task.fs.kind(target.replace(/\/$/, '')) === undefined) task.fs.makeDirectory(target.replace(/\/$/, ''));
     for (const [name, text] of filesOf(source)) {
       await say(`Writing ${target.replace(/\/$/, '')}/${name} (ascii)`);
       task.fs.write(`${target.replace(/\/$/, '')}/${name}`, text);

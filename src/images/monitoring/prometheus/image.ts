@@ -31,7 +31,7 @@ export const monitoring: readonly ImageFamily[] = [
     memory: 20,
     size: 30,
   }),
-  ...families('grafana/grafana', 'grafana', '4.* 5.* 6.* 7.* 8.* 9.* 10.* 11.* 12.* main latest', {
+  ...families('grafana/grafana', 'grafana', '4.* 5.* 6.* 7.* 8.* 9.* 10.* 11.* 12.* 13.* main latest', {
     run: '/run.sh',
     user: '472',
     volume: '/var/lib/grafana',
