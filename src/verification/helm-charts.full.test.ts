@@ -119,6 +119,10 @@ it.each([
   60_000,
 );
 
+it('creates nothing below a file', async () => {
+  expect(await cluster.type('touch file; helm create file/chart')).toContain(`mkdir ${HOME}/file: not a directory`);
+});
+
 it('serves archives that curl can read, with the digests in the index', async () => {
   const [digest] = (await cluster.type(`curl -s ${OWN_REPOSITORY}/cache-1.0.0.tgz | sha256sum`)).split(' ');
   expect(await cluster.type(`curl -s ${OWN_REPOSITORY}/index.yaml`)).toContain(`digest: ${digest}\n`);

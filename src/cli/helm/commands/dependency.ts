@@ -8,11 +8,13 @@ import { buildDependencies, updateDependencies } from '../repository/dependencie
 import { archiveName, joinPath } from '../repository/files.ts';
 
 function statusOf({ subcharts, raw }: Chart, { name, version = '' }: Dependency): string {
-  const [found, other] = subcharts.map(({ metadata }) => metadata).filter((metadata) => metadata.name === name);
+  const candidates = subcharts.map(({ metadata }) => metadata).filter((metadata) => metadata.name === name);
+  const archives = candidates.filter((metadata) => raw.has(`charts/${archiveName(metadata)}`));
+  const found = archives[0] ?? candidates[0];
   if (found === undefined) return 'missing';
-  if (other !== undefined) return 'too many matches';
+  if (archives.length > 1) return 'too many matches';
   if (!satisfies(found.version, version)) return 'wrong version';
-  return raw.has(`charts/${archiveName(found)}`) ? 'ok' : 'unpacked';
+  return archives.length > 0 ? 'ok' : 'unpacked';
 }
 
 const list: Command = {

@@ -39,7 +39,10 @@ async function get(task: Task, url: Url, address: string): Promise<HttpResponse>
   try {
     return await fetchUrl(task, { method: 'GET', url, ip, headers: {}, body: '', ...CONNECTION });
   } catch (error) {
-    throw error instanceof RpcFailure ? new HelmError(`Get "${address}": ${error.message}`) : error;
+    if (!(error instanceof RpcFailure)) throw error;
+    // All sites of the simulated internet share one certificate, which has hundreds of names.
+    const reason = error.message.replace(/is valid for .{500,}, not /, 'is not valid for ');
+    throw new HelmError(`Get "${address}": ${reason}`);
   }
 }
 

@@ -10,7 +10,10 @@ import { HelmError } from '../errors.ts';
 /** Creates missing folders. */
 export function writeFile({ task }: Context, name: string, text: string): void {
   const folder = task.path(`${name}/..`);
-  if (task.fs.kind(folder) === undefined) task.fs.makeDirectory(folder);
+  let existing = folder;
+  while (existing !== '/' && task.fs.kind(existing) === undefined) existing = task.path(`${existing}/..`);
+  if (task.fs.isFile(existing)) throw new HelmError(`mkdir ${existing}: not a directory`);
+  if (existing !== folder) task.fs.makeDirectory(folder);
   task.fs.write(task.path(name), text);
 }
 
