@@ -18,7 +18,7 @@ const HELMFILE = /\/helmfile\.ya?ml(?:\.gotmpl)?$/;
 const DRILL_FILE = /(?:^|\/)drill\.ya?ml$/;
 const TOP_DRILL_FILE = '/drill.yaml';
 const NO_MANIFEST = 'Skipped documents that are not manifests';
-const RENDER_CHART = "Choose the chart's own folder to drill it";
+const RENDER_CHART = "Choose the chart's own folder or archive to drill it";
 const UNRENDERED_CHART = `It is an unrendered Helm chart. ${RENDER_CHART}, or accept it in the drill file.`;
 const UNREAD_TEMPLATE =
   'It looks like a template of manifests, so it was not read. Drill its rendered output, or accept it in the drill file.';
@@ -79,6 +79,10 @@ export async function readDocuments(input: DrillInput, notes: InputNotes): Promi
     read(TOP_DRILL_FILE);
 
   const toRender = named.filter(isChartArchive);
+  for (const path of found.filter(isChartArchive)) {
+    if (named.includes(path) || files.used.has(path) || belongsTo(charts, path)) continue;
+    notes.addUnjudged({ file: files.nameOf(path), line: 1, object: files.nameOf(path), text: UNRENDERED_CHART });
+  }
   for (const chart of charts) {
     if (belongsTo([...skipped, ...charts.filter((other) => other !== chart)], chart)) continue;
     if (!needsRendering(files, chart, documents, notes)) continue;

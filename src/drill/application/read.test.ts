@@ -126,6 +126,7 @@ describe('what a drill cannot judge', () => {
     ['b.anything', { 'b.anything': SHOP }],
     ['b.yaml', { 'b.yaml': SHOP.replace('name: shop', 'name: {{ name }}') }],
     ['k/charts/cart', chart],
+    ['cart.tgz', { 'cart.tgz': '' }],
     ['Chart cart', { ...chart, 'k/Kustomization': 'helmCharts: [{name: cart}]' }],
     ['Render db', generated(custom('example.com/v1', 'Render'))],
   ])('includes %s, even when it is alone', async (object, files) => {

@@ -40,6 +40,7 @@ describe('reading a chart', () => {
     ['execution error at (shop/templates/web.yaml:24:18): image is required', chart({}, { set: ['image='] })],
     ['shop/templates/web.yaml:14: Deployment shop: spec.replicas', chart({}, { set: ['scale=many'] })],
     ['prod.yaml does not exist', chart({}, { values: ['prod.yaml'] })],
+    ['line is in the rendered output', chart({}, { set: ['scale=a: b'] })],
     ['has no kind', chart({ 'shop/templates/a.yaml': 'apiVersion: v1' })],
     ['one chart at a time', { ...chart(ARCHIVE.files), paths: ['shop', 'shop.tgz'] }],
     ['need a chart', { files: { 'a.yaml': manifest('a') }, helm: { set: ['a=1'] } }],

@@ -35,7 +35,9 @@ function withHelmErrors<T>(action: () => T): T {
   try {
     return action();
   } catch (error) {
-    throw error instanceof HelmError ? new DrillInputError(`The chart cannot be rendered: ${error.message}`) : error;
+    if (!(error instanceof HelmError)) throw error;
+    const remark = /YAML parse error.* line \d/s.test(error.message) ? ' (The line is in the rendered output.)' : '';
+    throw new DrillInputError(`The chart cannot be rendered: ${error.message}${remark}`);
   }
 }
 
@@ -56,7 +58,7 @@ export function readRelease({ files, helm = {}, seed = 1 }: DrillInput, path: st
   return {
     chart,
     // The input's root is not that of the user's disk.
-    notes: notes.map((note) => note.replace(' from /', ' from ')),
+    notes: notes.map((note) => note.replace(' from /', ' from the folder ')),
     name: helm.release || chart.metadata.name,
     namespace: helm.namespace || 'default',
     values: withHelmErrors(() => userValues({ files: values, set, setString, setJson }, read)),
