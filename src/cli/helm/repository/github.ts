@@ -83,7 +83,7 @@ export class GitHubRepository implements Repository {
     return version;
   }
 
-  async fetch(name: string, version: string): Promise<FetchedChart> {
+  async pull(name: string, version: string): Promise<FetchedChart> {
     const path = `${this.#source.folder}/${name}`;
     const file = `${name}-${version}`;
     const download = async (ref: string): Promise<string | undefined> => {

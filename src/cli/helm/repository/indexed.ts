@@ -85,7 +85,7 @@ export function indexedRepository(context: Context, url: string, alias: string |
       return (await index()).map(listingOf).filter(({ name }) => names.has(name));
     },
     resolve: async (name, constraint) => str(await find(name, constraint), 'version'),
-    async fetch(name, version) {
+    async pull(name, version) {
       const link = str(await find(name, version), 'urls', 0);
       if (link === '') throw new HelmError(`chart "${name}" has no downloadable URLs`);
       const base = link.startsWith('/') ? url.split('/', 3).join('/') : `${withoutSlash(url)}/`;

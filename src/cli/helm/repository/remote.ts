@@ -33,7 +33,7 @@ export async function fetchChart(
   depth = 0,
 ): Promise<FetchedChart> {
   if (depth > MAX_DEPENDENCY_DEPTH) throw new HelmError(limitText(`${MAX_DEPENDENCY_DEPTH} levels of dependencies`));
-  const fetched = await repository.fetch(name, await repository.resolve(name, constraint));
+  const fetched = await repository.pull(name, await repository.resolve(name, constraint));
   return fetched.archive === undefined ? { chart: await addDependencies(context, fetched.chart, depth) } : fetched;
 }
 

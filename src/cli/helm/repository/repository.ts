@@ -27,7 +27,7 @@ export interface Repository {
   versions(charts: readonly Listing[]): Promise<readonly Listing[]>;
   /** An empty constraint means the latest stable version. */
   resolve(name: string, constraint: string): Promise<string>;
-  fetch(name: string, version: string): Promise<FetchedChart>;
+  pull(name: string, version: string): Promise<FetchedChart>;
 }
 
 /** What `--devel` stands for. */
