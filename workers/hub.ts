@@ -208,6 +208,8 @@ const replayer: Replayer = {
   prove: async (...args) => (await import('../src/ui/proof/prover.ts')).proveInWorker(...args),
   grade: async (task) => (await import('../src/course/homework/replay.ts')).gradeWork(task),
   drill: async (job) => (await import('../src/drill/job.ts')).runJob(job),
+  fix: async (input, before, drill, onProgress) =>
+    (await import('../src/drill/fix/fix.ts')).fixDrill(input, drill, { before, onProgress }),
   checkLesson: async (...args) => (await import('../src/course/check/check.ts')).checkLesson(...args),
   findNeeded: async (...args) => (await import('../src/course/check/needed.ts')).findNeeded(...args),
 };

@@ -1,4 +1,5 @@
 // Runs drills, and changes their manifests.
+import { proxy } from 'comlink';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import {
   patchedInput,
@@ -9,6 +10,7 @@ import {
 } from '../../drill/result.ts';
 import { messageOf } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
+import { fixPool } from '../session/replay-pool.ts';
 import { drillInPool } from './drill-in-pool.ts';
 import {
   useDrill,
@@ -128,9 +130,10 @@ export async function fixAll(): Promise<void> {
     drillInPool(input, signal, ({ finishedRuns, runs }) => tell({ finishedRuns, runs }));
   tell({});
   try {
-    const { fixDrill } = await import('../../drill/fix/fix.ts');
     const onProgress = (step: string): void => tell({ step, finishedRuns: 0, runs: 0 });
-    const fix = await fixDrill(attempt.input, drill, { before: attempt.result, onProgress });
+    const { input, result } = attempt;
+    // The search renders a chart many times, which would freeze the page.
+    const fix = await fixPool.run((worker) => worker.fix(input, result, proxy(drill), proxy(onProgress)), signal);
     if (!signal.aborted) change({ attempt: { ...attempt, fix, isFixApplied: false } });
   } catch (error) {
     if (!signal.aborted) useDrill.setState({ problem: `Fix all has stopped. ${messageOf(error)}` });

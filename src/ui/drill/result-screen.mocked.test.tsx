@@ -1,6 +1,5 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { fixDrill } from '../../drill/fix/fix.ts';
 import type { CellStatus, DrillInput, DrillResult, FixResult } from '../../drill/result.ts';
 import { must } from '../../lib/assert.ts';
 import { applyFix, cancelDrill, editManifests, fixAll, undoFix } from './drill-actions.ts';
@@ -8,14 +7,15 @@ import { drillInPool } from './drill-in-pool.ts';
 import { useDrill, type DrillAttempt, type DrillWork } from './drill-store.ts';
 import { ResultScreen } from './result-screen.tsx';
 
-vi.mock('../../drill/fix/fix.ts', () => ({ fixDrill: vi.fn() }));
+const fixDrill = vi.hoisted(() => vi.fn());
 vi.mock('../files/user-files.ts', () => ({}));
 vi.mock('../session/use-run.ts', () => ({ usePage: () => undefined }));
 vi.mock('./watch-run.ts', () => ({}));
 vi.mock('../session/replay-pool.ts', async () => {
   const { JobPool } = await import('../../sim/placement/job-pool.ts');
   const never = new Promise<never>(() => undefined);
-  return { replayPool: new JobPool(1, () => ({ api: { drill: () => never }, failure: never, terminate: vi.fn() })) };
+  const start = () => ({ api: { drill: () => never, fix: fixDrill }, failure: never, terminate: vi.fn() });
+  return { replayPool: new JobPool(1, start), fixPool: new JobPool(1, start) };
 });
 
 const at = { file: 'web.yaml', line: 1 };
@@ -96,7 +96,7 @@ describe('Fix all', () => {
   const work = (): DrillWork => must(useDrill.getState().work);
   beforeEach(() => {
     useDrill.setState({ work: { id: 'first', input, attempt: failed } });
-    vi.mocked(fixDrill).mockResolvedValue(fix);
+    fixDrill.mockResolvedValue(fix);
   });
 
   it('changes the files only when asked, stores them separately, and can undo it', async () => {
@@ -122,7 +122,7 @@ describe('Fix all', () => {
     const cancelled = fixAll();
     cancelDrill();
     await cancelled;
-    vi.mocked(fixDrill).mockRejectedValue(new Error('No memory.'));
+    fixDrill.mockRejectedValue(new Error('No memory.'));
     await fixAll();
     expect(work().attempt).toBe(failed);
     expect(useDrill.getState()).toMatchObject({ fixing: undefined, problem: 'Fix all has stopped. No memory.' });

@@ -3,6 +3,7 @@ import { wrap, type Remote } from 'comlink';
 import type { Grade, Task } from '../../course/homework/grade.ts';
 import type { LessonChecker } from '../../course/report.ts';
 import type { DrillJob, DrillJobResult } from '../../drill/job-data.ts';
+import type { DrillInput, DrillResult, FixResult } from '../../drill/result.ts';
 import type { Effect } from '../../proof/effect.ts';
 import type { Progress, Proof } from '../../proof/proof.ts';
 import type { ProveOptions } from '../../proof/prove.ts';
@@ -16,6 +17,12 @@ export interface Replayer extends LessonChecker {
   prove(run: Recording, effect: Effect, options: ProveOptions, tell: (progress: Progress) => unknown): Promise<Proof>;
   grade(task: Task): Promise<Grade>;
   drill(job: DrillJob): Promise<DrillJobResult>;
+  fix(
+    input: DrillInput,
+    before: DrillResult,
+    drill: (input: DrillInput) => Promise<DrillResult>,
+    onProgress: (step: string) => void,
+  ): Promise<FixResult>;
 }
 
 /** Each worker holds a whole cluster in its memory. */
@@ -26,6 +33,9 @@ export const replayPool = new JobPool(
   startWorker,
   checkForUpdate,
 );
+
+/** The search for a fix waits for drills, so it must not take one of their workers. */
+export const fixPool = new JobPool(1, startWorker, checkForUpdate);
 
 function startWorker(): PoolThread<Remote<Replayer>> {
   // The hub's file has all programs, and the browser has loaded it already.
