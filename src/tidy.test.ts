@@ -40,7 +40,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   drill: [...BASE, 'oci', 'images', 'cluster', ...READERS, 'cli/helm', 'cli/kubectl', 'cli/terminal', 'cli/text'],
   gateway: ['lib', 'sim', 'api', 'client', 'observe', 'cluster', 'recording'],
   class: ['lib', 'sim', 'api', 'cluster', 'recording', 'gateway'],
-  library: ['lib', 'sim', 'api', 'observe', 'cluster', 'recording', 'drill', 'gateway', 'cli/kubectl'],
+  library: ['lib', 'sim', 'api', 'observe', 'cluster', 'recording', 'drill', 'gateway', 'cli/helm', 'cli/kubectl'],
   verification: [...BASE, ...PROGRAMS, 'cluster', ...READERS, 'course', 'drill', 'gateway'],
   bin: [
     'lib',

@@ -37,7 +37,7 @@ function withHelmErrors<T>(action: () => T): T {
   } catch (error) {
     if (!(error instanceof HelmError)) throw error;
     const remark = /YAML parse error.* line \d/s.test(error.message) ? ' (The line is in the rendered output.)' : '';
-    throw new DrillInputError(`The chart cannot be rendered: ${error.message}${remark}`);
+    throw new DrillInputError(`The chart cannot be rendered: ${error.message}${remark}`, { cause: error });
   }
 }
 

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, parse, relative, sep } from 'node:path';
+import { MissingDependencyError } from '../../cli/helm/errors.ts';
 import { DrillInputError } from '../../drill/application/application.ts';
 import { readWholeChart } from '../../drill/chart/render.ts';
 import { bytesToText } from '../../lib/byte-text.ts';
@@ -22,7 +23,7 @@ export function chartFilePaths(chartPath: string): string[] {
     readWholeChart(reader, `/${relative(root, chartPath).replaceAll(sep, '/')}`);
   } catch (error) {
     // The drill reports a missing dependency itself, unless the chart is accepted. After any other error, files may be unread.
-    if (!(error instanceof DrillInputError && error.message.includes('missing in charts/'))) throw error;
+    if (!(error instanceof DrillInputError && error.cause instanceof MissingDependencyError)) throw error;
   }
   return paths;
 }

@@ -13,7 +13,7 @@ export function withContext<T>(context: string, action: () => T): T {
       error instanceof LimitError ||
       error instanceof YamlError ||
       error instanceof GoJsonError;
-    if (!isBadInput) throw error;
+    if (!isBadInput || (context === '' && error instanceof HelmError)) throw error;
     throw new HelmError(context === '' ? error.message : `${context}: ${error.message}`);
   }
 }

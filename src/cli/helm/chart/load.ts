@@ -3,7 +3,7 @@ import { Budget, checkDepth } from '../../../lib/limits.ts';
 import { sortedStrings } from '../../../lib/order.ts';
 import { resolvePath } from '../../../unix/file-system.ts';
 import { goQuote } from '../../text/go-quote.ts';
-import { HelmError } from '../errors.ts';
+import { HelmError, MissingDependencyError } from '../errors.ts';
 import { isGzip, MAX_FILE_SIZE, sizeBudget, unpackChart } from './archive.ts';
 import type { Chart, ChartFiles, Dependency, FileReader } from './chart.ts';
 import { withContext } from './failures.ts';
@@ -129,7 +129,7 @@ export function withDependencies(root: Chart, reader: FileReader): { chart: Char
       return fits ? dependency : { ...dependency, version };
     });
     if (missing.length > 0)
-      throw new HelmError(
+      throw new MissingDependencyError(
         'an error occurred while checking for chart dependencies. You may need to run `helm dependency build` to fetch missing ' +
           `dependencies: found in Chart.yaml, but missing in charts/ directory: ${missing.join(', ')}`,
       );
