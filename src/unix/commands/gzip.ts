@@ -1,6 +1,7 @@
 import { checkLength, LimitError } from '../../lib/limits.ts';
-import { Gunzip, gzipSync } from 'fflate';
+import { Gunzip, gzipSync, type GzipOptions } from 'fflate';
 import { ByteDecoder, bytesToText, textToBytes } from '../../lib/byte-text.ts';
+import { ln } from '../../lib/ln.ts';
 import { FileError } from '../file-system.ts';
 import { readAll } from '../pipe.ts';
 import type { Command, Task } from '../task.ts';
@@ -28,7 +29,12 @@ export const gzip: Command = async (task) => {
 };
 
 /** Without a time, so that equal texts give equal files. */
-export const gzipText = (text: string): string => bytesToText(gzipSync(textToBytes(text), { mtime: 0 }));
+export function gzipText(text: string): string {
+  const bytes = textToBytes(text);
+  // This is fflate's default memory level, which it would compute with Math.log. Workers ban that function.
+  const mem = Math.ceil(Math.max(8, Math.min(13, ln(bytes.length || 1))) * 1.5) - 12;
+  return bytesToText(gzipSync(bytes, { mtime: 0, mem } as GzipOptions));
+}
 
 /** Deflate makes at most a thousand bytes of one, so a piece of this size gives a few megabytes. */
 const PIECE = 4_096;
