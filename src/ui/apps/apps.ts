@@ -13,7 +13,7 @@ import { entrancesOf, type Entrances } from './entrances.ts';
 import { DNS_DEPLOYMENT, DNS_SERVICE } from './failed-lookups.ts';
 import { heldLeases, leaseNotes, withLeaders } from './leases.ts';
 import { podsOfRow, type AppPod, type Row, type ServiceCard } from './model.ts';
-import { notesOf } from './notes.ts';
+import { notesOf, releaseNotes } from './notes.ts';
 import { believedObjects, storedObjects, type Objects } from './objects.ts';
 import { rowsOf } from './rows.ts';
 import { serviceCards } from './services.ts';
@@ -58,7 +58,7 @@ export function appsOf(world: World, history: History, machines: readonly Machin
     .filter(({ namespace, key }) => isShown(namespace) || key === DNS_DEPLOYMENT)
     .map((row) => ({
       ...row,
-      notes: [...leaseNotes(podsOfRow(row), leases), ...notesOf(row, objects)],
+      notes: [...releaseNotes(world, row), ...leaseNotes(podsOfRow(row), leases), ...notesOf(row, objects)],
     }));
   const rows = withCustomResources(world, objects, workloads, isShown);
   const services = serviceCards(objects, rows, mayShow).filter(

@@ -84,7 +84,7 @@ function ObjectCard({ card, invites }: { readonly card: Card; readonly invites: 
       data-stale={card.stale || undefined}
     >
       <button {...useChoose(objectAt(key))} title={`${title}\n${over}`}>
-        <small>{over}</small> <b translate="no">{title}</b>
+        <small>{shortLabels(over)}</small> <b translate="no">{title}</b>
         {details && <Chips word="selects" texts={Object.entries(card.selector ?? {}).map((pair) => pair.join('='))} />}
         {lines.map(({ text, plain = text, bad, dot, share }, i) =>
           share === undefined ? (
@@ -110,3 +110,6 @@ function ObjectCard({ card, invites }: { readonly card: Card; readonly invites: 
     </div>
   );
 }
+
+/** Nearly every chart selects Pods by labels with this prefix, which would fill the card. The tooltip has the full names. */
+const shortLabels = (text: string): string => text.replaceAll('app.kubernetes.io/', '…/').replaceAll(',…', ', …');

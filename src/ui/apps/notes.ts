@@ -8,6 +8,8 @@ import type {
   NetworkPolicyPeer,
   PodSpec,
 } from '../../api/types.gen.ts';
+import type { World } from '../../observe/model/world.ts';
+import { releaseOf, releaseText } from '../../observe/selectors/helm-releases.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { podsOfRow, type Note, type Row } from './model.ts';
 import type { Entry, Kind, Objects } from './objects.ts';
@@ -32,6 +34,15 @@ export function notesOf(row: Row, objects: Objects): Note[] {
       return isMissing ? { key, text: `${plain} is missing`, bad: true, plain } : { key, text: plain, bad: false };
     }),
     ...policies.map(policyNote),
+  ];
+}
+
+export function releaseNotes(world: World, row: Row): Note[] {
+  const release = releaseOf(world, world.objects.get(row.key ?? ''));
+  if (release === undefined) return [];
+  const { key, name, status } = release;
+  return [
+    { key, text: `Helm release ${releaseText(release)}`, bad: status === 'failed', plain: `Helm release ${name}` },
   ];
 }
 

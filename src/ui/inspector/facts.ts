@@ -7,6 +7,7 @@ import { nodeReady, podsInApi, podsOf, type PodView } from '../../observe/model/
 import type { Target } from '../../observe/model/target.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { memberRows } from '../../observe/selectors/etcd-members.ts';
+import { releaseOf, releaseText } from '../../observe/selectors/helm-releases.ts';
 import { faultsOnLink } from '../../observe/selectors/links.ts';
 import type { Layout } from '../stores/map-layout.ts';
 import { loadBalancersOf } from '../selectors/load-balancers.ts';
@@ -165,9 +166,15 @@ function podFacts(
   facts.push(node === '' ? { name: 'machine', text: 'none yet' } : { name: 'machine', peers: [machinePeer(node)] });
   const owner = controllerOf(world, key);
   if (owner !== undefined) facts.push({ name: 'owned by', peers: [objectPeer(owner)] });
+  facts.push(...releaseFacts(world, owner ?? key, isVeiled));
   const services = servicesOf(world, key);
   if (services.length > 0) facts.push({ name: 'Services', peers: services });
   return facts;
+}
+
+function releaseFacts(world: World, key: string, isVeiled: boolean): Fact[] {
+  const release = releaseOf(world, world.objects.get(key));
+  return release === undefined ? [] : [{ name: 'Helm', text: isVeiled ? release.name : releaseText(release) }];
 }
 
 /** The Services whose selector fits the pod. */
@@ -232,6 +239,7 @@ function objectFacts({ world, isVeiled = false }: Place, key: string, exists: bo
   }
   const owner = controllerOf(world, key);
   if (owner !== undefined) facts.push({ name: 'owned by', peers: [objectPeer(owner)] });
+  facts.push(...releaseFacts(world, owner ?? key, isVeiled));
   const stored = world.objects.get(key);
   const owned = stored === undefined ? [] : ownedBy(world, stored).filter((one) => !world.pods.has(one.key));
   if (owned.length > 0) facts.push({ name: 'owns', peers: owned.slice(0, MAX_OWNED).map(ownedPeer) });

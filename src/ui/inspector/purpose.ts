@@ -26,6 +26,8 @@ export function purposeOf(target: Target, machines: readonly MachineInfo[], kind
         return 'These Pods stay Pending until the scheduler finds a node that has room and meets their constraints.';
       if (isCustomKey(target.key) && !(target.key.startsWith(GATEWAY_API) && Object.hasOwn(KINDS, kind ?? '')))
         return `A custom resource, defined by the CRD ${partsOfKey(target.key).resource}. It is only data until a controller acts on it.`;
+      if (target.key.includes('/sh.helm.release.v1.'))
+        return 'Helm stores one revision of a release here: its chart, values and manifests. helm history lists all revisions.';
       return kind === undefined ? undefined : KINDS[kind];
   }
 }
