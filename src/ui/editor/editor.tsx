@@ -3,6 +3,9 @@ import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { samples } from '../../cli/terminal/samples/index.ts';
 import { applyCommand } from './apply-command.ts';
+import { chartFileOf, fromHome } from './chart-file.ts';
+import { ChartPreview } from './chart-preview.tsx';
+import layout from './editor.module.css';
 import { CHANGED, hasChanged, objectWithUid, uidIn } from './edited-version.ts';
 import { definitionsIn } from '../../observe/selectors/custom-resources.ts';
 import { useTheme } from '../base/theme.ts';
@@ -13,7 +16,7 @@ import { objectOf } from '../../observe/store/stored.ts';
 import { useSlowTick } from '../session/use-world.ts';
 import css from '../widgets/panes/dock.module.css';
 import { defineThemes, setCustomKinds } from './monaco.ts';
-import { useCode } from './use-code.ts';
+import { syntaxOf, useCode } from './use-code.ts';
 
 /** A text that a command in a terminal wants to edit. */
 interface EditRequest {
@@ -38,7 +41,10 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   const drafts = useStore(run.work.state, (state) => state.drafts);
   const files = useMemo(() => visibleFiles(disk, samples), [disk]);
   const path = edit?.path ?? file;
-  const code = useCode(place, path, edit?.text ?? files.get(file) ?? '');
+  const saved = edit?.text ?? files.get(file) ?? '';
+  const code = useCode(place, path, saved, syntaxOf(path, files));
+  const chartFile = useMemo(() => chartFileOf(fromHome(path), files), [path, files]);
+  const [showsPreview, setShowsPreview] = useState(true);
   useCustomKinds();
 
   useEffect(() => {
@@ -70,30 +76,51 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
     run.work.setDraft(edit.path, undefined);
     setEdit(undefined);
   };
-  const names = [...files.keys(), ...drafts.keys()].filter((name) => !HIDDEN_FOLDER.test(name));
+  const names = [...files.keys(), ...drafts.keys()].filter(
+    (name) => !HIDDEN_FOLDER.test(name) && !name.endsWith('.tgz'),
+  );
+  const previewButton = chartFile !== undefined && <PreviewButton isOn={showsPreview} set={setShowsPreview} />;
 
   return (
     <>
-      <div ref={place} className={css.fill} data-editor={file} />
+      <div className={layout.editor}>
+        <div className={layout.split}>
+          <div ref={place} data-editor={file} />
+          {front && showsPreview && chartFile !== undefined && (
+            <ChartPreview
+              key={path}
+              file={chartFile}
+              files={files}
+              drafts={drafts}
+              source={drafts.get(path) ?? saved}
+              editor={code}
+            />
+          )}
+        </div>
+      </div>
       {front &&
         tools !== undefined &&
         createPortal(
           edit === undefined ? (
-            <FileTools
-              file={file}
-              names={names}
-              drafts={drafts}
-              open={setFile}
-              save={() => void save()}
-              command={command}
-              apply={() => void apply()}
-            />
+            <>
+              <FileTools
+                file={file}
+                names={names}
+                drafts={drafts}
+                open={setFile}
+                save={() => void save()}
+                command={command}
+                apply={() => void apply()}
+              />
+              {previewButton}
+            </>
           ) : (
             <>
               <ChangeNote text={edit.text} />
               <span translate="no" className={css.where}>
                 {edit.path}
               </span>
+              {previewButton}
               <button type="button" className={css.apply} onClick={() => finish(undefined)}>
                 Close
               </button>
@@ -105,6 +132,14 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
           tools,
         )}
     </>
+  );
+}
+
+function PreviewButton({ isOn, set }: { readonly isOn: boolean; readonly set: (isOn: boolean) => void }): ReactNode {
+  return (
+    <button type="button" className={`${css.apply} ${layout.toggle}`} aria-pressed={isOn} onClick={() => set(!isOn)}>
+      Preview
+    </button>
   );
 }
 

@@ -13,6 +13,27 @@ export { monaco };
 
 export type Code = ReturnType<typeof monaco.editor.create>;
 
+/** YAML with Go template actions. It is only coloured, since a template isn't valid YAML until it is rendered. */
+export const TEMPLATE_LANGUAGE = 'helm';
+
+const TEMPLATE_TOKENS: monaco.languages.IMonarchLanguage['tokenizer'] = {
+  root: [
+    [/\{\{(?:- )?\/\*/, 'comment', '@comment'],
+    [/\{\{/, 'keyword', '@action'],
+    [/^\s*#[^{]*/, 'comment'],
+    [/[\w./-]+(?=:(?:\s|$))/, 'type'],
+    [/[\w./-]+/, ''],
+  ],
+  action: [
+    [/\}\}/, 'keyword', '@pop'],
+    [/"(?:[^"\\]|\\.)*"|./, 'keyword'],
+  ],
+  comment: [
+    [/\*\/(?: -)?\}\}/, 'comment', '@pop'],
+    [/./, 'comment'],
+  ],
+};
+
 let yaml: MonacoYaml | undefined;
 /** The definitions that the schema has. */
 let known: readonly CustomResourceDefinition[] = [];
@@ -23,6 +44,8 @@ function setUpMonaco(): void {
   globalThis.MonacoEnvironment = {
     getWorker: (_id, label) => (label === 'yaml' ? new YamlWorker() : new EditorWorker()),
   };
+  monaco.languages.register({ id: TEMPLATE_LANGUAGE });
+  monaco.languages.setMonarchTokensProvider(TEMPLATE_LANGUAGE, { tokenizer: TEMPLATE_TOKENS });
   const options: MonacoYamlOptions = {
     isKubernetes: true,
     hover: true,
@@ -40,7 +63,7 @@ function indentOnEnter(code: Code): void {
     id: 'kubarium.new-line',
     label: 'Start an indented line',
     keybindings: [monaco.KeyCode.Enter],
-    precondition: 'editorLangId == yaml && !editorHasMultipleSelections',
+    precondition: `(editorLangId == yaml || editorLangId == ${TEMPLATE_LANGUAGE}) && !editorHasMultipleSelections`,
     keybindingContext: 'editorTextFocus && !suggestWidgetHasFocusedSuggestion',
     run() {
       const { startLineNumber = 1, startColumn = 1 } = code.getSelection() ?? {};
@@ -90,7 +113,7 @@ function withWorkers(): object {
 }
 
 /** An editor for manifests. */
-export function createCode(element: HTMLElement): Code {
+export function createCode(element: HTMLElement, options?: monaco.editor.IStandaloneEditorConstructionOptions): Code {
   setUpMonaco();
   defineThemes(element);
   element.translate = false;
@@ -112,6 +135,7 @@ export function createCode(element: HTMLElement): Code {
     stickyScroll: { enabled: false },
     padding: { top: 4 },
     ariaLabel: 'manifest',
+    ...options,
   });
   indentOnEnter(code);
   return code;

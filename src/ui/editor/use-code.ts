@@ -1,10 +1,20 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import { isJavaScript, KUSTOMIZATIONS } from './apply-command.ts';
+import { chartFileOf, fromHome, isValuesFile } from './chart-file.ts';
+import type { Files } from '../session/laptop-files.ts';
 import { useRun } from '../session/use-run.ts';
-import { createCode, monaco, type Code } from './monaco.ts';
+import { createCode, monaco, TEMPLATE_LANGUAGE, type Code } from './monaco.ts';
+
+/** A language of the editor, or `manifest` for YAML that is checked against the API's schema. */
+type Syntax = 'manifest' | 'yaml' | 'javascript' | 'plaintext' | typeof TEMPLATE_LANGUAGE;
 
 /** An editor that shows a file's draft, or else its text. Each change of the user becomes the draft. */
-export function useCode(place: RefObject<HTMLElement | null>, path: string, text: string): RefObject<Code | undefined> {
+export function useCode(
+  place: RefObject<HTMLElement | null>,
+  path: string,
+  text: string,
+  syntax: Syntax,
+): RefObject<Code | undefined> {
   const { work } = useRun();
   const code = useRef<Code>(undefined);
   useEffect(() => {
@@ -16,25 +26,32 @@ export function useCode(place: RefObject<HTMLElement | null>, path: string, text
   useEffect(() => {
     const draft = work.state.getState().drafts.get(path);
     if (draft === text) work.setDraft(path, undefined);
-    const model = modelOf(path, draft ?? text);
+    const model = modelOf(path, draft ?? text, syntax);
     code.current?.setModel(model);
     const changes = model.onDidChangeContent(() => {
       const value = model.getValue();
       work.setDraft(path, value === text ? undefined : value);
     });
     return () => changes.dispose();
-  }, [work, path, text]);
+  }, [work, path, text, syntax]);
   return code;
 }
 
-/** The schema applies to names that end with `.yaml`. The temporary files of commands have absolute paths, and hold manifests. */
-function modelOf(path: string, text: string): monaco.editor.ITextModel {
-  const isYaml = /\.ya?ml$|^\//.test(path) && !isJavaScript(path);
-  const language = isYaml ? 'yaml' : isJavaScript(path) ? 'javascript' : 'plaintext';
+/** The temporary files of commands have absolute paths, and hold manifests. */
+export function syntaxOf(path: string, files: Files): Syntax {
+  const role = chartFileOf(fromHome(path), files)?.role;
+  if (role === 'template' || role === 'helper' || role === 'notes') return TEMPLATE_LANGUAGE;
+  if (isJavaScript(path)) return 'javascript';
+  if (!/\.ya?ml$|^\//.test(path)) return 'plaintext';
   const isKustomization = KUSTOMIZATIONS.includes(path.slice(path.lastIndexOf('/') + 1));
-  const ending = isKustomization ? '.unchecked' : isYaml && !path.endsWith('.yaml') ? '.yaml' : '';
-  const name = `${path.replace(/^\/+/, '')}${ending}`;
-  const uri = monaco.Uri.file(`/home/user/${name}`);
+  return isKustomization || role !== undefined || isValuesFile(fromHome(path), files) ? 'yaml' : 'manifest';
+}
+
+/** The schema applies to names that end with `.yaml`. */
+function modelOf(path: string, text: string, syntax: Syntax): monaco.editor.ITextModel {
+  const language = syntax === 'manifest' ? 'yaml' : syntax;
+  const ending = syntax === 'manifest' ? '.yaml' : `.${syntax}.unchecked`;
+  const uri = monaco.Uri.file(`/home/user/${path.replace(/^\/+/, '')}${ending}`);
   const model = monaco.editor.getModel(uri) ?? monaco.editor.createModel(text, language, uri);
   if (model.getValue() !== text) model.setValue(text);
   return model;

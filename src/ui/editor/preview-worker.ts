@@ -1,0 +1,3 @@
+import { renderPreview, type PreviewRequest } from './render-preview.ts';
+
+addEventListener('message', ({ data }: MessageEvent<PreviewRequest>) => postMessage(renderPreview(data)));
