@@ -9,6 +9,7 @@ import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import { MAX_RECORDING_MB, openShared } from '../share/open-shared.ts';
 import { closeDialog, download } from '../widgets/modal.tsx';
+import { installCommand } from './install-command.ts';
 
 export { downloadFiles, ownFiles } from '../saved-work/saved-work.tsx';
 
@@ -85,7 +86,9 @@ export async function writeFiles(run: Run, files: Files, remark = ''): Promise<v
   if (!written.every(Boolean)) return;
   closeDialog(run);
   const [first] = files.keys();
-  tell(run, `Copied ${files.size === 1 ? first : `${files.size} files`} to the laptop's home directory${remark}`);
+  const copied = `Copied ${files.size === 1 ? first : `${files.size} files`} to the laptop's home directory${remark}`;
+  const install = await installCommand(files);
+  tell(run, install === undefined ? copied : `${copied}. To install the chart, run: ${install}`);
 }
 
 /** Reads dropped files and folders. The caller must not wait before this call, because the browser then empties the transfer. */

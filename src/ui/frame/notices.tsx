@@ -71,6 +71,7 @@ export function BootNote(): ReactNode {
 }
 
 const SHOWN_FOR = 4_000;
+const LONG_TEXT = 80;
 
 export function Toast(): ReactNode {
   // An open dialog covers the page: it shows errors itself, and keeps them.
@@ -78,7 +79,8 @@ export function Toast(): ReactNode {
   const set = useView((view) => view.set);
   useEffect(() => {
     if (toast === undefined) return undefined;
-    const timer = setTimeout(() => set({ toast: undefined }), toast.bad ? SHOWN_FOR * 2 : SHOWN_FOR);
+    const needsTime = toast.bad || toast.text.length > LONG_TEXT;
+    const timer = setTimeout(() => set({ toast: undefined }), needsTime ? SHOWN_FOR * 2 : SHOWN_FOR);
     return () => clearTimeout(timer);
   }, [toast, set]);
   if (toast === undefined) return null;
