@@ -47,7 +47,7 @@ export function KeyTerms({ markdown }: { readonly markdown: string }): ReactNode
   if (terms.length === 0) return null;
   return (
     <section className={css.keyTerms} aria-label="key terms">
-      <h4>Key terms, with links to kubernetes.io</h4>
+      <h4>Key terms, with links to the official docs</h4>
       {terms.map(({ name, url, definition }) => (
         <p key={name}>
           <a href={url} translate="no" target="_blank" rel="noopener noreferrer">

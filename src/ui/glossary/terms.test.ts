@@ -6,7 +6,8 @@ const read = (path: string): string => readFileSync(`${import.meta.dirname}/${pa
 
 it('reads every entry of the manual’s page', () => {
   expect(TERMS).toHaveLength(read('../../../docs/glossary.md').match(/^- /gm)?.length ?? -1);
-  for (const { name, url } of TERMS) expect(`${name} ${url}`).toMatch(/^[\w -]+ https:\/\/kubernetes\.io\/docs\//);
+  for (const { name, url } of TERMS)
+    expect(`${name} ${url}`).toMatch(/^[\w -]+ https:\/\/(kubernetes\.io|helm\.sh)\/docs\//);
 });
 
 it('finds the longest term and plurals, but no part of a name and no everyday word', () => {

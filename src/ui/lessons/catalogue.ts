@@ -35,16 +35,19 @@ export const entryNamed = (name: string): Entry | undefined => COURSE.find((entr
 export const SURPRISE = 'surprise';
 const VARIANTS = 3;
 const EXERCISES = COURSE.filter(({ kind }) => kind === 'exercise');
+/** Links with seeds up to this one were shared when the course had fewer exercises, and must still open the same one. */
+const FIRST_EDITION = { lastSeed: 1_000, exercises: 20 };
 
 /** The exercise behind a surprise, and its own seed. */
 export function surpriseOf(seed: number): { readonly name: string; readonly seed: number } {
-  const { name, seed: first } = must(EXERCISES[seed % EXERCISES.length]);
-  return { name, seed: first + (Math.floor(seed / EXERCISES.length) % VARIANTS) };
+  const count = seed <= FIRST_EDITION.lastSeed ? FIRST_EDITION.exercises : EXERCISES.length;
+  const { name, seed: first } = must(EXERCISES[seed % count]);
+  return { name, seed: first + (Math.floor(seed / count) % VARIANTS) };
 }
 
 /** The seed of a surprise. It avoids the exercises with these names, unless that leaves none. */
 export function surpriseSeed(known: readonly string[]): number {
-  const seeds = Array.from({ length: 1_000 }, (_, i) => i + 1);
+  const seeds = Array.from({ length: 1_000 }, (_, i) => FIRST_EDITION.lastSeed + i + 1);
   const fresh = seeds.filter((seed) => !known.map(presentName).includes(surpriseOf(seed).name));
   const left = fresh.length > 0 ? fresh : seeds;
   return must(left[Math.floor(Math.random() * left.length)]);

@@ -20,7 +20,7 @@ export const CKAD: Curriculum = {
   'Application deployment (20%)': [
     ['Release strategies', 'canary', 'Blue/green'],
     ['Deployments and rolling updates', 'first-deployment it-comes-back bad-image ravelin-outage'],
-    ['Installing packages with Helm', ''],
+    ['Installing packages with Helm', 'helm-releases write-a-chart since-the-upgrade'],
     ['Kustomize', 'debug-and-kustomize'],
   ],
   'Application observability and maintenance (15%)': [
@@ -81,7 +81,7 @@ export const CKA: Curriculum = {
     ['Clusters with kubeadm', ''],
     ['Cluster lifecycle', 'replace-member restore-backup drain-hangs', 'Upgrades'],
     ['A highly available control plane', 'api-servers etcd-leader majority replace-member', 'Setting one up'],
-    ['Installing components with Helm and Kustomize', 'debug-and-kustomize operator', 'Helm'],
+    ['Installing components with Helm and Kustomize', 'helm-releases debug-and-kustomize operator'],
     ['Extension interfaces: CNI, CSI and CRI', ''],
     ['Custom resources and operators', 'operator'],
   ],
@@ -101,7 +101,7 @@ export const KCNA: Curriculum = {
     ['Storage', 'volumes stateful-sets'],
   ],
   'Cloud native application delivery (16%)': [
-    ['Application delivery', 'bad-image debug-and-kustomize canary', 'GitOps, CI/CD and Helm'],
+    ['Application delivery', 'bad-image debug-and-kustomize helm-releases write-a-chart canary', 'GitOps and CI/CD'],
     ['Debugging', 'look-inside debug-and-kustomize'],
   ],
   'Cloud native architecture (12%)': [
