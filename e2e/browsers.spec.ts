@@ -11,7 +11,7 @@ const SMALLEST = '#controlPlanes=1&workers=1';
 const firefoxPath = process.env['FIREFOX'] ?? '';
 
 for (const placement of ['workers', 'in-thread'])
-  test(`a run with JavaScript in Chromium has the same hash in Node: ${placement}`, async ({ page }) => {
+  test(`a run with JavaScript and Helm in Chromium has the same hash in Node: ${placement}`, async ({ page }) => {
     const served = await serveDist('/any/path/');
     try {
       // Our own server sends the policy to the workers. The other one has a base path.
@@ -27,7 +27,7 @@ for (const placement of ['workers', 'in-thread'])
   });
 
 for (const [start, options] of Object.entries({ 'by default': '', 'all workers at once': '&placement=workers' }))
-  test(`a cluster with JavaScript runs in Firefox, and Node replays its run to the same hash: ${start}`, async ({
+  test(`a cluster with JavaScript and Helm runs in Firefox, and Node replays its run to the same hash: ${start}`, async ({
     baseURL,
   }) => {
     test.skip(firefoxPath === '', 'Firefox is not here: set FIREFOX to its path');

@@ -2,7 +2,8 @@ import type { Recording } from '../src/sim/session.ts';
 
 /**
  * Runs in the page. It starts the sample operator, and a program whose output would show the browser's stack, mathematics or time zone.
- * Two more pods compete for the cores, one of them at its CPU limit. Then the machine loses its power.
+ * Two more pods compete for the cores, one of them at its CPU limit.
+ * Helm installs random values, the time and a certificate, and reports endless recursion. Then the machine loses its power.
  */
 export async function runJavaScript(): Promise<Recording> {
   const session = window.kubarium.session();
@@ -18,16 +19,35 @@ export async function runJavaScript(): Promise<Recording> {
     const containers = [{ name, image: 'busybox', command: ['sh', '-c', script], resources: { limits } }];
     return `kubectl run ${name} --image=busybox --overrides='${JSON.stringify({ spec: { nodeName: 'worker-1', containers } })}'`;
   };
+  const chart = {
+    'Chart.yaml': 'apiVersion: v2\nname: dice\nversion: 1.0.0',
+    'templates/dice.yaml': `{{ define "loop" }}{{ include "loop" . }}{{ end }}
+      {{ if .Values.loop }}{{ include "loop" . }}{{ end }}
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: { name: dice }
+      data:
+        random: {{ list (randAlphaNum 16) uuidv4 (randInt 0 999) (divf 1 3) | quote }}
+        now: {{ now | quote }}
+        cert: {{ (genSignedCert "dice" nil (list "dice.example") 30 (genCA "ca" 365)).Cert | quote }}`,
+  };
+  for (const [name, content] of Object.entries(chart)) {
+    const file = { session: 1, kind: 'file', path: `dice/${name}`, text: content.replaceAll(/^ {6}/gm, '') };
+    await session.input({ kind: 'text', process: 'laptop/terminal', text: JSON.stringify(file) });
+  }
   const lines = [
     load('hog', 'for i in 1 2 3 4 5; do yes > /dev/null & done; wait', {}),
     load('limited', 'while sleep 1; do for i in $(seq 600); do :; done; done', { cpu: '30m' }),
     'kubectl apply -f operator/crd.yaml; kubectl apply -k operator; sleep 2; kubectl apply -f operator/blog.yaml',
     `kubectl run probe --image=node:22-alpine --restart=Never -- node -e '${program.replaceAll('\n', ' ')}'`,
+    // The error goes to a file, because the hash covers disk writes.
+    'helm install dice ./dice; helm upgrade dice ./dice --set loop=true 2> loop.txt',
     'kubectl wait --for=create deployment/blog --timeout=1m',
     'kubectl wait pod/probe --for=jsonpath={.status.phase}=Failed --timeout=1m',
     // Long lines wrap, and would push the first ones out of a small terminal.
     "kubectl logs probe; clear; kubectl logs probe | grep -oE 'stack overflow [0-9]+|GMT.[0-9]+|limit of [0-9]+ steps'",
     'echo $(kubectl get deployment blog -o name; kubectl exec limited -- grep nr_thr /sys/fs/cgroup/cpu.stat)',
+    "echo $(helm get manifest dice | grep -o 'BEGIN CERT'; grep -o 'nested template calls' loop.txt)",
   ];
   const text = JSON.stringify({ session: 1, kind: 'line', text: lines.join('; ') });
   const { at } = await session.input({ kind: 'text', process: 'laptop/terminal', text });
@@ -38,4 +58,5 @@ export async function runJavaScript(): Promise<Recording> {
 }
 
 /** The terminal's text after `runJavaScript`. */
-export const RAN = /stack overflow \d{3}.*GMT\+0000.*limit of \d+ steps.*deployment\.apps\/blog\snr_throttled\s[1-9]/s;
+export const RAN =
+  /stack overflow \d{3}.*GMT\+0000.*limit of \d+ steps.*deployment\.apps\/blog\snr_throttled\s[1-9].*BEGIN\sCERT\snested\stemplate\scalls/s;

@@ -189,9 +189,28 @@ async function inside(studio) {
   await studio.picture('inside-scheduler');
 }
 
+async function helm(studio) {
+  const { page } = studio;
+  await studio.open(`example=self-healing&${SMALL}`);
+  await studio.press('Close this line');
+  await studio.press('Work', 'tab');
+  await studio.type(
+    'visit stop all; kubectl delete deployment,service shop; helm create blog; helm install blog ./blog',
+  );
+  await studio.pass(30);
+  await studio.press('Editor');
+  // A wide editor has its preview at the side.
+  for (let step = 0; step < 23; step++) await page.getByRole('separator', { name: 'Editor' }).press('ArrowLeft');
+  await studio.type("sed -i 's/replicaCount: 1/replicaCount: 3/' blog/values.yaml; clear");
+  await studio.type('helm upgrade blog ./blog --wait --hide-notes');
+  await page.getByLabel('file', { exact: true }).selectOption('blog/templates/deployment.yaml');
+  await page.getByRole('region', { name: 'chart preview' }).getByText('apiVersion').waitFor();
+  await studio.picture('helm');
+}
+
 export const SCENES = {
   ...Object.fromEntries(
-    Object.entries({ outage, rush, quorum, tools, lesson, phone, operator, canary, drill, inside }).map(
+    Object.entries({ outage, rush, quorum, tools, lesson, phone, operator, canary, drill, inside, helm }).map(
       ([name, play]) => [name, { play }],
     ),
   ),
