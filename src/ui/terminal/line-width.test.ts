@@ -18,6 +18,10 @@ test('a wide table scrolls, and no earlier line wraps beside it', () => {
   expect(after(line(200), '$', HEAD, line(170), '$', line(20)).columns).toBe(201);
 });
 
+test('a table with tabs scrolls too, and is measured at its tab stops', () => {
+  expect(after('NAME\tSTATUS', `a\t${line(75)}`).columns).toBe(84);
+});
+
 test('other text wraps at the pane, also after a table', () => {
   expect(after('Name:    web', `  Warning  Failed  ${line(170)}`).columns).toBe(80);
   expect(after(HEAD, line(170), '$', line(90)).columns).toBe(80);

@@ -1,7 +1,12 @@
 /** A wider table wraps. */
 export const MAX_COLUMNS = 700;
-/** The head of a table of kubectl, crictl or docker. */
+/** The head of a table of kubectl, helm, crictl or docker. */
 const TABLE_HEAD = /^[A-Z][A-Z\d ()%/_.:-]* {2}[A-Z][A-Z\d ()%/_.:-]*$/;
+const TAB_WIDTH = 8;
+
+/** Helm separates its columns with tabs. */
+const expandTabs = (text: string): string =>
+  text.split('\t').reduce((line, cell) => line + ' '.repeat(TAB_WIDTH - (line.length % TAB_WIDTH)) + cell);
 
 /**
  * Chooses the terminal's width, so that it never both clips and wraps a line. The newest line that does not fit the pane decides. A table makes
@@ -19,7 +24,8 @@ export class LineWidth {
   }
 
   /** A finished line of output, without colours. */
-  print(line: string): void {
+  print(text: string): void {
+    const line = expandTabs(text);
     this.#isInTable ||= TABLE_HEAD.test(line);
     const fits = line.length < MAX_COLUMNS;
     if (fits) this.#longest = Math.max(this.#longest, line.length);
