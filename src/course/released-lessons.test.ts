@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { isVersionOf } from './homework/hand-in.ts';
 import { outlineOf } from './outline.testing.ts';
@@ -12,4 +12,12 @@ it.each(Object.entries(released))('work on the released %s still counts', (name,
   expect(isVersionOf(text, hash), `add "replaces: ${hash}" to the front matter`).toBe(true);
   expect(isVersionOf(text, outline)).toBe(false);
   expect(outlineOf(parseLesson(text).lesson ?? expect.fail()), 'only its prose may change').toBe(outline);
+});
+
+it('has no template whose braces Prettier has pulled apart', () => {
+  const names = readdirSync(`${import.meta.dirname}/../lessons`).filter((name) => name.endsWith('.md'));
+  expect(
+    names.filter((name) => read(`../lessons/${name}`).includes('{ {')),
+    'mark the block as text',
+  ).toEqual([]);
 });
