@@ -35,8 +35,8 @@ export const entryNamed = (name: string): Entry | undefined => COURSE.find((entr
 export const SURPRISE = 'surprise';
 const VARIANTS = 3;
 const EXERCISES = COURSE.filter(({ kind }) => kind === 'exercise');
-/** Links with seeds up to this one were shared when the course had fewer exercises, and must still open the same one. */
-const FIRST_EDITION = { lastSeed: 1_000, exercises: 20 };
+/** Shared links must keep their exercise, so only seeds that nobody is likely to have typed choose among the later ones too. */
+const FIRST_EDITION = { lastSeed: 900_000_000, exercises: 20 };
 
 /** The exercise behind a surprise, and its own seed. */
 export function surpriseOf(seed: number): { readonly name: string; readonly seed: number } {
