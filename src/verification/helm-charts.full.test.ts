@@ -152,3 +152,22 @@ it("runs bitnami/nginx the way Bitnami's chart does", async () => {
   await cluster.type('kubectl apply -f pod.json; kubectl wait --for=condition=Ready pod/nginx');
   expect(await cluster.type('kubectl exec nginx -- curl -s localhost:8081')).toContain('Welcome to nginx!');
 }, 60_000);
+
+it("lets Grafana's sidecar fill a mounted folder without being root", async () => {
+  const folder = '/etc/grafana/provisioning/datasources';
+  const container = {
+    name: 'sidecar',
+    image: 'kiwigrid/k8s-sidecar:1.30.0',
+    env: Object.entries({ METHOD: 'LIST', LABEL: 'source', FOLDER: folder }).map(([name, value]) => ({ name, value })),
+    securityContext: { runAsUser: 472 },
+    volumeMounts: [{ name: 'sources', mountPath: folder }],
+  };
+  const spec = { containers: [container], volumes: [{ name: 'sources', emptyDir: {} }] };
+  await cluster.type('kubectl create configmap source --from-literal=a=b; kubectl label configmap source source=1');
+  await cluster.type('kubectl create rolebinding view --clusterrole=view --serviceaccount=default:default');
+  await cluster.type(`kubectl run sidecar --image=none --restart=Never --overrides='${JSON.stringify({ spec })}'`);
+  expect(await cluster.type('kubectl wait --for=jsonpath={.status.phase}=Succeeded pod/sidecar')).toContain(
+    'condition met',
+  );
+  expect(await cluster.type('kubectl logs sidecar')).toContain(`Writing ${folder}/a`);
+});
