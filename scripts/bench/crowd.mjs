@@ -31,7 +31,7 @@ async function startPods(count) {
     text: JSON.stringify({ session: 1, kind: 'line', text }),
   });
   const shown = `${count.toLocaleString('en')} Running`;
-  const all = () => document.querySelector(`[role="group"][aria-label*=" workers"][aria-label*="${shown}"]`) !== null;
+  const all = () => document.querySelector(`[role="group"][aria-label*=" workers"][aria-label*="${shown}" i]`) !== null;
   while (!all()) await new Promise((resolve) => setTimeout(resolve, 500));
   await session.setSpeed(1);
   // The page shows what has happened meanwhile.

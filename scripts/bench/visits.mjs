@@ -14,7 +14,7 @@ export const visits = (url) =>
     await untilInWorkers(page);
     const visit = { url: await card.getByRole('button').getAttribute('title'), every: 1_000 / RATE };
     await page.evaluate(startRush, { text: JSON.stringify(visit), lasts: WARMS_UP });
-    await card.getByText(`${RATE} per second`).waitFor();
+    await card.getByText(new RegExp(`${RATE} (a|per) second`)).waitFor();
     const [cpu, { speed, p95 }] = await Promise.all([cpuShare(browser, SECONDS * 1_000), page.evaluate(pace, SECONDS)]);
     const name = `page: ${RATE} visits a second at 1×`;
     return [
