@@ -90,7 +90,7 @@ test('"?" lists the questions of the selection, and a step shows its moment, its
   const said = await answer.innerText();
   await rows.getByRole('button', { name: /creates ReplicaSet/ }).click();
   await expect(page.getByRole('button', { name: /Back to now/ })).toBeVisible();
-  await expect(page.locator('[data-hop] rect')).toHaveCount(1);
+  await expect(page.locator('[data-hop] [data-frame]')).toHaveCount(1);
   await expect(page.getByRole('region', { name: 'etcd log' }).locator('[aria-selected="true"]')).toContainText(
     'ReplicaSet web-',
   );
