@@ -46,13 +46,16 @@ export function parseServeOptions(words: readonly string[], command = 'npm run s
       throw new Error(`--${name} must be a whole number up to ${most}: got ${text}`);
     return value;
   };
+  const cloud = given.get('cloud') ?? 'false';
+  const notes = given.has('token') ? [TOKEN_NOTE] : [];
+  if (cloud !== 'true' && cloud !== 'false') notes.push(`--cloud ${cloud} has no effect: use --cloud true`);
   return {
     topology: parseTopology({
       controlPlanes: number('control-planes', 3, 7),
       workers: number('workers', 3, 5_000),
       ...(given.has('external-etcd') ? { etcd: 'external', etcdMembers: number('external-etcd', 3, 5) } : {}),
       zones: number('zones', 1, 3),
-      cloud: given.get('cloud') === 'true',
+      cloud: cloud === 'true',
       door: true,
       secret: newSecret(),
     }),
@@ -61,7 +64,7 @@ export function parseServeOptions(words: readonly string[], command = 'npm run s
     port: number('port', 0, 65_535),
     kubeconfig: given.get('kubeconfig'),
     recording: given.get('recording'),
-    notes: given.has('token') ? [TOKEN_NOTE] : [],
+    notes,
   };
 }
 

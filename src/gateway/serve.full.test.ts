@@ -146,3 +146,8 @@ describe('the command line', () => {
     expect(() => parseServeOptions(words)).toThrow(message);
   });
 });
+
+it('says so when it ignores the value of --cloud', () => {
+  const notes = ['true', 'false', 'yes'].flatMap((value) => parseServeOptions(['--cloud', value]).notes);
+  expect(notes).toEqual(['--cloud yes has no effect: use --cloud true']);
+});
