@@ -14,8 +14,9 @@ export function withConcern(
   epoch: Micros,
   answer: Answer | undefined,
 ): Answer | undefined {
-  const { bad, state, message } = concernOf(world, stored, epoch) ?? {};
+  const { bad, release, state, message } = concernOf(world, stored, epoch) ?? {};
   if (bad !== true) return answer;
+  if (release) return { bad, says: `Helm release ${release} ${state}.`, details: ['helm history shows the error.'] };
   const details = message === undefined ? [] : [message];
   if (answer?.bad !== true)
     return { bad, says: `It ${state}.`, details: [...details, ...(answer ? [answer.says] : [])] };

@@ -46,6 +46,11 @@ const OUTAGES: Record<string, [lines: string[], says: RegExp, cure?: string]> = 
     apply(workload('StatefulSet', 'db', podSpec({}, { serviceAccountName: 'db' }))),
     /StatefulSet db has 0 of 1 replicas Ready.*serviceaccount "db" not found/,
   ],
+  'a failed Helm upgrade that left the Pods healthy': [
+    ['helm create shop; helm install shop shop --wait', 'helm upgrade shop shop --set service.type=Wrong'],
+    /^Helm release shop failed at revision 2/,
+    'helm rollback shop 1',
+  ],
   'a Job over its quota': [
     ['kubectl create quota none --hard=pods=0; sleep 2', 'kubectl create job once --image=busybox'],
     /Job once has no running Pod.*quota/,

@@ -52,13 +52,14 @@ function ofWrites(moment: Moment): Headline | undefined {
   return answer && { topic: 'writes-fail', rank: Rank.lasting, bad: true, says: answer.says };
 }
 
-function ofConcern({ stored, state, message, bad }: Concern): Headline {
+function ofConcern({ stored, release, state, message, bad }: Concern): Headline {
   const { namespace = 'default', name } = partsOfKey(stored.key);
+  const kind = release ? 'Helm release' : kindText(stored.key, objectOf(stored));
   return {
     topic: bad ? 'unhealthy' : 'settling',
     rank: Rank.lasting,
     bad,
-    says: `${kindText(stored.key, objectOf(stored))} ${namespace === 'default' ? '' : `${namespace}/`}${name} ${state}.`,
+    says: `${kind} ${namespace === 'default' ? '' : `${namespace}/`}${release ?? name} ${state}.`,
     more: quoted(message),
     subject: object(stored.key),
     waits: !bad,

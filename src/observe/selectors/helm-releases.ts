@@ -19,7 +19,18 @@ export function releaseOf(world: World, stored: Stored | undefined): Release | u
   const { annotations } = objectOf(stored).metadata ?? {};
   const name = annotations?.['meta.helm.sh/release-name'];
   const namespace = annotations?.['meta.helm.sh/release-namespace'];
-  if (name === undefined || namespace === undefined) return undefined;
+  return name === undefined || namespace === undefined ? undefined : latestRevision(world, namespace, name);
+}
+
+/** The release whose latest revision is stored in this object and has failed. */
+export function failedReleaseIn(world: World, stored: Stored): Release | undefined {
+  const { namespace = '', labels } = objectOf(stored).metadata ?? {};
+  if (labels?.['status'] !== 'failed') return undefined;
+  const latest = latestRevision(world, namespace, labels['name'] ?? '');
+  return latest?.key === stored.key ? latest : undefined;
+}
+
+function latestRevision(world: World, namespace: string, name: string): Release | undefined {
   let latest: Release | undefined;
   for (const driver of [PREFIX.secrets, PREFIX.configmaps]) {
     const prefix = `${driver}${namespace}/sh.helm.release.v1.${name}.v`;
