@@ -154,6 +154,8 @@ export class Facts implements Objects {
       case 'raft.role':
         return this.#member(source, { role: note.role, term: note.term, leader: note.leader });
       case 'raft.commit':
+        // In term 1, a new cluster commits its list of members without a leader.
+        if (this.members.get(hostOf(source))?.term === 1) return this.#member(source, { commit: note.index });
         // A new member hears its leader before it knows that leader's name.
         return this.#member(source, { commit: note.index, leader: this.members.get(hostOf(source))?.leader ?? '' });
       case 'raft.configuration':

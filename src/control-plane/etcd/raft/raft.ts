@@ -91,6 +91,7 @@ export class Raft {
     core.log.append(entries);
     core.config.observe?.({ kind: 'append', entries });
     core.log.commitTo(entries.length);
+    core.config.observe?.({ kind: 'commit', index: entries.length });
   }
 
   /** The owner calls it for each applied entry with a change, before `advance`. Returns the new configuration. */
