@@ -420,6 +420,8 @@ export type TraceNote =
   | { readonly type: 'command.end'; readonly session: number; readonly line: string; readonly status: number }
   /** The use of each node, as metrics-server has measured it: millicores and bytes. The next note comes after `every`. */
   | { readonly type: 'usage'; readonly every: Micros; readonly nodes: Readonly<Record<string, NodeUsage>> }
+  /** The process runs with `--leader-elect=false`, so it works without holding a Lease. */
+  | { readonly type: 'election.skipped' }
   | { readonly type: 'balancer.backend'; readonly backend: string; readonly healthy: boolean }
   /** A load balancer of the cloud has checked a machine. */
   | { readonly type: 'cloud.backend'; readonly balancer: string; readonly backend: string; readonly healthy: boolean };

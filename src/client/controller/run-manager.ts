@@ -76,7 +76,10 @@ export function runControllerManager(env: Env, manager: ControllerManager): void
     for (const [index, controller] of enabled.entries()) start(controller, (await clients[index]) ?? client);
     informers.start();
   }
-  if (!flags.bool('leader-elect', true)) return run();
+  if (!flags.bool('leader-elect', true)) {
+    env.trace({ type: 'election.skipped' });
+    return run();
+  }
   runLeaderElection(env, elector, {
     ...election,
     identity: `${env.host}_${uuid(env)}`,

@@ -63,7 +63,10 @@ function start(env: Env, flags: Flags, profiles: readonly Profile[]): void {
   const scheduler = createScheduler(env, client, informers, recorderOf, profiles);
   serveHealth(env, healthAddressOf(flags, Ports.scheduler));
   informers.start();
-  if (!flags.bool('leader-elect', true)) return informers.whenSynced(() => scheduler.start());
+  if (!flags.bool('leader-elect', true)) {
+    env.trace({ type: 'election.skipped' });
+    return informers.whenSynced(() => scheduler.start());
+  }
   runLeaderElection(env, createClient(), {
     ...electionOf(flags, 'kube-scheduler'),
     identity: `${env.host}_${uuidText(env.random.hex(32))}`,

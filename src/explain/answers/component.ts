@@ -1,6 +1,6 @@
 import { textOf } from '../../sim/action.ts';
 import type { History } from '../../observe/model/history.ts';
-import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
+import { COMPONENTS, etcdLeader, leaseHolder, processOf, skipsElection } from '../../observe/model/leaders.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
 import { sentence } from '../../observe/selectors/words.ts';
@@ -63,6 +63,8 @@ function stoppedAnswer(world: World, host: string, program: string, found: Hindr
 
 /** Of the programs that elect a leader by a Lease, only the holder works. */
 function electedAnswer(world: World, host: string, program: string): Answer {
+  if (skipsElection(world, host, program))
+    return { bad: false, says: 'It is active without a Lease because its leader election is turned off.' };
   const holder = leaseHolder(world, program);
   const renewed = world.objects.get(`${PREFIX.leases}kube-system/${program}`)?.at ?? 0;
   const ago = `${duration(world.now - renewed)} ago`;

@@ -1,6 +1,6 @@
 import { includesLabels } from '../../api/selector.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { leaseHolder } from '../../observe/model/leaders.ts';
+import { activeHost } from '../../observe/model/leaders.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { versionsOf } from '../../observe/model/writes.ts';
@@ -96,7 +96,7 @@ function schedulerFault(facts: Facts) {
   const hosts = [...world.processes.values()].flatMap(({ host, program }) =>
     program === 'kube-scheduler' ? [host] : [],
   );
-  const holder = leaseHolder(world, 'kube-scheduler');
+  const holder = activeHost(world, 'kube-scheduler');
   const since = world.objects.get(`${PREFIX.leases}kube-system/kube-scheduler`)?.at ?? world.now;
   return holder === undefined
     ? blamed(facts, { hosts, programs: ['kube-scheduler'], peers: ['balancer'] }, since, world.now)

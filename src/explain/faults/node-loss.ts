@@ -4,7 +4,7 @@ import { controllerOf, hasEnded } from '../../observe/notices/pods.ts';
 import { DurationError, parseDuration } from '../../lib/duration.ts';
 import { secondsOf } from '../../lib/json-int64.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { leaseHolder } from '../../observe/model/leaders.ts';
+import { activeHost, leaseHolder, processOf } from '../../observe/model/leaders.ts';
 import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { podsInApiOn } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
@@ -110,7 +110,7 @@ const GRACE_PERIOD = 50 * SECOND;
 
 /** The leading controller manager waits this long for a node's lease. */
 export function gracePeriodOf(world: World): Micros {
-  const stored = world.pods.get(`${PREFIX.pods}kube-system/${MANAGER}-${leaseHolder(world, MANAGER) ?? ''}`);
+  const stored = world.pods.get(`${PREFIX.pods}kube-system/${MANAGER}-${activeHost(world, MANAGER) ?? ''}`);
   const { command = [], args = [] } = (stored && readAs('pods', stored).spec?.containers[0]) ?? {};
   const flag = [...command, ...args].findLast((word) => word.startsWith(GRACE_FLAG));
   try {
@@ -166,6 +166,8 @@ export function nextEviction(run: WorldWithEpoch, node: string): Coming | undefi
 /** A controller manager keeps its timers in memory, so they start again with each leader. */
 function managerStart(run: WorldWithEpoch): Micros {
   const { world } = run;
+  const manager = processOf(world, activeHost(world, MANAGER) ?? '', MANAGER);
+  if (manager?.skipsElection) return manager.since;
   const lease = world.objects.get(MANAGER_LEASE);
   if (lease === undefined) return world.now;
   const { acquireTime, leaseDurationSeconds = 15 } = readAs('leases', lease).spec ?? {};

@@ -1,7 +1,7 @@
 import type { Outage } from '../../sim/faults/index.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
+import { activeHost, COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
 import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { nodeReady } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
@@ -108,7 +108,7 @@ function nodeReactions(world: World, before: Reach, after: Reach): Reaction[] {
   const silent = ready.filter((node) => before.serves(node, 'kubelet') && !after.serves(node, 'kubelet'));
   if (silent.length === 0) return [];
   if (![...world.machines.keys()].some((host) => after.serves(host, MANAGER))) return [{ kind: 'unnoticed' }];
-  const takeover = after.serves(leaseHolder(world, MANAGER) ?? '', MANAGER) ? 0 : TAKEOVER;
+  const takeover = after.serves(activeHost(world, MANAGER) ?? '', MANAGER) ? 0 : TAKEOVER;
   const reactions: Reaction[] = [{ kind: 'node-silent', nodes: silent, after: gracePeriodOf(world) + takeover }];
   const left = ready.filter((node) => after.serves(node, 'kubelet'));
   const evicting = silent.filter((node) => evictsFrom(world, node, left));

@@ -1,6 +1,6 @@
 // The facts that keep a machine or a component from its work. The functions here find those that the present state proves.
 import type { Micros } from '../../sim/env.ts';
-import { etcdLeader, leaseHolder, processOf } from '../model/leaders.ts';
+import { etcdLeader, activeHost, processOf } from '../model/leaders.ts';
 import type { FaultSpan } from '../model/spans.ts';
 import type { Cause, World } from '../model/world.ts';
 import { faultsOnLink } from '../selectors/links.ts';
@@ -43,7 +43,7 @@ export function writeObstacle(world: World, host: string, program: string): Obst
 
 /** The same for a controller that works only while it leads. */
 export function leaderObstacle(world: World, program: string): Obstacle | undefined {
-  const leader = leaseHolder(world, program);
+  const leader = activeHost(world, program);
   if (leader !== undefined) return writeObstacle(world, leader, program);
   return storeObstacle(world) ?? { kind: 'no-lease-holder', program };
 }

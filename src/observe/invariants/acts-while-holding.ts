@@ -41,7 +41,7 @@ interface Elected {
 export const actsWhileHolding: Invariant = {
   name: 'only the holder acts',
   says: 'A scheduler or controller manager writes only while it holds its lease, and never while another one holds it.',
-  subscribesTo: ['host', 'process', 'fault', 'lease', 'request'],
+  subscribesTo: ['host', 'process', 'fault', 'lease', 'election.skipped', 'request'],
   create(exemptions) {
     const processes = new Map<string, Elected>();
     /** Number of active slow faults by machine. */
@@ -62,6 +62,7 @@ export const actsWhileHolding: Invariant = {
     return (event) => {
       if (event.kind === 'process' || event.kind === 'host') follow(processes, event);
       if (event.kind === 'fault') followSlowness(processes, slow, event);
+      if (event.kind === 'note' && event.note.type === 'election.skipped') processes.delete(event.source);
       if (event.kind === 'note' && event.note.type === 'lease') {
         const { lease, state } = event.note;
         const process = processes.get(event.source);

@@ -516,6 +516,16 @@ describe('each invariant finds its violation', () => {
     expect(checks.violations.map(({ invariant }) => invariant)).toEqual(['only the holder acts']);
   });
 
+  it('lets only the replica without leader election act without a lease', () => {
+    const checks = new InvariantChecks();
+    checks.see([started('cp-1/s', 'kube-scheduler'), started('cp-2/s', 'kube-scheduler')]);
+    checks.see([{ kind: 'note', note: { type: 'election.skipped' }, at: 0, source: 'cp-1/s', seq: 1 }]);
+    checks.see([sent('cp-1/s', 'POST /api/v1/bindings')]);
+    expect(checks.violations).toEqual([]);
+    checks.see([sent('cp-2/s', 'POST /api/v1/bindings')]);
+    expect(checks.violations).toHaveLength(1);
+  });
+
   it("limits a starved lease holder's failed reads, after which it must not act", () => {
     const slowed: TraceEvent = {
       ...{ kind: 'fault', id: '1', command: 'slow cp-1/s 50x', state: 'injected', text: '', targets: ['cp-1/s'] },

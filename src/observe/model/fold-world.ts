@@ -50,6 +50,7 @@ const NOTES: { readonly [type in TraceNote['type']]?: true } = {
   'etcd.start': true,
   'etcd.apply': true,
   'etcd.restored': true,
+  'election.skipped': true,
   belief: true,
   'pod.sandbox': true,
   container: true,
@@ -141,7 +142,9 @@ function processAfter(before: ProcessState | undefined, event: Of<'process'>): P
   }
   const parent = event.parent === undefined ? {} : { parent: event.parent };
   const state = event.state === 'paused' ? 'paused' : 'running';
-  return { id, host, program, pid, ip: event.ip, ownWorker: event.ownWorker, state, since: event.at, ...parent };
+  const { ip, ownWorker } = event;
+  const kept = before?.skipsElection && before.state !== 'exited' && { skipsElection: before.skipsElection };
+  return { ...kept, id, host, program, pid, ip, ownWorker, state, since: event.at, ...parent };
 }
 
 function foldNote(world: World, at: number, source: string, note: TraceNote): Slice | undefined {
@@ -149,6 +152,11 @@ function foldNote(world: World, at: number, source: string, note: TraceNote): Sl
     case 'etcd.apply':
     case 'etcd.restored':
       return foldObjects(world, at, hostOf(source), note);
+    case 'election.skipped': {
+      const process = world.processes.get(source);
+      if (process) putProcess(world, { ...process, skipsElection: true });
+      return 'machines';
+    }
     case 'belief':
       return foldBelief(world, at, note);
     case 'pod.sandbox':

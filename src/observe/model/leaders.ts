@@ -32,6 +32,19 @@ export function leaseHolder(world: World, component: string): string | undefined
   return host === '' || isLate || processOf(world, host, component)?.state === 'exited' ? undefined : host;
 }
 
+/** Whether this replica works without a Lease, because its leader election is turned off. */
+export function skipsElection(world: World, host: string, component: string): boolean {
+  const process = processOf(world, host, component);
+  return process?.skipsElection === true && process.state !== 'exited';
+}
+
+/** The host that does a component's work: the leader, or else a replica without leader election. */
+export function activeHost(world: World, component: string): string | undefined {
+  return (
+    leaseHolder(world, component) ?? [...world.machines.keys()].find((host) => skipsElection(world, host, component))
+  );
+}
+
 export function etcdLeader(world: World): { readonly host: string; readonly term: number } | undefined {
   let best: { host: string; term: number } | undefined;
   for (const member of world.members.values())

@@ -105,6 +105,7 @@ export interface ProcessState {
   readonly ip: string;
   readonly parent?: ProcessId;
   readonly ownWorker: boolean;
+  readonly skipsElection?: true;
   readonly state: 'running' | 'paused' | 'exited';
   readonly since: Micros;
   readonly code?: number;

@@ -1,4 +1,4 @@
-import { etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
+import { etcdLeader, activeHost, processOf } from '../../observe/model/leaders.ts';
 import { readAs } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import type { Target } from '../../observe/model/target.ts';
@@ -29,7 +29,7 @@ export function controlPlaneOf(world: World, machines: readonly MachineInfo[], s
     return { name, text: `${all.length - down.length} of ${all.length}`, bad: down.length > 0, target };
   };
   const leader = (name: string, program: string): Part => {
-    const host = leaseHolder(world, program);
+    const host = activeHost(world, program);
     if (host === undefined) return { ...count(name, program, hosts), text: 'has no leader', bad: true };
     return { name, text: `on ${host}`, bad: false, target: { kind: 'component', host, program } };
   };

@@ -16,6 +16,9 @@ import { podAt } from '../../observe/model/fold-traffic.ts';
 import { dnsRules, serviceRulesOf } from './network/route.ts';
 import { containersOf } from './node/containers.ts';
 import { nodeStory } from './node/model.ts';
+import { instancesOf } from './parts/outage.ts';
+import { answerOfComponent } from '../../explain/answers/component.ts';
+import { leaderObstacle } from '../../observe/diagnosis/obstacle.ts';
 import { schedulerStory } from './scheduler/model.ts';
 
 let run: Watched;
@@ -307,6 +310,26 @@ describe('the network', () => {
   });
 });
 
+it('shows replicas without leader election as active', async () => {
+  const single = await Watched.boot({ controlPlanes: 1, workers: 1 });
+  await single.type(
+    'ssh cp-1 "sudo sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-*.yaml"',
+    'sleep 50',
+    'kubectl create deployment web --image=nginx',
+    'kubectl rollout status deployment web',
+  );
+  const { world, history } = single.model;
+  expect(controllersStory(single.model, 'cp-1/kube-controller-manager').pass.key).toContain('default/web');
+  for (const program of ['kube-scheduler', 'kube-controller-manager']) {
+    expect(instancesOf(world, program)).toEqual([{ host: 'cp-1', role: 'active' }]);
+    expect(answerOfComponent(world, history, 'cp-1', program).says).toContain('leader election is turned off');
+    expect(leaderObstacle(world, program)).toBeUndefined();
+  }
+  single.cluster.fault('pause cp-1/kube-scheduler');
+  await single.type('sleep 1');
+  expect(leaderObstacle(world, 'kube-scheduler')).toMatchObject({ state: 'paused' });
+});
+
 describe('etcd', () => {
   const outcome = () => must(etcdStory(run.model, undefined).steps.at(-1));
   const worldOf = ({ at }) => (at === undefined ? run.model.world : worldAt(run.model.journal, at));
@@ -318,6 +341,12 @@ describe('etcd', () => {
     const { name, clientURLs } = members.find(({ ID }) => ID === leader);
     return { host: name, url: clientURLs[0], term: raftTerm };
   }
+
+  it('shows the initial members’ entries as committed before the first election', async () => {
+    const { cluster, model } = new Watched({ controlPlanes: 3, workers: 1 });
+    while (model.world.members.size === 0) await cluster.runFor(SECOND / 100);
+    expect(membersAt(model.world, {})[0]).toMatchObject({ term: 1, commit: 3, lastIndex: 3 });
+  });
 
   it('commits a write only when a majority has it on disk', async () => {
     await run.type('kubectl create configmap note');

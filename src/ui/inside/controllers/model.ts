@@ -39,7 +39,7 @@ export function controllersStory({ world, history }: Records, id: string | undef
   const [host, chosenProgram] = id?.split('/') ?? [];
   const replica =
     chosenProgram === undefined ? undefined : instancesOf(world, chosenProgram).find((other) => other.host === host);
-  const idle = replica && (replica.outage ?? (replica.isLeader ? undefined : 'a standby'));
+  const idle = replica && (replica.outage ?? (replica.role ? undefined : 'a standby'));
   const candidates = passes.filter(
     (other) =>
       id === undefined || id === recordSubject(other) || id === other.controller || chosenProgram === programOf(other),

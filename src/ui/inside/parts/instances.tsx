@@ -16,14 +16,14 @@ export function Instances({ program, idle }: Props): ReactNode {
   return (
     <div className={css.instances} role="group" aria-label={program}>
       <small>{`${program} now`}</small>
-      {instancesOf(world, program).map(({ host, isLeader, outage }) => (
+      {instancesOf(world, program).map(({ host, role, outage }) => (
         <TargetButton
           key={host}
           target={{ kind: 'component', host, program }}
           data-down={outage}
-          data-leader={isLeader}
+          data-leader={role !== undefined}
         >
-          {`${host}: ${isLeader && outage ? 'leader, ' : ''}${outage ?? (isLeader ? 'leader' : idle)}`}
+          {`${host}: ${role === 'leader' && outage ? 'leader, ' : ''}${outage ?? role ?? idle}`}
         </TargetButton>
       ))}
     </div>

@@ -1,4 +1,4 @@
-import { leaseHolder, processOf } from '../../../observe/model/leaders.ts';
+import { leaseHolder, processOf, skipsElection } from '../../../observe/model/leaders.ts';
 import type { World } from '../../../observe/model/world.ts';
 
 export type Outage = 'powered off' | 'paused' | 'not running';
@@ -14,7 +14,8 @@ export function outageOf(world: World, host: string, program: string): Outage | 
 
 export interface Instance {
   readonly host: string;
-  readonly isLeader: boolean;
+  /** An `active` replica has its leader election turned off. A standby has no role. */
+  readonly role: 'leader' | 'active' | undefined;
   readonly outage: Outage | undefined;
 }
 
@@ -22,5 +23,11 @@ export interface Instance {
 export function instancesOf(world: World, program: string): Instance[] {
   const leader = leaseHolder(world, program);
   const hosts = [...world.machines.keys()].filter((host) => processOf(world, host, program) !== undefined);
-  return hosts.sort().map((host) => ({ host, isLeader: host === leader, outage: outageOf(world, host, program) }));
+  return hosts
+    .sort()
+    .map((host) => ({
+      host,
+      role: skipsElection(world, host, program) ? 'active' : host === leader ? 'leader' : undefined,
+      outage: outageOf(world, host, program),
+    }));
 }

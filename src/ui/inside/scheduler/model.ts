@@ -115,8 +115,9 @@ function withoutCycle(
       text: 'The default scheduler ignores Pods that ask for a different scheduler.',
     };
   const title = `${name} is waiting for the scheduler.`;
-  const leader = instances.find(({ isLeader }) => isLeader);
-  if (leader && !leader.outage) return { title, text: 'No scheduling cycle is on record for it yet.' };
+  const leader = instances.find(({ role }) => role === 'leader');
+  if (instances.some(({ role, outage }) => role && !outage))
+    return { title, text: 'No scheduling cycle is on record for it yet.' };
   if (instances.every(({ outage }) => outage))
     return {
       title,
