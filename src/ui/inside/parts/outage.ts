@@ -23,11 +23,9 @@ export interface Instance {
 export function instancesOf(world: World, program: string): Instance[] {
   const leader = leaseHolder(world, program);
   const hosts = [...world.machines.keys()].filter((host) => processOf(world, host, program) !== undefined);
-  return hosts
-    .sort()
-    .map((host) => ({
-      host,
-      role: skipsElection(world, host, program) ? 'active' : host === leader ? 'leader' : undefined,
-      outage: outageOf(world, host, program),
-    }));
+  return hosts.sort().map((host) => ({
+    host,
+    role: skipsElection(world, host, program) ? 'active' : host === leader ? 'leader' : undefined,
+    outage: outageOf(world, host, program),
+  }));
 }
