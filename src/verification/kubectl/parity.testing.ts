@@ -20,6 +20,8 @@ const ENTER = 'mkdir -p course/lab; cd course/lab';
 /** Lines that only show the cluster's current state. */
 const READS = /^kubectl (?:get|describe|logs|events|top)\b/;
 const WAITS = /^kubectl (?:wait|scale) /;
+/** Lines that add or read revisions. A controller that lags behind would merge two changes into one, or lack the last one. */
+export const REVISES = /^kubectl (?:set|rollout (?:history|undo)) /;
 /** The real `kubectl cp` exits at the end of the archive, and may not have printed this warning by then. */
 const TAR_WARNING = /^tar: [Rr]emoving leading .*\n/m;
 
@@ -61,7 +63,8 @@ export function describeParity(named: RegExp): void {
           same((await bench.shell(`${TIMEOUT}; ${ENTER}; ${realLine}`)).replaceAll(FROM_THE_FUTURE, '0s'));
         const ours = async (): Promise<string> => same(await bench.laptop(filled(line, TWINS.ours)));
         // The two clients created their objects at different moments, so these may still be in different states.
-        if (READS.test(line) || WAITS.test(line) || line.startsWith('timeout ')) await bench.settle();
+        if (READS.test(line) || WAITS.test(line) || REVISES.test(line) || line.startsWith('timeout '))
+          await bench.settle();
         if (READS.test(line)) return expectSameRead(ours, real);
         // Lines for the same objects run one after the other.
         const [expected, actual] = alone ? [await real(), await ours()] : await Promise.all([real(), ours()]);

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { Bench, realKubectl } from '../../gateway/clients.testing.ts';
 import { skipOnWindows } from '../../lib/posix.testing.ts';
-import { expectSameRead, withoutAges } from './parity.testing.ts';
+import { expectSameRead, REVISES, withoutAges } from './parity.testing.ts';
 
 let bench: Bench;
 
@@ -69,6 +69,7 @@ describe.skipIf(realKubectl === undefined)("the laptop gives the real kubectl's 
 
   it.each(live)('%s', async (line) => {
     if (line.includes('$NS')) {
+      if (REVISES.test(line)) await bench.settle();
       const theirs = settled(await bench.shell(line.replaceAll('$NS', 'left'))).trimEnd();
       expect(await ours(line.replaceAll('$NS', 'right'))).toBe(theirs);
       return;
