@@ -8,6 +8,7 @@ import type { Micros } from '../sim/env.ts';
 import type { RuleHit } from '../sim/trace.ts';
 import { connectionTexts, lossText, reasonTexts, requestTexts } from './request-reasons.ts';
 import { choiceText, gatewayText } from './request-routing.ts';
+import { labelText } from '../observe/selectors/message-labels.ts';
 
 /** A step on a request's way. */
 export interface PathStep {
@@ -78,11 +79,11 @@ function addDnsQueries(
   );
   for (const question of own) {
     // Resolvers ask for both kinds of addresses at once.
-    if (question.from !== sender || question.label?.shape !== 'request' || question.label.text.startsWith('AAAA'))
-      continue;
-    const name = question.label.text.replace(/^A /, '');
+    if (question.from !== sender || question.label?.shape !== 'request' || question.label.method === 'AAAA') continue;
+    const { method, target } = question.label;
+    const name = method === 'A' ? target : labelText(question.label);
     const answer = own.find(
-      (message) => message.to === sender && message.at > question.at && sameLastWord(message.label?.text, name),
+      (message) => message.to === sender && message.at > question.at && message.label?.target === target,
     );
     const server = nameOf(world, question.to);
     const does = `asked ${server} for ${name}`;
@@ -100,17 +101,13 @@ function addDnsQueries(
         who: 'resolver',
         nameServer: question.to,
         does,
-        detail: `${answer.label?.text ?? ''}, ${span(answer.at - question.at)}`,
+        detail: `${labelText(answer.label)}, ${span(answer.at - question.at)}`,
       });
   }
 }
 
 const lostIn = ({ dropped }: Message): { readonly detail: string } | Record<never, never> =>
   dropped === undefined ? {} : { detail: lossText(dropped) };
-
-function sameLastWord(a = '', b: string): boolean {
-  return a.split(' ').at(-1) === b.split(' ').at(-1);
-}
 
 function nameOf(world: World, process: string): string {
   return process.startsWith('internet/') ? 'the visitor' : nameOfProcess(world, process);

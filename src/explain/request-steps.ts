@@ -8,6 +8,7 @@ import { listed } from '../observe/selectors/words.ts';
 import { isRejection, admissionSourceText } from './admission-text.ts';
 import { changeText } from '../observe/selectors/change-text.ts';
 import { apiServerOn, objectText, type Arrow, type FollowStep } from '../observe/model/follow-step.ts';
+import { isWriteRequest, pathOf } from '../observe/selectors/message-labels.ts';
 
 /** The packets of one request to the API server. */
 interface Exchange {
@@ -18,13 +19,10 @@ interface Exchange {
   readonly answer: Packet | undefined;
 }
 
-const DISCOVERY = /^GET \/(api(\/v1)?|apis(\/[^/?]+){0,2}|openapi\/.*)(\?|$)/;
+const DISCOVERY = /^\/(api(\/v1)?|apis(\/[^/?]+){0,2}|openapi\/.*)$/;
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'jobs', 'pods'];
 /** The API server writes these for itself while it handles a request. */
 export const BOOKKEEPING = ['ipaddresses', 'ranges', 'resourcequotas'];
-
-const textOf = (packet: Packet | undefined): string => packet?.label?.text ?? '';
-const isRead = (packet: Packet): boolean => textOf(packet).startsWith('GET ');
 
 export function requestSteps(command: CommandChain): FollowStep[] {
   const own = command.writes.filter(({ cause }) => cause === command.id);
@@ -46,12 +44,12 @@ function mainExchange(command: CommandChain, write: Write | undefined): Exchange
   const all = command.packets.filter(
     ({ from, protocol, label }) => from === command.source && protocol === 'api' && label?.shape === 'request',
   );
-  const changes = all.filter((packet) => !isRead(packet));
+  const changes = all.filter(isWriteRequest);
   const sent =
     (write === undefined ? undefined : changes.findLast(({ at }) => at <= write.at)) ??
-    changes.find((packet) => Number(textOf(exchangeOf(command, packet).answer)) >= 400) ??
+    changes.find((packet) => (exchangeOf(command, packet).answer?.label?.status ?? 0) >= 400) ??
     changes[0] ??
-    all.find((packet) => !DISCOVERY.test(textOf(packet))) ??
+    all.find((packet) => !DISCOVERY.test(pathOf(packet))) ??
     all[0];
   return sent === undefined ? undefined : exchangeOf(command, sent);
 }
@@ -85,7 +83,7 @@ function arrowsOf(exchange: Exchange): Arrow[] {
 
 function sendStep(command: CommandChain, exchange: Exchange, writes: number): FollowStep {
   const { sent, arrived } = exchange;
-  const [request = ''] = textOf(sent).split('?');
+  const request = `${sent.label?.method} ${pathOf(sent)}`;
   const which = writes > 1 ? `, one of its ${writes} changes,` : '';
   const where = arrived === undefined ? ", but the request hasn't reached an API server" : ' to the API server';
   return {
@@ -135,7 +133,7 @@ function serverSteps(
       },
       commitStep(write),
     ];
-  const code = answer === undefined ? undefined : Number(textOf(answer));
+  const code = answer?.label?.status;
   const refusal = verdicts.find(isRejection);
   if (code !== undefined && refusal !== undefined) {
     const does = refusal.verdict === 'denied' ? 'denies the request' : 'has failed';
@@ -160,9 +158,9 @@ function serverSteps(
         },
       ];
     const end = code === undefined ? "the API server hasn't responded" : `the API server fails with ${code}`;
-    const stuck = isRead(sent)
-      ? `etcd on ${member} returns no data, and ${end}.`
-      : `etcd has not committed the change, and ${end}.`;
+    const stuck = isWriteRequest(sent)
+      ? `etcd has not committed the change, and ${end}.`
+      : `etcd on ${member} returns no data, and ${end}.`;
     return [
       { ...step, lines, says: `${server} passes the request on to etcd on ${member}.` },
       {
@@ -186,7 +184,8 @@ function serverSteps(
         says: `${server} returns ${code}: ${REJECTION_REASONS[code] ?? 'it rejects the request'}.`,
       },
     ];
-  if (!isRead(sent)) return [{ ...step, lines, says: `${server} returns ${code}, and nothing changes in etcd.` }];
+  if (isWriteRequest(sent))
+    return [{ ...step, lines, says: `${server} returns ${code}, and nothing changes in etcd.` }];
   const asks = toEtcd === undefined ? 'responds without contacting etcd' : `queries etcd on ${member} and responds`;
   return [{ ...step, lines, says: `${server} ${asks}: a read changes nothing.` }];
 }

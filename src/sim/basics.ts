@@ -41,9 +41,30 @@ export type CloseReason = 'closed' | 'reset' | 'refused' | 'timeout' | 'unreacha
 
 export type Protocol = 'raft' | 'etcd' | 'api' | 'watch' | 'kubelet' | 'cri' | 'pod' | 'dns' | 'cloud';
 
+/** What the trace records about a message's payload. `labelText` puts it into words. */
 export interface MessageLabel {
   readonly protocol?: Protocol;
-  readonly text: string;
+  /** An HTTP method, a Raft message type such as `MsgApp`, or the record type of a DNS query. */
+  readonly method?: string;
+  /** An HTTP path with its query, or a DNS name. */
+  readonly target?: string;
+  /** The status of an HTTP response. */
+  readonly status?: number;
+  /** The response code of a DNS answer. */
+  readonly rcode?: 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED' | 'truncated';
+  /** The message ends an HTTP stream. */
+  readonly closes?: 'end' | 'cancel';
+  /** The last Raft entry that the message carries or acknowledges. */
+  readonly index?: number;
+  /** The first Raft entry that it carries. */
+  readonly firstIndex?: number;
+  /** The leader's commit index, in a `MsgApp` without entries. */
+  readonly commit?: number;
+  /** The term of a Raft vote. */
+  readonly term?: number;
+  readonly rejected?: boolean;
+  /** Words for a message that the other fields can't describe. They are only for display. */
+  readonly summary?: string;
   /** The mark on the map. request: filled dot, answer: ring, stream: dot with a tail. */
   readonly shape?: 'request' | 'answer' | 'stream';
 }

@@ -11,6 +11,7 @@ import type { Step } from '../why.ts';
 import { blamedForWrite } from '../../observe/diagnosis/blame.ts';
 import { Rank, type Facts, type Finding, type Question } from './question.ts';
 import { merged, stepOfCause, stepsFor, makeStep } from './steps.ts';
+import { isWriteRequest } from '../../observe/selectors/message-labels.ts';
 
 type Proposal = History['proposals']['items'][number];
 
@@ -23,9 +24,7 @@ export function changingCommands({ history }: Facts): Command[] {
   const sends = (id: string): boolean =>
     history.chains.list
       .find((chain) => chain.id === id)
-      ?.packets.some(
-        ({ label, protocol }) => protocol === 'api' && /^(POST|PUT|PATCH|DELETE) /.test(label?.text ?? ''),
-      ) === true;
+      ?.packets.some((packet) => packet.protocol === 'api' && isWriteRequest(packet)) === true;
   return history.commands.items
     .filter(({ id, writes }) => writes.length > 0 || proposed.has(id) || sends(id))
     .reverse();

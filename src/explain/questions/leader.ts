@@ -14,6 +14,7 @@ import type { Hindrance } from '../../observe/diagnosis/obstacle.ts';
 import { etcdMembers } from './candidates.ts';
 import { Rank, type Facts, type Finding, type Question } from './question.ts';
 import { causesOf, merged, originOf, stepOfCause, makeStep, waitStep } from './steps.ts';
+import { hasMethod } from '../../observe/selectors/message-labels.ts';
 
 export const isEtcd = ({ target }: Subject): boolean => target.kind === 'component' && target.program === 'etcd';
 
@@ -100,8 +101,8 @@ export function campaignOf(history: History, won: ElectionSpan) {
       arrives <= (timedOut ?? won).at &&
       arrives > before.at,
   );
-  const heard = fromOld.findLast(({ label }) => /^Msg(Heartbeat$|App )/.test(label?.text ?? ''));
-  const handover = fromOld.findLast(({ label }) => label?.text === 'MsgTimeoutNow');
+  const heard = fromOld.findLast((packet) => hasMethod(packet, 'MsgHeartbeat', 'MsgApp'));
+  const handover = fromOld.findLast((packet) => hasMethod(packet, 'MsgTimeoutNow'));
   const votes = roles.filter(({ host, term, vote }) => host !== won.host && term === won.term && vote === won.host);
   const rivals = roles.filter(
     ({ role, at: when }) => role === 'pre-candidate' && when > (heard?.at ?? 0) && when < (timedOut?.at ?? 0),

@@ -19,7 +19,7 @@ export interface FailedLookup {
 }
 
 export function diagnoseLookup(run: Observed, asker: string, packet: Message): FailedLookup {
-  const name = packet.label?.text.replace(/^\S+ |\.$/g, '') ?? '';
+  const name = packet.label?.target?.replace(/\.$/, '') ?? '';
   return { kind: 'no-name', asker, name, packet, outage: outageOf(run, packet) };
 }
 

@@ -72,8 +72,7 @@ export function diagnoseRequest(run: Observed, id: string): RequestDiagnosis | u
   const replies = visit
     ? []
     : history.messages.items.filter(({ connection, from }) => connection === id && from === first?.to);
-  const code = replies.findLast(({ label }) => label?.shape === 'answer' && /^\d{3}$/.test(label.text))?.label?.text;
-  const status = code === undefined ? visit?.status : Number(code);
+  const status = replies.findLast(({ label }) => label?.status !== undefined)?.label?.status ?? visit?.status;
   const server = hops.findLast(({ failure }) => failure === undefined)?.trip.to;
   const found = { visit, hops, server, status, at, routing: routingOf(history, visit?.cause) };
   const plain = reasonOf(run, found) ?? { kind: visit || replies.length > 0 ? 'answered' : 'connected' };
@@ -151,9 +150,7 @@ function diagnoseDns(run: Observed, { visit, server }: Found): RequestReason | u
       cause === visit?.cause && protocol === 'dns' && (from === server || to === server),
   );
   const packet = search.at(-1);
-  const isFound = search.some(
-    ({ label }) => label?.shape === 'answer' && !/^(NXDOMAIN|SERVFAIL|REFUSED) /.test(label.text),
-  );
+  const isFound = search.some(({ label }) => label?.rcode === 'NOERROR' || label?.rcode === 'truncated');
   const loss = packet && history.losses.items.findLast((one) => one.table && one.connection === packet.connection);
   if (loss && !isFound) return { kind: 'lost', loss };
   return packet && !isFound ? diagnoseLookup(run, server ?? '', packet) : undefined;

@@ -1,12 +1,12 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import type { Invariant } from './invariant.ts';
+import { isWriteRequest } from '../selectors/message-labels.ts';
 
 const ELECTED: ReadonlySet<string> = new Set(['kube-scheduler', 'kube-controller-manager']);
 /** Candidates may renew leases and write events. Any other request counts as an action of the leader. */
 const NOT_ACTING = /\/(leases|events|tokenreviews|subjectaccessreviews|token)(\/|\?|$)/;
-const READS = /^GET \/apis\/coordination.k8s.io\/v1\/namespaces\/kube-system\/leases\/kube-/;
-const ACTING = /^(POST|PUT|PATCH|DELETE) \/api/;
+const READS = /^\/apis\/coordination.k8s.io\/v1\/namespaces\/kube-system\/leases\/kube-/;
 /** client-go's defaults, which kubeadm keeps. */
 const RETRY_PERIOD: Micros = 2 * SECOND;
 const RENEW_DEADLINE: Micros = 10 * SECOND;
@@ -77,10 +77,10 @@ export const actsWhileHolding: Invariant = {
       }
       if (event.kind !== 'packet' || event.label === undefined) return undefined;
       const process = processes.get(event.from);
-      const { text } = event.label;
+      const { method, target = '' } = event.label;
       if (process === undefined) return undefined;
-      const reads = READS.test(text);
-      if (!reads && (!ACTING.test(text) || NOT_ACTING.test(text))) return undefined;
+      const reads = method === 'GET' && READS.test(target);
+      if (!reads && (!isWriteRequest(event) || !target.startsWith('/api') || NOT_ACTING.test(target))) return undefined;
       const id = `${event.connection} ${event.packet}`;
       if (sent.has(id)) return undefined;
       sent.add(id);
@@ -90,10 +90,12 @@ export const actsWhileHolding: Invariant = {
         return undefined;
       }
       if (process.lease === undefined)
-        return event.at > process.lostAt ? `${event.from} sent ${text} without holding its lease` : undefined;
+        return event.at > process.lostAt
+          ? `${event.from} sent ${method} ${target} without holding its lease`
+          : undefined;
       const holder = holders.get(process.lease);
       return holder !== event.from && !isExempt(event.from, process, event.at)
-        ? `${event.from} sent ${text} though ${holder ?? 'nobody'} holds its lease`
+        ? `${event.from} sent ${method} ${target} though ${holder ?? 'nobody'} holds its lease`
         : undefined;
     };
   },

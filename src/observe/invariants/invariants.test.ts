@@ -77,7 +77,7 @@ const started = (process: string, program: string): TraceEvent => ({
   ownWorker: true,
 });
 let packets = 0;
-const sent = (from: string, text: string): TraceEvent => ({
+const sent = (from: string, method: string, target: string): TraceEvent => ({
   at: 1,
   source: from,
   seq: 1,
@@ -88,7 +88,7 @@ const sent = (from: string, text: string): TraceEvent => ({
   to: 'balancer/load-balancer',
   path: ['cp-1', 'balancer'],
   protocol: 'api',
-  label: { text, shape: 'request' },
+  label: { method, target, shape: 'request' },
   bytes: 100,
 });
 const lease = (source: string, state: 'acquired' | 'lost') =>
@@ -366,7 +366,7 @@ describe('each invariant finds its violation', () => {
         started('cp-2/s', 'kube-scheduler'),
         lease('cp-1/s', 'acquired'),
         lease('cp-2/s', 'acquired'),
-        { ...sent('cp-1/s', 'DELETE /api/v1/namespaces/default/pods/web'), at: 9 * SECONDS },
+        { ...sent('cp-1/s', 'DELETE', '/api/v1/namespaces/default/pods/web'), at: 9 * SECONDS },
       ],
     ],
     ['collected have no owner', [ownerCalled('o'), ownedBy('o'), ...deletedBy(collector)]],
@@ -375,14 +375,14 @@ describe('each invariant finds its violation', () => {
     ['collected have no owner', [ownedBy(), ...deletedBy(collector)]],
     ['no pod runs twice', [container('n1', 'x', 'running'), container('n2', 'y', 'running')]],
     ['lease handover', [held(1, 'a'), held(3, 'b')]],
-    ['only the holder acts', [started('cp-1/s', 'kube-scheduler'), sent('cp-1/s', 'POST /api/v1/bindings')]],
+    ['only the holder acts', [started('cp-1/s', 'kube-scheduler'), sent('cp-1/s', 'POST', '/api/v1/bindings')]],
     [
       'only the holder acts',
       [
         started('cp-1/s', 'kube-scheduler'),
         lease('cp-1/s', 'acquired'),
         lease('cp-1/s', 'lost'),
-        { ...sent('cp-1/s', 'DELETE /api/v1/namespaces/default/pods/web'), at: SECONDS },
+        { ...sent('cp-1/s', 'DELETE', '/api/v1/namespaces/default/pods/web'), at: SECONDS },
       ],
     ],
     [
@@ -505,7 +505,7 @@ describe('each invariant finds its violation', () => {
   it('allows a starved lease holder to notice its deadline late, but only during the fault', () => {
     const checks = new InvariantChecks();
     const acts = (at: number): TraceEvent => ({
-      ...sent('cp-1/s', `DELETE /api/v1/namespaces/default/pods/web-${at}`),
+      ...sent('cp-1/s', 'DELETE', `/api/v1/namespaces/default/pods/web-${at}`),
       at: at * SECONDS,
     });
     const two = [started('cp-1/s', 'kube-scheduler'), started('cp-2/s', 'kube-scheduler')];
@@ -520,9 +520,9 @@ describe('each invariant finds its violation', () => {
     const checks = new InvariantChecks();
     checks.see([started('cp-1/s', 'kube-scheduler'), started('cp-2/s', 'kube-scheduler')]);
     checks.see([{ kind: 'note', note: { type: 'election.skipped' }, at: 0, source: 'cp-1/s', seq: 1 }]);
-    checks.see([sent('cp-1/s', 'POST /api/v1/bindings')]);
+    checks.see([sent('cp-1/s', 'POST', '/api/v1/bindings')]);
     expect(checks.violations).toEqual([]);
-    checks.see([sent('cp-2/s', 'POST /api/v1/bindings')]);
+    checks.see([sent('cp-2/s', 'POST', '/api/v1/bindings')]);
     expect(checks.violations).toHaveLength(1);
   });
 
@@ -536,8 +536,10 @@ describe('each invariant finds its violation', () => {
     checks.see([lease('cp-1/s', 'acquired'), slowed, lease('cp-2/s', 'acquired')]);
     const triesAndActs = (count: number): void => {
       for (let i = 0; i < count; i++)
-        checks.see([sent('cp-1/s', 'GET /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler')]);
-      checks.see([{ ...sent('cp-1/s', 'POST /api/v1/namespaces/default/pods/web/binding'), at: 100 * SECONDS }]);
+        checks.see([
+          sent('cp-1/s', 'GET', '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler'),
+        ]);
+      checks.see([{ ...sent('cp-1/s', 'POST', '/api/v1/namespaces/default/pods/web/binding'), at: 100 * SECONDS }]);
     };
     triesAndActs(6);
     expect(checks.violations).toEqual([]);
@@ -558,12 +560,12 @@ describe('each invariant finds its violation', () => {
       memberStarted('a', '', ''),
       role('a', 1, 'follower'),
       started('cp-1/s', 'kube-scheduler'),
-      sent('cp-1/s', 'PUT /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler'),
+      sent('cp-1/s', 'PUT', '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler'),
       lease('cp-1/s', 'acquired'),
       nodeOf('2'),
       demanding('x', '1500m'),
       demanding('y', '500m'),
-      sent('cp-1/s', 'POST /api/v1/namespaces/default/pods/web/binding'),
+      sent('cp-1/s', 'POST', '/api/v1/namespaces/default/pods/web/binding'),
       belief('4'),
       belief('5'),
       deployment(4),
@@ -684,7 +686,7 @@ describe('each invariant finds its violation', () => {
 
   it('accepts delayed packets of a former lease holder', () => {
     const checks = new InvariantChecks();
-    const binding = sent('cp-1/s', 'POST /api/v1/namespaces/default/pods/web/binding');
+    const binding = sent('cp-1/s', 'POST', '/api/v1/namespaces/default/pods/web/binding');
     checks.see([
       started('cp-1/s', 'kube-scheduler'),
       lease('cp-1/s', 'acquired'),

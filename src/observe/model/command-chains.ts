@@ -6,6 +6,7 @@ import type { PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/t
 import { isCommand } from './commands.ts';
 import { PREFIX } from '../store/stored.ts';
 import { hostOf, type Cause, type Revision, type World } from './world.ts';
+import { lastSegmentOf } from '../selectors/message-labels.ts';
 
 /** The user's newest commands, each with the records that it caused. The history drops packets much sooner. */
 export interface CommandChains {
@@ -52,7 +53,7 @@ export const MAX_RECORDS = 1_000;
 const MAX_CAUSES = 5_000;
 const MAX_PRINTED = 2_000;
 const NOTES: readonly TraceNote['type'][] = ['schedule', 'pull', 'pod.sandbox', 'container', 'proxy.sync'];
-const RUNTIME_CALLS = /\/(RunPodSandbox|CreateContainer|StopContainer)$/;
+const RUNTIME_CALLS = ['RunPodSandbox', 'CreateContainer', 'StopContainer'];
 
 export function createChains(): CommandChains {
   return { list: [], byCause: new Map() };
@@ -102,7 +103,7 @@ function foldPacket(command: CommandChain, packet: Packet): void {
   const { protocol, label, cause } = packet;
   if (protocol === 'raft' || label?.shape === 'stream') return;
   if (protocol === 'cri') {
-    if (RUNTIME_CALLS.test(label?.text ?? '')) keep(command.calls, packet);
+    if (RUNTIME_CALLS.includes(lastSegmentOf(packet))) keep(command.calls, packet);
   } else if (cause === command.id) keep(command.packets, packet);
 }
 

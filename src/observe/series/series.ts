@@ -147,7 +147,8 @@ function counterOf(
   if (label.shape === 'request')
     return protocol === 'dns' && sender !== 'coredns' && to !== Internet.process ? 'dns asked' : undefined;
   if (label.shape !== 'answer') return undefined;
-  if (sender === 'coredns') return /^(SERVFAIL|REFUSED)/.test(label.text) ? 'dns failed' : 'dns answered';
+  const { rcode, status = 0 } = label;
+  if (sender === 'coredns') return rcode === 'SERVFAIL' || rcode === 'REFUSED' ? 'dns failed' : 'dns answered';
   if (sender !== 'kube-apiserver') return undefined;
-  return label.text.startsWith('5') ? 'failed' : /^(401|403|429)/.test(label.text) ? 'refused' : 'answered';
+  return status >= 500 ? 'failed' : [401, 403, 429].includes(status) ? 'refused' : 'answered';
 }

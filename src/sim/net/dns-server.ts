@@ -24,7 +24,8 @@ export function serveDns(env: Env, address: Address, answer: Answer): Cancel {
       const sent: DnsAnswer = fits ? full : { code: full.code, records: [], truncated: true };
       send(encodeAnswer(query.id, sent), {
         protocol: 'dns',
-        text: `${fits ? sent.code : 'truncated'} ${query.name}`,
+        rcode: fits ? sent.code : 'truncated',
+        target: query.name,
         shape: 'answer',
       });
     });

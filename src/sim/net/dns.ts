@@ -109,7 +109,7 @@ function exchange(
     resolve(result);
   };
   const cancel = env.after(timeout, () => finish('timeout'));
-  const about = { protocol: 'dns', text: `${question.type} ${question.name}`, shape: 'request' } as const;
+  const about = { protocol: 'dns', method: question.type, target: question.name, shape: 'request' } as const;
   const close = ask(encodeQuery({ id, ...question }), about, {
     message(payload) {
       const answer = parse(payload);

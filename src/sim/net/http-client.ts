@@ -26,7 +26,6 @@ interface Pending {
   readonly protocol: Protocol | undefined;
   /** The answer is a stream: data and an end follow. */
   streaming: boolean;
-  readonly label: string;
 }
 
 /** A connection with its exchanges. After a failure, the next request opens a new one. */
@@ -69,8 +68,8 @@ export function createHttpClient(env: Env, address: Address, options: HttpClient
     session ??= dial();
     const { connection, pending } = session;
     const id = nextStream++;
-    const label = `${request.method} ${request.path}`;
-    const entry: Pending = { handlers, cause: env.cause(), protocol, streaming: false, label };
+    const { method, path: target } = request;
+    const entry: Pending = { handlers, cause: env.cause(), protocol, streaming: false };
     pending.set(id, entry);
     const { body } = request;
     const headers = options.headers === undefined ? request.headers : { ...options.headers, ...request.headers };
@@ -88,21 +87,27 @@ export function createHttpClient(env: Env, address: Address, options: HttpClient
         },
         body,
       ),
-      { text: label, shape: 'request', ...named },
+      { method, target, shape: 'request', ...named },
     );
     return {
       send(data, channel) {
         if (!pending.has(id)) return;
         const head = { t: 'data', ...(channel === undefined ? {} : { n: channel }) } as const;
-        connection.send(encodeFrame(id, head, data), { text: label, shape: 'stream', ...named });
+        connection.send(encodeFrame(id, head, data), { method, target, shape: 'stream', ...named });
       },
       end() {
         if (pending.has(id))
-          connection.send(encodeFrame(id, { t: 'end' }), { text: `end ${label}`, shape: 'stream', ...named });
+          connection.send(encodeFrame(id, { t: 'end' }), { closes: 'end', method, target, shape: 'stream', ...named });
       },
       cancel() {
         if (!pending.delete(id)) return;
-        connection.send(encodeFrame(id, { t: 'cancel' }), { text: `cancel ${label}`, shape: 'stream', ...named });
+        connection.send(encodeFrame(id, { t: 'cancel' }), {
+          closes: 'cancel',
+          method,
+          target,
+          shape: 'stream',
+          ...named,
+        });
       },
     };
   };

@@ -1,4 +1,4 @@
-import type { Address, Connection, Env, ListenHandlers } from '../env.ts';
+import type { Address, Connection, Env, MessageLabel, ListenHandlers } from '../env.ts';
 import {
   SCHEME_HEADER,
   type Exchange,
@@ -90,14 +90,14 @@ function begin(
     count(-1);
   };
   // A later answer has the cause of its event. Without one, it has the request's cause.
-  const send = (payload: string, text: string, shape: 'answer' | 'stream'): void =>
-    env.because(env.cause() ?? cause, () => connection.send(payload, { text, shape, ...named }));
+  const send = (payload: string, label: MessageLabel): void =>
+    env.because(env.cause() ?? cause, () => connection.send(payload, Object.assign(label, named)));
 
   // This text was no HTTP request. Every web server answers it in the same way.
   if (head.m === '' && !takesText) {
     finish();
     const headers = { 'content-type': 'text/plain; charset=utf-8', connection: 'close' };
-    send(encodeFrame(id, { t: 'answer', c: 400, h: headers }, '400 Bad Request'), '400', 'answer');
+    send(encodeFrame(id, { t: 'answer', c: 400, h: headers }, '400 Bad Request'), { status: 400, shape: 'answer' });
     return;
   }
   let headers = head.h ?? {};
@@ -106,7 +106,7 @@ function begin(
     const own = credentials !== undefined ? 'https' : anyScheme ? undefined : 'http';
     if (own !== undefined && own !== asked) {
       finish();
-      send(encodeFrame(id, { t: 'answer', c: 400, h: { [SCHEME_HEADER]: own } }), '400', 'answer');
+      send(encodeFrame(id, { t: 'answer', c: 400, h: { [SCHEME_HEADER]: own } }), { status: 400, shape: 'answer' });
       return;
     }
     headers = others;
@@ -118,37 +118,35 @@ function begin(
     respond(status, text = '', headers) {
       if (state.done) return;
       finish();
-      send(
-        encodeFrame(id, { t: 'answer', c: status, ...(headers === undefined ? {} : { h: headers }) }, text),
-        String(status),
-        'answer',
-      );
+      send(encodeFrame(id, { t: 'answer', c: status, ...(headers === undefined ? {} : { h: headers }) }, text), {
+        status,
+        shape: 'answer',
+      });
     },
     start(status, headers): HttpStream {
-      const label = `${head.m} ${head.p}`;
+      const { m: method, p: target } = head;
       if (!state.done) {
-        send(
-          encodeFrame(id, { t: 'head', c: status, ...(headers === undefined ? {} : { h: headers }) }),
-          String(status),
-          'answer',
-        );
+        send(encodeFrame(id, { t: 'head', c: status, ...(headers === undefined ? {} : { h: headers }) }), {
+          status,
+          shape: 'answer',
+        });
       }
       return {
         send(data, channel) {
           if (state.done) return;
           // A stream reports one event after another: each piece has the cause of its own event, or none.
           const frame = encodeFrame(id, { t: 'data', ...(channel === undefined ? {} : { n: channel }) }, data);
-          connection.send(frame, { text: label, shape: 'stream', ...named });
+          connection.send(frame, { method, target, shape: 'stream', ...named });
         },
         end() {
           if (state.done) return;
           finish();
-          send(encodeFrame(id, { t: 'end' }), `end ${label}`, 'stream');
+          send(encodeFrame(id, { t: 'end' }), { closes: 'end', method, target, shape: 'stream' });
         },
         cancel() {
           if (state.done) return;
           finish();
-          send(encodeFrame(id, { t: 'cancel' }), `cancel ${label}`, 'stream');
+          send(encodeFrame(id, { t: 'cancel' }), { closes: 'cancel', method, target, shape: 'stream' });
         },
       };
     },

@@ -122,9 +122,9 @@ test('labels requests for the trace and the map', async () => {
   });
   await sim.runFor(SECOND);
   const packets = sim.trace.flatMap((event) => (event.kind === 'packet' ? [event] : []));
-  expect(packets.map(({ from, protocol, label }) => [from, protocol, label?.text, label?.shape])).toEqual([
-    ['b/client', 'raft', 'GET /x', 'request'],
-    ['a/server', 'etcd', '200', 'answer'],
+  expect(packets.map(({ from, protocol, label }) => [from, protocol, label])).toEqual([
+    ['b/client', 'raft', expect.objectContaining({ method: 'GET', target: '/x', shape: 'request' })],
+    ['a/server', 'etcd', expect.objectContaining({ status: 200, shape: 'answer' })],
   ]);
 });
 

@@ -6,6 +6,7 @@ import { uidOf } from '../../observe/model/writes.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
 import { watchArrows, writeArrows } from './hand-offs.ts';
 import type { Actor, FollowStep } from '../../observe/model/follow-step.ts';
+import { lastSegmentOf } from '../../observe/selectors/message-labels.ts';
 
 type NoteOf<T extends TraceNote['type']> = Note & { readonly note: Extract<TraceNote, { type: T }> };
 
@@ -43,7 +44,7 @@ export function startSteps(command: CommandChain, uid: string): FollowStep[] {
     ...askSteps(
       command,
       first,
-      /(RunPodSandbox|CreateContainer)$/,
+      ['RunPodSandbox', 'CreateContainer'],
       'start',
       `asks the container runtime to start ${nameOf(pod)}`,
     ),
@@ -122,13 +123,13 @@ function scheduleSteps(command: CommandChain, uid: string): FollowStep[] {
 function askSteps(
   command: CommandChain,
   { cause, at, note }: NoteOf<'container' | 'pod.sandbox'>,
-  name: RegExp,
+  methods: readonly string[],
   key: string,
   does: string,
 ): FollowStep[] {
   const { node: host, uid: pod } = note;
   const call = command.calls.findLast(
-    (one) => one.cause === cause && one.at <= at && hostOf(one.from) === host && name.test(one.label?.text ?? ''),
+    (one) => one.cause === cause && one.at <= at && hostOf(one.from) === host && methods.includes(lastSegmentOf(one)),
   );
   if (call === undefined) return [];
   const actors = [kubeletOn(host)];
@@ -152,7 +153,7 @@ export function stopSteps(command: CommandChain, uid: string): FollowStep[] {
   const { node, pod, container } = stopping.note;
   const says = `The runtime on ${node} signals container ${container} in ${nameOf(pod)} to stop.`;
   const steps: FollowStep[] = [
-    ...askSteps(command, stopping, /StopContainer$/, 'stop', `asks the runtime to stop ${nameOf(pod)}`),
+    ...askSteps(command, stopping, ['StopContainer'], 'stop', `asks the runtime to stop ${nameOf(pod)}`),
     {
       key: 'stopping',
       at: stopping.at,

@@ -7,6 +7,7 @@ import { useSlowTick } from '../session/use-world.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
 import { hostOf } from '../../observe/model/world.ts';
 import css from '../widgets/panes/dock.module.css';
+import { labelText } from '../../observe/selectors/message-labels.ts';
 
 const SHOWN = 120;
 
@@ -87,10 +88,10 @@ export function MessageList(): ReactNode {
                       title="Show this connection’s path"
                       onClick={() => select({ kind: 'request', id: message.connection })}
                     >
-                      {message.label?.text ?? message.protocol}
+                      {labelText(message.label) || message.protocol}
                     </button>
                   ) : (
-                    (message.label?.text ?? message.protocol)
+                    labelText(message.label) || message.protocol
                   )}{' '}
                   <span className={css.mono}>{message.bytes} B</span>
                 </td>

@@ -11,10 +11,11 @@ import {
   GONE,
   markOf,
   recordsOf,
-  textIn,
   type Records,
   type Source,
 } from './records.ts';
+import { hasMethod, isVote, labelText } from '../../observe/selectors/message-labels.ts';
+import type { Packet } from '../../observe/model/command-chains.ts';
 
 /** After a long time without a majority, the diagram shows only the last attempts. */
 const MAX_BEFORE: Micros = 5 * SECOND;
@@ -37,21 +38,21 @@ export function electionEpisode(source: Source, term: number): Episode | NoEpiso
     (host) =>
       raft.find(
         (one) =>
-          one.at >= won.at && hostOf(one.from) === won.host && hostOf(one.to) === host && /^MsgApp /.test(textIn(one)),
+          one.at >= won.at && hostOf(one.from) === won.host && hostOf(one.to) === host && hasMethod(one, 'MsgApp'),
       ) ?? [],
   );
   const last = raft.filter(
     (one) =>
-      one.at === from && hostOf(one.from) === before?.host && /^Msg(Heartbeat$|App |TimeoutNow)/.test(textIn(one)),
+      one.at === from && hostOf(one.from) === before?.host && hasMethod(one, 'MsgHeartbeat', 'MsgApp', 'MsgTimeoutNow'),
   );
-  const votes = raft.filter((one) => one.at <= won.at && /^Msg(Pre)?Vote/.test(textIn(one)));
+  const votes = raft.filter((one) => one.at <= won.at && isVote(one));
   const packets = [
     ...new Map(
       [...last, ...votes, ...firsts].reverse().map((one) => [`${one.connection} ${one.from} ${one.packet}`, one]),
     ).values(),
   ].reverse();
   const items = [
-    ...packets.map((packet) => arrowOf(records, packet, shortText(textIn(packet)))),
+    ...packets.map((packet) => arrowOf(records, packet, shortText(packet))),
     ...roleMarks(records, won.at),
     ...faultMarks(records, hosts, from, won.at),
   ];
@@ -59,7 +60,7 @@ export function electionEpisode(source: Source, term: number): Episode | NoEpiso
 }
 
 /** The lanes show the terms. */
-const shortText = (text: string): string => text.replace(/ term \d+/, '');
+const shortText = ({ label: { term: _, ...rest } = {} }: Packet): string => labelText(rest);
 
 function roleMarks(records: Records, until: Micros): Mark[] {
   const notes = records.history.roles.items.filter(({ at }) => at >= records.from && at <= until);

@@ -11,6 +11,7 @@ import type { Model } from '../stores/trace-store.ts';
 import { hostOf, type World } from '../../observe/model/world.ts';
 import { hueOf } from '../stores/flights.ts';
 import type { Arrow, Episode, Item, Lane, Mark, Term } from './episode.ts';
+import { labelText } from '../../observe/selectors/message-labels.ts';
 
 export type Source = Pick<Model, 'world' | 'history' | 'journal'>;
 
@@ -91,7 +92,7 @@ export const etcdLane = (records: Records, host: string): string => addLane(reco
 /** A lane in a sentence. */
 export const called = (lane: string): string => lane.replace(/ on (laptop|door|internet|balancer)$/, '');
 
-export const textIn = (packet: Packet | undefined): string => packet?.label?.text ?? '';
+export const textIn = (packet: Packet | undefined): string => labelText(packet?.label);
 
 /** A message with its fate. `packet`: the record of its first transmission. */
 export function arrowOf(records: Records, packet: Packet, label = textIn(packet)): Arrow {

@@ -1,4 +1,4 @@
-import { SECOND, type Micros } from '../../sim/env.ts';
+import { SECOND, type MessageLabel, type Micros } from '../../sim/env.ts';
 import type { RaftEntryNote, TraceNote } from '../../sim/trace.ts';
 import type { Packet } from '../../observe/model/command-chains.ts';
 import { oldest } from '../stores/journal.ts';
@@ -17,6 +17,7 @@ import {
   type Records,
   type Source,
 } from './records.ts';
+import { hasMethod, isWriteRequest, labelText, lastSegmentOf } from '../../observe/selectors/message-labels.ts';
 
 interface Appended extends RaftEntryNote {
   readonly at: Micros;
@@ -39,7 +40,7 @@ export function writeEpisode(
   const records = recordsOf(source, Math.max(began ?? at, at - MAX_WAIT), at + MAX_WAIT);
   const way = wayOf(records, entry?.cause ?? cause, entry);
   const answers = answersTo(records, way);
-  const labels = way.map((packet, i) => requestText(textIn(packet) || textIn(way[i - 1])));
+  const labels = way.map((packet, i) => requestText(packet.label ?? way[i - 1]?.label));
   const requests = way.map((packet, i) => arrowOf(records, packet, labels[i]));
   const replies = answers.map((packet, i) => ({
     ...arrowOf(records, packet, textIn(packet) || textIn(answers[i - 1])),
@@ -77,11 +78,10 @@ function appendedAs({ journal }: Source, index: number, cause: string | undefine
 }
 
 /** `POST …/deployments`, `Txn` */
-function requestText(text: string): string {
-  const [method = '', path = ''] = (text.split('?')[0] ?? '').split(' ');
-  const parts = path.split('/');
-  if (path.startsWith('/etcdserverpb.')) return parts.at(-1) ?? text;
-  return path === '' ? text : `${method} ${parts.at(-1) ?? ''}`;
+function requestText(label: MessageLabel | undefined): string {
+  if (label?.target === undefined) return labelText(label);
+  const name = lastSegmentOf({ label });
+  return label.target.startsWith('/etcdserverpb.') ? name : `${label.method} ${name}`;
 }
 
 /** The requests from the client to etcd's leader. Each is the last one that its successor's sender got for this cause. */
@@ -93,13 +93,11 @@ function wayOf({ packets }: Records, cause: string | undefined, entry: Appended 
       ({ connection, from, packet }) => connection === last?.connection && from === last.from && packet === last.packet,
     );
   };
-  const isRequest = (packet: Packet): boolean =>
-    packet.label?.shape === 'request' && !textIn(packet).startsWith('GET ');
   const toEtcd = before(
     entry?.at ?? Infinity,
-    (one) => one.protocol === 'etcd' && isRequest(one) && !/\/(Range|Watch)$/.test(textIn(one)),
+    (one) => one.protocol === 'etcd' && isWriteRequest(one) && !['Range', 'Watch'].includes(lastSegmentOf(one)),
   );
-  const sent = before(toEtcd?.at ?? Infinity, (one) => one.protocol === 'api' && isRequest(one));
+  const sent = before(toEtcd?.at ?? Infinity, (one) => one.protocol === 'api' && isWriteRequest(one));
   if (toEtcd === undefined && entry !== undefined) return [];
   const forwarded = own.find(
     (one) =>
@@ -115,7 +113,7 @@ function wayOf({ packets }: Records, cause: string | undefined, entry: Appended 
     (one) =>
       isForwarded &&
       one.from === toEtcd.to &&
-      textIn(one) === 'MsgProp' &&
+      hasMethod(one, 'MsgProp') &&
       one.at >= toEtcd.at &&
       one.at <= (entry?.at ?? Infinity),
   );
@@ -153,7 +151,7 @@ function replicationOf(records: Records, entry: Appended): { items: Item[]; pack
     from: string,
     to: string,
     since: Micros | undefined,
-    fits: (text: string) => boolean,
+    fits: (label: MessageLabel) => boolean,
   ): Packet | undefined =>
     records.packets.find(
       (one) =>
@@ -161,18 +159,18 @@ function replicationOf(records: Records, entry: Appended): { items: Item[]; pack
         one.at >= (since ?? Infinity) &&
         hostOf(one.from) === from &&
         hostOf(one.to) === to &&
-        fits(textIn(one)),
+        fits(one.label ?? {}),
     );
-  const carries = (text: string): boolean => {
-    const [, low, high = low] = /^MsgApp (\d+)(?:\.\.(\d+))?$/.exec(text) ?? [];
-    return Number(low) <= index && index <= Number(high);
-  };
+  const carries = ({ firstIndex = Infinity, index: last = 0 }: MessageLabel): boolean =>
+    firstIndex <= index && index <= last;
+  const acknowledges = ({ method, rejected, index: last = 0 }: MessageLabel): boolean =>
+    method === 'MsgAppResp' && !rejected && last >= index;
   const packets = hosts
     .slice(1)
     .flatMap((host) => [
       first(leader, host, entry.at, carries),
-      first(host, leader, when(host, 'fsync'), (text) => Number(/^MsgAppResp (\d+)$/.exec(text)?.[1]) >= index),
-      first(leader, host, when(leader, 'commit'), (text) => /^MsgApp /.test(text)),
+      first(host, leader, when(host, 'fsync'), acknowledges),
+      first(leader, host, when(leader, 'commit'), ({ method }) => method === 'MsgApp'),
     ])
     .filter((packet) => packet !== undefined);
   return { items: [...marks, ...packets.map((packet) => arrowOf(records, packet))], packets };

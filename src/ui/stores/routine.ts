@@ -4,6 +4,7 @@ import type { PacketRecord, TraceHead } from '../../sim/trace.ts';
 import type { History } from '../../observe/model/history.ts';
 import { COMPONENTS, leaseHolder } from '../../observe/model/leaders.ts';
 import { hostOf, type World } from '../../observe/model/world.ts';
+import { hasMethod, isVote } from '../../observe/selectors/message-labels.ts';
 
 export type Causes = Pick<History, 'causes' | 'joins'>;
 
@@ -14,10 +15,8 @@ const MAX_CAUSE_AGE = 10 * SECOND;
 export function isRoutine(world: World, { causes, joins }: Causes, packet: TraceHead & PacketRecord): boolean {
   const { label, cause = '', from, to } = packet;
   const protocol = label?.protocol ?? packet.protocol;
-  if (protocol === 'raft' && label !== undefined) {
-    if (label.text.startsWith('MsgHeartbeat')) return true;
-    if (label.text.includes('Vote')) return false;
-  }
+  if (hasMethod(packet, 'MsgHeartbeat', 'MsgHeartbeatResp')) return true;
+  if (isVote(packet)) return false;
   // Applications talk to each other, but the cloud's load balancers also check nodes.
   if (protocol === 'dns' || (protocol === 'pod' && hostOf(from) !== 'cloud' && hostOf(to) !== 'cloud')) return false;
   const last = causes.get(joins.get(cause)?.[0] ?? cause);

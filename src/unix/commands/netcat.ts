@@ -149,7 +149,7 @@ async function exchangeDatagrams(task: Task, address: string, input: string, idl
     },
     refused: () => ended.resolve(),
   });
-  socket.send(address, input, { protocol: 'pod', text: input.trim().slice(0, 40), shape: 'request' });
+  socket.send(address, input, { protocol: 'pod', summary: input.trim().slice(0, 40), shape: 'request' });
   try {
     await task.wait(ended.promise);
     return text;

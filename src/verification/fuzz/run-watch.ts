@@ -3,13 +3,13 @@ import { createStore, foldStore } from '../../observe/store/store.ts';
 import { isObject } from '../../lib/json.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
+import { isWriteRequest, labelText } from '../../observe/selectors/message-labels.ts';
 
 /** Keys that always change: heartbeats and events. */
 const HEARTBEATS = /^\/registry\/(leases|masterleases|events|minions)\/|^compact_rev_key$/;
 
 /** Requests of a controller manager outside its control loops: its lease and its events. */
-const ACTS =
-  /^(POST|PUT|PATCH|DELETE) \/apis?\/(?!.*\/(leases|events|token|tokenreviews|subjectaccessreviews)(\/|\?|$))/;
+const ACTS = /^\/apis?\/(?!.*\/(leases|events|token|tokenreviews|subjectaccessreviews)(\/|\?|$))/;
 /** An idle cluster has no requests, so a few are enough for a report. */
 const MOST_REQUESTS = 20;
 
@@ -59,8 +59,8 @@ export class RunWatch {
   }
 
   #packet({ at, from, label }: TraceEvent & { readonly kind: 'packet' }): void {
-    if (label?.shape !== 'request' || !this.#managers.has(from) || !ACTS.test(label.text)) return;
-    this.#requests.push({ at, text: `${from} ${label.text}` });
+    if (!isWriteRequest({ label }) || !this.#managers.has(from) || !ACTS.test(label?.target ?? '')) return;
+    this.#requests.push({ at, text: `${from} ${labelText(label)}` });
     if (this.#requests.length > MOST_REQUESTS) this.#requests.shift();
   }
 

@@ -128,7 +128,7 @@ function ask(env: Env, address: Address, identity: Identity): Promise<ClusterInf
   const connection = env.connect(
     address,
     {
-      open: () => connection.send(JSON.stringify(hello), { text: 'GET /members', shape: 'request' }),
+      open: () => connection.send(JSON.stringify(hello), { method: 'GET', target: '/members', shape: 'request' }),
       message: (payload) => {
         const welcome = parseWelcome(payload);
         answered.resolve(welcome === undefined || 'refused' in welcome ? undefined : welcome.info);

@@ -233,10 +233,10 @@ describe('a vote', () => {
     await cluster.elect();
     await cluster.sim.runFor(SECOND);
     const { trace } = cluster.sim;
-    const vote = trace.find((event) => event.kind === 'packet' && event.label?.text.startsWith('MsgVoteResp') === true);
+    const vote = trace.find((event) => event.kind === 'packet' && event.label?.method === 'MsgVoteResp');
     const voter = vote?.kind === 'packet' ? vote.from : '';
     const asked = trace.find(
-      (event) => event.kind === 'packet' && event.to === voter && /^MsgVote\b/.test(event.label?.text ?? ''),
+      (event) => event.kind === 'packet' && event.to === voter && event.label?.method === 'MsgVote',
     );
     const from = asked?.kind === 'packet' ? (asked.arrives ?? Infinity) : Infinity;
     const fsync = trace.find((event) => event.at >= from && event.kind === 'fsync' && event.process === voter);

@@ -1,5 +1,13 @@
 // Sends Raft's messages over one connection to each member. Models server/etcdserver/api/rafthttp
-import type { Address, CloseReason, Connection, ConnectionHandlers, Env, Micros } from '../../../sim/env.ts';
+import type {
+  Address,
+  CloseReason,
+  Connection,
+  ConnectionHandlers,
+  Env,
+  MessageLabel,
+  Micros,
+} from '../../../sim/env.ts';
 import { MILLISECOND, SECOND } from '../../../sim/env.ts';
 import { RpcFailure } from '../../../sim/net/http.ts';
 import type { MemberId, Message } from '../raft/types.ts';
@@ -115,7 +123,7 @@ export class Peers {
         if (hello !== undefined) return this.receive(connection, hello, payload, read);
         hello = parseHello(payload);
         const welcome = hello === undefined ? { refused: 'EOF' } : this.welcome(hello);
-        connection.send(JSON.stringify(welcome), { text: 'peer', shape: 'answer' });
+        connection.send(JSON.stringify(welcome), { summary: 'peer', shape: 'answer' });
         if ('refused' in welcome) connection.close();
       },
       close: (_, tls) => {
@@ -168,7 +176,8 @@ export class Peers {
     if (hello.wants !== 'raft' || this.known.isRemoved(hello.from)) return connection.close();
     const message = read(payload);
     this.handlers.message(message);
-    if (message.type === 'MsgSnap') connection.send(SNAPSHOT_RECEIVED, { text: 'snapshot received', shape: 'answer' });
+    if (message.type === 'MsgSnap')
+      connection.send(SNAPSHOT_RECEIVED, { summary: 'snapshot received', shape: 'answer' });
   }
 
   send(message: Message): void {
@@ -180,7 +189,7 @@ export class Peers {
   }
 
   private transmit(peer: Peer, message: Message): void {
-    peer.connection?.send(peer.write(message), { text: labelOf(message), shape: shapeOf(message) });
+    peer.connection?.send(peer.write(message), labelOf(message));
   }
 
   private hello(to: MemberId): string {
@@ -195,7 +204,7 @@ export class Peers {
       const connection = env.connect(
         peer.address,
         {
-          open: () => connection.send(this.hello(peer.id), { text: 'peer', shape: 'request' }),
+          open: () => connection.send(this.hello(peer.id), { summary: 'peer', shape: 'request' }),
           message: (payload) => this.welcomed(peer, connection, payload),
           close: (reason, tls) => {
             if (peer.connection === connection) this.unreachable(peer, reason, tls);
@@ -293,12 +302,12 @@ export class Peers {
     const connection = this.env.connect(
       peer.address,
       {
-        open: () => connection.send(this.hello(peer.id), { text: 'peer', shape: 'request' }),
+        open: () => connection.send(this.hello(peer.id), { summary: 'peer', shape: 'request' }),
         message: (payload) => {
           if (welcome) return finish(false);
           if (this.checkWelcome(payload) !== undefined) return finish(true);
           welcome = true;
-          connection.send(encodeMessage(message), { text: labelOf(message), shape: 'request' });
+          connection.send(encodeMessage(message), labelOf(message));
         },
         close: () => finish(true),
       },
@@ -334,29 +343,27 @@ export class Peers {
   }
 }
 
-function labelOf(message: Message): string {
+function labelOf(message: Message): MessageLabel {
+  const method = message.type;
+  const shape = method.endsWith('Resp') ? 'answer' : 'request';
   switch (message.type) {
     case 'MsgApp': {
       const first = message.entries[0];
       const last = message.entries.at(-1);
-      if (first === undefined || last === undefined) return `MsgApp commit ${message.commit}`;
-      return first === last ? `MsgApp ${first.index}` : `MsgApp ${first.index}..${last.index}`;
+      if (first === undefined || last === undefined) return { method, shape, commit: message.commit };
+      return { method, shape, firstIndex: first.index, index: last.index };
     }
     case 'MsgAppResp':
-      return `MsgAppResp ${message.index}${message.reject ? ' rejected' : ''}`;
+      return { method, shape, index: message.index, rejected: message.reject };
     case 'MsgVote':
     case 'MsgPreVote':
-      return `${message.type} term ${message.term}`;
+      return { method, shape, term: message.term };
     case 'MsgVoteResp':
     case 'MsgPreVoteResp':
-      return `${message.type} term ${message.term}${message.reject ? ' rejected' : ''}`;
+      return { method, shape, term: message.term, rejected: message.reject };
     case 'MsgSnap':
-      return `MsgSnap ${message.snapshot.index}`;
+      return { method, shape, index: message.snapshot.index };
     default:
-      return message.type;
+      return { method, shape };
   }
-}
-
-function shapeOf({ type }: Message): 'request' | 'answer' {
-  return type.endsWith('Resp') ? 'answer' : 'request';
 }

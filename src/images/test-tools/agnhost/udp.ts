@@ -19,7 +19,7 @@ export function serveDatagrams(task: Task, port: number): () => void {
                 ? words.join(' ')
                 : undefined;
         if (answer === undefined) log(`Unknown UDP command received from ${from}: ${text}`);
-        else socket.send(from, answer, { protocol: 'pod', text: answer.slice(0, 40), shape: 'answer' });
+        else socket.send(from, answer, { protocol: 'pod', summary: answer.slice(0, 40), shape: 'answer' });
       },
     },
     `${task.env.ip}:${port}`,
@@ -41,7 +41,7 @@ export async function askDatagram(
     message: (answer) => done.resolve({ answer }),
     refused: () => done.resolve({ failure: 'refused' }),
   });
-  socket.send(address, request, { protocol: 'pod', text: request.slice(0, 40), shape: 'request' });
+  socket.send(address, request, { protocol: 'pod', summary: request.slice(0, 40), shape: 'request' });
   try {
     return await task.wait(done.promise);
   } finally {

@@ -33,7 +33,7 @@ export function electionSteps({ history }: Records, won: ElectionSpan): EtcdStep
   const { before, timedOut, stood, handover, votes } = campaignOf(history, won);
   const sent = (type: string, label: string, since: Micros): Messages => {
     const packets = between(history.electionPackets, since, won.at).filter(
-      (packet) => hostOf(packet.from) === actor && packet.label?.text.split(' ')[0] === type,
+      (packet) => hostOf(packet.from) === actor && packet.label?.method === type,
     );
     return { label, pairs: packets.map(({ to }) => [actor, hostOf(to)]) };
   };
