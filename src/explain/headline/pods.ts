@@ -17,6 +17,7 @@ import { counted } from '../../observe/selectors/words.ts';
 import { pressureText } from '../answers/reported.ts';
 import { quoted, Rank, sentences, timeOf, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { failedVisits } from './visits.ts';
+import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 
 /** The newest pods stand for all others, so that a large cluster costs no more. */
 const MAX_PODS = 12;
@@ -60,14 +61,14 @@ export function headlineOfPod(moment: Moment, view: PodView, count: number): Hea
   const verb = (one: string, many: string): string => `${who} ${count === 1 ? one : many}`;
   const subject = { kind: 'pod', uid: view.uid, key: view.key, host: view.node } as const;
   const problem = problemOf(moment, view, stored, verb);
-  const isSystem = view.namespace === 'kube-system';
+  const isAddOn = isSystem(view.namespace);
   const since = timeOf(moment, conditionOf(pod.status?.conditions, 'Ready')?.lastTransitionTime) ?? view.createdAt;
   const isOld = moment.now - (view.shape === 'unready' ? since : view.createdAt) > OLD_PROBLEM_AGE;
   if (problem !== undefined) {
     const more = sentences(problem.more, pressureText(world, view.uid, view.node)) || undefined;
-    return { rank: isSystem || isOld ? Rank.lasting : Rank.pods, bad: true, subject, ...problem, more };
+    return { rank: isAddOn || isOld ? Rank.lasting : Rank.pods, bad: true, subject, ...problem, more };
   }
-  if (isSystem) return undefined;
+  if (isAddOn) return undefined;
   const says = `${verb('is', 'are')} starting.`;
   const more = view.shape === 'unready' ? 'A Pod receives traffic only once it is Ready.' : undefined;
   return { topic: 'starting', rank: Rank.progress, bad: false, says, more, subject, waits: true };

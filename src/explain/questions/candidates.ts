@@ -1,13 +1,14 @@
 // Subjects for the list of all questions, the most interesting first.
 import { outcomeOf, type VisitOutcome } from '../../api/visitors.ts';
 import { etcdLeader, leaseHolder } from '../../observe/model/leaders.ts';
-import { PREFIX } from '../../observe/store/stored.ts';
+import { partsOfKey, PREFIX } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { uidOf } from '../../observe/model/writes.ts';
 import { believers } from '../../observe/selectors/beliefs.ts';
 import type { Facts } from './question.ts';
 import { podIn } from './chain.ts';
+import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 
 /** The list looks at no more subjects of one kind. */
 const MAX_CANDIDATES = 20;
@@ -18,10 +19,10 @@ export function podTarget(write: Revision): Target {
 
 /** The last write of each pod, also of deleted ones: the user's pods first, and among them the newest. */
 export function lastPodWrites({ history }: Facts): Revision[] {
-  const isSystem = ({ key }: Revision): number => Number(key.startsWith(`${PREFIX.pods}kube-system/`));
+  const rankOf = ({ key }: Revision): number => Number(isSystem(partsOfKey(key).namespace ?? ''));
   return [...history.byKey]
     .flatMap(([key, writes]) => (key.startsWith(PREFIX.pods) ? writes.slice(-1) : []))
-    .sort((a, b) => isSystem(a) - isSystem(b) || b.at - a.at);
+    .sort((a, b) => rankOf(a) - rankOf(b) || b.at - a.at);
 }
 
 /** `has`: a quick test of the pod's text, which is undefined after its deletion. */

@@ -1,6 +1,6 @@
 import type { CommandChain } from '../../observe/model/command-chains.ts';
 import { MAX_WRITES, type Command } from '../../observe/model/commands.ts';
-import { termAt } from '../../observe/model/fold-raft.ts';
+import { entryFate, hasEntry } from '../../observe/model/raft-entries.ts';
 import type { History } from '../../observe/model/history.ts';
 import { partsOfKey, PREFIX } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
@@ -60,18 +60,6 @@ function chainOf({ world, history }: Facts, id: string): CommandChain | undefine
   return { ...end, packets: chain.packets.filter(isPast), writes: chain.writes.filter(isPast) };
 }
 
-/**
- * The state of a proposed Raft entry. It starts as `open` and moves to one of the other two:
- * - open: no member's commit index has reached it, so it may still commit.
- * - committed: the entry committed at its index has its term. It may have changed nothing, for example after a conflict.
- * - replaced: an entry from another term was committed at its index.
- */
-function proposalState({ members, entries }: World, { index, term }: Proposal): 'committed' | 'replaced' | 'open' {
-  const member = [...members.values()].find(({ commit: committed }) => committed >= index);
-  if (member === undefined) return 'open';
-  return (termAt(member, index) ?? entries.get(index)?.term ?? term) === term ? 'committed' : 'replaced';
-}
-
 function outcomeOf(facts: Facts, command: Command): Finding {
   const { world, history } = facts;
   const { id, at, action } = command;
@@ -84,8 +72,7 @@ function outcomeOf(facts: Facts, command: Command): Finding {
     ({ cause, text = '' }) => cause === id && isOwn(text.replace(/^\S+ /, '')),
   );
   const stuck = proposals.findLast(
-    (proposal) =>
-      proposalState(world, proposal) !== 'committed' && !writes.some((write) => write.index >= proposal.index),
+    (proposal) => entryFate(world, proposal) !== 'committed' && !writes.some((write) => write.index >= proposal.index),
   );
   const write = writes[0];
   const hops = chain === undefined ? [] : requestSteps(chain);
@@ -165,10 +152,10 @@ function verdictOf(world: World, { writes, isCut, stuck, chain, isUnsure }: Outc
   const earlier =
     writes.length === 0 ? [] : [`etcd committed ${counted(writes.length, 'earlier write')} from this command.`];
   if (stuck !== undefined) {
-    const { index, term, member } = stuck;
-    if (proposalState(world, stuck) === 'replaced')
+    const { index, member } = stuck;
+    if (entryFate(world, stuck) === 'replaced')
       return [`No: ${member} appended it as entry ${index}, but a later leader overwrote that entry.`, ...earlier];
-    const holders = [...world.members.values()].filter((peer) => termAt(peer, index) === term).map(({ host }) => host);
+    const holders = [...world.members.values()].filter((peer) => hasEntry(peer, stuck)).map(({ host }) => host);
     return [
       `Not yet: entry ${index} is stored on ${listed(holders) || 'no member'}, and no leader has confirmed that a majority has it.`,
       'It may still be committed, even after the command has failed.',

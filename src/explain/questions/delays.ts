@@ -14,6 +14,7 @@ import { podWrites } from './scheduling.ts';
 import { heartbeatGapAt, heartbeatGapSteps, type HeartbeatGap } from './heartbeat-gap.ts';
 import { causesOf, makeStep, waitStep } from './steps.ts';
 import { podIn, heartbeatGapBehind } from './chain.ts';
+import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 
 /** The current heartbeat gap on the subject's node, or the one that caused its eviction. */
 function heartbeatGapOf(facts: Facts, subject: Subject): HeartbeatGap | undefined {
@@ -59,14 +60,14 @@ export const delays: Question = {
 
 /** The pod with the shortest toleration among those that the node had when it fell silent. */
 function firstToBeEvicted({ world, history }: Facts, { node, noticed }: HeartbeatGap): Partial<Pod> | undefined {
-  const isSystem = ({ metadata }: Partial<Pod>): number => Number(metadata?.namespace === 'kube-system');
+  const rankOf = ({ metadata }: Partial<Pod>): number => Number(isSystem(metadata?.namespace ?? ''));
   const at = noticed?.at ?? world.now;
   return [...history.byKey]
     .flatMap(([key, writes]) => (key.startsWith(PREFIX.pods) ? (writes.findLast((write) => write.at <= at) ?? []) : []))
     .filter(({ value }) => value?.includes(`"nodeName":"${node}"`))
     .map(podIn)
     .filter((pod) => pod.spec?.nodeName === node && !pod.metadata?.deletionTimestamp && tolerationOf(pod) < Infinity)
-    .sort((a, b) => isSystem(a) - isSystem(b) || tolerationOf(a) - tolerationOf(b))[0];
+    .sort((a, b) => rankOf(a) - rankOf(b) || tolerationOf(a) - tolerationOf(b))[0];
 }
 
 const CONTROLLER = 'node-lifecycle-controller';

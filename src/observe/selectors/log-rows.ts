@@ -3,6 +3,7 @@ import { lastIndex, termAt } from '../model/fold-raft.ts';
 import type { History } from '../model/history.ts';
 import { PREFIX } from '../store/stored.ts';
 import type { MemberState, Revision, World } from '../model/world.ts';
+import { entryState } from '../model/raft-entries.ts';
 
 export interface LogRow {
   readonly index: number;
@@ -105,8 +106,9 @@ function isRenewal(text: string, written: Revision | undefined): boolean {
 export function cellOf(member: MemberState | undefined, host: string, index: number): LogCell {
   if (member === undefined) return { host, sent: false };
   const term = termAt(member, index);
-  if (term === undefined) return { host, sent: false, ...(index <= member.commit ? { old: true } : {}) };
-  return { host, term, sent: index > member.durable && index > member.commit };
+  const state = entryState(member, index);
+  if (term === undefined) return { host, sent: false, ...(state === 'committed' ? { old: true } : {}) };
+  return { host, term, sent: state === 'in memory' };
 }
 
 function revisionsByIndex(history: History, first: number): Map<number, Revision> {

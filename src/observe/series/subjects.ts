@@ -7,10 +7,12 @@ import { nameIn, objectOf, PREFIX, readAs } from '../store/stored.ts';
 import { CONTROL_PLANE, kindOf, VISITORS } from './choice.ts';
 import { applicationOf } from './levels.ts';
 import { addressTrack, type Series } from './series.ts';
+import { isSystem } from '../selectors/system-namespaces.ts';
 
 const CONTROL_PROGRAMS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'load-balancer'];
 
-export const isSystem = (subject: string): boolean => subject.includes('/kube-system/');
+/** An application's subject is `kind/namespace/name`. */
+export const isAddOn = (subject: string): boolean => isSystem(subject.split('/')[1] ?? '');
 
 export const subjectsOf = ({ tracks }: Series): string[] =>
   [...tracks.keys()].filter((name) => !name.startsWith(addressTrack('')));
@@ -19,7 +21,7 @@ export const subjectsOf = ({ tracks }: Series): string[] =>
 export function usualSubject(series: Series): string {
   const best = (subjects: string[]): string | undefined =>
     sortBy(
-      subjects.filter((one) => kindOf(one) === 'application' && !isSystem(one)),
+      subjects.filter((one) => kindOf(one) === 'application' && !isAddOn(one)),
       (one) => Number(!series.tracks.get(one)?.at(-1)?.values.size),
       (one) => Number(!one.includes('/default/')),
     )[0];

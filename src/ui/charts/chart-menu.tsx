@@ -5,7 +5,7 @@ import { csvOf } from '../../explain/charts/texts.ts';
 import { sortBy } from '../../lib/order.ts';
 import { kindOf } from '../../observe/series/choice.ts';
 import { MAX_POINTS } from '../../observe/series/series.ts';
-import { isSystem, subjectsOf } from '../../observe/series/subjects.ts';
+import { isAddOn, subjectsOf } from '../../observe/series/subjects.ts';
 import { nameIn } from '../../observe/store/stored.ts';
 import { CommandMenu } from '../commands/command-menu.tsx';
 import type { Command } from '../commands/registry.ts';
@@ -37,10 +37,10 @@ export function ChartMenu({ sources, sheet, flags }: Props): ReactNode {
   ];
   const groups = [
     charts.length > 0 ? saves : [],
-    group((one) => kindOf(one) === 'application' && !isSystem(one)),
+    group((one) => kindOf(one) === 'application' && !isAddOn(one)),
     group((one) => kindOf(one) === one),
     group((one) => kindOf(one) === 'machine'),
-    group(isSystem),
+    group(isAddOn),
   ];
   const name = nameIn(subjectText(subject));
   return (

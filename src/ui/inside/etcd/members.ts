@@ -7,6 +7,7 @@ import type { MemberState, World } from '../../../observe/model/world.ts';
 import { memberRows } from '../../../observe/selectors/etcd-members.ts';
 import { outageOf, type Outage } from '../parts/outage.ts';
 import type { EtcdStep } from './episodes.ts';
+import { entryState, hasEntry, type EntryState } from '../../../observe/model/raft-entries.ts';
 
 const COLUMNS = 8;
 /** Columns after the entry of interest, or after the commit line. */
@@ -16,7 +17,7 @@ export interface Cell {
   readonly index: number;
   /** Undefined: the member lacks the entry, or has it only in a snapshot. */
   readonly term: number | undefined;
-  readonly state: 'missing' | 'in memory' | 'on disk' | 'committed';
+  readonly state: EntryState;
   /** The term of the entry that was just overwritten here. */
   readonly lostTerm: number | undefined;
 }
@@ -50,18 +51,12 @@ export function membersAt(world: World, { entry, overwrite }: EtcdStep): Member[
     const cells = Array.from({ length: COLUMNS }, (_, column): Cell => {
       const index = first + column;
       const lostTerm = overwrite?.host === member.host ? overwrite.terms[index - overwrite.index] : undefined;
-      return { index, term: termAt(member, index), state: stateOf(member, index), lostTerm };
+      return { index, term: termAt(member, index), state: entryState(member, index), lostTerm };
     });
     const hasTimer = outage === undefined && member.role !== 'leader' && member.role !== 'learner';
     const timer = hasTimer ? timerShare(world.now, member.heardAt, member.electionTimeout) : 0;
     return { ...member, outage, timer, lastIndex: lastIndex(member), cells };
   });
-}
-
-function stateOf(member: MemberState, index: number): Cell['state'] {
-  if (index <= member.commit) return 'committed';
-  if (index > lastIndex(member)) return 'missing';
-  return index <= member.durable ? 'on disk' : 'in memory';
 }
 
 export function tallyAt(world: World, { votes, entry }: EtcdStep): Tally {
@@ -76,7 +71,7 @@ export function tallyAt(world: World, { votes, entry }: EtcdStep): Tally {
   if (entry) {
     const holders = voters
       .flatMap((host) => world.members.get(host) ?? [])
-      .filter((member) => termAt(member, entry.index) === entry.term && member.durable >= entry.index);
+      .filter((member) => hasEntry(member, entry) && member.durable >= entry.index);
     return tally(`Entry ${entry.index} of term ${entry.term} on disk`, holders.length);
   }
   const obstacle = etcdObstacle(world);
