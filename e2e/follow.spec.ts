@@ -1,7 +1,7 @@
 // "Follow my command": one sentence for each hop, with the map at its moment.
 import { expect, test } from '@playwright/test';
 import { boxOf, openPaused, run, RUNNING_PODS, SMALL } from './cluster-page.ts';
-import { passTime } from './session.ts';
+import { passTime, passTimeUntil } from './session.ts';
 
 test('a user steps through the chain of a command with buttons and keys', async ({ page }) => {
   const cluster = await openPaused(page, SMALL);
@@ -78,4 +78,16 @@ test('a user steps through the chain of a command with buttons and keys', async 
     );
   };
   await expect.poll(distanceToPod).toBeLessThan(2);
+
+  // The journey stays in the past, so the page has to say what breaks in the present.
+  const meanwhile = page.getByRole('status').filter({ hasText: 'Meanwhile' });
+  await expect(meanwhile).toHaveCount(0);
+  // A typed command would end the journey. This fault arrives like one from a script that is still running.
+  await page.evaluate(() => window.kubarium.session()?.input({ kind: 'fault', command: 'power-off worker-2' }));
+  await passTimeUntil(meanwhile);
+  await expect(meanwhile).toContainText('worker-2 is off');
+  await expect(request).toContainText('The iptables rules on worker-1');
+  await page.getByRole('button', { name: 'Show the present' }).click();
+  await expect(request).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'story' })).toContainText('worker-2 is off');
 });

@@ -9,6 +9,8 @@ import { ProveButton } from '../proof/prove-button.tsx';
 import { standInCommand } from '../selectors/command-lines.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useSlowNow } from '../session/use-world.ts';
+import { stopFollowing } from '../follow/open.ts';
 import { useGuide, useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
 import css from './headline-bar.module.css';
@@ -25,6 +27,7 @@ interface Props {
 /** The large sentence under the map. */
 export function HeadlineBar({ children, calm, tools }: Props): ReactNode {
   const { headline, now } = useHeadline();
+  const isFollowing = useView((view) => view.follow !== undefined);
   const rest = sentences(restOf(headline, now), causeOf(headline));
   const text = sentences(headline.says, rest);
   return (
@@ -39,6 +42,7 @@ export function HeadlineBar({ children, calm, tools }: Props): ReactNode {
           <Buttons headline={headline} />
           {tools}
         </div>
+        {isFollowing && <PresentProblem />}
       </section>
       <ProofLayer />
       <Announcer
@@ -46,6 +50,34 @@ export function HeadlineBar({ children, calm, tools }: Props): ReactNode {
         text={text}
       />
     </>
+  );
+}
+
+/** A journey shows a moment of the past in the status line's place, while the cluster goes on and may break. */
+function PresentProblem(): ReactNode {
+  const run = useRun();
+  const now = useSlowNow();
+  const veil = useVeil();
+  const { model, status } = run.trace.getState().live;
+  const epoch = run.options.recording?.epoch ?? run.options.epoch;
+  const moment = {
+    world: model.world,
+    history: model.history,
+    now,
+    epoch,
+    fresh: freshAt(status.running ? status.speed : 1),
+  };
+  const { bad, says } = veiled(headlineOf(moment), moment, veil);
+  if (!bad) return null;
+  return (
+    <div className={`${css.headline} ${css.bad} ${css.meanwhile}`} role="status">
+      <p>
+        Meanwhile: <strong>{says}</strong>
+      </p>
+      <button type="button" onClick={() => stopFollowing(run)}>
+        Show the present
+      </button>
+    </div>
   );
 }
 
