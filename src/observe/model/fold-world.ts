@@ -147,7 +147,8 @@ function processAfter(before: ProcessState | undefined, event: Of<'process'>): P
   const state = event.state === 'paused' ? 'paused' : 'running';
   const { ip, ownWorker } = event;
   const kept = before?.skipsElection && before.state !== 'exited' && { skipsElection: before.skipsElection };
-  return { ...kept, id, host, program, pid, ip, ownWorker, state, since: event.at, ...parent };
+  const startedAt = event.state === 'started' ? event.at : before?.startedAt;
+  return { ...kept, id, host, program, pid, ip, ownWorker, state, startedAt, since: event.at, ...parent };
 }
 
 function foldNote(world: World, at: number, source: string, note: TraceNote): Slice | undefined {

@@ -19,17 +19,30 @@ export const COMPONENTS: Readonly<Record<string, string>> = {
 /** Upstream's default for `--leader-elect-lease-duration`. */
 const LEASE_SECONDS = 15;
 
-/**
- * The host whose process leads by the component's Lease. It leads from the moment it acquires the Lease until it loses it, stops, or
- * has not renewed it for the lease duration. The Lease names its holder as `host_uid`.
- */
-export function leaseHolder(world: World, component: string): string | undefined {
+/** A component's Lease, as long as it keeps the other replicas waiting. */
+export interface Lease {
+  readonly host: string;
+  readonly expiresAt: Micros;
+  /** The process that acquired it has ended. Its successor on the same machine has a new identity, and waits like the others. */
+  readonly isOrphaned: boolean;
+}
+
+/** Undefined: the Lease is released or has expired. It names its holder as `host_uid`. */
+export function leaseOf(world: World, component: string): Lease | undefined {
   const stored = world.objects.get(`${PREFIX.leases}kube-system/${component}`);
   if (stored === undefined) return undefined;
   const { holderIdentity = '', leaseDurationSeconds = LEASE_SECONDS } = readAs('leases', stored).spec ?? {};
   const [host = ''] = holderIdentity.split('_');
-  const isLate = world.now - stored.at > leaseDurationSeconds * SECOND;
-  return host === '' || isLate || processOf(world, host, component)?.state === 'exited' ? undefined : host;
+  const expiresAt = stored.at + leaseDurationSeconds * SECOND;
+  if (host === '' || world.now > expiresAt) return undefined;
+  const process = processOf(world, host, component);
+  return { host, expiresAt, isOrphaned: process?.state === 'exited' || (process?.startedAt ?? 0) > stored.at };
+}
+
+/** The host whose process leads. It does so from the moment it acquires the Lease until it loses it, stops, or lets it expire. */
+export function leaseHolder(world: World, component: string): string | undefined {
+  const lease = leaseOf(world, component);
+  return lease?.isOrphaned === false ? lease.host : undefined;
 }
 
 /** Whether this replica works without a Lease, because its leader election is turned off. */

@@ -112,6 +112,8 @@ export interface ProcessState {
   readonly skipsElection?: true;
   readonly state: 'running' | 'paused' | 'exited';
   readonly since: Micros;
+  /** Unlike `since`, a pause doesn't change it. */
+  readonly startedAt?: Micros | undefined;
   /** Of an exited process: when its last run began. Earlier runs have the same ID. */
   readonly ranFrom?: Micros;
   readonly code?: number;

@@ -157,6 +157,20 @@ describe('the scheduler', () => {
     expect(story().steps).toMatchObject([{ stage: 'queue', text: expect.stringContaining(`${leader} is paused`) }]);
     run.cluster.fault('heal all');
   });
+
+  it('shows no leader while the Lease of a killed one runs out, although its container has restarted', async () => {
+    await wait(5);
+    const [leader] = (await get('lease -n kube-system kube-scheduler')).spec.holderIdentity.split('_');
+    run.cluster.fault(`kill ${leader}/kube-scheduler`);
+    await run.apply(pod('later', '1m'));
+    await wait(5);
+    const instances = () => instancesOf(run.model.world, 'kube-scheduler');
+    expect(instances().map(({ role, outage }) => role ?? outage)).toEqual([undefined, undefined, undefined]);
+    expect(story().steps[0].text).toMatch(`${leader} stopped without releasing its Lease, which expires in 0:0`);
+    await wait(20);
+    expect(instances().filter(({ role }) => role === 'leader')).toHaveLength(1);
+    expect((await get('pod later')).spec.nodeName).toBeDefined();
+  });
 });
 
 describe('a node', () => {
@@ -328,6 +342,21 @@ it('shows replicas without leader election as active', async () => {
   single.cluster.fault('pause cp-1/kube-scheduler');
   await single.type('sleep 1');
   expect(leaderObstacle(world, 'kube-scheduler')).toMatchObject({ state: 'paused' });
+});
+
+it('keeps the passes of two active controller managers apart', async () => {
+  const two = await Watched.boot({ controlPlanes: 2, workers: 1 });
+  const edit =
+    'sudo sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-controller-manager.yaml';
+  await two.type(
+    `ssh cp-1 ${edit}`,
+    `ssh cp-2 ${edit}`,
+    'sleep 50',
+    'kubectl create deployment web --image=nginx',
+    'sleep 5',
+  );
+  for (const host of ['cp-1', 'cp-2'])
+    expect(controllersStory(two.model, `${host}/kube-controller-manager`).pass.source).toMatch(`${host}/`);
 });
 
 describe('etcd', () => {

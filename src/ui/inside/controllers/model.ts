@@ -7,6 +7,7 @@ import { SECOND } from '../../../sim/env.ts';
 import type { Choice } from '../parts/choices.tsx';
 import { instancesOf } from '../parts/outage.ts';
 import { MAX_SUBJECTS, type Records, type Step, type Story } from '../parts/story.ts';
+import { hostOf } from '../../../observe/model/world.ts';
 
 const MANAGER = 'kube-controller-manager';
 /** One change sets off several controllers within this time. */
@@ -28,7 +29,7 @@ export interface ControllersStory extends Story<LoopStep> {
 
 const subjectOf = (pass: Reconcile) => ({
   id: recordSubject(pass),
-  label: `${pass.controller} ${pass.key} (${instant(pass.at)})`,
+  label: `${pass.controller} ${pass.key} (${hostOf(pass.source)}, ${instant(pass.at)})`,
 });
 const differenceIn = ({ detail }: Reconcile) => detail?.compared.find(({ desired, current }) => desired !== current);
 
@@ -36,13 +37,13 @@ const differenceIn = ({ detail }: Reconcile) => detail?.compared.find(({ desired
 export function controllersStory({ world, history }: Records, id: string | undefined): ControllersStory {
   const passes = [...history.reconciles.values()].flat().sort((a, b) => b.at - a.at);
   const programOf = ({ source }: Reconcile): string => world.processes.get(source)?.program ?? MANAGER;
+  const replicaOf = (pass: Reconcile): string => `${hostOf(pass.source)}/${programOf(pass)}`;
   const [host, chosenProgram] = id?.split('/') ?? [];
   const replica =
     chosenProgram === undefined ? undefined : instancesOf(world, chosenProgram).find((other) => other.host === host);
   const idle = replica && (replica.outage ?? (replica.role ? undefined : 'a standby'));
   const candidates = passes.filter(
-    (other) =>
-      id === undefined || id === recordSubject(other) || id === other.controller || chosenProgram === programOf(other),
+    (other) => id === undefined || id === recordSubject(other) || id === other.controller || id === replicaOf(other),
   );
   const pass = idle ? undefined : mostTelling(candidates);
   const newest = passes.filter((other) => history.reconciles.get(other.controller)?.at(-1) === other);

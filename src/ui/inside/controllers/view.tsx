@@ -7,6 +7,7 @@ import { Stepper } from '../parts/stepper.tsx';
 import { useStory } from '../parts/use-story.ts';
 import css from './controllers.module.css';
 import { controllersStory, LOOP, type ControllersStory, type LoopStep } from './model.ts';
+import { hostOf } from '../../../observe/model/world.ts';
 
 const MAX_CONTROLLERS = 5;
 const MAX_SQUARES = 16;
@@ -65,7 +66,7 @@ function Loop({
         {arrowTo(0)}
         <small>watch</small>
       </p>
-      <b className={css.name}>{idle ?? pass?.controller}</b>
+      <b className={css.name}>{idle ?? (pass && `${pass.controller} on ${hostOf(pass.source)}`)}</b>
       <p className={css.write}>
         {arrowTo(3)}
         <small>write</small>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useWorld } from '../../session/use-world.ts';
-import { instancesOf } from './outage.ts';
+import { instancesOf, leaseWaitText } from './outage.ts';
 import css from './shapes.module.css';
 import { TargetButton } from './shapes.tsx';
 
@@ -12,7 +12,8 @@ interface Props {
 
 /** A component's replicas as they are now, whichever step is shown. Faults can be dropped on them. */
 export function Instances({ program, idle }: Props): ReactNode {
-  const world = useWorld('machines');
+  const world = useWorld('machines', 'objects');
+  const wait = leaseWaitText(world, program);
   return (
     <div className={css.instances} role="group" aria-label={program}>
       <small>{`${program} now`}</small>
@@ -26,6 +27,7 @@ export function Instances({ program, idle }: Props): ReactNode {
           {`${host}: ${role === 'leader' && outage ? 'leader, ' : ''}${outage ?? role ?? idle}`}
         </TargetButton>
       ))}
+      {wait !== undefined && <small>{`${wait}.`}</small>}
     </div>
   );
 }

@@ -1,5 +1,6 @@
-import { leaseHolder, processOf, skipsElection } from '../../../observe/model/leaders.ts';
+import { leaseHolder, leaseOf, processOf, skipsElection } from '../../../observe/model/leaders.ts';
 import type { World } from '../../../observe/model/world.ts';
+import { duration } from '../../../observe/selectors/time-text.ts';
 
 export type Outage = 'powered off' | 'paused' | 'not running';
 
@@ -28,4 +29,11 @@ export function instancesOf(world: World, program: string): Instance[] {
     role: skipsElection(world, host, program) ? 'active' : host === leader ? 'leader' : undefined,
     outage: outageOf(world, host, program),
   }));
+}
+
+/** Why no replica leads yet, although the old leader is gone. */
+export function leaseWaitText(world: World, program: string): string | undefined {
+  const lease = leaseOf(world, program);
+  if (lease?.isOrphaned !== true) return undefined;
+  return `The leader on ${lease.host} stopped without releasing its Lease, which expires in ${duration(lease.expiresAt - world.now)}`;
 }

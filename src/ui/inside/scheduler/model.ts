@@ -4,7 +4,7 @@ import { objectAt, type Observed } from '../../../observe/model/writes.ts';
 import { isSystem } from '../../../observe/selectors/system-namespaces.ts';
 import { nameIn, PREFIX, readAs } from '../../../observe/store/stored.ts';
 import type { Micros } from '../../../sim/env.ts';
-import { instancesOf, type Instance } from '../parts/outage.ts';
+import { instancesOf, leaseWaitText } from '../parts/outage.ts';
 import { lastVersion } from '../parts/pods.ts';
 import { MAX_SUBJECTS, type Story, type Subject } from '../parts/story.ts';
 import { cycleSteps, type SchedulerStep } from './steps.ts';
@@ -33,14 +33,13 @@ export function schedulerStory(records: Observed, uid: string | undefined): Sche
   const subject = uid === undefined ? pods[0] : pods.find(({ id }) => id === uid);
   const pod = subject && lastVersion(records, subject);
   const cycles = history.schedules.get(subject?.id ?? '') ?? [];
-  const instances = instancesOf(world, PROGRAM);
   return {
     subjects: pods.slice(0, MAX_SUBJECTS),
     subject,
     steps:
       pod && cycles.length > 0
         ? cycleSteps(records, pod, cycles)
-        : [{ stage: 'queue', ...withoutCycle(pod, uid, instances) }],
+        : [{ stage: 'queue', ...withoutCycle(pod, uid, world) }],
     pending: pods.filter(({ queue }) => queue !== undefined),
     pod,
     colour: colourOf(world, revisionOf(pod ?? {})),
@@ -88,7 +87,7 @@ function podSubjects({ world, history }: Observed): PodSubject[] {
 function withoutCycle(
   pod: Partial<Pod> | undefined,
   uid: string | undefined,
-  instances: readonly Instance[],
+  world: Observed['world'],
 ): Omit<SchedulerStep, 'stage'> {
   if (pod === undefined)
     return uid === undefined
@@ -115,6 +114,7 @@ function withoutCycle(
       text: 'The default scheduler ignores Pods that ask for a different scheduler.',
     };
   const title = `${name} is waiting for the scheduler.`;
+  const instances = instancesOf(world, PROGRAM);
   const leader = instances.find(({ role }) => role === 'leader');
   if (instances.some(({ role, outage }) => role && !outage))
     return { title, text: 'No scheduling cycle is on record for it yet.' };
@@ -124,8 +124,10 @@ function withoutCycle(
       failed: true,
       text: 'No scheduler is working, so new Pods stay Pending. Running Pods are not affected.',
     };
-  const problem = leader ? `The leader on ${leader.host} is ${leader.outage}` : 'No running scheduler holds the Lease';
-  return { title, failed: true, text: `${problem}, and a standby does nothing until it acquires the Lease.` };
+  const problem = leader
+    ? `The leader on ${leader.host} is ${leader.outage}`
+    : (leaseWaitText(world, PROGRAM) ?? 'No running scheduler holds the Lease');
+  return { title, failed: true, text: `${problem}. A standby does nothing until it acquires the Lease.` };
 }
 
 function constraintsOf(records: Observed, { metadata, spec }: Partial<Pod>, at: Micros): string[] {
