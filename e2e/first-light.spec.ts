@@ -13,6 +13,7 @@ import {
   showPanel,
   type ClusterPage,
 } from './cluster-page.ts';
+import { crossedLabels } from './map-lines.ts';
 import { passTime, passTimeUntil, resumeRun, statusOf, terminateWorker, workersOf } from './session.ts';
 
 let cluster: ClusterPage;
@@ -155,6 +156,14 @@ test('dragging a machine away cuts it off: both ways, outgoing (Shift), incoming
     await page.getByRole('button', { name: /^Heal: / }).click();
     await expect(page.getByRole('button', { name: /^Heal: / })).toHaveCount(0);
   }
+});
+
+test('Cut network on the line between two etcd members cuts only that link', async () => {
+  const line = await boxOf(cluster.target('link:cp-1|cp-2'));
+  await dropFault(cluster, 'partition', line, { x: 0.8, y: 0.5 });
+  await expect(page.locator('[data-cut]')).toHaveAttribute('data-cut', 'cp-1|cp-2');
+  expect(await crossedLabels(page)).toEqual([]);
+  await page.getByRole('button', { name: /^Heal: / }).click();
 });
 
 /** The order of machines does not matter. */

@@ -1,6 +1,16 @@
 // The map and the inspector beside it, on one page that stays open from test to test.
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { boxOf, openCluster, run, RUNNING_PODS, showPanel, SMALL, type ClusterPage } from './cluster-page.ts';
+import {
+  boxOf,
+  dropFault,
+  openCluster,
+  run,
+  RUNNING_PODS,
+  showPanel,
+  SMALL,
+  type ClusterPage,
+} from './cluster-page.ts';
+import { crossedLabels } from './map-lines.ts';
 import { passTime, resumeRun } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -10,7 +20,6 @@ let page: Page;
 
 test.beforeAll(async ({ browser }) => {
   page = await browser.newPage();
-  await page.addInitScript(recordDots);
   cluster = await openCluster(page, SMALL);
 });
 
@@ -134,8 +143,9 @@ test('the click that opens the inspector moves nothing under the pointer, and fi
 });
 
 test('a rollout shows two colours and its trouble in words, and the next selection keeps nothing of it', async () => {
+  await run(cluster, 'kubectl scale deployment/shop --replicas=24');
   await map()
-    .getByRole('button', { name: /^shop, / })
+    .getByRole('button', { name: /^shop ×/ })
     .first()
     .click();
   await expect(title()).toHaveText('shop');
@@ -156,25 +166,19 @@ test('a rollout shows two colours and its trouble in words, and the next selecti
   await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
 });
 
-test('a switch shows all traffic, and no packet covers text', async () => {
+test('a switch shows all traffic', async () => {
+  const dots = map().locator('[data-packets] [d^=M]');
   await page.getByLabel('All traffic').check();
-  await page.locator('.xterm:visible').click();
-  await page.keyboard.type('kubectl get --raw /version\n');
-  let painted = 0;
-  while (painted < 60) {
-    const { anywhere, covered } = await map().evaluate(paintedText);
-    expect(covered).toEqual([]);
-    if (anywhere) painted++;
-  }
+  await expect(dots.first()).toBeAttached();
   await page.getByLabel('All traffic').uncheck();
-  await expect.poll(async () => (await map().evaluate(paintedText)).anywhere).toBe(false);
+  await expect(dots).toHaveCount(0);
 });
 
 test('the keyboard reaches and selects every part, and each has a name', async () => {
   const targets = await map()
     .locator('[data-target]:not([data-shape])')
     .evaluateAll((all) => all.map((one) => [one.getAttribute('data-target'), one.getAttribute('aria-label')]));
-  expect(targets.length).toBeGreaterThan(25);
+  expect(targets.length).toBeGreaterThan(20);
   for (const [target, label] of targets) {
     expect(label, target ?? '').toBeTruthy();
     expect(label).not.toContain('term 0');
@@ -203,7 +207,7 @@ test('a zoomed map is reset by a button and a key, and fits again after a resize
     expect(await view()).toBe(fitted);
   }
   await page.setViewportSize({ width: 1024, height: 768 });
-  await expect.poll(view).not.toBe(fitted);
+  await expect(cluster.target('machine:registry')).toBeInViewport({ ratio: 0.99 });
   const edge = await boxOf(map());
   const site = await boxOf(cluster.target('machine:registry'));
   expect(site.x + site.width).toBeLessThanOrEqual(edge.x + edge.width);
@@ -218,25 +222,49 @@ test('a request to worker-1 that ends on worker-2 is drawn through worker-1', as
   );
   await expect(pod('web')).toHaveAttribute('data-shape', 'running');
   await showPanel(page, 'Internet');
-  const card = await cluster.target('machine:worker-1').evaluate((element) => {
-    const node = element.closest<HTMLElement>('.react-flow__node');
-    const [x = 0, y = 0] = (node?.style.transform.match(/[\d.]+/g) ?? []).map(Number);
-    return { x, y, width: node?.offsetWidth ?? 0, height: node?.offsetHeight ?? 0 };
-  });
-  const isCrossed = (): Promise<boolean> =>
-    page.evaluate(
-      ({ x, y, width, height }) =>
-        window.dots.some((dot) => dot.x > x + 8 && dot.x < x + width - 8 && dot.y > y && dot.y < y + height),
-      card,
-    );
-  expect(await isCrossed()).toBe(false);
-  // kube-proxy needs up to a second to learn the endpoint. A frame can miss one dot, so the requests repeat.
+  const lanes = map().locator('[data-lane*=">"]');
+  await expect(lanes).toHaveCount(0);
+  // kube-proxy needs up to a second to learn the endpoint.
   await passTime(page, 2);
   await resumeRun(page);
   await page.getByLabel('how often').selectOption('every 500 ms');
   await page.getByRole('button', { name: 'Open', exact: true }).click();
-  await expect.poll(isCrossed).toBe(true);
+  await expect
+    .poll(() => lanes.evaluateAll((all) => all.map((lane) => lane.getAttribute('data-lane'))))
+    .toEqual(['internet>worker-1', 'worker-1>worker-2']);
+  await expect(map().getByRole('group', { name: 'requests' })).toHaveText('100% served');
+  expect(await crossedLabels(page)).toEqual([]);
   await page.getByRole('list', { name: 'recurring requests' }).getByRole('button', { name: 'Stop' }).click();
+});
+
+test('a dragged Pod leaves its machine in place, and offers what does work', async () => {
+  const offer = page.getByRole('dialog', { name: 'Pods never move' });
+  const drag = async (view: string, part: Locator): Promise<void> => {
+    await page.getByRole('tab', { name: view }).click();
+    await part.hover();
+    await page.mouse.down();
+    const { x, y } = await boxOf(cluster.target('machine:worker-1'));
+    await page.mouse.move(x + 40, y + 20, { steps: 4 });
+    await expect(page.getByRole('status', { name: 'Pods never move' })).toContainText('stays on worker-2');
+    await page.mouse.up();
+    await expect(offer).toContainText('nothing would replace it');
+  };
+  await drag('Machines', pod('web'));
+  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await expect(offer).toHaveCount(0);
+  await run(cluster, `kubectl run spare --image=nginx --overrides='{"spec":{"nodeName":"worker-2"}}'`);
+  await drag('Apps', page.locator('[data-key$="/spare"]'));
+  await expect(offer.getByRole('button', { name: 'Drain worker-2' })).toBeVisible();
+  await offer.getByRole('button', { name: 'Delete the Pod' }).click();
+  await expect(cluster.terminal).toContainText('pod "spare" deleted');
+  await page.getByRole('tab', { name: 'Machines' }).click();
+  await run(cluster, 'kubectl wait --for=delete pod/spare');
+});
+
+test('a fault that is dropped on nothing says what it needs', async () => {
+  await dropFault(cluster, 'partition', await boxOf(map().getByRole('heading', { name: 'Outside' })));
+  await expect(page.getByText('Nothing is there. Cut network needs a machine or a link.').first()).toBeVisible();
 });
 
 test('Reality shows what runs, although the API has forgotten it; Belief shows the API', async () => {
@@ -246,54 +274,17 @@ test('Reality shows what runs, although the API has forgotten it; Belief shows t
   await run(cluster, 'kubectl get pods');
   await expect(cluster.terminal).toContainText('No resources found');
   await expect(pod('web')).toHaveAttribute('data-shape', 'running');
-  await expect(map()).toContainText('ContainerCreating');
   await run(cluster, 'ssh worker-2 crictl ps | grep default');
   await expect(cluster.terminal).toContainText(/Running\s+web/);
 
   await page.keyboard.press('Escape');
   await page.keyboard.press('b');
   await expect(pod('web')).toHaveCount(0);
-  await expect(map().locator('[data-legend]')).toContainText('Pending');
+  await expect(cluster.target('machine:worker-2')).toContainText('Node Ready');
   await page.getByRole('tab', { name: 'Reality' }).click();
   await page.evaluate(() => window.kubarium.session()?.input({ kind: 'fault', command: 'heal all' }));
   await expect(pod('web')).toHaveCount(0);
 });
-
-declare global {
-  interface Window {
-    /** Places of the newest packets on the canvas, in units of the map. */
-    dots: { readonly x: number; readonly y: number }[];
-  }
-}
-
-/** The canvas has no elements to ask: this notes each circle that is drawn on it. */
-function recordDots(): void {
-  window.dots = [];
-  const draw = CanvasRenderingContext2D.prototype.arc;
-  CanvasRenderingContext2D.prototype.arc = function (x, y, ...rest) {
-    window.dots.push({ x, y });
-    if (window.dots.length > 5_000) window.dots.splice(0, 2_500);
-    draw.call(this, x, y, ...rest);
-  };
-}
-
-/** Whether the canvas has a packet, and the texts of the map below one. */
-function paintedText(main: Element): { anywhere: boolean; covered: string[] } {
-  const canvas = main.querySelector('canvas');
-  const context = canvas?.getContext('2d');
-  if (!canvas || !context) throw new Error('the map has no canvas');
-  const origin = canvas.getBoundingClientRect();
-  const isPainted = ({ x, y, width, height }: DOMRect): boolean =>
-    width >= 1 && context.getImageData(x - origin.x, y - origin.y, width, height).data.some((value) => value > 0);
-  const covered: string[] = [];
-  const texts = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
-  const range = document.createRange();
-  while (texts.nextNode()) {
-    range.selectNode(texts.currentNode);
-    if (isPainted(range.getBoundingClientRect())) covered.push(texts.currentNode.textContent ?? '');
-  }
-  return { anywhere: isPainted(origin), covered };
-}
 
 /** A point on a line of the map. */
 function middleOf(line: Locator): Promise<{ x: number; y: number }> {

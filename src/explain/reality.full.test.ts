@@ -6,10 +6,10 @@ import { podsInApi, podsOf, type PodView } from '../observe/model/pods.ts';
 import { createModel, foldEvent } from '../ui/stores/trace-store.ts';
 import type { Target } from '../observe/model/target.ts';
 import { factsOf } from '../ui/inspector/facts.ts';
-import { layoutOf, type MachineInfo, type Role } from '../ui/stores/map-layout.ts';
+import type { MachineInfo, Role } from '../ui/stores/map-layout.ts';
 import { pathOf } from './request-path.ts';
 import { purposeOf } from '../ui/inspector/purpose.ts';
-import { wiresOf } from '../ui/selectors/map-routes.ts';
+import { linksOf } from '../ui/selectors/map-links.ts';
 import { subjectOf } from './subject.ts';
 
 // The page's own projection of a run, beside the answers of the tools inside it.
@@ -167,10 +167,9 @@ test('every part of the map has a purpose and facts', () => {
     ip,
     role: role as Role,
   }));
-  const layout = layoutOf(machines);
   const targets: Target[] = [
     ...machines.map(({ name }): Target => ({ kind: 'machine', host: name })),
-    ...wiresOf(layout).map(({ a, b }): Target => ({ kind: 'link', a, b })),
+    ...linksOf(machines).map(({ a, b }): Target => ({ kind: 'link', a, b })),
     ...[
       'etcd',
       'kube-apiserver',
@@ -184,7 +183,7 @@ test('every part of the map has a purpose and facts', () => {
     { kind: 'object', key: '/registry/deployments/default/web' },
     { kind: 'object', key: '/registry/services/specs/default/web' },
   ];
-  const place = { world: model.world, history: model.history, layout };
+  const place = { world: model.world, history: model.history, machines };
   for (const target of targets) {
     const subject = subjectOf(model.world, target);
     expect(purposeOf(target, machines, subject.involved?.kind), subject.title).toMatch(/^[A-Ze].*\.$/);

@@ -5,7 +5,6 @@ import { eventsOf } from '../../ui/records/event-list.tsx';
 import { podsOf } from '../../observe/model/pods.ts';
 import { createModel, foldEvent } from '../../ui/stores/trace-store.ts';
 import type { Target } from '../../observe/model/target.ts';
-import { layoutOf } from '../../ui/stores/map-layout.ts';
 import { factsOf } from '../../ui/inspector/facts.ts';
 import { explain } from '../questions/index.ts';
 import { pathOf } from '../request-path.ts';
@@ -110,7 +109,7 @@ it('a new pod with the name of an evicted one has its own story, events and stat
     expect(story(target).match(/creates this Pod/g)).toHaveLength(1);
     expect(events(target)).toContain('Killing');
   }
-  const facts = factsOf({ world, history, layout: layoutOf([]) }, subjectOf(world, old));
+  const facts = factsOf({ world, history, machines: [] }, subjectOf(world, old));
   expect(facts.map(({ name }) => name)).not.toContain('owned by');
 });
 
@@ -137,7 +136,7 @@ it('a deleted pod never claims its replacement, or that it stops while nothing o
   const old = pod('shop');
   const said = new Set<string>();
   listener = () => {
-    const [containers] = factsOf({ world, history, layout: layoutOf([]) }, subjectOf(world, old));
+    const [containers] = factsOf({ world, history, machines: [] }, subjectOf(world, old));
     said.add(`${answer(old).split('\n')[0] ?? ''} | ${containers?.text ?? ''}`);
   };
   await cluster.type(`kubectl delete pod ${old.key.split('/').at(-1) ?? ''}`);

@@ -22,6 +22,7 @@ const LEASE_SECONDS = 15;
 /** A component's Lease, as long as it keeps the other replicas waiting. */
 export interface Lease {
   readonly host: string;
+  readonly renewedAt: Micros;
   readonly expiresAt: Micros;
   /** The process that acquired it has ended. Its successor on the same machine has a new identity, and waits like the others. */
   readonly isOrphaned: boolean;
@@ -36,7 +37,8 @@ export function leaseOf(world: World, component: string): Lease | undefined {
   const expiresAt = stored.at + leaseDurationSeconds * SECOND;
   if (host === '' || world.now > expiresAt) return undefined;
   const process = processOf(world, host, component);
-  return { host, expiresAt, isOrphaned: process?.state === 'exited' || (process?.startedAt ?? 0) > stored.at };
+  const isOrphaned = process?.state === 'exited' || (process?.startedAt ?? 0) > stored.at;
+  return { host, renewedAt: stored.at, expiresAt, isOrphaned };
 }
 
 /** The host whose process leads. It does so from the moment it acquires the Lease until it loses it, stops, or lets it expire. */

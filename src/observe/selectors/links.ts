@@ -21,6 +21,15 @@ export function cutsOf(faults: Iterable<FaultSpan>): CutLink[] {
   });
 }
 
+/** The nodes that faults separate from every other node. */
+export function cutOffNodes(world: World, names: readonly string[]): Set<string> {
+  const nodes = new Set(names);
+  const counts = new Map<string, number>();
+  for (const { a, b } of cutsOf(world.faults.values()))
+    if (nodes.has(a) && nodes.has(b)) for (const host of [a, b]) counts.set(host, (counts.get(host) ?? 0) + 1);
+  return new Set([...counts].flatMap(([host, count]) => (count >= nodes.size - 1 ? host : [])));
+}
+
 /** The faults that disturb or cut the link between two machines. */
 export function faultsOnLink(faults: Iterable<FaultSpan>, a: string, b: string): FaultSpan[] {
   return [...faults].filter((fault) => {

@@ -10,6 +10,7 @@ import { columnsOf } from './columns.ts';
 import { useRun, useRunState, useView } from '../session/use-run.ts';
 import { useOutageNow, useSlowTick, useWorld } from '../session/use-world.ts';
 import { Consequence } from '../machines/consequence.tsx';
+import { startPodDrag } from '../palette/pod-drag.ts';
 import { AppRow } from './app-row.tsx';
 import css from './apps.module.css';
 import { Cards } from './cards.tsx';
@@ -23,11 +24,18 @@ import { useApps, useFailedLookup } from './use-apps.ts';
 /** The cluster by its applications: rows are owners, columns are machines, and traffic enters from the left. */
 export function AppsView(): ReactNode {
   const pane = useRef<HTMLElement>(null);
+  const run = useRun();
   const lookup = useFailedLookup();
   const apps = useApps(lookup !== undefined);
   const belief = useView((view) => view.belief);
   return (
-    <main ref={pane} className={css.apps} aria-label="applications of the cluster" data-belief={belief || undefined}>
+    <main
+      ref={pane}
+      className={css.apps}
+      aria-label="applications of the cluster"
+      data-belief={belief || undefined}
+      onPointerDown={(event) => startPodDrag(run, event)}
+    >
       <Grid apps={apps} belief={belief} lookup={lookup} />
       <div className={css.foot}>
         <NamespaceFilter namespaces={apps.namespaces} />

@@ -7,8 +7,8 @@ import { compareStrings } from '../../lib/order.ts';
 import type { Micros } from '../../sim/env.ts';
 import { NO_COLOUR } from '../../observe/model/colours.ts';
 import type { World } from '../../observe/model/world.ts';
-import { cutsOf } from '../../observe/selectors/links.ts';
-import type { MachineInfo } from '../stores/map-layout.ts';
+import { cutOffNodes } from '../../observe/selectors/links.ts';
+import { nodeNames, type MachineInfo } from '../stores/map-layout.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import type { AppPod, Column, Load } from './model.ts';
 import { groupBy, type Entry, type Objects } from './objects.ts';
@@ -45,7 +45,7 @@ export function columnsOf(sources: ColumnSources, shown: readonly AppPod[]): Col
   const own = hosts.length > MAX_COLUMNS ? hosts.slice(0, MAX_COLUMNS - 1) : hosts;
   const nodes = new Map(objects('nodes').map((node) => [node.name, node]));
   const pods = groupBy(objects('pods'), ({ object }) => object.spec?.nodeName ?? '');
-  const cut = cutOff(world, machines);
+  const cut = cutOffNodes(world, nodeNames(machines));
   const columns = own.map((host): Column => {
     const node = nodes.get(host);
     const load =
@@ -65,23 +65,10 @@ export function columnsOf(sources: ColumnSources, shown: readonly AppPod[]): Col
   ];
 }
 
-/** Machines that a fault separates from every other node. */
-function cutOff(world: World, machines: readonly MachineInfo[]): Set<string> {
-  const nodes = new Set(
-    machines.flatMap(({ name, role }) => (role === 'worker' || role === 'control-plane' ? name : [])),
-  );
-  const cuts = cutsOf(world.faults.values()).filter(({ a, b }) => nodes.has(a) && nodes.has(b));
-  const ends = groupBy(
-    cuts.flatMap(({ a, b }) => [a, b]),
-    (host) => host,
-  );
-  return new Set([...ends].flatMap(([host, links]) => (links.length >= nodes.size - 1 ? host : [])));
-}
-
 /** Machines whose pods cannot answer. */
 export function silentMachines(world: World, machines: readonly MachineInfo[]): Set<string> {
   const stopped = [...world.machines.values()].flatMap(({ name, state }) => (state === 'on' ? [] : name));
-  return new Set([...stopped, ...cutOff(world, machines)]);
+  return new Set([...stopped, ...cutOffNodes(world, nodeNames(machines))]);
 }
 
 function readiness(node: Entry<'nodes'> | undefined): string {

@@ -49,19 +49,6 @@ export function isIconName(name: string): name is IconName {
   return Object.hasOwn(PATHS, name);
 }
 
-const drawn = new Map<IconName, Path2D>();
-
-/** An icon for a canvas. */
-export function drawnIcon(name: IconName): Path2D {
-  let path = drawn.get(name);
-  if (path === undefined) {
-    path = new Path2D();
-    for (const part of PATHS[name].split('|')) path.addPath(new Path2D(part));
-    drawn.set(name, path);
-  }
-  return path;
-}
-
 export function Icon({
   name,
   className = '',

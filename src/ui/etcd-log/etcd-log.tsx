@@ -17,6 +17,7 @@ import { memberRows } from '../../observe/selectors/etcd-members.ts';
 import { writeText } from '../../observe/selectors/write-text.ts';
 import { useIsUntouched, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
+import { etcdHosts } from '../stores/map-layout.ts';
 import css from './etcd-log.module.css';
 import { MemberActions } from './etcd-members.tsx';
 
@@ -26,7 +27,7 @@ const ROWS = 80;
 
 /** The logs of all members: a column per member, a row per index, with the entry's term. */
 export function EtcdLog(): ReactNode {
-  const { column } = useRunState((state) => state.layout);
+  const column = etcdHosts(useRunState((state) => state.machines));
   const world = useWorld('raft', 'objects', 'machines');
   const tick = useTick('raft', 'objects');
   const history = useTrace((state) => state.model.history);

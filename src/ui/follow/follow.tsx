@@ -2,6 +2,7 @@ import { Suspense, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { useIsUntouched, useRun, useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
+import type { Layout } from '../stores/map-layout.ts';
 import type { Followed } from '../stores/view-store.ts';
 import { JOURNEYS, startFollowing, stopFollowing } from './open.ts';
 import css from './follow-button.module.css';
@@ -50,12 +51,16 @@ export function FollowSteps(): ReactNode {
 }
 
 /** The hop of the shown step or the path of the selected request, on the map of machines. */
-export function FollowOverlay(): ReactNode {
+export function FollowOverlay({ layout }: { readonly layout: Layout }): ReactNode {
   const step = useView((view) => view.follow?.step ?? view.lit);
   const request = useView(({ selected }) => (selected?.kind === 'request' ? selected.id : undefined));
   return (
     <Suspense fallback={null}>
-      {step ? <FollowedHop step={step} /> : request !== undefined && <RequestPath id={request} />}
+      {step ? (
+        <FollowedHop step={step} layout={layout} />
+      ) : (
+        request !== undefined && <RequestPath id={request} layout={layout} />
+      )}
     </Suspense>
   );
 }

@@ -1,150 +1,182 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import type { Actor, Arrow, Highlight } from '../../observe/model/follow-step.ts';
-import { targetBox } from '../base/target-box.ts';
-import { pathLength, roundedPath, routeAlong } from '../selectors/map-routes.ts';
-import { useRun, useRunState } from '../session/use-run.ts';
+import { routeAlong } from '../selectors/map-routes.ts';
+import { pathLength, pointAlong, roundedPath } from '../selectors/paths.ts';
+import { useRun } from '../session/use-run.ts';
 import { useSlowTick, useTick } from '../session/use-world.ts';
-import type { Box, Layout, Point } from '../stores/map-layout.ts';
-import { useIsPhone } from '../widgets/panes/phone.ts';
-import { curveBetween } from './curve.ts';
+import type { Box, Layout, Path } from '../stores/map-layout.ts';
+import { ArrowRouter } from './arrow-router.ts';
 import css from './follow.module.css';
 import { chainOfRequest } from './request-chain.ts';
 
-/** The drawing overflows its element, whose size on the screen only tells the map's zoom. */
-const UNIT = 100;
-const VEIL = { x: -4_000, y: -4_000, width: 20_000, height: 20_000 };
 const CHARACTER_WIDTH = 6.2;
-/** A node's iptables rules have no chip, so the drawing gives them one. */
-const RULES = { width: 56, height: 18 };
 
-interface Drawing {
+/** The measured parts of the map that a step concerns. */
+interface Measured {
   readonly frames: readonly Box[];
-  /** What stays bright. */
-  readonly holes: readonly Box[];
-  readonly rules: readonly Box[];
-  readonly curves: readonly (Arrow & { readonly points: readonly Point[] })[];
+  /** The names of the table's rows that take part. */
+  readonly names: readonly Box[];
+  readonly arrows: readonly (Omit<Arrow, 'from' | 'to'> & { readonly from: Box; readonly to: Box })[];
 }
 
-export function RequestPath({ id }: { readonly id: string }): ReactNode {
+interface Drawing extends Measured {
+  readonly routes: readonly { path: Path; failed: boolean; label?: Box & { text: string } }[];
+}
+
+export function RequestPath({ id, layout }: { readonly id: string; readonly layout: Layout }): ReactNode {
   useSlowTick(5);
   const step = chainOfRequest(useRun().trace.getState().model, id).steps.at(-1);
-  return step && <FollowedHop step={step} />;
+  return step && <FollowedHop step={step} layout={layout} />;
 }
 
 /** Highlights one step: frames around those who act, and arrows along their messages. Behind arrows, the rest of the map fades. */
-export function FollowedHop({ step }: { readonly step: Highlight }): ReactNode {
-  const layout = useRunState((state) => state.layout);
-  const isStacked = useIsPhone();
+export function FollowedHop({ step, layout }: { readonly step: Highlight; readonly layout: Layout }): ReactNode {
   const tick = useTick('any');
   const id = useId();
   const svg = useRef<SVGSVGElement>(null);
+  const drawn = useRef('');
   const [drawing, setDrawing] = useState<Drawing>();
   useEffect(() => {
-    // The cards place their chips and Pods themselves, so the frames wait until the cards are drawn.
-    let frame = requestAnimationFrame(() => {
-      frame = requestAnimationFrame(
-        () => svg.current && setDrawing(measure(svg.current, isStacked ? undefined : layout, step)),
-      );
+    // The cards place their parts and Pods themselves, so the frames wait until the cards are drawn.
+    const frame = requestAnimationFrame(() => {
+      const scene = svg.current?.parentElement;
+      if (!scene) return;
+      const measured = measure(scene, step);
+      const key = JSON.stringify(measured);
+      if (key !== drawn.current) setDrawing(withRoutes(scene, layout, measured));
+      drawn.current = key;
     });
     return () => cancelAnimationFrame(frame);
-  }, [step, layout, tick, isStacked]);
+  }, [step, layout, tick]);
+  const { width, height, options } = layout;
   const firstFrame = drawing?.frames[0]?.y;
   useEffect(() => {
-    if (isStacked) svg.current?.querySelector('[data-frame]')?.scrollIntoView({ block: 'center' });
-  }, [isStacked, firstFrame]);
-  const raft = step.part === 'etcd' || step.part === 'API server';
-  const lines = step.arrows || isStacked ? [] : (step.lines ?? []);
+    if (options.isUpright) svg.current?.querySelector('[data-frame]')?.scrollIntoView({ block: 'center' });
+  }, [options.isUpright, firstFrame]);
+  const lane = step.part === 'etcd' || step.actors.some(({ program }) => program === 'etcd') ? 'raft' : 'control';
+  const laneOf = ([host = '']: readonly string[]) => (['internet', 'cloud'].includes(host) ? 'data' : lane);
+  const lines = step.arrows ? [] : (step.lines ?? []).flatMap((hosts) => routeAlong(layout, hosts, laneOf(hosts)));
+  const ends = drawing?.arrows.flatMap(({ from, to }) => [from, to]) ?? [];
   return (
     <svg
       ref={svg}
       className={`${css.hop} ${step.bad === true ? css.failed : ''}`}
-      width={UNIT}
-      height={UNIT}
+      width={width}
+      height={height}
       data-hop={step.part ?? ''}
       aria-hidden="true"
     >
-      <marker id={id} viewBox="0 0 4 4" refX="3" refY="2" markerWidth="4" markerHeight="4" orient="auto">
+      <marker id={id} viewBox="0 0 4 4" refX="3.4" refY="2" markerWidth="3.6" markerHeight="3.6" orient="auto">
         <path d="M0 0L4 2L0 4z" />
       </marker>
       <mask id={`${id}-holes`}>
-        <rect {...VEIL} fill="white" />
-        {drawing?.holes.map((box, index) => (
+        <rect width={width} height={height} fill="white" />
+        {[...(drawing?.frames ?? []), ...(drawing?.names ?? []), ...ends].map((box, index) => (
           <rect key={index} {...box} rx="4" />
         ))}
       </mask>
-      {step.arrows && <rect {...VEIL} className={css.veil} mask={`url(#${id}-holes)`} />}
-      {lines.flatMap((hosts) =>
-        hosts.slice(1).map((to, i) => {
-          const points = routeAlong(layout, [hosts[i] ?? to, to], raft);
-          return points && <path key={`${hosts.join()} ${i}`} d={roundedPath(points)} markerEnd={`url(#${id})`} />;
-        }),
-      )}
-      {step.arrows && drawing?.holes.map((box, index) => <rect key={index} {...box} className={css.end} rx="6" />)}
-      {drawing?.frames.map((box, i) => (
-        <rect key={i} data-frame {...box} rx="6" />
+      {step.arrows && <rect width={width} height={height} className={css.veil} mask={`url(#${id}-holes)`} />}
+      {lines.map((path, index) => (
+        <path key={index} d={roundedPath(path)} markerEnd={`url(#${id})`} />
       ))}
-      {drawing?.rules.map((box, index) => (
-        <g key={index}>
-          <rect {...box} className={css.rules} rx="4" />
-          <text x={box.x + box.width / 2} y={box.y + box.height / 2}>
-            iptables
-          </text>
-        </g>
+      {ends.map((box, index) => (
+        <rect key={index} {...box} className={css.end} rx="6" />
       ))}
-      {drawing?.curves.map(({ points, failed }, index) => (
+      {drawing?.frames.map((box, index) => (
+        <rect key={index} data-frame {...box} rx="6" />
+      ))}
+      {drawing?.routes.map(({ path, failed }, index) => (
         <path
           key={index}
-          d={`M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`}
+          d={roundedPath(path)}
           strokeDasharray={failed ? '6 5' : undefined}
           markerEnd={`url(#${id})`}
         />
       ))}
-      {drawing?.curves.map((curve, index) => (
-        <Label key={index} {...curve} />
-      ))}
+      {drawing?.routes.map(({ label }, index) => {
+        if (label === undefined) return null;
+        const { text, ...box } = label;
+        return (
+          <g key={index}>
+            <rect className={css.label} {...box} rx="7" />
+            <text x={box.x + box.width / 2} y={box.y + box.height / 2}>
+              {text}
+            </text>
+          </g>
+        );
+      })}
     </svg>
   );
 }
 
-function Label({ points, label, failed }: Drawing['curves'][number]): ReactNode {
-  const middle = points[Math.floor(points.length / 2)];
-  if (label === undefined || middle === undefined) return null;
-  const text = failed ? `${label} ✗` : label;
-  const width = text.length * CHARACTER_WIDTH + 8;
-  // It would hide a short arrow, so it stands beside it.
-  const x = pathLength(points) < 30 ? middle.x - width / 2 - 8 : middle.x;
-  return (
-    <g transform={`translate(${x} ${middle.y})`}>
-      <rect className={css.label} x={-width / 2} y={-7} width={width} height={14} rx="7" />
-      <text>{text}</text>
-    </g>
-  );
+/** From the screen's pixels to the map's units. */
+function inMap(scene: HTMLElement): (rect: DOMRect) => Box {
+  const origin = scene.getBoundingClientRect();
+  const scale = origin.width / scene.offsetWidth;
+  return ({ x, y, width, height }) => ({
+    x: Math.round((x - origin.x) / scale),
+    y: Math.round((y - origin.y) / scale),
+    width: Math.round(width / scale),
+    height: Math.round(height / scale),
+  });
 }
 
-/** A small card has no chips, so its machine stands in for them. `layout` places the machines that only a canvas draws. */
-function measure(svg: SVGSVGElement, layout: Layout | undefined, { actors, arrows = [], pod }: Highlight): Drawing {
-  const origin = svg.getBoundingClientRect();
-  const find = (target: string): Box | undefined => targetBox(svg, target, origin, origin.width / UNIT);
+/** A machine stands in for its folded parts. */
+function measure(scene: HTMLElement, { actors, arrows = [], pod }: Highlight): Measured {
+  const toMap = inMap(scene);
+  const find = (target: string, inner = ''): Box | undefined => {
+    const element = scene.querySelector(`[data-target="${CSS.escape(target)}"]${inner}`);
+    return element
+      ? toMap((element.querySelector(':scope > [data-role]') ?? element).getBoundingClientRect())
+      : undefined;
+  };
   const boxOf = ({ host, program, pod: uid }: Actor): Box | undefined => {
-    const box =
-      find(`component:${host}/${program}`) ?? find(`pod:${uid}`) ?? find(`machine:${host}`) ?? layout?.places.get(host);
-    if (box === undefined) return undefined;
-    const { x, y, width, height } = box;
-    if (program !== 'iptables') return { x, y, width, height };
-    return { ...RULES, x: x + width - RULES.width - Math.min(width / 5, 90), y: y + height - RULES.height - 5 };
+    const machine = `machine:${host}`;
+    const part = program === 'iptables' ? find(machine, ' [data-rules]') : find(`component:${host}/${program}`);
+    const entrance = program?.includes('load-balancer') ? find(machine, '[data-site=entrance]') : undefined;
+    return part ?? find(`pod:${uid}`) ?? entrance ?? find(machine);
   };
-  const boxesOf = (all: readonly Actor[]): Box[] => all.flatMap((actor) => boxOf(actor) ?? []);
-  const ends = arrows.flatMap(({ from, to }) => [from, to]);
-  const frames = [...boxesOf(actors), ...[find(`pod:${pod}`) ?? []].flat()];
-  const curves = arrows.flatMap((arrow) => {
-    const [from, to] = [boxOf(arrow.from), boxOf(arrow.to)];
-    const points = from && to ? curveBetween(from, to) : [];
-    return points.length > 1 ? { ...arrow, points } : [];
-  });
+  const programs = [...actors, ...arrows.flatMap(({ from, to }) => [from, to])].flatMap(({ host, program }) =>
+    find(`component:${host}/${program}`, '[data-leads]') ? `[data-row="${program}"] > *` : [],
+  );
   return {
-    frames,
-    curves,
-    holes: [...frames, ...boxesOf(ends)],
-    rules: boxesOf(ends.filter(({ program }) => program === 'iptables')),
+    names: programs.flatMap((row) =>
+      [...scene.querySelectorAll(row)].map((name) => toMap(name.getBoundingClientRect())),
+    ),
+    frames: [...actors.map(boxOf), find(`pod:${pod}`)].filter((box) => box !== undefined),
+    arrows: arrows.flatMap((arrow) => {
+      const [from, to] = [boxOf(arrow.from), boxOf(arrow.to)];
+      return from && to ? { ...arrow, from, to } : [];
+    }),
   };
+}
+
+function withRoutes(scene: HTMLElement, layout: Layout, measured: Measured): Drawing {
+  if (measured.arrows.length === 0) return { ...measured, routes: [] };
+  const router = new ArrowRouter(layout, obstaclesIn(scene).map(inMap(scene)));
+  const routes = measured.arrows.map(({ from, to, label, failed = false }) => {
+    const path = router.route(from, to);
+    if (label === undefined || path.length < 2) return { path, failed };
+    const text = failed ? `${label} ✗` : label;
+    const size = { width: text.length * CHARACTER_WIDTH + 8, height: 14 };
+    // In the table, an arrow passes etcd's row on its way to an API server. A label there would seem to be about etcd.
+    const lower = from.y > to.y ? from : to;
+    const middle = pointAlong([path], pathLength(path) / 2) ?? lower;
+    const near = middle.x < layout.nodes.x ? { x: lower.x, y: lower.y + lower.height } : middle;
+    return { path, failed, label: { text, ...router.label(path, size, near) } };
+  });
+  return { ...measured, routes };
+}
+
+/** All text, and the parts that an arrow could be taken to point at. */
+function obstaclesIn(scene: HTMLElement): DOMRect[] {
+  const parts = '[data-role], [data-shape], [data-rules], [data-site], [data-size] [data-target]';
+  const rects = [...scene.querySelectorAll(parts)].map((element) => element.getBoundingClientRect());
+  const texts = document.createTreeWalker(scene, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  while (texts.nextNode()) {
+    range.selectNode(texts.currentNode);
+    if (!texts.currentNode.parentElement?.closest('[data-hop]')) rects.push(...range.getClientRects());
+  }
+  return rects;
 }

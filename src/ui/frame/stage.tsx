@@ -3,12 +3,10 @@ import { Boundary, late } from '../widgets/boundary.tsx';
 import { useView } from '../session/use-run.ts';
 import { OPENING } from '../examples/examples.ts';
 import { ClusterMap } from '../machines/cluster-map.tsx';
-import { useIsPhone } from '../widgets/panes/phone.ts';
 import { useDoubleClick } from '../inside/open.ts';
 import css from './stage.module.css';
 
 const AppsView = late(async () => (await import('../apps/apps-view.tsx')).AppsView);
-const MachineStack = late(async () => (await import('../machines/machine-stack.tsx')).MachineStack);
 const Cutaway = late(async () => (await import('../inside/cutaway.tsx')).Cutaway);
 const ExampleSteps = late(async () => (await import('../examples/example-steps.tsx')).ExampleSteps);
 
@@ -21,10 +19,9 @@ export function Stage({
   readonly isHidden?: boolean;
 }): ReactNode {
   const mode = useView((view) => view.mode);
-  const isPhone = useIsPhone();
   const example = useView((view) => view.example);
   const inside = useView((view) => view.inside?.view);
-  const map = mode === 'apps' ? <AppsView /> : isPhone ? <MachineStack /> : <ClusterMap tools={mapTools} />;
+  const map = mode === 'apps' ? <AppsView /> : <ClusterMap tools={mapTools} />;
   useDoubleClick();
   return (
     <div className={css.stage} hidden={isHidden}>

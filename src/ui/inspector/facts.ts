@@ -9,13 +9,13 @@ import type { StoredObject, World } from '../../observe/model/world.ts';
 import { memberRows } from '../../observe/selectors/etcd-members.ts';
 import { releaseOf, releaseText } from '../../observe/selectors/helm-releases.ts';
 import { faultsOnLink } from '../../observe/selectors/links.ts';
-import type { Layout } from '../stores/map-layout.ts';
+import type { MachineInfo } from '../stores/map-layout.ts';
 import { loadBalancersOf } from '../selectors/load-balancers.ts';
 import { disksOn } from '../machines/map-view.ts';
 import { isSelected, membersOf } from '../../observe/selectors/members.ts';
 import { API_MARKS, REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
 import { countStatuses, kubectlStatus, withStatus } from '../selectors/pod-status.ts';
-import { wiresOf } from '../selectors/map-routes.ts';
+import { linksOf } from '../selectors/map-links.ts';
 import { controllerOf, WAITING_PODS, type Subject } from '../../explain/subject.ts';
 import { duration, span } from '../../observe/selectors/time-text.ts';
 import { correspondentsOf, trafficOn, TRAFFIC_WINDOW } from './traffic.ts';
@@ -36,7 +36,7 @@ export interface Peer {
 interface Place {
   readonly world: World;
   readonly history: History;
-  readonly layout: Layout;
+  readonly machines: readonly MachineInfo[];
   /** An exercise hides the statuses that name a cause. */
   readonly isVeiled?: boolean;
 }
@@ -68,7 +68,7 @@ const READY: Readonly<Record<string, string>> = {
   Unknown: 'Unknown: the control plane has not heard from its kubelet',
 };
 
-function machineFacts({ world, layout }: Place, host: string): Fact[] {
+function machineFacts({ world, machines }: Place, host: string): Fact[] {
   const machine = world.machines.get(host);
   const since = duration(world.now - (machine?.since ?? 0));
   const states = { on: `running for ${since}`, off: `powered off for ${since}`, paused: `paused for ${since}` };
@@ -81,11 +81,11 @@ function machineFacts({ world, layout }: Place, host: string): Fact[] {
   const ready = nodeReady(world, host);
   if (ready !== '') facts.push({ name: 'in the API', text: READY[ready] ?? ready });
   facts.push(...faultFacts(world, (targets) => targets.some((one) => one === host || one.startsWith(`${host}/`))));
-  const neighbours = wiresOf(layout).flatMap(({ a, b }) => (a === host ? [b] : b === host ? [a] : []));
+  const neighbours = linksOf(machines).flatMap(({ a, b }) => (a === host ? [b] : b === host ? [a] : []));
   facts.push({ name: 'linked to', peers: neighbours.map(machinePeer) });
   const programs = Object.keys(COMPONENTS).filter((program) => processOf(world, host, program) !== undefined);
   facts.push({ name: 'runs', peers: programs.map((program) => componentPeer(host, program)) });
-  if (layout.places.get(host)?.machine.role === 'cloud') {
+  if (machines.find(({ name }) => name === host)?.role === 'cloud') {
     const peers = loadBalancersOf(world).map(({ key, name, address }): Peer => ({
       name: `${name} ${address}`,
       target: { kind: 'object', key },
@@ -189,7 +189,7 @@ function servicesOf(world: World, key: string): Peer[] {
   return peers;
 }
 
-function linkFacts({ world, history, layout }: Place, { a, b }: Extract<Target, { kind: 'link' }>): Fact[] {
+function linkFacts({ world, history, machines }: Place, { a, b }: Extract<Target, { kind: 'link' }>): Fact[] {
   const { packets, lost, protocols, latency } = trafficOn(history, world.now, a, b);
   const seconds = TRAFFIC_WINDOW / 1_000_000;
   const facts: Fact[] = [
@@ -209,12 +209,11 @@ function linkFacts({ world, history, layout }: Place, { a, b }: Extract<Target, 
   const faults = faultsOnLink(world.faults.values(), a, b);
   facts.push({ name: 'faults', text: faults.length === 0 ? 'none' : faults.map(({ text }) => text).join('; ') });
   facts.push({ name: 'between', peers: [machinePeer(a), machinePeer(b)] });
-  // Links to the outside share one line on the map.
-  const role = layout.places.get(a)?.machine.role;
-  const others = wiresOf(layout).filter((wire) => wire.a === a && wire.b !== b && role === 'worker');
+  // The map doesn't draw a line for each of them.
+  const others = linksOf(machines).filter((wire) => wire.a === a && wire.b !== b && a !== 'balancer');
   if (others.length > 0)
     facts.push({
-      name: 'same line',
+      name: 'other links',
       peers: others.map((wire) => ({ name: `to ${wire.b}`, target: { kind: 'link', a: wire.a, b: wire.b } })),
     });
   return facts;

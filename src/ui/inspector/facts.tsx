@@ -13,16 +13,16 @@ import css from '../widgets/details.module.css';
 export function Facts({ subject }: { readonly subject: Subject }): ReactNode {
   const world = useWorld();
   const tick = useSlowTick(3);
-  const layout = useRunState((state) => state.layout);
+  const machines = useRunState((state) => state.machines);
   const history = useTrace((state) => state.model.history);
   const hidesFaults = useVeil() === 'exercise';
   const facts = useMemo(
     () =>
-      factsOf({ world, history, layout, isVeiled: hidesFaults }, subject).filter(
+      factsOf({ world, history, machines, isVeiled: hidesFaults }, subject).filter(
         ({ name }) => !hidesFaults || name !== 'faults',
       ),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [world, history, layout, subject, tick, hidesFaults],
+    [world, history, machines, subject, tick, hidesFaults],
   );
   return (
     <>

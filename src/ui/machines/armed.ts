@@ -1,5 +1,5 @@
 import { useEffect, type RefObject } from 'react';
-import { takeEscape } from '../commands/keyboard.ts';
+import { isIn, takeEscape } from '../commands/keyboard.ts';
 import { faultKind } from '../selectors/fault-kinds.ts';
 import { useTick } from '../session/use-world.ts';
 import { useRun, useView } from '../session/use-run.ts';
@@ -22,7 +22,8 @@ export function useArmed(pane: RefObject<HTMLElement | null>): void {
     const click = (event: MouseEvent): void => {
       const { over, refused } = dragTo(run, armed, event.clientX, event.clientY);
       const target = over ?? refused;
-      if (target === undefined) return;
+      // The map's own buttons keep working.
+      if (target === undefined && isIn(event, 'button, label')) return;
       event.stopPropagation();
       event.preventDefault();
       applyFault(run, armed, target);

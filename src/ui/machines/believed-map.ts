@@ -4,17 +4,17 @@ import { byAge, nodeReady, podsInApiOn, readinessOf, viewInApi } from '../../obs
 import { versionsOf } from '../../observe/model/versions.ts';
 import type { Revision, StoredObject, World } from '../../observe/model/world.ts';
 import { beliefRows, prefixOfResource, type BeliefRow, type Believer } from '../../observe/selectors/beliefs.ts';
-import { sameShownPods, withStatus, type ShownPod } from '../selectors/pod-status.ts';
+import { withStatus, type ShownPod } from '../selectors/pod-status.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
-import type { MachineView, MapView } from './map-view.ts';
+import { isSameView, type MapView, type ShownMap } from './map-view.ts';
+import { nodeViewOf } from './node-status.ts';
 import { span } from '../../observe/selectors/time-text.ts';
 
-export interface BelievedMap {
-  readonly view: MapView;
-  readonly waiting: readonly ShownPod[];
+const RUNNING = { state: 'running', role: 'active' } as const;
+
+export interface BelievedMap extends ShownMap {
   /** Uids of pods that have changed since the component saw them. */
   readonly stale: ReadonlySet<string>;
-  readonly tags: ReadonlyMap<string, readonly [string, string]>;
 }
 
 /** Projects a component's belief again and again, keeping the machines that are the same. */
@@ -25,16 +25,11 @@ export function createBeliefViewer(): typeof believedMap {
     const view = new Map(believed.view);
     for (const [name, fresh] of view) {
       const old = before.get(name);
-      if (old !== undefined && sameView(old, fresh)) view.set(name, old);
+      if (old !== undefined && isSameView(old, fresh)) view.set(name, old);
     }
     before = view;
     return { ...believed, view };
   };
-}
-
-function sameView(a: MachineView, b: MachineView): boolean {
-  const same = a.machine === b.machine && a.signature === b.signature && a.headline === b.headline;
-  return same && sameShownPods(a.pods, b.pods);
 }
 
 /** The map as one component sees it: each kind at the last revision that the component has received. */
@@ -70,28 +65,38 @@ function believedMap(
       .sort(byAge);
   };
   const stale = new Set<string>();
-  const tags = new Map<string, readonly [string, string]>();
+  const tags = new Map<string, string>();
   for (const host of podRow === undefined ? [] : late.keys())
     for (const { uid, key } of podsFor(host)) {
       if (!latePods.has(key)) continue;
       stale.add(uid);
       if (!tags.has(host))
-        tags.set(host, [
-          `seen at rv ${podRow?.seen}, ${span(world.now - (podRow?.at ?? 0))} ago`,
-          truthOf(world, history, key),
-        ]);
+        tags.set(
+          host,
+          `seen at rv ${podRow?.seen}, ${span(world.now - (podRow?.at ?? 0))} ago; ${truthOf(world, history, key)}`,
+        );
     }
   const view = new Map(real);
   for (const machine of machines) {
     const old = real.get(machine.name);
     if (old === undefined || (machine.role !== 'worker' && machine.role !== 'control-plane')) continue;
-    const ready = readyOn(machine.name);
-    const headline =
-      machine.name === believer.host ? 'believes' : ready === '' ? 'no Node' : `Node ${READY[ready] ?? ready}`;
-    const chips = machine.role === 'worker' ? [] : old.chips;
-    view.set(machine.name, { ...old, state: 'on', headline, chips, pods: podsFor(machine.name) });
+    const key = PREFIX.nodes + machine.name;
+    const stored = nodeRow && (lateNodes.has(key) ? lateNodes.get(key) : world.objects.get(key));
+    const pods = podsFor(machine.name);
+    const node = nodeViewOf(world, stored, pods);
+    // The API says nothing about a node's own processes.
+    const parts = { ...old.parts, containerd: RUNNING, 'kube-proxy': RUNNING, kubelet: RUNNING };
+    view.set(machine.name, {
+      ...old,
+      parts,
+      state: 'on',
+      trouble: undefined,
+      node,
+      pods,
+      outdated: tags.get(machine.name),
+    });
   }
-  return { view, waiting: podsFor(''), stale, tags };
+  return { view, waiting: podsFor(''), stale };
 }
 
 function truthOf(world: World, history: History, key: string): string {
@@ -134,8 +139,6 @@ function lateByMachine(world: World, late: ReadonlyMap<string, StoredObject | un
   }
   return machines;
 }
-
-const READY: Readonly<Record<string, string>> = { True: 'Ready', False: 'NotReady', Unknown: 'Unknown' };
 
 function deletedAt(history: History, key: string): number {
   return history.byKey.get(key)?.findLast((revision) => revision.value === undefined)?.revision ?? 0;

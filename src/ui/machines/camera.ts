@@ -1,10 +1,8 @@
-import { useReactFlow } from '@xyflow/react';
-import { useEffect, useRef, useState, type RefObject } from 'react';
-import { targetBox } from '../base/target-box.ts';
-import { targetId } from '../stores/view-store.ts';
-import { fitOf, prefersLow, stretchFor } from './fit.ts';
-import { layoutOf, stretchForCards } from '../stores/map-layout.ts';
-import { useRun, useRunState } from '../session/use-run.ts';
+import { useReactFlow, useStore } from '@xyflow/react';
+import { useEffect, useLayoutEffect, useMemo, useState, type RefObject } from 'react';
+import { shallow } from 'zustand/shallow';
+import type { Size } from '../stores/map-layout.ts';
+import type { Lens } from './node-cards.tsx';
 
 export type CameraMove = 'fit' | 'in' | 'out';
 
@@ -15,111 +13,68 @@ export function moveCamera(move: CameraMove): void {
   act?.(move);
 }
 
-/**
- * Fits the whole cluster into the pane at the start, after each change of its size, and when the user resets the view. A panel that opens
- * beside the map moves nothing under the pointer: the workers get narrower, and the rest waits until the pointer has left. Only a
- * selection that the panel would cover makes the map fit at once.
- */
-export function useCamera(pane: RefObject<HTMLElement | null>): {
-  readonly moved: boolean;
-  readonly onMove: (event: MouseEvent | TouchEvent | null) => void;
-} {
-  const run = useRun();
-  const machines = useRunState((state) => state.machines);
-  const { setViewport, getViewport, zoomIn, zoomOut } = useReactFlow();
-  const [moved, setMoved] = useState(false);
-  const mode = useRef<'fitted' | 'held' | 'moved'>('fitted');
+/** The lens moves in steps of this many pixels, so that panning rarely renders the cards again. */
+const STEP = 200;
+
+/** Undefined while the whole map is in view. A change of the window's size shows the whole map again. */
+export function useLens({ width, height }: Size, scale: number): Lens | undefined {
+  const { setViewport, getZoom, zoomIn, zoomOut } = useReactFlow();
   useEffect(() => {
+    const fit = (): void => void setViewport({ x: 0, y: 0, zoom: 1 });
+    act = (move) => void { fit, in: zoomIn, out: zoomOut }[move]();
+    addEventListener('resize', fit);
+    return () => {
+      act = undefined;
+      removeEventListener('resize', fit);
+    };
+  }, [setViewport, zoomIn, zoomOut]);
+  useEffect(() => {
+    if (getZoom() === 1) moveCamera('fit');
+  }, [getZoom, width, height]);
+  const [column = 0, row = 0, zoom = 1] = useStore(
+    ({ transform: [x, y, zoom] }) => [Math.floor(-x / STEP), Math.floor(-y / STEP), zoom],
+    shallow,
+  );
+  return useMemo(() => {
+    if (zoom < 1.001) return undefined;
+    const unit = zoom * scale;
+    // Text first grows by half. From then on, the cards use the room to unfold.
+    const magnified = 1.25 ** Math.max(0, Math.floor(Math.log(zoom / 1.2) / Math.log(1.25)));
+    const size = { width: (width + STEP) / unit, height: (height + STEP) / unit };
+    return { x: (column * STEP) / unit, y: (row * STEP) / unit, ...size, magnified };
+  }, [column, row, zoom, scale, width, height]);
+}
+
+/**
+ * The size that the map fills. When a click on a small part opens the inspector, the map keeps its size until the pointer has left it,
+ * so that a double click hits the same part twice. A part that the inspector would cover makes the map fit at once.
+ */
+export function usePaneSize(pane: RefObject<HTMLElement | null>): Size | undefined {
+  const [size, setSize] = useState<Size>();
+  useLayoutEffect(() => {
     const element = pane.current;
     if (element === null) return undefined;
-    let layout = layoutOf(machines);
-    const stretchTo = (stretch: number): void => {
-      const shown = run.state.getState().layout;
-      if (shown.stretch !== stretch || shown.isLow !== layout.isLow)
-        run.state.setState({ layout: layoutOf(machines, stretch, layout.isLow) });
-    };
+    let before = { rest: '', width: 0 };
     const fit = (): void => {
-      const height = element.clientHeight - (element.querySelector('[data-legend]')?.clientHeight ?? 0);
-      if (height <= 0 || element.clientWidth === 0) return;
-      const size = { width: element.clientWidth, height };
-      // The inspector's room counts too, so that the cards keep their shape when it opens.
-      const width = innerWidth - element.getBoundingClientRect().left;
-      layout = layoutOf(machines, 0, prefersLow(machines, { width, height }));
-      const { stretch, ...viewport } = fitOf(layout, size);
-      stretchTo(stretch);
-      void setViewport(viewport);
-      mode.current = 'fitted';
-      setMoved(false);
+      const { clientWidth: width, clientHeight: height } = element;
+      if (width > 0 && height > 0) setSize((old) => (shallow(old, { width, height }) ? old : { width, height }));
     };
-    const hold = (): void => {
-      const { x, zoom } = getViewport();
-      stretchTo(Math.max(stretchFor(layout, (element.clientWidth - x) / zoom), stretchUnderPointer(element)));
-      mode.current = 'held';
-      requestAnimationFrame(() => {
-        const { selected } = run.view.getState();
-        const box = selected && targetBox(element, targetId(selected), element.getBoundingClientRect(), 1);
-        if (box && box.x + box.width > element.clientWidth) fit();
-      });
-    };
-    act = (move) => {
-      if (move === 'fit') return fit();
-      void (move === 'in' ? zoomIn() : zoomOut());
-      mode.current = 'moved';
-      setMoved(true);
-    };
-    const stop = watchPane(element, {
-      resized(change) {
-        if (change === 'whole') fit();
-        else if (mode.current !== 'moved') (change === 'under pointer' ? hold : fit)();
-      },
-      left: () => mode.current === 'held' && fit(),
+    const observer = new ResizeObserver(() => {
+      const { left, right, width, height } = element.getBoundingClientRect();
+      const rest = `${innerWidth} ${left} ${height}`;
+      const part = element.querySelector('[data-target]:not([data-target^="machine:"]):hover');
+      const isHeld =
+        rest === before.rest && width < before.width && (part?.getBoundingClientRect().right ?? right) < right;
+      before = { rest, width };
+      if (!isHeld) fit();
     });
+    fit();
+    observer.observe(element);
+    element.addEventListener('pointerleave', fit);
     return () => {
-      stop();
-      act = undefined;
+      observer.disconnect();
+      element.removeEventListener('pointerleave', fit);
     };
-  }, [run, pane, machines, setViewport, getViewport, zoomIn, zoomOut]);
-  return {
-    moved,
-    // Without an event, the program moved it.
-    onMove: (event) => {
-      if (event === null) return;
-      mode.current = 'moved';
-      setMoved(true);
-    },
-  };
-}
-
-/** The stretch that keeps the pods under the pointer in their places. */
-function stretchUnderPointer(pane: HTMLElement): number {
-  return stretchForCards(Number(pane.querySelector<SVGElement>('[data-stretch]:hover')?.dataset['stretch'] ?? 0));
-}
-
-interface PaneListener {
-  /** `whole`: the window or the height changed. Else a panel at the right opened or closed. `under pointer`: it opened after a click. */
-  resized(change: 'whole' | 'width' | 'under pointer'): void;
-  left(): void;
-}
-
-function watchPane(pane: HTMLElement, listener: PaneListener): () => void {
-  const stop = new AbortController();
-  let inside = pane.matches(':hover');
-  let before = { rest: '', width: 0 };
-  const observer = new ResizeObserver(() => {
-    const { left, width, height } = pane.getBoundingClientRect();
-    const rest = `${innerWidth} ${left} ${height}`;
-    listener.resized(rest !== before.rest ? 'whole' : inside && width < before.width ? 'under pointer' : 'width');
-    before = { rest, width };
-  });
-  observer.observe(pane);
-  const leave = (): void => {
-    inside = false;
-    listener.left();
-  };
-  pane.addEventListener('pointermove', () => (inside = true), { signal: stop.signal });
-  pane.addEventListener('pointerleave', leave, { signal: stop.signal });
-  return () => {
-    observer.disconnect();
-    stop.abort();
-  };
+  }, [pane]);
+  return size;
 }

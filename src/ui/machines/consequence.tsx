@@ -1,4 +1,4 @@
-import type { CSSProperties, ReactNode, RefObject } from 'react';
+import { Suspense, type CSSProperties, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import { consequenceOf, pullConsequence, type Consequences } from '../selectors/consequence.ts';
 import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
@@ -8,13 +8,23 @@ import type { Drag, Pull } from '../stores/view-store.ts';
 import { Icon } from '../base/icons.tsx';
 import { useArmed } from './armed.ts';
 import css from './map.module.css';
+import { late } from '../widgets/boundary.tsx';
+
+const CarriedPod = late(async () => (await import('./carried-pod.tsx')).CarriedPod);
 
 /** Says what will follow before a fault happens. */
 export function Consequence({ pane }: { readonly pane: RefObject<HTMLElement | null> }): ReactNode {
   const pull = useView((view) => view.pull);
   const drag = useView((view) => view.drag);
   const armed = useView((view) => view.armed);
+  const carried = useView((view) => view.carried);
   useArmed(pane);
+  if (carried !== undefined)
+    return (
+      <Suspense>
+        <CarriedPod carried={carried} place={placeBeside(carried, pane)} />
+      </Suspense>
+    );
   if (pull !== undefined) return <Pulled pull={pull} />;
   const name = drag?.fault ?? armed;
   const fault = name === undefined ? undefined : faultKind(name);
@@ -41,6 +51,14 @@ function Hint({ fault }: { readonly fault: FaultKind }): ReactNode {
 /** Room that the card needs beside the pointer, in pixels. */
 const CARD = { width: 340, height: 220 };
 
+function placeBeside({ x, y }: Pick<Drag, 'x' | 'y'>, pane: RefObject<HTMLElement | null>): CSSProperties {
+  const { left = 0, top = 0, width = 0, height = 0 } = pane.current?.getBoundingClientRect() ?? {};
+  return {
+    left: Math.max(0, Math.min(x - left + 18, width - CARD.width)),
+    top: Math.max(0, Math.min(y - top + 26, height - CARD.height)),
+  };
+}
+
 interface CarriedProps {
   readonly fault: FaultKind;
   readonly drag: Drag;
@@ -50,9 +68,6 @@ interface CarriedProps {
 function Carried({ fault, drag, pane }: CarriedProps): ReactNode {
   const world = useTrace((state) => state.model.world);
   const target = drag.over ?? drag.refused;
-  const box = pane.current?.getBoundingClientRect();
-  const left = box === undefined ? 0 : Math.max(0, Math.min(drag.x - box.left + 18, box.width - CARD.width));
-  const top = box === undefined ? 0 : Math.max(0, Math.min(drag.y - box.top + 26, box.height - CARD.height));
   return (
     <>
       {target === undefined ? (
@@ -64,7 +79,7 @@ function Carried({ fault, drag, pane }: CarriedProps): ReactNode {
           document.body,
         )
       ) : (
-        <Card text={consequenceOf(world, fault, target)} style={{ left, top }} />
+        <Card text={consequenceOf(world, fault, target)} style={placeBeside(drag, pane)} />
       )}
     </>
   );
@@ -84,13 +99,11 @@ function Card({ text, style }: { readonly text: Consequences; readonly style: CS
 }
 
 function Pulled({ pull }: { readonly pull: Pull }): ReactNode {
-  const layout = useRunState((state) => state.layout);
   const machines = useRunState((state) => state.machines);
   const world = useTrace((state) => state.model.world);
-  const names = machines.map((machine) => machine.name);
   return (
     <>
-      <Card text={pullConsequence(world, layout, pull, names)} style={{ right: '1rem', bottom: '3.25rem' }} />
+      <Card text={pullConsequence(world, machines, pull)} style={{ right: '1rem', bottom: '3.25rem' }} />
       <footer className={css.keys}>
         <span>
           <kbd translate="no">Release</kbd>cut both ways

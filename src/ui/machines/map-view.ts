@@ -1,32 +1,33 @@
-import type { Micros } from '../../sim/env.ts';
-import { COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
+// What the map shows of each machine. A view stays the same object while nothing in it changes, so React skips its card.
+import { SECOND, type Micros } from '../../sim/env.ts';
+import { etcdLeader, leaseOf, processOf, skipsElection } from '../../observe/model/leaders.ts';
 import { podsOn } from '../../observe/model/pods.ts';
-import { hasStatus, sameShownPods, withStatus, type ShownPod } from '../selectors/pod-status.ts';
 import { residentsOf } from '../../observe/model/residents.ts';
-import { hostOf, type MachineState, type ProcessState, type World } from '../../observe/model/world.ts';
+import { hostOf, type World } from '../../observe/model/world.ts';
+import { cutOffNodes } from '../../observe/selectors/links.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import type { IconName } from '../base/icons.tsx';
 import { faultKind } from '../selectors/fault-kinds.ts';
-import type { MachineInfo, Role } from '../stores/map-layout.ts';
-import { loadBalancersOf } from '../selectors/load-balancers.ts';
+import { hasStatus, sameShownPods, withStatus, type ShownPod } from '../selectors/pod-status.ts';
+import { nodeNames, type MachineInfo } from '../stores/map-layout.ts';
+import { nodeViewOf, type NodeView } from './node-status.ts';
 
-/** One machine as the map draws it. The object stays the same while nothing changes, and the page redraws only new ones. */
 export interface MachineView {
   readonly machine: MachineInfo;
   readonly state: 'on' | 'off' | 'paused' | 'waiting';
-  /** Beside the name. For the cloud: its number of load balancers. */
-  readonly headline: string;
-  readonly chips: readonly ChipView[];
+  /** What is wrong with the machine itself, such as `Powered off for 0:12`. The API may not know it. */
+  readonly trouble: string | undefined;
+  readonly node: NodeView | undefined;
+  /** By program. */
+  readonly parts: Readonly<Record<string, PartView>>;
   readonly pods: readonly ShownPod[];
-  readonly ring?: RingView;
   /** Faults that have no other sign on the map. */
   readonly faults: readonly FaultMark[];
   /** Names of the cloud's disks that are connected to it. */
   readonly disks: readonly string[];
-  /** The cloud starts it or takes it away. */
-  readonly changing: boolean;
-  /** Equal for equal views, except for their pods. */
-  readonly signature: string;
+  /** In Belief: how old the believer's knowledge of its Pods is, and what has happened since. */
+  readonly outdated?: string | undefined;
 }
 
 export interface FaultMark {
@@ -34,37 +35,15 @@ export interface FaultMark {
   readonly text: string;
 }
 
-export interface ChipView {
-  readonly program: string;
-  readonly label: string;
+export interface PartView {
   readonly state: 'running' | 'paused' | 'exited' | 'absent';
-  readonly leads: boolean;
+  readonly role:
+    'active' | 'leader' | 'outdated leader' | 'standby' | 'follower' | 'learner' | 'pre-candidate' | 'candidate';
+  /** Of an etcd member. */
+  readonly term?: number;
+  /** The seconds that are left of a Lease which this replica has stopped renewing, and their share of the whole. */
+  readonly lease?: { readonly seconds: number; readonly share: number };
 }
-
-export interface RingView {
-  readonly state: ChipView['state'];
-  readonly role: string;
-  readonly leads: boolean;
-  readonly term: number;
-}
-
-const CONTROL = [
-  'kube-apiserver',
-  'kube-scheduler',
-  'kube-controller-manager',
-  'cloud-controller-manager',
-  'kubelet',
-  'kube-proxy',
-  'containerd',
-];
-const WORKER = ['kubelet', 'kube-proxy', 'containerd'];
-/** Programs that only some clusters have: no chip before their first process. */
-const OPTIONAL = new Set(['cloud-controller-manager']);
-/** Two controller managers share one row of a card. */
-const SHORT: Readonly<Record<string, string>> = {
-  'kube-controller-manager': 'controllers',
-  'cloud-controller-manager': 'cloud',
-};
 
 export type MapView = ReadonlyMap<string, MachineView>;
 
@@ -74,103 +53,111 @@ export interface ShownMap {
   readonly waiting: readonly ShownPod[];
 }
 
-/** The parts of the world that decide how a machine without faults looks. */
-interface Source {
-  readonly power: MachineState | undefined;
-  readonly processes: readonly ProcessState[];
-  readonly pods: readonly ShownPod[];
-  readonly disks: string;
-  readonly changing: string | undefined;
-}
+const NODE_PROGRAMS = ['kubelet', 'containerd', 'kube-proxy'];
+const ELECTED = ['kube-controller-manager', 'kube-scheduler', 'cloud-controller-manager'];
+/** A leader renews its Lease every two seconds. */
+const LEASE_IS_LATE = 4 * SECOND;
 
-/** Projects the world again and again, keeping what is the same. Only machines that have changed cost time. */
+/** Projects the world again and again, and returns the same objects for what is the same. Only changed workers cost time. */
 export function createMapViewer(
   marksFaults = true,
 ): (world: World, machines: readonly MachineInfo[], now?: Micros) => ShownMap {
   let before: ShownMap = { view: new Map(), waiting: [] };
-  let sources = new Map<string, Source>();
+  const sources = new Map<string, readonly unknown[]>();
   return (world, machines, now = world.now) => {
-    const leader = etcdLeader(world);
-    const etcdRole = machines.some(({ role }) => role === 'etcd') ? 'etcd' : 'control-plane';
     const faults = marksFaults ? marksOf(world) : undefined;
+    const cutOff = marksFaults && world.faults.size > 0 ? cutOffNodes(world, nodeNames(machines)) : undefined;
     const view = new Map<string, MachineView>();
-    const read = new Map<string, Source>();
-    const shown = (pods: readonly ShownPod[]): ShownPod[] =>
-      pods.filter((pod) => !pod.hasChip).map((pod) => withStatus(pod, world.pods.get(pod.key), !marksFaults));
     for (const machine of machines) {
       const { name } = machine;
-      const source = sourceOf(world, name);
-      read.set(name, source);
       const old = before.view.get(name);
+      const pods = podsOn(world, name);
+      const power = world.machines.get(name);
       const marks = faults?.get(name) ?? NO_MARKS;
-      if (old?.machine === machine && marks === old.faults && isSettled(machine, source, sources.get(name))) {
+      const stored = world.objects.get(PREFIX.nodes + name);
+      const disks = disksOn(world, name);
+      const trouble = troubleOf(world, name, cutOff?.has(name) === true, now);
+      const source = [machine, power, residentsOf(world, name).processes, pods, stored, marks, trouble, disks.join()];
+      const isSettled = machine.role === 'worker' && source.every((part, i) => part === sources.get(name)?.[i]);
+      sources.set(name, source);
+      if (old !== undefined && isSettled && !pods.some(hasStatus)) {
         view.set(name, old);
         continue;
       }
-      const pods = shown(source.pods);
-      const fresh = machineView(world, machine, pods, marks, leader?.host, etcdRole, now);
-      const same = old?.signature === fresh.signature && sameShownPods(old.pods, fresh.pods);
-      view.set(name, same ? old : fresh);
+      const fresh: MachineView = {
+        machine,
+        state: power?.state ?? 'waiting',
+        trouble,
+        node: nodeViewOf(world, stored, pods),
+        parts: partsOf(world, machine, now),
+        pods: pods.filter((pod) => !pod.hasChip).map((pod) => withStatus(pod, world.pods.get(pod.key), !marksFaults)),
+        faults: marks,
+        disks,
+      };
+      view.set(name, old !== undefined && isSameView(old, fresh) ? old : fresh);
     }
-    sources = read;
-    before = { view, waiting: podsOn(world, '').filter((pod) => !pod.hasChip) };
+    const waiting = podsOn(world, '').filter((pod) => !pod.hasChip);
+    const isSame = view.size === before.view.size && [...view].every(([name, one]) => one === before.view.get(name));
+    if (!sameShownPods(waiting, before.waiting)) before = { view, waiting };
+    else if (!isSame) before = { view, waiting: before.waiting };
     return before;
   };
 }
 
-function sourceOf(world: World, host: string): Source {
-  return {
-    power: world.machines.get(host),
-    processes: residentsOf(world, host).processes,
-    pods: podsOn(world, host),
-    disks: disksOn(world, host).join(' '),
-    changing: world.changing.get(host),
-  };
+export function isSameView(a: MachineView, b: MachineView): boolean {
+  const rest = (view: MachineView): string => JSON.stringify({ ...view, pods: undefined });
+  return sameShownPods(a.pods, b.pods) && rest(a) === rest(b);
 }
 
 export function disksOn({ disks }: World, host: string): string[] {
   return [...disks].flatMap(([disk, machine]) => (machine === host ? [disk] : []));
 }
 
-/** A worker that is on changes only with its source. Other machines show times and leaders, too. */
-function isSettled({ role }: MachineInfo, now: Source, before: Source | undefined): boolean {
-  return (
-    role === 'worker' &&
-    now.power?.state === 'on' &&
-    now.power === before?.power &&
-    now.processes === before.processes &&
-    now.pods === before.pods &&
-    !now.pods.some(hasStatus) &&
-    now.disks === before.disks &&
-    now.changing === before.changing
+function troubleOf(world: World, host: string, isCutOff: boolean, now: Micros): string | undefined {
+  const changing = world.changing.get(host);
+  if (changing !== undefined) return changing === 'starting' ? 'Starting' : 'Stopping';
+  const { state = 'on', since = 0 } = world.machines.get(host) ?? {};
+  if (state !== 'on') return `${state === 'off' ? 'Powered off' : 'Paused'} for ${duration(now - since)}`;
+  return isCutOff ? 'Cut off' : undefined;
+}
+
+function partsOf(world: World, { name: host, role }: MachineInfo, now: Micros): MachineView['parts'] {
+  const programs = {
+    worker: NODE_PROGRAMS,
+    etcd: ['etcd'],
+    'control-plane': ['kube-apiserver', 'etcd', ...ELECTED, ...NODE_PROGRAMS],
+  }[role as string];
+  return Object.fromEntries(
+    (programs ?? []).map((program): [string, PartView] => {
+      const state = processOf(world, host, program)?.state ?? 'absent';
+      if (program === 'etcd') return [program, { state, ...memberOf(world, host) }];
+      if (!ELECTED.includes(program) || skipsElection(world, host, program))
+        return [program, { state, role: 'active' }];
+      const lease = leaseOf(world, program);
+      if (lease?.host !== host) return [program, { state, role: 'standby' }];
+      const left = Math.max(0, Math.ceil((lease.expiresAt - now) / SECOND));
+      const isLate = lease.isOrphaned || now - lease.renewedAt > LEASE_IS_LATE;
+      const late = isLate && { lease: { seconds: left, share: (left * SECOND) / (lease.expiresAt - lease.renewedAt) } };
+      return [program, { state, role: state === 'running' && !lease.isOrphaned ? 'leader' : 'standby', ...late }];
+    }),
   );
 }
 
-function machineView(
-  world: World,
-  machine: MachineInfo,
-  pods: readonly ShownPod[],
-  faults: readonly FaultMark[],
-  leader: string | undefined,
-  etcdRole: Role,
-  now: Micros,
-): MachineView {
-  const state = world.machines.get(machine.name)?.state ?? 'waiting';
-  const chips = chipsOf(world, machine);
-  const headline = headlineOf(world, machine, state, leader, now);
-  const ring = machine.role === etcdRole ? ringOf(world, machine, leader) : undefined;
-  const disks = disksOn(world, machine.name);
-  const signature = [
-    state,
-    ...disks,
-    headline,
-    ...chips.map((chip) => `${chip.label}${chip.state}${chip.leads}`),
-    ...(ring === undefined ? [] : [ring.state, ring.role, ring.leads, ring.term]),
-    ...faults.map((fault) => fault.text),
-  ].join(' ');
-  const changing = world.changing.has(machine.name);
-  const rest = ring === undefined ? {} : { ring };
-  return { machine, state, headline, chips, pods, faults, disks, changing, signature, ...rest };
+/** A member that still thinks it leads, although a later term has begun, gets no crown. */
+function memberOf(world: World, host: string): Pick<PartView, 'role' | 'term'> {
+  const { role = 'follower', term = 0 } = world.members.get(host) ?? {};
+  return { role: role === 'leader' && etcdLeader(world)?.host !== host ? 'outdated leader' : role, term };
+}
+
+const STATE_WORDS = { paused: 'paused', exited: 'stopped', absent: 'not started' };
+
+/** A part's mark as text: `leader, term 2`. */
+export function partText({ state, role, term, lease }: PartView): string {
+  return [
+    state === 'running' ? role : STATE_WORDS[state],
+    ...(state === 'running' && term ? [`term ${term}`] : []),
+    ...(lease ? [`its Lease expires in ${lease.seconds} s`] : []),
+  ].join(', ');
 }
 
 const NO_MARKS: readonly FaultMark[] = [];
@@ -188,40 +175,4 @@ function marksOf(world: World): Map<string, readonly FaultMark[]> {
     }
   }
   return marks;
-}
-
-function chipsOf(world: World, machine: MachineInfo): ChipView[] {
-  const programs = machine.role === 'control-plane' ? CONTROL : machine.role === 'worker' ? WORKER : [];
-  const chips: ChipView[] = [];
-  const labels = processOf(world, machine.name, 'cloud-controller-manager') === undefined ? {} : SHORT;
-  for (const program of programs) {
-    const state = processOf(world, machine.name, program)?.state ?? 'absent';
-    if (state === 'absent' && OPTIONAL.has(program)) continue;
-    const leads = program !== 'kube-apiserver' && state === 'running' && leaseHolder(world, program) === machine.name;
-    chips.push({ program, label: labels[program] ?? COMPONENTS[program] ?? program, state, leads });
-  }
-  return chips;
-}
-
-function ringOf(world: World, machine: MachineInfo, leader: string | undefined): RingView {
-  const member = world.members.get(machine.name);
-  const state = processOf(world, machine.name, 'etcd')?.state ?? 'absent';
-  return { state, role: member?.role ?? 'follower', leads: leader === machine.name, term: member?.term ?? 0 };
-}
-
-function headlineOf(
-  world: World,
-  machine: MachineInfo,
-  state: MachineView['state'],
-  leader: string | undefined,
-  now: Micros,
-): string {
-  const since: Micros = world.machines.get(machine.name)?.since ?? 0;
-  const changing = world.changing.get(machine.name);
-  if (changing !== undefined) return changing;
-  if (state === 'off') return `off for ${duration(now - since)}`;
-  if (state === 'paused') return `paused for ${duration(now - since)}`;
-  if (machine.role === 'cloud') return String(loadBalancersOf(world).length);
-  if (leader === machine.name) return `term ${world.members.get(machine.name)?.term ?? 0}`;
-  return machine.ip;
 }

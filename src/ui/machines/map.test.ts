@@ -3,129 +3,171 @@ import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { createWorld } from '../../observe/model/world.ts';
 import { cutsIn, faultsOnLink } from '../../observe/selectors/links.ts';
-import { layoutOf, machinesAfter, lifted, type MachineInfo } from '../stores/map-layout.ts';
-import { alongPath, cutPoint, roundedPath, routeAlong, routeOf, shareNear, wiresOf } from '../selectors/map-routes.ts';
+import { REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
+import { routeOf } from '../selectors/map-routes.ts';
+import { roundedPath, spanOf } from '../selectors/paths.ts';
+import type { ShownPod } from '../selectors/pod-status.ts';
+import { cardLayoutOf } from '../stores/card-layout.ts';
+import { layoutOf, machinesAfter, scaleFor, type Box, type Layout, type MachineInfo } from '../stores/map-layout.ts';
+import { podGridOf, podLines } from './pod-grid.ts';
 
-function machines(controls: number, workers: number, etcd = 0): MachineInfo[] {
-  const some = (count: number, prefix: string, role: MachineInfo['role']): MachineInfo[] =>
-    Array.from({ length: count }, (_, i) => ({ name: `${prefix}-${i + 1}`, ip: '', role }));
-  return [
-    { name: 'laptop', ip: '', role: 'laptop' },
-    { name: 'balancer', ip: '', role: 'balancer' },
-    ...some(etcd, 'etcd', 'etcd'),
-    ...some(controls, 'cp', 'control-plane'),
-    ...some(workers, 'worker', 'worker'),
-    { name: 'internet', ip: '', role: 'internet' },
-    { name: 'registry', ip: '', role: 'registry' },
-  ];
+const hostsOf = (topology: object): MachineInfo[] => [...machinesOf(parseTopology({ door: true, ...topology })).hosts];
+const overlaps = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.width - 0.01 &&
+  b.x < a.x + a.width - 0.01 &&
+  a.y < b.y + b.height - 0.01 &&
+  b.y < a.y + a.height - 0.01;
+const contains = (outer: Box, inner: Box): boolean =>
+  inner.x >= outer.x - 0.01 &&
+  inner.y >= outer.y - 0.01 &&
+  inner.x + inner.width <= outer.x + outer.width + 0.01 &&
+  inner.y + inner.height <= outer.y + outer.height + 0.01;
+const overlapsIn = (boxes: readonly Box[]): Box[] =>
+  boxes.filter((a, i) => boxes.slice(i + 1).some((b) => overlaps(a, b)));
+
+/** The map's panes: Explore, beside the inspector, in a lesson, in a lesson beside the inspector, Present, and a phone. */
+const PANES = [
+  [1280, 420],
+  [960, 420],
+  [928, 268],
+  [608, 268],
+  [1920, 900],
+  [390, 600],
+] as const;
+
+function* layoutsOf(topology: object): Generator<Layout> {
+  const machines = hostsOf(topology);
+  for (const [width, height] of PANES)
+    for (const hasLoadBalancer of [false, true]) {
+      const isUpright = width < 400;
+      const scale = scaleFor(machines, { width, height }, isUpright);
+      const parts = { hasLoadBalancer, hasCloudController: true, hasPendingPods: true };
+      yield layoutOf(machines, { width: width / scale, height: height / scale, isUpright, ...parts });
+    }
 }
 
-const gateway: MachineInfo = { name: 'door', ip: '', role: 'door' };
+const TOPOLOGIES = [
+  { controlPlanes: 1, workers: 0 },
+  { controlPlanes: 1, workers: 1 },
+  { controlPlanes: 3, workers: 4 },
+  { controlPlanes: 7, workers: 10 },
+  { controlPlanes: 3, workers: 7, zones: 3, etcd: 'external' },
+  { controlPlanes: 3, workers: 50, zones: 3 },
+];
 
 describe('the layout', () => {
-  it('never overlaps parts at any size', () => {
-    for (const [controls, workers, etcd] of [
-      [1, 0, 0],
-      [3, 3, 0],
-      [5, 2, 0],
-      [3, 7, 0],
-      [3, 12, 0],
-      [7, 100, 0],
-      [1, 1_000, 0],
-      [3, 3, 3],
-      [1, 12, 5],
-    ] as const) {
-      for (const all of [machines(controls, workers, etcd), [...machines(controls, workers, etcd), gateway]]) {
-        const boxes = [...layoutOf(all).places.values()];
-        expect(boxes).toHaveLength(all.length);
-        boxes.sort((a, b) => a.x - b.x);
-        boxes.forEach((a, i) => {
-          for (const b of boxes.slice(i + 1)) {
-            if (b.x >= a.x + a.width) break;
-            const apart = b.y >= a.y + a.height || a.y >= b.y + b.height;
-            expect(apart, `${a.machine.name} and ${b.machine.name}`).toBe(true);
-          }
-        });
-      }
+  it.each([...TOPOLOGIES, { workers: 160 }])('has a place of its own for each part of %j', (topology) => {
+    for (const layout of layoutsOf(topology)) {
+      const boxes = [...layout.places.values(), layout.entrance, layout.pending];
+      expect(layout.places.size).toBe(layout.machines.length);
+      expect(overlapsIn(boxes)).toEqual([]);
+      expect(boxes.filter((box) => !contains({ ...layout, x: 0, y: 0 }, box))).toEqual([]);
     }
   });
 
-  it.each([7, 9, 12, 20])('keeps the text of %i workers in three zones readable on a small screen', (workers) => {
-    const { hosts } = machinesOf(parseTopology({ workers, zones: 3, cloud: true }));
-    const { width, height } = layoutOf([...hosts, gateway]);
-    // The map's area in a window of 1280 × 720 pixels, beside the inspector.
-    expect(Math.min(960 / width, 392 / height)).toBeGreaterThan(0.8);
-  });
-
-  it.each([
-    [0, []],
-    [3, []],
-    [0, [gateway]],
-    [3, [gateway]],
-  ])('connects any two machines with right angles, %i of them only for etcd, and %j', (etcd, more) => {
-    const layout = layoutOf([...machines(3, 9, etcd), ...more]);
-    const names = [...layout.places.keys()];
-    for (const a of names)
-      for (const b of names) {
-        if (a === b) continue;
-        const way = routeOf(layout, a, b, false) ?? [];
-        expect(way.length, `${a} to ${b}`).toBeGreaterThan(1);
-        way.forEach((point, i) => {
-          const next = way[i + 1];
-          if (next !== undefined) expect(point.x === next.x || point.y === next.y, `${a} to ${b}`).toBe(true);
-        });
-        expect(routeOf(layout, b, a, false)).toEqual([...way].reverse());
-      }
-  });
-
-  it.each([0, 3])('marks a cut on its own link, with %i machines only for etcd', (etcd) => {
-    const layout = layoutOf(machines(3, 3, etcd));
-    for (const wire of wiresOf(layout)) {
-      const point = cutPoint(layout, wire.a, wire.b);
-      expect(point).toBeDefined();
-      if (point === undefined) continue;
-      const near = alongPath(wire.points, shareNear(wire.points, point));
-      expect(Math.hypot(near.x - point.x, near.y - point.y), wire.id).toBeLessThan(8);
+  it.each(TOPOLOGIES.slice(0, -1))('draws no line of %j across a row’s name, a site or a card', (topology) => {
+    for (const layout of layoutsOf(topology)) {
+      if (layout.columns > 1) continue;
+      const { table, places, entrance, options } = layout;
+      const names = { ...table, width: (table.columns[0]?.x ?? 0) - table.x };
+      const boxes = [...places.values()].filter((place) => !table.columns.includes(place));
+      const texts = [names, layout.pending, ...boxes, ...(options.hasLoadBalancer ? [entrance] : [])];
+      // The first and the last machine of each role stand for the others.
+      const hosts = layout.machines.filter((machine, i, all) =>
+        [all[i - 1], all[i + 1]].some((next) => next?.role !== machine.role),
+      );
+      const crossing = hosts.flatMap((a, i) =>
+        hosts.slice(i + 1).flatMap((b) =>
+          (['control', 'data'] as const).flatMap((lane) => {
+            const path = routeOf(layout, a.name, b.name, lane) ?? [];
+            const isCrossing = path.some((to, step) =>
+              texts.some((box) => overlaps(box, spanOf(path[step - 1] ?? to, to))),
+            );
+            return isCrossing ? `${a.name} to ${b.name}, ${lane}, at ${options.width}` : [];
+          }),
+        ),
+      );
+      expect(crossing).toEqual([]);
     }
   });
 
-  it('leads to the present place of a dragged machine', () => {
-    const layout = layoutOf(machines(3, 3));
-    const held = lifted(layout, { host: 'cp-2', dx: -40, dy: 25 });
-    const before = routeOf(layout, 'cp-2', 'balancer', false)?.[0];
-    const after = routeOf(held, 'cp-2', 'balancer', false)?.[0];
-    expect(after).toEqual({ x: (before?.x ?? 0) - 40, y: (before?.y ?? 0) + 25 });
-    expect(routeOf(held, 'cp-1', 'balancer', false)).toEqual(routeOf(layout, 'cp-1', 'balancer', false));
-    // Raft stays beside the column, not above other machines.
-    const aside = lifted(layout, { host: 'cp-1', dx: -100, dy: 0 });
-    expect(routeOf(aside, 'cp-1', 'cp-3', true)?.slice(1)).toEqual(routeOf(layout, 'cp-1', 'cp-3', true)?.slice(1));
+  it('keeps the size of the text and the parts of a card when a fourth worker joins', () => {
+    for (const [width, height] of PANES) {
+      const scales = [3, 4, 50].map((workers) => scaleFor(hostsOf({ workers }), { width, height }, width < 400));
+      expect(new Set(scales).size).toBe(1);
+    }
+    for (const { cards } of layoutsOf({ workers: 4 }))
+      for (const card of cards.values()) expect(cardLayoutOf(card).kubelet).toBeDefined();
+    expect(scaleFor(hostsOf({}), { width: 928, height: 268 }, false)).toBe(1);
+  });
+
+  it('gives a control plane machine a card while it runs users’ Pods', () => {
+    const { cards, places, table } = layoutOf(hostsOf({ workers: 0 }), { width: 1280, height: 420, hosting: ['cp-2'] });
+    expect([...cards.keys()]).toEqual(['cp-2']);
+    expect(table.columns).toContain(places.get('cp-2'));
   });
 
   it('rounds corners', () => {
-    expect(
-      roundedPath([
-        { x: 0, y: 0 },
-        { x: 20, y: 0 },
-        { x: 20, y: 20 },
-      ]),
-    ).toBe('M0 0L12 0Q20 0 20 8L20 20');
+    const corner = [0, 20, 20].map((x, i) => ({ x, y: i === 2 ? 20 : 0 }));
+    expect(roundedPath(corner)).toBe('M0 0L12 0Q20 0 20 8L20 20');
+  });
+});
+
+describe('a card', () => {
+  const pod = (name: string, more = {}) => ({ uid: name, name, owner: 'shop', shape: 'running', ...more }) as ShownPod;
+
+  it('holds its parts and any number of Pods at every size', () => {
+    for (const width of [20, 110, 280, 400, 720])
+      for (const height of [8, 26, 34, 50, 63, 64, 87, 88, 104, 116])
+        for (const hasNotes of [false, true]) {
+          const card = cardLayoutOf({ width, height }, hasNotes);
+          const { title, notes, kubelet, runtimeLabel, pods, proxy, rules } = card;
+          const boxes = [
+            title,
+            notes && { ...notes, y: notes.y + 2, height: 16 },
+            kubelet,
+            runtimeLabel,
+            pods,
+            proxy,
+            rules,
+          ].filter((box) => box !== undefined);
+          expect(overlapsIn(boxes), `${width} × ${height}`).toEqual([]);
+          for (const count of [1, 3, 9, 110]) {
+            const { places } = podGridOf(
+              Array.from({ length: count }, (_, i) => pod(`shop-${i}`)),
+              pods,
+            );
+            expect(places.filter((place) => !contains(pods, place)).length, `${count} in ${width} × ${height}`).toBe(0);
+          }
+        }
+  });
+
+  it('names a Pod’s workload, and says its status only if that is news', () => {
+    const linesOf = (shown: ShownPod, height = 42): string[] =>
+      podLines({ pod: shown, x: 0, y: 0, width: 96, height, isOnLane: true }, REAL_MARKS).map(({ text }) => text);
+    const crashed = pod('shop-6d8f7-f2gr8', { shape: 'crash', status: 'CrashLoopBackOff' });
+    expect(linesOf(pod('shop-6d8f7-f2gr8'))).toEqual(['shop', 'f2gr8']);
+    expect(linesOf(pod('shop-0'))).toEqual(['shop-0']);
+    expect(linesOf(crashed)).toEqual(['shop-…f2gr8', 'CrashLoopBackOff']);
+    expect(linesOf(crashed, 20)).toEqual(['CrashLoopBackOff']);
   });
 });
 
 describe('machines in zones', () => {
+  const PANE = { width: 1280, height: 420 };
   const at = (name: string, role: 'control-plane' | 'worker', zone: string) => ({ name, ip: '', role, zone });
   const cluster = [
     ...['a', 'b', 'c'].map((zone, i) => at(`cp-${i + 1}`, 'control-plane', zone)),
     ...Array.from({ length: 7 }, (_, i) => at(`worker-${i + 1}`, 'worker', 'abc'.charAt(i % 3))),
   ];
   const spots = (machines: typeof cluster | ReturnType<typeof machinesAfter>): ReadonlyMap<string, string> =>
-    new Map([...layoutOf(machines).places].map(([name, { x, y }]) => [name, `${x} ${y}`]));
+    new Map([...layoutOf(machines, PANE).places].map(([name, { x, y }]) => [name, `${x} ${y}`]));
 
   it('lie in the rows of their zone, and no two share a place', () => {
-    const { bands, places } = layoutOf(cluster);
+    const { bands, places } = layoutOf(cluster, PANE);
     expect(bands.map(({ name }) => name)).toEqual(['a', 'b', 'c']);
-    const bandOf = (name: string) => bands.findLast(({ y }) => y <= (places.get(name)?.y ?? 0))?.name;
-    expect(cluster.filter(({ name, zone }) => bandOf(name) !== zone)).toEqual([]);
+    const bandOf = (name: string) => bands.findLast(({ y }) => y <= (places.get(name)?.y ?? 0) + 1)?.name;
+    expect(cluster.slice(3).filter(({ name, zone }) => bandOf(name) !== zone)).toEqual([]);
     expect(new Set(spots(cluster).values()).size).toBe(cluster.length);
   });
 
@@ -135,21 +177,6 @@ describe('machines in zones', () => {
     for (const [name, spot] of spots(without)) expect(spot).toBe(before.get(name));
     const again = spots(machinesAfter(without, at('worker-8', 'worker', 'b'), 'created'));
     expect(again.get('worker-8')).toBe(before.get('worker-2'));
-  });
-});
-
-describe('a request to worker-1 that ends on worker-2', () => {
-  it('is drawn through worker-1', () => {
-    const layout = layoutOf(machines(3, 3));
-    const card = layout.places.get('worker-1');
-    const line = routeAlong(layout, ['internet', 'worker-1', 'worker-2'], false) ?? [];
-    expect(line.at(0)).toEqual(routeOf(layout, 'internet', 'worker-1', false)?.at(0));
-    expect(line.at(-1)).toEqual(routeOf(layout, 'worker-1', 'worker-2', false)?.at(-1));
-    const inside = line.filter(
-      ({ x, y }) =>
-        card !== undefined && x > card.x && x < card.x + card.width && y > card.y && y < card.y + card.height,
-    );
-    expect(inside).toHaveLength(1);
   });
 });
 

@@ -1,191 +1,179 @@
-import { memo, useMemo, type ReactNode } from 'react';
-import { cardPods, type CardKind } from './card-pods.ts';
-import { CARD, LOW_CARD, type Box } from '../stores/map-layout.ts';
-import type { PodLabel, PodSquare } from './pod-grid.ts';
-import { API_MARKS, REAL_MARKS, STAND_IN } from '../../observe/selectors/pod-marks.ts';
+import { memo, type ReactNode } from 'react';
 import { workloadOf } from '../../explain/subject.ts';
 import { colourOf } from '../../observe/model/colours.ts';
+import { STAND_IN, type PodMarks } from '../../observe/selectors/pod-marks.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { statusText, type ShownPod } from '../selectors/pod-status.ts';
-import { loadOfPod } from '../../observe/selectors/load.ts';
-import { holdText } from '../selectors/pod-hold.ts';
-import { useVeil } from '../stores/guide.ts';
-import { useRun, useTrace, useView } from '../session/use-run.ts';
-import css from './map.module.css';
+import { useRun } from '../session/use-run.ts';
+import type { Box } from '../stores/map-layout.ts';
+import { boxStyle, type Marks } from './marks.ts';
+import { podLines, type PodGrid, type PodPlace } from './pod-grid.ts';
 import { PodMark } from './pod-mark.tsx';
+import css from './pods.module.css';
 
-interface Props {
-  readonly pods: readonly ShownPod[];
-  readonly kind: CardKind;
-  /** Of the card. */
-  readonly width: number;
-  readonly height: number;
-  /** '' for pods that wait for a machine. */
-  readonly host: string;
+/** How the map shows Pods at the moment. */
+export interface PodLook {
+  readonly words: PodMarks;
+  /** Uids of the selected Pod, or of the Pods of the selected workload. */
+  readonly chosen: ReadonlySet<string>;
   /** In Belief: uids whose state is older than what is true. */
   readonly stale?: ReadonlySet<string> | undefined;
-  /** Uids of the selected pod, or of the pods of the selected workload. */
-  readonly chosen: ReadonlySet<string>;
+}
+
+interface Props extends Marks {
+  readonly grid: PodGrid;
+  /** '' for Pods that wait for a machine. */
+  readonly host: string;
+  readonly look: PodLook;
+  readonly held?: Readonly<Record<string, string>> | undefined;
 }
 
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+/** Smaller squares can't be hit, so a click selects their machine. */
+const MIN_TARGET = 6;
 
-/** A machine's pods. One stop for Tab; the arrow keys go from pod to pod, then Tab goes to the names of their workloads. */
-export const PodSquares = memo(function PodSquares(props: Props): ReactNode {
-  const { pods, kind, width, height, host, stale, chosen } = props;
-  const marks = stale === undefined && kind !== 'waiting' ? REAL_MARKS : API_MARKS;
-  const grid = useMemo(() => cardPods(pods, kind, { width, height }, marks), [pods, kind, width, height, marks]);
-  const world = useTrace((state) => state.model.world);
-  const selected = useView((view) => (view.selected?.kind === 'pod' ? view.selected.uid : undefined));
-  const select = useView((view) => view.select);
-  const showsLoad = useVeil() !== 'exercise' && marks === REAL_MARKS;
-  const holds = useTrace(({ model }) =>
-    showsLoad ? grid.squares.map(({ pod }) => holdText(loadOfPod(model.world, pod.uid))).join() : '',
-  ).split(',');
-  if (pods.length === 0) return null;
-  const least = kind === 'small' ? CARD.small : height === LOW_CARD.worker.height ? LOW_CARD.worker : CARD.worker;
+/** A machine's Pods. They are one stop for Tab, and the arrow keys go from Pod to Pod. */
+export function PodSquares({ grid, host, look, held, selected, aimed }: Props): ReactNode {
+  const run = useRun();
+  const { world } = run.trace.getState().model;
+  const { places, caption, hasNames } = grid;
+  if (places[0] === undefined) return null;
+  if (places[0].width < MIN_TARGET) return <Specks places={places} chosen={look.chosen} />;
+  const pods = places.map(({ pod }) => pod);
   const move = (event: React.KeyboardEvent): void => {
     const step = STEPS[event.key];
-    if (step === undefined || event.target !== event.currentTarget) return;
+    if (step === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    const at = pods.findIndex((pod) => pod.uid === selected);
+    const at = pods.findIndex(({ uid }) => selected === `pod:${uid}`);
     const pod = pods[at < 0 ? 0 : (at + step + pods.length) % pods.length];
-    if (pod !== undefined) select({ kind: 'pod', uid: pod.uid, key: pod.key, host });
+    if (pod !== undefined) run.view.getState().select({ kind: 'pod', uid: pod.uid, key: pod.key, host });
   };
-  const named = grid.labels.flatMap((label) => (label.owner === undefined ? [] : label.pods));
   return (
     <>
       <svg
         className={css.pods}
-        style={{ width, height }}
         tabIndex={0}
         role="group"
-        aria-label={`${pods.length === 1 ? '1 Pod' : `${pods.length} Pods`} ${host === '' ? 'without a node' : `on ${host}`}; select one with the arrow keys`}
+        aria-label={`${counted(pods.length, 'Pod')} ${host === '' ? 'without a node' : `on ${host}`}; select one with the arrow keys`}
         onKeyDown={move}
-        data-stretch={kind === 'worker' || kind === 'small' ? Math.ceil(grid.width - least.width) : 0}
       >
-        {grid.labels.map((label) => (
-          <Label key={`${label.x} ${label.y}`} label={label} host={host} />
-        ))}
-        {grid.squares.map((square, i) => (
-          <Square
-            key={square.pod.uid}
-            square={square}
-            word={statusText(square.pod, marks)}
-            hold={holds[i] ?? ''}
-            colour={colourOf(world, square.pod.revision)}
-            host={host}
-            frame={selected === square.pod.uid ? 'wide' : chosen.has(square.pod.uid) ? 'thin' : 'none'}
-            stale={stale?.has(square.pod.uid) === true}
-          />
-        ))}
-        {grid.more > 0 && (
-          <text className={css.owner} x={width - 16} y={height - 4} textAnchor="end">
-            +{grid.more}
-          </text>
-        )}
+        {places.map((place) => {
+          const { uid, revision } = place.pod;
+          const id = `pod:${uid}`;
+          return (
+            <Square
+              key={uid}
+              place={place}
+              host={host}
+              hasName={hasNames}
+              words={look.words}
+              hold={held?.[uid]}
+              colour={colourOf(world, revision)}
+              frame={aimed === id ? 'aimed' : selected === id ? 'wide' : look.chosen.has(uid) ? 'thin' : 'none'}
+              isStale={look.stale?.has(uid) === true}
+            />
+          );
+        })}
       </svg>
-      {named.length < pods.length && <Names pods={pods} marks={marks} />}
+      {caption && <Workloads box={caption} pods={pods} host={host} />}
     </>
-  );
-});
-
-const MOST_NAMES = 12;
-
-/** If the card has no room for names, a pod shows its name under the pointer or on focus. */
-function Names({ pods, marks }: Pick<Props, 'pods'> & { readonly marks: typeof REAL_MARKS }): ReactNode {
-  return (
-    <ul translate="no" className={css.names} aria-hidden="true">
-      {pods.slice(0, MOST_NAMES).map((pod) => (
-        <li key={pod.uid}>
-          {pod.name} <span>{statusText(pod, marks)}</span>
-        </li>
-      ))}
-      {pods.length > MOST_NAMES && <li translate="yes">{pods.length - MOST_NAMES} more</li>}
-    </ul>
   );
 }
 
-/** The name of a workload under its pods. */
-function Label({ label, host }: { readonly label: PodLabel; readonly host: string }): ReactNode {
-  const run = useRun();
-  const { text, x, y, pods, owner } = label;
-  const choose = (): void => {
-    const target = workloadOf(run.trace.getState().model.world, pods, host);
-    if (target !== undefined) run.view.getState().select(target);
-  };
-  const name = `${owner ?? 'several workloads'}, ${pods.length === 1 ? '1 Pod' : `${pods.length} Pods`}${host === '' ? '' : ` on ${host}`}`;
-  return (
-    <text
-      className={css.owner}
-      x={x}
-      y={y}
-      tabIndex={0}
-      role="button"
-      aria-label={name}
-      onClick={(event) => {
-        event.stopPropagation();
-        choose();
-      }}
-      onKeyDown={(event) => {
-        if (event.key === 'Enter' && run.view.getState().armed === undefined) choose();
-      }}
-    >
-      <title>{name}</title>
-      {text}
-    </text>
-  );
+export function podProps(pod: ShownPod, host: string) {
+  return { 'data-target': `pod:${pod.uid}`, 'data-key': pod.key, 'data-host': host, 'data-shape': pod.shape };
+}
+
+export function podTitle(pod: ShownPod, words: PodMarks, hold?: string): string {
+  const facts = [statusText(pod, words), hold, pod.old && 'old version', pod.standIn && STAND_IN];
+  return `${pod.name}: ${facts.filter(Boolean).join(', ')}`;
 }
 
 interface SquareProps {
-  readonly square: PodSquare;
-  readonly word: string;
-  readonly hold: string;
-  readonly colour: number;
+  readonly place: PodPlace;
   readonly host: string;
-  /** A selected pod, or one of the pods of what is selected. */
-  readonly frame: 'wide' | 'thin' | 'none';
-  readonly stale: boolean;
+  readonly hasName: boolean;
+  readonly words: PodMarks;
+  readonly hold: string | undefined;
+  readonly colour: number;
+  /** `thin`: it belongs to the selected workload. */
+  readonly frame: 'aimed' | 'wide' | 'thin' | 'none';
+  readonly isStale: boolean;
 }
 
-/** A change of one pod makes a new grid. The marks of the other pods need no new elements. */
+/** A change of one Pod makes a new grid, but the other Pods need no new elements. */
 function looksSame(a: SquareProps, b: SquareProps): boolean {
-  const lookOf = ({ square: { pod, x, y, width, margin }, word, hold, colour, frame, stale }: SquareProps): string =>
-    [pod.key, pod.old, pod.standIn, x, y, width, margin, word, hold, colour, frame, stale].join();
-  return lookOf(a) === lookOf(b);
+  const lookOf = ({ place: { pod, x, y, width, height }, hold, colour, frame, isStale }: SquareProps): string =>
+    [pod.key, pod.shape, pod.status, pod.old, pod.standIn, x, y, width, height, hold, colour, frame, isStale].join();
+  return a.words === b.words && lookOf(a) === lookOf(b);
 }
 
-const Square = memo(function Square({ square, word, hold, colour, host, frame, stale }: SquareProps): ReactNode {
-  const run = useRun();
-  const { pod, x, y, width, height, margin, lines } = square;
-  const { uid, key, name, shape } = pod;
-  const around = (by: number): Box => ({ x: -by, y: -by, width: width + by * 2, height: height + by * 2 });
+const Square = memo(function Square({ place, host, hasName, words, hold, colour, frame, isStale }: SquareProps) {
+  const { pod, x, y, width, height } = place;
+  const lines = hasName ? podLines(place, words, hold) : [];
+  const lineHeight = Math.min(15, height / 2 - 1);
   return (
-    <g
-      transform={`translate(${x} ${y})`}
-      className={css.pod}
-      data-target={`pod:${uid}`}
-      data-key={key}
-      data-host={host}
-      data-shape={shape}
-      data-frame={frame}
-      onClick={(event) => {
-        event.stopPropagation();
-        run.view.getState().select({ kind: 'pod', uid, key, host });
-      }}
-    >
-      <title>{`${name}: ${word}${hold && `, ${hold}`}${pod.old ? ', old version' : ''}${pod.standIn ? `, ${STAND_IN}` : ''}`}</title>
-      {margin > 1 && <rect fill="transparent" {...around(margin)} />}
-      <PodMark shape={shape} size={height} width={width} colour={colour} />
-      {lines.map((line) => (
-        <text key={line.y} className={line.mono ? css.podName : undefined} x={line.x} y={line.y} fontSize={line.size}>
-          {line.text}
+    <g transform={`translate(${x} ${y})`} className={css.pod} data-frame={frame} {...podProps(pod, host)}>
+      <title>{podTitle(pod, words, hold)}</title>
+      <PodMark shape={pod.shape} size={height} width={width} colour={colour} />
+      {lines.map(({ text, size, isMono }, i) => (
+        <text
+          key={i}
+          className={isMono ? css.suffix : undefined}
+          x={width / 2}
+          y={height / 2 + (i - (lines.length - 1) / 2) * lineHeight}
+          fontSize={size}
+        >
+          {text}
         </text>
       ))}
-      {frame === 'wide' && <rect className={css.podSelected} {...around(2.5)} rx={5} />}
-      {frame === 'thin' && <rect className={css.podMember} {...around(1.5)} rx={4} />}
-      {hold !== '' && <path className={css.held} data-held d={`M${width - 2} -4l5.5 9h-11z`} />}
-      {stale && <path className={css.stale} d={`M-3 3v-6h6M${width + 3} ${height - 3}v6h-6`} />}
+      {frame !== 'none' && <rect className={css.frame} x={-2} y={-2} width={width + 4} height={height + 4} rx={5} />}
+      {hold !== undefined && <path className={css.held} data-held d={`M${width - 3} -3l5.5 9h-11z`} />}
+      {isStale && <path className={css.stale} d={`M-3 3v-6h6M${width + 3} ${height - 3}v6h-6`} />}
     </g>
   );
 }, looksSame);
+
+/** Pods of a few pixels: one path for each colour. */
+function Specks({ places, chosen }: Pick<PodGrid, 'places'> & Pick<PodLook, 'chosen'>): ReactNode {
+  const { world } = useRun().trace.getState().model;
+  const colourFor = ({ uid, shape, revision }: ShownPod): string => {
+    if (chosen.has(uid)) return 'accent';
+    if (shape === 'running') return `app-${colourOf(world, revision)}`;
+    return shape === 'crash' || shape === 'pull' ? 'fault-mark' : 'line-strong';
+  };
+  const paths = new Map<string, string>();
+  for (const { pod, x, y, width } of places) {
+    const colour = colourFor(pod);
+    paths.set(colour, `${paths.get(colour) ?? ''}M${x} ${y}h${width}v${width}h${-width}z`);
+  }
+  return (
+    <svg className={css.pods} aria-hidden="true">
+      {[...paths].map(([colour, d]) => (
+        <path key={colour} d={d} fill={`var(--${colour})`} />
+      ))}
+    </svg>
+  );
+}
+
+/** Squares have no room for names, so their workloads are named once. */
+function Workloads({ box, pods, host }: { readonly box: Box; readonly pods: ShownPod[]; readonly host: string }) {
+  const run = useRun();
+  const choose = (event: React.MouseEvent, own: readonly ShownPod[]): void => {
+    event.stopPropagation();
+    run.view.getState().select(workloadOf(run.trace.getState().model.world, own, host));
+  };
+  return (
+    <div className={css.workloads} style={boxStyle(box)}>
+      {[...new Set(pods.map(({ owner }) => owner))].map((name) => {
+        const own = pods.filter(({ owner }) => owner === name);
+        return (
+          <button key={name} type="button" onClick={(event) => choose(event, own)}>
+            {name} ×{own.length}
+          </button>
+        );
+      })}
+    </div>
+  );
+}

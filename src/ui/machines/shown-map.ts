@@ -1,76 +1,64 @@
 import { useMemo, useState } from 'react';
-import { cutsIn, type CutLink } from '../../observe/selectors/links.ts';
+import { SECOND } from '../../sim/env.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
-import { useOutageNow, useTick, useWorld } from '../session/use-world.ts';
 import { useVeil } from '../stores/guide.ts';
-import type { Target } from '../../observe/model/target.ts';
-import { targetId } from '../stores/view-store.ts';
-import type { World } from '../../observe/model/world.ts';
-import { createBeliefViewer, type BelievedMap } from './believed-map.ts';
-import { createMapViewer, type MapView, type ShownMap } from './map-view.ts';
+import type { Slice } from '../../observe/model/fold-world.ts';
+import type { TraceState } from '../stores/trace-store.ts';
+import { createBeliefViewer } from './believed-map.ts';
+import { createMapViewer, type ShownMap } from './map-view.ts';
 
-/** The machines as they are, as the chosen component knows them, and the cut links between them. */
-export function useShownMap(): {
-  readonly shown: ShownMap;
-  readonly believed: BelievedMap | undefined;
-  readonly cuts: readonly CutLink[];
-} {
-  const machines = useRunState((state) => state.machines);
-  const world = useWorld('machines', 'raft', 'objects', 'pods', 'faults');
-  const tick = useTick('machines', 'raft', 'objects', 'pods');
-  const now = useOutageNow();
-  const marksFaults = useVeil() !== 'exercise';
-  const viewOf = useMemo(() => createMapViewer(marksFaults), [marksFaults]);
-  const shown = useMemo(
-    () => viewOf(world, machines, now),
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [viewOf, world, machines, tick, now],
-  );
-  const outages = outagesOf(world);
-  const cuts = useMemo(
-    () =>
-      cutsIn(
-        world,
-        machines.map((machine) => machine.name),
-      ),
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- as above
-    [world, machines, outages],
-  );
-  return { shown, believed: useBelieved(world, shown.view), cuts };
+export interface Shown extends ShownMap {
+  /** Set in Belief: the uids of Pods that have changed since the believer saw them. */
+  readonly stale?: ReadonlySet<string>;
 }
 
-/** The parts of a machine that are selected or that a fault aims at, and whether the map shows its belief. */
-export function useMarksOf(host: string): {
-  readonly selected: string;
-  readonly aimed: string;
-  readonly believer: boolean;
-} {
-  const idOf = (target: Target | undefined): string =>
-    target && 'host' in target && target.host === host ? targetId(target) : '';
-  return {
-    selected: useView((view) => idOf(view.selected)),
-    aimed: useView((view) => idOf(view.drag?.over)),
-    believer: useView((view) => view.belief && view.believer?.host === host),
+/** The machines as they are, or as the chosen component knows them. */
+export function useShownMap(): Shown {
+  const machines = useRunState((state) => state.machines);
+  const believer = useView((view) => (view.belief ? view.believer : undefined));
+  const isVeiled = useVeil() === 'exercise';
+  const read = useMemo(() => {
+    const [realOf, believedOf] = [createMapViewer(!isVeiled), createBeliefViewer()];
+    return ({ model: { world, history }, status }: TraceState): Shown => {
+      const real = realOf(world, machines, Math.max(world.now, status.now));
+      return believer === undefined ? real : believedOf(world, history, machines, real.view, believer, isVeiled);
+    };
+  }, [machines, believer, isVeiled]);
+  return useDerived(read, believer === undefined ? SLICES : [...SLICES, 'beliefs']);
+}
+
+const SLICES: readonly Slice[] = ['machines', 'raft', 'objects', 'pods', 'faults'];
+
+/**
+ * Reads the mutable model again after a change of the slices, and once in each second of the cluster's time. The component renders only
+ * if `read` returns another object.
+ */
+export function useDerived<T>(read: (state: TraceState) => T, slices: readonly Slice[]): T {
+  const [derive] = useState(createCache<T>);
+  return useTrace((state) => {
+    const { ticks, status, model } = state;
+    // At high speed, every batch has another second.
+    const clock = status.running && status.speed > 1 ? Math.floor(ticks.any / 5) : Math.floor(status.now / SECOND);
+    const tick = status.running ? slices.reduce((sum, slice) => sum + ticks[slice], 0) : -ticks.any;
+    return derive([read, model.world, clock, tick], () => read(state));
+  });
+}
+
+function createCache<T>(): (key: readonly unknown[], compute: () => T) => T {
+  let last: { readonly key: readonly unknown[]; readonly value: T } | undefined;
+  return (key, compute) => {
+    if (last === undefined || key.some((part, i) => part !== last?.key[i])) last = { key, value: compute() };
+    return last.value;
   };
 }
 
-/** Changes when a link may have been cut or healed. */
-function outagesOf({ machines, faults }: World): string {
-  const off = [...machines.values()].filter(({ state }) => state === 'off').map(({ name }) => name);
-  return [...faults.keys(), ...off].join(' ');
-}
-
-/** In the view of belief: the map as the chosen component knows it. */
-function useBelieved(world: World, real: MapView): BelievedMap | undefined {
-  const believer = useView((view) => (view.belief ? view.believer : undefined));
-  const machines = useRunState((state) => state.machines);
-  const history = useTrace((state) => state.model.history);
-  const tick = useTick('beliefs', 'objects');
-  const isVeiled = useVeil() === 'exercise';
-  const [beliefOf] = useState(createBeliefViewer);
-  return useMemo(
-    () => (believer === undefined ? undefined : beliefOf(world, history, machines, real, believer, isVeiled)),
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [beliefOf, believer, world, history, machines, real, tick, isVeiled],
-  );
+/** Wraps a reader so that it returns the same object for as long as the data are equal. */
+export function stable<A, T>(read: (argument: A) => T): (argument: A) => T {
+  let last: { readonly text: string; readonly value: T } | undefined;
+  return (argument) => {
+    const value = read(argument);
+    const text = JSON.stringify(value);
+    if (last?.text !== text) last = { text, value };
+    return last.value;
+  };
 }

@@ -1,50 +1,39 @@
 import { memo, type ReactNode } from 'react';
-import type { Box } from '../stores/map-layout.ts';
 import { WAITING_PODS } from '../../explain/subject.ts';
-import type { PodView } from '../../observe/model/pods.ts';
+import { API_MARKS } from '../../observe/selectors/pod-marks.ts';
+import type { ShownPod } from '../selectors/pod-status.ts';
 import { useRun, useView } from '../session/use-run.ts';
-import css from './map.module.css';
-import { PodSquares } from './pod-squares.tsx';
+import type { Box } from '../stores/map-layout.ts';
+import { boxStyle, type Marks } from './marks.ts';
+import { podGridOf } from './pod-grid.ts';
+import { PodSquares, type PodLook } from './pod-squares.tsx';
+import css from './pods.module.css';
 
-interface Props {
-  readonly pods: readonly PodView[];
+interface Props extends Marks {
+  readonly pods: readonly ShownPod[];
   readonly box: Box;
-  readonly stale?: ReadonlySet<string> | undefined;
-  readonly chosen: ReadonlySet<string>;
+  readonly look: PodLook;
 }
 
-const HEAD = 24;
+const HEAD = 26;
 
-/** Pods without a machine stand between the schedulers and the workers. */
-export const WaitingPods = memo(function WaitingPods({ pods, box, stale, chosen }: Props): ReactNode {
+/** Pods without a node stand between the control plane and the workers. */
+export const WaitingPods = memo(function WaitingPods({ pods, box, look, ...marks }: Props): ReactNode {
   const run = useRun();
-  const selected = useView((view) => view.selected?.kind === 'object' && view.selected.key === WAITING_PODS);
+  const isSelected = useView(({ selected }) => selected?.kind === 'object' && selected.key === WAITING_PODS);
   if (pods.length === 0) return null;
-  const { x, y, width, height } = box;
+  const area = { x: 0, y: HEAD, width: box.width, height: Math.min(box.height - HEAD, pods.length * 40) };
   return (
-    <section
-      translate="no"
-      className={css.waitingPods}
-      style={{ left: x, top: y, width, height }}
-      aria-label="unscheduled Pods"
-    >
+    <section className={`nopan ${css.waiting}`} style={boxStyle(box)} aria-label="unscheduled Pods">
       <button
         type="button"
-        aria-pressed={selected}
+        aria-pressed={isSelected}
         title="Pods that have not been scheduled to a node yet"
         onClick={() => run.view.getState().select({ kind: 'object', key: WAITING_PODS })}
       >
         {pods.length} Pending
       </button>
-      <PodSquares
-        pods={pods}
-        kind="waiting"
-        width={width}
-        height={height - HEAD}
-        host=""
-        stale={stale}
-        chosen={chosen}
-      />
+      <PodSquares grid={podGridOf(pods, area)} host="" look={{ ...look, words: API_MARKS }} {...marks} />
     </section>
   );
 });

@@ -1,48 +1,28 @@
 import type { PointerEvent as ReactPointerEvent } from 'react';
-import { takeEscape } from '../commands/keyboard.ts';
 import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
-import { aimAt } from '../../explain/faults/aim.ts';
+import { aimAt, type Aim } from '../../explain/faults/aim.ts';
 import type { Run } from '../session/run.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { targetId, type Drag } from '../stores/view-store.ts';
 import { shownNames } from '../../observe/model/shown-names.ts';
-
-const STARTS_AFTER = 5;
+import { trackDrag } from './pointer-drag.ts';
 
 /** Carries a fault from the toolbar to the target where it is dropped. Works for mouse, pen and touch. */
 export function startFaultDrag(run: Run, fault: string, event: ReactPointerEvent<HTMLElement>): void {
   if (event.button !== 0) return;
-  const start = { x: event.clientX, y: event.clientY };
   const source = event.currentTarget;
   const { set } = run.view.getState();
-  let moving = false;
-  const move = (moved: PointerEvent): void => {
-    if (!moving && Math.hypot(moved.clientX - start.x, moved.clientY - start.y) < STARTS_AFTER) return;
-    if (!moving) source.blur();
-    moving = true;
-    set({ armed: undefined, drag: dragTo(run, fault, moved.clientX, moved.clientY) });
-  };
-  const stop = (): void => {
-    removeEventListener('pointermove', move);
-    removeEventListener('pointerup', up);
-    removeEventListener('pointercancel', stop);
-    releaseEscape();
-    if (moving) set({ drag: undefined });
-  };
-  const up = (): void => {
-    const { drag } = run.view.getState();
-    stop();
-    if (!moving) return;
-    const swallow = (click: MouseEvent): void => click.stopPropagation();
-    source.addEventListener('click', swallow, { capture: true, once: true });
-    setTimeout(() => source.removeEventListener('click', swallow, { capture: true }), 50);
-    const target = drag?.over ?? drag?.refused;
-    if (target !== undefined) applyFault(run, fault, target);
-  };
-  addEventListener('pointermove', move);
-  addEventListener('pointerup', up);
-  addEventListener('pointercancel', stop);
-  const releaseEscape = takeEscape(stop);
+  trackDrag(event, {
+    move({ clientX, clientY }) {
+      source.blur();
+      set({ armed: undefined, drag: dragTo(run, fault, clientX, clientY) });
+    },
+    end(isDropped) {
+      const { drag } = run.view.getState();
+      set({ drag: undefined });
+      if (isDropped) applyFault(run, fault, drag?.over ?? drag?.refused);
+    },
+  });
 }
 
 /** Arms a fault: the next click or Enter on the map applies it. The focused target shows its preview at once. */
@@ -62,10 +42,11 @@ export function disarm(run: Run): void {
 }
 
 /** Applies a fault to a target, or explains why it is impossible. */
-export function applyFault(run: Run, name: string, target: Target): void {
+export function applyFault(run: Run, name: string, target: Target | undefined): void {
   const fault = faultKind(name);
   if (fault === undefined) return;
-  const aim = aimAt(run.trace.getState().model.world, fault, target);
+  const missed: Aim = { reason: `Nothing is there. ${fault.label} needs ${fault.accepts}.` };
+  const aim = target === undefined ? missed : aimAt(run.trace.getState().model.world, fault, target);
   if (aim.command === undefined) {
     run.view.getState().set({ said: shownNames(aim.reason), toast: { text: shownNames(aim.reason), bad: true } });
     return;
@@ -77,10 +58,7 @@ export function applyFault(run: Run, name: string, target: Target): void {
 /** Moves a fault to a point of the screen. Selects the innermost target that accepts it, or the innermost that refuses it. */
 export function dragTo(run: Run, name: string, x: number, y: number): Drag {
   const fault = faultKind(name);
-  const found = document.elementsFromPoint(x, y).flatMap((element) => {
-    const marked = element.closest<HTMLElement | SVGElement>('[data-target]');
-    return marked === null ? [] : (readTarget(marked) ?? []);
-  });
+  const found = document.elementsFromPoint(x, y).flatMap((element) => targetAt(element) ?? []);
   const over = fault === undefined ? undefined : found.find((target) => accepts(run, fault, target));
   if (fault !== undefined && over !== undefined) return { fault: name, x, y, over: befallen(fault, over) };
   const [refused] = found;
@@ -122,14 +100,19 @@ export function keyboardTarget(run: Run): Target | undefined {
   const { activeElement } = document;
   // A machine's pods are one stop of the Tab key: the arrow keys select among them.
   if (selected?.kind === 'pod' && activeElement?.contains(elementOf(selected)) === true) return selected;
-  const marked = activeElement?.closest<HTMLElement | SVGElement>('[data-target]') ?? null;
   // Objects and requests have no place on the map.
   const chosen = ['object', 'request', 'command', 'run'].includes(selected?.kind ?? '') ? undefined : selected;
-  return (marked === null ? undefined : readTarget(marked)) ?? chosen;
+  return targetAt(activeElement) ?? chosen;
 }
 
 function elementOf(target: Target): Element | null {
   return document.querySelector(`[data-target="${CSS.escape(targetId(target))}"]`);
+}
+
+/** The innermost target that contains an element. */
+export function targetAt(element: EventTarget | null): Target | undefined {
+  const marked = element instanceof Element ? element.closest<HTMLElement | SVGElement>('[data-target]') : null;
+  return marked === null ? undefined : readTarget(marked);
 }
 
 export function readTarget(element: HTMLElement | SVGElement): Target | undefined {

@@ -3,9 +3,9 @@ import { targetName, type Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
 import type { FaultKind } from './fault-kinds.ts';
 import { aimAt, aimWith } from '../../explain/faults/aim.ts';
-import type { Layout } from '../stores/map-layout.ts';
+import type { MachineInfo } from '../stores/map-layout.ts';
 import { forecastOf } from '../../explain/faults/forecast.ts';
-import { wiresOf } from './map-routes.ts';
+import { linksOf } from './map-links.ts';
 import { shownNames } from '../../observe/model/shown-names.ts';
 
 /** The card that says what will follow. */
@@ -15,10 +15,11 @@ export interface Consequences {
 }
 
 /** Letting go of a machine that was pulled away from the others. */
-export function pullConsequence(world: World, layout: Layout, pull: Pull, machines: readonly string[]): Consequences {
-  const links = wiresOf(layout).filter((wire) => wire.a === pull.host || wire.b === pull.host).length;
+export function pullConsequence(world: World, machines: readonly MachineInfo[], pull: Pull): Consequences {
+  const links = linksOf(machines).filter(({ a, b }) => a === pull.host || b === pull.host).length;
+  const names = machines.map(({ name }) => name);
   const ways = { both: '', out: `, only ${pull.host} → others`, in: `, only others → ${pull.host}` };
-  const aim = aimWith(world, () => partitionCommand(pull, machines));
+  const aim = aimWith(world, () => partitionCommand(pull, names));
   return {
     title: shownNames(`Cut ${pull.host} off: ${links} links${ways[pull.direction]}`),
     lines: forecastOf(world, aim),

@@ -6,7 +6,7 @@ import type { Micros } from '../../sim/env.ts';
 import type { WorkersState } from '../../sim/placement/relay.ts';
 import type { Session } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import { layoutOf, machinesAfter, type Layout, type MachineInfo } from '../stores/map-layout.ts';
+import { machinesAfter, type MachineInfo } from '../stores/map-layout.ts';
 import type { GatewayLinkState } from './gateway.ts';
 import type { Failure, OpenOptions } from './hub.ts';
 import type { TraceStore } from '../stores/trace-store.ts';
@@ -14,8 +14,9 @@ import type { ViewStore } from '../stores/view-store.ts';
 
 /** The machines of a run, and its connection to the hub. */
 export interface RunState {
-  readonly layout: Layout;
   readonly machines: readonly MachineInfo[];
+  /** The cluster starts with a cloud controller manager. */
+  readonly hasCloud: boolean;
   readonly session?: Session | undefined;
   /** A replay brings this branch to its moment. Actions wait for it. */
   readonly arriving?: Arriving | undefined;
@@ -52,11 +53,12 @@ export interface RunStores {
 }
 
 export function createRunState({ topology, recording }: OpenOptions): StoreApi<RunState> {
-  const { hosts } = machinesOf(parseTopology(recording?.topology ?? topology));
+  const parsed = parseTopology(recording?.topology ?? topology);
+  const { hosts } = machinesOf(parsed);
   const machines = hosts.map(({ name, ip, role, zone }) => ({ name, ip, role, zone }));
   return createStore<RunState>()(() => ({
     machines,
-    layout: layoutOf(machines),
+    hasCloud: parsed.cloud,
     replaying: recording !== undefined,
     skipping: false,
     gateway: { kind: 'none' },
@@ -69,9 +71,7 @@ export function followMachine(state: StoreApi<RunState>, event: TraceEvent): voi
   if (changed === undefined) return;
   const before = state.getState().machines;
   if (before.some(({ name }) => name === changed.name) === changed.exists) return;
-  const machines = machinesAfter(before, changed, changed.exists ? 'created' : 'deleted');
-  const { stretch, isLow } = state.getState().layout;
-  state.setState({ machines, layout: layoutOf(machines, stretch, isLow) });
+  state.setState({ machines: machinesAfter(before, changed, changed.exists ? 'created' : 'deleted') });
 }
 
 function machineIn(event: TraceEvent): (MachineInfo & { readonly exists: boolean }) | undefined {

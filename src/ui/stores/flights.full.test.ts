@@ -3,8 +3,7 @@ import { Cluster } from '../../cluster/cluster.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { createModel, foldEvent } from './trace-store.ts';
-import { settle, stillOf } from '../machines/draw.ts';
-import { createFlights, passTime, type Flight } from './flights.ts';
+import { createFlights, passTime, settle, type Flight } from './flights.ts';
 
 test('flights move by the wall clock, but not during a pause', () => {
   const { flights } = createModel();
@@ -15,17 +14,19 @@ test('flights move by the wall clock, but not during a pause', () => {
 });
 
 test.each([
-  [100, { live: { length: 1 }, heat: { size: 0 } }],
-  [25, { live: { length: 0 }, heat: { size: 1 } }],
-])('visits every %i ms are single packets or a stream', (every, drawn) => {
+  [100, 1, []],
+  [100, 0.1, ['pod']],
+  [25, 0.1, []],
+])('visits every %i ms at %d× have the dots %j', (every, speed, hues) => {
   const model = createModel();
+  model.flights.clock.speed = speed;
   const [from, url] = ['internet/internet', 'http://shop/'];
   const head = { at: 0, source: from, seq: 0 };
   const way = { connection: 'c', from, to: 'worker-1/shop', path: ['internet', 'worker-1'], arrives: 500 };
   foldEvent(model, { ...head, kind: 'note', note: { type: 'visitors', visitors: [{ url, every }] } });
   foldEvent(model, { ...head, kind: 'cause', id: 'visit', action: { by: 'visitor', url } });
   foldEvent(model, { ...head, ...way, kind: 'packet', packet: 1, protocol: 'pod', bytes: 1, cause: 'visit' });
-  expect(model.flights).toMatchObject(drawn);
+  expect(model.flights.live.flatMap(({ routine, hue }) => (routine ? [] : hue))).toEqual(hues);
 });
 
 test('only packets that a person caused are vivid', () => {
@@ -87,9 +88,7 @@ test('an idle cluster shows no packets; commands, visitors and elections do', as
   expect(started).toEqual(expect.arrayContaining(['api', 'cloud', 'image', 'raft']));
 
   expect(await shownDuring(() => cluster.runFor(12 * SECOND))).toEqual([]);
-  expect(stillOf({ model, all: false })).toBe('0 ');
   flights.live.push(...flown);
-  expect(stillOf({ model, all: true })).toBeUndefined();
   flights.shown = Infinity;
   settle(flights);
   expect(flights.live).toEqual([]);

@@ -1,4 +1,4 @@
-/** Places of all machines in map units (CSS pixels at zoom 1). They depend only on the topology and the pane's size, so nothing moves by itself. */
+// Where the map puts each part, in map units. The layout depends only on the machines and the options, so nothing moves by itself.
 export type Role =
   'laptop' | 'door' | 'etcd' | 'control-plane' | 'balancer' | 'worker' | 'internet' | 'registry' | 'cloud';
 
@@ -23,316 +23,316 @@ export interface Box extends Point {
 
 export interface Place extends Box {
   readonly machine: MachineInfo;
-  readonly row: number;
 }
 
-export interface Zone extends Point {
-  readonly name: string;
+export type Size = Pick<Box, 'width' | 'height'>;
+export type Path = readonly Point[];
+
+export interface LayoutOptions extends Size {
+  /** For a phone: the three areas stand below each other, and the map is as high as they need. */
+  readonly isUpright?: boolean;
+  readonly hasCloudController?: boolean;
+  /** A Service has a load balancer in the cloud. */
+  readonly hasLoadBalancer?: boolean;
+  readonly hasPendingPods?: boolean;
+  /** Control plane machines that run users' Pods. They get a card among the workers too. */
+  readonly hosting?: readonly string[];
 }
 
-/** The rows of an availability zone of the cloud. */
-export interface Band extends Box {
-  readonly name: string;
+/** A row of the control plane's table. `y` is the centre of its discs. */
+export interface Row {
+  readonly program: string;
+  readonly y: number;
 }
 
-export interface Layout {
+export interface Table extends Box {
+  readonly rows: readonly Row[];
+  readonly rowHeight: number;
+  readonly radius: number;
+  readonly columns: readonly Place[];
+}
+
+/** `entrance` is the cloud's load balancer, which is a box of its own beside the cloud's API. */
+export type Site = 'internet' | 'entrance' | 'cloud' | 'registry';
+
+export interface Layout extends Size {
+  readonly options: LayoutOptions;
+  readonly machines: readonly MachineInfo[];
+  /** Each machine's own box: a column of the table, a card or a site. */
   readonly places: ReadonlyMap<string, Place>;
-  readonly zones: readonly Zone[];
-  /** Empty, unless the machines are in several zones. */
-  readonly bands: readonly Band[];
-  readonly width: number;
-  readonly height: number;
-  /** Of workers. */
+  readonly table: Table;
+  /** The area of the cards. */
+  readonly nodes: Box;
+  readonly cards: ReadonlyMap<string, Place>;
+  /** Of cards. With more than one, the cards are tiles. */
   readonly columns: number;
-  /** Each column of workers has this much spare width, for its cards and the traffic beside them. */
-  readonly stretch: number;
-  /** The cards are wide and low. */
-  readonly isLow: boolean;
-  readonly lanes: Lanes;
-  /** The area for pods without a machine: between the schedulers and the workers, above the load balancer. */
-  readonly waiting: Box;
-  /** The machines with etcd, from top to bottom. Raft's links run along them. */
-  readonly column: readonly string[];
-  /** The workers, if they are too many for elements of the page: then a canvas draws them. */
-  readonly crowd: readonly Place[];
+  /** Empty unless the machines are in several zones. */
+  readonly bands: readonly (Box & { readonly name: string })[];
+  readonly entrance: Box;
+  readonly pending: Box;
+  /** From the API load balancer to the line above the API servers. */
+  readonly toBus: Path;
+  /** From the API load balancer to the line left of the cards. */
+  readonly toTrunk: Path;
+  /** From each site outside towards the cards. */
+  readonly exits: Readonly<Record<Site, Path>>;
 }
 
-/** Positions of the links' common lines. */
-export interface Lanes {
-  /** Right of the laptop and of the host `door`, if there is one. */
-  readonly you?: number;
-  /** Between etcd's separate machines and the control plane. */
-  readonly etcd: number;
-  /** Right of the control plane. */
-  readonly control: number;
-  /** Left of the workers. */
-  readonly api: number;
-  /** Right of the workers: between two of them, between them and the outside, and between the sites outside. */
-  readonly data: number;
-  readonly external: number;
-  readonly sites: number;
-  /** Below everything. */
-  readonly bottom: number;
-  /** Above the load balancer, for links that bypass it. */
-  readonly over: number;
-  readonly middle: number;
+const PROGRAMS = [
+  'kube-apiserver',
+  'etcd',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'cloud-controller-manager',
+  'kubelet',
+];
+
+/** The row of headings. */
+export const HEADING = 28;
+const MARGIN = 8;
+const LABELS = 132;
+/** Between the table and the cards: kubectl, the API load balancer and the Pending Pods. */
+const MIDDLE = 124;
+const SITE = 88;
+const MIN_CARD = 300;
+const MAX_CARD = { width: 720, height: 116 };
+/** Between the cards and the sites outside, for the visitors' traffic. */
+const FAN = 56;
+const MIN_HEIGHT = 244;
+const MIN_ROW = 28;
+const UPRIGHT_WIDTH = 374;
+
+export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
+
+const withRole = (machines: Group, role: Role): MachineInfo[] => machines.filter((machine) => machine.role === role);
+
+/** The machines that can join the cluster. */
+export const nodeNames = (machines: Group): string[] =>
+  machines.flatMap(({ name, role }) => (role === 'worker' || role === 'control-plane' ? name : []));
+
+/** The names of the machines that run etcd. */
+export function etcdHosts(machines: Group): string[] {
+  const external = withRole(machines, 'etcd');
+  return (external.length > 0 ? external : withRole(machines, 'control-plane')).map(({ name }) => name);
 }
 
-export const CARD = {
-  etcd: { width: 70, height: 112 },
-  control: { width: 230, height: 112 },
-  worker: { width: 227, height: 112 },
-  /** A worker among many: its name and its pods. The selected one gets the size of a worker. */
-  small: { width: 136, height: 50 },
-} as const;
-/** In a low pane, these cards fill the width and need less zoom. */
-export const LOW_CARD = {
-  etcd: { width: 70, height: 72 },
-  control: { width: 346, height: 72 },
-  worker: { width: 340, height: 72 },
-} as const;
-/** The largest number of workers with large cards. */
-const MOST_LARGE = 6;
-/** The largest number of workers that are elements of the page. */
-const MOST_ELEMENTS = 150;
-/** Height for pods without a machine, in a cluster of many rows. */
-const MOST_WAITING = 500;
-const TOP = 22;
-const STEP = 122;
-const LOW_STEP = 80;
-const SMALL_STEP = 61;
-/** Width of the sites outside. The internet's card counts visits. */
-const OUTSIDE = 76;
-const LEFT = 94;
-/** Width of a column with etcd's separate machines. */
-const ETCD_COLUMN = 98;
-const COLUMN_GAP = 24;
-/** Heights of a machine's links: control on the left of a worker, data on its right. */
-const CONTROL_PORT = 32;
-/** The distance of the etcd ring's centre from the left edge of its card. */
-export const RING_LEFT = 31;
+const tableMachines = (machines: Group): Group => [
+  ...withRole(machines, 'control-plane'),
+  ...withRole(machines, 'etcd'),
+];
 
-/** Spare width goes to the traffic's lanes first, and the rest to the workers' cards. */
-const MAX_TRAFFIC_ROOM = 48;
-
-/** The stretch at which a worker's card is this much wider than it has to be. */
-export const stretchForCards = (extra: number): number => (extra > 0 ? extra + MAX_TRAFFIC_ROOM : extra);
-
-export function ringOf({ x, y, height }: Box): Point {
-  return { x: x + RING_LEFT, y: y + height / 2 };
+function columnStep(machines: Group, isUpright: boolean): number {
+  const count = tableMachines(machines).length;
+  return count <= 3 ? 62 : isUpright && count > 5 ? 34 : 46;
 }
 
-export function isSmall({ machine, height }: Place): boolean {
-  return machine.role === 'worker' && height === CARD.small.height;
+/**
+ * Pixels per map unit in a pane of this size. Text grows where there is room, and shrinks only if the narrowest layout doesn't fit. The
+ * number of workers plays no part, because their cards fold instead.
+ */
+export function scaleFor(machines: Group, pane: Size, isUpright: boolean): number {
+  const table = MARGIN + LABELS + tableMachines(machines).length * columnStep(machines, isUpright);
+  if (isUpright) return Math.min(1.25, pane.width / Math.max(UPRIGHT_WIDTH, table + MARGIN));
+  const minWidth = table + MIDDLE + MIN_CARD + FAN + SITE + MARGIN;
+  const roomy = Math.min(pane.width / (minWidth + 180), pane.height / 420);
+  return Math.min(Math.max(1, roomy), pane.width / minWidth, pane.height / MIN_HEIGHT);
 }
 
-/** A small card with the size of a large one: it stays inside the area of the workers. */
-export function opened({ lanes }: Layout, { x, y }: Place): Box {
-  const { width, height } = CARD.worker;
-  return { x: Math.min(0, lanes.data - 12 - width - x), y: Math.min(0, lanes.bottom - 7 - height - y), width, height };
-}
-
-export function controlPort(place: Place): number {
-  return place.y + (isSmall(place) ? 14 : CONTROL_PORT);
-}
-
-export function dataPort(place: Place): number {
-  return place.y + place.height / 2 + (isSmall(place) ? 3 : 8);
-}
-
-/** `prefersLow`: a cluster with few workers gets low cards. */
-export function layoutOf(machines: readonly MachineInfo[], stretch = 0, prefersLow = false): Layout {
-  const controls = machines.filter((machine) => machine.role === 'control-plane');
-  const workers = machines.filter((machine) => machine.role === 'worker');
-  const etcd = machines.filter((machine) => machine.role === 'etcd');
-  const grid = gridOf(etcd, controls, workers);
-  const { rows, columns } = grid;
-  const isLow = prefersLow && grid.step === STEP && workers.length <= MOST_LARGE;
-  const [cards, step] = isLow ? [LOW_CARD, LOW_STEP] : [CARD, grid.step];
-  const least = step === SMALL_STEP ? CARD.small : cards.worker;
-  const spared = Math.min(MAX_TRAFFIC_ROOM, stretch);
-  const gutter = spared * columns;
-  const card = { ...least, width: least.width + stretch - spared };
-  const controlLeft = etcd.length === 0 ? LEFT : LEFT + ETCD_COLUMN;
-  const controlRight = controlLeft + cards.control.width;
-  const workersLeft = controlRight + 102;
-  const right = workersLeft + columns * card.width + (columns - 1) * COLUMN_GAP;
-  const outsideLeft = right + gutter + 22;
-  const middle = TOP + CONTROL_PORT + (rows * step - (isLow ? LOW_STEP : STEP)) / 2;
-  const bottom = TOP + rows * step - 3;
-  const places = new Map<string, Place>();
-  const put = (machine: MachineInfo, box: Box, row: number): void =>
-    void places.set(machine.name, { machine, row, ...box });
-  const inGrid = (machine: MachineInfo, x: number, size: Pick<Box, 'width' | 'height'>): void => {
-    const { row, column } = grid.cells.get(machine.name) ?? { row: 0, column: 0 };
-    put(machine, { x: x + column * (card.width + COLUMN_GAP), y: TOP + row * step, ...size }, Math.floor(row));
-  };
-  for (const machine of etcd) inGrid(machine, LEFT, cards.etcd);
-  for (const machine of controls) inGrid(machine, controlLeft, cards.control);
-  for (const machine of workers) inGrid(machine, workersLeft, card);
-  const gateway = machines.some((machine) => machine.role === 'door');
-  const sites: Readonly<Record<string, Box>> = {
-    laptop: { x: 6, y: gateway ? middle - 74 : middle - 32, width: 72, height: 64 },
-    door: { x: 6, y: middle + 10, width: 72, height: 64 },
-    balancer: { x: controlRight + 23, y: middle - 31, width: 54, height: 62 },
-    internet: { x: outsideLeft, y: middle - 97, width: OUTSIDE, height: 62 },
-    cloud: { x: outsideLeft, y: middle - 18, width: OUTSIDE, height: 62 },
-    registry: { x: outsideLeft, y: middle + 35, width: OUTSIDE, height: 62 },
-  };
-  const cloud = machines.some((machine) => machine.role === 'cloud');
+export function layoutOf(machines: Group, options: LayoutOptions): Layout {
+  const hosting = machines.filter(({ name }) => options.hosting?.includes(name));
+  const nodes = [...withRole(machines, 'worker'), ...hosting];
+  const { sites, ...areas } = (options.isUpright ? uprightAreas : wideAreas)(machines, slotCount(nodes), options);
+  const grid = gridOf(nodes, areas.nodes, zonesIn(machines));
+  const places = new Map(grid.cards);
+  for (const column of areas.table.columns) places.set(column.machine.name, column);
   for (const machine of machines) {
     const box = sites[machine.role];
-    if (box !== undefined) put(machine, cloud && machine.role === 'registry' ? { ...box, y: middle + 61 } : box, 0);
+    if (box !== undefined) places.set(machine.name, { machine, ...box });
   }
-  const over = middle - 43;
-  const caption = TOP - 17;
-  const room = Math.min(over - TOP - 6, MOST_WAITING);
+  return { options, machines, places, width: options.width, ...areas, ...grid };
+}
+
+type Areas = Pick<Layout, 'height' | 'table' | 'nodes' | 'entrance' | 'pending' | 'toBus' | 'toTrunk' | 'exits'> & {
+  readonly sites: Partial<Record<Role, Box>>;
+};
+
+/** The control plane, the workers and the outside, from left to right. */
+function wideAreas(machines: Group, count: number, options: LayoutOptions): Areas {
+  const { width, height } = options;
+  const bottom = height - MARGIN;
+  const table = tableOf(machines, HEADING, bottom, options);
+  const middle = table.x + table.width + 14;
+  const left = table.x + table.width + MIDDLE;
+  const bus = busOf(table);
+  const balancer = { x: middle, y: bus - 18, width: SITE - 6, height: 36 };
+  const door = { ...balancer, y: bus + 38, height: 26 };
+  const pendingTop = withRole(machines, 'door').length > 0 ? door.y + door.height + 8 : bus + 36;
+  // With room, the load balancer stands between the cards and the visitors. Otherwise it stands below the visitors.
+  const isInLine = width - left > 700;
+  const outside = isInLine ? SITE + 20 + 104 : SITE;
+  const nodes = { x: left, y: HEADING, height: bottom - HEADING, width: 0 };
+  nodes.width = Math.min(MAX_CARD.width, width - left - MARGIN - outside - FAN - (isInLine ? 16 : 0));
+  const sitesLeft = left + nodes.width + FAN + (isInLine ? 16 : 0);
+  const registry = { x: sitesLeft + outside - SITE, y: bottom - 26, width: SITE, height: 26 };
+  const cloud = { ...registry, y: registry.y - 32 };
+  const used = Math.max(isInLine ? 112 : 284, Math.min(nodes.height, count * (MAX_CARD.height + 10) - 10));
+  const centre = Math.min(HEADING + used / 2, cloud.y - (isInLine ? 64 : 26));
+  const entrance = { x: sitesLeft, y: centre - 20, width: SITE, height: 40 };
+  const internet = isInLine
+    ? { x: sitesLeft + SITE + 20, y: centre - 56, width: 104, height: 112 }
+    : { x: sitesLeft, y: Math.max(HEADING, entrance.y - 122), width: SITE, height: Math.min(104, entrance.y - 42) };
+  const exit = (box: Box, y = centreOf(box).y): Path => [
+    { x: box.x, y },
+    { x: sitesLeft, y },
+  ];
   return {
-    places,
-    waiting: { x: controlRight + 18, y: over - 6 - room, width: 66, height: room },
-    zones: [
-      { name: 'you', x: 6, y: caption },
-      ...(etcd.length === 0 ? [] : [{ name: 'etcd', x: LEFT, y: caption }]),
-      { name: 'control plane', x: controlLeft, y: caption },
-      { name: 'workers', x: workersLeft, y: caption },
-      { name: 'outside', x: outsideLeft, y: caption },
+    height,
+    table,
+    nodes,
+    entrance,
+    sites: { laptop: { ...door, y: 3 }, door, balancer, internet, cloud, registry },
+    pending: { x: middle, y: pendingTop, width: balancer.width, height: bottom - pendingTop },
+    toBus: [{ x: middle, y: bus }],
+    toTrunk: [
+      { x: middle + balancer.width, y: bus },
+      { x: left - 18, y: bus },
     ],
-    bands: grid.bands.map(({ name, row }, i) => ({
-      name,
-      x: LEFT - 15,
-      y: TOP + row * step - 3,
-      width: right - LEFT + 21,
-      height: ((grid.bands[i + 1]?.row ?? grid.end) - row) * step - 3,
-    })),
-    width: outsideLeft + OUTSIDE + 5,
-    height: bottom + 7,
-    columns,
-    stretch,
-    isLow,
-    lanes: {
-      ...(gateway ? { you: 86 } : {}),
-      etcd: controlLeft - 13,
-      control: controlRight + 12,
-      api: controlRight + 89,
-      data: right + 12,
-      external: right + 12 + gutter / 2,
-      sites: right + 12 + gutter,
-      bottom,
-      over,
-      middle,
+    exits: {
+      internet: exit(internet, isInLine && options.hasLoadBalancer ? internet.y + 16 : undefined),
+      entrance: exit(entrance),
+      cloud: exit(cloud),
+      registry: exit(registry),
     },
-    column: (etcd.length === 0 ? controls : etcd)
-      .map((machine) => machine.name)
-      .sort((a, b) => (places.get(a)?.y ?? 0) - (places.get(b)?.y ?? 0)),
-    crowd:
-      workers.length > MOST_ELEMENTS ? [...places.values()].filter(({ machine }) => machine.role === 'worker') : [],
   };
 }
 
-/** The layout while a machine is dragged. */
-export function lifted(layout: Layout, { host, dx, dy }: { host: string; dx: number; dy: number }): Layout {
-  const place = layout.places.get(host);
-  if (place === undefined) return layout;
-  const places = new Map(layout.places).set(host, { ...place, x: place.x + dx, y: place.y + dy });
-  return { ...layout, places };
-}
-
-/** Width of the map without its workers. */
-const OTHERS = 505;
-/** Width of the map's pane, as a multiple of its height. */
-const PANE = 2.4;
-
-/** Up to three rows, then as many as make the map largest. Beside a crowd, the other machines take little of the width. */
-function rowsFor(workers: number): number {
-  if (workers <= MOST_LARGE) return 3;
-  if (workers > MOST_ELEMENTS) return Math.ceil(Math.sqrt(workers));
-  const sizeWith = (rows: number): number => {
-    const columns = Math.ceil(workers / rows);
-    return Math.min(PANE / (OTHERS + columns * (CARD.small.width + COLUMN_GAP)), 1 / (rows * SMALL_STEP));
+/** The outside, the workers and the control plane, from top to bottom. */
+function uprightAreas(machines: Group, count: number, options: LayoutOptions): Areas {
+  const { width, hasPendingPods } = options;
+  const rowHeight = count <= 6 ? 92 : 40;
+  const nodes = { x: 16, y: 140, width: width - 44, height: Math.min(count * rowHeight, 960) };
+  const pending = { ...nodes, y: nodes.y + nodes.height + 4, height: hasPendingPods ? 72 : 0 };
+  const laptop = { x: 16, y: pending.y + pending.height + 24, width: SITE, height: 36 };
+  const balancer = { ...laptop, x: 132 };
+  const top = balancer.y + balancer.height + 10 + HEADING;
+  const table = tableOf(machines, top, top + 310, options);
+  const { x: middle } = centreOf(balancer);
+  const internet = { x: 16, y: 6, width: 112, height: 96 };
+  const entrance = { x: 164, y: 6, width: 120, height: 36 };
+  const cloud = { x: 164, y: 62, width: 84, height: 32 };
+  const registry = { ...cloud, x: 256 };
+  const exit = (...points: Point[]): Path => [...points, { x: width - 5, y: points.at(-1)?.y ?? 0 }];
+  const below = (box: Box): Path => exit({ ...centreOf(box), y: 94 }, { ...centreOf(box), y: 100 });
+  const lines = { trunk: balancer.y - 12, bus: balancer.y + balancer.height + 8, right: table.x + table.width + 4 };
+  return {
+    height: table.y + table.height + MARGIN,
+    table,
+    nodes,
+    entrance,
+    pending,
+    sites: { laptop, balancer, door: { ...laptop, x: 248 }, internet, cloud, registry },
+    toBus: [
+      { x: middle, y: balancer.y + balancer.height },
+      { x: middle, y: lines.bus },
+      { x: lines.right, y: lines.bus },
+      { x: lines.right, y: busOf(table) },
+    ],
+    toTrunk: [
+      { x: middle, y: balancer.y },
+      { x: middle, y: lines.trunk },
+      { x: 4, y: lines.trunk },
+    ],
+    exits: {
+      internet: exit({ x: internet.x + internet.width, y: 52 }),
+      entrance: exit({ x: entrance.x + entrance.width, y: centreOf(entrance).y }),
+      cloud: below(cloud),
+      registry: below(registry),
+    },
   };
-  let best = 3 * SPAN;
-  for (let rows = best; rows < workers; rows++) if (sizeWith(rows) > sizeWith(best)) best = rows;
-  return best;
 }
 
-/** Number of rows of small cards beside a control-plane machine. */
-const SPAN = 2;
+/** The height of the line that leads from the API load balancer to each API server. */
+export const busOf = ({ rows, rowHeight }: Table): number => (rows[0]?.y ?? 0) - rowHeight / 2 - 4;
 
-interface Cell {
-  /** A column with few machines stands between two rows. */
-  readonly row: number;
-  readonly column: number;
+function tableOf(machines: Group, top: number, bottom: number, options: LayoutOptions): Table {
+  const programs = PROGRAMS.filter((program) => program !== 'cloud-controller-manager' || options.hasCloudController);
+  const header = zonesIn(machines).length > 1 ? 44 : 34;
+  const rowHeight = Math.min(60, Math.floor((bottom - top - header - 2) / programs.length));
+  const height = header + programs.length * rowHeight + 2;
+  const step = columnStep(machines, options.isUpright === true);
+  const gap = step > 50 ? 6 : 3;
+  const columns = tableMachines(machines).map((machine, i): Place => {
+    const own = machine.role === 'etcd' ? header + 2 * rowHeight + 8 : height;
+    return { machine, x: MARGIN + LABELS + i * step, y: top, width: step - gap, height: own };
+  });
+  return {
+    x: MARGIN,
+    y: top,
+    width: LABELS + columns.length * step - gap,
+    height,
+    rowHeight,
+    radius: Math.max(9, Math.min(16, Math.floor(rowHeight / 2) - 5, step / 2 - 6)),
+    rows: programs.map((program, i) => ({ program, y: top + header + (i + 0.5) * rowHeight })),
+    columns,
+  };
 }
 
-interface Grid {
-  /** Of workers. */
-  readonly rows: number;
-  /** From one row to the next. */
-  readonly step: number;
-  readonly columns: number;
-  readonly cells: ReadonlyMap<string, Cell>;
-  readonly bands: readonly { readonly name: string; readonly row: number }[];
-  /** The row after the last band. */
-  readonly end: number;
+/** Room for a zone's name, which runs up the left edge of its band. */
+const BAND = 18;
+
+/** One column of cards for as long as they can be read, and then tiles. Zones lie below each other, because a zone fails as a whole. */
+function gridOf(nodes: Group, area: Box, zones: readonly string[]): Pick<Layout, 'cards' | 'columns' | 'bands'> {
+  const hasZones = zones.length > 1;
+  const groups = hasZones ? zones.map((name) => nodes.filter(({ zone }) => zone === name)) : [nodes];
+  const slots = groups.map(slotCount);
+  const rowsWith = (columns: number): number => slots.reduce((sum, count) => sum + Math.ceil(count / columns), 0);
+  const left = area.x + (hasZones ? BAND : 0);
+  const width = area.x + area.width - left;
+  let columns = 1;
+  if (area.height / rowsWith(1) < MIN_ROW) {
+    // Tiles get about three times as wide as high.
+    do columns++;
+    while (width / (columns + 1) / 3 > area.height / rowsWith(columns));
+  }
+  const pitch = Math.min(MAX_CARD.height + 10, area.height / Math.max(1, rowsWith(columns)));
+  const gap = pitch > 100 ? 10 : pitch > 50 ? 6 : pitch > 20 ? 3 : 1;
+  const step = { x: (width + gap) / columns, y: pitch + gap / Math.max(1, rowsWith(columns)) };
+  const snap = pitch > 20 ? Math.floor : Number;
+  const size = { width: snap(step.x - gap), height: snap(step.y - gap) };
+  const cards = new Map<string, Place>();
+  let row = 0;
+  const bands = groups.flatMap((group, index) => {
+    const y = area.y + row * step.y;
+    slotsOf(group).forEach(([machine, slot]) => {
+      const x = snap(left + (slot % columns) * step.x);
+      cards.set(machine.name, { machine, x, y: snap(y + Math.floor(slot / columns) * step.y), ...size });
+    });
+    const rows = Math.ceil((slots[index] ?? 0) / columns);
+    row += rows;
+    const band = { name: zones[index] ?? '', x: area.x, y, width: area.width, height: rows * step.y - gap };
+    return hasZones && rows > 0 ? band : [];
+  });
+  return { cards, columns, bands };
 }
 
 type Group = readonly MachineInfo[];
-
-/** Rows and columns of the machines. Zones lie one below the other, because a zone fails as a whole. */
-function gridOf(etcd: Group, controls: Group, workers: Group): Grid {
-  const zones = zonesIn([...controls, ...workers]);
-  const inZone = (group: Group, name: string): Group => group.filter(({ zone }) => zone === name);
-  const slots =
-    zones.length < 2 ? slotCount(workers) : zones.reduce((sum, name) => sum + slotCount(inZone(workers, name)), 0);
-  const small = slots > MOST_LARGE && slots <= MOST_ELEMENTS;
-  const step = small ? SMALL_STEP : STEP;
-  const span = small ? SPAN : 1;
-  if (zones.length < 2 || slots > MOST_ELEMENTS) {
-    const rows = Math.max(3 * span, controls.length * span, etcd.length * span, rowsFor(slots));
-    const cells = new Map<string, Cell>();
-    const put = (group: Group, count: number, height: number): void => {
-      const lift = (rows - Math.min(rows, Math.max(1, count) * height)) / 2;
-      group.forEach(({ name, slot = -1 }, i) => {
-        const at = (slot < 0 ? i : slot) * height;
-        cells.set(name, { row: lift + (at % rows), column: Math.floor(at / rows) });
-      });
-    };
-    put(etcd, etcd.length, span);
-    put(controls, controls.length, span);
-    put(workers, slots, 1);
-    return { rows, step, columns: Math.max(1, Math.ceil(slots / rows)), cells, bands: [], end: 0 };
-  }
-  const depth = Math.max(3 * span, controls.length * span, rowsFor(slots));
-  // No row holds workers of two zones.
-  const columns = Math.max(
-    1,
-    Math.ceil(slots / (small && depth > zones.length ? depth - (depth % zones.length) : depth)),
-  );
-  const cells = new Map<string, Cell>();
-  let row = 0;
-  const bands = zones.map((name) => {
-    const band = { name, row };
-    const [members, deciders, hosts] = [inZone(etcd, name), inZone(controls, name), inZone(workers, name)];
-    for (const group of [members, deciders])
-      group.forEach((machine, i) => cells.set(machine.name, { row: band.row + i * span, column: 0 }));
-    hosts.forEach(({ name: host, slot = -1 }, i) => {
-      const at = slot < 0 ? i : slot;
-      cells.set(host, { row: band.row + Math.floor(at / columns), column: at % columns });
-    });
-    row += Math.max(1, members.length * span, deciders.length * span, Math.ceil(slotCount(hosts) / columns));
-    return band;
-  });
-  return { rows: Math.max(3 * span, row), step, columns, cells, bands, end: row };
-}
 
 function zonesIn(machines: Group): string[] {
   return [...new Set(machines.flatMap(({ zone }) => zone ?? []))].sort();
 }
 
-/** Places of workers, with those that a machine has left. */
-function slotCount(workers: Group): number {
-  return workers.reduce((most, { slot = -1 }, i) => Math.max(most, (slot < 0 ? i : slot) + 1), 0);
+/** A machine without a slot follows those before it. */
+function slotsOf(nodes: Group): [MachineInfo, number][] {
+  let next = 0;
+  return nodes.map((machine) => {
+    const slot = machine.slot ?? next;
+    next = Math.max(next, slot + 1);
+    return [machine, slot];
+  });
 }
+
+/** Includes the slots that machines have left. */
+const slotCount = (nodes: Group): number => slotsOf(nodes).reduce((count, [, slot]) => Math.max(count, slot + 1), 0);
 
 /** The machines after one has come or gone. All others keep their places, and a new one takes the first free place. */
 export function machinesAfter(machines: Group, changed: MachineInfo, state: 'created' | 'deleted'): MachineInfo[] {

@@ -25,11 +25,17 @@ export interface Drag {
 /** A machine that the user drags away from the others. */
 export interface Pull {
   readonly host: string;
-  readonly dx: number;
-  readonly dy: number;
   readonly direction: 'both' | 'out' | 'in';
   /** The distance is enough to cut it off. */
   readonly far: boolean;
+}
+
+/** A Pod that the user drags, or has just dropped. */
+export interface Carried {
+  readonly pod: Extract<Target, { kind: 'pod' }>;
+  readonly x: number;
+  readonly y: number;
+  readonly isDropped: boolean;
 }
 
 /** An open "Follow my command" or "Follow a request". */
@@ -79,6 +85,7 @@ export interface ViewState {
   readonly charts?: string | undefined;
   readonly drag?: Drag | undefined;
   readonly pull?: Pull | undefined;
+  readonly carried?: Carried | undefined;
   /** The next click or Enter on the map applies this fault. */
   readonly armed?: string | undefined;
   readonly follow?: Followed | undefined;

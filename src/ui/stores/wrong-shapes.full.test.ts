@@ -16,7 +16,6 @@ import { manifestSchema } from '../editor/yaml-schema.ts';
 import { factsOf } from '../inspector/facts.ts';
 import { explain, offersOf, QUESTIONS } from '../../explain/questions/index.ts';
 import { subjectOf } from '../../explain/subject.ts';
-import { layoutOf } from './map-layout.ts';
 import { createMapViewer } from '../machines/map-view.ts';
 import { addressesOf } from '../selectors/addresses.ts';
 import { definitionsIn } from '../../observe/selectors/custom-resources.ts';
@@ -32,7 +31,6 @@ import type { Target } from '../../observe/model/target.ts';
 
 const topology = parseTopology({ controlPlanes: 1, workers: 1, cloud: true });
 const machines = machinesOf(topology).hosts;
-const layout = layoutOf(machines);
 // It has no guard, so the error of a reader fails the test.
 const model = withLateReaders(createModel());
 const cluster = new Cluster({ topology, onTrace: (events) => events.forEach((event) => foldEvent(model, event)) });
@@ -152,7 +150,7 @@ function write(key: string, value: string | undefined): void {
 
 /** Derives the data of both views, the story, the inspector, Why?, the etcd log and the editor. */
 function look({ world, history }: Picture, key: string): void {
-  const moment = { world, history, layout, now: world.now, epoch: DEFAULT_EPOCH, fresh: freshAt(1) };
+  const moment = { world, history, machines, now: world.now, epoch: DEFAULT_EPOCH, fresh: freshAt(1) };
   const targets: Target[] = [
     { kind: 'object', key },
     { kind: 'machine', host: 'worker-1' },

@@ -1,0 +1,28 @@
+import type { Page } from '@playwright/test';
+
+/** The texts of the map that a wire, a lane or a journey's arrow runs across. */
+export function crossedLabels(page: Page): Promise<string[]> {
+  return page.getByRole('main').evaluate((map) => {
+    const lines = map.querySelectorAll<SVGPathElement>('[data-wire], [data-lane] path, [data-cut], [data-hop] > path');
+    const points = [...lines].flatMap((line) => {
+      const matrix = line.getScreenCTM() ?? undefined;
+      return Array.from({ length: line.getTotalLength() / 3 }, (_, i) =>
+        line.getPointAtLength(i * 3).matrixTransform(matrix),
+      );
+    });
+    const crossed: string[] = [];
+    const texts = document.createTreeWalker(map, NodeFilter.SHOW_TEXT);
+    const range = document.createRange();
+    while (texts.nextNode()) {
+      // An arrow's label stands on it, and the lines of a grid pass behind its tiles.
+      if (texts.currentNode.parentElement?.closest('[data-hop], [data-size=tile]')) continue;
+      range.selectNode(texts.currentNode);
+      const { left, right, top, bottom, height } = range.getBoundingClientRect();
+      // A line box is higher than its letters.
+      const inset = height / 6;
+      if (points.some(({ x, y }) => x > left && x < right && y > top + inset && y < bottom - inset))
+        crossed.push(texts.currentNode.textContent ?? '');
+    }
+    return crossed;
+  });
+}

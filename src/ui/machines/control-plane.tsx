@@ -1,0 +1,158 @@
+// The control plane as a table: a row for each component, and a column for each machine.
+import { memo, useMemo, type ReactNode } from 'react';
+import { reachOf, type Quorum } from '../../observe/diagnosis/reach.ts';
+import { Crown, Icon } from '../base/icons.tsx';
+import { etcdHosts, type Layout, type Place, type Row } from '../stores/map-layout.ts';
+import type { TraceState } from '../stores/trace-store.ts';
+import { AddOns } from './add-ons.tsx';
+import css from './control-plane.module.css';
+import { partText, type MachineView, type MapView, type PartView } from './map-view.ts';
+import { boxStyle, machineProps, partProps, type Marks } from './marks.ts';
+import { FaultIcons, PART_NAMES } from './node-card.tsx';
+import type { PodLook } from './pod-squares.tsx';
+import { stable, useDerived } from './shown-map.ts';
+
+const ROWS: Readonly<Record<string, readonly [name: string, job: string]>> = {
+  'kube-apiserver': ['API server', 'the only way in'],
+  etcd: ['etcd', 'stores the state'],
+  'kube-controller-manager': ['Controller manager', 'keeps it as desired'],
+  'kube-scheduler': ['Scheduler', 'picks a node'],
+  'cloud-controller-manager': ['Cloud controller', 'manages the cloud'],
+  kubelet: ['kubelet', 'runs these parts'],
+};
+
+/** The first column. A row's job gives way to news about it, or to the state of its selected replica. */
+export function RowLabels({ layout, view, selected }: { layout: Layout; view: MapView; selected: string }): ReactNode {
+  const { table } = layout;
+  const readQuorum = useMemo(() => stable(({ model }: TraceState) => reachOf(model.world).quorum), []);
+  const quorum = useDerived(readQuorum, ['machines', 'faults']);
+  const machines = table.columns.flatMap(({ machine }) => view.get(machine.name) ?? []);
+  return (
+    <>
+      {table.rows.map(({ program, y }) => (
+        <div
+          key={program}
+          className={css.label}
+          data-row={program}
+          data-low={table.rowHeight < 38 || undefined}
+          style={boxStyle({ ...table, y: y - table.rowHeight / 2, height: table.rowHeight })}
+        >
+          <b>{ROWS[program]?.[0]}</b>
+          <Job program={program} machines={machines} selected={selected} quorum={quorum} />
+        </div>
+      ))}
+    </>
+  );
+}
+
+interface JobProps extends Pick<Row, 'program'>, Pick<Marks, 'selected'> {
+  readonly machines: readonly MachineView[];
+  readonly quorum: Quorum;
+}
+
+function Job({ program, machines, selected, quorum: { together, members, needed } }: JobProps): ReactNode {
+  const lease = machines.map(({ parts }) => parts[program]?.lease).find(Boolean);
+  if (lease) return <small data-lease>Lease expires in {lease.seconds} s</small>;
+  if (program === 'etcd' && together < members)
+    return (
+      <small data-quorum={together < needed ? 'lost' : 'weak'}>
+        {together} of {members}, needs {needed}
+      </small>
+    );
+  const own = machines.find(({ machine }) => selected === `component:${machine.name}/${program}`);
+  const part = own?.parts[program];
+  return part ? <small data-chosen>{partText(part)}</small> : <small>{ROWS[program]?.[1]}</small>;
+}
+
+interface ColumnProps extends Marks {
+  readonly layout: Layout;
+  readonly place: Place;
+  readonly view: MachineView;
+  readonly look: PodLook;
+  readonly isBeliever: boolean;
+}
+
+export const Column = memo(function Column({ layout, place, view, look, isBeliever, ...marks }: ColumnProps) {
+  const { name: host, zone } = view.machine;
+  const { rows, rowHeight, radius } = layout.table;
+  const runsEtcd = etcdHosts(layout.machines).includes(host);
+  const { trouble, node, parts } = view;
+  const hasStopped = [parts['containerd'], parts['kube-proxy']].some((part) => part?.state === 'exited');
+  const news = trouble ?? (node?.isReady === false ? 'NotReady' : hasStopped ? 'degraded' : undefined);
+  // The table has its own rows for the other programs.
+  const opensNode = /^(machine:|pod:|component:.*\/(kubelet|containerd|kube-proxy)$)/.test(marks.selected);
+  return (
+    <div
+      className={`nopan ${css.column}`}
+      style={boxStyle(place)}
+      title={news}
+      data-trouble={news !== undefined || undefined}
+      data-believer={isBeliever || undefined}
+      {...machineProps(view, marks)}
+    >
+      <b translate="no">{host}</b>
+      {layout.bands.length > 0 && <small title={zone}>zone {zone?.at(-1)}</small>}
+      {rows.map(({ program, y }) => {
+        const part = parts[program];
+        if (part === undefined || (program === 'etcd' && !runsEtcd)) return null;
+        return (
+          <button
+            key={program}
+            className={css.cell}
+            style={{ top: y - place.y - rowHeight / 2, height: rowHeight }}
+            data-leads={part.role === 'leader'}
+            {...partProps(host, program, part, marks)}
+          >
+            <Disc part={part} radius={radius} />
+          </button>
+        );
+      })}
+      <span className={css.news}>
+        <FaultIcons view={view} />
+        {view.state === 'on' ? news : news && view.state}
+      </span>
+      {opensNode && parts['kubelet'] && !layout.cards.has(host) && (
+        <div className={css.node} style={{ left: layout.table.x + layout.table.width - place.x }} data-node>
+          <p>{host} also runs</p>
+          {(['containerd', 'kube-proxy'] as const).map(
+            (program) =>
+              parts[program] && (
+                <button key={program} className={css.part} {...partProps(host, program, parts[program], marks)}>
+                  <span>{PART_NAMES[program]}</span>
+                </button>
+              ),
+          )}
+          <AddOns pods={view.pods} host={host} look={look} {...marks} />
+        </div>
+      )}
+    </div>
+  );
+});
+
+/** Filled: it works. A crown: it leads. A ring: it stands by or follows. Dashed: it is absent, and with a cross it has stopped. */
+function Disc({ part: { state, role, lease }, radius }: { readonly part: PartView; readonly radius: number }) {
+  return (
+    <span
+      className={css.disc}
+      style={{ width: 2 * radius, height: 2 * radius }}
+      data-role={state === 'running' ? role : state}
+    >
+      {lease ? (
+        <>
+          <svg className={css.lease} viewBox="-10 -10 20 20">
+            <circle r={9} pathLength={1} strokeDasharray={`${lease.share} 1`} />
+          </svg>
+          {lease.seconds}
+        </>
+      ) : state === 'running' ? (
+        role === 'leader' ? (
+          <Crown />
+        ) : (
+          role.endsWith('candidate') && '?'
+        )
+      ) : (
+        state !== 'absent' && <Icon name={state === 'paused' ? 'pause' : 'close'} />
+      )}
+    </span>
+  );
+}

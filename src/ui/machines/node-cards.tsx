@@ -1,0 +1,118 @@
+import { useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
+import { thousands } from '../../observe/selectors/time-text.ts';
+import { countStatuses } from '../selectors/pod-status.ts';
+import { counted } from '../../observe/selectors/words.ts';
+import { useView } from '../session/use-run.ts';
+import { cardLayoutOf, OPEN_CARD } from '../stores/card-layout.ts';
+import { centreOf, type Box, type Layout, type Place } from '../stores/map-layout.ts';
+import type { MapView } from './map-view.ts';
+import type { Marks } from './marks.ts';
+import { NodeCard } from './node-card.tsx';
+import type { PodLook } from './pod-squares.tsx';
+import type { Traffic } from './traffic.ts';
+
+/** The part of the map that the user has zoomed into, and how many times as large it appears. */
+export interface Lens extends Box {
+  readonly magnified: number;
+}
+
+interface Props {
+  readonly layout: Layout;
+  readonly view: MapView;
+  readonly look: PodLook;
+  readonly traffic: Traffic;
+  readonly lens: Lens | undefined;
+  readonly showsCapacity: boolean;
+  readonly believer: string | undefined;
+  readonly marksOf: (host: string) => Marks;
+}
+
+const STEPS: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+};
+
+const overlaps = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+
+/** The cards of all nodes. A folded card opens when it is selected, and when the user zooms in. */
+export function NodeCards({ layout, view, look, traffic, lens, showsCapacity, believer, marksOf }: Props): ReactNode {
+  const cards = [...layout.cards.values()];
+  const opened = useOpened(layout);
+  const [cursor, setCursor] = useState('');
+  const tabStop = layout.cards.has(cursor) ? cursor : cards[0]?.machine.name;
+  const move = (event: KeyboardEvent<HTMLElement>): void => {
+    const elements = [...event.currentTarget.children];
+    const from = cards[elements.findIndex((element) => element === event.target)];
+    const [dx, dy] = STEPS[event.key] ?? [];
+    if (layout.columns === 1 || from === undefined || dx === undefined || dy === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const { x, y } = centreOf(from);
+    const point = { x: x + dx * (from.width + 1), y: y + dy * (from.height + 1), width: 0, height: 0 };
+    const next = cards.findIndex((card) => overlaps(card, point));
+    setCursor(cards[next]?.machine.name ?? cursor);
+    (elements[next] as HTMLElement | undefined)?.focus({ preventScroll: true });
+  };
+  const summary = useMemo(() => summaryOf(layout, view), [layout, view]);
+  return (
+    <div role="group" aria-label={summary} onKeyDown={move}>
+      {cards.map((place) => {
+        const host = place.machine.name;
+        const own = view.get(host);
+        const magnified = lens !== undefined && overlaps(lens, place) ? lens.magnified : 1;
+        const size = cardLayoutOf({ width: place.width * magnified, height: place.height * magnified }).size;
+        const isOpen = host === opened && size !== 'full';
+        return (
+          own && (
+            <NodeCard
+              key={host}
+              view={own}
+              box={isOpen ? openBox(layout, place, magnified) : place}
+              traffic={traffic.nodes[host]}
+              isBeliever={host === believer}
+              isTabStop={layout.columns === 1 || host === tabStop}
+              {...{ magnified, look, showsCapacity, isOpen }}
+              {...marksOf(host)}
+            />
+          )
+        );
+      })}
+    </div>
+  );
+}
+
+/** The picture in words. */
+function summaryOf({ cards, columns }: Layout, view: MapView): string {
+  const nodes = [...cards.keys()].flatMap((host) => view.get(host) ?? []);
+  const off = nodes.filter(({ state }) => state === 'off').length;
+  const statuses = countStatuses(
+    nodes.flatMap(({ pods }) => pods),
+    REAL_MARKS,
+  ).map(([status, count]) => `${thousands(count)} ${status}`);
+  const hint = columns === 1 ? '' : '. Use the arrow keys to move between workers.';
+  return `${counted(nodes.length, 'worker')}${off === 0 ? '' : `, ${off} powered off`}; Pods: ${statuses.join(', ') || 'none'}${hint}`;
+}
+
+/** A card opens with the selection of its machine, and stays open while the user selects parts of it. */
+function useOpened({ cards }: Layout): string | undefined {
+  const selected = useView((view) => view.selected);
+  const [last, setLast] = useState<string>();
+  const host = selected !== undefined && 'host' in selected ? selected.host : undefined;
+  const card = cards.get(host ?? '');
+  const isFolded = selected?.kind === 'component' && card !== undefined && cardLayoutOf(card).size === 'tile';
+  const opened = selected?.kind === 'machine' || isFolded || host === last ? host : undefined;
+  if (opened !== last) setLast(opened);
+  return opened;
+}
+
+/** Around the folded card, but inside the area of the cards. */
+function openBox({ nodes, columns }: Layout, place: Place, magnified: number): Box {
+  const width = columns === 1 ? place.width : Math.min(nodes.width, OPEN_CARD.width / magnified);
+  const height = OPEN_CARD.height / magnified;
+  const x = Math.min(place.x, nodes.x + nodes.width - width);
+  return { x, y: Math.min(place.y, nodes.y + nodes.height - height), width, height };
+}

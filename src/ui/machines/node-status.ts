@@ -1,0 +1,70 @@
+// What a node's card says in words: its status, its taints and its requested capacity.
+import { conditionOf } from '../../api/conditions.ts';
+import { podRequests } from '../../api/pods.ts';
+import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
+import { formatTaint, TAINT_NOT_READY, TAINT_UNREACHABLE, TAINT_UNSCHEDULABLE } from '../../api/taints.ts';
+import type { PodView } from '../../observe/model/pods.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
+import { readAs } from '../../observe/store/stored.ts';
+
+/** The API's record of a machine. */
+export interface NodeView {
+  readonly isReady: boolean;
+  /** As in `kubectl get nodes`. */
+  readonly status: string;
+  readonly taints: readonly string[];
+  /** Millicores and bytes. */
+  readonly requested: Readonly<Record<'cpu' | 'memory', { readonly amount: number; readonly allocatable: number }>>;
+}
+
+/** The status already tells that these keep new Pods away. Their NoExecute twins matter, because they evict. */
+const TOLD = [TAINT_UNSCHEDULABLE, TAINT_NOT_READY, TAINT_UNREACHABLE];
+
+export function nodeViewOf(
+  world: World,
+  stored: StoredObject | undefined,
+  pods: readonly PodView[],
+): NodeView | undefined {
+  if (stored === undefined) return undefined;
+  const { spec, status } = readAs('nodes', stored);
+  const isReady = conditionOf(status?.conditions, 'Ready')?.status === 'True';
+  const requests = pods.map(({ key }) => requestsOf(world.pods.get(key)));
+  const sum = (resource: string): number => requests.reduce((total, own) => total + (own[resource] ?? 0), 0);
+  const { cpu = '0', memory = '0' } = status?.allocatable ?? {};
+  return {
+    isReady,
+    status: `${isReady ? 'Ready' : 'NotReady'}${spec?.unschedulable === true ? ', cordoned' : ''}`,
+    taints: (spec?.taints ?? [])
+      .filter(({ key, effect }) => effect === 'NoExecute' || !TOLD.includes(key))
+      .map((taint) => formatTaint(taint).replace(/^[^/]*\bkubernetes\.io\//, '')),
+    requested: {
+      cpu: { amount: sum('cpu'), allocatable: quantityMilliValue(cpu) },
+      memory: { amount: sum('memory'), allocatable: quantityValue(memory) },
+    },
+  };
+}
+
+const known = new WeakMap<StoredObject, Record<string, number>>();
+
+function requestsOf(stored: StoredObject | undefined): Record<string, number> {
+  if (stored === undefined) return {};
+  const { spec, status } = readAs('pods', stored);
+  if (spec === undefined || status?.phase === 'Succeeded' || status?.phase === 'Failed') return {};
+  const requests = known.get(stored) ?? podRequests(spec);
+  known.set(stored, requests);
+  return requests;
+}
+
+const GIBIBYTE = 1 << 30;
+const rounded = (value: number): number => Number(value.toFixed(2));
+
+/** `CPU 1.5 of 2 requested`. A resource appears when more than half of it is requested, or with `showsAll`. */
+export function capacityText({ requested: { cpu, memory } }: NodeView, showsAll: boolean): string | undefined {
+  const matters = ({ amount, allocatable }: typeof cpu): boolean => amount > allocatable / 2;
+  const gibibytes = (bytes: number): number => Number((bytes / GIBIBYTE).toFixed(1));
+  const parts = [
+    (showsAll || matters(cpu)) && `CPU ${rounded(cpu.amount / 1_000)} of ${rounded(cpu.allocatable / 1_000)}`,
+    (showsAll || matters(memory)) && `memory ${gibibytes(memory.amount)} of ${gibibytes(memory.allocatable)} Gi`,
+  ].filter((part) => part !== false);
+  return parts.length === 0 ? undefined : `${parts.join(', ')} requested`;
+}

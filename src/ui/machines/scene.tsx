@@ -1,0 +1,149 @@
+import { useMemo, type KeyboardEvent, type ReactNode, type SyntheticEvent } from 'react';
+import type { Target } from '../../observe/model/target.ts';
+import { flowsOf } from '../../observe/selectors/flows.ts';
+import { cutsOf } from '../../observe/selectors/links.ts';
+import { API_MARKS, REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
+import { FollowOverlay } from '../follow/follow.tsx';
+import { targetAt } from '../palette/fault-drag.ts';
+import { useRun, useView } from '../session/use-run.ts';
+import { useVeil } from '../stores/guide.ts';
+import { etcdHosts, HEADING, type Layout } from '../stores/map-layout.ts';
+import type { TraceState } from '../stores/trace-store.ts';
+import { targetId } from '../stores/view-store.ts';
+import { useChosenPods } from './chosen-pods.ts';
+import { Column, RowLabels } from './control-plane.tsx';
+import { OuterLanes } from './lanes.tsx';
+import css from './map.module.css';
+import { boxStyle, type Marks } from './marks.ts';
+import { NodeCards, type Lens } from './node-cards.tsx';
+import { Packets } from './packets.tsx';
+import { startPull } from './pull.ts';
+import { stable, useDerived, type Shown } from './shown-map.ts';
+import { Site, SITE_NAMES } from './sites.tsx';
+import { trafficOf } from './traffic.ts';
+import { WaitingPods } from './waiting-pods.tsx';
+import { Wires } from './wires.tsx';
+
+interface Props {
+  readonly layout: Layout;
+  readonly shown: Shown;
+  /** Pixels per map unit, before the user zooms. */
+  readonly scale: number;
+  readonly lens?: Lens | undefined;
+  readonly showsCapacity: boolean;
+}
+
+const idOf = (target: Target | undefined): string => (target === undefined ? '' : targetId(target));
+
+/** Everything on the map, from the lowest layer to the highest. */
+export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, showsCapacity }: Props): ReactNode {
+  const selected = useView((state) => state.selected);
+  const aimed = useView((state) => state.drag?.over);
+  const pulled = useView((state) => state.pull?.host);
+  const believer = useView((state) => (state.belief ? state.believer?.host : undefined));
+  // Other traffic would hide the step that is lit.
+  const isFollowing = useView((state) => (state.follow?.step ?? state.lit) !== undefined);
+  const isVeiled = useVeil() === 'exercise';
+  const isBelief = stale !== undefined;
+  const chosen = useChosenPods();
+  const look = useMemo(() => ({ words: isBelief ? API_MARKS : REAL_MARKS, chosen, stale }), [isBelief, chosen, stale]);
+  const readCuts = useMemo(() => stable(({ model }: TraceState) => cutsOf(model.world.faults.values())), []);
+  const cuts = useDerived(readCuts, ['faults']);
+  // A component knows objects. It doesn't see the traffic.
+  const readTraffic = useMemo(
+    () =>
+      stable(({ model }: TraceState) =>
+        isBelief ? trafficOf([]) : trafficOf(flowsOf(model), isVeiled ? undefined : model.world),
+      ),
+    [isBelief, isVeiled],
+  );
+  const traffic = useDerived(readTraffic, ['faults']);
+  const marksOf = (host: string): Marks => {
+    const own = (target: Target | undefined): string =>
+      target && 'host' in target && target.host === host ? idOf(target) : '';
+    return { selected: own(selected), aimed: own(aimed) };
+  };
+  const { table, nodes, entrance, options, places, width, height } = layout;
+  const stopped = etcdHosts(layout.machines)
+    .filter((host) => view.get(host)?.parts['etcd']?.state !== 'running')
+    .join();
+  const cloud = view.get('cloud');
+  return (
+    <div className={css.scene} style={{ width, height, scale }} data-belief={isBelief || undefined} {...useTargets()}>
+      <h2 className={css.heading} style={{ left: table.x, top: table.y - HEADING }}>
+        Control plane
+      </h2>
+      <RowLabels layout={layout} view={view} selected={idOf(selected)} />
+      {table.columns.map((place) => {
+        const { name } = place.machine;
+        const own = view.get(name);
+        return (
+          own && (
+            <Column
+              key={name}
+              view={own}
+              isBeliever={name === believer}
+              {...{ layout, place, look, ...marksOf(name) }}
+            />
+          )
+        );
+      })}
+      <h2 className={css.heading} style={{ left: nodes.x, top: nodes.y - HEADING }}>
+        {options.hosting?.[0] === undefined ? 'Workers' : 'Nodes'}
+      </h2>
+      {!options.isUpright && (
+        <h2 className={css.heading} style={{ left: entrance.x, top: 0 }}>
+          Outside
+        </h2>
+      )}
+      {layout.bands.map((band) => (
+        <div key={band.name} translate="no" className={css.band} style={boxStyle(band)} data-zone={band.name}>
+          {band.name}
+        </div>
+      ))}
+      <Wires
+        layout={layout}
+        cuts={cuts}
+        pulled={pulled}
+        stopped={stopped}
+        selected={idOf(selected)}
+        aimed={idOf(aimed)}
+      />
+      <OuterLanes layout={layout} lanes={traffic.lanes} />
+      {!isFollowing && <Packets layout={layout} />}
+      <NodeCards {...{ layout, view, look, traffic, lens, showsCapacity, believer, marksOf }} />
+      {layout.machines.map(({ name: host, role }) => {
+        const [own, box] = [view.get(host), places.get(host)];
+        return (
+          role in SITE_NAMES && own && box && <Site key={host} view={own} box={box} role={role} {...marksOf(host)} />
+        );
+      })}
+      {cloud && options.hasLoadBalancer && <Site view={cloud} box={entrance} role="entrance" {...marksOf('cloud')} />}
+      <WaitingPods pods={waiting} box={layout.pending} look={look} {...marksOf('')} />
+      <FollowOverlay layout={layout} />
+    </div>
+  );
+}
+
+/** Clicks, keys and drags on all targets of the map. */
+function useTargets() {
+  const run = useRun();
+  const { view } = run;
+  const select = ({ target: element }: SyntheticEvent): void => {
+    const target = targetAt(element);
+    const isRules = element instanceof Element && element.closest('[data-rules]') !== null;
+    if (target?.kind === 'machine' && isRules)
+      view.getState().select({ ...target, kind: 'component', program: 'kube-proxy' });
+    else if (target !== undefined) view.getState().select(target);
+  };
+  const isTarget = ({ target }: SyntheticEvent): boolean =>
+    target instanceof Element && target.hasAttribute('data-target');
+  return {
+    onClick: select,
+    onPointerDown: (event: React.PointerEvent) => startPull(run, event),
+    onFocus: (event: SyntheticEvent) => isTarget(event) && view.getState().set({ focused: targetAt(event.target) }),
+    onKeyDown(event: KeyboardEvent) {
+      if (event.key === 'Enter' && isTarget(event) && view.getState().armed === undefined) select(event);
+    },
+  };
+}

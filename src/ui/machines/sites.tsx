@@ -1,0 +1,89 @@
+// The boxes around the cluster: its clients, its load balancers, its visitors and the cloud.
+import { memo, useMemo, type ReactNode } from 'react';
+import { outcomeOf } from '../../api/visitors.ts';
+import { NO_VISITS } from '../../observe/model/fold-traffic.ts';
+import type { VisitCounts } from '../../observe/model/world.ts';
+import { recentCounts } from '../../observe/selectors/load.ts';
+import { thousands } from '../../observe/selectors/time-text.ts';
+import type { Box, Role } from '../stores/map-layout.ts';
+import type { TraceState } from '../stores/trace-store.ts';
+import type { MachineView } from './map-view.ts';
+import { boxStyle, machineProps, type Marks } from './marks.ts';
+import { FaultIcons } from './node-card.tsx';
+import { stable, useDerived } from './shown-map.ts';
+import css from './sites.module.css';
+
+export const SITE_NAMES: Partial<Record<Role | 'entrance', string>> = {
+  entrance: 'Load balancer',
+  laptop: 'kubectl',
+  door: 'your kubectl',
+  balancer: 'API load balancer',
+  internet: 'Visitors',
+  cloud: 'Cloud API',
+  registry: 'Registry',
+};
+
+interface Props extends Marks {
+  readonly view: MachineView;
+  readonly box: Box;
+  readonly role: Role | 'entrance';
+}
+
+export const Site = memo(function Site({ view, box, role, ...marks }: Props): ReactNode {
+  return (
+    <div className={`nopan ${css.site}`} style={boxStyle(box)} data-site={role} {...machineProps(view, marks)}>
+      <b>
+        <FaultIcons view={view} />
+        {SITE_NAMES[role]}
+      </b>
+      {role === 'internet' && <Visits />}
+    </div>
+  );
+});
+
+const SHOWN_RESULTS = 10;
+
+const add = (a: VisitCounts, b: VisitCounts): VisitCounts => ({
+  served: a.served + b.served,
+  slow: a.slow + b.slow,
+  failed: a.failed + b.failed,
+});
+const totalOf = ({ served, slow, failed }: VisitCounts): number => served + slow + failed;
+
+/** The counts are those of the last ten seconds, or of all visits once they have stopped. */
+function readVisits({ model: { world, history } }: TraceState) {
+  const all = [...world.visits.values()].reduce(add, NO_VISITS);
+  const recent = [...world.visits.keys()].map((url) => recentCounts(world, url)).reduce(add, NO_VISITS);
+  const counts = totalOf(recent) > 0 ? recent : all;
+  const { slow, failed } = counts;
+  return {
+    percent: totalOf(counts) === 0 ? undefined : Math.floor((100 * counts.served) / totalOf(counts)),
+    slow,
+    failed,
+    failedEarlier: failed === 0 ? all.failed : 0,
+    last: history.answers.items.slice(-SHOWN_RESULTS).map(outcomeOf),
+  };
+}
+
+function Visits(): ReactNode {
+  const read = useMemo(() => stable(readVisits), []);
+  const { percent, slow, failed, failedEarlier, last } = useDerived(read, []);
+  if (percent === undefined) return <small>none yet</small>;
+  const result = failed > 0 ? 'failed' : slow > 0 ? 'slow' : 'served';
+  const bad = [failed > 0 && `${thousands(failed)} failed`, slow > 0 && `${thousands(slow)} slow`].filter(Boolean);
+  return (
+    <div className={css.visits} role="group" aria-label="requests" data-result={result} title="The last ten seconds">
+      <strong>{percent}%</strong> <small>{slow > 0 ? 'served on time' : 'served'}</small>
+      <span aria-hidden="true">
+        {last.map((outcome, i) => (
+          <i key={i} data-outcome={outcome} />
+        ))}
+      </span>
+      {bad.length > 0 ? (
+        <em> {bad.join(', ')}</em>
+      ) : (
+        failedEarlier > 0 && <small> {thousands(failedEarlier)} failed earlier</small>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+// The inside of a node's card, from left to right: the kubelet, the runtime with its Pods, and the iptables rules.
+import type { Box, Size } from './map-layout.ts';
+
+/** `full` shows everything. A `row` has the name beside the parts. A `tile` has only the name and the Pods. */
+export type CardSize = 'full' | 'row' | 'tile';
+
+/** A part without a box is folded. */
+export interface CardLayout {
+  readonly size: CardSize;
+  readonly title?: Box | undefined;
+  /** A line for taints and capacity. Without it, they follow the title. */
+  readonly notes?: Box | undefined;
+  readonly kubelet?: Box | undefined;
+  readonly runtime?: Box;
+  readonly runtimeLabel?: Box | undefined;
+  readonly pods: Box;
+  readonly proxy?: Box | undefined;
+  readonly rules?: Box;
+  /** The heights at which traffic enters the card, passes below the Pods, and fails. */
+  readonly port: number;
+  readonly lane: number;
+  readonly failingLane: number;
+}
+
+const PADDING = 8;
+const RULES = 80;
+const KUBELET = 58;
+const RUNTIME_LABEL = 56;
+const MIN_WIDTH = 270;
+const MIN_FULL_HEIGHT = 50;
+/** A folded card opens to this size when it is selected. */
+export const OPEN_CARD: Size = { width: 440, height: 116 };
+
+export function cardLayoutOf({ width, height }: Size, hasNotes = false): CardLayout {
+  if (width < MIN_WIDTH || height < 24) return tileLayout(width, height);
+  const isFull = height >= MIN_FULL_HEIGHT;
+  const isTall = height >= 88;
+  const bottom = height - (height >= 64 ? 5 : 2);
+  const lane = bottom - (height >= 64 ? 8 : 5);
+  // From the lane up to the Pods.
+  const stub = height >= (hasNotes ? 104 : 88) ? 9 : height >= 64 ? 4 : 3;
+  const rulesHeight = isTall ? 30 : Math.min(26, isFull ? (lane - 10) / 2 : lane - 6);
+  const rules = {
+    x: width - PADDING - RULES,
+    y: lane - (isTall ? 9 : stub) - rulesHeight,
+    width: RULES,
+    height: rulesHeight,
+  };
+  const proxyHeight = Math.min(24, rulesHeight);
+  const proxy = { ...rules, y: Math.max(2, rules.y - proxyHeight - 7), height: proxyHeight };
+  const titleWidth = isFull ? (proxy.y >= 26 ? width : rules.x) - 2 * PADDING : width >= 440 ? 124 : 84;
+  const title = { x: PADDING, y: 0, width: titleWidth, height: isFull ? (height >= 64 ? 26 : 20) : height };
+  const notes = isTall && hasNotes ? { x: PADDING, y: 24, width: rules.x - 2 * PADDING, height: 18 } : undefined;
+  const top = isFull ? title.height + (notes ? 18 : 0) : 2;
+  const left = isFull ? PADDING : PADDING + titleWidth;
+  const kubeletHeight = Math.min(32, bottom - top);
+  const kubelet =
+    isFull || width >= 400
+      ? { x: left, y: (top + bottom - kubeletHeight) / 2, width: KUBELET, height: kubeletHeight }
+      : undefined;
+  const x = kubelet ? left + KUBELET + 6 : left;
+  const runtime = { x, y: top, width: rules.x - PADDING - x, height: bottom - top };
+  // A narrow runtime has its name upright, if that fits.
+  const labelWidth = runtime.width >= 230 ? RUNTIME_LABEL : runtime.height >= 42 ? 24 : 0;
+  const labelHeight = Math.min(runtime.height, labelWidth === RUNTIME_LABEL ? 32 : 46);
+  const inset = height >= 64 ? 4 : 2;
+  const podsLeft = x + Math.max(inset, labelWidth);
+  return {
+    size: isFull ? 'full' : 'row',
+    title,
+    notes,
+    kubelet,
+    runtime,
+    runtimeLabel:
+      labelWidth > 0 ? { x, y: (top + bottom - labelHeight) / 2, width: labelWidth, height: labelHeight } : undefined,
+    pods: { x: podsLeft, y: top + inset, width: x + runtime.width - 6 - podsLeft, height: lane - stub - inset - top },
+    proxy: isFull ? proxy : undefined,
+    rules,
+    port: rules.y + rulesHeight / 2,
+    lane,
+    failingLane: lane + (height >= 64 ? 5 : 3),
+  };
+}
+
+function tileLayout(width: number, height: number): CardLayout {
+  const title = width >= 58 && height >= 24 ? { x: 4, y: 1, width: width - 8, height: 14 } : undefined;
+  const inset = height >= 16 ? 3 : 1;
+  const top = title ? 16 : inset;
+  const pods = { x: inset, y: top, width: width - 2 * inset, height: height - top - inset };
+  return { size: 'tile', title, pods, port: height / 2, lane: height / 2, failingLane: height / 2 };
+}
