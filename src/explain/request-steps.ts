@@ -1,7 +1,8 @@
 // The command's own request: from the client to the API server and etcd, and the answer.
 import { deepEqual } from '../lib/json.ts';
 import type { AdmissionNote } from '../sim/trace.ts';
-import { BALANCER, type CommandChain, type Packet, type Write } from '../observe/model/command-chains.ts';
+import type { CommandChain, Packet, Write } from '../observe/model/command-chains.ts';
+import { BOOKKEEPING, exchangeBehind, exchangeOf, type Exchange } from '../observe/model/exchanges.ts';
 import { parseObject, partsOfKey } from '../observe/store/stored.ts';
 import { hostOf } from '../observe/model/world.ts';
 import { listed } from '../observe/selectors/words.ts';
@@ -10,19 +11,8 @@ import { changeText } from '../observe/selectors/change-text.ts';
 import { apiServerOn, objectText, type Arrow, type FollowStep } from '../observe/model/follow-step.ts';
 import { isWriteRequest, pathOf } from '../observe/selectors/message-labels.ts';
 
-/** The packets of one request to the API server. */
-interface Exchange {
-  readonly sent: Packet;
-  /** The packet that reached the API server. A load balancer may have forwarded it. */
-  readonly arrived: Packet | undefined;
-  readonly toEtcd: Packet | undefined;
-  readonly answer: Packet | undefined;
-}
-
 const DISCOVERY = /^\/(api(\/v1)?|apis(\/[^/?]+){0,2}|openapi\/.*)$/;
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'jobs', 'pods'];
-/** The API server writes these for itself while it handles a request. */
-export const BOOKKEEPING = ['ipaddresses', 'ranges', 'resourcequotas'];
 
 export function requestSteps(command: CommandChain): FollowStep[] {
   const own = command.writes.filter(({ cause }) => cause === command.id);
@@ -41,29 +31,18 @@ export function requestSteps(command: CommandChain): FollowStep[] {
 
 /** Of several requests: the one that wrote, else a change that failed, else any change, else the first read. */
 function mainExchange(command: CommandChain, write: Write | undefined): Exchange | undefined {
+  const written = write && exchangeBehind(command.packets, write);
+  if (written?.sent.from === command.source) return written;
   const all = command.packets.filter(
     ({ from, protocol, label }) => from === command.source && protocol === 'api' && label?.shape === 'request',
   );
   const changes = all.filter(isWriteRequest);
   const sent =
-    (write === undefined ? undefined : changes.findLast(({ at }) => at <= write.at)) ??
-    changes.find((packet) => (exchangeOf(command, packet).answer?.label?.status ?? 0) >= 400) ??
+    changes.find((packet) => (exchangeOf(command.packets, packet).answer?.label?.status ?? 0) >= 400) ??
     changes[0] ??
     all.find((packet) => !DISCOVERY.test(pathOf(packet))) ??
     all[0];
-  return sent === undefined ? undefined : exchangeOf(command, sent);
-}
-
-function exchangeOf({ packets }: CommandChain, sent: Packet): Exchange {
-  const after = (since: Packet | undefined, fits: (packet: Packet) => boolean): Packet | undefined =>
-    packets.find((packet) => packet.at >= (since?.arrives ?? Infinity) && packet.from === since?.to && fits(packet));
-  const arrived = hostOf(sent.to) === BALANCER ? after(sent, ({ to }) => to !== sent.from) : sent;
-  const answer = after(
-    arrived,
-    ({ connection, label }) => connection === arrived?.connection && label?.shape === 'answer',
-  );
-  const toEtcd = after(arrived, ({ protocol, at }) => protocol === 'etcd' && at <= (answer?.at ?? Infinity));
-  return { sent, arrived: arrived?.arrives === undefined ? undefined : arrived, toEtcd, answer };
+  return sent === undefined ? undefined : exchangeOf(command.packets, sent);
 }
 
 function clientOf({ action }: CommandChain): string {

@@ -1,8 +1,11 @@
 import { SECOND, type MessageLabel, type Micros } from '../../sim/env.ts';
-import type { RaftEntryNote, TraceNote } from '../../sim/trace.ts';
+import type { RaftEntryNote } from '../../sim/trace.ts';
 import type { Packet } from '../../observe/model/command-chains.ts';
+import { exchangeBehind, lastEtcdWrite } from '../../observe/model/exchanges.ts';
+import { foldRaft } from '../../observe/model/fold-raft.ts';
+import { entryState, hasEntry } from '../../observe/model/raft-entries.ts';
 import { oldest } from '../stores/journal.ts';
-import { hostOf } from '../../observe/model/world.ts';
+import { hostOf, type MemberState } from '../../observe/model/world.ts';
 import { shorten } from '../../observe/selectors/log-rows.ts';
 import type { Episode, Item, Mark, NoEpisode } from './episode.ts';
 import {
@@ -17,7 +20,7 @@ import {
   type Records,
   type Source,
 } from './records.ts';
-import { hasMethod, isWriteRequest, labelText, lastSegmentOf } from '../../observe/selectors/message-labels.ts';
+import { hasMethod, labelText, lastSegmentOf } from '../../observe/selectors/message-labels.ts';
 
 interface Appended extends RaftEntryNote {
   readonly at: Micros;
@@ -84,30 +87,13 @@ function requestText(label: MessageLabel | undefined): string {
   return label.target.startsWith('/etcdserverpb.') ? name : `${label.method} ${name}`;
 }
 
-/** The requests from the client to etcd's leader. Each is the last one that its successor's sender got for this cause. */
+/** The requests from the client to etcd's leader. */
 function wayOf({ packets }: Records, cause: string | undefined, entry: Appended | undefined): Packet[] {
   const own = cause === undefined ? [] : packets.filter((packet) => packet.cause === cause);
-  const before = (at: Micros, fits: (packet: Packet) => boolean): Packet | undefined => {
-    const last = own.findLast((packet) => packet.at <= at && fits(packet));
-    return own.find(
-      ({ connection, from, packet }) => connection === last?.connection && from === last.from && packet === last.packet,
-    );
-  };
-  const toEtcd = before(
-    entry?.at ?? Infinity,
-    (one) => one.protocol === 'etcd' && isWriteRequest(one) && !['Range', 'Watch'].includes(lastSegmentOf(one)),
-  );
-  const sent = before(toEtcd?.at ?? Infinity, (one) => one.protocol === 'api' && isWriteRequest(one));
+  const write = { cause, at: entry?.at };
+  const { sent, arrived } = exchangeBehind(own, write) ?? {};
+  const toEtcd = lastEtcdWrite(own, write);
   if (toEtcd === undefined && entry !== undefined) return [];
-  const forwarded = own.find(
-    (one) =>
-      one.from === sent?.to &&
-      one.to !== sent.from &&
-      one.protocol === 'api' &&
-      one.at >= sent.at &&
-      one.label === undefined &&
-      (toEtcd === undefined || one.to === toEtcd.from),
-  );
   const isForwarded = toEtcd !== undefined && hostOf(toEtcd.to) !== entry?.leader;
   const proposals = packets.filter(
     (one) =>
@@ -119,7 +105,7 @@ function wayOf({ packets }: Records, cause: string | undefined, entry: Appended 
   );
   // A batch of proposals carries the cause of its last one.
   const proposal = proposals.find((one) => one.cause === cause) ?? (entry && proposals.at(-1));
-  return [sent, forwarded, toEtcd, proposal].filter((packet) => packet !== undefined);
+  return [...new Set([sent, arrived, toEtcd, proposal])].filter((packet) => packet !== undefined);
 }
 
 /** The answers on the connections of the requests, the innermost first. */
@@ -177,19 +163,17 @@ function replicationOf(records: Records, entry: Appended): { items: Item[]; pack
 }
 
 /** A member appends the entry, writes it to its disk and learns of its commit, unless another entry takes its place. */
-function marksOf(records: Records, { index, term, at: since, leader }: Appended, host: string): Mark[] {
+function marksOf(records: Records, entry: Appended, host: string): Mark[] {
+  const { index, leader } = entry;
   const lane = etcdLane(records, host);
-  const when = (from: Micros | undefined, fits: (note: TraceNote) => boolean): Micros | undefined =>
-    records.events.find(
-      (one) => one.kind === 'note' && one.at >= (from ?? Infinity) && hostOf(one.source) === host && fits(one.note),
-    )?.at;
-  const appends = (note: TraceNote, isOwn: boolean): boolean =>
-    note.type === 'raft.append' && note.entries.some((one) => one.index === index && (one.term === term) === isOwn);
-  const appended = when(since, (note) => appends(note, true));
+  const states = statesOf(records, host);
+  const when = (from: Micros, fits: (member: MemberState) => boolean): Micros | undefined =>
+    states.find(({ at, member }) => at >= from && fits(member))?.at;
+  const appended = when(entry.at, (member) => hasEntry(member, entry));
   if (appended === undefined) return [];
-  const replaced = when(appended, (note) => appends(note, false));
-  const durable = when(appended, (note) => note.type === 'raft.durable' && note.index >= index);
-  const committed = when(appended, (note) => note.type === 'raft.commit' && note.index >= index);
+  const replaced = when(appended, (member) => !hasEntry(member, entry) && entryState(member, index) !== 'committed');
+  const durable = when(appended, (member) => member.durable >= index);
+  const committed = when(appended, (member) => entryState(member, index) === 'committed');
   const stored =
     durable === undefined
       ? markOf(lane, appended, 'append', `appends entry ${index} to its log`)
@@ -205,4 +189,15 @@ function marksOf(records: Records, { index, term, at: since, leader }: Appended,
       ? `commits entry ${index}, because a majority has it on disk`
       : `learns that entry ${index} is committed`;
   return [stored, markOf(lane, committed, host === leader ? 'commit' : 'apply', does, { after: 'no majority yet' })];
+}
+
+/** A member's state after each of its notes in the window. */
+function statesOf({ start, events }: Records, host: string): { at: Micros; member: MemberState }[] {
+  const members = new Map(start.members);
+  return events.flatMap((event) => {
+    const hasChanged =
+      event.kind === 'note' && hostOf(event.source) === host && foldRaft(members, event.at, host, event.note);
+    const member = members.get(host);
+    return hasChanged && member !== undefined ? [{ at: event.at, member }] : [];
+  });
 }

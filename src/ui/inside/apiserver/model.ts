@@ -1,11 +1,11 @@
 import { recordSubject } from '../../../observe/model/cutaways.ts';
+import { writeOf } from '../../../observe/model/exchanges.ts';
 import type { StagedRequest } from '../../../observe/model/kept-records.ts';
 import { nameOfProcess } from '../../../observe/model/leaders.ts';
-import { between, countUntil } from '../../../observe/model/ring.ts';
+import { countUntil } from '../../../observe/model/ring.ts';
 import type { Revision } from '../../../observe/model/world.ts';
 import { isSystem } from '../../../observe/selectors/system-namespaces.ts';
 import { counted, listed } from '../../../observe/selectors/words.ts';
-import { partsOfKey } from '../../../observe/store/stored.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { RequestStage } from '../../../sim/trace.ts';
 import { oldest } from '../../stores/journal.ts';
@@ -61,7 +61,8 @@ export function apiStory(records: Records, id: string | undefined): ApiStory {
           };
     return { subjects, subject: undefined, steps: [{ stage: 'response', ...why }] };
   }
-  const write = writeOf(records, request);
+  const write =
+    isRead(request) || request.error !== undefined ? undefined : writeOf(records.history.revisions, request);
   const watchers = typeof write === 'object' ? watchersOf(records, write) : write;
   const steps: ApiStep[] = STAGES.filter(
     (stage) => stage.id !== request.rejectedBy?.stage && request.stages.some((ran) => ran.stage === stage.id),
@@ -84,19 +85,6 @@ function latest(users: readonly StagedRequest[], components: readonly StagedRequ
   );
   if (rejected && rejected.at > (own?.at ?? 0)) return rejected;
   return own ?? components.find(({ verb, resource }) => verb === 'create' && resource === 'pods') ?? components[0];
-}
-
-/** The write of this object that etcd committed, for the same cause, while the request was open. */
-function writeOf({ history: { revisions } }: Records, request: StagedRequest): ApiStory['write'] {
-  if (isRead(request) || request.error !== undefined) return undefined;
-  const began = request.at - request.took;
-  if (revisions.dropped > 0 && (revisions.items[0]?.at ?? Infinity) > began) return 'dropped';
-  return between(revisions, began, request.at).findLast(({ key, cause = '' }) => {
-    const { resource, namespace = request.namespace, name } = partsOfKey(key);
-    // Some keys shorten the resource's name, such as `ingress` and `controllers`.
-    const isSameKind = request.resource.includes(resource.replace(/\..*/, ''));
-    return cause === request.cause && isSameKind && namespace === request.namespace && (request.name || name) === name;
-  });
 }
 
 function watchersOf({ world, journal }: Records, { at, revision }: Revision): ApiStory['watchers'] {
