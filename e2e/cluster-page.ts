@@ -27,7 +27,7 @@ export async function openCluster(page: Page, hash = '#seed=1'): Promise<Cluster
   await page.goto(`./${hash}`);
   await booted(page);
   await expectSpeed(page, '1×');
-  await expect(page.getByText(/nodes have joined|Starting the machines|Machines are on/)).toHaveCount(0);
+  await expect(page.getByText('nodes have joined')).toHaveCount(0);
   expect(problems).toEqual([]);
   return {
     page,
@@ -128,6 +128,11 @@ export async function boxOf(locator: Locator): Promise<Box> {
   const box = await locator.boundingBox();
   if (box === null) throw new Error('it is not on the page');
   return box;
+}
+
+export async function expectBelowMap(card: Locator): Promise<void> {
+  const map = await boxOf(card.page().getByRole('main'));
+  expect((await boxOf(card)).y).toBeGreaterThanOrEqual(map.y + map.height);
 }
 
 /** The controls around the map that are smaller than so many pixels. The marks of the map follow its zoom. */

@@ -9,6 +9,7 @@ test('the page replaces an etcd member that lost its data, and the new one votes
     passTimeUntil(member.and(page.locator(`[data-role*="${expected}"]`)));
   const change = (action: string): Promise<string[]> =>
     page.getByRole('combobox', { name: 'Change a member' }).selectOption(`cp-3: ${action}`);
+  await page.getByRole('button', { name: 'Raw', exact: true }).click();
   // A low log hides its tools.
   await page.getByRole('separator', { name: 'Terminal' }).press('End');
   await expect(member).toHaveAttribute('data-role', /leader|follower/);

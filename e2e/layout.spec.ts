@@ -86,13 +86,17 @@ test('Present shows the picture and the sentence; a fault, the selection and the
   expect(await boxOf(map())).toEqual(before);
 });
 
-test('the etcd log hides lease renewals, and one click finds your last write', async () => {
+test('the etcd log opens on your objects, its raw form hides lease renewals, and one click finds your last write', async () => {
   const log = page.getByRole('region', { name: 'etcd log' });
   const renewal = log.getByRole('row').filter({ hasText: /Lease .* renewed/ });
   await run(cluster, 'kubectl create deployment many --image=nginx --replicas=12');
   await passTime(page, 15);
   // By then its pods have written more than the log shows.
   await expect(page.locator(RUNNING_PODS)).toHaveCount(12);
+  await expect(log).toContainText('Deployment many 12 available');
+  await expect(page.getByRole('columnheader', { name: 'cp-3' })).toHaveCount(0);
+  await page.getByRole('button', { name: 'Raw', exact: true }).click();
+  await expect(page.getByRole('columnheader', { name: 'cp-3' })).toBeVisible();
   await expect(renewal).toHaveCount(0);
   // A low log hides this switch.
   for (let rem = 0; rem < 3; rem++) await edge('Terminal').press('ArrowUp');

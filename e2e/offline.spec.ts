@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { devices, expect, test, type Page } from '@playwright/test';
 import type { Step } from '../src/ui/saved-work/offline.ts';
-import { booted, choose, expectSpeed, openCluster, SMALL } from './cluster-page.ts';
+import { booted, boxOf, choose, expectSpeed, openCluster, SMALL, expectBelowMap } from './cluster-page.ts';
 import { serveDist } from './serve-dist.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -202,6 +202,7 @@ test('with Save-Data, the page asks first', async ({ page }) => {
   await openCluster(page, TINY);
   await passDelay(page);
   await expect(questionOf(page)).toBeVisible();
+  await expectBelowMap(questionOf(page));
   expect(await steps()).toBe(0);
   await button(page, 'Keep it').click();
   await expect.poll(steps).toBeGreaterThan(0);
@@ -215,7 +216,16 @@ test('a phone asks first, remembers a refusal, and still opens offline', async (
     const steps = await watchSteps(page);
     await page.goto(`${served.url}${TINY}`);
     await booted(page);
+    // The question arrives while a finger is down. It neither moves the map then, nor covers it later.
+    const before = await boxOf(page.getByRole('main'));
+    await page.mouse.move(before.x + 2, before.y + 2);
+    await page.mouse.down();
     await passDelay(page);
+    await expect(questionOf(page)).toBeAttached();
+    expect(await boxOf(page.getByRole('main'))).toEqual(before);
+    await page.mouse.up();
+    await expect(questionOf(page)).toBeInViewport({ ratio: 1 });
+    await expectBelowMap(questionOf(page));
     await button(page, 'No, thanks').click();
     served.pause(true);
     await page.reload();

@@ -1,22 +1,33 @@
 import { expect, test } from '@playwright/test';
-import { choose } from './cluster-page.ts';
+import { boxOf, choose } from './cluster-page.ts';
 import { pauseRun } from './session.ts';
+import { visibleWords } from './visible-words.ts';
 
 const PICTURES = process.env['PICTURES'];
 
 test('an address without parameters opens a shop with visitors and one invitation @quick', async ({ page }) => {
   await page.goto('./');
-  const line = page.getByRole('region', { name: 'example' });
+  const line = page.getByRole('region', { name: 'story' }).getByRole('region', { name: 'example' });
   await expect(line).toContainText('Drag Power off onto worker-2.');
   await expect(page.getByRole('tab', { name: 'Machines' })).toHaveAttribute('aria-selected', 'true');
-  await expect(page.getByRole('region', { name: 'story' })).toContainText(/succeeding/);
   await expect(page.getByRole('group', { name: 'requests' })).toHaveText(/^[1-9]\d* served0 failed$/);
-  await expect(page.getByRole('region', { name: 'etcd log' })).not.toContainText('apiservices');
+  const log = page.getByRole('region', { name: 'etcd log' });
+  await expect(log).toContainText('Deployment shop 6 available');
+  await expect(log.getByRole('row').filter({ hasNotText: 'shop' })).toHaveCount(0);
+  const words = await visibleWords(page, 'main');
+  expect(words).toEqual(expect.arrayContaining(['Kubarium', 'worker-2.', 'service/shop', 'available']));
+  expect(words.length, words.join(' ')).toBeLessThanOrEqual(80);
+  expect((await boxOf(page.getByRole('main'))).height).toBeGreaterThanOrEqual(400);
   const controls = page.locator(
     ':is(button, a, input, select, [role=slider]):visible:not(main *, .xterm *, #timeline-tools *)',
   );
   expect(await controls.count()).toBeLessThanOrEqual(30);
   await pauseRun(page);
+  await page.locator('[data-target="machine:worker-2"]').focus();
+  await page.keyboard.press('o');
+  const forecast = page.getByRole('status').filter({ has: page.getByRole('heading', { name: 'Power off: worker-2' }) });
+  await expect(forecast.getByRole('paragraph')).toHaveText(['worker-2 is powered off.']);
+  await page.keyboard.press('Escape');
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/opening.png` });
   await page.getByRole('button', { name: 'Examples', exact: true }).click();
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(15);

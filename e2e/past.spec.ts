@@ -27,6 +27,7 @@ test('the past is a recorded broadcast: it replays and steps while the cluster g
   // A slow machine must not replay the whole record before the test looks at it.
   await passTime(page, 60);
   await resumeRun(page);
+  await page.getByRole('button', { name: 'Raw', exact: true }).click();
   const present = await committed();
   const playhead = page.getByRole('slider', { name: 'playhead' });
   await playhead.focus();

@@ -3,7 +3,7 @@ import { statusOf } from './session.ts';
 
 test('a teacher presents the tour with the arrow keys, goes back, and keeps its cluster', async ({ page }) => {
   await page.goto('./#example=opening&placement=in-thread');
-  await page.getByRole('button', { name: /^Tour/ }).click();
+  await page.getByRole('button', { name: 'Take the tour' }).click();
   const tour = page.getByRole('group', { name: 'The architecture in ten minutes' });
   const reach = (stop: number) => expect(tour.locator('small')).toHaveText(`${stop} of 24`);
   for (let stop = 1; stop <= 24; stop++) {

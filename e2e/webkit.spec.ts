@@ -82,6 +82,7 @@ test('WebKit plays a step of a lesson, and its editor checks and applies a manif
 
   // The tools of the etcd log stay inside the page.
   await webkit.click('[aria-label="terminals"] [role="tab"]:nth-child(2)');
+  await webkit.click('[title^="Show every entry"]');
   const right = () =>
     document.querySelector('[aria-label="etcd log"]')?.parentElement?.querySelector('select')?.getBoundingClientRect()
       .right;

@@ -31,13 +31,12 @@ async function outage(studio) {
   await watch(5, 0.5, 400);
   await dragPowerOff(studio);
   await watch(5, 3, 600);
-  await studio.press('See what the visitors see');
+  await studio.press('Apps', 'tab');
   await watch(6, 7, 800);
   await watch(4, 72, 600);
   await watch(4, 4, 900);
   await studio.frame(3_000);
   studio.saveAnimation('demo.gif');
-  await studio.press('Close this line');
   await studio.press('Why?');
   await studio.picture('why');
   await studio.press('Close the inspector');

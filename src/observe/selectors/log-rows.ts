@@ -92,7 +92,7 @@ export function ownLastWrite(history: History): number | undefined {
 }
 
 /** Events that controllers report about a command have its cause, too. */
-function isOwn(history: History, { cause, key }: Revision): boolean {
+export function isOwn(history: History, { cause, key }: Revision): boolean {
   const by = cause === undefined ? undefined : history.causes.get(cause)?.action.by;
   return (by === 'terminal' || by === 'client') && !key.startsWith(PREFIX.events);
 }

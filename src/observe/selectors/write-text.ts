@@ -1,10 +1,11 @@
-import type { Endpoints, EndpointSlice, Event, Lease, Pod } from '../../api/types.gen.ts';
+import type { Deployment, Endpoints, EndpointSlice, Event, Lease, Pod, Service } from '../../api/types.gen.ts';
 import { isObject } from '../../lib/json.ts';
 import type { History } from '../model/history.ts';
 import { isCustomKey, kindText, parseObject, partsOfKey, type ApiObject } from '../store/stored.ts';
 import type { Revision } from '../model/world.ts';
 import { changeText } from './change-text.ts';
 import { shorten } from './log-rows.ts';
+import { counted } from './words.ts';
 
 /** A write in one line: `Pod web-…m4tzq`, `bound to worker-3`. */
 export interface WriteText {
@@ -22,10 +23,24 @@ export function writeText(history: Pick<History, 'causes'>, revision: Revision):
       ? shorten(revision.key)
       : `${kindText(revision.key, after)} ${shortName(metadata?.name ?? partsOfKey(revision.key).name)}`;
   if (revision.value === undefined) return { subject, change: 'deleted' };
-  if (revision.before === undefined) return { subject, change: `created${authorOf(history, revision)}` };
+  if (revision.before === undefined)
+    return {
+      subject,
+      change: `created${authorOf(history, revision)}${isBuiltIn ? replicasOf(after as Partial<Deployment>) : ''}`,
+    };
   const before = parseObject(revision.before, revision.key);
-  const fact = isBuiltIn ? ofKind(before, after) : undefined;
-  return { subject, change: fact ?? changeText(revision) ?? fieldsText(before, after) };
+  return { subject, change: notableChange(revision) ?? fieldsText(before, after) };
+}
+
+/** Undefined: the write is only bookkeeping, such as a new timestamp in the status. */
+export function notableChange(revision: Revision): string | undefined {
+  const { key, before, value } = revision;
+  const hasFacts = before !== undefined && value !== undefined && !isCustomKey(key);
+  return (hasFacts ? ofKind(parseObject(before, key), parseObject(value, key)) : undefined) ?? changeText(revision);
+}
+
+function replicasOf({ spec }: Partial<Deployment>): string {
+  return typeof spec?.replicas === 'number' ? `, ${counted(spec.replicas, 'replica')}` : '';
 }
 
 /** `web-7957885594-m4tzq` → `web-…m4tzq`. Generated parts of names have no vowels. */
@@ -54,6 +69,7 @@ const ready = (count: number): string => `${count} ready ${count === 1 ? 'endpoi
 /** The main fact about an object. A row shows it when it changes. */
 const FACTS: Readonly<Record<string, ((object: object) => string) | undefined>> = {
   Pod: ({ spec }: Partial<Pod>) => `bound to ${spec?.nodeName ?? ''}`,
+  Service: ({ status }: Partial<Service>) => `external IP ${status?.loadBalancer?.ingress?.[0]?.ip ?? 'removed'}`,
   Lease: ({ spec }: Partial<Lease>) =>
     spec?.holderIdentity ? `held by ${spec.holderIdentity.split('_')[0]}` : 'released',
   Endpoints: ({ subsets }: Partial<Endpoints>) => ready((subsets ?? []).flatMap((set) => set.addresses ?? []).length),

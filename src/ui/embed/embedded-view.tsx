@@ -1,6 +1,7 @@
 import { useEffect, type ReactNode } from 'react';
 import app from '../widgets/app.module.css';
 import { Boundary, late } from '../widgets/boundary.tsx';
+import { NoticeArea, Notices } from '../widgets/notice-area.tsx';
 import keeping from '../widgets/keeping.module.css';
 import { Toast } from '../frame/notices.tsx';
 import { Transport } from '../frame/bar/transport.tsx';
@@ -78,10 +79,11 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
       <Boundary part="The timeline" area="timeline">
         <Timeline lanes={view === 'lanes'} />
       </Boundary>
-      <div className={keeping.cards}>
+      <NoticeArea />
+      <Notices>
         <DifferenceCard />
         <Failure />
-      </div>
+      </Notices>
       <Toast />
     </div>
   );

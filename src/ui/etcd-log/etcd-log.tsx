@@ -13,10 +13,11 @@ import { Boundary, late } from '../widgets/boundary.tsx';
 import { remNow } from '../widgets/panes/frame-store.ts';
 import { Crown } from '../base/icons.tsx';
 import { logRows, ownLastWrite, type LogRow } from '../../observe/selectors/log-rows.ts';
+import { ownRows } from '../../observe/selectors/own-rows.ts';
 import { memberRows } from '../../observe/selectors/etcd-members.ts';
 import { writeText } from '../../observe/selectors/write-text.ts';
-import { useIsUntouched, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
-import { useTick, useWorld } from '../session/use-world.ts';
+import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useTick } from '../session/use-world.ts';
 import css from './etcd-log.module.css';
 import { MemberActions } from './etcd-members.tsx';
 
@@ -24,28 +25,27 @@ const EntryCard = late(async () => (await import('./entry-card.tsx')).EntryCard)
 
 const ROWS = 80;
 
-/** The logs of all members: a column per member, a row per index, with the entry's term. */
+/** The changes to the user's objects, or the raw log: a column per member and a row per index, with the entry's term. */
 export function EtcdLog(): ReactNode {
   const { column } = useRunState((state) => state.layout);
-  const world = useWorld('raft', 'objects', 'machines');
-  const tick = useTick('raft', 'objects');
-  const history = useTrace((state) => state.model.history);
+  const isRaw = useView((view) => view.isRawLog === true);
+  const tick = useTick('objects', ...(isRaw ? (['raft', 'machines'] as const) : []));
+  const { world, history } = useTrace((state) => state.model);
   const entry = useView((view) => view.entry);
   const set = useView((view) => view.set);
-  const isUntouched = useIsUntouched();
   const [renewals, setRenewals] = useState(false);
   const { rows, commit } = useMemo(
-    () => logRows(world, history, column, { count: ROWS, renewals, around: entry }),
+    () =>
+      isRaw
+        ? logRows(world, history, column, { count: ROWS, renewals, around: entry })
+        : { rows: ownRows(world, history, ROWS), commit: 0 },
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [world, history, column, tick, renewals, entry],
+    [world, history, column, tick, renewals, entry, isRaw],
   );
-  // eslint-disable-next-line react-hooks/exhaustive-deps -- as above
-  const own = useMemo(() => ownLastWrite(history), [history, tick]);
-  const members = memberRows(world, column);
   const [list, count] = useRowsInView();
   // A chosen row can be anywhere, so all of them are elements then.
   const above = entry === undefined ? Math.max(0, rows.length - count) : 0;
-  if (commit === 0 && rows.length === 0) return <p className={css.empty}>No member has written to its log yet.</p>;
+  const empty = isRaw ? 'No member has written to its log yet.' : 'Changes to your objects appear here.';
   const walk = (event: KeyboardEvent): void => {
     const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
     if (step === undefined) return;
@@ -54,55 +54,18 @@ export function EtcdLog(): ReactNode {
     set({ entry: rows.at(at < 0 ? -1 : Math.min(rows.length - 1, Math.max(0, at + step)))?.index });
   };
   return (
-    <div className={`${css.etcd} ${entry === undefined ? '' : css.reading}`}>
+    <div className={`${css.etcd} ${entry === undefined ? '' : css.reading} ${isRaw ? '' : css.plain}`}>
       <div className={css.log}>
-        {members.joint && <p className={css.joint}>Commits need a majority of both the old and the new voters.</p>}
-        <div className={css.top}>
-          <table>
-            <thead>
-              <tr>
-                <th className={css.index}>index</th>
-                {column.map((host) => {
-                  const member = members.rows.find((row) => row.host === host);
-                  return (
-                    <th
-                      translate="no"
-                      key={host}
-                      className={css.member}
-                      data-role={member?.role}
-                      title={member === undefined ? host : `${host}: ${member.role}`}
-                    >
-                      {host}
-                      {member?.role === 'leader' && <Crown label="leader" />}
-                    </th>
-                  );
-                })}
-                <th translate="no" className={css.rv}>
-                  rv
-                </th>
-              </tr>
-            </thead>
-          </table>
-          <div className={css.tools}>
-            <button
-              type="button"
-              hidden={isUntouched}
-              className={css.own}
-              aria-pressed={entry !== undefined && entry === own}
-              disabled={own === undefined}
-              title={own === undefined ? 'You have not written anything yet' : 'Scroll to your last write'}
-              onClick={() => set({ entry: entry === own ? undefined : own })}
-            >
-              Your last write
-            </button>
-            <label>
-              <input type="checkbox" checked={renewals} onChange={(event) => setRenewals(event.target.checked)} />
-              Lease renewals
-            </label>
-            <MemberActions rows={members.rows} />
-          </div>
-        </div>
-        <div ref={list} className={css.rows} tabIndex={0} role="region" aria-label="etcd log" onKeyDown={walk}>
+        {isRaw && <RawHead renewals={renewals} setRenewals={setRenewals} />}
+        <div
+          key={String(isRaw)}
+          ref={list}
+          className={css.rows}
+          tabIndex={0}
+          role="region"
+          aria-label="etcd log"
+          onKeyDown={walk}
+        >
           <table>
             <tbody>
               {rows.slice(above).map((row) => (
@@ -111,12 +74,77 @@ export function EtcdLog(): ReactNode {
             </tbody>
           </table>
           <i style={{ height: `calc(${above} * var(--target))` }} />
+          {commit === 0 && rows.length === 0 && <p className={css.empty}>{empty}</p>}
         </div>
       </div>
       <Boundary part="This entry" shows={entry}>
         {entry !== undefined && <EntryCard world={world} history={history} index={entry} hosts={column} />}
       </Boundary>
     </div>
+  );
+}
+
+interface RawHeadProps {
+  readonly renewals: boolean;
+  readonly setRenewals: (renewals: boolean) => void;
+}
+
+/** The members' names above their columns, and the tools of the raw log. */
+function RawHead({ renewals, setRenewals }: RawHeadProps): ReactNode {
+  const { column } = useRunState((state) => state.layout);
+  const { world, history } = useTrace((state) => state.model);
+  const entry = useView((view) => view.entry);
+  const set = useView((view) => view.set);
+  const own = ownLastWrite(history);
+  const members = memberRows(world, column);
+  return (
+    <>
+      {members.joint && <p className={css.joint}>Commits need a majority of both the old and the new voters.</p>}
+      <div className={css.top}>
+        <table>
+          <thead>
+            <tr>
+              <th className={css.index}>index</th>
+              {column.map((host) => {
+                const member = members.rows.find((row) => row.host === host);
+                return (
+                  <th
+                    translate="no"
+                    key={host}
+                    className={css.member}
+                    data-role={member?.role}
+                    title={member === undefined ? host : `${host}: ${member.role}`}
+                  >
+                    {host}
+                    {member?.role === 'leader' && <Crown label="leader" />}
+                  </th>
+                );
+              })}
+              <th translate="no" className={css.rv}>
+                rv
+              </th>
+            </tr>
+          </thead>
+        </table>
+        <div className={css.tools}>
+          <button
+            type="button"
+            className={css.own}
+            aria-pressed={entry !== undefined && entry === own}
+            disabled={own === undefined}
+            title={own === undefined ? 'You have not written anything yet' : 'Scroll to your last write'}
+            onClick={() => set({ entry: entry === own ? undefined : own })}
+          >
+            Your last write
+          </button>
+          <label>
+            <input type="checkbox" checked={renewals} onChange={(event) => setRenewals(event.target.checked)} />
+            Lease renewals
+          </label>
+          <MemberActions rows={members.rows} />
+        </div>
+      </div>
+    </>
   );
 }
 
@@ -184,7 +212,7 @@ const Row = memo(
             {cell.old ? 'has it' : cell.term}
           </td>
         ))}
-        <td className={css.rv}>{row.written?.revision}</td>
+        {row.cells.length > 0 && <td className={css.rv}>{row.written?.revision}</td>}
         <td className={css.key} title={`${row.text}: ${change}`}>
           <b translate="no">{subject}</b> {change}
         </td>
@@ -201,6 +229,7 @@ function sameRow(a: LogRow, b: LogRow): boolean {
     a.text === b.text &&
     a.committed === b.committed &&
     a.own === b.own &&
+    a.cells.length === b.cells.length &&
     a.cells.every(
       (cell, i) => cell.term === b.cells[i]?.term && cell.sent === b.cells[i]?.sent && cell.old === b.cells[i]?.old,
     )

@@ -15,9 +15,9 @@ import { CloseInspector } from '../widgets/panes/close-inspector.tsx';
 import { hasLanes, PANELS, type Frame } from '../widgets/panes/frame.ts';
 import { useFrame, useHasInspector, useLayout, useScreen } from '../widgets/panes/frame-store.ts';
 import { PanelBox } from '../widgets/panes/panel-box.tsx';
-import { BootNote, FailureCard, Toast } from './notices.tsx';
+import { FailureCard, Toast } from './notices.tsx';
 import { Dialogs, KeepingBoundary } from './dialogs.tsx';
-import { DownloadConsent } from '../terminal/download-consent.tsx';
+import { NoticeArea } from '../widgets/notice-area.tsx';
 import { usePageCommands } from './page-commands.ts';
 import { NoLesson, PhoneTabs } from './phone-tabs.tsx';
 import { Toolbar } from './toolbar.tsx';
@@ -69,6 +69,7 @@ export function App(): ReactNode {
       )}
       <Boundary part="The story" area="story">
         <HeadlineBar
+          canInvite
           tools={(isPhone ? showsPicture : layout !== 'explore') && <TimelineButton isOpen={frame.timeline.open} />}
         >
           <FollowSteps />
@@ -84,9 +85,9 @@ export function App(): ReactNode {
         <Dock frame={frame} />
       </PanelBox>
       {isPhone && <PhoneTabs />}
-      {failure === undefined ? <BootNote /> : <FailureCard failure={failure} />}
+      {failure !== undefined && <FailureCard failure={failure} />}
+      <NoticeArea isOverDock={!isPhone && frame.dock.open} />
       <Toast />
-      <DownloadConsent />
       <Dialogs />
       <KeepingBoundary>
         <Keeping />

@@ -35,7 +35,7 @@ export function Dialogs(): ReactNode {
   );
 }
 
-/** A failure takes the place of the open dialog, or else of the cards above the map. */
+/** A failure takes the place of the open dialog, or else of the cards in the notice area. */
 export function KeepingBoundary({ children }: { readonly children: ReactNode }): ReactNode {
   const dialog = useView((view) => view.dialog);
   const place = dialog === undefined || dialog in DIALOGS ? IN_CARD : IN_DIALOG;

@@ -22,6 +22,8 @@ import { FilesDialog } from '../files/files-dialog.tsx';
 import type { Picked } from '../files/user-files.ts';
 import { GradesCard } from '../homework/grades-card.tsx';
 import css from '../widgets/keeping.module.css';
+import { Notices } from '../widgets/notice-area.tsx';
+import { DownloadConsent } from '../terminal/download-consent.tsx';
 import { download } from '../widgets/modal.tsx';
 import { OfflineCard } from '../saved-work/offline-choice.tsx';
 import { keepForOffline, useOffline } from '../saved-work/offline.ts';
@@ -65,7 +67,8 @@ export function Keeping(): ReactNode {
   }, [run]);
   return (
     <>
-      <div className={css.cards}>
+      <Notices>
+        <DownloadConsent />
         {!isGuest && <ContinueCard />}
         {!isGuest && <StorageCard />}
         <GradesCard />
@@ -75,7 +78,7 @@ export function Keeping(): ReactNode {
         <BranchCard />
         <PersistenceCard />
         <OfflineCard />
-      </div>
+      </Notices>
       <BranchLayer />
       <DropZone take={hasDrill ? giveToDrill : undefined} />
       <DrillLayer />

@@ -1,10 +1,7 @@
 import { useEffect, type ReactNode } from 'react';
-import { nodeMachines } from '../session/node-machines.ts';
 import { optionsOf } from '../session/options.ts';
-import { usePage, useRun, useRunState, useView } from '../session/use-run.ts';
+import { usePage, useRun, useView } from '../session/use-run.ts';
 import type { Failure } from '../session/hub.ts';
-import { nodeReady } from '../../observe/model/pods.ts';
-import { useSlowTick } from '../session/use-world.ts';
 import { useUpdate } from '../session/update.ts';
 import { ReloadButton } from '../widgets/boundary.tsx';
 import css from '../widgets/app.module.css';
@@ -44,29 +41,6 @@ export function FailureCard({ failure }: { readonly failure: Failure }): ReactNo
         </button>
       </div>
     </section>
-  );
-}
-
-/** Shows the progress while the cluster boots. */
-export function BootNote(): ReactNode {
-  const run = useRun();
-  useSlowTick(2);
-  const machines = useRunState((state) => state.machines);
-  const session = useRunState((state) => state.session);
-  const { world } = run.trace.getState().live.model;
-  const nodes = nodeMachines(machines, run.options.topology);
-  const ready = nodes.filter((machine) => nodeReady(world, machine.name) !== '').length;
-  if (ready === nodes.length) return null;
-  const text =
-    session === undefined
-      ? 'Starting the machines'
-      : world.revision === 0
-        ? 'Machines are on: starting etcd and the API servers'
-        : `${ready} of ${nodes.length} nodes have joined`;
-  return (
-    <div className={css.boot} role="status">
-      {text}
-    </div>
   );
 }
 

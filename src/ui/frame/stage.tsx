@@ -28,7 +28,7 @@ export function Stage({
   useDoubleClick();
   return (
     <div className={css.stage} hidden={isHidden}>
-      {example !== undefined && (inside === undefined || example.name !== OPENING.name) && (
+      {example !== undefined && example.name !== OPENING.name && (
         <div className={css.steps}>
           <Boundary part="The list of steps">
             <ExampleSteps {...example} />

@@ -1,15 +1,16 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import type { Micros } from '../../sim/env.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { openPanel, useFrame } from '../widgets/panes/frame-store.ts';
-import { freshAt, isCalm, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
+import { freshAt, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
 import { causeOf, restOf, sentences, type Headline } from '../../explain/headline/headline.ts';
+import { BootProgress, Invitation, useShowsInvitation } from './invitation.tsx';
 import { veiled } from './veiled.ts';
 import { ProofLayer } from '../proof/proof-layer.tsx';
 import { ProveButton } from '../proof/prove-button.tsx';
 import { standInCommand } from '../selectors/command-lines.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
-import { useSlowNow } from '../session/use-world.ts';
+import { stepOf, useSlowNow } from '../session/use-world.ts';
 import { stopFollowing } from '../follow/open.ts';
 import { useGuide, useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
@@ -18,15 +19,16 @@ import css from './headline-bar.module.css';
 interface Props {
   /** It takes the bar while it renders something. */
   readonly children?: ReactNode;
-  /** The same, but only while all is well. */
-  readonly calm?: ReactNode;
+  /** The page has a toolbar with faults, so the opening can invite the user to try one. */
+  readonly canInvite?: boolean;
   /** They stand behind its own buttons. */
   readonly tools?: ReactNode;
 }
 
 /** The large sentence under the map. */
-export function HeadlineBar({ children, calm, tools }: Props): ReactNode {
+export function HeadlineBar({ children, canInvite = false, tools }: Props): ReactNode {
   const { headline, now } = useHeadline();
+  const showsInvitation = useShowsInvitation(headline) && canInvite;
   const isFollowing = useView((view) => view.follow !== undefined);
   const rest = sentences(restOf(headline, now), causeOf(headline));
   const text = sentences(headline.says, rest);
@@ -34,12 +36,17 @@ export function HeadlineBar({ children, calm, tools }: Props): ReactNode {
     <>
       <section className={css.bar} data-story={headline.topic} aria-label="story">
         <div className={css.slot}>{children}</div>
-        <div className={css.slot}>{isCalm(headline) && calm}</div>
-        <div className={`${css.headline} ${headline.bad ? css.bad : ''}`}>
-          <p title={text} className={headline.origin && css.long}>
-            <strong>{headline.says}</strong> {rest}
-          </p>
-          <Buttons headline={headline} />
+        <div className={`${css.headline} ${headline.bad && !showsInvitation ? css.bad : ''}`}>
+          {showsInvitation ? (
+            <Invitation />
+          ) : (
+            <>
+              <p title={text} className={headline.origin && css.long}>
+                <strong>{headline.says}</strong> {rest} {headline.topic === 'boot' && <BootProgress />}
+              </p>
+              <Buttons headline={headline} />
+            </>
+          )}
           {tools}
         </div>
         {isFollowing && <PresentProblem />}
@@ -47,7 +54,7 @@ export function HeadlineBar({ children, calm, tools }: Props): ReactNode {
       <ProofLayer />
       <Announcer
         id={`${headline.topic} ${headline.subject?.kind === 'request' ? '' : headline.subject && targetId(headline.subject)}`}
-        text={text}
+        text={showsInvitation ? '' : text}
       />
     </>
   );
@@ -87,7 +94,7 @@ const TICKS = 3;
 function useHeadline(): { readonly headline: Headline; readonly now: Micros } {
   const { trace, options } = useRun();
   const tick = useTrace(({ ticks, status }) =>
-    status.running ? Math.floor(ticks.any / TICKS) : `${ticks.any} ${status.now}`,
+    stepOf(status, SECOND / 2, status.running ? Math.floor(ticks.any / TICKS) : `${ticks.any} ${status.now}`),
   );
   const selected = useView((view) => view.selected);
   const hasLesson = useGuide((guide) => guide.isOpen);

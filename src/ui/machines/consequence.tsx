@@ -1,5 +1,6 @@
 import type { CSSProperties, ReactNode, RefObject } from 'react';
 import { createPortal } from 'react-dom';
+import { useInvites } from '../examples/opening.ts';
 import { consequenceOf, pullConsequence, type Consequences } from '../selectors/consequence.ts';
 import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
@@ -72,7 +73,8 @@ function Carried({ fault, drag, pane }: CarriedProps): ReactNode {
 
 function Card({ text, style }: { readonly text: Consequences; readonly style: CSSProperties }): ReactNode {
   // The first line describes the fault, and the others predict.
-  const lines = text.lines.slice(0, useVeil() === undefined ? undefined : 1);
+  const invites = useInvites();
+  const lines = text.lines.slice(0, useVeil() === undefined && !invites ? undefined : 1);
   return (
     <section className={css.consequence} style={style} role="status">
       <h3>{text.title}</h3>

@@ -3,6 +3,7 @@ import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { createModel, foldEvent, type Model } from '../stores/trace-store.ts';
 import { beliefRows, watchersOf } from '../../observe/selectors/beliefs.ts';
 import { lastWriteOf, logRows, ownLastWrite } from '../../observe/selectors/log-rows.ts';
+import { ownRows } from '../../observe/selectors/own-rows.ts';
 import { flagsOf, placeFlags, type Flag } from '../timeline/timeline-flags.ts';
 import { writeText } from '../../observe/selectors/write-text.ts';
 
@@ -80,6 +81,36 @@ describe('the rows of the etcd log', () => {
     const action = { by: 'terminal', line: 'kubectl create nonsense' } as const;
     foldEvent(model, { at: 99, source: 'laptop/terminal', seq: 99, kind: 'cause', id: 'failed', action });
     expect(lastWriteOf(model.history)).toMatchObject({ write: { index: 1 }, later: { action } });
+  });
+
+  it('can keep to the notable changes of the user’s objects', () => {
+    const deployment = (status: object, line?: string): Write => ({
+      key: '/registry/deployments/default/shop',
+      value: { kind: 'Deployment', metadata: { name: 'shop' }, spec: { replicas: 6 }, status },
+      ...(line === undefined ? {} : { line }),
+    });
+    const model = recorded([
+      { key: '/registry/services/specs/default/kubernetes', value: {} },
+      { key: '/registry/pods/kube-system/coredns', value: {} },
+      deployment({}, 'kubectl apply'),
+      { key: '/registry/ipaddresses/10.96.0.7', value: {}, line: 'kubectl apply' },
+      event,
+      deployment({ observedGeneration: 1 }),
+      deployment({ observedGeneration: 1, availableReplicas: 6 }),
+      { key: '/registry/namespaces/team', value: { kind: 'Namespace' }, line: 'kubectl create' },
+      ...renewals(3_000),
+    ]);
+    const texts = ownRows(model.world, model.history, 20).map(
+      ({ index, written }) => written && `${index} ${Object.values(writeText(model.history, written)).join(' ')}`,
+    );
+    expect(texts).toEqual([
+      '3 Deployment shop created by you, 6 replicas',
+      '7 Deployment shop 6 available',
+      '8 Namespace team created by you',
+    ]);
+    expect(ownRows({ ...model.world, now: model.history.revisions.items[5]?.at ?? 0 }, model.history, 20)).toHaveLength(
+      1,
+    );
   });
 
   it('say what each write changed', () => {

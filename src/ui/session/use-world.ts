@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import type { SessionStatus } from '../../sim/session.ts';
 import { useRun, useTrace } from './use-run.ts';
 import type { Slice } from '../../observe/model/fold-world.ts';
 import type { TraceState } from '../stores/trace-store.ts';
@@ -41,8 +42,18 @@ export function useOutageNow(): Micros {
 
 const BEATS = 3;
 
-/** The present virtual time, about three times per second. It is exact while the run is paused. */
+/** The present virtual time, once per second at 1× and about three times at other speeds. It is exact while the run is paused. */
 export function useSlowNow(): Micros {
-  useTrace(({ live: { status, beat } }) => (status.running ? Math.floor(beat / BEATS) : -status.now));
+  useTrace(({ live: { status, beat } }) =>
+    stepOf(status, SECOND, status.running ? Math.floor(beat / BEATS) : -status.now),
+  );
   return useRun().trace.getState().live.status.now;
+}
+
+/**
+ * Changes with each `step` of virtual time while the run goes at 1×, and otherwise with `other`. Panels that follow the same step redraw in
+ * one frame.
+ */
+export function stepOf({ running, speed, now }: SessionStatus, step: Micros, other: number | string): number | string {
+  return running && speed === 1 ? `step ${Math.floor(now / step)}` : other;
 }

@@ -85,6 +85,8 @@ export interface ViewState {
   /** The guided tour is open. */
   readonly isTouring?: boolean;
   readonly entry?: number | undefined;
+  /** The etcd log shows all entries and the members, instead of the changes to the user's objects. */
+  readonly isRawLog?: boolean;
   /** The question that the user has chosen, and the `targetId` of its subject. `isDirect`: the question opened the inspector. */
   readonly asked?: { readonly about: string; readonly name: string; readonly isDirect: boolean } | undefined;
   /** The map lights this step of an answer or of the tour. */
@@ -133,6 +135,7 @@ export function createViewStore(before?: ViewState): ViewStore {
     isSplit: before?.isSplit ?? false,
     details: before?.details ?? false,
     right: before?.right ?? 'etcd',
+    isRawLog: before?.isRawLog ?? false,
     large: false,
     largeLeft: false,
     edited: false,

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Consent, DownloadRequest } from '../session/downloads.ts';
 import { useRun } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
-import css from './download-consent.module.css';
+import css from '../widgets/keeping.module.css';
 
 const CHOICES: readonly (readonly [Consent, string])[] = [
   ['refuse', 'Deny'],
@@ -22,7 +22,7 @@ export function DownloadConsent(): ReactNode {
       <p>This run comes from a link or a recording. A command in its terminal wants to read from the real internet:</p>
       <code translate="no">{addressOf(question.request)}</code>
       <p>GitHub will see this request and your IP address.</p>
-      <div>
+      <div className={css.buttons}>
         {CHOICES.map(([consent, label]) => (
           <button
             key={consent}

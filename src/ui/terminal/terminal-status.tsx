@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useIsUntouched, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
 import { isPast } from '../stores/trace-store.ts';
 import { isGuided } from '../stores/view-store.ts';
@@ -19,10 +19,11 @@ export function TerminalStatus(): ReactNode {
   const past = useTrace(isPast) && !guided;
   const isReadOnly = useRunState((run) => run.isReadOnly === true);
   const note = past || isReadOnly ? 'A command starts a branch here.' : paused ? pause : '';
+  const isUntouched = useIsUntouched();
   return (
     <span className={css.status}>
       <b role="status">{ready && note}</b>
-      <span hidden={ready && note !== ''}>
+      <span hidden={ready && note !== ''} className={isUntouched ? css.onFocus : undefined}>
         Try <code translate="no">help</code>. <kbd translate="no">`</kbd> enters,{' '}
         <span className={css.keys}>
           <kbd translate="no">Esc</kbd> leaves<span> the terminal</span>

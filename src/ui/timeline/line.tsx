@@ -1,6 +1,8 @@
 import { memo, type ReactNode } from 'react';
+import { WRITE_BUCKET } from '../../observe/model/history.ts';
 import { flagsOf, placeFlags, type PlacedFlag } from './timeline-flags.ts';
 import { visitBars } from './timeline-lanes.ts';
+import { useIsFirstScreen } from '../examples/opening.ts';
 import { useRun } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import css from './timeline.module.css';
@@ -11,10 +13,13 @@ export const percent = (at: number, end: number): string => `${((at / end) * 100
 export const Line = memo(function Line({ end }: { readonly end: number; readonly second: number }): ReactNode {
   const { model, status } = useRun().trace.getState().live;
   const visits = visitBars(model.history, end);
-  const flags = useVeil() === 'exercise' ? [] : flagsOf(model.history);
+  const isFirstScreen = useIsFirstScreen();
+  const flags = useVeil() === 'exercise' || isFirstScreen ? [] : flagsOf(model.history);
+  // Early in a run, a bucket of requests spans several bars. Gaps between them would look like outages.
+  const servedWidth = 2 * Math.ceil((WRITE_BUCKET / end) * 180);
   return (
     <div className={css.lane}>
-      <span className={css.name}>{visits.length > 0 ? 'Timeline and traffic' : 'Timeline'}</span>
+      <span className={css.name}>Timeline</span>
       <div className={css.track}>
         <svg className={css.strip} viewBox="0 0 360 10" preserveAspectRatio="none" shapeRendering="crispEdges">
           <rect className={css.ground} y={7} width={360} height={1} />
@@ -25,7 +30,7 @@ export const Line = memo(function Line({ end }: { readonly end: number; readonly
             ) : slow > 0 ? (
               <rect key={x} className={css.slow} x={x} y={2} width={2} height={8} />
             ) : (
-              <rect key={x} className={css.answered} x={x} y={5} width={2} height={5} />
+              <rect key={x} className={css.answered} x={x} y={5} width={servedWidth} height={5} />
             ),
           )}
         </svg>

@@ -42,7 +42,12 @@ export function useHeld<T>(present: T): Held<T> {
       const { lit, index } = placeOf(trace.getState().live.model, step);
       playhead.lookAt(lit.at);
       setHeld({ value: shown, at: trace.getState().status.now, key: step.key });
-      view.getState().set({ lit, entry: index, mode: 'machines', ...(index === undefined ? {} : { right: 'etcd' }) });
+      view.getState().set({
+        lit,
+        entry: index,
+        mode: 'machines',
+        ...(index === undefined ? {} : { right: 'etcd', isRawLog: true }),
+      });
     },
     release() {
       if (held !== undefined) playhead.backToNow();

@@ -3,6 +3,7 @@ import { createStore } from 'zustand';
 import { messageOf } from '../session/messages.ts';
 import { isLoadError, reportProblem } from '../session/problems.ts';
 import { checkForUpdate, useUpdate } from '../session/update.ts';
+import { Notices } from './notice-area.tsx';
 import css from './boundary.module.css';
 
 /** The ways in which a page can protect its user's work. */
@@ -109,8 +110,12 @@ function FailureMessage({ part, error, hasTried, retry, buttons }: FailureProps)
   );
 }
 
-/** A frame for a part that floats above the map. */
-export const inCard = (message: ReactNode): ReactNode => <div className={css.card}>{message}</div>;
+/** A frame for a part that has no place of its own in the layout. */
+export const inCard = (message: ReactNode): ReactNode => (
+  <Notices>
+    <div className={css.card}>{message}</div>
+  </Notices>
+);
 
 const failedLoads: (() => void)[] = [];
 const failedStyles = new Set<HTMLLinkElement>();

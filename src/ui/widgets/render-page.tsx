@@ -4,6 +4,7 @@ import { CHECK_CONNECTION, listenForErrors, logError, useProblems } from '../ses
 import { useUpdate } from '../session/update.ts';
 import css from './boundary.module.css';
 import { Boundary, noteFailedStyles, ReloadButton, RescueContext, type Rescue } from './boundary.tsx';
+import { Notices } from './notice-area.tsx';
 import { surviveTranslators } from '../base/translators.ts';
 
 /** Draws a page with its last boundary, and with a card for the errors that no panel shows. */
@@ -45,25 +46,27 @@ function Problems({ children }: { readonly children: ReactNode }): ReactNode {
     setDismissed(true);
   };
   return (
-    <section className={css.problems} role="alert" aria-label="errors of the page">
-      {offersUpdate && (
-        <p>
-          <b>A new version of Kubarium is available.</b> This tab can no longer load parts of the old one.{' '}
-          {save !== undefined && 'Your run and files will still be there after you reload.'}
-        </p>
-      )}
-      {problems.map(({ text, detail }) => (
-        <p key={text}>
-          {text} <code translate="no">{detail}</code>
-        </p>
-      ))}
-      <div>
-        {children}
-        <ReloadButton />
-        <button type="button" onClick={close}>
-          Close
-        </button>
-      </div>
-    </section>
+    <Notices>
+      <section className={css.problems} role="alert" aria-label="errors of the page">
+        {offersUpdate && (
+          <p>
+            <b>A new version of Kubarium is available.</b> This tab can no longer load parts of the old one.{' '}
+            {save !== undefined && 'Your run and files will still be there after you reload.'}
+          </p>
+        )}
+        {problems.map(({ text, detail }) => (
+          <p key={text}>
+            {text} <code translate="no">{detail}</code>
+          </p>
+        ))}
+        <div>
+          {children}
+          <ReloadButton />
+          <button type="button" onClick={close}>
+            Close
+          </button>
+        </div>
+      </section>
+    </Notices>
   );
 }

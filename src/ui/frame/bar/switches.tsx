@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import { useIsUntouched, useRun, useView } from '../../session/use-run.ts';
+import { useRun, useView } from '../../session/use-run.ts';
 import type { Mode } from '../../stores/view-store.ts';
 import { showBelief } from '../../machines/show-belief.ts';
 import { chooseLayout, useLayout, type Layout } from '../../widgets/panes/frame-store.ts';
 import { TabList, type Tab } from '../../widgets/tab-list.tsx';
-import { OPENING } from '../../examples/examples.ts';
+import { useIsFirstScreen } from '../../examples/opening.ts';
 import { lookInside } from '../../inside/open.ts';
 import css from './bar.module.css';
 
@@ -49,8 +49,7 @@ export function BeliefSwitch(): ReactNode {
   const set = useView((view) => view.set);
   const isInside = useView((view) => view.inside !== undefined);
   // On the first screen nothing has failed yet, so both would look the same.
-  const isOpening = useView((view) => view.example?.name === OPENING.name);
-  const isFirstScreen = useIsUntouched() && isOpening && !belief;
+  const isFirstScreen = useIsFirstScreen() && !belief;
   if (isInside || isFirstScreen) return null;
   const whose =
     belief && believer !== undefined ? `: ${believer.program.replace(/^kube-/, '')} on ${believer.host}` : '';

@@ -3,9 +3,10 @@ import { CommandButton } from '../../commands/command-button.tsx';
 import { CommandMenu } from '../../commands/command-menu.tsx';
 import type { Command } from '../../commands/registry.ts';
 import { duration, instant } from '../../../observe/selectors/time-text.ts';
+import { SECOND } from '../../../sim/env.ts';
 import { useRun, useRunState, useTrace } from '../../session/use-run.ts';
 import { isPast } from '../../stores/trace-store.ts';
-import { useTick } from '../../session/use-world.ts';
+import { stepOf } from '../../session/use-world.ts';
 import { PastNote } from '../../timeline/past-note.tsx';
 import css from './bar.module.css';
 import { MAX_SAMPLES, reachedText, SAMPLE_GAP, type Sample } from './reached-speed.ts';
@@ -66,8 +67,8 @@ export function Transport(): ReactNode {
 
 function Clock({ past }: { readonly past: boolean }): ReactNode {
   const run = useRun();
-  useTick('any');
-  const { now } = run.trace.getState().status;
+  useTrace(({ status, ticks }) => stepOf(status, SECOND, ticks.any));
+  const { now, running, speed } = run.trace.getState().status;
   return (
     <output
       className={`${css.clock} ${past ? css.past : ''}`}
@@ -76,7 +77,8 @@ function Clock({ past }: { readonly past: boolean }): ReactNode {
       translate="no"
     >
       {duration(now)}
-      <small>{instant(now).slice(-4)}</small>
+      {/* Faster than slow motion, nobody could read the milliseconds. */}
+      {(!running || speed < 1) && <small>{instant(now).slice(-4)}</small>}
     </output>
   );
 }

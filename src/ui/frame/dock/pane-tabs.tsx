@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { Icon } from '../../base/icons.tsx';
 import { CommandButton } from '../../commands/command-button.tsx';
 import { CommandMenu } from '../../commands/command-menu.tsx';
+import { useIsFirstScreen } from '../../examples/opening.ts';
 import { FollowButton } from '../../follow/follow.tsx';
 import { useTrace, useView } from '../../session/use-run.ts';
 import type { RightTab, ViewState } from '../../stores/view-store.ts';
@@ -36,6 +37,7 @@ const MORE_RECORDS: readonly RightTab[] = ['messages', 'internet', 'invariants']
 export function PaneTabs({ area, hasEditor, hasRecords, front }: PaneProps & { readonly front: Front }): ReactNode {
   const { sessions, session, right, edited, large, largeLeft, set } = useTabs();
   const hasTerminals = area === 'terminal';
+  const isFirstScreen = useIsFirstScreen();
   const isWork = useScreen((screen) => screen.isWork);
   const tab = (value: string, children: ReactNode, change: Partial<ViewState>) => ({ value, children, change });
   const tabs = [
@@ -66,14 +68,14 @@ export function PaneTabs({ area, hasEditor, hasRecords, front }: PaneProps & { r
             choose={(value) => set(tabs.find((one) => one.value === value)?.change ?? {})}
           />
           <CommandMenu label={hasRecords ? 'More panels' : 'More terminals'} className={css.more} groups={commands}>
-            More
+            {isFirstScreen ? '' : 'More'}
           </CommandMenu>
           {front === 'terminal' && <FollowButton kind="command" />}
           <span className={css.spacer} />
         </>
       )}
       {front === 'terminal' && <TerminalStatus />}
-      {front === 'records' && right === 'etcd' && <Committed />}
+      {front === 'records' && right === 'etcd' && <RawLogSwitch />}
       {hasEditor && <span id="editor-tools" ref={leaveByEscape} className={css.tools} />}
       {hasTerminals && !hasEditor && !edited && <CommandButton command={OPEN_EDITOR} className={css.opener} />}
       {!hasTerminals && isWork && !isLarge && (
@@ -105,6 +107,25 @@ function useTabs() {
     largeLeft: useView((view) => view.largeLeft),
     set: useView((view) => view.set),
   };
+}
+
+function RawLogSwitch(): ReactNode {
+  const isRaw = useView((view) => view.isRawLog === true);
+  const set = useView((view) => view.set);
+  return (
+    <>
+      {isRaw && <Committed />}
+      <button
+        type="button"
+        className={css.raw}
+        aria-pressed={isRaw}
+        title="Show every entry, including system objects, and which members have it"
+        onClick={() => set({ isRawLog: !isRaw, entry: undefined })}
+      >
+        Raw
+      </button>
+    </>
+  );
 }
 
 function Committed(): ReactNode {

@@ -1,0 +1,75 @@
+import { useEffect, type ReactNode } from 'react';
+import type { Headline } from '../../explain/headline/headline.ts';
+import { isCalm } from '../../explain/headline/index.ts';
+import { nodeReady } from '../../observe/model/pods.ts';
+import { Icon } from '../base/icons.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
+import { useInvites, useIsFirstScreen } from '../examples/opening.ts';
+import { TOUR } from '../examples/tour-command.ts';
+import { nodeMachines } from '../session/node-machines.ts';
+import { useRun, useRunState, useView } from '../session/use-run.ts';
+import { useWorld } from '../session/use-world.ts';
+import { useIsPhone } from '../widgets/panes/phone.ts';
+import css from './headline-bar.module.css';
+
+/** headline-bar.module.css marks this machine. */
+const INVITED = 'worker-2';
+
+/** On the first screen, the invitation also takes the place of news about the start-up, such as an add-on that isn't Ready yet. */
+export function useShowsInvitation(headline: Headline): boolean {
+  const invites = useInvites();
+  const isFirstScreen = useIsFirstScreen();
+  const isReady = useView((view) => view.example?.isReady === true);
+  const isInside = useView((view) => view.inside !== undefined);
+  if (!invites || isInside || headline.topic === 'selection') return false;
+  return isFirstScreen ? !isReady || !headline.bad : isCalm(headline);
+}
+
+/** The first thing that a newcomer is asked to do. */
+export function Invitation(): ReactNode {
+  const set = useView((view) => view.set);
+  const isReady = useView((view) => view.example?.isReady === true);
+  const isFirstScreen = useIsFirstScreen();
+  const isPhone = useIsPhone();
+  useEffect(() => {
+    document.documentElement.toggleAttribute('data-invites', isReady);
+    return () => document.documentElement.removeAttribute('data-invites');
+  }, [isReady]);
+  return (
+    <section className={css.invitation} aria-label="example" aria-busy={!isReady}>
+      <p aria-live="polite">
+        {isReady ? (
+          <>
+            This cluster serves a shop.{' '}
+            <b>{isPhone ? `Tap ${INVITED}, then Power off.` : `Drag Power off onto ${INVITED}.`}</b> Will the visitors
+            notice?
+          </>
+        ) : (
+          <>
+            A whole Kubernetes cluster is starting in this tab to run a small shop. <BootProgress />
+          </>
+        )}
+      </p>
+      <CommandButton command={{ ...TOUR, label: 'Take the tour' }} />
+      {!isFirstScreen && (
+        <button type="button" aria-label="Close the invitation" onClick={() => set({ example: undefined })}>
+          <Icon name="close" />
+        </button>
+      )}
+    </section>
+  );
+}
+
+export function BootProgress(): ReactNode {
+  const { topology } = useRun().options;
+  const world = useWorld('objects');
+  const machines = useRunState((state) => state.machines);
+  const nodes = nodeMachines(machines, topology);
+  const joined = nodes.filter(({ name }) => nodeReady(world, name) !== '').length;
+  if (joined === nodes.length) return null;
+  return (
+    <span className={css.progress}>
+      {joined} of {nodes.length} nodes have joined.
+    </span>
+  );
+}
