@@ -6,7 +6,6 @@ const full = process.env['FULL_TESTS'];
 
 /** `E2E_PORT` lets several checkouts run their browser tests at the same time. */
 const port = Number(process.env['E2E_PORT'] ?? 4398);
-const REAL_CLIENTS = /real-clients\.spec\.ts$/;
 
 /** The built page in Chromium. `PAGE` names another address where it is served already. */
 export default defineConfig({
@@ -20,11 +19,7 @@ export default defineConfig({
   expect: { timeout: 120_000, toPass: { timeout: 120_000 } },
   fullyParallel: false,
   workers: BROWSER_WORKERS,
-  // One page at a time has the gateway: its tests come when no other page is open.
-  projects: [
-    { name: 'page', testIgnore: REAL_CLIENTS },
-    { name: 'real-clients', testMatch: REAL_CLIENTS, dependencies: ['page'] },
-  ],
+  projects: [{ name: 'page' }],
   use: {
     baseURL: process.env['PAGE'] ?? `http://127.0.0.1:${port}`,
     viewport: { width: 1280, height: 720 },

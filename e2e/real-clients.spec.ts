@@ -1,14 +1,15 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test, type BrowserContext, type Page } from '@playwright/test';
+import { expect, test as base, type BrowserContext, type Page } from '@playwright/test';
 import { kubeconfigCommand } from '../src/gateway/kubeconfig.ts';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
 import { choose, dropFault, openCluster, RUNNING_PODS, SMALL } from './cluster-page.ts';
 import { openProxy } from './kubectl-proxy.ts';
+import { waitForOutput } from './processes.ts';
 import { replayInNode } from './replay.ts';
 import { recordingOf, statusOf } from './session.ts';
 
@@ -16,6 +17,23 @@ const clients = '.cache/clients';
 const kubectlPath = process.env['KUBECTL'] ?? join(clients, 'kubectl');
 
 const THREE_WORKERS = '#controlPlanes=1&workers=3&placement=in-thread';
+
+/** One page at a time has a server's gateway. With a server of their own, these tests can run beside the others. */
+const test = base.extend<object, { server: string }>({
+  server: [
+    async ({ browserName: _ }, use) => {
+      const folder = mkdtempSync(join(tmpdir(), 'kubarium-e2e-'));
+      const flags = ['--port', '0', '--kubeconfig', join(folder, 'kubeconfig')];
+      const server = spawn(process.execPath, ['scripts/start.mjs', ...flags]);
+      await use(await waitForOutput(server, /Kubarium: (\S+)\n/));
+      server.kill();
+      await once(server, 'exit');
+      rmSync(folder, { recursive: true });
+    },
+    { scope: 'worker' },
+  ],
+  baseURL: ({ server }, use) => use(server),
+});
 
 test.skip(process.platform === 'win32', 'needs sh and file modes, which Windows lacks');
 test.skip(() => !existsSync(kubectlPath), SKIP_REASONS.clients);

@@ -6,10 +6,10 @@ import { readFileSync, statSync } from 'node:fs';
 import { setPriority } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { spawn } from 'node:child_process';
-import { ensureFirefox, ensureHeadlessChromium, ensureWebKit } from './test/browsers.mjs';
+import { fork, spawn } from 'node:child_process';
 import { bundleTests } from './test/bundle-tests.mjs';
 import { realClients } from './test/real-clients.mjs';
+import { V8_FLAGS } from './test/v8-flags.mjs';
 import { ensureBuild, ensurePackages, root } from './setup.mjs';
 import { builtWorkers } from './plugins/worker-entries.mjs';
 
@@ -21,11 +21,9 @@ const words = process.argv.slice(2).filter((word) => word !== '--full' && word !
 const files = words.filter((word) => /[./]/.test(word));
 const env = {
   ...process.env,
-  CHROMIUM: ensureHeadlessChromium(),
   ...(full || files.length > 0 ? { FULL_TESTS: slow && files.length === 0 ? 'only' : '1' } : {}),
 };
 const wantsBrowser = words.length === files.length || words.includes('browser');
-if (full && wantsBrowser) Object.assign(env, { FIREFOX: ensureFirefox(), WEBKIT_DRIVER: ensureWebKit() });
 const bin = (...path) => join(root, 'node_modules', ...path);
 const start = (args) => spawn(process.execPath, args, { cwd: root, stdio: 'inherit', env });
 const passes = (child) => new Promise((resolve) => child.on('close', (code) => resolve(code === 0)));
@@ -33,6 +31,14 @@ const node =
   (...args) =>
   () =>
     passes(start(args));
+
+function findBrowsers() {
+  const child = fork(join(root, 'scripts', 'test', 'find-browsers.mjs'), full ? ['--all'] : []);
+  return passes(child.on('message', (paths) => Object.assign(env, paths)));
+}
+
+const hasBrowsers = wantsBrowser && findBrowsers();
+const playwright = node(bin('@playwright', 'test', 'cli.js'), 'test', ...files);
 
 /** The lowest priority. */
 const IDLE = 19;
@@ -103,11 +109,26 @@ const groups = [
     ['types', node(bin('typescript-native', 'bin', 'tsc'), '--noEmit', '-p', 'tsconfig.json')],
     [
       'lint',
-      node(bin('eslint', 'bin', 'eslint.js'), slow ? 'src/ui' : '.', '--max-warnings', '0', ...cachedIn('eslint')),
+      node(
+        ...V8_FLAGS,
+        bin('eslint', 'bin', 'eslint.js'),
+        slow ? 'src/ui' : '.',
+        '--max-warnings',
+        '0',
+        ...cachedIn('eslint'),
+      ),
     ],
     [
       'format',
-      node(bin('prettier', 'bin', 'prettier.cjs'), '--check', '--log-level', 'warn', '.', ...cachedIn('prettier')),
+      node(
+        ...V8_FLAGS,
+        bin('prettier', 'bin', 'prettier.cjs'),
+        '--check',
+        '--log-level',
+        'warn',
+        '.',
+        ...cachedIn('prettier'),
+      ),
     ],
     ['build', () => (ensureBuild(), true)],
   ],
@@ -118,9 +139,12 @@ const groups = [
   [['unit', unit]],
   [
     ['seeds', seeds],
-    ['browser', node(bin('@playwright', 'test', 'cli.js'), 'test', ...files)],
+    ['browser', async () => (await hasBrowsers) && playwright()],
   ],
 ];
+
+/** They use one core for longer than the rest of their group, so the next groups don't wait for them. */
+const OUTLASTING = ['lint', 'format'];
 
 const only = words.filter((word) => !files.includes(word));
 const leftOut = slow ? ['types', 'sizes', 'late modules'] : full ? [] : ['format'];
@@ -136,13 +160,17 @@ async function run([name, check]) {
   else failed++;
 }
 
+const allRuns = [];
 for (const group of groups) {
   const wanted = group.filter(isWanted);
   if (wanted.length === 0) continue;
   console.log(`\n── ${wanted.map(([name]) => name).join(', ')} ──`);
-  await Promise.all(wanted.map(run));
+  const runs = wanted.map(run);
+  allRuns.push(...runs);
+  await Promise.all(runs.filter((_, i) => !OUTLASTING.includes(wanted[i][0])));
   if (failed > 0) break;
 }
+await Promise.all(allRuns);
 const notRun = groups.flat().filter(isWanted).length - passed - failed;
 console.log(`\n${passed} passed, ${failed} failed${notRun > 0 ? `, ${notRun} not run` : ''}`);
 process.exitCode = failed > 0 ? 1 : 0;

@@ -13,12 +13,3 @@ export const UNIT_WORKERS = fitting(cores + 1, 1.5 * GB);
 
 /** A page keeps up to two cores busy, but it waits often enough for two pages to share them. */
 export const BROWSER_WORKERS = fitting(Math.floor(cores / 2) + 1, 3 * GB);
-
-/** For processes that simulate clusters while every core is busy. Most objects live briefly, and parallel collection only adds overhead. */
-export const V8_FLAGS = [
-  '--min-semi-space-size=64',
-  '--max-semi-space-size=64',
-  '--initial-old-space-size=800',
-  '--single-threaded-gc',
-  '--no-flush-bytecode',
-];

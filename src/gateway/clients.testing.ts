@@ -18,6 +18,9 @@ export const realKubectl = [process.env['KUBECTL'] ?? '', join(clients, 'kubectl
 /** Runs a line and adds its exit code to the output, so that one text contains everything to compare. */
 const withCode = (line: string): string => `${line} 2>&1; echo "[exit $?]"`;
 
+/** A client lives briefly and every core is busy, so garbage collection and idle threads only cost CPU. */
+export const GO_SETTINGS = { GOGC: 'off', GOMAXPROCS: '1' };
+
 const HEARTBEAT = /^\/registry\/(leases|masterleases)\//;
 /** Longer than an image pull, during which nothing is written. */
 const QUIET_TIME = 5 * SECOND;
@@ -81,7 +84,7 @@ export class Bench {
   }
 
   #environment(): NodeJS.ProcessEnv {
-    return { PATH: process.env['PATH'], HOME: this.folder, KUBECONFIG: this.kubeconfig };
+    return { PATH: process.env['PATH'], HOME: this.folder, KUBECONFIG: this.kubeconfig, ...GO_SETTINGS };
   }
 
   /** Runs the real kubectl to its end. */
@@ -108,7 +111,7 @@ export class Bench {
       PATH: `${dirname(realKubectl ?? '')}:/usr/bin:/bin`,
       HOME: this.folder,
       KUBECONFIG: this.kubeconfig,
-      GOGC: 'off',
+      ...GO_SETTINGS,
     };
     return new Promise((resolve) => {
       const options = { env, cwd: this.folder, timeout: 100_000, maxBuffer: 16 * 1024 * 1024 };

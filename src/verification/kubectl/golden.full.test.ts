@@ -19,7 +19,7 @@ import {
 } from '../../cli/kubectl/golden-score.testing.ts';
 import { defaultTopology } from '../../cluster/topology.ts';
 import { SECOND } from '../../sim/env.ts';
-import { realKubectl, withLongDeadline } from '../../gateway/clients.testing.ts';
+import { GO_SETTINGS, realKubectl, withLongDeadline } from '../../gateway/clients.testing.ts';
 import { programs } from '../../cluster/programs.ts';
 import { HttpsClient } from '../../gateway/https-client.testing.ts';
 import { startServing, type Serving } from '../../gateway/serving.ts';
@@ -73,7 +73,7 @@ class Replay {
   private execute(recorded: Command): Promise<GoldenResult> {
     const { argv, stdin = '' } = withImages(recorded);
     const words = argv[1] === 'wait' ? argv.slice(1).map(withLongDeadline) : argv.slice(1);
-    const env = { PATH: process.env['PATH'], HOME: this.folder, KUBECONFIG: this.kubeconfig, GOGC: 'off' };
+    const env = { PATH: process.env['PATH'], HOME: this.folder, KUBECONFIG: this.kubeconfig, ...GO_SETTINGS };
     return new Promise((resolve) => {
       const options = { env, cwd: this.folder, timeout: 60_000, maxBuffer: 16 * 1024 * 1024 };
       const child = execFile(realKubectl ?? '', words, options, (error, stdout, stderr) => {
