@@ -15,6 +15,7 @@ export const Line = memo(function Line({ end }: { readonly end: number; readonly
   const visits = visitBars(model.history, end);
   const isFirstScreen = useIsFirstScreen();
   const flags = useVeil() === 'exercise' || isFirstScreen ? [] : flagsOf(model.history);
+  const present = (status.now / end) * 360;
   // Early in a run, a bucket of requests spans several bars. Gaps between them would look like outages.
   const servedWidth = 2 * Math.ceil((WRITE_BUCKET / end) * 180);
   return (
@@ -23,14 +24,21 @@ export const Line = memo(function Line({ end }: { readonly end: number; readonly
       <div className={css.track}>
         <svg className={css.strip} viewBox="0 0 360 10" preserveAspectRatio="none" shapeRendering="crispEdges">
           <rect className={css.ground} y={7} width={360} height={1} />
-          <rect className={css.ground} y={6} width={(status.now / end) * 360} height={3} />
+          <rect className={css.ground} y={6} width={present} height={3} />
           {visits.map(({ x, slow, failed }) =>
             failed > 0 ? (
               <rect key={x} className={css.failed} x={x} width={1.4} height={10} />
             ) : slow > 0 ? (
               <rect key={x} className={css.slow} x={x} y={2} width={2} height={8} />
             ) : (
-              <rect key={x} className={css.answered} x={x} y={5} width={servedWidth} height={5} />
+              <rect
+                key={x}
+                className={css.answered}
+                x={x}
+                y={5}
+                width={Math.max(0, Math.min(servedWidth, present - x))}
+                height={5}
+              />
             ),
           )}
         </svg>
