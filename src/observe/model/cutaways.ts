@@ -9,6 +9,8 @@ export interface Inside {
   readonly subject?: string | undefined;
   /** Counted from 0. Without one, the view shows the subject's last step. */
   readonly step?: number | undefined;
+  /** The tour steps and narrates, so the view shows only its drawing. */
+  readonly isSlide?: true;
 }
 
 /** Reads the URL parameter `inside`. Throws if it names no view. */

@@ -11,7 +11,7 @@ import { ask } from '../widgets/panes/ask.ts';
 import css from './follow.module.css';
 import { JOURNEYS, stopFollowing } from './open.ts';
 import { chainOfRequest } from './request-chain.ts';
-import { useStepKeys } from './step-keys.ts';
+import { Stepper } from './stepper.tsx';
 
 /** Updates of the present between two looks for new steps. There are about ten per second. */
 const BEATS = 5;
@@ -44,7 +44,6 @@ export function FollowBar({ kind, id: chosen, step: shown }: Followed): ReactNod
   }, [run, kind, id, step, shown]);
   usePlayhead(run);
   const zoom = (): void => run.view.getState().set({ inside: isZoomed ? undefined : step?.inside });
-  useStepKeys(move, () => (isZoomed ? zoom() : stopFollowing(run)));
   const next = useRef<HTMLButtonElement>(null);
   useEffect(() => next.current?.focus(), []);
   return (
@@ -67,19 +66,13 @@ export function FollowBar({ kind, id: chosen, step: shown }: Followed): ReactNod
           {index === 0 ? 'start' : `after ${span(step.at - (steps[0]?.at ?? 0))}`}
         </small>
       )}
-      <button type="button" aria-keyshortcuts="ArrowLeft" aria-disabled={index === 0} onClick={() => move(-1)}>
-        Back
-      </button>
-      <button
-        ref={next}
-        type="button"
-        className={css.next}
-        aria-keyshortcuts="ArrowRight"
-        aria-disabled={index >= steps.length - 1}
-        onClick={() => move(1)}
-      >
-        Next
-      </button>
+      <Stepper
+        canGoBack={index > 0}
+        canGoOn={index < steps.length - 1}
+        move={move}
+        onEscape={() => (isZoomed ? zoom() : stopFollowing(run))}
+        nextRef={next}
+      />
       <button type="button" aria-disabled={!isZoomed && !step?.inside} onClick={zoom}>
         {isZoomed ? 'Show the map' : 'Look inside'}
       </button>

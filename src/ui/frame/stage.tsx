@@ -10,6 +10,7 @@ import css from './stage.module.css';
 const AppsView = late(async () => (await import('../apps/apps-view.tsx')).AppsView);
 const MachineStack = late(async () => (await import('../machines/machine-stack.tsx')).MachineStack);
 const Cutaway = late(async () => (await import('../inside/cutaway.tsx')).Cutaway);
+const TourDrawing = late(async () => (await import('../tour/drawings.tsx')).TourDrawing);
 const ExampleSteps = late(async () => (await import('../examples/example-steps.tsx')).ExampleSteps);
 
 /** The picture of the cluster, by machines or by applications. The steps of an example stand above it. */
@@ -25,6 +26,7 @@ export function Stage({
   const example = useView((view) => view.example);
   const inside = useView((view) => view.inside?.view);
   const map = mode === 'apps' ? <AppsView /> : isPhone ? <MachineStack /> : <ClusterMap tools={mapTools} />;
+  const drawing = useView((view) => view.drawing);
   useDoubleClick();
   return (
     <div className={css.stage} hidden={isHidden}>
@@ -36,7 +38,7 @@ export function Stage({
         </div>
       )}
       <Boundary key={inside ? 'inside' : mode} part="This view" area="map">
-        {inside === undefined ? map : <Cutaway name={inside} />}
+        {inside ? <Cutaway name={inside} /> : drawing ? <TourDrawing drawing={drawing} /> : map}
       </Boundary>
     </div>
   );

@@ -1,7 +1,7 @@
 import { useEffect, useRef, type ComponentType, type ReactNode } from 'react';
 import { CUTAWAY_NAMES, type CutawayName } from '../../observe/model/cutaways.ts';
 import { Consequence } from '../machines/consequence.tsx';
-import { useRun } from '../session/use-run.ts';
+import { useRun, useView } from '../session/use-run.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { TabList } from '../widgets/tab-list.tsx';
 import { Unveiled } from '../widgets/unveiled.tsx';
@@ -40,13 +40,15 @@ export function Cutaway({ name }: { readonly name: CutawayName }): ReactNode {
   const run = useRun();
   const pane = useRef<HTMLElement>(null);
   const { title, View } = VIEWS[name];
+  const isSlide = useView((view) => view.inside?.isSlide);
   // The control that opened the view is usually gone. An embed mustn't take the focus from its host page.
   useEffect(() => {
     if (document.hasFocus() && document.activeElement === document.body) pane.current?.focus();
   }, []);
   return (
     <main className={css.pane}>
-      <section ref={pane} className={css.cutaway} aria-label={title} tabIndex={-1}>
+      <section ref={pane} className={css.cutaway} aria-label={title} tabIndex={-1} data-slide={isSlide}>
+        {isSlide && <p className={css.title}>{title}</p>}
         <nav className={css.breadcrumb} aria-label="breadcrumb">
           <button type="button" aria-keyshortcuts="Escape" onClick={() => leaveCutaway(run)}>
             Cluster

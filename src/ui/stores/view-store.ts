@@ -40,6 +40,11 @@ export interface Followed {
   readonly step?: FollowStep | undefined;
 }
 
+export type TourDrawing =
+  | { readonly name: 'manifest'; readonly kind: 'Pod' | 'Deployment' | 'Service' }
+  | { readonly name: 'owners'; readonly hasService?: true }
+  | { readonly name: 'lost-node'; readonly node: string };
+
 export interface ViewState {
   readonly mode: Mode;
   /** The cutaway that takes the place of the map. Setting `mode` closes it. */
@@ -84,6 +89,8 @@ export interface ViewState {
   readonly follow?: Followed | undefined;
   /** The guided tour is open. */
   readonly isTouring?: boolean;
+  /** One of the tour's own drawings, in place of the map. Setting `mode` closes it. */
+  readonly drawing?: TourDrawing | undefined;
   readonly entry?: number | undefined;
   /** The question that the user has chosen, and the `targetId` of its subject. `isDirect`: the question opened the inspector. */
   readonly asked?: { readonly about: string; readonly name: string; readonly isDirect: boolean } | undefined;
@@ -138,7 +145,8 @@ export function createViewStore(before?: ViewState): ViewStore {
     edited: false,
     belief: false,
     said: '',
-    set: (change) => set({ ...frontAfter(change), ...(change.mode && { inside: undefined }), ...change }),
+    set: (change) =>
+      set({ ...frontAfter(change), ...(change.mode && { inside: undefined, drawing: undefined }), ...change }),
     select: (target) => set(target === undefined ? { selected: undefined } : { selected: target }),
     say: (text) => set({ said: text }),
   }));

@@ -1,59 +1,65 @@
 // Finds the records that the tour's slides are about.
-import { recordSubject, type Inside } from '../../observe/model/cutaways.ts';
-import type { Actor, FollowStep, Highlight } from '../../observe/model/follow-step.ts';
+import { outcomeOf } from '../../api/visitors.ts';
+import type { Inside } from '../../observe/model/cutaways.ts';
+import type { FollowStep, Highlight } from '../../observe/model/follow-step.ts';
+import type { VisitRecord } from '../../observe/model/history.ts';
 import { processOf } from '../../observe/model/leaders.ts';
 import { podsOf, type PodView } from '../../observe/model/pods.ts';
 import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { Micros } from '../../sim/env.ts';
 import { chainOfCommand, commandText } from '../follow/follow.ts';
-import { chainOfRequest } from '../follow/request-chain.ts';
-import type { Facts } from './stop.ts';
+import type { Records, Step, Story } from '../inside/parts/story.ts';
+import { ranked } from '../inside/scheduler/nodes.ts';
+import type { Slide } from './stop.ts';
 
 export const APPLY = 'kubectl apply -f tour.yaml';
 
-export const spotlight = (actors: readonly Actor[]): Highlight => ({ actors, arrows: [] });
-
-export const replicasOf = ({ world }: Facts, ...programs: string[]): Actor[] =>
-  [...world.machines.keys()].flatMap((host) =>
+export function spotlight({ world }: Records, ...programs: string[]): Highlight {
+  const actors = [...world.machines.keys()].flatMap((host) =>
     programs.flatMap((program) => (processOf(world, host, program) ? { host, program } : [])),
   );
+  return { actors, arrows: [] };
+}
 
-export const podActors = (pods: readonly PodView[]): Actor[] => pods.map(({ node, uid }) => ({ host: node, pod: uid }));
-
-export const addOnPods = ({ world }: Facts): PodView[] =>
-  podsOf(world).filter(({ owner }) => ['coredns', 'kindnet', 'metrics-server'].includes(owner));
-
-export const runningShopPods = ({ world }: Facts): PodView[] =>
+export const runningShopPods = ({ world }: Records): PodView[] =>
   podsOf(world).filter(({ owner, shape }) => owner === 'shop' && shape === 'running');
 
-export function shopAddress({ world }: Facts): string | undefined {
+export function shopAddress({ world }: Records): string | undefined {
   const { status } = readAs('services', world.objects.get(`${PREFIX.services}default/shop`));
   return status?.loadBalancer?.ingress?.[0]?.ip;
 }
 
 /** The step of "Follow my command" for the tour's manifest whose key begins like this. */
-export function applyStep(facts: Facts, key: string): FollowStep | undefined {
+export function applyStep(facts: Records, key: string): FollowStep | undefined {
   const command = facts.history.chains.list.find((chain) => commandText(chain) === APPLY);
   return chainOfCommand(facts, command?.id).steps.find((step) => step.key.startsWith(key));
 }
 
-export const lastFaultAt = ({ history }: Facts): Micros => history.faults.items.at(-1)?.at ?? Infinity;
-
-/** The controller's latest pass with an action that mentions `word`. */
-export function passOf({ history }: Facts, controller: string, word: string, since: Micros = 0): Inside | undefined {
-  const pass = history.reconciles
-    .get(controller)
-    ?.findLast(
-      ({ at, error, detail }) => at >= since && !error && detail?.actions.first.some((text) => text.includes(word)),
-    );
-  return pass && { view: 'controllers', subject: recordSubject(pass) };
+/** The Pod whose node won by the most points, because a tie teaches nothing about scoring. */
+export function clearestPlacement(facts: Records): PodView | undefined {
+  const leadOf = ({ uid }: PodView): number => {
+    const [winner, second] = facts.history.schedules.get(uid)?.slice(-1).flatMap(ranked) ?? [];
+    return (winner?.total ?? 0) - (second?.total ?? Infinity);
+  };
+  return runningShopPods(facts).sort((a, b) => leadOf(b) - leadOf(a))[0];
 }
 
-/** The last step of a request, if it succeeded. */
-export function servedStep(facts: Facts, id: string | undefined): FollowStep | undefined {
-  const step = chainOfRequest(facts, id).steps.at(-1);
-  return step?.bad === false ? step : undefined;
-}
+export const lastFaultAt = ({ history }: Records): Micros => history.faults.items.at(-1)?.at ?? Infinity;
 
-export const servedVisit = (facts: Facts, since: Micros = 0): FollowStep | undefined =>
-  servedStep(facts, facts.history.answers.items.findLast(({ at }) => at >= since)?.cause);
+export const failedVisits = ({ history }: Records): VisitRecord[] =>
+  history.answers.items.filter((visit) => outcomeOf(visit) === 'failed');
+
+/** A slide for each step of a cutaway that gets a caption. */
+export function cutawaySlides<S extends Step>(
+  facts: Records,
+  inside: Inside | undefined,
+  storyOf: (records: Records, subject: string | undefined) => Story<S>,
+  captionOf: (step: S) => string | undefined = ({ title, text }) => `${title} ${text}`,
+): Slide[] {
+  const story = inside && storyOf(facts, inside.subject);
+  if (inside === undefined || story?.subject === undefined) return [];
+  return story.steps.flatMap((step, index) => {
+    const text = captionOf(step);
+    return text === undefined ? [] : { text, inside: { ...inside, step: index, isSlide: true } };
+  });
+}

@@ -1,23 +1,28 @@
 import type { Inside } from '../../observe/model/cutaways.ts';
 import type { Highlight } from '../../observe/model/follow-step.ts';
 import type { Micros } from '../../sim/env.ts';
-import type { Model } from '../stores/trace-store.ts';
+import type { Records } from '../inside/parts/story.ts';
+import type { TourDrawing } from '../stores/view-store.ts';
 
-export type Facts = Pick<Model, 'world' | 'history' | 'journal'>;
-
-/** What the class sees at a stop: a cutaway, or the map with a highlight. */
+/** What one press of a key shows: a step of a cutaway, one of the tour's drawings, or the map with a highlight. */
 export interface Slide {
-  readonly title: string;
   readonly text: string;
-  readonly inside?: Inside | undefined;
-  readonly lit?: Highlight | undefined;
-  /** The moment to show. Default: when the tour reached the stop. */
-  readonly at?: Micros;
+  readonly inside?: Inside;
+  readonly drawing?: TourDrawing;
+  readonly lit?: Highlight;
+  /** The moment to show. Default: when the tour reached the slide. */
+  readonly at?: Micros | undefined;
+}
+
+/** The slides that the tour can show without running the cluster in between. */
+export interface Scene {
+  /** A line for the terminal, which runs when the tour first comes here. */
+  readonly command?: (facts: Records) => string;
+  /** Empty until the trace shows what the slides claim. The cluster runs until then. */
+  readonly slides: (facts: Records) => readonly Slide[];
 }
 
 export interface Stop {
-  /** A line for the terminal, which runs when the tour first comes here. */
-  readonly command?: (facts: Facts) => string;
-  /** Undefined until the trace shows what the slide claims. The cluster runs until then. */
-  readonly slide: (facts: Facts) => Slide | undefined;
+  readonly title: string;
+  readonly scenes: readonly Scene[];
 }

@@ -1,34 +1,61 @@
 import { expect, it } from 'vitest';
+import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
+import { lostNode } from '../../explain/faults/lost-node.ts';
 import { Watched } from '../../explain/headline/watched.testing.ts';
 import { SECOND } from '../../sim/env.ts';
 import { inputs } from '../session/inputs.ts';
-import { MANIFEST, STOPS } from './stops.ts';
+import { MANIFEST } from './manifest.ts';
+import type { Slide } from './stop.ts';
+import { STOPS } from './stops.ts';
 
-it('reaches every stop, shows all six cutaways, and kubectl agrees with what the slides claim', async () => {
+it('reaches every slide, builds all six cutaways from their first step, and kubectl agrees with the claims', async () => {
   const { cluster, model } = await Watched.boot({ cloud: true });
-  const shop = () => cluster.type('kubectl get pods -l app=shop');
-  const claims: Record<string, () => Promise<void>> = {
-    'You declare': async () => expect((await shop()).match(/1\/1 +Running/g)).toHaveLength(3),
-    'Now a worker': async () => expect(await cluster.type('kubectl get nodes')).not.toContain('NotReady'),
-    'The node lifecycle': async () => expect(await cluster.type('kubectl get nodes')).toContain('NotReady'),
-    'The EndpointSlice': async () =>
-      expect(await cluster.type('kubectl get endpointslices -o yaml')).toContain('ready: false'),
-    'The taint eviction': async () => expect(await shop()).toContain('Terminating'),
+  const facts = { ...model, epoch: DEFAULT_EPOCH };
+  const says = async (what: string, text: string | RegExp) =>
+    expect(await cluster.type(`kubectl get ${what}`)).toMatch(text);
+  const claims: Record<string, (slide: Slide) => unknown> = {
+    'kubectl sends': () => says('deployment shop', '3/3'),
+    'Then it scores': ({ text }) => expect(text).toMatch(/It beat worker-\d by \d\d points/),
+    'The only sign': () => says('nodes', /^(?![^]*NotReady)/),
+    'After the grace': () => says('endpointslices -o yaml', 'ready: false'),
+    'The node also': async ({ drawing }) => {
+      const { taint } = lostNode(facts, drawing.node, 'shop');
+      await says(`node ${drawing.node} -o yaml`, `key: ${taint.key}`);
+      await cluster.runFor(taint.tolerated - taint.age - 2 * SECOND);
+      await says('pods', /^(?![^]*Terminating)/);
+      await cluster.runFor(4 * SECOND);
+      await says('pods', 'Terminating');
+    },
+    'Time is up': () => says('deployment shop', '3/3'),
+    'Of ': ({ text }) => expect(text).toMatch(/^Of \d{3} requests, [1-9]\d* failed .* and none after/),
   };
   cluster.input(inputs.file('tour.yaml', MANIFEST));
-  const views = new Set();
+  const firstSteps = new Map();
   let checked = 0;
-  for (const [index, stop] of STOPS.entries()) {
-    const command = stop.command?.(model);
-    if (command) expect(stop.slide(model), `stop ${index + 1} needs its command`).toBeUndefined();
-    if (command?.startsWith('fault ')) cluster.fault(command.slice('fault '.length));
-    else if (command) await cluster.type(command);
-    for (let waited = 0; waited < 120 && !stop.slide(model); waited++) await cluster.runFor(SECOND);
-    const { title, inside, lit } = stop.slide(model) ?? expect.fail(`stop ${index + 1} is never reached`);
-    if (inside) views.add(inside.view);
-    else expect(lit?.actors.length, title).toBeGreaterThan(0);
-    for (const [start, check] of Object.entries(claims))
-      if (title.startsWith(start)) await check().then(() => checked++);
-  }
-  expect([views.size, checked]).toEqual([6, 5]);
+  for (const { title, scenes } of STOPS)
+    for (const { command: commandOf, slides } of scenes) {
+      const command = commandOf?.(facts);
+      if (command) expect(slides(facts), `${title} needs its command`).toEqual([]);
+      if (command?.startsWith('fault ')) cluster.fault(command.slice('fault '.length));
+      else if (command) await cluster.type(command);
+      for (let waited = 0; waited < 120 && slides(facts).length === 0; waited++) await cluster.runFor(SECOND);
+      expect(slides(facts), title).not.toEqual([]);
+      for (const slide of slides(facts)) {
+        const { text, inside, drawing, lit } = slide;
+        if (inside && !firstSteps.has(inside.view)) firstSteps.set(inside.view, inside.step);
+        expect(inside ?? drawing ?? lit.actors[0], text).toBeDefined();
+        for (const [start, check] of Object.entries(claims))
+          if (text.startsWith(start)) await Promise.resolve(check(slide)).then(() => checked++);
+      }
+    }
+  // The network's picture begins at the load balancer, after the visitor's own connection.
+  expect(Object.fromEntries(firstSteps)).toEqual({
+    apiserver: 0,
+    etcd: 0,
+    controllers: 0,
+    scheduler: 0,
+    node: 0,
+    network: 1,
+  });
+  expect(checked).toBe(Object.keys(claims).length);
 });

@@ -1,255 +1,273 @@
 // The script of "The architecture in ten minutes".
-import { etcdLeader, leaseHolder } from '../../observe/model/leaders.ts';
-import { recentRequests } from '../../observe/selectors/recent-requests.ts';
+import { lostNode, type LostNode } from '../../explain/faults/lost-node.ts';
+import { etcdLeader } from '../../observe/model/leaders.ts';
+import { podsOf } from '../../observe/model/pods.ts';
 import { SECOND } from '../../sim/env.ts';
+import { chainOfRequest } from '../follow/request-chain.ts';
+import { apiStory, type ApiStep } from '../inside/apiserver/model.ts';
+import { controllersStory } from '../inside/controllers/model.ts';
+import { etcdStory } from '../inside/etcd/model.ts';
+import { networkStory } from '../inside/network/model.ts';
+import { nodeStory } from '../inside/node/model.ts';
+import type { Records } from '../inside/parts/story.ts';
+import { schedulerStory } from '../inside/scheduler/model.ts';
 import {
-  addOnPods,
   APPLY,
   applyStep,
+  clearestPlacement,
+  cutawaySlides,
+  failedVisits,
   lastFaultAt,
-  passOf,
-  podActors,
-  replicasOf,
   runningShopPods,
-  servedStep,
-  servedVisit,
   shopAddress,
   spotlight,
 } from './evidence.ts';
-import type { Facts, Slide, Stop } from './stop.ts';
+import { REPLICAS, TOLERATION_SECONDS } from './manifest.ts';
+import type { Scene, Slide, Stop } from './stop.ts';
 
-const REPLICAS = 3;
-const TOLERATION_SECONDS = 15;
-const LEADERS = ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'];
+const stop = (title: string, ...scenes: (Scene | Scene['slides'])[]): Stop => ({
+  title,
+  scenes: scenes.map((scene) => ('slides' in scene ? scene : { slides: scene })),
+});
 
-export const MANIFEST = `apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: shop
-spec:
-  replicas: ${REPLICAS}
-  selector:
-    matchLabels: { app: shop }
-  template:
-    metadata:
-      labels: { app: shop }
-    spec:
-      containers:
-      - name: nginx
-        image: nginx:1.27
-        resources:
-          requests: { cpu: 250m, memory: 128Mi }
-          limits: { memory: 128Mi }
-        readinessProbe:
-          httpGet: { port: 80 }
-          periodSeconds: 2
-      # The default of 300 seconds is a long time to keep a class waiting.
-      tolerations:
-      - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: ${TOLERATION_SECONDS} }
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: shop
-spec:
-  type: LoadBalancer
-  selector: { app: shop }
-  ports:
-  - port: 80
-`;
-
-type Finder<T> = (facts: Facts) => T | undefined;
-
-function onMap(title: string, text: string, find: Finder<Slide['lit'] & Pick<Slide, 'at'>>): Stop {
-  return {
-    slide(facts) {
-      const lit = find(facts);
-      return lit && { title, text, lit, ...(lit.at !== undefined && { at: lit.at }) };
+function parts(facts: Records): Slide[] {
+  const addOns = podsOf(facts.world).filter(({ owner }) => ['coredns', 'kindnet', 'metrics-server'].includes(owner));
+  if (addOns.some(({ shape }) => shape !== 'running')) return [];
+  const machines = spotlight(facts, 'kubelet').actors.map(({ host }) => ({ host }));
+  return [
+    {
+      text: 'The control plane decides what runs where, and the workers run it. Step through the tour with the arrow keys or a presenter’s remote.',
+      lit: { actors: machines, arrows: [] },
     },
-  };
+    {
+      text: 'The API server is the only way into the cluster, and the database etcd stores its state. Both run on three machines, so that one may fail.',
+      lit: spotlight(facts, 'kube-apiserver', 'etcd'),
+    },
+    {
+      text: 'The controller manager notices what is missing, and the scheduler picks a node for it. Of each, only the leader, with the crown, is active.',
+      lit: spotlight(facts, 'kube-scheduler', 'kube-controller-manager'),
+    },
+    {
+      text: 'On each node, the kubelet has the container runtime start your programs, and kube-proxy sets up the routes to them.',
+      lit: spotlight(facts, 'kubelet', 'containerd', 'kube-proxy'),
+    },
+  ];
 }
 
-function inCutaway(title: string, text: string, find: Finder<Slide['inside']>): Stop {
-  return {
-    slide(facts) {
-      const inside = find(facts);
-      return inside && { title, text, inside: { ...inside, step: undefined } };
+const manifest = (): Slide[] => [
+  {
+    text: 'We want to run a web shop. This template says what one copy of it looks like: a container with the nginx web server.',
+    drawing: { name: 'manifest', kind: 'Pod' },
+  },
+  {
+    text: `The Deployment around the template asks for ${REPLICAS} replicas. It doesn’t say where they run, or how to start them.`,
+    drawing: { name: 'manifest', kind: 'Deployment' },
+  },
+  {
+    text: 'Pods come and go, so visitors need a Service to reach them. Next, we send this file to the cluster with the kubectl command.',
+    drawing: { name: 'manifest', kind: 'Service' },
+  },
+];
+
+const API_CAPTIONS: Partial<Record<ApiStep['stage'], string>> = {
+  authenticate:
+    'kubectl sends the Deployment to the API server, which first finds out from our certificate who is asking.',
+  authorize: 'The server has capacity for the request, and a rule allows this user to create Deployments.',
+  admit: 'Plugins may add to the object or reject it, and its fields must be valid. Ours passes unchanged.',
+  response:
+    'The API server stores the Deployment in etcd, and tells the components that watch for changes. It starts nothing itself.',
+};
+
+const apiServer: Scene = {
+  command: () => APPLY,
+  slides: (facts) =>
+    runningShopPods(facts).length === REPLICAS && shopAddress(facts)
+      ? cutawaySlides(facts, applyStep(facts, 'server')?.inside, apiStory, ({ stage }) => API_CAPTIONS[stage])
+      : [],
+};
+
+function owners(facts: Records): Slide[] {
+  const createdAt = runningShopPods(facts).map((pod) => pod.createdAt);
+  const replicaSetAt = applyStep(facts, 'deployment-controller')?.at;
+  if (replicaSetAt === undefined) return [];
+  const drawing = { name: 'owners' } as const;
+  return [
+    {
+      text: 'So far, the Deployment is only a record in etcd. A controller, a loop in the controller manager, is watching for such records.',
+      at: replicaSetAt - 1,
+      drawing,
     },
-  };
+    {
+      text: 'The Deployment controller creates a ReplicaSet, which stands for one version of the Pod template. An update would add a second one.',
+      at: replicaSetAt,
+      drawing,
+    },
+    {
+      text: `The ReplicaSet controller sees that, and creates ${REPLICAS} Pods. These are only records too: nothing is running yet.`,
+      at: Math.max(...createdAt),
+      drawing,
+    },
+  ];
 }
 
-const after = (command: (facts: Facts) => string, stop: Stop): Stop => ({ ...stop, command });
-const visit = (facts: Facts): string => `visit http://${shopAddress(facts)}/`;
+const LOOP_CAPTIONS = {
+  watch:
+    'Here is that last step again, from the inside. Nobody calls the ReplicaSet controller: it watches the API server for changes.',
+  queue: 'It puts the ReplicaSet’s name on its list of things to check.',
+  compare: 'It counts the Pods that exist, and compares that with the number that we asked for.',
+  act: 'It creates the missing Pods through the API server. The same loop will run whenever the numbers differ again.',
+};
 
-const COMPONENTS = [
-  onMap(
-    'A cluster is a group of machines called nodes.',
-    'The control plane decides what should run where, and the workers run it. Use the arrow keys, or Back and Next, to move through the tour.',
-    (facts) =>
-      addOnPods(facts).every(({ shape }) => shape === 'running')
-        ? spotlight(replicasOf(facts, 'kubelet').map(({ host }) => ({ host })))
-        : undefined,
-  ),
-  onMap(
-    'The API server is the only way in, and etcd stores the state.',
-    'For high availability, each runs three times. A load balancer spreads clients over the API servers, while the etcd members elect a leader.',
-    (facts) => spotlight([...replicasOf(facts, 'kube-apiserver', 'etcd'), { host: 'balancer' }]),
-  ),
-  onMap(
-    'Three components make the decisions.',
-    'The scheduler places Pods, the controller manager runs the control loops, and the cloud controller manager deals with the cloud provider. Each has one active replica, marked with a crown.',
-    (facts) => spotlight(replicasOf(facts, ...LEADERS)),
-  ),
-  onMap(
-    'Three more run on every node.',
-    'The kubelet looks after the node’s Pods, the container runtime runs their containers, and kube-proxy writes the network rules for Services.',
-    (facts) => spotlight(replicasOf(facts, 'kubelet', 'containerd', 'kube-proxy')),
-  ),
-  onMap(
-    'Add-ons are ordinary Pods.',
-    'CoreDNS resolves the names of Services, the network plugin kindnet connects Pods across nodes, and metrics-server reports their CPU and memory usage.',
-    (facts) => ({ actors: podActors(addOnPods(facts)) }),
-  ),
+const controller = (facts: Records): Slide[] =>
+  cutawaySlides(
+    facts,
+    applyStep(facts, 'replicaset-controller')?.inside,
+    controllersStory,
+    ({ stage }) => stage && LOOP_CAPTIONS[stage],
+  );
+
+function scheduler(facts: Records): Slide[] {
+  const pod = clearestPlacement(facts);
+  return cutawaySlides(facts, pod && { view: 'scheduler', subject: pod.uid }, schedulerStory, ({ stage, text }) => {
+    if (stage === 'queue')
+      return 'The scheduler watches for Pods that have no node. Let’s follow one of ours, whose sibling Pods were placed just before it.';
+    if (stage === 'filter')
+      return 'First it rules out nodes. All workers have room, but the control plane nodes have a taint, a mark that keeps ordinary Pods away.';
+    if (stage === 'score') return `Then it scores the rest, and ${pod?.node} wins. ${text}`;
+    return 'It binds the Pod to the winner by writing the node’s name to the API server. The scheduler starts nothing either.';
+  });
+}
+
+const CALL_CAPTIONS: Readonly<Record<string, string>> = {
+  RunPodSandbox:
+    'The node’s kubelet sees its new Pod. Through the Container Runtime Interface (CRI), it asks the runtime, containerd, for a sandbox.',
+  PullImage:
+    'The sandbox holds the Pod’s network, with an address from the network plugin (CNI). Now the runtime downloads the image with nginx’s files.',
+  StartContainer:
+    'The runtime creates the container inside the sandbox, with its memory limit and its volumes, and starts it.',
+};
+
+function kubelet(facts: Records): Slide[] {
+  const pod = clearestPlacement(facts);
+  return cutawaySlides(facts, pod && { view: 'node', subject: pod.uid }, nodeStory, ({ current }) => {
+    if (current) return current.type === 'pod.step' ? CALL_CAPTIONS[current.step] : undefined;
+    return 'The kubelet tests nginx with the readiness probe from our manifest. It passes, so the kubelet reports the Pod as Ready.';
+  });
+}
+
+const service = (): Slide[] => [
+  {
+    text: 'The Service selects the Ready Pods with its label, which are called its endpoints. The cloud has given it a load balancer with a public address.',
+    drawing: { name: 'owners', hasService: true },
+  },
 ];
 
-const DEPLOYMENT = [
-  after(
-    () => APPLY,
-    onMap(
-      'You declare the desired state.',
-      `The manifest asks for a Deployment with ${REPLICAS} replicas of nginx, and for a Service in front of them. kubectl sends it to one of the API servers.`,
-      (facts) =>
-        runningShopPods(facts).length === REPLICAS && shopAddress(facts) ? applyStep(facts, 'send') : undefined,
-    ),
-  ),
-  inCutaway(
-    'The API server checks every request.',
-    'It finds out who you are and what you may do, then validates the object and stores it. It starts nothing itself.',
-    (facts) => applyStep(facts, 'server')?.inside,
-  ),
-  inCutaway(
-    'etcd commits the write.',
-    'The leader replicates each entry to its followers. Once a majority has it on disk, the Deployment will survive the loss of any one machine.',
-    (facts) => applyStep(facts, 'etcd')?.inside,
-  ),
-  onMap(
-    'Every hand-off goes through the API server.',
-    'Nobody calls the Deployment controller. It watches the API server, sees the new Deployment, and writes a ReplicaSet back.',
-    (facts) => applyStep(facts, 'deployment-controller'),
-  ),
-  inCutaway(
-    'A controller compares desired and current state.',
-    'The ReplicaSet controller finds too few Pods, so it creates the missing ones. A new Pod is only an object, with no node.',
-    (facts) => applyStep(facts, 'replicaset-controller')?.inside,
-  ),
-  inCutaway(
-    'The scheduler picks a node for each Pod.',
-    'It filters out the nodes that don’t fit, scores the rest, and binds the Pod to the winner. The binding is just another write to the API server.',
-    (facts) => applyStep(facts, 'schedule')?.inside,
-  ),
-  inCutaway(
-    'The kubelet starts the Pod.',
-    'It watches for Pods that are bound to its node. Through the Container Runtime Interface (CRI), it has the runtime create a sandbox, pull the image and start the container.',
-    (facts) => applyStep(facts, 'run')?.inside,
-  ),
-];
-
-const TRAFFIC = [
-  onMap(
-    'kube-proxy programs every node.',
-    'The EndpointSlice controller lists the Service’s Pods. Each kube-proxy watches that list and writes iptables rules for the Ready ones.',
-    (facts) => applyStep(facts, 'proxy'),
-  ),
-  inCutaway(
-    'The cloud controller manager orders a load balancer.',
-    'The Service has the type LoadBalancer, so the same kind of control loop asks the cloud provider for an external IP.',
-    (facts) => (shopAddress(facts) ? passOf(facts, 'service-lb-controller', '') : undefined),
-  ),
-  after(
-    visit,
-    onMap(
-      'The first request is served.',
-      'The cloud load balancer picks a node, and that node’s iptables rules pick a Pod. No control plane component is on this path.',
-      (facts) => servedVisit(facts),
-    ),
-  ),
-  after(
-    () => 'kubectl exec deploy/shop -- curl -sI shop',
-    inCutaway(
-      'Inside the cluster, Pods call a Service by name.',
-      'CoreDNS returns its ClusterIP. Nothing listens on that address: the rules on the client’s own node rewrite it to the address of a Pod.',
-      (facts) => {
-        const { latest } = recentRequests(facts, 1);
-        return facts.history.answers.items.some(({ cause }) => cause === latest)
+const traffic: Scene = {
+  command: (facts) => `visit http://${shopAddress(facts)}/ every 500ms`,
+  slides(facts) {
+    const { answers } = facts.history;
+    const id = answers.items.at(-1)?.cause;
+    const served = chainOfRequest(facts, id).steps.at(-1);
+    if (answers.items.length < 10 || served?.bad !== false) return [];
+    return [
+      ...cutawaySlides(facts, { view: 'network', subject: id }, networkStory, ({ stage, hop }) => {
+        if (stage === 'rules')
+          return 'The node’s iptables rules pick one of the endpoints and rewrite the destination. kube-proxy keeps these rules up to date.';
+        if (stage === 'arrive') return 'The request reaches that Pod, and nginx responds.';
+        return hop?.trip.from.startsWith('internet/')
           ? undefined
-          : servedStep(facts, latest)?.inside;
+          : 'Visitors now send two requests a second. The load balancer passes each one to a node, at a port reserved for this Service (NodePort).';
+      }),
+      {
+        text: 'Here is the same request on the map. No part of the control plane is on its path. The visitors keep coming for the rest of the tour.',
+        lit: served,
       },
-    ),
-  ),
-];
+    ];
+  },
+};
 
-const REPAIR: Stop[] = [
-  after(
-    (facts) => `fault power-off ${runningShopPods(facts)[0]?.node}`,
-    onMap(
-      'Now a worker loses power.',
-      'Its Pod is gone, but a dead machine can’t report that. For now, the API still lists the node as Ready and the Pod as Running.',
-      ({ world }) => {
-        const off = [...world.machines].flatMap(([host, { state }]) => (state === 'off' ? { host } : []));
-        return off.length > 0 ? { ...spotlight(off), bad: true } : undefined;
-      },
-    ),
-  ),
-  inCutaway(
-    'The node lifecycle controller notices the missing heartbeats.',
-    'After a grace period of 50 seconds, it sets the node’s Ready condition to Unknown and marks its Pods as not Ready. Its next pass taints the node.',
-    (facts) => passOf(facts, 'node-lifecycle-controller', 'status of Node', lastFaultAt(facts)),
-  ),
-  inCutaway(
-    'The EndpointSlice controller repairs the traffic.',
-    'It marks the lost Pod’s endpoint as not ready, so kube-proxy removes its rule. Until now, any request that was sent there would have failed.',
-    (facts) => passOf(facts, 'endpointslice-controller', 'shop-', lastFaultAt(facts)),
-  ),
-  inCutaway(
-    'The taint eviction controller deletes the Pod.',
-    `Our manifest tolerates an unreachable node for ${TOLERATION_SECONDS} seconds. The default is five minutes. The Pod stays Terminating, because no kubelet can confirm that it has stopped.`,
-    (facts) => passOf(facts, 'taint-eviction-controller', 'delete Pod shop-', lastFaultAt(facts)),
-  ),
-  onMap(
-    'The ReplicaSet controller replaces it.',
-    'It is one replica short, so it creates a Pod. The scheduler and a kubelet then do exactly what they did before.',
-    (facts) => {
-      const fresh = runningShopPods(facts).filter(({ createdAt }) => createdAt > lastFaultAt(facts));
-      return fresh.length > 0 ? spotlight(podActors(fresh)) : undefined;
-    },
-  ),
-  after(
-    ({ world }) => `fault power-off ${etcdLeader(world)?.host}`,
-    inCutaway(
-      'Next, the machine with etcd’s leader loses power.',
-      'Two of three members are still a majority, so they elect a new leader. If another one failed, the cluster could no longer be changed.',
-      (facts) => {
-        const won = facts.history.elections.items.findLast(({ at }) => at > lastFaultAt(facts));
-        return won && facts.world.now > won.at + SECOND ? { view: 'etcd', subject: `election ${won.term}` } : undefined;
-      },
-    ),
-  ),
-  onMap(
-    'The control plane carries on with two machines.',
-    'The load balancer skips the dead API server. When an active scheduler or controller manager is lost, its Lease expires and a standby takes over.',
-    ({ world }) => {
-      const leaders = LEADERS.map((program) => ({ program, host: leaseHolder(world, program) ?? '' }));
-      return leaders.every(({ host }) => world.machines.get(host)?.state === 'on') ? spotlight(leaders) : undefined;
-    },
-  ),
-  after(
-    visit,
-    onMap(
-      'Two machines are down, and the shop still responds.',
-      'Nobody directed the repair: each controller only moved the current state towards the desired state. Close the tour to break this cluster yourself.',
-      (facts) => servedVisit(facts, lastFaultAt(facts)),
-    ),
-  ),
-];
+const deadWorker = ({ world }: Records): string | undefined =>
+  [...world.machines.values()].find(({ name, state }) => state === 'off' && !world.members.has(name))?.name;
 
-export const STOPS: readonly Stop[] = [...COMPONENTS, ...DEPLOYMENT, ...TRAFFIC, ...REPAIR];
+const powerCut: Scene = {
+  command: (facts) => `fault power-off ${clearestPlacement(facts)?.node}`,
+  slides(facts) {
+    const host = deadWorker(facts);
+    const text = `We cut the power of ${host}. Its Pod dies with it, but a dead machine can’t report that.`;
+    return host ? [{ text, lit: { actors: [{ host }], arrows: [], bad: true } }] : [];
+  },
+};
+
+/** The drawing of the dead worker, as soon as it shows what the text says. */
+const once =
+  (holds: (lost: LostNode, facts: Records) => boolean, text: string) =>
+  (facts: Records): Slide[] => {
+    const node = deadWorker(facts);
+    return node && holds(lostNode(facts, node, 'shop'), facts) ? [{ text, drawing: { name: 'lost-node', node } }] : [];
+  };
+
+const hasCalmed = (facts: Records): boolean => facts.world.now - (failedVisits(facts).at(-1)?.at ?? 0) > 10 * SECOND;
+
+const election: Scene = {
+  command: ({ world }) => `fault power-off ${etcdLeader(world)?.host}`,
+  slides(facts) {
+    const won = facts.history.elections.items.findLast(({ at }) => at > lastFaultAt(facts));
+    if (won === undefined || facts.world.now < won.at + SECOND) return [];
+    return cutawaySlides(facts, { view: 'etcd', subject: `election ${won.term}` }, etcdStory, ({ votes }) => {
+      if (votes === undefined)
+        return `We also cut the power of etcd’s leader. ${won.host} stops hearing from it, and asks the others whether it could take over.`;
+      if (votes.length === 1)
+        return `${won.host} starts an election for a new term of office, and votes for itself. One vote of three is not enough.`;
+      return `A second vote makes a majority, so ${won.host} leads and writes go on. If another member failed, the cluster could no longer be changed.`;
+    });
+  },
+};
+
+function result(facts: Records): Slide[] {
+  const since = lastFaultAt(facts);
+  if (facts.world.now < since + 20 * SECOND) return [];
+  const failed = failedVisits(facts);
+  const late = failed.filter(({ at }) => at > since).length;
+  const actors = runningShopPods(facts).map(({ node, uid }) => ({ host: node, pod: uid }));
+  const text = `Of ${facts.history.answers.items.length} requests, ${failed.length - late} failed because of the dead worker, and ${late || 'none'} after the second power cut. Nobody directed the repair. Close the tour to break this cluster yourself.`;
+  return [{ text, lit: { actors, arrows: [] } }];
+}
+
+export const STOPS: readonly Stop[] = [
+  stop('A cluster is a group of machines called nodes.', parts),
+  stop('A manifest declares the desired state.', manifest),
+  stop('The API server checks every request.', apiServer),
+  stop('etcd stores a write once a majority of its members has it.', (facts) =>
+    cutawaySlides(facts, applyStep(facts, 'etcd')?.inside, etcdStory),
+  ),
+  stop('Controllers turn the Deployment into Pods.', owners),
+  stop('A controller compares desired and current state.', controller),
+  stop('The scheduler picks a node for each Pod.', scheduler),
+  stop('The kubelet starts the Pod.', kubelet),
+  stop('The Service brings visitors to the Pods.', service, traffic),
+  stop(
+    'A worker dies, and at first the cluster doesn’t know.',
+    powerCut,
+    once(
+      ({ isReady, silence }) => isReady && silence > 32 * SECOND,
+      'The only sign is that the kubelet’s heartbeats have stopped. The API still says Running, so the Service keeps sending requests to the dead Pod.',
+    ),
+  ),
+  stop(
+    'The controllers repair the damage.',
+    once(
+      ({ isReady, pods }) => !isReady && pods[0]?.isEndpoint === false,
+      'After the grace period, a controller marks the node NotReady. The dead Pod leaves the Service’s endpoints, so new requests avoid it.',
+    ),
+    once(
+      ({ taint }) => taint !== undefined && taint.age > taint.tolerated * 0.6,
+      `The node also gets a taint. In case it comes back, our manifest tolerates that for ${TOLERATION_SECONDS} seconds. The default is five minutes.`,
+    ),
+    once(
+      ({ pods }, facts) => pods.filter(({ isEndpoint }) => isEndpoint).length === REPLICAS && hasCalmed(facts),
+      'Time is up, so the Pod is evicted, and the ReplicaSet controller replaces it. The old one stays Terminating, as no kubelet can confirm its end.',
+    ),
+  ),
+  stop('The control plane survives the loss of a machine, too.', election),
+  stop('Two machines are down, and the shop still responds.', result),
+];

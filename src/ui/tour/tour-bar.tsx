@@ -1,7 +1,7 @@
 import { useEffect, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import bar from '../follow/follow.module.css';
-import { useStepKeys } from '../follow/step-keys.ts';
+import { Stepper } from '../follow/stepper.tsx';
 import { useRun } from '../session/use-run.ts';
 import { presentTemporarily } from '../widgets/panes/frame-store.ts';
 import { STOPS } from './stops.ts';
@@ -18,9 +18,8 @@ export function TourBar(): ReactNode {
 
 function Narration({ tour }: { readonly tour: Tour }): ReactNode {
   const { slides, index, isBusy, problem } = useStore(tour.state);
-  const { title = `${TITLE}.`, text = 'The cluster is starting.', command } = slides[index] ?? {};
-  const move = (by: number): void => void tour.move(by);
-  useStepKeys(move);
+  const { stop = 0, text = 'The cluster is starting.', command } = slides[index] ?? {};
+  const step = index - slides.findIndex((slide) => slide.stop === stop) + 1;
   useEffect(() => presentTemporarily(), []);
   return (
     <div
@@ -30,27 +29,20 @@ function Narration({ tour }: { readonly tour: Tour }): ReactNode {
       aria-busy={isBusy}
     >
       <div role="status" className={css.narration}>
-        <strong>{title}</strong> {command && <code translate="no">{command}</code>}
+        <strong>{slides.length > 0 ? STOPS[stop]?.title : `${TITLE}.`}</strong>{' '}
+        {command && <code translate="no">{command}</code>}
         <div>{problem ?? text}</div>
       </div>
-      <small>{isBusy ? 'running…' : `${index + 1} of ${STOPS.length}`}</small>
-      <button
-        type="button"
-        aria-keyshortcuts="ArrowLeft"
-        aria-disabled={isBusy || index === 0}
-        onClick={() => move(-1)}
-      >
-        Back
-      </button>
-      <button
-        type="button"
-        className={bar.next}
-        aria-keyshortcuts="ArrowRight"
-        aria-disabled={isBusy || index === STOPS.length - 1}
-        onClick={() => move(1)}
-      >
-        Next
-      </button>
+      <small>
+        {`${stop + 1} of ${STOPS.length}`}
+        <br />
+        {isBusy ? 'running…' : `step ${step}`}
+      </small>
+      <Stepper
+        canGoBack={!isBusy && index > 0}
+        canGoOn={!isBusy && (index < slides.length - 1 || tour.hasMore())}
+        move={(by) => void tour.move(by)}
+      />
       <button type="button" onClick={() => tour.close()}>
         Close
       </button>

@@ -7,18 +7,24 @@ import { messageOf } from '../session/messages.ts';
 import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
-import type { Slide, Stop } from './stop.ts';
-import { MANIFEST, STOPS } from './stops.ts';
+import { MANIFEST } from './manifest.ts';
+import type { Scene, Slide } from './stop.ts';
+import { STOPS } from './stops.ts';
 
 const TERMINAL = 1;
 /** In virtual time. */
 const STOP_TIMEOUT = 2 * MINUTE;
 const OFF_SCRIPT =
   'The next step didn’t happen within two minutes. If you changed the cluster, repair it and try again, or restart the tour.';
+const SCENES = STOPS.flatMap(({ scenes }, stop) => scenes.map((scene) => ({ ...scene, stop })));
 
 export interface TourState {
-  /** One for each stop that the tour has reached. */
-  readonly slides: readonly (Slide & { readonly reachedAt: Micros; readonly command: string | undefined })[];
+  /** Those of the scenes that the tour has reached. */
+  readonly slides: readonly (Slide & {
+    readonly stop: number;
+    readonly reachedAt: Micros;
+    readonly command: string | undefined;
+  })[];
   readonly index: number;
   /** The cluster is starting, or running towards the next stop. */
   readonly isBusy: boolean;
@@ -30,7 +36,8 @@ export class Tour {
   readonly state = createStore<TourState>(() => ({ slides: [], index: 0, isBusy: true }));
   readonly #run: Run;
   /** A second try mustn't power off another machine. */
-  readonly #commands = new Map<Stop, string | undefined>();
+  readonly #commands = new Map<Scene, string | undefined>();
+  #reached = 0;
 
   constructor(run: Run) {
     this.#run = run;
@@ -45,27 +52,32 @@ export class Tour {
   async move(by: number): Promise<void> {
     const { isBusy, slides, index: shown } = this.state.getState();
     const index = Math.min(shown + by, slides.length);
-    const stop = STOPS[index];
+    const scene = SCENES[this.#reached];
     const { session } = this.#run.state.getState();
-    if (isBusy || stop === undefined || session === undefined) return;
+    if (isBusy || session === undefined) return;
     this.state.setState({ problem: undefined });
-    if (index === slides.length)
-      await this.#reach(stop, session).catch((error: unknown) => this.state.setState({ problem: messageOf(error) }));
+    if (index === slides.length && scene)
+      await this.#reach(scene, session).catch((error: unknown) => this.state.setState({ problem: messageOf(error) }));
     const slide = this.state.getState().slides[index];
     this.state.setState({ isBusy: false, index: slide ? index : shown });
     if (slide === undefined || !this.#isOpen()) return;
-    const { inside, lit, at, reachedAt } = slide;
+    const { inside, drawing, lit, at, reachedAt } = slide;
     this.#run.view
       .getState()
-      .set({ mode: 'machines', inside, lit, selected: undefined, belief: false, toast: undefined });
-    // The next stop's command came at the very moment at which this one was shown.
-    this.#run.playhead.lookAt(at ?? (index < slides.length - 1 ? reachedAt - 1 : reachedAt));
+      .set({ mode: 'machines', inside, drawing, lit, selected: undefined, belief: false, toast: undefined });
+    // The next scene's command came at the very moment at which this one was reached.
+    const isLatest = reachedAt === this.state.getState().slides.at(-1)?.reachedAt;
+    this.#run.playhead.lookAt(at ?? (isLatest ? reachedAt : reachedAt - 1));
     this.#run.playhead.setSpeed(1);
+  }
+
+  hasMore(): boolean {
+    return this.#reached < SCENES.length;
   }
 
   close(): void {
     const { view, playhead, state } = this.#run;
-    view.getState().set({ isTouring: false, lit: undefined, inside: undefined });
+    view.getState().set({ isTouring: false, lit: undefined, inside: undefined, drawing: undefined });
     playhead.backToNow();
     if (!this.state.getState().isBusy) void state.getState().session?.resume();
   }
@@ -74,25 +86,32 @@ export class Tour {
     return this.#run.view.getState().isTouring === true;
   }
 
-  async #reach(stop: Stop, session: Session): Promise<void> {
+  async #reach(scene: Scene & { readonly stop: number }, session: Session): Promise<void> {
     if (!this.#isOpen()) return;
-    const { trace, playhead, view } = this.#run;
-    const { model } = trace.getState().live;
+    const { trace, playhead, view, options } = this.#run;
+    const facts = { ...trace.getState().live.model, epoch: options.epoch };
     this.state.setState({ isBusy: true });
     await session.pause();
-    const command = this.#commands.get(stop) ?? stop.command?.(model);
-    if (command !== undefined && !(this.#commands.has(stop) && command.startsWith('fault ')))
+    const command = this.#commands.get(scene) ?? scene.command?.(facts);
+    if (command !== undefined && !(this.#commands.has(scene) && command.startsWith('fault ')))
       await this.#input(
         command.startsWith('fault ') ? inputs.fault(command.slice('fault '.length)) : inputs.line(TERMINAL, command),
       );
-    this.#commands.set(stop, command);
-    let slide = command === undefined ? stop.slide(model) : undefined;
+    this.#commands.set(scene, command);
+    let found = command === undefined ? scene.slides(facts) : [];
     let { now } = await session.status();
-    if (slide === undefined) {
-      view.getState().set({ mode: 'machines', lit: undefined });
+    if (found.length === 0) {
+      // The dead worker's drawing stays, so that the class sees its timers run.
+      const { drawing } = view.getState();
+      if (command !== undefined || drawing?.name !== 'lost-node')
+        view.getState().set({ mode: 'machines', lit: undefined });
       playhead.backToNow();
       await session.setSpeed(Infinity);
-      for (const deadline = now + STOP_TIMEOUT; !slide && now < deadline && this.#isOpen(); slide = stop.slide(model)) {
+      for (
+        const deadline = now + STOP_TIMEOUT;
+        found.length === 0 && now < deadline && this.#isOpen();
+        found = scene.slides(facts)
+      ) {
         now += SECOND - (now % SECOND);
         await session.runUntil(now);
         await this.#seen((await session.status()).now);
@@ -101,8 +120,15 @@ export class Tour {
       await session.pause();
     }
     if (!this.#isOpen()) return session.resume();
-    if (slide === undefined) throw new Error(OFF_SCRIPT);
-    this.state.setState({ slides: [...this.state.getState().slides, { reachedAt: now, command, ...slide }] });
+    if (found.length === 0) throw new Error(OFF_SCRIPT);
+    this.#reached++;
+    const added = found.map((slide, index) => ({
+      ...slide,
+      stop: scene.stop,
+      reachedAt: now,
+      command: index === 0 ? command : undefined,
+    }));
+    this.state.setState({ slides: [...this.state.getState().slides, ...added] });
   }
 
   /** Resolves when the page has read the trace up to this time. */

@@ -1,13 +1,12 @@
-import { Fragment, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { StagedRequest } from '../../../observe/model/kept-records.ts';
 import { hostOf } from '../../../observe/model/world.ts';
 import { span } from '../../../observe/selectors/time-text.ts';
 import type { RequestStage } from '../../../sim/trace.ts';
-import { useRun } from '../../session/use-run.ts';
-import { lookInside } from '../open.ts';
+import { Choices, type Choice } from '../parts/choices.tsx';
 import { Instances } from '../parts/instances.tsx';
-import { Arrow, Card, Heading, type Tone } from '../parts/shapes.tsx';
-import { Stepper } from '../parts/stepper.tsx';
+import { Card, Heading, Link, type Tone } from '../parts/shapes.tsx';
+import { StoryFrame } from '../parts/story-frame.tsx';
 import { useStory } from '../parts/use-story.ts';
 import css from './apiserver.module.css';
 import { actionOf, apiStory, isRead, senderOf, type ApiStep, type ApiStory } from './model.ts';
@@ -26,25 +25,33 @@ export function ApiServerView(): ReactNode {
   const story = useStory(apiStory);
   const request = story.subject?.request;
   return (
-    <Stepper story={story}>
+    <StoryFrame story={story}>
       {(step) => (
         <div className={css.apiserver}>
-          {request && <Exchange {...{ story, request, step }} />}
-          {request && <Pipeline {...{ story, request, step }} />}
-          <div className={css.foot}>
-            <Recent story={story} />
+          <div className={css.column}>
+            {request && <Exchange {...{ story, request, step }} />}
             <Instances program="kube-apiserver" idle="running" />
+          </div>
+          {request && <Pipeline {...{ story, request, step }} />}
+          {request && <Storage {...{ story, request, step }} />}
+          <div className={css.recent} data-aside>
+            <Choices
+              view="apiserver"
+              title="Recent requests, yours first"
+              choices={choicesOf(story)}
+              max={MAX_LISTED_REQUESTS}
+            />
           </div>
         </div>
       )}
-    </Stepper>
+    </StoryFrame>
   );
 }
 
 function Exchange({ request, step }: Props): ReactNode {
   const { client, namespace, source, code, took, error } = request;
   return (
-    <div className={css.exchange}>
+    <>
       <Card>
         <small>{`Request from ${client || 'a client'} to ${hostOf(source)}`}</small>
         <p translate="no">
@@ -65,7 +72,7 @@ function Exchange({ request, step }: Props): ReactNode {
           <small>No response yet</small>
         </Card>
       )}
-    </div>
+    </>
   );
 }
 
@@ -74,10 +81,10 @@ function resultOf({ stages, rejectedBy }: StagedRequest, id: RequestStage): 'pas
   return stages.some(({ stage }) => stage === id) ? 'passed' : 'skipped';
 }
 
-function Pipeline({ story, request, step }: Props): ReactNode {
+function Pipeline({ request, step }: Props): ReactNode {
   return (
     <div className={css.pipeline}>
-      {STAGES.map(({ id, label, passed }, index) => {
+      {STAGES.map(({ id, label, passed, question }, index) => {
         const isAhead = index > ORDER.indexOf(step.stage);
         const result = isAhead ? 'skipped' : resultOf(request, id);
         const tones: Record<typeof result, Tone> = {
@@ -87,41 +94,27 @@ function Pipeline({ story, request, step }: Props): ReactNode {
         };
         const facts = isAhead ? [] : (request.stages.find(({ stage }) => stage === id)?.facts ?? []);
         return (
-          <Fragment key={id}>
-            <Card tone={tones[result]} className={css.stage} data-stage={id}>
-              <Heading title={label} isCurrent={id === step.stage} />
+          <Card key={id} tone={tones[result]} className={css.stage}>
+            <Heading title={`${index + 1} ${label}`} isCurrent={id === step.stage} />
+            <p>
               {result === 'passed' && (
-                <p className={css.passed}>{`✓ ${id === 'mutate' && facts.length > 0 ? 'fields set' : passed}`}</p>
+                <span className={css.passed}>{`✓ ${id === 'mutate' && facts.length > 0 ? 'fields set' : passed}`}</span>
               )}
+              {result === 'rejected' && (
+                <b className={css.rejected}>
+                  {`✗ ${request.rejectedBy?.plugin ?? (id === 'authorize' ? 'no rule allows it' : 'rejected')}`}
+                </b>
+              )}
+              {result === 'skipped' && <small>{isAhead ? question : 'did not run'}</small>}
               {facts.map((fact) => (
                 <Fact key={fact} fact={fact} />
               ))}
-              {result === 'rejected' && (
-                <b className={css.rejected}>
-                  {breakable(
-                    `✗\u00a0${request.rejectedBy?.plugin ?? (id === 'authorize' ? 'no rule allows it' : 'rejected')}`,
-                  )}
-                </b>
-              )}
-              {result === 'skipped' && !isAhead && <small>did not run</small>}
-            </Card>
-            <Arrow tone={result === 'passed' && id !== step.stage ? 'current' : 'plain'} />
-          </Fragment>
+            </p>
+          </Card>
         );
       })}
-      <Storage {...{ story, request, step }} />
     </div>
   );
-}
-
-/** Lets a long name wrap, by default between the words of its camel case. */
-function breakable(text: string, at = /(?<=[a-z])(?=[A-Z])/): ReactNode {
-  return text.split(at).map((part, index) => (
-    <Fragment key={index}>
-      {part}
-      <wbr />
-    </Fragment>
-  ));
 }
 
 function Fact({ fact }: { readonly fact: string }): ReactNode {
@@ -133,9 +126,9 @@ function Fact({ fact }: { readonly fact: string }): ReactNode {
   // A ServiceAccount's groups follow from its name.
   if (value.startsWith('system:serviceaccounts')) return null;
   return (
-    <p className={css.fact} translate="no" title={fact}>
-      <small>{breakable(fact.slice(0, colon))}</small> <span>{breakable(value, /(?<=[:.])/)}</span>
-    </p>
+    <span translate="no" title={fact}>
+      <small>{fact.slice(0, colon + 1)}</small> {value}
+    </span>
   );
 }
 
@@ -146,18 +139,18 @@ function Storage({ story: { write, watchers }, request, step: { stage } }: Props
   const isUncertain = request.code >= 500 && !isRead(request) && !request.rejectedBy;
   const withoutWrite = isUncertain ? 'no confirmation' : 'nothing written';
   return (
-    <div className={css.storage}>
+    <div className={`${css.column} ${css.storage}`}>
       <Card tone={stage === 'etcd' ? 'current' : isStored ? 'plain' : 'skipped'}>
         <Heading title="etcd" isCurrent={stage === 'etcd'} />
         {isStored && <p className={css.passed}>{`✓ revision ${write.revision}`}</p>}
         {isDone && !isStored && <small>{write === 'dropped' ? 'history dropped' : withoutWrite}</small>}
       </Card>
-      <Arrow tone={notified.length > 0 ? 'current' : 'plain'} />
+      <Link to="down" isCurrent={notified.length > 0} />
       <Card tone={notified.length > 0 ? 'current' : 'skipped'}>
         <Heading title="Watchers" />
         {notified.length > 0 && <small>notified by the API server</small>}
         {notified.map(([program, hosts]) => (
-          <p key={program} className={css.fact} translate="no" title={[...hosts].join(', ')}>
+          <p key={program} translate="no" title={[...hosts].join(', ')}>
             {hosts.size > 1 ? `${program} ×${hosts.size}` : program}
           </p>
         ))}
@@ -169,36 +162,10 @@ function Storage({ story: { write, watchers }, request, step: { stage } }: Props
   );
 }
 
-const MARKS = { passed: '✓', rejected: '✗', skipped: '·' };
-
-function Recent({ story: { subjects, subject } }: Pick<Props, 'story'>): ReactNode {
-  const run = useRun();
-  const shown = subjects.slice(0, MAX_LISTED_REQUESTS);
-  if (subject && !shown.some(({ id }) => id === subject.id)) shown.splice(-1, 1, subject);
-  return (
-    <div className={css.recent} role="group" aria-label="recent requests">
-      <small>Recent requests, yours first, with a mark for each stage</small>
-      {shown.map(({ id, request }) => (
-        <button
-          key={id}
-          type="button"
-          translate="no"
-          aria-pressed={id === subject?.id}
-          onClick={() => lookInside(run, { view: 'apiserver', subject: id })}
-        >
-          <span>{senderOf(request)}</span>
-          <span>{actionOf(request)}</span>
-          {STAGES.map(({ id: stage }) => {
-            const result = resultOf(request, stage);
-            return (
-              <i key={stage} className={css[result]} aria-hidden="true">
-                {MARKS[result]}
-              </i>
-            );
-          })}
-          <span className={request.error === undefined ? '' : css.rejected}>{request.code}</span>
-        </button>
-      ))}
-    </div>
-  );
+function choicesOf({ subjects, subject }: ApiStory): Choice[] {
+  return subjects.map(({ id, request }) => {
+    const stopper = STAGES.find((stage) => stage.id === request.rejectedBy?.stage)?.label;
+    const remark = `${senderOf(request)}, ${request.code}${stopper ? ` at ${stopper}` : ''}`;
+    return { id, label: actionOf(request), remark, isShown: id === subject?.id };
+  });
 }

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react';
 import type { Comparison, ReconcileDetail } from '../../../sim/trace.ts';
 import { Choices } from '../parts/choices.tsx';
 import { Instances } from '../parts/instances.tsx';
-import { Arrow, Card, Heading, type Tone } from '../parts/shapes.tsx';
-import { Stepper } from '../parts/stepper.tsx';
+import { Arrow, Card, Heading, Link, type Tone } from '../parts/shapes.tsx';
+import { StoryFrame } from '../parts/story-frame.tsx';
 import { useStory } from '../parts/use-story.ts';
 import css from './controllers.module.css';
 import { controllersStory, LOOP, type ControllersStory, type LoopStep } from './model.ts';
@@ -15,11 +15,11 @@ const MAX_SQUARES = 16;
 export function ControllersView(): ReactNode {
   const story = useStory(controllersStory);
   return (
-    <Stepper story={story}>
+    <StoryFrame story={story}>
       {(step) => (
         <div className={css.controllers}>
           <Loop story={story} step={step} />
-          <div className={css.side}>
+          <div className={css.side} data-aside>
             <Choices
               view="controllers"
               title="Controllers, by their last change"
@@ -30,7 +30,7 @@ export function ControllersView(): ReactNode {
           </div>
         </div>
       )}
-    </Stepper>
+    </StoryFrame>
   );
 }
 
@@ -62,15 +62,9 @@ function Loop({
       <Card className={css.server}>
         <Heading title="API server" question="Controllers never call each other." />
       </Card>
-      <p className={css.watch}>
-        {arrowTo(0)}
-        <small>watch</small>
-      </p>
+      <Link to="down" label="watch" isCurrent={hasEvents && reached >= 0} />
       <b className={css.name}>{idle ?? (pass && `${pass.controller} on ${hostOf(pass.source)}`)}</b>
-      <p className={css.write}>
-        {arrowTo(3)}
-        <small>write</small>
-      </p>
+      <Link to="up" label="write" isCurrent={reached === 3} />
       {stage(
         0,
         'Watch',

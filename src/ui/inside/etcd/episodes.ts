@@ -2,12 +2,15 @@
 import { campaignOf } from '../../../explain/questions/leader.ts';
 import type { Overwrite } from '../../../observe/model/fold-raft.ts';
 import type { History } from '../../../observe/model/history.ts';
+import { entryFate, spreadOf } from '../../../observe/model/raft-entries.ts';
 import { between, countUntil } from '../../../observe/model/ring.ts';
 import type { ElectionSpan } from '../../../observe/model/spans.ts';
 import { hostOf } from '../../../observe/model/world.ts';
 import { span } from '../../../observe/selectors/time-text.ts';
 import { listed } from '../../../observe/selectors/words.ts';
 import type { Micros } from '../../../sim/env.ts';
+import type { TraceEvent } from '../../../sim/trace.ts';
+import { worldAt } from '../../stores/journal.ts';
 import type { Records, Step } from '../parts/story.ts';
 
 type Proposal = History['proposals']['items'][number];
@@ -74,7 +77,11 @@ export function electionSteps({ history }: Records, won: ElectionSpan): EtcdStep
 
 export function writeSteps(records: Records, entry: Proposal): EtcdStep[] {
   const { index, member: leader } = entry;
-  const { copies, commit, isReplaced } = fateOf(records, entry);
+  const { journal, world } = records;
+  const { copies, decided } = spreadOf(entry, eventsSince(records, entry.at));
+  // The world keeps only the end of each log, so an old entry needs the world of its own time.
+  const fate = entryFate(decided ? worldAt(journal, decided.at) : world, entry);
+  const commit = fate === 'committed' ? decided : undefined;
   const followers = [...copies.keys()].filter((host) => host !== leader);
   const steps: EtcdStep[] = [
     {
@@ -117,37 +124,17 @@ export function writeSteps(records: Records, entry: Proposal): EtcdStep[] {
       entry,
       failed: true,
       title: `Entry ${index} of term ${entry.term} is not committed.`,
-      text: isReplaced
-        ? `A later leader has committed a different entry in its place, so ${leader} will drop this one when it rejoins.`
-        : 'No leader has seen a majority acknowledge it yet.',
+      text:
+        fate === 'replaced'
+          ? `A later leader has committed a different entry in its place, so ${leader} will drop this one when it rejoins.`
+          : 'No leader has seen a majority acknowledge it yet.',
     },
   ];
 }
 
-interface Fate {
-  /** When each member appended the entry. */
-  readonly copies: ReadonlyMap<string, Micros>;
-  readonly commit?: { readonly at: Micros; readonly host: string };
-  /** Another entry was committed at this index. */
-  readonly isReplaced?: true;
-}
-
-/** Reads the journal up to the first commit that covers the entry's index. */
-function fateOf({ journal, world }: Records, entry: Proposal): Fate {
-  const copies = new Map<string, Micros>();
+function* eventsSince({ journal, world }: Records, at: Micros): Iterable<TraceEvent> {
   for (const { events } of journal.segments)
-    for (const event of events.slice(countUntil(events, entry.at - 1), countUntil(events, world.now))) {
-      if (event.kind !== 'note') continue;
-      const { at, note } = event;
-      const host = hostOf(event.source);
-      if (note.type === 'raft.commit' && note.index >= entry.index)
-        return copies.has(host) ? { copies, commit: { at, host } } : { copies, isReplaced: true };
-      const term =
-        note.type === 'raft.append' ? note.entries.find(({ index }) => index === entry.index)?.term : undefined;
-      if (term === entry.term) copies.set(host, at);
-      else if (term !== undefined) copies.delete(host);
-    }
-  return { copies };
+    yield* events.slice(countUntil(events, at - 1), countUntil(events, world.now));
 }
 
 export function overwriteSteps({ history }: Records, overwrite: Overwrite, own?: Proposal): EtcdStep[] {

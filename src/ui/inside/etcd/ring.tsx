@@ -8,7 +8,7 @@ import type { Member } from './members.ts';
 /** The units of the drawing. */
 const WIDTH = 460;
 const HEIGHT = 300;
-const MEMBER_RADIUS = 54;
+const MEMBER_RADIUS = 60;
 
 interface Point {
   readonly x: number;
@@ -63,12 +63,12 @@ export function Ring({ members, cuts, step: { actor, messages } }: Props): React
                 transform="rotate(-90)"
                 strokeDasharray={`${2 * Math.PI * MEMBER_RADIUS * timer} 1000`}
               />
-              {role === 'leader' && !outage && <path d="M-9 -33l-2 -11 6 5 5 -8 5 8 6 -5 -2 11z" />}
+              {role === 'leader' && !outage && <path d="M-9 -36l-2 -11 6 5 5 -8 5 8 6 -5 -2 11z" />}
               <text y={-14} className={css.name}>
                 {host}
               </text>
-              <text y={6}>{outage ?? role}</text>
-              <text y={24}>{`${outage && role === 'leader' ? 'led ' : ''}term ${term}`}</text>
+              <text y={7}>{outage ?? role}</text>
+              <text y={26}>{`${outage && role === 'leader' ? 'led ' : ''}term ${term}`}</text>
             </g>
           ))}
         </svg>
@@ -112,7 +112,7 @@ function Link({ from, to, radius, hasMessage, isBroken, label }: LinkProps): Rea
   const half = Math.hypot(to.x - from.x, to.y - from.y) / 2 - radius - 5;
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   const upright = Math.abs(degrees) > 90 ? degrees + 180 : degrees;
-  const hasRoom = label !== undefined && half > 3.5 * label.length;
+  const hasRoom = label !== undefined && half > 4 * label.length;
   return (
     <g
       className={css.link}

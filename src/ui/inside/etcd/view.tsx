@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { cutsOf } from '../../../observe/selectors/links.ts';
 import { Card, Heading } from '../parts/shapes.tsx';
-import { Stepper } from '../parts/stepper.tsx';
+import { StoryFrame } from '../parts/story-frame.tsx';
 import { useStory, useWorldAt } from '../parts/use-story.ts';
 import type { EtcdStep } from './episodes.ts';
 import css from './etcd.module.css';
@@ -10,7 +10,7 @@ import { etcdStory } from './model.ts';
 import { Ring } from './ring.tsx';
 
 export function EtcdView(): ReactNode {
-  return <Stepper story={useStory(etcdStory)}>{(step) => <Drawing step={step} />}</Stepper>;
+  return <StoryFrame story={useStory(etcdStory)}>{(step) => <Drawing step={step} />}</StoryFrame>;
 }
 
 function Drawing({ step }: { readonly step: EtcdStep }): ReactNode {

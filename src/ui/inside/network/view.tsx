@@ -8,8 +8,8 @@ import { listed } from '../../../observe/selectors/words.ts';
 import { nameIn, PREFIX, readAs } from '../../../observe/store/stored.ts';
 import { useTrace } from '../../session/use-run.ts';
 import { outageOf } from '../parts/outage.ts';
-import { Arrow, Card, Heading, TargetButton, type Tone } from '../parts/shapes.tsx';
-import { Stepper } from '../parts/stepper.tsx';
+import { Arrow, Card, Heading, Link, TargetButton, type Tone } from '../parts/shapes.tsx';
+import { StoryFrame } from '../parts/story-frame.tsx';
 import { useStory, useWorldAt } from '../parts/use-story.ts';
 import { oldest } from '../../stores/journal.ts';
 import { networkStory } from './model.ts';
@@ -23,7 +23,7 @@ const MAX_EARLIER_HOPS = 3;
 export function NetworkView(): ReactNode {
   const story = useStory(networkStory);
   return (
-    <Stepper story={story}>
+    <StoryFrame story={story}>
       {(step) =>
         story.path && step.hop ? (
           <Connection path={story.path} hop={step.hop} step={step} />
@@ -31,7 +31,7 @@ export function NetworkView(): ReactNode {
           story.subjects.length === 0 && <IdleRules />
         )
       }
-    </Stepper>
+    </StoryFrame>
   );
 }
 
@@ -160,10 +160,7 @@ function Side({
   return (
     <div className={css.side}>
       <Card tone={tone}>{children}</Card>
-      <p>
-        <Arrow tone="plain" />
-        <small>{direction}</small>
-      </p>
+      <Link to="down" label={direction} />
     </div>
   );
 }

@@ -70,6 +70,19 @@ export function containersOf(world: World, pod: Partial<Pod>, lifecycle: readonl
   });
 }
 
+/** Each volume with the paths at which containers mount it. */
+export function volumesOf({ spec }: Partial<Pod>): { name: string; kind: string; mounts: string[] }[] {
+  const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
+  return (spec?.volumes ?? []).map(({ name, ...source }) => {
+    const isToken = name.startsWith('kube-api-access-');
+    const mounts = containers.flatMap(({ name: container, volumeMounts = [] }) =>
+      volumeMounts.filter((mount) => mount.name === name).map(({ mountPath }) => `${container}: ${mountPath}`),
+    );
+    if (isToken) return { name, kind: 'ServiceAccount token', mounts: [] };
+    return { name, kind: `${Object.keys(source)[0]} ${name}`, mounts };
+  });
+}
+
 function probesOf(spec: Container, entries: readonly LifecycleEntry[]): ContainerView['probes'] {
   return (['startup', 'liveness', 'readiness'] as const).flatMap((kind) => {
     const probe = spec[`${kind}Probe`];

@@ -8,8 +8,8 @@ import { isSystem } from '../../../observe/selectors/system-namespaces.ts';
 import { nameIn, PREFIX, readAs } from '../../../observe/store/stored.ts';
 import { parseTime } from '../../../lib/time.ts';
 import { SECOND, type Micros } from '../../../sim/env.ts';
+import type { PodStepNote } from '../../../sim/trace.ts';
 import { oldest } from '../../stores/journal.ts';
-import type { Choice } from '../parts/choices.tsx';
 import { lastVersion } from '../parts/pods.ts';
 import { MAX_SUBJECTS, type Records, type Step, type Story, type Subject } from '../parts/story.ts';
 import { captionOf } from './captions.ts';
@@ -32,7 +32,7 @@ interface PodSubject extends Subject {
 export interface NodeStory extends Story<NodeStep> {
   readonly subject: PodSubject | undefined;
   readonly pod?: Partial<Pod>;
-  readonly neighbours: readonly Choice[];
+  readonly neighbours: readonly PodSubject[];
   /** The start of the lifecycle is no longer on record. */
   readonly isTruncated?: boolean;
 }
@@ -74,12 +74,16 @@ export function nodeStory(records: Records, id: string | undefined): NodeStory {
       ? { title: `${name}: ${statusOf(pod)}.`, text: answer.says, failed: answer.bad, entries }
       : { title: `${name} has been deleted.`, text: 'Step back to see how it ended.', entries },
   );
-  const neighbours = pods.flatMap((other) =>
-    other.node === subject.node && other.pod
-      ? { id: other.id, label: nameIn(other.path), remark: statusOf(other.pod), isShown: other === subject }
-      : [],
-  );
+  const neighbours = pods.filter(({ node }) => node === subject.node);
   return { subjects, subject, pod, steps, neighbours, isTruncated };
+}
+
+/** The kubelet's calls to the runtime, in the order in which it made them. A failure takes the place of its call. */
+export function callsOf(entries: readonly LifecycleEntry[]): Extract<LifecycleEntry, PodStepNote>[] {
+  return entries
+    .filter((entry) => entry.type === 'pod.step')
+    .filter(({ step }) => step !== 'back-off' && step !== 'preStop')
+    .filter((call, index, all) => call.error ?? (!all[index + 1]?.error || all[index + 1]?.step !== call.step));
 }
 
 /** The kubelet knows a static Pod by another uid than its mirror Pod in the API. */

@@ -1,52 +1,76 @@
 import type { ReactNode } from 'react';
-import type { Pod } from '../../../api/types.gen.ts';
-import { instant } from '../../../observe/selectors/time-text.ts';
-import { PREFIX, readAs } from '../../../observe/store/stored.ts';
+import { renewedAt } from '../../../observe/diagnosis/reach.ts';
+import type { World } from '../../../observe/model/world.ts';
+import { nameIn, PREFIX, readAs } from '../../../observe/store/stored.ts';
 import { useWorld } from '../../session/use-world.ts';
 import { Choices } from '../parts/choices.tsx';
 import { outageOf } from '../parts/outage.ts';
-import { amountText } from '../parts/pods.ts';
-import { Arrow, Bar, Card, Heading, TargetButton } from '../parts/shapes.tsx';
-import { Stepper } from '../parts/stepper.tsx';
+import { Card, Heading, Link, TargetButton } from '../parts/shapes.tsx';
+import { StoryFrame } from '../parts/story-frame.tsx';
 import { useStory, useWorldAt } from '../parts/use-story.ts';
-import { containersOf, type ContainerView } from './containers.ts';
-import { nodeStory, runtimeUid, statusOf, type NodeStep } from './model.ts';
+import { seconds } from './captions.ts';
+import { callsOf, nodeStory, runtimeUid, statusOf, type NodeStep, type NodeStory } from './model.ts';
 import css from './node.module.css';
+import { OpenPod } from './pod.tsx';
 
-const MAX_CALLS = 8;
-const MAX_PODS = 4;
+const MAX_CALLS = 7;
+const MAX_PODS = 3;
 
 export function NodeView(): ReactNode {
   const story = useStory(nodeStory);
-  const { subject, pod, neighbours, isTruncated } = story;
+  return <StoryFrame story={story}>{(step) => <Drawing story={story} step={step} />}</StoryFrame>;
+}
+
+interface Props {
+  readonly story: NodeStory;
+  readonly step: NodeStep;
+}
+
+function Drawing({ story, step }: Props): ReactNode {
+  const world = useWorldAt(step);
+  const { subject, pod, neighbours } = story;
+  if (subject === undefined || pod === undefined) return null;
+  const { node, path } = subject;
+  const choices = neighbours.flatMap(({ id, path: own }) => {
+    const stored = readAs('pods', world.pods.get(PREFIX.pods + own));
+    if (stored.metadata?.uid !== id || stored.spec?.nodeName !== node) return [];
+    return { id, label: nameIn(own), remark: statusOf(stored), isShown: id === subject.id };
+  });
+  const call = step.current?.type === 'pod.step' ? step.current.step : undefined;
+  const isCall = callsOf(step.entries).some((entry) => entry === step.current);
+  const hasProbes = pod.spec?.containers.some((spec) => spec.readinessProbe ?? spec.livenessProbe ?? spec.startupProbe);
   return (
-    <Stepper story={story}>
-      {(step) =>
-        subject &&
-        pod && (
-          <div className={css.node}>
-            <Card className={css.lines}>
-              <Program host={subject.node} program="kubelet" />
-              <Choices view="node" title={`Pods bound to ${subject.node} now`} choices={neighbours} max={MAX_PODS} />
-            </Card>
-            <div className={css.link}>
-              <small>CRI</small>
-              <Arrow tone="current" />
-            </div>
-            <Card className={css.lines}>
-              <Program host={subject.node} program="containerd" />
-              <Calls step={step} service="Image service" />
-              <Calls step={step} service="Runtime service" />
-              {isTruncated && <small>Earlier history has been dropped.</small>}
-            </Card>
-            <div className={css.link}>
-              <Arrow tone="current" />
-            </div>
-            <OpenPod latest={pod} path={subject.path} step={step} />
-          </div>
-        )
-      }
-    </Stepper>
+    <div className={css.node}>
+      <div className={css.kubelet}>
+        <Card>
+          <Heading title="API server" />
+        </Card>
+        <Link to="down" label="Pod specs" />
+        <Card className={css.lines}>
+          <Program host={node} program="kubelet" />
+          <Choices view="node" title={`Pods bound to ${node}`} choices={choices} max={MAX_PODS} />
+          <small>{`Last heartbeat: ${seconds(world.now - renewedAt(world, node))} ago`}</small>
+        </Card>
+      </div>
+      <Link to="right" label="CRI" isCurrent={isCall} />
+      <div className={css.runtime}>
+        <Card>
+          <Heading title="Registry" />
+        </Card>
+        <Link to="down" label="images" isCurrent={call === 'PullImage'} />
+        <Card className={css.lines}>
+          <Program host={node} program="containerd" />
+          <Calls {...{ story, step, world }} />
+        </Card>
+      </div>
+      <Link to="right" isCurrent={isCall} />
+      <OpenPod latest={pod} {...{ path, step, world }} />
+      {hasProbes && (
+        <div className={css.probes}>
+          <Link to="right" label="the kubelet runs the probes" isCurrent={step.current?.type === 'probe'} />
+        </div>
+      )}
+    </div>
   );
 }
 
@@ -59,114 +83,26 @@ function Program({ host, program }: { readonly host: string; readonly program: s
   );
 }
 
-function Calls({
-  step: { entries, current },
-  service,
-}: {
-  readonly step: NodeStep;
-  readonly service: 'Image service' | 'Runtime service';
-}): ReactNode {
-  const isImageService = service === 'Image service';
-  const calls = entries
-    .filter((entry) => entry.type === 'pod.step')
-    .filter(({ step }) => step !== 'back-off' && step !== 'preStop' && (step === 'PullImage') === isImageService)
-    // A failure takes the place of its call.
-    .filter((call, index, all) => all[index + 1]?.error === undefined || all[index + 1]?.step !== call.step);
-  const shown = calls.slice(isImageService ? -3 : -MAX_CALLS);
+function Calls({ story: { pod = {}, isTruncated }, step, world }: Props & { readonly world: World }): ReactNode {
+  const calls = callsOf(step.entries);
+  const first = Math.max(0, calls.length - MAX_CALLS);
+  const address = pod.spec?.hostNetwork ? undefined : world.sandboxes.get(runtimeUid(pod))?.ip;
+  const sandboxCall = calls.findLast((call) => call.step === 'RunPodSandbox');
   return (
-    <div className={css.calls}>
-      <small>{`${service}${shown.length < calls.length ? `, last ${shown.length} calls` : ''}${calls.length === 0 ? `: no ${isImageService ? 'pull' : 'call'} on record` : ''}`}</small>
-      {shown.map((call, index) => (
-        <p
-          key={index}
-          translate="no"
-          aria-current={call === current}
-          data-passes={call.error === undefined ? undefined : false}
-        >
-          <span>{`${call.error === undefined ? '' : '✗ '}${call.step} ${(isImageService ? call.detail : call.container) ?? ''}`}</span>
-          <time>{instant(call.at).slice(0, -2)}</time>
-        </p>
-      ))}
-      {calls.at(-1)?.error && <small translate="no">{calls.at(-1)?.error}</small>}
-    </div>
-  );
-}
-
-function OpenPod({
-  latest,
-  path,
-  step,
-}: {
-  readonly latest: Partial<Pod>;
-  readonly path: string;
-  readonly step: NodeStep;
-}): ReactNode {
-  const world = useWorldAt(step);
-  const stored = readAs('pods', world.pods.get(PREFIX.pods + path));
-  const exists = stored.metadata?.uid === latest.metadata?.uid;
-  const pod = exists ? stored : latest;
-  const sandbox = world.sandboxes.get(runtimeUid(pod));
-  const hasSandbox = sandbox?.state === 'ready';
-  return (
-    <Card tone={hasSandbox ? 'plain' : 'skipped'} className={`${css.lines} ${css.pod}`}>
-      <Heading
-        title={`Pod ${pod.metadata?.name}`}
-        question={`${exists ? statusOf(pod) : 'not in the API'} · ${hasSandbox ? (sandbox.ip ?? 'host network') : 'no sandbox'}`}
-      />
-      <div className={css.containers}>
-        {containersOf(world, pod, step.entries).map((container) => (
-          <ContainerCard
-            key={container.spec.name}
-            container={container}
-            pod={pod}
-            isCurrent={container.spec.name === step.current?.container}
-          />
+    <>
+      <small>{calls.length === 0 ? 'No call on record' : 'Calls from the kubelet, in order'}</small>
+      <ol className={css.calls} translate="no">
+        {calls.slice(first).map((call, index) => (
+          <li key={index} aria-current={call === step.current} data-passes={call.error && false}>
+            {`${call.error ? '✗' : first + index + 1} ${call.step} `}
+            <small>
+              {call.step === 'PullImage' ? call.detail : call.container}
+              {call === sandboxCall && !call.error && address && `→ CNI: ${address}`}
+            </small>
+          </li>
         ))}
-      </div>
-    </Card>
-  );
-}
-
-interface ContainerProps {
-  readonly container: ContainerView;
-  readonly pod: Partial<Pod>;
-  readonly isCurrent: boolean;
-}
-
-function ContainerCard({ container, pod, isCurrent }: ContainerProps): ReactNode {
-  const { spec, role, state, summary, hasFailed, usage, probes, waits } = container;
-  const restingTone = state === 'not started' ? 'skipped' : 'plain';
-  const typeOf = (volume: string): string | undefined =>
-    Object.keys(pod.spec?.volumes?.find(({ name }) => name === volume) ?? {}).find((key) => key !== 'name');
-  return (
-    <Card tone={hasFailed ? 'failed' : isCurrent ? 'current' : restingTone} className={css.lines} data-role={role}>
-      <Heading title={spec.name} question={`${role}, ${spec.image}`} isCurrent={isCurrent} />
-      <b>{summary}</b>
-      {probes.map(({ kind, passes, text }) => (
-        <p
-          key={kind}
-          data-passes={passes}
-        >{`${passes === undefined ? '' : passes ? '✓ ' : '✗ '}${kind} probe, ${text}`}</p>
-      ))}
-      {usage.map(({ resource, used, limit }) => (
-        <div key={resource}>
-          {`limit ${amountText(resource, limit)}${used === undefined ? '' : `, ${Math.round((100 * used) / limit)}% used`}`}
-          {used !== undefined && <Bar total={limit} segments={[{ value: used, colour: 'app-1' }]} />}
-        </div>
-      ))}
-      {waits.map(({ label, elapsed, length }, index) => (
-        <div key={index}>
-          {label}
-          <Bar total={length} segments={[{ value: elapsed, colour: 'kubelet' }]} />
-        </div>
-      ))}
-      <div className={css.volumes} translate="no">
-        {spec.volumeMounts?.map(({ name, mountPath }) => (
-          <small key={mountPath}>
-            {name.startsWith('kube-api-access-') ? 'ServiceAccount token' : `${typeOf(name)} ${name} at ${mountPath}`}
-          </small>
-        ))}
-      </div>
-    </Card>
+      </ol>
+      {isTruncated && <small>Earlier history has been dropped.</small>}
+    </>
   );
 }

@@ -6,8 +6,8 @@ import css from './shapes.module.css';
 import type { Subject } from './story.ts';
 
 export interface Choice extends Subject {
-  readonly remark: string;
-  readonly isShown: boolean;
+  readonly remark?: string;
+  readonly isShown?: boolean;
 }
 
 interface Props {
@@ -29,7 +29,7 @@ export function Choices({ view, title, choices, max }: Props): ReactNode {
           key={id}
           type="button"
           translate="no"
-          aria-pressed={isShown}
+          aria-pressed={isShown === true}
           onClick={() => lookInside(run, { view, subject: id })}
         >
           {label} <small>{remark}</small>

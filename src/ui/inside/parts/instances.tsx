@@ -15,7 +15,7 @@ export function Instances({ program, idle }: Props): ReactNode {
   const world = useWorld('machines', 'objects');
   const wait = leaseWaitText(world, program);
   return (
-    <div className={css.instances} role="group" aria-label={program}>
+    <div className={css.instances} role="group" aria-label={program} data-aside>
       <small>{`${program} now`}</small>
       {instancesOf(world, program).map(({ host, role, outage }) => (
         <TargetButton

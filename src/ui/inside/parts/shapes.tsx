@@ -38,6 +38,25 @@ export function Arrow({ tone }: { readonly tone: Tone }): ReactNode {
   );
 }
 
+interface LinkProps {
+  readonly to: 'right' | 'down' | 'up';
+  readonly label?: string;
+  readonly isCurrent?: boolean;
+}
+
+/** A labelled arrow between two cards. To the right, it spans its whole cell. */
+export function Link({ to, label, isCurrent = false }: LinkProps): ReactNode {
+  return (
+    <p className={css.link} data-to={to} data-current={isCurrent}>
+      <small>{label}</small>
+      <span>
+        {to === 'right' && <i />}
+        <Arrow tone={isCurrent ? 'current' : 'plain'} />
+      </span>
+    </p>
+  );
+}
+
 /** A part of the cluster that can be selected and that takes faults, as on the map. */
 export function TargetButton({ target, ...rest }: ComponentProps<'button'> & { readonly target: Target }): ReactNode {
   return <button {...useChoose(target)} data-target={targetId(target)} {...rest} />;

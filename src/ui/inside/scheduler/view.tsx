@@ -1,11 +1,10 @@
 import type { ReactNode } from 'react';
 import { nameIn } from '../../../observe/store/stored.ts';
 import { tint } from '../../apps/choose.ts';
-import { useRun } from '../../session/use-run.ts';
-import { lookInside } from '../open.ts';
+import { Choices } from '../parts/choices.tsx';
 import { Instances } from '../parts/instances.tsx';
 import { Card, Heading } from '../parts/shapes.tsx';
-import { Stepper } from '../parts/stepper.tsx';
+import { StoryFrame } from '../parts/story-frame.tsx';
 import { useStory } from '../parts/use-story.ts';
 import { PROGRAM, schedulerStory, type SchedulerStory } from './model.ts';
 import { NodeTable } from './node-table.tsx';
@@ -23,7 +22,7 @@ interface Props {
 export function SchedulerView(): ReactNode {
   const story = useStory(schedulerStory);
   return (
-    <Stepper story={story}>
+    <StoryFrame story={story}>
       {(step) => (
         <div className={css.scheduler} style={tint(story.colour)}>
           <Queue story={story} step={step} />
@@ -34,12 +33,11 @@ export function SchedulerView(): ReactNode {
           </div>
         </div>
       )}
-    </Stepper>
+    </StoryFrame>
   );
 }
 
 function Queue({ story: { pod, subject, pending, constraints }, step }: Props): ReactNode {
-  const run = useRun();
   const requests = step.cycle?.resources
     ?.filter(({ request }) => request > 0)
     .map(({ name, request }) => amountText(name, request));
@@ -60,21 +58,10 @@ function Queue({ story: { pod, subject, pending, constraints }, step }: Props): 
       )}
       {(['Waiting', 'Unschedulable', 'Gated'] as const).map((queue) => {
         const others = pending.filter((other) => other.queue === queue && other.id !== subject?.id);
+        const choices = others.map(({ id, path }) => ({ id, label: nameIn(path) }));
         return (
           others.length > 0 && (
-            <div key={queue} className={css.others} role="group" aria-label={queue}>
-              <small>{`${queue} now: ${others.length} more`}</small>
-              {others.slice(0, MAX_LISTED_PODS).map(({ id, path }) => (
-                <button
-                  key={id}
-                  type="button"
-                  translate="no"
-                  onClick={() => lookInside(run, { view: 'scheduler', subject: id })}
-                >
-                  {nameIn(path)}
-                </button>
-              ))}
-            </div>
+            <Choices key={queue} view="scheduler" title={`${queue} now`} choices={choices} max={MAX_LISTED_PODS} />
           )
         );
       })}

@@ -260,6 +260,7 @@ export class Branches {
     run.view.getState().set({
       follow: undefined,
       isTouring: false,
+      drawing: undefined,
       lit: undefined,
       armed: undefined,
       drag: undefined,

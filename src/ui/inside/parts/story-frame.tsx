@@ -1,13 +1,12 @@
 import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'react';
 import { instant } from '../../../observe/selectors/time-text.ts';
-import { isIn, keyOf, takeKeys, TEXT_FIELDS } from '../../commands/keyboard.ts';
+import { Stepper } from '../../follow/stepper.tsx';
 import { useRun, useView } from '../../session/use-run.ts';
 import { complain } from '../../widgets/modal.tsx';
 import css from './frame.module.css';
 import type { Step, Story } from './story.ts';
 
 const READING_MS_PER_CHARACTER = 45;
-const USES_ARROW_KEYS = `${TEXT_FIELDS}, select, [role="slider"], [role="separator"], [role="tab"], [data-panel]`;
 
 interface Props<S extends Step> {
   readonly story: Story<S>;
@@ -16,7 +15,7 @@ interface Props<S extends Step> {
 }
 
 /** The caption and the controls around a view's drawing. Stepping holds the subject, while the cluster runs on. */
-export function Stepper<S extends Step>({ story, children }: Props<S>): ReactNode {
+export function StoryFrame<S extends Step>({ story, children }: Props<S>): ReactNode {
   const run = useRun();
   const inside = useView((view) => view.inside);
   const set = useView((view) => view.set);
@@ -49,14 +48,6 @@ export function Stepper<S extends Step>({ story, children }: Props<S>): ReactNod
     return () => clearTimeout(timer);
   }, [isPlaying, index, readingTime]);
 
-  const press = useEffectEvent((event: KeyboardEvent): boolean => {
-    const key = keyOf(event);
-    if ((key !== 'ArrowLeft' && key !== 'ArrowRight') || isIn(event, USES_ARROW_KEYS)) return false;
-    show(key === 'ArrowLeft' ? index - 1 : index + 1);
-    return true;
-  });
-  useEffect(() => takeKeys('command', (event) => press(event)), []);
-
   // On a phone, the stages are stacked beyond the screen.
   const heldStep = inside?.step;
   useEffect(() => {
@@ -83,18 +74,8 @@ export function Stepper<S extends Step>({ story, children }: Props<S>): ReactNod
         </select>
       </div>
       <div className={css.controls}>
-        <button type="button" aria-keyshortcuts="ArrowLeft" aria-disabled={index === 0} onClick={() => show(index - 1)}>
-          Back
-        </button>
         <span>{`${index + 1} of ${steps.length}`}</span>
-        <button
-          type="button"
-          aria-keyshortcuts="ArrowRight"
-          aria-disabled={index === last}
-          onClick={() => show(index + 1)}
-        >
-          Next
-        </button>
+        <Stepper isInner canGoBack={index > 0} canGoOn={index < last} move={(by) => show(index + by)} />
         <button
           type="button"
           className={css.play}
