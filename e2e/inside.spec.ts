@@ -38,7 +38,7 @@ test('cutaways open, step, take faults, and are saved and shared', async ({ page
   await page.keyboard.press('i');
   for (const [tab, name, text] of [
     ['Controllers', 'the controllers', 'desired'],
-    ['Node', 'a node', 'RunPodSandbox'],
+    ['Node', 'a node', /1 RunPodSandbox → CNI: (10[\d.]+\d)2 PullImage.*Sandbox: IP address \1/],
     ['Network', 'the network', 'No request'],
   ] as const) {
     await page.getByRole('tab', { name: tab, exact: true }).click();
@@ -52,7 +52,7 @@ test('cutaways open, step, take faults, and are saved and shared', async ({ page
   await expect(caption).toContainText('web was bound to worker-');
   await expectAccessible(page);
   await page.keyboard.press('ArrowLeft');
-  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('PageUp');
   await expect(caption).toContainText('2 of 3 checked nodes');
 
   // A Pod that the user is stepping through stays on the screen.

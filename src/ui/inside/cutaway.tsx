@@ -40,7 +40,7 @@ export function Cutaway({ name }: { readonly name: CutawayName }): ReactNode {
   const run = useRun();
   const pane = useRef<HTMLElement>(null);
   const { title, View } = VIEWS[name];
-  const isSlide = useView((view) => view.inside?.isSlide);
+  const isSlide = useView((view) => (view.isTouring ? view.inside?.isSlide : undefined));
   // The control that opened the view is usually gone. An embed mustn't take the focus from its host page.
   useEffect(() => {
     if (document.hasFocus() && document.activeElement === document.body) pane.current?.focus();

@@ -1,6 +1,7 @@
 // Each cutaway's model is compared with what kubectl, etcdctl, crictl or iptables-save says about the same cluster.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
+import { writeSubject } from '../../observe/model/cutaways.ts';
 import { addressOf } from '../../observe/model/trips.ts';
 import { podSpec, Watched } from '../../explain/headline/watched.testing.ts';
 import { must } from '../../lib/assert.ts';
@@ -14,8 +15,8 @@ import { controllersStory } from './controllers/model.ts';
 import { networkStory } from './network/model.ts';
 import { podAt } from '../../observe/model/fold-traffic.ts';
 import { dnsRules, serviceRulesOf } from './network/route.ts';
-import { containersOf } from './node/containers.ts';
-import { nodeStory } from './node/model.ts';
+import { containersOf, volumesOf } from './node/containers.ts';
+import { callsOf, nodeStory } from './node/model.ts';
 import { instancesOf } from './parts/outage.ts';
 import { answerOfComponent } from '../../explain/answers/component.ts';
 import { leaderObstacle } from '../../observe/diagnosis/obstacle.ts';
@@ -176,7 +177,12 @@ describe('the scheduler', () => {
 describe('a node', () => {
   function shown() {
     const { pod: latest, subject, steps } = nodeStory({ ...run.model, epoch: DEFAULT_EPOCH }, undefined);
-    return { node: subject.node, steps, containers: containersOf(run.model.world, latest, steps.at(-1).entries) };
+    return {
+      node: subject.node,
+      latest,
+      steps,
+      containers: containersOf(run.model.world, latest, steps.at(-1).entries),
+    };
   }
 
   it('shows the containers that crictl lists, and the probe that fails', async () => {
@@ -186,17 +192,34 @@ describe('a node', () => {
       readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 },
       livenessProbe: { exec: { command: ['true'] }, periodSeconds: 1 },
       lifecycle: { preStop: { sleep: { seconds: 2 } } },
+      volumeMounts: [{ name: 'data', mountPath: '/data' }],
     };
     await run.type('kubectl delete pods --all');
-    await run.apply({ ...pod('site', '0'), spec: podSpec(main, { initContainers, terminationGracePeriodSeconds: 5 }) });
+    await run.apply({
+      ...pod('site', '0'),
+      spec: podSpec(main, {
+        initContainers,
+        volumes: [{ name: 'data', emptyDir: {} }],
+        terminationGracePeriodSeconds: 5,
+      }),
+    });
     await wait(10);
-    const { node, steps, containers } = shown();
+    const { node, latest, steps, containers } = shown();
     const listing = await type(`ssh ${node} sudo crictl ps -a | grep site`);
     expect(containers.map(({ state }) => state)).toEqual(['exited', 'running']);
     for (const { state, spec } of containers) expect(listing).toMatch(new RegExp(`${state} +${spec.name}`, 'i'));
     expect(containers[1].probes.map(({ passes }) => passes)).toEqual([true, false]);
     expect(await type('kubectl describe pod site')).toContain(containers[1].probes[1].text);
     expect(steps.filter(({ current }) => current?.type === 'probe')).toHaveLength(2);
+    expect(
+      callsOf(steps.at(-1).entries)
+        .map(({ step }) => step)
+        .join(' '),
+    ).toMatch(/^RunPodSandbox PullImage CreateContainer StartContainer (PullImage )?CreateContainer StartContainer$/);
+    expect(volumesOf(latest)).toMatchObject([
+      { kind: 'emptyDir data', uses: ['main: /data'] },
+      { kind: 'ServiceAccount token' },
+    ]);
   });
 
   it('splits a slow termination into the hook and the rest of the grace period', async () => {
@@ -394,6 +417,8 @@ describe('etcd', () => {
     run.cluster.fault(`partition ${old.host} | ${others.join(' ')}`);
     expect(await type(`etcdctl --endpoints=${old.url} put lost 1`)).toContain('Error');
     const election = etcdStory(run.model, undefined).steps;
+    const lost = writeSubject(run.model.history.proposals.items.at(-1));
+    expect(etcdStory(run.model, lost).steps.at(-1).text).toContain('committed a different entry in its place');
     run.cluster.fault('heal all');
     await wait(10);
     const { host, term } = await leaderByEtcdctl();

@@ -1,5 +1,6 @@
 // The tour's own drawings. Like a cutaway, they show the records of the moment that the page shows.
 import type { ReactNode } from 'react';
+import type { Pod } from '../../api/types.gen.ts';
 import { HEARTBEAT_INTERVAL, lostNode } from '../../explain/faults/lost-node.ts';
 import { RECENT_SECONDS } from '../../observe/model/fold-traffic.ts';
 import { objectsAt } from '../../observe/model/writes.ts';
@@ -24,6 +25,7 @@ const KINDS = ['Pod', 'Deployment', 'Service'] as const;
 const SHOWN_HEARTBEATS = 3;
 const MAX_MISSED = 9;
 
+const podName = (pod: Partial<Pod> = {}): string => `Pod shop-…${pod.metadata?.name?.slice(-5)}`;
 const recordsOf = (records: Records): Records => records;
 
 export function TourDrawing({ drawing }: { readonly drawing: Drawing }): ReactNode {
@@ -112,13 +114,14 @@ function LostNode({ facts, node }: { readonly facts: Records; readonly node: str
     <div className={css.lost}>
       <Card className={css.dead}>
         <Heading title={`In reality: ${node} is off`} />
-        <p>{`Its kubelet and its Pod stopped ${seconds(world.now - (world.machines.get(node)?.since ?? 0))} ago.`}</p>
+        <p>kubelet: stopped</p>
+        <p>{`${podName(pods[0])}: stopped`}</p>
       </Card>
       <Card className={css.api}>
         <Heading title={`The API says: ${node} is ${isReady ? 'Ready' : 'NotReady'}`} />
         {pods.map(({ isLost, isEndpoint, ...pod }) => (
           <p key={pod.metadata?.uid} data-lost={isLost} translate="no">
-            <span>{`Pod …${pod.metadata?.name?.slice(-5)} on ${pod.spec?.nodeName ?? 'no node'}`}</span>
+            <span>{`${podName(pod)} on ${pod.spec?.nodeName ?? 'no node'}`}</span>
             <b>{pod.metadata?.deletionTimestamp ? 'Terminating' : pod.status?.phase}</b>
             <span>{isEndpoint ? 'gets requests' : 'gets no requests'}</span>
           </p>
@@ -139,9 +142,11 @@ function LostNode({ facts, node }: { readonly facts: Records; readonly node: str
         {taint && <p>{`The Pod tolerates it for ${seconds(taint.tolerated)}`}</p>}
         {taint && <Bar total={taint.tolerated} segments={[{ value: taint.age, colour: 'kubelet' }]} />}
       </Card>
-      <Card tone={failed > 0 ? 'failed' : 'plain'}>
+      <Card tone={slow + failed > 0 ? 'failed' : 'plain'}>
         <Heading title="Visitors" question={`last ${RECENT_SECONDS} s`} />
-        <p className={css.figure}>{`${failed} of ${served + slow + failed} failed`}</p>
+        <p className={css.figure}>{`${served} served`}</p>
+        <p className={css.figure}>{`${slow} slow`}</p>
+        <p className={css.figure}>{`${failed} failed`}</p>
       </Card>
     </div>
   );

@@ -46,20 +46,21 @@ export function clearestPlacement(facts: Records): PodView | undefined {
 
 export const lastFaultAt = ({ history }: Records): Micros => history.faults.items.at(-1)?.at ?? Infinity;
 
-export const failedVisits = ({ history }: Records): VisitRecord[] =>
-  history.answers.items.filter((visit) => outcomeOf(visit) === 'failed');
+/** The requests that failed or were slow. */
+export const troubledVisits = ({ history }: Records): VisitRecord[] =>
+  history.answers.items.filter((visit) => outcomeOf(visit) !== 'served');
 
 /** A slide for each step of a cutaway that gets a caption. */
 export function cutawaySlides<S extends Step>(
   facts: Records,
   inside: Inside | undefined,
   storyOf: (records: Records, subject: string | undefined) => Story<S>,
-  captionOf: (step: S) => string | undefined = ({ title, text }) => `${title} ${text}`,
+  captionOf: (step: S, index: number) => string | undefined,
 ): Slide[] {
   const story = inside && storyOf(facts, inside.subject);
   if (inside === undefined || story?.subject === undefined) return [];
   return story.steps.flatMap((step, index) => {
-    const text = captionOf(step);
+    const text = captionOf(step, index);
     return text === undefined ? [] : { text, inside: { ...inside, step: index, isSlide: true } };
   });
 }

@@ -16,7 +16,7 @@ import {
   applyStep,
   clearestPlacement,
   cutawaySlides,
-  failedVisits,
+  troubledVisits,
   lastFaultAt,
   runningShopPods,
   shopAddress,
@@ -86,6 +86,15 @@ const apiServer: Scene = {
       : [],
 };
 
+const etcd = (facts: Records): Slide[] =>
+  cutawaySlides(facts, applyStep(facts, 'etcd')?.inside, etcdStory, ({ entry, messages, actor }, index) => {
+    if (messages)
+      return 'The leader sends the entry to the other two members, its followers. Each one confirms it after writing it to disk.';
+    if (index === 0)
+      return `The three members keep the same log of writes. ${actor}, the leader elected for this term, appends our Deployment as entry ${entry?.index}.`;
+    return 'A majority, the quorum, has it on disk, so the leader commits it. The Deployment now survives the loss of any one machine.';
+  });
+
 function owners(facts: Records): Slide[] {
   const createdAt = runningShopPods(facts).map((pod) => pod.createdAt);
   const replicaSetAt = applyStep(facts, 'deployment-controller')?.at;
@@ -130,7 +139,7 @@ function scheduler(facts: Records): Slide[] {
   const pod = clearestPlacement(facts);
   return cutawaySlides(facts, pod && { view: 'scheduler', subject: pod.uid }, schedulerStory, ({ stage, text }) => {
     if (stage === 'queue')
-      return 'The scheduler watches for Pods that have no node. Let’s follow one of ours, whose sibling Pods were placed just before it.';
+      return 'The scheduler watches for Pods that have no node. It has just placed others of ours, and now takes this one from its queue.';
     if (stage === 'filter')
       return 'First it rules out nodes. All workers have room, but the control plane nodes have a taint, a mark that keeps ordinary Pods away.';
     if (stage === 'score') return `Then it scores the rest, and ${pod?.node} wins. ${text}`;
@@ -206,7 +215,7 @@ const once =
     return node && holds(lostNode(facts, node, 'shop'), facts) ? [{ text, drawing: { name: 'lost-node', node } }] : [];
   };
 
-const hasCalmed = (facts: Records): boolean => facts.world.now - (failedVisits(facts).at(-1)?.at ?? 0) > 10 * SECOND;
+const hasCalmed = (facts: Records): boolean => facts.world.now - (troubledVisits(facts).at(-1)?.at ?? 0) > 10 * SECOND;
 
 const election: Scene = {
   command: ({ world }) => `fault power-off ${etcdLeader(world)?.host}`,
@@ -226,20 +235,18 @@ const election: Scene = {
 function result(facts: Records): Slide[] {
   const since = lastFaultAt(facts);
   if (facts.world.now < since + 20 * SECOND) return [];
-  const failed = failedVisits(facts);
-  const late = failed.filter(({ at }) => at > since).length;
+  const troubled = troubledVisits(facts);
+  const late = troubled.filter(({ at }) => at > since).length;
   const actors = runningShopPods(facts).map(({ node, uid }) => ({ host: node, pod: uid }));
-  const text = `Of ${facts.history.answers.items.length} requests, ${failed.length - late} failed because of the dead worker, and ${late || 'none'} after the second power cut. Nobody directed the repair. Close the tour to break this cluster yourself.`;
-  return [{ text, lit: { actors, arrows: [] } }];
+  const text = `Of ${facts.history.answers.items.length} requests, ${troubled.length - late} were slow or failed after the worker died, and ${late || 'none'} after the second power cut. Nobody directed the repair. Close the tour to break this cluster yourself.`;
+  return [{ text, lit: { actors } }];
 }
 
 export const STOPS: readonly Stop[] = [
   stop('A cluster is a group of machines called nodes.', parts),
   stop('A manifest declares the desired state.', manifest),
   stop('The API server checks every request.', apiServer),
-  stop('etcd stores a write once a majority of its members has it.', (facts) =>
-    cutawaySlides(facts, applyStep(facts, 'etcd')?.inside, etcdStory),
-  ),
+  stop('etcd stores a write once a majority of its members has it.', etcd),
   stop('Controllers turn the Deployment into Pods.', owners),
   stop('A controller compares desired and current state.', controller),
   stop('The scheduler picks a node for each Pod.', scheduler),
@@ -257,11 +264,11 @@ export const STOPS: readonly Stop[] = [
     'The controllers repair the damage.',
     once(
       ({ isReady, pods }) => !isReady && pods[0]?.isEndpoint === false,
-      'After the grace period, a controller marks the node NotReady. The dead Pod leaves the Service’s endpoints, so new requests avoid it.',
+      'After the grace period, the node lifecycle controller marks the node NotReady. The dead Pod leaves the Service’s endpoints, so new requests avoid it.',
     ),
     once(
       ({ taint }) => taint !== undefined && taint.age > taint.tolerated * 0.6,
-      `The node also gets a taint. In case it comes back, our manifest tolerates that for ${TOLERATION_SECONDS} seconds. The default is five minutes.`,
+      `The node also gets a taint that evicts its Pods after a wait, in case it comes back. Our manifest allows ${TOLERATION_SECONDS} seconds, and the default is five minutes.`,
     ),
     once(
       ({ pods }, facts) => pods.filter(({ isEndpoint }) => isEndpoint).length === REPLICAS && hasCalmed(facts),

@@ -12,7 +12,7 @@ import css from './apiserver.module.css';
 import { actionOf, apiStory, isRead, senderOf, type ApiStep, type ApiStory } from './model.ts';
 import { STAGES } from './stages.ts';
 
-const MAX_LISTED_REQUESTS = 4;
+const MAX_LISTED_REQUESTS = 6;
 const ORDER: readonly ApiStep['stage'][] = [...STAGES.map(({ id }) => id), 'etcd', 'response'];
 
 interface Props {
@@ -97,6 +97,7 @@ function Pipeline({ request, step }: Props): ReactNode {
           <Card key={id} tone={tones[result]} className={css.stage}>
             <Heading title={`${index + 1} ${label}`} isCurrent={id === step.stage} />
             <p>
+              <small className={isAhead ? undefined : css.answered}>{question}</small>
               {result === 'passed' && (
                 <span className={css.passed}>{`✓ ${id === 'mutate' && facts.length > 0 ? 'fields set' : passed}`}</span>
               )}
@@ -105,7 +106,7 @@ function Pipeline({ request, step }: Props): ReactNode {
                   {`✗ ${request.rejectedBy?.plugin ?? (id === 'authorize' ? 'no rule allows it' : 'rejected')}`}
                 </b>
               )}
-              {result === 'skipped' && <small>{isAhead ? question : 'did not run'}</small>}
+              {result === 'skipped' && !isAhead && <small>did not run</small>}
               {facts.map((fact) => (
                 <Fact key={fact} fact={fact} />
               ))}
@@ -119,6 +120,7 @@ function Pipeline({ request, step }: Props): ReactNode {
 
 function Fact({ fact }: { readonly fact: string }): ReactNode {
   const colon = fact.indexOf(': ');
+  const name = fact.slice(0, colon);
   const value = fact
     .slice(colon + 2)
     .replace(/^allowed by (\w+) "([^"/]*).*/, '$1 $2')
@@ -126,8 +128,8 @@ function Fact({ fact }: { readonly fact: string }): ReactNode {
   // A ServiceAccount's groups follow from its name.
   if (value.startsWith('system:serviceaccounts')) return null;
   return (
-    <span translate="no" title={fact}>
-      <small>{fact.slice(0, colon + 1)}</small> {value}
+    <span translate="no" title={fact} data-aside={name === 'user' ? undefined : true}>
+      <small>{`${name}:`}</small> {value}
     </span>
   );
 }

@@ -22,7 +22,7 @@ interface Props {
 }
 
 /** The members in a circle, with the step's messages and the links that are cut. */
-export function Ring({ members, cuts, step: { actor, messages } }: Props): ReactNode {
+export function Ring({ members, cuts, step: { actor, messages, entry } }: Props): ReactNode {
   const radius = members.length > 5 ? 38 : MEMBER_RADIUS;
   const newestTerm = Math.max(...members.map(({ term }) => term));
   const roleOf = ({ role, term, outage }: Member): string =>
@@ -85,7 +85,7 @@ export function Ring({ members, cuts, step: { actor, messages } }: Props): React
           />
         ))}
       </div>
-      {members.length > 1 && <small>Without heartbeats, an election timer grows around each follower.</small>}
+      {members.length > 1 && !entry && <small>Without heartbeats, an election timer grows around each follower.</small>}
     </div>
   );
 }

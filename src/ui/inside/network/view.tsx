@@ -188,7 +188,7 @@ function Rules({
       >
         <TargetButton className={css.proxy} target={{ kind: 'component', host, program: 'kube-proxy' }}>
           <b>{`kube-proxy on ${host}${outage ? `: ${outage}` : ''}`}</b>
-          <small>{`Should match the EndpointSlices: ${listed(published.toSorted(), 3) || 'none'}`}</small>
+          <small>{`Endpoints in the API: ${listed(published.toSorted(), 3) || 'none'}`}</small>
         </TargetButton>
       </Side>
       <Card tone={tone} className={css.stop}>

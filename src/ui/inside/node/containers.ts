@@ -71,15 +71,15 @@ export function containersOf(world: World, pod: Partial<Pod>, lifecycle: readonl
 }
 
 /** Each volume with the paths at which containers mount it. */
-export function volumesOf({ spec }: Partial<Pod>): { name: string; kind: string; mounts: string[] }[] {
+export function volumesOf({ spec }: Partial<Pod>): { name: string; kind: string; uses: string[] }[] {
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
   return (spec?.volumes ?? []).map(({ name, ...source }) => {
     const isToken = name.startsWith('kube-api-access-');
     const mounts = containers.flatMap(({ name: container, volumeMounts = [] }) =>
       volumeMounts.filter((mount) => mount.name === name).map(({ mountPath }) => `${container}: ${mountPath}`),
     );
-    if (isToken) return { name, kind: 'ServiceAccount token', mounts: [] };
-    return { name, kind: `${Object.keys(source)[0]} ${name}`, mounts };
+    if (isToken) return { name, kind: 'ServiceAccount token', uses: ['for calls to the API server'] };
+    return { name, kind: `${Object.keys(source)[0]} ${name}`, uses: mounts };
   });
 }
 

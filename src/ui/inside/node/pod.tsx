@@ -38,14 +38,12 @@ export function OpenPod({ latest, path, step, world }: Props): ReactNode {
         ))}
       </div>
       {step.at === undefined && <small translate="no">{callsOf(step.entries).at(-1)?.error}</small>}
-      {volumes.length > 0 && <Link to="down" label="mounted volumes" />}
+      {volumes.length > 0 && <Link to="down" label="volumes" />}
       <div className={css.volumes} translate="no">
-        {volumes.map(({ name, kind, mounts }) => (
+        {volumes.map(({ name, kind, uses }) => (
           <Card key={name}>
             <b>{kind}</b>
-            {mounts.map((mount) => (
-              <small key={mount}>{mount}</small>
-            ))}
+            <small>{uses.join(', ')}</small>
           </Card>
         ))}
       </div>
@@ -58,18 +56,24 @@ function ContainerCard(container: ContainerView & { readonly isCurrent: boolean 
   const tone = hasFailed ? 'failed' : state === 'not started' ? 'skipped' : 'plain';
   return (
     <Card tone={tone} className={css.lines} data-role={role}>
-      <Heading
-        title={spec.name}
-        question={role === 'container' ? `container, ${spec.image}` : role}
-        isCurrent={isCurrent}
-      />
-      <b>{summary}</b>
-      {usage.map(({ resource, used, limit }) => (
-        <div key={resource}>
-          {`limit ${amountText(resource, limit)}${used === undefined ? '' : `, ${Math.round((100 * used) / limit)}% used`}`}
-          {used !== undefined && <Bar total={limit} segments={[{ value: used, colour: 'app-1' }]} />}
-        </div>
-      ))}
+      <div className={css.row}>
+        <Heading
+          title={spec.name}
+          question={role === 'container' ? `container, ${spec.image}` : role}
+          isCurrent={isCurrent}
+        />
+        <b>{summary}</b>
+      </div>
+      <div className={`${css.row} ${css.usage}`}>
+        {usage.map(({ resource, used, limit }) => (
+          <div key={resource}>
+            {used === undefined
+              ? `limit ${amountText(resource, limit)}`
+              : `${Math.round((100 * used) / limit)}% of ${amountText(resource, limit)}`}
+            {used !== undefined && <Bar total={limit} segments={[{ value: used, colour: 'app-1' }]} />}
+          </div>
+        ))}
+      </div>
       {waits.map(({ label, elapsed, length }, index) => (
         <div key={index}>
           {label}

@@ -13,7 +13,7 @@ import { callsOf, nodeStory, runtimeUid, statusOf, type NodeStep, type NodeStory
 import css from './node.module.css';
 import { OpenPod } from './pod.tsx';
 
-const MAX_CALLS = 7;
+const MAX_CALLS = 9;
 const MAX_PODS = 3;
 
 export function NodeView(): ReactNode {
@@ -90,7 +90,7 @@ function Calls({ story: { pod = {}, isTruncated }, step, world }: Props & { read
   const sandboxCall = calls.findLast((call) => call.step === 'RunPodSandbox');
   return (
     <>
-      <small>{calls.length === 0 ? 'No call on record' : 'Calls from the kubelet, in order'}</small>
+      <small>{calls.length === 0 ? 'No call on record' : 'The kubelet’s calls, in order'}</small>
       <ol className={css.calls} translate="no">
         {calls.slice(first).map((call, index) => (
           <li key={index} aria-current={call === step.current} data-passes={call.error && false}>

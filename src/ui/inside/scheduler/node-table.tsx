@@ -31,7 +31,7 @@ export function NodeTable({
       </div>
       {rows.length === 0 && (
         <Card tone="skipped" className={css.unreached}>
-          no node checked
+          no node checked yet
         </Card>
       )}
       {cycle &&
