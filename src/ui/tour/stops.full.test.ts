@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
 import { lostNode } from '../../explain/faults/lost-node.ts';
 import { Watched } from '../../explain/headline/watched.testing.ts';
+import { must } from '../../lib/assert.ts';
 import { SECOND } from '../../sim/env.ts';
 import { inputs } from '../session/inputs.ts';
 import { MANIFEST } from './manifest.ts';
@@ -19,8 +20,9 @@ it('reaches every slide, builds all six cutaways from their first step, and kube
     'The only sign': () => says('nodes', /^(?![^]*NotReady)/),
     'After the grace': () => says('endpointslices -o yaml', 'ready: false'),
     'The node also': async ({ drawing }) => {
-      const { taint } = lostNode(facts, drawing.node, 'shop');
-      await says(`node ${drawing.node} -o yaml`, `key: ${taint.key}`);
+      const node = drawing?.name === 'lost-node' ? drawing.node : '';
+      const taint = must(lostNode(facts, node, 'shop').taint);
+      await says(`node ${node} -o yaml`, `key: ${taint.key}`);
       await cluster.runFor(taint.tolerated - taint.age - 2 * SECOND);
       await says('pods', /^(?![^]*Terminating)/);
       await cluster.runFor(4 * SECOND);
@@ -43,7 +45,7 @@ it('reaches every slide, builds all six cutaways from their first step, and kube
       for (const slide of slides(facts)) {
         const { text, inside, drawing, lit } = slide;
         if (inside && !firstSteps.has(inside.view)) firstSteps.set(inside.view, inside.step);
-        expect(inside ?? drawing ?? lit.actors[0], text).toBeDefined();
+        expect(inside ?? drawing ?? lit?.actors[0], text).toBeDefined();
         for (const [start, check] of Object.entries(claims))
           if (text.startsWith(start)) await Promise.resolve(check(slide)).then(() => checked++);
       }
