@@ -10,13 +10,13 @@ test('an address without parameters opens a shop with visitors and one invitatio
   const line = page.getByRole('region', { name: 'story' }).getByRole('region', { name: 'example' });
   await expect(line).toContainText('Drag Power off onto worker-2.');
   await expect(page.getByRole('tab', { name: 'Machines' })).toHaveAttribute('aria-selected', 'true');
-  await expect(page.getByRole('group', { name: 'requests' })).toHaveText(/^[1-9]\d* served0 failed$/);
+  await expect(page.getByRole('group', { name: 'requests' })).toHaveText('100% served');
   const log = page.getByRole('region', { name: 'etcd log' });
   await expect(log).toContainText('Deployment shop 6 available');
   await expect(log.getByRole('row').filter({ hasNotText: 'shop' })).toHaveCount(0);
-  const words = await visibleWords(page, 'main');
+  const words = await visibleWords(page);
   expect(words).toEqual(expect.arrayContaining(['Kubarium', 'worker-2.', 'service/shop', 'available']));
-  expect(words.length, words.join(' ')).toBeLessThanOrEqual(80);
+  expect(words.length, words.join(' ')).toBeLessThanOrEqual(170);
   expect((await boxOf(page.getByRole('main'))).height).toBeGreaterThanOrEqual(400);
   const controls = page.locator(
     ':is(button, a, input, select, [role=slider]):visible:not(main *, .xterm *, #timeline-tools *)',

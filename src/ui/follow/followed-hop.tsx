@@ -136,6 +136,9 @@ function measure(scene: HTMLElement, { actors, arrows = [], pod }: Highlight): M
     const entrance = program?.includes('load-balancer') ? find(machine, '[data-site=entrance]') : undefined;
     return part ?? find(`pod:${uid}`) ?? entrance ?? find(machine);
   };
+  // A frame around a whole column would say nothing about the runtime or kube-proxy that is folded into it.
+  const isDrawn = ({ host, program = '' }: Actor): boolean =>
+    !['containerd', 'kube-proxy', 'iptables'].includes(program) || find(`machine:${host}`, '[data-size]') !== undefined;
   const programs = [...actors, ...arrows.flatMap(({ from, to }) => [from, to])].flatMap(({ host, program }) =>
     find(`component:${host}/${program}`, '[data-leads]') ? `[data-row="${program}"] > *` : [],
   );
@@ -143,7 +146,7 @@ function measure(scene: HTMLElement, { actors, arrows = [], pod }: Highlight): M
     names: programs.flatMap((row) =>
       [...scene.querySelectorAll(row)].map((name) => toMap(name.getBoundingClientRect())),
     ),
-    frames: [...actors.map(boxOf), find(`pod:${pod}`)].filter((box) => box !== undefined),
+    frames: [...actors.filter(isDrawn).map(boxOf), find(`pod:${pod}`)].filter((box) => box !== undefined),
     arrows: arrows.flatMap((arrow) => {
       const [from, to] = [boxOf(arrow.from), boxOf(arrow.to)];
       return from && to ? { ...arrow, from, to } : [];

@@ -46,6 +46,11 @@ export interface Followed {
   readonly step?: FollowStep | undefined;
 }
 
+export type TourDrawing =
+  | { readonly name: 'manifest'; readonly kind: 'Pod' | 'Deployment' | 'Service' }
+  | { readonly name: 'owners'; readonly hasService?: true }
+  | { readonly name: 'lost-node'; readonly node: string };
+
 export interface ViewState {
   readonly mode: Mode;
   /** The cutaway that takes the place of the map. Setting `mode` closes it. */
@@ -91,6 +96,8 @@ export interface ViewState {
   readonly follow?: Followed | undefined;
   /** The guided tour is open. */
   readonly isTouring?: boolean;
+  /** One of the tour's own drawings, in place of the map. Setting `mode` closes it. */
+  readonly drawing?: TourDrawing | undefined;
   readonly entry?: number | undefined;
   /** The etcd log shows all entries and the members, instead of the changes to the user's objects. */
   readonly isRawLog?: boolean;
@@ -148,7 +155,8 @@ export function createViewStore(before?: ViewState): ViewStore {
     edited: false,
     belief: false,
     said: '',
-    set: (change) => set({ ...frontAfter(change), ...(change.mode && { inside: undefined }), ...change }),
+    set: (change) =>
+      set({ ...frontAfter(change), ...(change.mode && { inside: undefined, drawing: undefined }), ...change }),
     select: (target) => set(target === undefined ? { selected: undefined } : { selected: target }),
     say: (text) => set({ said: text }),
   }));
