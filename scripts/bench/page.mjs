@@ -104,6 +104,18 @@ async function cpuSeconds(browser) {
   return (await processesOf(browser)).reduce((sum, { cpuTime }) => sum + cpuTime, 0);
 }
 
+/** CPU time of the page's own thread, its compositor and the GPU process, from /proc. Rasterising and Web Workers are left out. */
+async function drawingSeconds(browser) {
+  let ticks = 0;
+  for (const { id, type } of await processesOf(browser))
+    for (const thread of ['renderer', 'GPU'].includes(type) ? readdirSync(`/proc/${id}/task`) : []) {
+      const [, name, rest] = /\((.*)\) (.*)/.exec(readFileSync(`/proc/${id}/task/${thread}/stat`, 'utf8'));
+      const [user, system] = rest.split(' ').slice(11, 13).map(Number);
+      if (type === 'GPU' || thread === String(id) || name === 'Compositor') ticks += user + system;
+    }
+  return ticks / 100;
+}
+
 /** CPU time of all browser processes during a wait, in percent of one core. */
 export async function cpuShare(browser, ms) {
   const before = await cpuSeconds(browser);
@@ -152,12 +164,15 @@ export const start = (url) =>
     await untilInWorkers(page);
     const now = () => page.evaluate(async () => (await globalThis.kubarium.session().status()).now / 1_000);
     const [virtual, wall] = [await now(), performance.now()];
+    const drawnBefore = await drawingSeconds(browser);
     const later = await cpuShare(browser, START_MS);
+    const drawing = ((await drawingSeconds(browser)) - drawnBefore) / (START_MS / 100_000);
     const pace = ((await now()) - virtual) / (performance.now() - wall);
     return [
       { name: 'page: CPU of all browser processes, first 20 s', value: share, unit: '% of a core' },
       { name: 'page: CPU of all browser processes, first minute', value: minute, unit: 's' },
       { name: 'page: CPU of all browser processes, after the first minute', value: later, unit: '% of a core' },
+      { name: 'page: CPU of the page, compositor and GPU threads, after it', value: drawing, unit: '% of a core' },
       { name: 'page: virtual : wall at 1×, with workers', value: pace, unit: '×', goal: '≥ 0.99' },
     ];
   });

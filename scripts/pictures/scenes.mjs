@@ -31,7 +31,6 @@ async function outage(studio) {
   await watch(5, 0.5, 400);
   await dragPowerOff(studio);
   await watch(5, 3, 600);
-  await studio.press('Apps', 'tab');
   await watch(6, 7, 800);
   await watch(4, 72, 600);
   await watch(4, 4, 900);

@@ -93,7 +93,7 @@ interface RawHeadProps {
 
 /** The members' names above their columns, and the tools of the raw log. */
 function RawHead({ renewals, setRenewals }: RawHeadProps): ReactNode {
-  const { column } = useRunState((state) => state.layout);
+  const column = etcdHosts(useRunState((state) => state.machines));
   const { world, history } = useTrace((state) => state.model);
   const entry = useView((view) => view.entry);
   const set = useView((view) => view.set);
