@@ -19,8 +19,8 @@ export interface LostNode {
   readonly silence: Micros;
   readonly gracePeriod: Micros;
   readonly taint: { readonly key: string; readonly age: Micros; readonly tolerated: Micros } | undefined;
-  /** The workload's Pods, those of this node first. */
-  readonly pods: readonly (Partial<Pod> & { readonly isLost: boolean; readonly isEndpoint: boolean })[];
+  /** The workload's Pods, those of this node first. `isNew`: it was created after the last heartbeat. */
+  readonly pods: readonly (Partial<Pod> & Readonly<Record<'isLost' | 'isNew' | 'isEndpoint', boolean>>)[];
 }
 
 export function lostNode(run: Observed & { readonly epoch: Micros }, node: string, workload: string): LostNode {
@@ -30,7 +30,7 @@ export function lostNode(run: Observed & { readonly epoch: Micros }, node: strin
   );
   const pods = [...world.pods.values()]
     .sort((a, b) => a.createdAt - b.createdAt)
-    .map((stored) => readAs('pods', stored))
+    .map((stored) => ({ ...readAs('pods', stored), isNew: stored.createdAt > renewedAt(world, node) }))
     .filter((pod) => ownerName(pod) === workload)
     .map((pod) => ({
       ...pod,

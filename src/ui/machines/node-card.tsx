@@ -105,7 +105,7 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
         part(
           'containerd',
           card.runtimeLabel,
-          card.runtimeLabel.width > 30 && card.runtimeLabel.height >= 32 && pods.length > 0 && (
+          card.runtimeLabel.width > 30 && card.runtimeLabel.height >= 32 && pods.length > 0 && view.state !== 'off' && (
             <small>{counted(pods.length, 'Pod')}</small>
           ),
         )}
@@ -186,7 +186,7 @@ export function FaultIcons({ view: { state, faults } }: Pick<Props, 'view'>): Re
 /** The rules are no process. A click selects kube-proxy, which writes them. */
 function Rules({ box, writer, deadEnds }: { box: Box; writer: Box | undefined; deadEnds: number }): ReactNode {
   const gap = writer && { x: box.x + box.width / 2, y: writer.y + writer.height, width: 1.5 };
-  const failing = deadEnds > 0 && `${counted(deadEnds, 'Pod')} failing`;
+  const failing = deadEnds > 0 && counted(deadEnds, 'bad route');
   return (
     <>
       {gap && <i className={css.writes} style={boxStyle({ ...gap, height: Math.max(0, box.y - gap.y) })} />}

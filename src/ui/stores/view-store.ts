@@ -49,7 +49,10 @@ export interface Followed {
 export type TourDrawing =
   | { readonly name: 'manifest'; readonly kind: 'Pod' | 'Deployment' | 'Service' }
   | { readonly name: 'owners'; readonly hasService?: true }
-  | { readonly name: 'lost-node'; readonly node: string };
+  | { readonly name: 'lost-node'; readonly node: string; readonly focus: LostNodeFocus };
+
+/** The part of the dead worker's story that a slide is about, in the order of time. */
+export type LostNodeFocus = 'heartbeats' | 'endpoints' | 'taint' | 'replacement';
 
 export interface ViewState {
   readonly mode: Mode;

@@ -11,7 +11,7 @@ import frame from '../inside/parts/frame.module.css';
 import { Bar, Card, Heading, Link } from '../inside/parts/shapes.tsx';
 import type { Records } from '../inside/parts/story.ts';
 import { useStory } from '../inside/parts/use-story.ts';
-import type { TourDrawing as Drawing } from '../stores/view-store.ts';
+import type { LostNodeFocus, TourDrawing as Drawing } from '../stores/view-store.ts';
 import { shopAddress } from './evidence.ts';
 import { PARTS, REPLICAS } from './manifest.ts';
 import css from './tour.module.css';
@@ -37,7 +37,7 @@ export function TourDrawing({ drawing }: { readonly drawing: Drawing }): ReactNo
           <figure className={frame.figure} data-cutaway>
             {drawing.name === 'manifest' && <Manifest kind={drawing.kind} />}
             {drawing.name === 'owners' && <Owners facts={facts} hasService={drawing.hasService} />}
-            {drawing.name === 'lost-node' && <LostNode facts={facts} node={drawing.node} />}
+            {drawing.name === 'lost-node' && <LostNode facts={facts} node={drawing.node} focus={drawing.focus} />}
           </figure>
         </div>
       </div>
@@ -104,11 +104,12 @@ function Owners({ facts, hasService }: { readonly facts: Records; readonly hasSe
   );
 }
 
-function LostNode({ facts, node }: { readonly facts: Records; readonly node: string }): ReactNode {
+function LostNode({ facts, node, focus }: { facts: Records; node: string; focus: LostNodeFocus }): ReactNode {
   const { world } = facts;
   const { isReady, heartbeats, silence, gracePeriod, taint, pods } = lostNode(facts, node, 'shop');
   const { served, slow, failed } = recentCounts(world, world.visitors[0]?.url ?? '');
   const missed = Math.floor(silence / HEARTBEAT_INTERVAL);
+  const showsTaint = taint !== undefined && (focus === 'taint' || focus === 'replacement');
   const left = taint && Math.max(0, taint.tolerated - taint.age);
   return (
     <div className={css.lost}>
@@ -117,17 +118,21 @@ function LostNode({ facts, node }: { readonly facts: Records; readonly node: str
         <p>kubelet: stopped</p>
         <p>{`${podName(pods[0])}: stopped`}</p>
       </Card>
-      <Card className={css.api}>
+      <Card className={css.api} tone={focus === 'endpoints' || focus === 'replacement' ? 'current' : 'plain'}>
         <Heading title={`The API says: ${node} is ${isReady ? 'Ready' : 'NotReady'}`} />
-        {pods.map(({ isLost, isEndpoint, ...pod }) => (
-          <p key={pod.metadata?.uid} data-lost={isLost} translate="no">
-            <span>{`${podName(pod)} on ${pod.spec?.nodeName ?? 'no node'}`}</span>
-            <b>{pod.metadata?.deletionTimestamp ? 'Terminating' : pod.status?.phase}</b>
+        {pods.map(({ isLost, isNew, isEndpoint, ...pod }) => (
+          <p key={pod.metadata?.uid} data-lost={isLost && focus !== 'replacement'} data-new={isNew} translate="no">
+            <span>{`${isNew ? 'New ' : ''}${podName(pod)} on ${pod.spec?.nodeName ?? 'no node'}`}</span>
+            <b>
+              {pod.metadata?.deletionTimestamp
+                ? 'Terminating'
+                : `${pod.status?.phase}${isLost && !isReady ? ', not Ready' : ''}`}
+            </b>
             <span>{isEndpoint ? 'gets requests' : 'gets no requests'}</span>
           </p>
         ))}
       </Card>
-      <Card tone={isReady ? 'current' : 'plain'}>
+      <Card tone={focus === 'heartbeats' ? 'current' : 'plain'}>
         <Heading title="Heartbeats" question={`one is due every ${seconds(HEARTBEAT_INTERVAL)}`} />
         <p className={css.beats} role="img" aria-label={`${missed} missed`}>
           {'✓'.repeat(Math.min(heartbeats.length, SHOWN_HEARTBEATS))}
@@ -136,12 +141,16 @@ function LostNode({ facts, node }: { readonly facts: Records; readonly node: str
         <p>{`Silent for ${seconds(silence)}, grace period ${seconds(gracePeriod)}`}</p>
         <Bar total={gracePeriod} segments={[{ value: silence, colour: 'fault-mark' }]} />
       </Card>
-      <Card tone={left ? 'current' : taint ? 'plain' : 'skipped'}>
-        <Heading title={taint ? 'Taint' : 'No taint yet'} question={taint?.key ?? ''} />
-        {taint && <p className={css.figure}>{left ? `Eviction in ${seconds(left)}` : 'Evicted'}</p>}
-        {taint && <p>{`The Pod tolerates it for ${seconds(taint.tolerated)}`}</p>}
-        {taint && <Bar total={taint.tolerated} segments={[{ value: taint.age, colour: 'kubelet' }]} />}
-      </Card>
+      {showsTaint ? (
+        <Card tone={focus === 'taint' ? 'current' : 'plain'}>
+          <Heading title="Taint" question={taint.key} />
+          <p className={css.figure}>{left ? `Eviction in ${seconds(left)}` : 'Evicted'}</p>
+          <p>{`The Pod tolerates it for ${seconds(taint.tolerated)}`}</p>
+          <Bar total={taint.tolerated} segments={[{ value: taint.age, colour: 'kubelet' }]} />
+        </Card>
+      ) : (
+        <div />
+      )}
       <Card tone={slow + failed > 0 ? 'failed' : 'plain'}>
         <Heading title="Visitors" question={`last ${RECENT_SECONDS} s`} />
         <p className={css.figure}>{`${served} served`}</p>

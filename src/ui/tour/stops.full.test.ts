@@ -29,7 +29,8 @@ it('reaches every slide, builds all six cutaways from their first step, and kube
       await says('pods', 'Terminating');
     },
     'Time is up': () => says('deployment shop', '3/3'),
-    'Of ': ({ text }) => expect(text).toMatch(/^Of \d{3} requests, [1-9]\d* were slow or failed .* and none after/),
+    'Of ': ({ text }) =>
+      expect(text).toMatch(/^Of \d{3} requests, [1-9]\d* failed and \d+ were slow, none of them after/),
   };
   cluster.input(inputs.file('tour.yaml', MANIFEST));
   const firstSteps = new Map();

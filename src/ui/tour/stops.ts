@@ -1,6 +1,7 @@
 // The script of "The architecture in ten minutes".
+import { outcomeOf } from '../../api/visitors.ts';
 import { lostNode, type LostNode } from '../../explain/faults/lost-node.ts';
-import { etcdLeader } from '../../observe/model/leaders.ts';
+import { etcdLeader, leaseHolder } from '../../observe/model/leaders.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import { SECOND } from '../../sim/env.ts';
 import { chainOfRequest } from '../follow/request-chain.ts';
@@ -23,6 +24,7 @@ import {
   spotlight,
 } from './evidence.ts';
 import { REPLICAS, TOLERATION_SECONDS } from './manifest.ts';
+import type { LostNodeFocus } from '../stores/view-store.ts';
 import type { Scene, Slide, Stop } from './stop.ts';
 
 const stop = (title: string, ...scenes: (Scene | Scene['slides'])[]): Stop => ({
@@ -89,10 +91,10 @@ const apiServer: Scene = {
 const etcd = (facts: Records): Slide[] =>
   cutawaySlides(facts, applyStep(facts, 'etcd')?.inside, etcdStory, ({ entry, messages, actor }, index) => {
     if (messages)
-      return 'The leader sends the entry to the other two members, its followers. Each one confirms it after writing it to disk.';
+      return 'The leader sends the entry to the other two members, its followers. So far it is only in memory, and each member starts writing it to disk.';
     if (index === 0)
-      return `The three members keep the same log of writes. ${actor}, the leader elected for this term, appends our Deployment as entry ${entry?.index}.`;
-    return 'A majority, the quorum, has it on disk, so the leader commits it. The Deployment now survives the loss of any one machine.';
+      return `The three members keep the same log of writes. Their elected leader, ${actor}, appends our Deployment as entry ${entry?.index}. The term counts the elections so far.`;
+    return 'Two copies on disk are a majority, the quorum, so the leader never has to wait for the third. It commits the entry, and its commit line moves on.';
   });
 
 function owners(facts: Records): Slide[] {
@@ -209,10 +211,12 @@ const powerCut: Scene = {
 
 /** The drawing of the dead worker, as soon as it shows what the text says. */
 const once =
-  (holds: (lost: LostNode, facts: Records) => boolean, text: string) =>
+  (holds: (lost: LostNode, facts: Records) => boolean, focus: LostNodeFocus, text: string) =>
   (facts: Records): Slide[] => {
     const node = deadWorker(facts);
-    return node && holds(lostNode(facts, node, 'shop'), facts) ? [{ text, drawing: { name: 'lost-node', node } }] : [];
+    return node && holds(lostNode(facts, node, 'shop'), facts)
+      ? [{ text, drawing: { name: 'lost-node', node, focus } }]
+      : [];
   };
 
 const hasCalmed = (facts: Records): boolean => facts.world.now - (troubledVisits(facts).at(-1)?.at ?? 0) > 10 * SECOND;
@@ -234,11 +238,13 @@ const election: Scene = {
 
 function result(facts: Records): Slide[] {
   const since = lastFaultAt(facts);
-  if (facts.world.now < since + 20 * SECOND) return [];
+  const hasLeader = leaseHolder(facts.world, 'kube-controller-manager') !== undefined;
+  if (facts.world.now < since + 20 * SECOND || !hasLeader) return [];
   const troubled = troubledVisits(facts);
   const late = troubled.filter(({ at }) => at > since).length;
   const actors = runningShopPods(facts).map(({ node, uid }) => ({ host: node, pod: uid }));
-  const text = `Of ${facts.history.answers.items.length} requests, ${troubled.length - late} were slow or failed after the worker died, and ${late || 'none'} after the second power cut. Nobody directed the repair. Close the tour to break this cluster yourself.`;
+  const failed = troubled.filter((visit) => outcomeOf(visit) === 'failed').length;
+  const text = `Of ${facts.history.answers.items.length} requests, ${failed} failed and ${troubled.length - failed} were slow, ${late || 'none'} of them after the second power cut. New leaders took over, and nobody directed the repair. Close the tour to break this cluster yourself.`;
   return [{ text, lit: { actors } }];
 }
 
@@ -257,6 +263,7 @@ export const STOPS: readonly Stop[] = [
     powerCut,
     once(
       ({ isReady, silence }) => isReady && silence > 32 * SECOND,
+      'heartbeats',
       'The only sign is that the kubelet’s heartbeats have stopped. The API still says Running, so the Service keeps sending requests to the dead Pod.',
     ),
   ),
@@ -264,14 +271,17 @@ export const STOPS: readonly Stop[] = [
     'The controllers repair the damage.',
     once(
       ({ isReady, pods }) => !isReady && pods[0]?.isEndpoint === false,
+      'endpoints',
       'After the grace period, the node lifecycle controller marks the node NotReady. The dead Pod leaves the Service’s endpoints, so new requests avoid it.',
     ),
     once(
       ({ taint }) => taint !== undefined && taint.age > taint.tolerated * 0.6,
+      'taint',
       `The node also gets a taint that evicts its Pods after a wait, in case it comes back. Our manifest allows ${TOLERATION_SECONDS} seconds, and the default is five minutes.`,
     ),
     once(
       ({ pods }, facts) => pods.filter(({ isEndpoint }) => isEndpoint).length === REPLICAS && hasCalmed(facts),
+      'replacement',
       'Time is up, so the Pod is evicted, and the ReplicaSet controller replaces it. The old one stays Terminating, as no kubelet can confirm its end.',
     ),
   ),
