@@ -59,7 +59,7 @@ test('a heal says what is true now, and what is still broken', async () => {
   await expect(machine('worker-2')).toHaveAttribute('data-state', 'on');
   await dropFault(cluster, 'power-off', machine('worker-2'));
   await page.getByRole('button', { name: 'Heal all' }).click();
-  await expect(toast(/is powered on again. Everything is healed./)).toBeVisible();
+  await expect(toast('2 faults were healed. Everything is healed.')).toBeVisible();
   await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
 });
 

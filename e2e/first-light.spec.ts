@@ -272,7 +272,7 @@ test('reset with another seed and size', async () => {
   await choose(page, 'New cluster');
   await page.getByLabel('Seed').fill('7');
   await page.getByLabel(/^Control-plane machines/).selectOption('1');
-  await page.getByLabel('Workers').fill('2');
+  await page.getByRole('spinbutton', { name: 'Workers' }).fill('2');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(machine('cp-2')).toHaveCount(0);
   await expect(page.getByText('All 3 nodes are Ready').first()).toBeAttached();

@@ -128,7 +128,7 @@ test('events and beliefs are readable at 1280, with names instead of ids', async
   await page.getByLabel('Warnings only').check();
   await expect(page.getByText('No matching events.')).toBeVisible();
   const inspector = page.getByRole('complementary', { name: 'inspector' });
-  await cluster.target('machine:cp-1').click({ position: { x: 100, y: 8 } });
+  await cluster.target('machine:cp-1').click({ position: { x: 28, y: 8 } });
   await inspector.getByRole('tab', { name: 'Belief' }).click();
   await expect(inspector.getByRole('rowheader', { name: 'scheduler on cp-1' })).toBeVisible();
   expect(await inspector.innerText()).not.toMatch(/[0-9a-f]{16}/);

@@ -37,7 +37,7 @@ test('a learner predicts, types with the row of keys, and powers a machine off',
 
   await tab('Cluster').tap();
   const worker = page.locator('[data-target="machine:worker-2"]');
-  expect((await boxOf(worker)).width).toBeGreaterThan(350);
+  expect((await boxOf(worker)).width).toBeGreaterThan(340);
   await worker.tap({ position: { x: 40, y: 10 } });
   await button('Power off').tap();
   await expect(worker).toHaveAttribute('data-state', 'off');

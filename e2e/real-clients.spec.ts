@@ -189,7 +189,7 @@ test('a new run gets the gateway, and a run without a gateway says so', async ({
   const watch = shell.kubectl('get', 'pods', '-w');
   await expect(page.getByRole('button', { name: 'Connect kubectl, 1 connected' })).toBeVisible();
   await choose(page, 'New cluster');
-  await page.getByLabel('Workers').fill('1');
+  await page.getByRole('spinbutton', { name: 'Workers' }).fill('1');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await watch;
   await expect.poll(async () => (await shell.kubectl('get', 'nodes', '-o', 'name')).text).toContain('worker-1');

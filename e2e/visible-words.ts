@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 
-/** The words that a reader can see, outside the elements that `except` selects. A word is a run of text without spaces that has a letter. */
-export function visibleWords(page: Page, except = ':not(*)'): Promise<string[]> {
-  return page.evaluate((excluded) => {
+/** The words that a reader can see. A word is a run of text without spaces that has a letter. */
+export function visibleWords(page: Page): Promise<string[]> {
+  return page.evaluate(() => {
     /** At least half of the word's height is inside the window and every ancestor that clips its content. */
     const isInView = (word: DOMRect, parent: Element): boolean => {
       const middle = word.top + word.height / 2;
@@ -21,7 +21,7 @@ export function visibleWords(page: Page, except = ':not(*)'): Promise<string[]> 
     for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
       const parent = text.parentElement;
       const isShown = parent?.checkVisibility({ opacityProperty: true, visibilityProperty: true }) === true;
-      if (parent === null || !isShown || parent.closest(excluded) !== null) continue;
+      if (parent === null || !isShown) continue;
       for (const { 0: word, index } of (text.textContent ?? '').matchAll(/\S+/g)) {
         range.setStart(text, index);
         range.setEnd(text, index + word.length);
@@ -34,5 +34,5 @@ export function visibleWords(page: Page, except = ':not(*)'): Promise<string[]> 
       }
     }
     return words.filter((word) => /\p{L}/u.test(word));
-  }, except);
+  });
 }

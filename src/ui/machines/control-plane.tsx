@@ -37,7 +37,7 @@ export function RowLabels({ layout, view, selected }: { layout: Layout; view: Ma
           data-low={table.rowHeight < 38 || undefined}
           style={boxStyle({ ...table, y: y - table.rowHeight / 2, height: table.rowHeight })}
         >
-          <b>{ROWS[program]?.[0]}</b>
+          <b translate={ROWS[program]?.[0] === program ? 'no' : undefined}>{ROWS[program]?.[0]}</b>
           <Job program={program} machines={machines} selected={selected} quorum={quorum} />
         </div>
       ))}
@@ -118,7 +118,7 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
             (program) =>
               parts[program] && (
                 <button key={program} className={css.part} {...partProps(host, program, parts[program], marks)}>
-                  <span>{PART_NAMES[program]}</span>
+                  <span translate="no">{PART_NAMES[program]}</span>
                 </button>
               ),
           )}

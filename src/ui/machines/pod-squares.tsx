@@ -50,7 +50,7 @@ export function PodSquares({ grid, host, look, held, selected, aimed }: Props): 
     if (pod !== undefined) run.view.getState().select({ kind: 'pod', uid: pod.uid, key: pod.key, host });
   };
   return (
-    <>
+    <div translate="no" className={css.pods}>
       <svg
         className={css.pods}
         tabIndex={0}
@@ -77,7 +77,7 @@ export function PodSquares({ grid, host, look, held, selected, aimed }: Props): 
         })}
       </svg>
       {caption && <Workloads box={caption} pods={pods} host={host} />}
-    </>
+    </div>
   );
 }
 

@@ -32,7 +32,7 @@ interface Props extends Marks {
 export const Site = memo(function Site({ view, box, role, ...marks }: Props): ReactNode {
   return (
     <div className={`nopan ${css.site}`} style={boxStyle(box)} data-site={role} {...machineProps(view, marks)}>
-      <b>
+      <b translate={role === 'laptop' ? 'no' : undefined}>
         <FaultIcons view={view} />
         {SITE_NAMES[role]}
       </b>
