@@ -4,7 +4,7 @@ import { residentsOf } from './residents.ts';
 import type { ProcessState, World } from './world.ts';
 import { shownNames } from './shown-names.ts';
 
-/** Programs and the labels of their chips. */
+/** Programs and their short names. */
 export const COMPONENTS: Readonly<Record<string, string>> = {
   etcd: 'etcd',
   'kube-apiserver': 'apiserver',

@@ -1,6 +1,6 @@
 import type { PodShape } from '../model/pods.ts';
 
-/** One mark on the map, in words: a short one for the legend, a sentence for those who ask. */
+/** One mark on the map, in words: a short one for its label, a sentence for those who ask. */
 export interface PodMarkText {
   readonly word: string;
   readonly means: string;
@@ -34,17 +34,5 @@ export const API_MARKS: Readonly<Record<PodShape, PodMarkText>> = {
 };
 
 export type PodMarks = typeof REAL_MARKS;
-
-/** All shapes, the most alarming first. */
-export const SHAPES: readonly PodShape[] = [
-  'crash',
-  'pull',
-  'unknown',
-  'unready',
-  'terminating',
-  'pending',
-  'done',
-  'running',
-];
 
 export const STAND_IN = 'stand-in';

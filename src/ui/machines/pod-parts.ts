@@ -3,7 +3,7 @@ import type { PodShape } from '../../observe/model/pods.ts';
 /** `app`: the colour of the pod's revision. */
 export type Paint = 'app' | 'fault' | 'faint';
 
-/** One path of a pod's mark. Elements and the canvas draw the same parts. */
+/** One path of a pod's mark. */
 export interface Part {
   readonly d: string;
   readonly fill?: Paint;
@@ -46,11 +46,7 @@ export function partsOf(shape: PodShape, width: number, height: number): readonl
 }
 
 /** Room for the arrow or the tick in front of a pod's name. */
-export const SIGN = 9;
-
-export function hasSign(shape: PodShape): boolean {
-  return shape === 'pull' || shape === 'done';
-}
+const SIGN = 9;
 
 function frame(width: number, height: number, inset: number): string {
   const r = Math.min(4, height / 7);

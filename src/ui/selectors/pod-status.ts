@@ -4,7 +4,7 @@ import type { Pod } from '../../api/types.gen.ts';
 import { reportOf, type PodReport } from '../../observe/diagnosis/pod-report.ts';
 import { samePods, type PodShape, type PodView } from '../../observe/model/pods.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
-import { SHAPES, STAND_IN, type PodMarks } from '../../observe/selectors/pod-marks.ts';
+import type { PodMarks } from '../../observe/selectors/pod-marks.ts';
 import { readAs } from '../../observe/store/stored.ts';
 
 export interface ShownPod extends PodView {
@@ -72,16 +72,6 @@ export function countStatuses(pods: readonly ShownPod[], marks: PodMarks): [stri
     counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   return [...counts];
-}
-
-/** Sums up the Pods that are not simply running, worst first: `Error` if it is true of all, else `2 Error, 1 Pending`. */
-export function statusSummary(pods: readonly ShownPod[], marks: PodMarks): string {
-  const notable = pods
-    .filter(({ shape }) => shape !== 'running')
-    .sort((a, b) => SHAPES.indexOf(a.shape) - SHAPES.indexOf(b.shape));
-  return [...countStatuses(notable, marks), [STAND_IN, pods.filter((pod) => pod.standIn).length] as const]
-    .flatMap(([text, count]) => (count === 0 ? [] : count === pods.length ? text : `${count} ${text}`))
-    .join(', ');
 }
 
 /** Splits `CrashLoopBackOff` at the places where it can be wrapped or cut. */
