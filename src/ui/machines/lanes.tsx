@@ -22,7 +22,10 @@ export const OuterLanes = memo(function OuterLanes({ layout, lanes }: { layout: 
         const middle = isFailing && !isPodNetwork && pointAlong([path], pathLength(path) - 24);
         return (
           <g key={`${from} ${to} ${isFailing}`} data-lane={`${from}>${to}`} data-failing={isFailing || undefined}>
-            <path d={roundedPath(path)} strokeWidth={isFailing || layout.cards.size > 6 ? 2 : width} />
+            <path
+              d={roundedPath(path)}
+              strokeWidth={isFailing || (layout.cards.size > 6 && layout.cards.has(to)) ? 2 : width}
+            />
             {middle && <path className={css.cross} d={cross(middle)} />}
           </g>
         );

@@ -209,7 +209,7 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
 /** The outside, the workers and the control plane, from top to bottom. */
 function uprightAreas(machines: Group, count: number, options: LayoutOptions): Areas {
   const { width, hasPendingPods } = options;
-  const rowHeight = count <= 6 ? 92 : 40;
+  const rowHeight = count <= 6 ? 100 : 40;
   const nodes = { x: 16, y: 140, width: width - 44, height: Math.min(count * rowHeight, 960) };
   const pending = { ...nodes, y: nodes.y + nodes.height + 4, height: hasPendingPods ? 72 : 0 };
   const laptop = { x: 16, y: pending.y + pending.height + 24, width: SITE, height: 36 };
