@@ -50,7 +50,7 @@ function parts(facts: Records): Slide[] {
       lit: spotlight(facts, 'kube-scheduler', 'kube-controller-manager'),
     },
     {
-      text: 'On each node, the kubelet has the container runtime start your programs, and kube-proxy sets up the routes to them.',
+      text: 'On each node, the kubelet tells the runtime to start your programs as containers, and kube-proxy sets up the routes to them.',
       lit: spotlight(facts, 'kubelet', 'containerd', 'kube-proxy'),
     },
   ];
@@ -244,7 +244,7 @@ function result(facts: Records): Slide[] {
   const late = troubled.filter(({ at }) => at > since).length;
   const actors = runningShopPods(facts).map(({ node, uid }) => ({ host: node, pod: uid }));
   const failed = troubled.filter((visit) => outcomeOf(visit) === 'failed').length;
-  const text = `Of ${facts.history.answers.items.length} requests, ${failed} failed and ${troubled.length - failed} were slow, ${late || 'none'} of them after the second power cut. New leaders took over, and nobody directed the repair. Close the tour to break this cluster yourself.`;
+  const text = `Of ${facts.history.answers.items.length} requests, ${failed} failed and ${troubled.length - failed} were slow, ${late || 'none'} of them after the second power cut. Each component chose its own new leader, and nobody directed the repair. Close the tour to break this cluster yourself.`;
   return [{ text, lit: { actors } }];
 }
 
@@ -264,7 +264,7 @@ export const STOPS: readonly Stop[] = [
     once(
       ({ isReady, silence }) => isReady && silence > 32 * SECOND,
       'heartbeats',
-      'The only sign is that the kubelet’s heartbeats have stopped. The API still says Running, so the Service keeps sending requests to the dead Pod.',
+      'The only sign is that the kubelet’s heartbeats have stopped. The API still says Running and Ready, so the Service keeps sending requests to the dead Pod.',
     ),
   ),
   stop(
@@ -277,7 +277,7 @@ export const STOPS: readonly Stop[] = [
     once(
       ({ taint }) => taint !== undefined && taint.age > taint.tolerated * 0.6,
       'taint',
-      `The node also gets a taint that evicts its Pods after a wait, in case it comes back. Our manifest allows ${TOLERATION_SECONDS} seconds, and the default is five minutes.`,
+      `The node also gets a taint that evicts Pods. It might come back, so our manifest tolerates the taint for ${TOLERATION_SECONDS} seconds. The default is five minutes.`,
     ),
     once(
       ({ pods }, facts) => pods.filter(({ isEndpoint }) => isEndpoint).length === REPLICAS && hasCalmed(facts),
