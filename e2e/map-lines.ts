@@ -1,9 +1,11 @@
 import type { Page } from '@playwright/test';
 
-/** The texts of the map that a wire, a lane or a journey's arrow runs across. */
+/** The texts of the map that a wire, a lane, a packet or a journey's arrow runs across. */
 export function crossedLabels(page: Page): Promise<string[]> {
   return page.getByRole('main').evaluate((map) => {
-    const lines = map.querySelectorAll<SVGPathElement>('[data-wire], [data-lane] path, [data-cut], [data-hop] > path');
+    const lines = map.querySelectorAll<SVGPathElement>(
+      '[data-wire], [data-lane] path, [data-cut], [data-packets] path, [data-hop] > path',
+    );
     const points = [...lines].flatMap((line) => {
       const matrix = line.getScreenCTM() ?? undefined;
       return Array.from({ length: line.getTotalLength() / 3 }, (_, i) =>

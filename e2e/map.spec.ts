@@ -166,10 +166,15 @@ test('a rollout shows two colours and its trouble in words, and the next selecti
   await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
 });
 
-test('a switch shows all traffic', async () => {
+test('a switch shows all traffic, and no packet covers text', async () => {
   const dots = map().locator('[data-packets] [d^=M]');
   await page.getByLabel('All traffic').check();
-  await expect(dots.first()).toBeAttached();
+  await page.locator('.xterm:visible').click();
+  await page.keyboard.type('kubectl get --raw /version\n');
+  for (let sample = 0; sample < 60; sample++) {
+    await expect(dots.first()).toBeAttached();
+    expect(await crossedLabels(page)).toEqual([]);
+  }
   await page.getByLabel('All traffic').uncheck();
   await expect(dots).toHaveCount(0);
 });
