@@ -237,9 +237,14 @@ test('a request to worker-1 that ends on worker-2 is drawn through worker-1', as
   await expect
     .poll(() => lanes.evaluateAll((all) => all.map((lane) => lane.getAttribute('data-lane'))))
     .toEqual(['internet>worker-1', 'worker-1>worker-2']);
-  await expect(map().getByRole('group', { name: 'requests' })).toHaveText('100% served');
+  const requests = map().getByRole('group', { name: 'requests' });
+  await expect(requests).toHaveText('100% served');
+  await expect(requests).toHaveAttribute('title', 'The last ten seconds');
   expect(await crossedLabels(page)).toEqual([]);
   await page.getByRole('list', { name: 'recurring requests' }).getByRole('button', { name: 'Stop' }).click();
+  await passTime(page, 15);
+  await resumeRun(page);
+  await expect(requests).toHaveAttribute('title', 'All requests so far');
 });
 
 test('a dragged Pod leaves its machine in place, and offers what does work', async () => {

@@ -54,10 +54,12 @@ const totalOf = ({ served, slow, failed }: VisitCounts): number => served + slow
 function readVisits({ model: { world, history } }: TraceState) {
   const all = [...world.visits.values()].reduce(add, NO_VISITS);
   const recent = [...world.visits.keys()].map((url) => recentCounts(world, url)).reduce(add, NO_VISITS);
-  const counts = totalOf(recent) > 0 ? recent : all;
+  const isRecent = totalOf(recent) > 0;
+  const counts = isRecent ? recent : all;
   const { slow, failed } = counts;
   return {
     percent: totalOf(counts) === 0 ? undefined : Math.floor((100 * counts.served) / totalOf(counts)),
+    period: isRecent ? 'The last ten seconds' : 'All requests so far',
     slow,
     failed,
     failedEarlier: failed === 0 ? all.failed : 0,
@@ -67,12 +69,12 @@ function readVisits({ model: { world, history } }: TraceState) {
 
 function Visits(): ReactNode {
   const read = useMemo(() => stable(readVisits), []);
-  const { percent, slow, failed, failedEarlier, last } = useDerived(read, []);
+  const { percent, period, slow, failed, failedEarlier, last } = useDerived(read, []);
   if (percent === undefined) return <small>none yet</small>;
   const result = failed > 0 ? 'failed' : slow > 0 ? 'slow' : 'served';
   const bad = [failed > 0 && `${thousands(failed)} failed`, slow > 0 && `${thousands(slow)} slow`].filter(Boolean);
   return (
-    <div className={css.visits} role="group" aria-label="requests" data-result={result} title="The last ten seconds">
+    <div className={css.visits} role="group" aria-label="requests" data-result={result} title={period}>
       <strong>{percent}%</strong> <small>{slow > 0 ? 'served on time' : 'served'}</small>
       <span aria-hidden="true">
         {last.map((outcome, i) => (
