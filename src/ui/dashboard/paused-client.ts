@@ -24,7 +24,9 @@ export function answeredInPause(
       await new Promise((resolve) => setTimeout(resolve, DELIVERY));
       const session = sessionOf();
       const status = await session?.status();
-      if (session === undefined || status === undefined || status.running || awaited.size === 0) return;
+      if (session === undefined || status === undefined || awaited.size === 0) return;
+      // A paused run also counts as running while it takes an input, and the user may pause before the answer.
+      if (status.running) continue;
       // An input moves a paused run by a microsecond.
       if (Math.abs(status.now - pause.reached) > STEP) pause = { from: status.now, reached: status.now };
       if (status.now - pause.from >= MAX_MOVE) return;
