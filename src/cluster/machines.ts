@@ -54,7 +54,7 @@ export function machinesOf(topology: Topology): Machines {
     ...(topology.etcd === 'external' ? etcdMachines(topology).map((machine) => etcdHost(machine, topology)) : []),
     ...controlPlanes.map((machine, index) => {
       const host = controlPlaneHost(machine, topology);
-      return index === 0 ? withAddons(host) : host;
+      return index === 0 && !topology.bare ? withAddons(host) : host;
     }),
     {
       name: 'balancer',
@@ -106,13 +106,21 @@ export function machinesOf(topology: Topology): Machines {
   ];
   const outside = 5 * MILLISECOND;
   return {
-    hosts: hosts.map((host) => connected(host, topology)),
+    hosts: hosts.map((host) => connected(topology.bare ? unconfigured(host) : host, topology)),
     defaultLatency: MILLISECOND / 2,
     latencies: [
       { between: ['internet', '*'], latency: outside },
       { between: ['registry', '*'], latency: outside },
     ],
   };
+}
+
+/** A machine without the files that kubeadm writes. */
+function unconfigured(host: HostSpec): HostSpec {
+  const files = Object.entries(host.files ?? {}).filter(
+    ([path]) => !/^\/(etc\/kubernetes|var\/lib\/kubelet)\//.test(path),
+  );
+  return { ...host, files: Object.fromEntries(files) };
 }
 
 /** The cloud's records of the machines that exist from the start. */
@@ -130,7 +138,7 @@ function instanceFiles(topology: Topology): Record<string, string> {
 function connected(host: HostSpec, topology: Topology): HostSpec {
   const resolver = {
     '/etc/hostname': `${host.name}\n`,
-    '/etc/hosts': `127.0.0.1\tlocalhost\n${host.ip}\t${host.name}\n${neighbours(host, topology)}`,
+    '/etc/hosts': `127.0.0.1\tlocalhost\n${host.ip}\t${host.name}\n${neighbours(host, topology)}${topology.bare ? `${balancerIp}\tk8s-api\n` : ''}`,
     '/etc/resolv.conf': `nameserver ${Internet.ip}\n`,
   };
   const files = hasNetworkAgent(topology) ? resolver : { ...resolver, ...CNI_TEMPLATE };

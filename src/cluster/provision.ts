@@ -1,6 +1,6 @@
 import { CLOUD_CONFIG, cloudConfigText, MACHINE_TEMPLATE } from '../api/protocols/cloud.ts';
 import type { GatewayPki } from '../api/protocols/page-gateway.ts';
-import { ClusterDefaults } from '../api/ports.ts';
+import { ClusterDefaults, Ports } from '../api/ports.ts';
 import { publicCertificate } from '../lib/x509/public-authority.ts';
 import { kubeConfigText } from '../client/kube-config.ts';
 import { SITES_PAIR, siteNames } from '../infrastructure/internet/websites.ts';
@@ -59,13 +59,20 @@ export function provision(topology: Topology, seed: number, epoch: Micros, more:
     [`${KUBERNETES}/admin.conf`]: admin,
     [CLOUD_CONFIG]: cloudConfig,
   };
+  const controllerManager = configOf(ca, client('system:kube-controller-manager'));
+  const scheduler = configOf(ca, client('system:kube-scheduler'));
   const filesOf = (host: HostSpec): Files => {
+    if (topology.bare && host.role !== 'internet')
+      return ['cloud', 'laptop', 'control-plane'].includes(host.role) ? { [CLOUD_CONFIG]: cloudConfig } : {};
+    const server = topology.wiring === 'local' ? `https://${host.ip}:${Ports.apiserver}` : SERVER;
     switch (host.role) {
       case 'control-plane':
         return {
           ...controlPlane,
           ...uploads,
-          ...kubeletFiles(ca, host.name),
+          [`${KUBERNETES}/controller-manager.conf`]: controllerManager.replace(SERVER, server),
+          [`${KUBERNETES}/scheduler.conf`]: scheduler.replace(SERVER, server),
+          ...kubeletFiles(ca, host.name, server),
           ...pairFiles(`${PKI}/apiserver`, certify(ca, apiserver(host))),
           ...(topology.etcd === 'stacked' ? memberFiles(etcd, host) : {}),
         };
@@ -126,8 +133,6 @@ function controlPlaneFiles(ca: Authority, secret: string, epoch: Micros): Files 
     [`${PKI}/sa.key`]: accounts.private,
     [`${PKI}/sa.pub`]: accounts.public,
     [`${KUBERNETES}/super-admin.conf`]: configOf(ca, client('kubernetes-super-admin', 'system:masters')),
-    [`${KUBERNETES}/controller-manager.conf`]: configOf(ca, client('system:kube-controller-manager')),
-    [`${KUBERNETES}/scheduler.conf`]: configOf(ca, client('system:kube-scheduler')),
     [`${KUBERNETES}/cloud-controller-manager.conf`]: configOf(ca, CLOUD_MANAGER),
   };
 }
@@ -150,12 +155,12 @@ function newMachine(topology: Topology, ca: Authority, token: string): HostSpec 
   return { ...host, files: { ...NODE_FILES, ...host.files, [`${PKI}/ca.crt`]: authority, [config]: text } };
 }
 
-function kubeletFiles(ca: Authority, node: string): Files {
+function kubeletFiles(ca: Authority, node: string, server = SERVER): Files {
   const user = `system:node:${node}`;
   const { certificate, key } = certify(ca, client(user, 'system:nodes'));
   const authority = ca.certificate;
   return {
-    [`${KUBERNETES}/kubelet.conf`]: kubeConfigText({ server: SERVER, authority, user, credentials: KUBELET_PAIR }),
+    [`${KUBERNETES}/kubelet.conf`]: kubeConfigText({ server, authority, user, credentials: KUBELET_PAIR }),
     [KUBELET_PAIR]: certificate + key,
   };
 }

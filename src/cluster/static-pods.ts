@@ -50,6 +50,8 @@ export interface Component {
     readonly port: number;
     readonly liveness: string;
     readonly readiness?: string;
+    /** Default: the liveness path. */
+    readonly startup?: string;
     /** Default: 127.0.0.1. */
     readonly host?: string;
     /** Default: HTTPS. */
@@ -74,7 +76,12 @@ function etcd(machine: Machine, topology: Topology): Component {
     annotations: {
       'kubeadm.kubernetes.io/etcd.advertise-client-urls': `https://${machine.ip}:${Ports.etcdClient}`,
     },
-    probes: { port: ETCD_METRICS, liveness: '/livez', scheme: 'HTTP' },
+    probes: {
+      port: ETCD_METRICS,
+      liveness: '/livez',
+      scheme: 'HTTP',
+      ...(topology.wiring === 'local' && { readiness: '/readyz', startup: '/readyz' }),
+    },
   };
 }
 
@@ -105,6 +112,7 @@ export function etcdFlags(machine: Machine, topology: Topology): readonly string
 
 /** Lists the machine's own member first, if it has one. */
 function etcdServers(machine: Machine, topology: Topology): string {
+  if (topology.wiring === 'local' && topology.etcd === 'stacked') return `https://127.0.0.1:${Ports.etcdClient}`;
   const members = etcdMachines(topology);
   const near = members.filter((member) => member.name === machine.name);
   const others = members.filter((member) => member.name !== machine.name);
@@ -199,7 +207,7 @@ function scheduler(topology: Topology): Component {
     ],
     cpu: '100m',
     files: [['kubeconfig', SCHEDULER]],
-    probes: { port: Ports.scheduler, liveness: '/livez' },
+    probes: { port: Ports.scheduler, liveness: '/livez', ...(topology.wiring === 'local' && { readiness: '/readyz' }) },
   };
 }
 
@@ -258,7 +266,7 @@ function manifest({ component, image, flags, cpu, memory, probes, files, annotat
             : { ports: [{ containerPort: probes.port, name: 'probe-port', protocol: 'TCP' }] }),
           ...(probes?.readiness === undefined ? {} : { readinessProbe: probe(probes.readiness, 3) }),
           resources: { requests: { cpu, ...(memory === undefined ? {} : { memory }) } },
-          ...(probes === undefined ? {} : { startupProbe: probe(probes.liveness, 24, 10) }),
+          ...(probes === undefined ? {} : { startupProbe: probe(probes.startup ?? probes.liveness, 24, 10) }),
           volumeMounts: files.map(([name, mountPath]) => ({
             mountPath,
             name,

@@ -24,6 +24,13 @@ export interface Topology {
    * type LoadBalancer stay without an address.
    */
   readonly cloud: boolean;
+  /** True: the machines have containerd, a kubelet and kubeadm, but no cluster until the user builds one. */
+  readonly bare: boolean;
+  /**
+   * Local, as with kubeadm: a control plane machine's components use its own API server, which uses its own etcd member. Shared: they use
+   * the load balancer and all members, as in runs stored before version 0.7.
+   */
+  readonly wiring: 'local' | 'shared';
   /** Number of zones. The machines take turns in them. */
   readonly zones: number;
   /** Adds a machine for clients from outside the run (cli/gateway). */
@@ -46,6 +53,8 @@ export const defaultTopology: Topology = {
   etcd: 'stacked',
   etcdMembers: 3,
   cloud: false,
+  bare: false,
+  wiring: 'local',
   zones: 1,
   door: false,
   secret: '',
@@ -72,6 +81,9 @@ export function parseTopology(value: JsonObject): Topology {
   const etcd = value['etcd'] ?? defaultTopology.etcd;
   if (etcd !== 'stacked' && etcd !== 'external')
     throw new Error(`etcd must be stacked or external: got ${JSON.stringify(etcd)}`);
+  const wiring = value['wiring'] ?? defaultTopology.wiring;
+  if (wiring !== 'local' && wiring !== 'shared')
+    throw new Error(`wiring must be local or shared: got ${JSON.stringify(wiring)}`);
   const secret = value['secret'] ?? '';
   if (typeof secret !== 'string' || !/^([0-9a-f]{64})?$/.test(secret))
     throw new Error('secret must be 64 hexadecimal digits');
@@ -84,6 +96,8 @@ export function parseTopology(value: JsonObject): Topology {
     etcd,
     etcdMembers: oneOfNumbers(value, 'etcdMembers'),
     cloud: booleanOr(value, 'cloud'),
+    bare: booleanOr(value, 'bare'),
+    wiring,
     zones: oneOfNumbers(value, 'zones'),
     door: booleanOr(value, 'door'),
     secret,
@@ -106,7 +120,7 @@ function oneOfNumbers(value: JsonObject, name: 'controlPlanes' | 'etcdMembers' |
   return number;
 }
 
-function booleanOr(value: JsonObject, name: 'controlPlaneNodes' | 'cloud' | 'door'): boolean {
+function booleanOr(value: JsonObject, name: 'controlPlaneNodes' | 'cloud' | 'bare' | 'door'): boolean {
   const given = value[name] ?? defaultTopology[name];
   if (typeof given !== 'boolean') throw new Error(`${name} must be true or false`);
   return given;
