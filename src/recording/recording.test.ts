@@ -14,7 +14,7 @@ const good: Recording = {
   epoch: 0,
   until: 5,
   hash: 'abc123',
-  topology: { controlPlanes: 3, workers: 3 },
+  topology: { controlPlanes: 3, workers: 3, wiring: 'local' },
   inputs: [{ at: 1, kind: 'fault', command: 'power-off worker-2' }],
 };
 
@@ -45,6 +45,12 @@ describe('a recording', () => {
     expect(parseRecording(JSON.stringify(good))).toEqual(good);
   });
 
+  it('without a wiring has the shared one in every branch, and keeps it when saved again', () => {
+    const old = parseRecording({ ...family('A', other('B')), topology: {} });
+    const { branches } = branchesOf(parseRecording(JSON.stringify(old)));
+    expect(branches.map(({ recording }) => recording.topology)).toEqual([{ wiring: 'shared' }, { wiring: 'shared' }]);
+  });
+
   it.each([
     ['{"format":', 'it is not JSON'],
     [' \n', 'it is empty'],
@@ -53,6 +59,7 @@ describe('a recording', () => {
     [{ ...good, seed: 'x' }, '"seed" is not a whole number'],
     [{ ...good, hash: '<script>' }, '"hash" is not hexadecimal'],
     [{ ...good, topology: { controlPlanes: 2 } }, 'controlPlanes must be one of'],
+    [{ ...good, topology: { wiring: 'mesh' } }, 'wiring must be local or shared'],
     [{ ...good, inputs: [{ at: 1, kind: 'eval', text: '1' }] }, 'input 1 is of an unknown kind'],
     [{ ...good, inputs: [{ at: 1, kind: 'fault' }] }, 'input 1 lacks "command"'],
     [{ ...good, build: 'x' }, '"build" is not hexadecimal'],

@@ -31,7 +31,8 @@ export function parseRecording(value: unknown): Recording {
     ...(title === undefined || title === null ? {} : { title: shortText(title, 'title', MAX_TITLE_LENGTH) }),
     seed: wholeNumber(given['seed'], 'seed'),
     epoch: wholeNumber(given['epoch'], 'epoch'),
-    topology,
+    // Versions before 0.7 had only the shared wiring, and didn't record it.
+    topology: { ...topology, wiring: topology['wiring'] ?? 'shared' },
     ...parseBranches(given, parseTimeline),
     ...(moment === undefined ? {} : { moment: Math.min(wholeNumber(moment, 'moment'), timeline.until) }),
     ...(view === undefined ? {} : { view }),
