@@ -401,6 +401,7 @@ export type TraceNote =
       /** Common name of the server's certificate. */
       readonly certificate?: string;
     }
+  | KubeadmWaitNote
   | LookupNote
   | PodStepNote
   | RouteNote
@@ -443,6 +444,28 @@ export interface LookupNote {
 
 /** Identifies an encrypted value, whose last bytes are as good as random. */
 export const endingOf = (encrypted: string): string => encrypted.slice(-16);
+
+/** A component's name stands for its health check, `api` for a call that kubeadm retries, and `node` for the registration of its Node. */
+export type KubeadmWaitTarget =
+  | 'kubelet'
+  | 'kube-apiserver'
+  | 'kube-controller-manager'
+  | 'kube-scheduler'
+  | 'api'
+  | 'node'
+  | 'cluster-info'
+  | 'token-signature'
+  | 'tls-bootstrap'
+  | 'etcd';
+
+/** kubeadm is waiting silently. A wait ends with success, its timeout or an interrupt. */
+export interface KubeadmWaitNote {
+  readonly type: 'kubeadm.wait';
+  readonly state: 'waiting' | 'ended';
+  readonly target: KubeadmWaitTarget;
+  readonly address: string;
+  readonly timeout: Micros;
+}
 
 /** A kubelet has begun a step for a Pod. Capitalized steps are CRI calls, and one that fails is noted again with its error. */
 export interface PodStepNote {
