@@ -4,9 +4,12 @@ import { createInformers } from '../../client/informers.ts';
 import { logText } from '../../client/klog.ts';
 import { Nodes } from '../../client/resources.ts';
 import { MINUTE, SECOND, type Env, type IpRoute, type Program } from '../../sim/env.ts';
+import { firstReachable } from './api-address.ts';
 import { writeConfig } from './cni-config.ts';
 import { masquerading } from './masquerade.ts';
 import { enforcePolicies } from './policy-agent.ts';
+
+type Variables = Readonly<Record<string, string>>;
 
 const ROUTES_EVERY = 10 * SECOND;
 const RULES_EVERY = MINUTE;
@@ -17,11 +20,20 @@ const RULES_EVERY = MINUTE;
  * a new cluster is ready sooner.
  */
 export const kindnet: Program = (env) => {
-  const variables = env.args['env'] as Readonly<Record<string, string>> | undefined;
-  const { HOST_IP: hostIp = env.ip, POD_SUBNET: podSubnet = '', CONTROL_PLANE_ENDPOINT: endpoint } = variables ?? {};
+  const variables = (env.args['env'] ?? {}) as Variables;
+  const service = `${variables['KUBERNETES_SERVICE_HOST']}:${variables['KUBERNETES_SERVICE_PORT']}`;
+  // The control plane endpoint comes first, because the Service only works once kube-proxy is running.
+  const endpoint = variables['CONTROL_PLANE_ENDPOINT'] || service;
+  const isIpAddress = /^[\d.:]+$/.test(endpoint);
+  if (isIpAddress) run(env, variables, endpoint);
+  else env.spawn(async () => run(env, variables, await firstReachable(env, [endpoint, service])));
+};
+
+function run(env: Env, variables: Variables, endpoint: string): void {
+  const { HOST_IP: hostIp = env.ip, POD_SUBNET: podSubnet = '' } = variables;
   const log = (source: string, text: string): void => logText(env, 'I', source, text);
   const client = inClusterClient(env, { userAgent: 'kindnetd' }, endpoint);
-  log('main.go:109', `connected to apiserver: https://${endpoint ?? ''}`);
+  log('main.go:109', `connected to apiserver: https://${endpoint}`);
   log('main.go:139', `hostIP = ${hostIp}\npodIP = ${env.ip}`);
   log('main.go:148', 'setting mtu 1500 for CNI ');
   log('main.go:178', 'kindnetd IP family: "ipv4"');
@@ -41,8 +53,9 @@ export const kindnet: Program = (env) => {
   const handled = new Map<string, string>();
   const handle = (node: Node): void => {
     const [ip = '', cidr = ''] = [internalIp(node), node.spec.podCIDR];
-    if (ip === '' || cidr === '' || handled.get(node.metadata.name) === `${ip} ${cidr}`) return;
+    if (ip === '' || handled.get(node.metadata.name) === `${ip} ${cidr}`) return;
     handled.set(node.metadata.name, `${ip} ${cidr}`);
+    if (cidr === '') return env.print(`Node ${node.metadata.name} has no CIDR, ignoring\n`);
     log('main.go:297', `Handling node with IPs: map[${ip}:{}]`);
     if (ip !== hostIp) {
       log('main.go:324', `Node ${node.metadata.name} has CIDR [${cidr}] `);
@@ -62,7 +75,7 @@ export const kindnet: Program = (env) => {
     env.after(ROUTES_EVERY, keepRoutes);
   });
   enforcePolicies(env, informers, env.host);
-};
+}
 
 function internalIp(node: Node): string | undefined {
   return node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;

@@ -1,3 +1,5 @@
+import { ClusterDefaults, Ports } from '../../../api/ports.ts';
+import { emitYaml } from '../../../lib/yaml/index.ts';
 import { brokenYaml } from './broken.ts';
 import { clusterAutoscalerYaml } from './cluster-autoscaler.ts';
 import { controllerFiles } from './controllers.ts';
@@ -8,10 +10,16 @@ import { gatewayApiFiles } from './gateway-api/index.ts';
 import { guestbookYaml } from './guestbook.ts';
 import { imageYaml } from './image.ts';
 import { ingressNginxYaml } from './ingress-nginx.ts';
+import { kindnetObjects } from './kindnet.ts';
 import { monitoringYaml } from './monitoring.ts';
 import { redisYaml } from './redis.ts';
 import { webYaml } from './web.ts';
 import { webhookYaml } from './webhook.ts';
+
+const kindnetYaml = `# A Pod network that also enforces NetworkPolicies. POD_SUBNET must match kubeadm's --pod-network-cidr.
+${kindnetObjects(ClusterDefaults.podCidr, `k8s-api:${Ports.apiserver}`)
+  .map((object) => emitYaml(object))
+  .join('---\n')}`;
 
 /** Manifests and an image's description that the laptop has in its home directory, by file name. */
 export const samples: Readonly<Record<string, string>> = {
@@ -26,6 +34,7 @@ export const samples: Readonly<Record<string, string>> = {
   'image.yaml': imageYaml,
   'ingress-nginx.yaml': ingressNginxYaml('baremetal'),
   'ingress-nginx-cloud.yaml': ingressNginxYaml('cloud'),
+  'kindnet.yaml': kindnetYaml,
   'monitoring.yaml': monitoringYaml,
   'redis.yaml': redisYaml,
   'web.yaml': webYaml,
