@@ -220,6 +220,8 @@ export function lossText({ where: [from, to], why, table }: Pick<Loss, 'where' |
   switch (why) {
     case 'conntrack':
       return `The conntrack table on ${to} is full${table ? ` (nf_conntrack_max is ${table.max})` : ''}, so the kernel drops new connections.`;
+    case 'forwarding':
+      return `Timed out: IP forwarding is off on ${from} (net.ipv4.ip_forward is 0).`;
     case 'down':
       return deadText(to);
     case 'cut':

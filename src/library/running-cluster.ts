@@ -51,7 +51,7 @@ export class RunningCluster implements Cluster {
 
   static async boot(options: ClusterOptions): Promise<RunningCluster> {
     const cluster = new RunningCluster(options);
-    if (!(await cluster.#simulation.boot())) throw new Error('not every node became Ready');
+    if (options.bare !== true && !(await cluster.#simulation.boot())) throw new Error('not every node became Ready');
     await cluster.#simulation.runFor(SETTLE_TIME);
     return cluster;
   }
@@ -63,6 +63,7 @@ export class RunningCluster implements Cluster {
     workers = 3,
     zones = 1,
     cloud = false,
+    bare = false,
     ...rest
   }: ClusterOptions) {
     const [unknown] = Object.keys(rest);
@@ -72,7 +73,7 @@ export class RunningCluster implements Cluster {
     if (startTime !== undefined && !(startTime instanceof Date && startTime.getTime() >= 0))
       throw new Error('startTime must be a valid Date in 1970 or later');
     const epoch = startTime === undefined ? DEFAULT_EPOCH : startTime.getTime() * MILLISECOND;
-    const topology = parseTopology({ controlPlanes, workers, zones, cloud, door: true, secret: newSecret() });
+    const topology = parseTopology({ controlPlanes, workers, zones, cloud, bare, door: true, secret: newSecret() });
     const placement = tapOutput(createInThread(programs), GatewayHost.program, (text) => this.#gateway?.hear(text));
     const onTrace = (events: readonly TraceEvent[]): void => {
       this.#observer.see(events);
@@ -152,6 +153,10 @@ export class RunningCluster implements Cluster {
   }
 
   async #openGateway(port: number): Promise<Kubeconfig> {
+    if (this.#simulation.topology.bare)
+      throw new Error(
+        "serve needs a ready-made cluster, because the CA that kubeadm creates doesn't trust the gateway's clients",
+      );
     const gateway = new GatewayServer({
       send: (input) =>
         void this.#simulation.input({ kind: 'text', process: GatewayHost.process, text: gatewayInputText(input) }),

@@ -12,6 +12,8 @@ export interface ClusterOptions {
   readonly zones?: number;
   /** Adds a cloud controller manager, so that Services get load balancers. Default: false. */
   readonly cloud?: boolean;
+  /** Starts machines with kubeadm but no cluster, which you then create with `type`. Default: false. */
+  readonly bare?: boolean;
   /** Without real clients, the same seed and the same calls give the same events. Default: 1. */
   readonly seed?: number;
   /** The cluster's clock at power-on. Default: 2026-01-01T00:00:00Z. */
@@ -47,7 +49,7 @@ export interface Cluster {
    * Resolves to the virtual milliseconds that have passed.
    */
   runUntil(condition: string | (() => boolean | Promise<boolean>), options?: TimeoutOptions): Promise<number>;
-  /** Opens the API on 127.0.0.1 for real clients. From now on, virtual time passes between calls, as fast as real time. */
+  /** Opens the API on 127.0.0.1 for real clients. From now on, virtual time passes between calls, as fast as real time. Rejects with `bare`. */
   serve(options?: { readonly port?: number }): Promise<Kubeconfig>;
   /** Resolves to the run so far as the text of a `.kubarium.json` file, for `replay`, the command and the page. */
   save(): Promise<string>;

@@ -3,10 +3,23 @@ import { ClusterDefaults } from '../api/ports.ts';
 import type { Command, CommandTable, Task } from '../unix/task.ts';
 import { checked } from '../unix/commands/usage/checked.ts';
 import { refuse } from '../unix/commands/refuse.ts';
+import { gpg, REPOSITORY, updateSources } from './package-sources.ts';
 
 const VERSION = `${ClusterDefaults.kubernetesVersion.slice(1)}-1.1`;
-const SERIES = ClusterDefaults.kubernetesVersion.replace(/\.\d+$/, '');
 const PACKAGES = ['kubeadm', 'kubectl', 'kubelet'];
+/** With the prerequisites that installation guides name. */
+const INSTALLED = new Map([
+  ...[...PACKAGES, 'cri-tools'].map((name) => [name, VERSION] as const),
+  ['apt-transport-https', '3.0.3'],
+  ['ca-certificates', '20250419'],
+  ['conntrack', '1:1.4.8-2'],
+  ['containerd', '2.1.5-1'],
+  ['containerd.io', '2.1.5-1'],
+  ['curl', '8.14.1-2'],
+  ['gnupg', '2.4.7-21'],
+  ['gpg', '2.4.7-21'],
+  ['kubernetes-cni', '1.8.0-1.1'],
+]);
 const HOLDS = '/var/lib/dpkg/holds';
 
 const fail = async (task: Task, text: string): Promise<number> => {
@@ -24,22 +37,22 @@ async function lack(task: Task, text: string): Promise<number> {
 const apt: Command = async (task) => {
   const [verb = '', ...wanted] = task.argv.slice(1).filter((word) => !word.startsWith('-'));
   if (verb === 'update') {
-    await task.print(
-      `Hit:1 http://deb.debian.org/debian trixie InRelease\nHit:2 https://pkgs.k8s.io/core:/stable:/${SERIES}/deb  InRelease\nReading package lists... Done\n`,
-    );
-    return 0;
+    let code = 0;
+    for (const error of await updateSources(task)) code = await fail(task, error);
+    return code;
   }
   if (verb !== 'install' && verb !== 'upgrade') return fail(task, `Invalid operation ${verb}`);
   await task.print(
     'Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n',
   );
   for (const word of wanted) {
-    const [name = '', version = VERSION] = word.split('=');
-    if (!PACKAGES.includes(name)) return lack(task, `Unable to locate package ${name}`);
+    const [name = '', version = '*'] = word.split('=');
+    const installed = INSTALLED.get(name);
+    if (installed === undefined) return lack(task, `Unable to locate package ${name}`);
     const [start = ''] = version.split('*');
-    if (!VERSION.startsWith(start) || (!version.includes('*') && version !== VERSION))
+    if (!installed.startsWith(start) || (!version.includes('*') && version !== installed))
       return lack(task, `Version '${version}' for '${name}' was not found`);
-    await task.print(`${name} is already the newest version (${VERSION}).\n`);
+    await task.print(`${name} is already the newest version (${installed}).\n`);
   }
   await task.print('Summary:\n  Upgrading: 0, Installing: 0, Removing: 0, Not Upgrading: 0\n');
   return 0;
@@ -47,7 +60,7 @@ const apt: Command = async (task) => {
 
 const aptCache: Command = async (task) => {
   const [verb, ...names] = task.argv.slice(1);
-  const source = `https://pkgs.k8s.io/core:/stable:/${SERIES}/deb  Packages`;
+  const source = `${REPOSITORY}  Packages`;
   for (const name of names.filter((each) => PACKAGES.includes(each)))
     await task.print(
       verb === 'madison'
@@ -65,7 +78,7 @@ const aptMark: Command = async (task) => {
   const held = new Set((disk.read(HOLDS) ?? '').split('\n').filter((name) => name !== ''));
   if (verb === 'showhold') await task.print([...held].map((name) => `${name}\n`).join(''));
   for (const name of names) {
-    if (!PACKAGES.includes(name)) return fail(task, `Unable to locate package ${name}`);
+    if (!INSTALLED.has(name)) return fail(task, `Unable to locate package ${name}`);
     const holds = verb === 'hold';
     if (held.has(name) === holds) await task.print(`${name} was already ${holds ? 'set on hold' : 'not on hold'}.\n`);
     else await task.print(holds ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
@@ -88,4 +101,5 @@ export const PACKAGE_COMMANDS: CommandTable = {
   'apt-cache': checked('apt-cache', aptCache),
   'apt-get': checked('apt-get', apt),
   'apt-mark': checked('apt-mark', aptMark),
+  gpg,
 };

@@ -18,6 +18,7 @@ import { FileSystem } from '../unix/file-system.ts';
 import {
   Channels,
   MACHINE_SHELL,
+  quoted,
   RUN_PATH,
   type Editor,
   type Outcome,
@@ -26,14 +27,17 @@ import {
 import { ownProgram } from '../unix/own-program.ts';
 import { PacedOutput, STREAM_BURST } from '../unix/paced-output.ts';
 import { Pipe, type Sink } from '../unix/pipe.ts';
+import type { Shell } from '../unix/shell/interpreter.ts';
 import { sh } from '../unix/shell/late.ts';
 import { runTask, Task, type Command, type CommandTable, type ContainerContext } from '../unix/task.ts';
+import { configureAtBoot } from './boot.ts';
 import { MACHINE_PROCESS_COMMANDS } from './machine-processes.ts';
 import { SHUTDOWN_COMMANDS } from './shutdown.ts';
 import { checked } from '../unix/commands/usage/checked.ts';
 
 /** Runs the operator's command lines on its machine, one at a time. */
 export const sshd: Program = (env) => {
+  configureAtBoot(env);
   const handle = (exchange: Exchange): void => {
     if (exchange.request.path !== RUN_PATH) return exchange.respond(404, 'not found');
     const command = commandOf(exchange.request.body);
@@ -48,11 +52,12 @@ function commandOf(body: string): RunRequest | undefined {
   try {
     const request: unknown = JSON.parse(body);
     if (!isObject(request) || typeof request['command'] !== 'string') return undefined;
-    const { command, input, cwd } = request;
+    const { command, input, cwd, profile } = request;
     return {
       command,
       ...(input === 'pipe' || input === 'terminal' ? { input } : {}),
       ...(typeof cwd === 'string' && cwd !== '' ? { cwd } : {}),
+      ...(typeof profile === 'string' ? { profile } : {}),
     };
   } catch {
     return undefined;
@@ -103,14 +108,28 @@ function run(env: Env, exchange: Exchange, request: RunRequest): void {
     if (readsFiles(request)) await refreshed(env);
     const { Shell } = await env.load(() => import('../unix/shell/interpreter.ts'));
     const shell = new Shell(task, '-bash', []);
-    const code = await runTask(task, () => shell.runScript(request.command));
+    const code = await runTask(task, async () => {
+      if (request.profile) await shell.runScript(request.profile);
+      return shell.runScript(request.command);
+    });
     if (gone) return;
-    const outcome: Outcome = { code, cwd: shell.task.cwd };
+    const profile = request.profile === undefined ? undefined : profileOf(shell);
+    const outcome: Outcome = { code, cwd: shell.task.cwd, profile };
     output.afterwards(() => {
       stream.send(JSON.stringify(outcome), Channels.outcome);
       stream.end();
     });
   });
+}
+
+function profileOf({ variables, exported, aliases }: Shell): string {
+  return [
+    ...VARIABLES.filter(([name]) => !variables.has(name)).map(([name]) => `unset ${name}`),
+    ...[...variables]
+      .filter(([name]) => /^[a-z_]\w*$/i.test(name))
+      .map(([name, value]) => `${exported.has(name) ? 'export ' : ''}${name}=${quoted(value)}`),
+    ...[...aliases].map(([name, value]) => `alias ${quoted(`${name}=${value}`)}`),
+  ].join('\n');
 }
 
 /** The commands that open the caller's editor, here or on a further machine. */
@@ -230,13 +249,15 @@ const tools: CommandTable = {
   sudo,
   openssl: lateCommand(async () => (await import('../cli/openssl/openssl.ts')).openssl),
   ...Object.fromEntries(
-    ['hostnamectl', 'lsblk', 'lsmod', 'mkswap', 'modprobe', 'swapoff', 'swapon', 'timedatectl'].map((name) => [
-      name,
-      lateCommand(async () => (await import('./system-tools.ts')).SYSTEM_TOOLS[name] ?? (async () => 127)),
-    ]),
+    ['containerd', 'hostnamectl', 'lsblk', 'lsmod', 'mkswap', 'modprobe', 'swapoff', 'swapon', 'timedatectl'].map(
+      (name) => [
+        name,
+        lateCommand(async () => (await import('./system-tools.ts')).SYSTEM_TOOLS[name] ?? (async () => 127)),
+      ],
+    ),
   ),
   ...Object.fromEntries(
-    ['apt', 'apt-cache', 'apt-get', 'apt-mark'].map((name) => [
+    ['apt', 'apt-cache', 'apt-get', 'apt-mark', 'gpg'].map((name) => [
       name,
       lateCommand(async () => (await import('./packages.ts')).PACKAGE_COMMANDS[name] ?? (async () => 127)),
     ]),

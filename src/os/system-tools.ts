@@ -6,9 +6,8 @@ import { attachedDisks } from '../unix/block-devices.ts';
 import { refuse } from '../unix/commands/refuse.ts';
 import { shortSize } from '../unix/commands/resources.ts';
 import { NO_SUCH_FILE } from '../unix/file-system.ts';
+import { isModuleLoaded, LOADABLE_MODULES, loadModule, unloadModule } from '../unix/kernel-settings.ts';
 import type { Command, CommandTable, Task } from '../unix/task.ts';
-
-const MODULES = '/sys/module/';
 
 /** Modules of a node with their sizes and users. */
 const LOADED: readonly (readonly [name: string, size: number, users?: string])[] = [
@@ -19,34 +18,23 @@ const LOADED: readonly (readonly [name: string, size: number, users?: string])[]
   ['nf_nat', 65_536, 'nft_chain_nat,xt_MASQUERADE'],
   ['nf_conntrack', 204_800, 'xt_conntrack,nf_nat,xt_MASQUERADE'],
   ['veth', 45_056],
-  ['br_netfilter', 36_864],
   ['bridge', 389_120, 'br_netfilter'],
   ['overlay', 217_088],
 ];
-/** Others that the kernel's package contains. */
-const AVAILABLE: Readonly<Record<string, number>> = {
-  dm_crypt: 65_536,
-  dummy: 12_288,
-  ip_vs: 225_280,
-  ip_vs_rr: 12_288,
-  ip_vs_sh: 12_288,
-  ip_vs_wrr: 12_288,
-  nfs: 638_976,
-  vxlan: 159_744,
-  wireguard: 118_784,
-};
 
 function modulesOf(disk: Disk): typeof LOADED {
-  const added = disk.list(MODULES).map((path) => path.slice(MODULES.length).split('/')[0] ?? '');
-  return [...added.map((name) => [name, AVAILABLE[name] ?? 0] as const), ...LOADED];
+  const added = [...LOADABLE_MODULES].filter(([name]) => isModuleLoaded(disk, name));
+  return [...added, ...LOADED];
 }
 
 const lsmod: Command = async (task) => {
   const row = (name: string, size: string, users: string): string =>
     `${name.padEnd(20)}${size.padStart(8)}  ${users}\n`;
-  const rows = modulesOf(task.env.disk).map(([name, size, users = '']) =>
-    row(name, String(size), `${users === '' ? 0 : users.split(',').length}${users === '' ? '' : ` ${users}`}`),
-  );
+  const modules = modulesOf(task.env.disk);
+  const rows = modules.map(([name, size, dependents = '']) => {
+    const users = dependents.split(',').filter((user) => modules.some(([loaded]) => loaded === user));
+    return row(name, String(size), `${users.length} ${users.join(',')}`.trim());
+  });
   await task.print(row('Module', 'Size', 'Used by') + rows.join(''));
   return 0;
 };
@@ -62,12 +50,12 @@ const modprobe: Command = async (task) => {
       await task.printError(`modprobe: FATAL: Module ${name} is in use.\n`);
       return 1;
     }
-    if (!isLoaded && !Object.hasOwn(AVAILABLE, name)) {
+    if (!isLoaded && !LOADABLE_MODULES.has(name)) {
       await task.printError(`modprobe: FATAL: Module ${word} not found in directory /lib/modules/${KERNEL_RELEASE}\n`);
       return 1;
     }
-    if (removes) disk.remove(`${MODULES}${name}/initstate`);
-    else if (!isLoaded) disk.write(`${MODULES}${name}/initstate`, 'live\n', 'memory');
+    if (removes) unloadModule(disk, name);
+    else if (!isLoaded) loadModule(disk, name);
   }
   return 0;
 };
@@ -167,7 +155,24 @@ const swapoff: Command = async (task) => {
   return files.length === 0 ? 0 : 4;
 };
 
+const CONTAINERD_DEFAULTS = `# Kubarium prints only the part of the default configuration that installation guides edit.
+version = 3
+
+[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
+  SystemdCgroup = false
+`;
+
+const containerd: Command = async (task) => {
+  const line = task.argv.slice(1).join(' ');
+  if (line === 'config default') await task.print(CONTAINERD_DEFAULTS);
+  else if (line === '--version' || line === '-v')
+    await task.print('containerd github.com/containerd/containerd/v2 v2.1.5\n');
+  else return refuse(task, 'running containerd by hand. systemd runs it: see systemctl status containerd');
+  return 0;
+};
+
 export const SYSTEM_TOOLS: CommandTable = {
+  containerd,
   hostnamectl,
   lsblk,
   lsmod,

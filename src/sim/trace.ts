@@ -137,7 +137,7 @@ export type KernelRecord =
   | { readonly kind: 'routes'; readonly host: string; readonly routes: readonly IpRoute[] };
 
 /** route: a machine has no route to the packet's destination, or the next one has none back. rule: a packet filter dropped it. */
-export type DropReason = 'loss' | 'cut' | 'down' | 'duplicate' | 'route' | 'rule' | 'conntrack';
+export type DropReason = 'loss' | 'cut' | 'down' | 'duplicate' | 'route' | 'rule' | 'conntrack' | 'forwarding';
 
 /** The size of a machine's conntrack table. 0: it has no limit. */
 export interface TrackingLimit {

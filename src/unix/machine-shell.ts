@@ -28,12 +28,16 @@ export interface RunRequest {
   readonly input?: 'pipe' | 'terminal';
   /** Default: the home directory. */
   readonly cwd?: string;
+  /** In a login session, the previous command's `profile`. */
+  readonly profile?: string;
 }
 
 export interface Outcome {
   readonly code: number;
   /** The directory after the command. */
   readonly cwd: string;
+  /** A script that restores the shell's variables and aliases. */
+  readonly profile?: string | undefined;
 }
 
 export interface EditedFile {
@@ -45,6 +49,7 @@ export interface EditedFile {
 export type Editor = (path: string, text: string) => Promise<string | undefined>;
 
 export interface RunOptions {
+  readonly profile?: string;
   readonly cwd?: string;
   /** Default: the task's own. */
   readonly stdin?: Source;
@@ -65,7 +70,7 @@ export async function runOnMachine(
   task: Task,
   client: HttpClient,
   command: string,
-  { cwd, stdin = task.stdin, stdout = (text) => task.print(text), tty = false, edit }: RunOptions,
+  { cwd, profile, stdin = task.stdin, stdout = (text) => task.print(text), tty = false, edit }: RunOptions,
 ): Promise<Outcome> {
   const { env } = task;
   const done = env.deferred<Outcome>();
@@ -79,7 +84,7 @@ export async function runOnMachine(
     stream.send((await edit(path, text)) ?? text, Channels.edit);
   const input = stdin.isTerminal !== true ? 'pipe' : tty ? 'terminal' : undefined;
   const stream = client.stream(
-    { method: 'POST', path: RUN_PATH, body: JSON.stringify({ command, input, cwd }) },
+    { method: 'POST', path: RUN_PATH, body: JSON.stringify({ command, input, cwd, profile }) },
     {
       data(text, channel) {
         if (channel === Channels.outcome) finish(JSON.parse(text) as Outcome);

@@ -1,6 +1,8 @@
 import { SECOND } from '../sim/env.ts';
 import { CONNTRACK_MAX, CORES, MEMORY_SIZE, KERNEL_RELEASE, PID_MAX } from '../sim/hardware.ts';
 import { machineUsage } from './control-group.ts';
+import { isModuleLoaded } from './kernel-settings.ts';
+import { uuidText } from '../lib/uuid.ts';
 import { processStatus } from './process-status.ts';
 import type { Task } from './task.ts';
 import { FileError, WriteError } from './file-system.ts';
@@ -19,7 +21,16 @@ export function virtualFile(task: Task, path: string): string | undefined {
 }
 
 const TRACKING_LIMIT = 'net.netfilter.nf_conntrack_max';
-const ownName = (name: string): string => (name === 'net.nf_conntrack_max' ? TRACKING_LIMIT : name);
+const FORWARDING = 'net.ipv4.ip_forward';
+const ALIASES = new Map([
+  ['net.nf_conntrack_max', TRACKING_LIMIT],
+  ['net.ipv4.conf.all.forwarding', FORWARDING],
+]);
+const ownName = (name: string): string => ALIASES.get(name) ?? name;
+
+/** The bridge parameters exist only while br_netfilter is loaded. */
+export const lacksModule = ({ env }: Task, name: string): boolean =>
+  name.startsWith('net.bridge.') && !isModuleLoaded(env.disk, 'br_netfilter');
 
 /** Defaults of common parameters. */
 export const PARAMETERS: Readonly<Record<string, string>> = {
@@ -82,12 +93,13 @@ export const PARAMETERS: Readonly<Record<string, string>> = {
 };
 
 /** Each network namespace has its own parameters of the network. The machine's memory holds all changes. */
-const changeOf = ({ env }: Task, name: string): string =>
+const changeOf = ({ env }: Pick<Task, 'env'>, name: string): string =>
   `/proc/sys/${name.startsWith('net.') && name !== TRACKING_LIMIT ? `${env.ip}/` : ''}${name}`;
 
 /** Returns false if the kernel refuses the value. */
-export function changeParameter(task: Task, key: string, value: string): boolean {
+export function changeParameter(task: Pick<Task, 'env'>, key: string, value: string): boolean {
   const name = ownName(key);
+  if (name === FORWARDING && !/^\d+$/.test(value.trim())) return false;
   if (name === TRACKING_LIMIT) {
     if (!/^\d+$/.test(value.trim()) || Number(value) > 0x7fff_ffff) return false;
     task.env.net.limitTracking(Number(value));
@@ -119,6 +131,7 @@ const parameterAt = (path: string): string | undefined => /^\/proc\/sys\/(.+)$/.
 function parameterOf(task: Task, key: string): string | undefined {
   const name = ownName(key);
   const { context, env } = task;
+  if (lacksModule(task, name)) return undefined;
   const value =
     env.disk.read(changeOf(task, name)) ??
     context.sysctls?.[name] ??
@@ -167,6 +180,10 @@ const FILES: Readonly<Record<string, Make>> = {
     return `${Math.floor(hundredths / 100)}.${String(hundredths % 100).padStart(2, '0')} 0.00\n`;
   },
   '/proc/version': () => `Linux version ${KERNEL_RELEASE} (debian-kernel@lists.debian.org) #1 SMP PREEMPT_DYNAMIC\n`,
+  '/sys/class/dmi/id/product_uuid': ({ env }) => {
+    const id = env.disk.read('/etc/machine-id');
+    return id && `${uuidText(id)}\n`;
+  },
 };
 
 export interface MachineMemory {

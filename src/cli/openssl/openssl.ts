@@ -10,6 +10,9 @@ import { signCertificate, signerOf, type CertificateContent, type Signer } from 
 import { parseCertificate, type IssuedCertificate } from '../../lib/x509/issued-certificate.ts';
 import { deriveKey, keyText, pointOf, publicKeyInfo, secretOf, type Key } from '../../lib/x509/key.ts';
 import { hostNames } from '../../lib/x509/name.ts';
+import { readPem, writePem } from '../../lib/x509/pem.ts';
+import { bytesToText, textToBytes } from '../../lib/byte-text.ts';
+import { refuse } from '../../unix/commands/refuse.ts';
 import * as requests from '../../lib/x509/request.ts';
 import { checkIssuer, parseAuthorities, SERVER_AUTH } from '../../lib/x509/verify.ts';
 import { DAY } from '../../lib/time.ts';
@@ -171,6 +174,7 @@ const x509: Run = async (task, options) => {
     startdate: () => `notBefore=${timeText(notBefore)}`,
     enddate: () => `notAfter=${timeText(notAfter)}`,
     fingerprint,
+    pubkey: () => writePem('PUBLIC KEY', certificate.publicKey.raw).trimEnd(),
   };
   // openssl prints them in the order of the options.
   for (const word of options.words) {
@@ -336,18 +340,37 @@ const passwd: Run = async (task, options) => {
   return 0;
 };
 
+/** Also stands in for `openssl rsa`, which kubeadm's guide uses to compute the hash of the cluster's CA. */
+const pkey: Run = async (task, options) => {
+  const block = options.has('pubin') ? readPem(await options.input()) : undefined;
+  if (block?.type !== 'PUBLIC KEY') return refuse(task, 'converting anything but a public key in PEM, with -pubin');
+  const isDer = options.value('outform')?.toLowerCase() === 'der';
+  await options.output(isDer ? bytesToText(block.bytes) : writePem(block.type, block.bytes));
+  return 0;
+};
+
+const dgst: Run = async (task, options) => {
+  if (options.words.some((word) => word !== '-sha256' && word !== '-hex'))
+    return refuse(task, 'other digests than SHA-256 of stdin');
+  await task.print(`SHA2-256(stdin)= ${hexOf(sha256(textToBytes(await options.input()))).join('')}\n`);
+  return 0;
+};
+
 const version: Run = async (task) => {
   await task.print('OpenSSL 3.5.4 30 Sep 2025 (Library: OpenSSL 3.5.4 30 Sep 2025)\n');
   return 0;
 };
 
 const COMMANDS: Readonly<Record<string, Run>> = {
+  dgst,
   ecparam: generate,
   genpkey: generate,
   genrsa: generate,
   passwd,
+  pkey,
   rand,
   req,
+  rsa: pkey,
   s_client: client,
   verify,
   version,

@@ -35,6 +35,7 @@ export const ssh = (client: SshClient): Command =>
 
 async function interactive(client: SshClient, task: Task, { machine, run }: Connection): Promise<number> {
   let { code, cwd } = await run('true', {});
+  let profile = '';
   let script = '';
   while (code !== FAILED) {
     await client.prompt(task, script === '' ? `${machine}:${cwd.replace(/^\/root(?=\/|$)/, '~')}# ` : '> ');
@@ -45,7 +46,7 @@ async function interactive(client: SshClient, task: Task, { machine, run }: Conn
     const command = script.trim();
     script = '';
     if (command === '') continue;
-    ({ code, cwd } = await run(command, { cwd, tty: true }));
+    ({ code, cwd, profile = profile } = await run(command, { cwd, profile, tty: true }));
     const hint = code === FAILED ? '' : pasteHint(command, code);
     if (hint !== '') await task.printError(hint);
   }

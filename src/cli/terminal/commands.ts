@@ -1,6 +1,7 @@
 import { isObject } from '../../lib/json.ts';
 import { lateCommand } from '../../unix/late-command.ts';
 import { jq } from '../../unix/commands/jq/late.ts';
+import { warnOfMissing } from '../../unix/commands/refuse.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { etcdctlCommand } from '../etcdctl/command.ts';
 import type { Installation } from '../kubectl/program.ts';
@@ -12,7 +13,7 @@ import { htpasswd } from './htpasswd.ts';
 import type { TOOLS } from './tools.ts';
 import { visit } from './visit.ts';
 import { sshClient } from './ssh.ts';
-import { LAPTOP_CONFIG } from './home.ts';
+import { ETCD_PKI, LAPTOP_CONFIG } from './home.ts';
 import type { Session } from './laptop.ts';
 
 /** The commands that only the laptop has. */
@@ -47,7 +48,14 @@ export function sessionCommands(session: Session): CommandTable {
     dig: lateCommand(async () => (await import('../../unix/commands/dig.ts')).dig),
     docker: lateCommand(async () => (await import('./docker/docker.ts')).docker(session)),
     envsubst: tool('envsubst'),
-    etcdctl: etcdctlCommand(session.laptop.etcdEndpoints),
+    etcdctl: async (task) => {
+      const code = await etcdctlCommand(laptop.etcdEndpoints)(task);
+      if (code !== 0 && task.fs.kind(ETCD_PKI) === undefined)
+        await task.printError(
+          'To copy the etcd certificates to the laptop: scp -r cp-1:/etc/kubernetes/pki/etcd ~/.etcd\n',
+        );
+      return code;
+    },
     fault: async (task) => {
       const problem = await task.wait(session.ask({ kind: 'fault', text: task.argv.slice(1).join(' ') }));
       if (problem === undefined) return 0;
@@ -91,6 +99,8 @@ export function sessionCommands(session: Session): CommandTable {
     python3: tool('python3'),
     scp: lateCommand(async () => (await import('../ssh/scp.ts')).scp(sshClient(session))),
     ssh: lateCommand(async () => (await import('../ssh/ssh.ts')).ssh(sshClient(session))),
+    'ssh-add': sshKeys,
+    'ssh-agent': sshKeys,
     'stand-in': lateCommand(async () => (await import('./stand-in.ts')).standIn),
     sudo: tool('sudo'),
     tree: tool('tree'),
@@ -101,6 +111,11 @@ export function sessionCommands(session: Session): CommandTable {
     yq: lateCommand(async () => (await import('./yq.ts')).yq),
   };
 }
+
+const sshKeys: Command = async (task) => {
+  await warnOfMissing(task, 'SSH keys, because its machines accept every login');
+  return 0;
+};
 
 /** Programs that people use now and then. */
 function tool(name: keyof typeof TOOLS): Command {

@@ -1,6 +1,7 @@
 // `minikube start` and `kind create cluster`. The page has started the cluster already, so their options can't apply.
-import { warnOfMissing } from '../../unix/commands/refuse.ts';
+import { refuse, warnOfMissing } from '../../unix/commands/refuse.ts';
 import type { Task } from '../../unix/task.ts';
+import { LAPTOP_CONFIG } from './home.ts';
 
 const NEW_CLUSTER =
   'To choose other machines, select New cluster in the menu, or add a worker with: cloud machine create';
@@ -26,6 +27,11 @@ const WAYS_OUT: readonly (readonly [options: string, advice: string])[] = [
 ];
 
 export async function startCluster(task: Task, words: readonly string[]): Promise<number> {
+  if (!task.fs.isFile(LAPTOP_CONFIG))
+    return refuse(
+      task,
+      'creating a cluster or its kubeconfig. Use kubeadm on cp-1, and copy its admin.conf to ~/.kube/config.',
+    );
   const options = words.flatMap((word) => /^(?:--[\w-]+|-[a-z])/.exec(word) ?? []);
   for (const option of new Set(options)) {
     if (option === '-h' || option === '--help') continue;

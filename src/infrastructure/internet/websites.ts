@@ -106,12 +106,19 @@ function answer(env: Env, { request, respond, peer }: Exchange, secure: boolean)
   if (repository !== undefined && secure) return send(200, JSON.stringify(filesOf(repository)));
   // There is no newer Kubernetes in this world.
   if (secure && host === 'dl.k8s.io' && NEWEST.test(request.path)) return send(200, ClusterDefaults.kubernetesVersion);
+  if (secure && host === 'pkgs.k8s.io')
+    return RELEASE_KEY_PATH.test(request.path) ? send(200, RELEASE_KEY) : send(403, page('403 Forbidden'));
   const { title, home = domain, plain = false } = site;
   const isMoved = host === domain && home !== domain;
   if (!isMoved && (secure || plain)) return send(200, page(title));
   const location = `${secure || !plain ? 'https' : 'http'}://${isMoved ? home : host}${request.path}`;
   send(301, page('301 Moved', `The document has moved <a href="${location}">here</a>.`), { location });
 }
+
+const RELEASE_KEY_PATH = /^\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/;
+/** Not a real OpenPGP key. The machines' apt only compares it with their keyring. */
+const RELEASE_KEY =
+  '-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nU2ltdWxhdGVkIGtleSBvZiBwa2dzLms4cy5pbwo=\n-----END PGP PUBLIC KEY BLOCK-----\n';
 
 const NEWEST = /^\/release\/stable(-1(\.35)?)?\.txt$/;
 

@@ -182,8 +182,9 @@ export function loseUnsynced(world: World, disk: HostDisk): void {
   disk.dirty.clear();
   disk.owners.clear();
   disk.watches.length = 0;
-  // The kernel's parameters look like files, but live in its memory.
-  for (const path of disk.durable.keys()) if (path.startsWith('/proc/sys/')) disk.durable.delete(path);
+  // The kernel's parameters and modules look like files, but live in its memory.
+  for (const path of disk.durable.keys())
+    if (path.startsWith('/proc/sys/') || path.startsWith('/sys/module/')) disk.durable.delete(path);
   disk.current = new Map(disk.durable);
   disk.busyUntil = 0;
 }

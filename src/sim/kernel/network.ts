@@ -119,7 +119,7 @@ export type Route =
       readonly loopback: boolean;
     }
   | { readonly kind: 'rejected'; readonly path: readonly Host[]; readonly reason: 'refused' | 'unreachable' }
-  | { readonly kind: 'vanished'; readonly path: readonly Host[]; readonly why: 'route' | 'rule' };
+  | { readonly kind: 'vanished'; readonly path: readonly Host[]; readonly why: 'route' | 'rule' | 'forwarding' };
 
 /** Bytes of the packet that opens a TCP connection. */
 const SYN_SIZE = 60;
@@ -178,6 +178,7 @@ export function route(
       return { kind: 'path', path, hops, host: at, ip, port: packet.port, source: packet.source, loopback: true };
     }
     const { destination, port, source } = packet;
+    if (!local && !isOwn(at, destination) && !forwards(at)) return { kind: 'vanished', path, why: 'forwarding' };
     const next = nextHop(world, at, destination);
     if (next === undefined) return { kind: 'vanished', path, why: 'route' };
     if (next === at) {
@@ -193,6 +194,9 @@ export function route(
   }
   return { kind: 'vanished', path, why: 'route' };
 }
+
+/** `sysctl` keeps the parameters of each network namespace under its address. */
+const forwards = ({ disk, ip }: Host): boolean => disk.current.get(`/proc/sys/${ip}/net.ipv4.ip_forward`) !== '0';
 
 /** Applies one host's tables: OUTPUT for the sender or PREROUTING for others, then INPUT or FORWARD, then POSTROUTING. */
 function cross(host: Host, packet: NatPacket, context: NatContext, sender: boolean, nat = host.tables): Verdict {

@@ -1,13 +1,12 @@
 import { deviceSource } from '../devices.ts';
+import { settingFiles, settingsIn } from '../kernel-settings.ts';
 import type { Command, Task } from '../task.ts';
-import { changeParameter, mayChangeParameters, PARAMETERS, virtualFile } from '../virtual-files.ts';
+import { changeParameter, lacksModule, mayChangeParameters, PARAMETERS, virtualFile } from '../virtual-files.ts';
 import { parseOptions } from './options.ts';
 import { sortedStrings } from '../../lib/order.ts';
 import { isRealParameter } from './real-parameters.ts';
 import { refuse, warnOfMissing } from './refuse.ts';
 
-/** `sysctl --system` reads the files of these folders by their names, and then the file at the end. */
-const FOLDERS = ['/usr/lib/sysctl.d', '/run/sysctl.d', '/etc/sysctl.d'];
 const MAIN_FILE = '/etc/sysctl.conf';
 const NAMES = sortedStrings([...Object.keys(PARAMETERS), 'net.netfilter.nf_conntrack_count']);
 
@@ -19,15 +18,7 @@ export const sysctl: Command = async (task) => {
   const isFile = (path: string): boolean => fs.kind(path) === 'file';
   let settings = operands;
   if (words.includes('--system')) {
-    const byName = new Map(
-      FOLDERS.filter((folder) => fs.kind(folder) === 'directory').flatMap((folder) =>
-        fs.list(folder).map((name) => [name, `${folder}/${name}`] as const),
-      ),
-    );
-    const files = sortedStrings([...byName.keys()]).flatMap((name) =>
-      name.endsWith('.conf') ? (byName.get(name) ?? []) : [],
-    );
-    const all = [...files, MAIN_FILE].filter(isFile);
+    const all = [...settingFiles(fs, 'sysctl.d'), MAIN_FILE].filter(isFile);
     if (!flags.has('q')) for (const path of all) await task.print(`* Applying ${path} ...\n`);
     settings = all.flatMap((path) => settingsIn(fs.read(path)));
   } else if (flags.has('p')) {
@@ -38,18 +29,11 @@ export const sysctl: Command = async (task) => {
       return 1;
     }
     settings = paths.flatMap((path) => settingsIn(fs.read(path)));
-  } else if (flags.has('a')) settings = NAMES;
+  } else if (flags.has('a')) settings = NAMES.filter((name) => !lacksModule(task, name));
   let code = 0;
   for (const setting of settings.flatMap(withChildren)) code = (await apply(task, setting, flags)) || code;
   return code;
 };
-
-function settingsIn(text: string): readonly string[] {
-  return text
-    .split('\n')
-    .filter((line) => /^\s*[^#;\s]/.test(line))
-    .map((line) => line.trim());
-}
 
 /** `sysctl net.bridge` shows a whole folder. */
 function withChildren(setting: string): readonly string[] {
@@ -68,7 +52,7 @@ async function apply(task: Task, setting: string, flags: ReadonlySet<string>): P
     await task.printError(`sysctl: ${text}\n`);
     return 1;
   };
-  if (value === undefined && !isRealParameter(name)) {
+  if (value === undefined && (!isRealParameter(name) || lacksModule(task, name))) {
     if (flags.has('e') || key.startsWith('-')) return 0;
     // Machines have the program of procps, and containers that of BusyBox.
     return fail(

@@ -212,6 +212,7 @@ export const REAL_OPTIONS: Readonly<Record<string, string>> = {
     p,no-renumber l,join-blank-lines= s,number-separator= w,number-width= n,number-format=
     d,section-delimiter= help version`,
   openssl: 'help version sha1 sha224 sha256 sha384 sha512 md5 aes128 aes192 aes256 aes-128-cbc aes-256-cbc des3',
+  'openssl dgst': 'help hex md5 sha224 sha384 sha512',
   'openssl ecparam': `help list_curves engine= genkey in= inform= out= outform= text noout param_enc= check check_named
     no_seed name= conv_form= rand= writerand= provider-path= provider= provparam= propquery=`,
   'openssl genpkey': `help engine= paramfile= algorithm= verbose quiet pkeyopt= config= out= outpubkey= outform= pass=
@@ -220,12 +221,14 @@ export const REAL_OPTIONS: Readonly<Record<string, string>> = {
     provider= provparam= propquery=`,
   'openssl passwd': `help in= noverify stdin quiet table reverse salt= 6 5 apr1 1 aixmd5 rand= writerand= provider-path=
     provider= provparam= propquery=`,
+  'openssl pkey': 'help in= inform= out= outform= pubin pubout passin= passout= text noout check traditional',
   'openssl rand': 'help engine= out= base64 hex rand= writerand= provider-path= provider= provparam= propquery=',
   'openssl req': `help cipher= engine= keygen_engine= in= inform= verify new config= section= utf8 nameopt= reqopt= text
     x509 x509v1 CA= CAkey= subj= subject multivalue-rdn not_before= not_after= days= set_serial=
     copy_extensions= extensions= reqexts= addext= precert key= keyform= pubkey keyout= passin= passout=
     newkey= pkeyopt= sigopt= vfyopt= out= outform= batch verbose quiet noenc nodes noout newhdr modulus
     rand= writerand= provider-path= provider= provparam= propquery=`,
+  'openssl rsa': 'help in= inform= out= outform= pubin pubout passin= passout= text noout check traditional modulus',
   'openssl s_client': `help engine= ssl_client_engine= ssl_config= ct noct ctlogfile= host= port= connect= bind= proxy=
     proxy_user= proxy_pass= unix= 4 6 maxfraglen= max_send_frag= split_send_frag= max_pipelines= read_buf=
     fallback_scsv cert= certform= cert_chain= build_chain key= keyform= pass= verify= nameopt= CApath=

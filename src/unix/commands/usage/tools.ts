@@ -6,6 +6,7 @@ const bare = (option: string): string => option.replace(/^-+/, '');
 const GO = { syntax: 'go', mistake: (option: string) => `Error: ${cobra(option)}` } as const;
 /** The list of the program's options is not complete. */
 const OPEN = { mistake: () => undefined };
+const PUBLIC_KEY = { reads: 'in out outform pubin', skips: 'pubout' };
 const openSsh = (option: string): string => `unknown option -- ${option.charAt(1)}`;
 
 /** The simulated subcommands and options of the larger programs. A subcommand has the fields of its parent, unless it sets them. */
@@ -152,27 +153,30 @@ export const TOOLS: Usages = {
   'minikube stop': OPEN,
   'minikube tunnel': OPEN,
   openssl: {
-    subcommands: 'ecparam genpkey genrsa passwd rand req s_client verify version x509',
+    subcommands: 'dgst ecparam genpkey genrsa passwd pkey rand req rsa s_client verify version x509',
     reads: 'sha1 sha256',
     warns: '*',
     syntax: 'words',
     mistake: (option, command) => `${command}: Unknown option: ${option}\n${command}: Use -help for summary.`,
   },
+  'openssl dgst': { ...OPEN, reads: 'hex', refuses: 'md5 sha224 sha384 sha512' },
   'openssl ecparam': { reads: 'genkey name noout out', refuses: 'list_curves' },
   'openssl genpkey': { reads: 'algorithm out pkeyopt', skips: 'quiet' },
   'openssl genrsa': { reads: 'out', skips: 'quiet' },
   'openssl passwd': { reads: 'apr1 salt stdin' },
+  'openssl pkey': PUBLIC_KEY,
   'openssl rand': { reads: 'base64 hex out' },
   'openssl req': {
     reads: 'addext config days in key keyout new newkey noout out subj subject text verify x509',
     skips: 'batch extensions nodes noenc pkeyopt quiet reqexts utf8',
   },
+  'openssl rsa': PUBLIC_KEY,
   'openssl s_client': { reads: 'CAfile connect servername tls1 tls1_1 tls1_2 tls1_3', skips: '4 showcerts' },
   'openssl verify': { reads: 'CAfile', skips: 'verbose' },
   'openssl version': { skips: 'v' },
   'openssl x509': {
     reads: `CA CAkey checkend copy_extensions dates days enddate extfile fingerprint in issuer key noout out req serial signkey
-      startdate subject text`,
+      pubkey startdate subject text`,
     skips: 'CAcreateserial CAserial extensions',
   },
   scp: { reads: 'r', skips: '3 4 B C i o O p q', warns: '*', mistake: openSsh },

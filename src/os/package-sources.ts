@@ -1,0 +1,84 @@
+// The package repositories in /etc/apt, and the keys that sign them.
+import { ClusterDefaults } from '../api/ports.ts';
+import { bytesToText } from '../lib/byte-text.ts';
+import { SECOND } from '../lib/time.ts';
+import { parseUrl } from '../lib/url.ts';
+import { readPem } from '../lib/x509/pem.ts';
+import { RpcFailure } from '../sim/net/http.ts';
+import { fetchUrl } from '../unix/commands/fetch.ts';
+import { findHost } from '../unix/commands/find-host.ts';
+import { parseOptions, withLetters } from '../unix/commands/options.ts';
+import { refuse, warnOfMissing } from '../unix/commands/refuse.ts';
+import { readAll } from '../unix/pipe.ts';
+import type { Command, Task } from '../unix/task.ts';
+import { isBare } from './boot.ts';
+
+export const REPOSITORY = `https://pkgs.k8s.io/core:/stable:/${ClusterDefaults.kubernetesVersion.replace(/\.\d+$/, '')}/deb`;
+const TIMEOUT = 30 * SECOND;
+
+/** `apt-get update`. Returns its errors. */
+export async function updateSources(task: Task): Promise<readonly string[]> {
+  const errors: string[] = [];
+  let count = 1;
+  await task.print('Hit:1 http://deb.debian.org/debian trixie InRelease\n');
+  for (const path of task.env.disk.list('/etc/apt/sources.list.d/').filter((file) => file.endsWith('.list'))) {
+    for (const [index, line] of task.fs.read(path).split('\n').entries()) {
+      if (/^\s*(#|$)/.test(line)) continue;
+      const [, options = '', url, suite] = /^deb +(?:\[([^\]]*)\] +)?(\w+:\S+?)\/? +(\S+)/.exec(line.trim()) ?? [];
+      if (url === undefined)
+        return [`Malformed entry ${index + 1} in list file ${path}`, 'The list of sources could not be read.'];
+      if (/\/\/(apt\.kubernetes\.io|packages\.cloud\.google\.com)/.test(url) && suite === 'kubernetes-xenial')
+        errors.push(`The repository '${url} ${suite} Release' does not have a Release file.`);
+      else if (url !== REPOSITORY) await warnOfMissing(task, `the repository ${url}`);
+      else {
+        // Ready-made machines trust this repository without a keyring.
+        const error = isBare(task.env) ? await verify(task, /signed-by=(\S+)/.exec(options)?.[1]) : undefined;
+        await task.print(`${error === undefined ? 'Hit' : 'Err'}:${++count} ${url}  InRelease\n`);
+        if (error !== undefined) errors.push(error);
+      }
+    }
+  }
+  await task.print('Reading package lists... Done\n');
+  return errors;
+}
+
+/** Compares the keyring with the repository's published key, instead of checking an OpenPGP signature. */
+async function verify(task: Task, keyring = '/etc/apt/trusted.gpg'): Promise<string | undefined> {
+  const url = parseUrl(`${REPOSITORY}/Release.key`);
+  const ip = url && (await findHost(task, url.host));
+  const failed = `Failed to fetch ${REPOSITORY}/InRelease `;
+  if (url === undefined || ip === undefined) return `${failed} Temporary failure resolving 'pkgs.k8s.io'`;
+  try {
+    const request = { method: 'GET', url, ip, headers: {}, body: '', timeout: TIMEOUT, connectTimeout: TIMEOUT };
+    const { body } = await fetchUrl(task, request);
+    const isTrusted = task.fs.isFile(keyring) && [body, dearmor(body)].includes(task.fs.read(keyring));
+    return isTrusted ? undefined : `The repository '${REPOSITORY}  InRelease' is not signed.`;
+  } catch (error) {
+    if (!(error instanceof RpcFailure)) throw error;
+    return `${failed} Could not connect to pkgs.k8s.io:443 (${ip})`;
+  }
+}
+
+function dearmor(text: string): string | undefined {
+  const block = readPem(text);
+  return block && bytesToText(block.bytes);
+}
+
+export const gpg: Command = async (task) => {
+  const letters = { dearmor: 'D', dearmour: 'D', output: 'o', yes: 'Y', batch: 'B', 'no-tty': 'B' };
+  const { flags, values, operands, unknown } = parseOptions(withLetters(task.argv.slice(1), letters), 'BDY', 'o');
+  const [input] = operands;
+  if (!flags.has('D') || unknown !== undefined || operands.some((word) => word.startsWith('--')))
+    return refuse(task, 'any other use than gpg --dearmor [--yes] [-o FILE]');
+  const key = dearmor(input === undefined ? await task.wait(readAll(task.stdin)) : task.fs.read(task.path(input)));
+  const output = values.get('o') ?? (input && `${input}.gpg`);
+  if (key === undefined || (output !== undefined && task.fs.isFile(task.path(output)) && !flags.has('Y'))) {
+    await task.printError(
+      `gpg: ${key === undefined ? 'no valid OpenPGP data found.' : 'dearmoring failed: File exists'}\n`,
+    );
+    return 2;
+  }
+  if (output === undefined) await task.print(key);
+  else task.fs.write(task.path(output), key);
+  return 0;
+};
