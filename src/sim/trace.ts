@@ -428,6 +428,8 @@ export type TraceNote =
   | { readonly type: 'usage'; readonly every: Micros; readonly nodes: Readonly<Record<string, NodeUsage>> }
   /** The process runs with `--leader-elect=false`, so it works without holding a Lease. */
   | { readonly type: 'election.skipped' }
+  /** The `host:port` of a component's API servers, or of an API server's etcd members. */
+  | { readonly type: 'servers'; readonly addresses: readonly string[] }
   | { readonly type: 'balancer.backend'; readonly backend: string; readonly healthy: boolean }
   /** A load balancer of the cloud has checked a machine. */
   | { readonly type: 'cloud.backend'; readonly balancer: string; readonly backend: string; readonly healthy: boolean };

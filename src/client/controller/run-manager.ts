@@ -36,6 +36,7 @@ export function runControllerManager(env: Env, manager: ControllerManager): void
   const flags = parseFlags(argvOf(env.args));
   logInfo(env, 'controllermanager.go:189', 'Starting', { version: ClusterDefaults.kubernetesVersion });
   const servers = serversOf(env.disk, flags);
+  env.trace({ type: 'servers', addresses: servers });
   const limits = limitsOf(flags, { qps: 20, burst: 30 });
   const election = electionOf(flags, name);
   const { enabled, unknown } = chooseControllers(controllers, flags.list('controllers'));

@@ -65,6 +65,7 @@ interface Extras {
 }
 
 function serve(env: Env, options: Options, { admission, configuration, log, encrypt = (etcd) => etcd }: Extras): void {
+  env.trace({ type: 'servers', addresses: options.etcdServers });
   const etcd = encrypt(createEtcdClient(env, createHttpClient, options.etcdServers, options.etcdTls));
   env.after(DIAL_TIMEOUT, () => {
     if (etcd.reached()) return;

@@ -2,7 +2,7 @@ import { ClusterDefaults, Ports } from '../../api/ports.ts';
 import { argvOf, parseFlags, type Flags } from '../../lib/flags.ts';
 import { uuidText } from '../../lib/uuid.ts';
 import { logError, logInfo, logText } from '../../client/klog.ts';
-import type { Client } from '../../client/client.ts';
+import type { Client, Informers } from '../../client/client.ts';
 import { checked } from '../../client/command-line/checked.ts';
 import { electionOf, healthAddressOf, leaderFlags, limitsOf } from '../../client/command-line/leader-flags.ts';
 import type { Settings } from '../../client/command-line/settings.ts';
@@ -59,12 +59,13 @@ function start(env: Env, flags: Flags, profiles: readonly Profile[]): void {
     kubeconfig === undefined && flags.get('master') === undefined && hasServiceAccount(env)
       ? inClusterClient(env, { userAgent })
       : createRestClient(env, { servers: serversOf(env.disk, flags), ...tlsIn(env.disk, kubeconfig), userAgent });
+  if (kubeconfig !== undefined) env.trace({ type: 'servers', addresses: serversOf(env.disk, flags) });
   const createClient = (): Client => recordedClient(env, connection.withLimits(limits), 'scheduler');
   const client = createClient();
   const informers = createInformers(env, client);
   const recorderOf = (name: string) => createEventRecorderV1(env, createClient(), name);
   const scheduler = createScheduler(env, client, informers, recorderOf, profiles);
-  serveHealth(env, healthAddressOf(flags, Ports.scheduler));
+  serveHealth(env, healthAddressOf(flags, Ports.scheduler), informers);
   informers.start();
   if (!flags.bool('leader-elect', true)) {
     env.trace({ type: 'election.skipped' });
@@ -81,11 +82,18 @@ function start(env: Env, flags: Flags, profiles: readonly Profile[]): void {
   });
 }
 
-function serveHealth(env: Env, address: string): void {
+const NOT_SYNCED =
+  '[+]leaderElection ok\n[+]shutdown ok\n[-]sched-handler-sync failed: reason withheld\nreadyz check failed\n';
+
+/** Once its caches have synced, a scheduler stays ready, even as a standby or without an API server. */
+function serveHealth(env: Env, address: string, informers: Informers): void {
+  let isSynced = false;
+  informers.whenSynced(() => (isSynced = true));
   logText(env, 'I', 'secure_serving.go:211', `Serving securely on ${address}`);
   serveHttp(env, address, (exchange) => {
     const path = exchange.request.path.split('?')[0];
-    if (path === '/healthz' || path === '/livez' || path === '/readyz') exchange.respond(200, 'ok');
+    if (path === '/readyz' && !isSynced) exchange.respond(500, NOT_SYNCED);
+    else if (path === '/healthz' || path === '/livez' || path === '/readyz') exchange.respond(200, 'ok');
     else exchange.respond(404, '404 page not found\n');
   });
 }

@@ -37,6 +37,12 @@ function textOf(obstacle: Obstacle): string {
       return `the ${COMPONENTS[obstacle.program] ?? obstacle.program} on ${obstacle.host} ${PROGRAM[obstacle.state]}`;
     case 'cut':
       return `the link between ${obstacle.host} and the load balancer is cut`;
+    case 'api-server': {
+      const { host, server, state } = obstacle;
+      if (state === 'cut') return `the link between ${host} and the API server on ${server} is cut`;
+      if (state === 'no-member') return `the API server on ${server} has no working etcd member`;
+      return `${host} depends on ${host === server ? 'its own API server' : `the API server on ${server}`}, which is down`;
+    }
     case 'no-balancer':
       return "the load balancer isn't responding";
     case 'no-api-server':

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { conditionOf } from '../../api/conditions.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import { holderOf, isReady, podsOf } from '../../cluster/cluster.ts';
+import { diagnoseMachine } from '../../observe/diagnosis/machine.ts';
 import type { GodView } from '../../observe/god-view.ts';
 import { applicationOf } from '../../observe/notices/pods.ts';
 import { must } from '../../lib/assert.ts';
@@ -39,6 +40,14 @@ function hasHappened(view: GodView, reaction: Reaction, before: number): boolean
       return holderOf(view, reaction.component) !== reaction.from;
     case 'node-silent':
       return reaction.nodes.every((node) => isSilent(view, node));
+    case 'member-lost':
+    case 'own-server-lost':
+      return (view.objects.get(`/registry/leases/kube-node-lease/${reaction.host}`)?.revision ?? Infinity) <= before;
+    case 'balancer-lost':
+      return (
+        hasHappened(view, { kind: 'api-lost' }, before) &&
+        !hasHappened(view, { kind: 'no-leader', component: 'kube-controller-manager' }, before)
+      );
     case 'api-lost':
       // API servers still write their own leases.
       return (view.objects.get('/registry/leases/kube-node-lease/worker-1')?.revision ?? Infinity) <= before;
@@ -128,19 +137,36 @@ describe('the cluster reacts as predicted', () => {
     await follow(run, `power-off ${must(view.leader)}`, ['quorum'], 10 * SECOND);
     await run.until(/^etcd has no quorum, so all writes fail\. It needs 2 of 3 members but has 1\./, 1);
     await heal(run);
-    await follow(run, 'power-off balancer', ['api-lost'], 11 * SECOND);
-    await run.until(/^The API server is unreachable/, 1);
+    await follow(run, 'power-off balancer', ['balancer-lost', 'node-silent', 'no-eviction'], 62 * SECOND);
+    await run.until(/^The API server is unreachable, so kubectl fails and workers can't report/, 1);
     await heal(run);
     await run.type('ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/');
     await run.until(/^etcd is running with 2 of 3 members\. If one more fails, it loses quorum and writes stop\./, 90);
     await run.type('ssh cp-2 mv /root/etcd.yaml /etc/kubernetes/manifests/');
     await run.until(/^All is well/, 90);
+    const host = must(holderOf(view, 'kube-controller-manager'));
+    const others = ['cp-1', 'cp-2', 'cp-3'].filter((name) => name !== host).join(' ');
+    const election = view.leader === host ? ['etcd-election'] : [];
+    const kinds = ['quorum', ...election, 'member-lost', 'lease-passes', 'node-silent'];
+    await follow(run, `partition ${host} | ${others}`, kinds, 82 * SECOND);
+    expect(diagnoseMachine(run.model, host)).toMatchObject({
+      state: 'no-member',
+      causes: [{ action: { fault: 'partition' } }],
+    });
+  });
+
+  it('to a lost API server', async () => {
+    const run = await Watched.boot({ workers: 1 });
+    await run.until(/^All is well/);
+    const host = must(holderOf(run.cluster.view, 'kube-controller-manager'));
     await follow(
       run,
-      'partition cp-1 | cp-2 cp-3',
-      ['quorum', ...(view.leader === 'cp-1' ? ['etcd-election'] : [])],
-      10 * SECOND,
+      `pause ${host}/kube-apiserver`,
+      ['own-server-lost', 'lease-passes', 'node-silent'],
+      82 * SECOND,
+      () => run.until(/^cp-\d depends on its own API server, which is down, but the cluster hasn't noticed yet/),
     );
+    expect(diagnoseMachine(run.model, host)).toMatchObject({ state: 'down', causes: [{ action: { fault: 'pause' } }] });
   });
 
   it('to a lost worker with pods of every kind', async () => {
@@ -212,6 +238,7 @@ describe('the cluster reacts as predicted', () => {
     await follow(run, 'pause cp-1/kube-controller-manager', ['no-leader'], 5 * SECOND);
     await run.until(/^No controller-manager is available/, 1);
     await follow(run, 'power-off worker-1', ['unnoticed'], 65 * SECOND);
+    expect(predicted(run, 'pause cp-1/kube-apiserver')).toEqual([{ kind: 'api-lost' }]);
   });
 
   it.each(['Always', 'Never'])('to a killed container of a pod with the restart policy %s', async (restartPolicy) => {

@@ -7,7 +7,7 @@ import { nodeReady } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 import { counted, listed, podsText } from '../../observe/selectors/words.ts';
 import { evictsFrom, fatesOf, gracePeriodOf, MANAGER, type PodGroup } from './node-loss.ts';
-import { reachOf, type Quorum, type Reach } from '../../observe/diagnosis/reach.ts';
+import { apiServerOf, reachOf, type Quorum, type Reach } from '../../observe/diagnosis/reach.ts';
 import { lacksRoom } from './room.ts';
 
 /** A reaction of the cluster to an outage. The page predicts only certain ones. */
@@ -15,6 +15,8 @@ export type Reaction =
   | ({ readonly kind: 'quorum' } & Quorum)
   | { readonly kind: 'etcd-election'; readonly from: string }
   | { readonly kind: 'api-lost' }
+  | { readonly kind: 'balancer-lost' }
+  | { readonly kind: 'member-lost' | 'own-server-lost'; readonly host: string }
   | { readonly kind: 'lease-passes'; readonly component: string; readonly from: string }
   | { readonly kind: 'no-leader'; readonly component: string }
   | { readonly kind: 'unnoticed' }
@@ -36,6 +38,12 @@ export function textOf(reaction: Reaction): string {
       return `${reaction.from} is the etcd leader, so the others elect a new one.`;
     case 'api-lost':
       return 'The API server becomes unreachable, so kubectl fails and controllers stall. Existing Pods keep running.';
+    case 'balancer-lost':
+      return 'kubectl and the workers lose the API server. Controllers keep working, because they bypass the load balancer.';
+    case 'member-lost':
+      return `The API server on ${reaction.host} uses only its own etcd member, so it becomes unready and the load balancer drops it.`;
+    case 'own-server-lost':
+      return `The kubelet, scheduler and controller manager on ${reaction.host} can't switch to another API server.`;
     case 'lease-passes':
       return `The ${COMPONENTS[reaction.component] ?? reaction.component} on ${reaction.from} is the leader. Its Lease expires after 15 s, and a standby takes over.`;
     case 'no-leader':
@@ -92,11 +100,20 @@ export function reactionsTo(world: World, outage: Outage): Reaction[] {
   const leader = etcdLeader(world)?.host;
   if (leader !== undefined && before.canLead(leader) && !after.canLead(leader))
     reactions.push({ kind: 'etcd-election', from: leader });
-  if (!after.api) return before.api ? [...reactions, { kind: 'api-lost' }] : reactions;
+  const hosts = [...world.machines.keys()];
+  if (!after.api && !hosts.some((host) => after.serves(host, MANAGER)))
+    return before.api ? [...reactions, { kind: 'api-lost' }] : reactions;
+  if (before.api && !after.api) reactions.push({ kind: 'balancer-lost' });
+  for (const host of hosts) {
+    if (after.lacksMember(host) && !before.lacksMember(host)) reactions.push({ kind: 'member-lost', host });
+    const isServerStopped = outage.stopped.includes(processOf(world, host, 'kube-apiserver')?.id ?? '');
+    if (isServerStopped && apiServerOf(world, host, 'kubelet') === host)
+      reactions.push({ kind: 'own-server-lost', host });
+  }
   for (const component of ELECTED) {
     const from = leaseHolder(world, component);
     if (from === undefined || !before.serves(from, component) || after.serves(from, component)) continue;
-    const others = [...world.machines.keys()].some((host) => after.serves(host, component));
+    const others = hosts.some((host) => after.serves(host, component));
     reactions.push(others ? { kind: 'lease-passes', component, from } : { kind: 'no-leader', component });
   }
   return [...reactions, ...nodeReactions(world, before, after)];
@@ -123,6 +140,7 @@ function nodeReactions(world: World, before: Reach, after: Reach): Reaction[] {
 export function downtimeOf(world: World, id: string): string[] {
   return reactionsTo(world, { stopped: [id], cuts: [] }).flatMap((reaction) => {
     if (reaction.kind === 'api-lost') return 'The API server is unreachable until the process restarts.';
+    if (reaction.kind === 'own-server-lost') return textOf(reaction);
     if (reaction.kind === 'etcd-election')
       return 'It is the etcd leader, so writes are blocked until a new one is elected.';
     if (reaction.kind !== 'quorum' || reaction.holds || !reachOf(world).quorum.holds) return [];

@@ -84,10 +84,11 @@ function ofClocks(moment: Moment): Headline | undefined {
 function ofApi(moment: Moment, reach: Reach): Headline | undefined {
   if (reach.api) return undefined;
   const isBalancer = processObstacle(moment.world, BALANCER, 'load-balancer') !== undefined;
+  const hasControllers = [...moment.world.machines.keys()].some((host) => reach.serves(host, MANAGER));
   return {
     ...OUTAGE,
     topic: 'no-api',
-    says: 'The API server is unreachable, so kubectl fails and controllers are stalled.',
+    says: `The API server is unreachable, so kubectl fails and ${hasControllers ? "workers can't report" : 'controllers are stalled'}.`,
     more: workloadText(moment),
     subject: isBalancer ? { kind: 'machine', host: BALANCER } : lastToFail(moment, 'kube-apiserver'),
   };

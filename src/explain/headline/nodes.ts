@@ -9,7 +9,7 @@ import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { listed, podsText, sentence } from '../../observe/selectors/words.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import { diagnoseMachine, isOverdue, wrongClocks } from '../../observe/diagnosis/machine.ts';
-import { renewedAt, reachOf } from '../../observe/diagnosis/reach.ts';
+import { apiServerOf, renewedAt, reachOf } from '../../observe/diagnosis/reach.ts';
 import { outlivesCertificates, skewOf } from '../../observe/diagnosis/evidence.ts';
 import { machineObstacle, processObstacle, type Obstacle } from '../../observe/diagnosis/obstacle.ts';
 import { clockText, obstacleText, PROGRAM, UNTIL_NEXT_CONNECTION } from '../answers/blockers.ts';
@@ -54,7 +54,8 @@ function stateOf(world: World, node: string): string {
   const obstacle = machineObstacle(world, node);
   if (obstacle?.kind === 'machine') return obstacle.state === 'absent' ? 'gone' : obstacle.state;
   if (obstacle !== undefined) return 'off';
-  return processObstacle(world, node, 'kubelet') || reachOf(world).serves(node, 'kubelet')
+  const isServerDown = apiServerOf(world, node, 'kubelet') === node && !reachOf(world).lacksMember(node);
+  return isServerDown || processObstacle(world, node, 'kubelet') || reachOf(world).serves(node, 'kubelet')
     ? 'not reporting'
     : 'cut off';
 }

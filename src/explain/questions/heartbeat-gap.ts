@@ -3,7 +3,7 @@ import { PREFIX } from '../../observe/store/stored.ts';
 import type { Cause, Revision } from '../../observe/model/world.ts';
 import { gracePeriodOf } from '../faults/node-loss.ts';
 import type { Step } from '../why.ts';
-import { blamed, blamedForWrite } from '../../observe/diagnosis/blame.ts';
+import { blamedForPath, blamedForWrite } from '../../observe/diagnosis/blame.ts';
 import { diagnoseProgram, RENEWAL } from '../../observe/diagnosis/machine.ts';
 import type { Facts } from './question.ts';
 import { stepsFor, makeStep, waitStep } from './steps.ts';
@@ -44,7 +44,7 @@ export function heartbeatGapAt(facts: Facts, node: string, at: Micros): Heartbea
   const cause =
     noticed === undefined
       ? (found?.causes.at(-1) ?? blamedForWrite(facts, node, 'kubelet', from, end))
-      : blamed(facts, { hosts: [node], programs: ['kubelet'], peers: ['balancer'] }, from, end);
+      : blamedForPath(facts, node, 'kubelet', from, end);
   return { node, last, cause, noticed, tainted: since.find(({ value = '' }) => UNREACHABLE.test(value)) };
 }
 

@@ -89,8 +89,10 @@ const CHAINS: TableChanges = {
 
 function run(env: Env, config: KubeletConfig): void {
   env.net.restore(CHAINS);
+  const servers = [connectionIn(env.disk, config.kubeconfig).server];
+  env.trace({ type: 'servers', addresses: servers });
   const connection = createRestClient(env, {
-    servers: [connectionIn(env.disk, config.kubeconfig).server],
+    servers,
     authorities: tlsIn(env.disk, config.kubeconfig).authorities,
     // The certificate changes (certificates/rotation).
     get credentials() {

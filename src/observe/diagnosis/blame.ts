@@ -9,7 +9,7 @@ import type { FaultSpan } from '../model/spans.ts';
 import { hostOf, type Cause, type ProcessState } from '../model/world.ts';
 import { hinders, logged, wordsOf, type Needs } from './evidence.ts';
 import { logExcerptOf } from './log-excerpt.ts';
-import { BALANCER, majorityOf, votersOf } from './reach.ts';
+import { apiServerOf, BALANCER, majorityOf, votersOf } from './reach.ts';
 
 /**
  * The action that kept work from being done between two moments. A fault that stopped it to the end comes first, then a process that a
@@ -141,7 +141,7 @@ function corruptionOf(records: Observed, { host, program, since }: ProcessState)
 
 /**
  * The action that keeps a program from writing to the API: on its machine, on its way, or in the control plane. `via`: the machine of the
- * API server that it used. Without it, only the loss of all API servers counts.
+ * API server that it used. Without it, only the loss of all API servers that the program can use counts.
  */
 export function blamedForWrite(
   records: Observed,
@@ -152,6 +152,9 @@ export function blamedForWrite(
   via?: string,
 ): Cause | undefined {
   const { world } = records;
+  const direct = apiServerOf(world, host, program);
+  if (direct !== undefined)
+    return blamedForPath(records, host, program, from, to) ?? blamedForLeader(records, from, to);
   const of = (one: string, runs: string): Cause | undefined =>
     blamed(records, { hosts: [one], programs: [runs], peers: [BALANCER] }, from, to);
   const own = of(host, program) ?? of(BALANCER, 'load-balancer');
@@ -160,6 +163,26 @@ export function blamedForWrite(
     .filter((one) => one === (via ?? one) && processOf(world, one, 'kube-apiserver') !== undefined)
     .map((one) => of(one, 'kube-apiserver') ?? blamedForMember(records, one, from, to).at(-1));
   return servers.includes(undefined) ? blamedForLeader(records, from, to) : inOrder(servers).at(-1);
+}
+
+/** The action that keeps a program from writing while the rest of the control plane works. */
+export function blamedForPath(
+  records: Observed,
+  host: string,
+  program: string,
+  from: Micros,
+  to: Micros,
+): Cause | undefined {
+  const server = apiServerOf(records.world, host, program);
+  const peers = server === host ? [] : [server ?? BALANCER];
+  const own = blamed(records, { hosts: [host], programs: [program], peers }, from, to);
+  if (own !== undefined) return own;
+  if (server === undefined)
+    return blamed(records, { hosts: [BALANCER], programs: ['load-balancer'], peers: [] }, to, to);
+  return (
+    blamed(records, { hosts: [server], programs: ['kube-apiserver'], peers: [] }, from, to) ??
+    blamedForMember(records, server, from, to).at(-1)
+  );
 }
 
 /** The loss of a follower delays no write, as long as the leader has a majority. */

@@ -114,6 +114,8 @@ function withCauses(records: Observed, obstacle: Obstacle, host: string, program
       const lostLease = logged(records, host, [program], /leaderelection lost/i, since - SECOND, since) !== undefined;
       return by(lostLease ? blamedForWrite(records, host, program, since - RENEWAL, since) : own(obstacle.program));
     }
+    case 'api-server':
+      return by(blamedForWrite(records, host, program, now, now, obstacle.server));
     case 'no-quorum':
     case 'no-leader':
       return diagnoseEtcd(records) ?? by(undefined);

@@ -4,7 +4,7 @@ import { etcdLeader, activeHost, processOf } from '../model/leaders.ts';
 import type { FaultSpan } from '../model/spans.ts';
 import type { Cause, World } from '../model/world.ts';
 import { faultsOnLink } from '../selectors/links.ts';
-import { BALANCER, reachOf, type Quorum } from './reach.ts';
+import { apiServerOf, BALANCER, reachOf, type Quorum } from './reach.ts';
 
 export type Obstacle = { readonly since?: Micros } & (
   | { readonly kind: 'machine'; readonly host: string; readonly state: 'absent' | 'off' | 'paused' }
@@ -18,6 +18,13 @@ export type Obstacle = { readonly since?: Micros } & (
     }
   /** The machine does not reach the load balancer. */
   | { readonly kind: 'cut'; readonly host: string }
+  /** The program depends on the API server of one machine, which is down, cut off from `host`, or without its etcd member. */
+  | {
+      readonly kind: 'api-server';
+      readonly host: string;
+      readonly server: string;
+      readonly state: 'down' | 'cut' | 'no-member';
+    }
   | { readonly kind: 'no-balancer' | 'no-api-server' | 'no-leader' }
   | { readonly kind: 'no-quorum'; readonly quorum: Quorum }
   /** No election ends, because these members store their votes too slowly. */
@@ -38,7 +45,22 @@ export type Hindrance = Obstacle & { readonly causes: readonly Cause[] };
 
 /** The first fact that keeps a program from writing to the API: its machine, the program, the network, the control plane. */
 export function writeObstacle(world: World, host: string, program: string): Obstacle | undefined {
-  return processObstacle(world, host, program) ?? pathObstacle(world, host) ?? storeObstacle(world);
+  const server = apiServerOf(world, host, program);
+  return (
+    processObstacle(world, host, program) ??
+    (server === undefined ? pathObstacle(world, host) : undefined) ??
+    storeObstacle(world) ??
+    serverObstacle(world, host, program === 'kube-apiserver' ? host : server)
+  );
+}
+
+function serverObstacle(world: World, host: string, server: string | undefined): Obstacle | undefined {
+  if (server === undefined) return undefined;
+  const obstacle = { kind: 'api-server', host, server } as const;
+  if (processObstacle(world, server, 'kube-apiserver')) return { ...obstacle, state: 'down' };
+  if (host !== server && faultsOnLink(world.faults.values(), host, server).some(({ outage }) => outage))
+    return { ...obstacle, state: 'cut' };
+  return reachOf(world).lacksMember(server) ? { ...obstacle, state: 'no-member' } : undefined;
 }
 
 /** The same for a controller that works only while it leads. */

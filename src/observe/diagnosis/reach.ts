@@ -1,10 +1,11 @@
 import type { Micros } from '../../sim/env.ts';
 import { PREFIX } from '../store/stored.ts';
 import type { Outage } from '../../sim/faults/index.ts';
-import { processOf } from '../model/leaders.ts';
+import { etcdLeader, processOf } from '../model/leaders.ts';
 import type { World } from '../model/world.ts';
 
 export const BALANCER = 'balancer';
+const API_SERVER = 'kube-apiserver';
 
 export interface Quorum {
   /** The largest number of running voters that one of them reaches, with itself. */
@@ -21,6 +22,8 @@ export interface Reach {
   /** The load balancer works and leads to an API server. */
   readonly api: boolean;
   canLead(member: string): boolean;
+  /** The API server runs there, but its only etcd member is down or cut off from the quorum. */
+  lacksMember(host: string): boolean;
   /** The program runs there and reaches the API. */
   serves(host: string, program: string): boolean;
 }
@@ -47,13 +50,40 @@ export function reachOf(world: World, outage?: Outage): Reach {
   const together = Math.max(0, ...members.map(peers));
   const balances = runs(BALANCER, 'load-balancer');
   const reachable = (host: string): boolean => balances && linked(host, BALANCER);
-  const api = [...world.machines.keys()].some((host) => runs(host, 'kube-apiserver') && reachable(host));
+  const canLead = (member: string): boolean => peers(member) >= majority;
+  const leader = etcdLeader(world)?.host;
+  const isInQuorum = (member: string): boolean =>
+    leader !== undefined && canLead(leader) ? runs(member, 'etcd') && linked(member, leader) : canLead(member);
+  const lacksMember = (host: string): boolean => {
+    const member = directServerOf(world, host, API_SERVER);
+    return member !== undefined && together >= majority && runs(host, API_SERVER) && !isInQuorum(member);
+  };
+  const responds = (host: string): boolean => runs(host, API_SERVER) && !lacksMember(host);
+  const api = [...world.machines.keys()].some((host) => responds(host) && reachable(host));
   return {
     quorum: { together, members: members.length, needed: majority, holds: together >= majority },
     api,
-    canLead: (member) => peers(member) >= majority,
-    serves: (host, program) => api && runs(host, program) && reachable(host),
+    canLead,
+    lacksMember,
+    serves(host, program) {
+      if (!runs(host, program)) return false;
+      const server = apiServerOf(world, host, program);
+      return server === undefined ? api && reachable(host) : responds(server) && linked(host, server);
+    },
   };
+}
+
+/** The machine whose API server a program calls directly, as kubeadm's control plane does. Undefined: it uses the load balancer. */
+export function apiServerOf(world: World, host: string, program: string): string | undefined {
+  return program === API_SERVER ? undefined : directServerOf(world, host, program);
+}
+
+function directServerOf(world: World, host: string, program: string): string | undefined {
+  const process = processOf(world, host, program);
+  if (process?.servers?.length !== 1) return undefined;
+  const ip = process.servers[0]?.split(':')[0];
+  if (ip === '127.0.0.1' || ip === process.ip) return host;
+  return [...world.members.keys()].find((member) => processOf(world, member, 'etcd')?.ip === ip);
 }
 
 /** Learners and removed members have no vote. */

@@ -51,6 +51,7 @@ const NOTES: { readonly [type in TraceNote['type']]?: true } = {
   'etcd.apply': true,
   'etcd.restored': true,
   'election.skipped': true,
+  servers: true,
   'api.encrypted': true,
   'helm.operation': true,
   belief: true,
@@ -148,7 +149,8 @@ function processAfter(before: ProcessState | undefined, event: Of<'process'>): P
   const { ip, ownWorker } = event;
   const kept = before?.skipsElection && before.state !== 'exited' && { skipsElection: before.skipsElection };
   const startedAt = event.state === 'started' ? event.at : before?.startedAt;
-  return { ...kept, id, host, program, pid, ip, ownWorker, state, startedAt, since: event.at, ...parent };
+  const servers = before?.servers && { servers: before.servers };
+  return { ...kept, ...servers, id, host, program, pid, ip, ownWorker, state, startedAt, since: event.at, ...parent };
 }
 
 function foldNote(world: World, at: number, source: string, note: TraceNote): Slice | undefined {
@@ -156,9 +158,11 @@ function foldNote(world: World, at: number, source: string, note: TraceNote): Sl
     case 'etcd.apply':
     case 'etcd.restored':
       return foldObjects(world, at, hostOf(source), note);
-    case 'election.skipped': {
+    case 'election.skipped':
+    case 'servers': {
       const process = world.processes.get(source);
-      if (process) putProcess(world, { ...process, skipsElection: true });
+      const setting = note.type === 'servers' ? { servers: note.addresses } : { skipsElection: true as const };
+      if (process) putProcess(world, { ...process, ...setting });
       return 'machines';
     }
     case 'api.encrypted':

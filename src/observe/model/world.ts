@@ -110,6 +110,8 @@ export interface ProcessState {
   readonly parent?: ProcessId;
   readonly ownWorker: boolean;
   readonly skipsElection?: true;
+  /** The addresses of its API servers or, for an API server, its etcd members. */
+  readonly servers?: readonly string[];
   readonly state: 'running' | 'paused' | 'exited';
   readonly since: Micros;
   /** Unlike `since`, a pause doesn't change it. */

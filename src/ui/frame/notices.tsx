@@ -14,7 +14,8 @@ export function FailureCard({ failure }: { readonly failure: Failure }): ReactNo
   const startAgain = (): void => {
     const { files, drafts } = work.state.getState();
     const earlier = files.size + drafts.size > 0 ? { files, drafts } : undefined;
-    void page.open(optionsOf(options.seed, options.topology, page.hasGateway), earlier);
+    // Only a replay needs an earlier version's wiring.
+    void page.open(optionsOf(options.seed, { ...options.topology, wiring: 'local' }, page.hasGateway), earlier);
   };
   if (hasUpdate)
     return (

@@ -103,7 +103,7 @@ const LINKS: Readonly<Record<string, string>> = {
   'etcd control-plane': 'The API server reads and writes cluster state over this link.',
   'control-plane control-plane': 'etcd members replicate writes and elect their leader over this link.',
   'control-plane balancer':
-    'This link carries requests to the machine’s API server, and requests from its own components.',
+    'This link carries the load balancer’s health checks and the requests that it forwards to this API server.',
   'balancer worker': 'The worker’s kubelet and kube-proxy talk to the API servers over this link.',
   'worker internet': 'Visitors’ requests to your Services arrive over this link.',
   'worker registry': 'The worker pulls container images over this link.',

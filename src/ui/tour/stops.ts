@@ -42,7 +42,7 @@ function parts(facts: Records): Slide[] {
       lit: { actors: machines, arrows: [] },
     },
     {
-      text: 'The API server is the only way into the cluster, and the database etcd stores its state. Both run on three machines, so that one may fail.',
+      text: 'The API server is the only way into the cluster, and the database etcd stores its state. Three machines each run such a pair, so one may fail.',
       lit: spotlight(facts, 'kube-apiserver', 'etcd'),
     },
     {

@@ -32,6 +32,8 @@ function checkHealth(server: EtcdServer, plain: boolean, exchange: Exchange, cal
   const alarms = server.keyspace.alarms.list();
   const [alarm] = alarms;
   if (!plain && alarm !== undefined) return answer(`ALARM ${alarm.alarm}`);
+  if (plain && server.raft.isLearner)
+    return exchange.respond(503, '[-]non_learner failed: not supported for learner\n');
   if (server.raft.lead === NONE) return answer('RAFT NO LEADER');
   server.linearizable({ ...call, fail: ({ message }) => answer(`RANGE ERROR:${message}`) }, () => answer(''));
 }
