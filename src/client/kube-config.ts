@@ -63,7 +63,7 @@ users: null
 
 /** The parts of a kubeconfig file that a component needs. */
 export interface Connection {
-  /** `ip:port` of the API server. */
+  /** `host:port` of the API server. */
   readonly server: string;
   readonly tls: ClientTls;
   /** Path of the file with its bearer token. */

@@ -4,10 +4,13 @@ import type { RequestInit } from '../sim/net/http.ts';
 /** A failure that names its request. Models net/url.Error. */
 export class RequestFailure extends RpcFailure {
   readonly request: string;
+  /** As in the URL, so it may be a name. */
+  readonly server: string;
 
-  constructor({ reason, definite, address, tls }: RpcFailure, { method, path }: RequestInit) {
+  constructor({ reason, definite, address, tls }: RpcFailure, { method, path }: RequestInit, server = address) {
     super(reason, definite, address, tls);
-    this.request = `${method.charAt(0)}${method.slice(1).toLowerCase()} "https://${address}${path}"`;
+    this.server = server;
+    this.request = `${method.charAt(0)}${method.slice(1).toLowerCase()} "https://${server}${path}"`;
   }
 }
 

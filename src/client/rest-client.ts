@@ -4,7 +4,6 @@ import type { KubeObject, Status } from '../api/types.gen.ts';
 import { isObject } from '../lib/json.ts';
 import { SECOND } from '../sim/env.ts';
 import type { Cancel, Env, Micros } from '../sim/env.ts';
-import { createHttpClient } from '../sim/net/http-client.ts';
 import { RpcFailure } from '../sim/net/http.ts';
 import type { HttpClient, HttpResponse, HttpStream, RequestInit, StreamHandlers } from '../sim/net/http.ts';
 import { ApiError } from './client.ts';
@@ -14,6 +13,7 @@ import { RequestFailure } from './request-failure.ts';
 import { pathOf } from './resources.ts';
 import type { Resource } from './resources.ts';
 import { errorOf } from './response-error.ts';
+import { createServerClient } from './server-client.ts';
 import { createThrottle } from './throttle.ts';
 import { retryDelay } from './with-retry.ts';
 
@@ -131,7 +131,7 @@ function createTransport(env: Env, options: RestClientOptions): Transport {
     if (open !== undefined) return open;
     // A component may replace its certificate, so each connection asks for the present one.
     const { credentials } = options;
-    const made = createHttpClient(env, address, { protocol: 'api', userAgent, authorities, credentials });
+    const made = createServerClient(env, address, { protocol: 'api', userAgent, authorities, credentials });
     pool.set(address, made);
     return made;
   }
@@ -154,7 +154,7 @@ function createTransport(env: Env, options: RestClientOptions): Transport {
       } catch (error) {
         if (!(error instanceof RpcFailure)) throw error;
         leave(address);
-        if (!error.definite || attempt >= options.servers.length) throw new RequestFailure(error, request);
+        if (!error.definite || attempt >= options.servers.length) throw new RequestFailure(error, request, address);
       }
     }
   }
@@ -177,7 +177,7 @@ function createTransport(env: Env, options: RestClientOptions): Transport {
       const address = server();
       const fail = (failure: RpcFailure): void => {
         leave(address);
-        handlers.fail?.(new RequestFailure(failure, request));
+        handlers.fail?.(new RequestFailure(failure, request, address));
       };
       return connection(address).stream(withHeaders(request), { ...handlers, fail }, { protocol });
     },

@@ -210,7 +210,7 @@ function createDisk(state: ProcessState, files: Map<string, string>, now: () => 
   const emit = (op: DiskOp): void => {
     if (op.op === 'write' || op.op === 'append') modified.set(op.path, now());
     else modified.delete(op.path);
-    state.effects.push({ kind: 'disk', op });
+    state.effects.push({ kind: 'disk', op, cause: state.cause });
   };
   /** A full disk still accepts new empty files and shorter ones. */
   const hasRoom = (growth: number): boolean => growth <= 0 || !state.diskFull;

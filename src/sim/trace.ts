@@ -132,9 +132,15 @@ export type KernelRecord =
       readonly outage?: Outage;
     }
   | LoadRecord
+  /** A file that sets a machine up was there at the first boot, or has been written or removed. */
+  | { readonly kind: 'file'; readonly host: string; readonly path: string; readonly exists: boolean }
   | { readonly kind: 'fsync'; readonly process: ProcessId; readonly took: Micros }
   | { readonly kind: 'tables'; readonly host: string; readonly tables: Json }
   | { readonly kind: 'routes'; readonly host: string; readonly routes: readonly IpRoute[] };
+
+/** The files that get `file` records: static Pod manifests, kubeconfigs, the cluster's CA, and the configuration of the kubelet and CNI. */
+export const SETUP_FILE =
+  /^\/(etc\/kubernetes\/(manifests\/[^./][^/]*|[\w-]+\.conf|pki\/ca\.crt)|etc\/cni\/net\.d\/[^./][^/]*|var\/lib\/kubelet\/config\.yaml|(root|home\/\w+)\/\.kube\/config)$/;
 
 /** route: a machine has no route to the packet's destination, or the next one has none back. rule: a packet filter dropped it. */
 export type DropReason = 'loss' | 'cut' | 'down' | 'duplicate' | 'route' | 'rule' | 'conntrack' | 'forwarding';

@@ -109,7 +109,7 @@ function packEffect(effect: Effect, texts: string[]): PackedEffect {
       const { op } = effect;
       if (op.op !== 'write' && op.op !== 'append') return effect;
       texts.push(op.text);
-      return { kind: 'disk', op: { ...op, text: '' } };
+      return { ...effect, op: { ...op, text: '' } };
     }
     default:
       return effect;
@@ -130,7 +130,7 @@ function unpackEffect(packed: PackedEffect, next: () => string): Effect {
     };
   }
   if (packed.kind !== 'disk' || (packed.op.op !== 'write' && packed.op.op !== 'append')) return packed;
-  return { kind: 'disk', op: { ...packed.op, text: next() } };
+  return { ...packed, op: { ...packed.op, text: next() } };
 }
 
 function isList<T>(value: T): value is Extract<T, readonly unknown[]> {

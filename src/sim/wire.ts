@@ -206,7 +206,7 @@ export type Effect =
       readonly cause?: string;
     }
   | { readonly kind: 'print'; readonly text: string; readonly stream: 'stdout' | 'stderr'; readonly cause?: string }
-  | { readonly kind: 'disk'; readonly op: DiskOp }
+  | { readonly kind: 'disk'; readonly op: DiskOp; readonly cause?: string | undefined }
   | { readonly kind: 'resources'; readonly op: ResourceOp; readonly cause?: string }
   | { readonly kind: 'fsync'; readonly id: number; readonly folder?: string }
   | { readonly kind: 'watch'; readonly id: number; readonly folder: string }

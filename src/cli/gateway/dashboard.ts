@@ -1,7 +1,7 @@
 import { connectionIn } from '../../client/kube-config.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { SECOND, type Program } from '../../sim/env.ts';
-import { createHttpClient } from '../../sim/net/http-client.ts';
+import { createServerClient } from '../../client/server-client.ts';
 import { forwardInputs } from './gateway.ts';
 
 const TIMEOUT = 32 * SECOND;
@@ -16,7 +16,7 @@ export const dashboard: Program = (env) => {
     env,
     () => {
       const { server, tls } = connectionIn(env.disk, path);
-      return createHttpClient(env, server, { ...tls, protocol: 'api' });
+      return createServerClient(env, server, { ...tls, protocol: 'api' });
     },
     TIMEOUT,
   );

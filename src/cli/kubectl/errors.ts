@@ -1,6 +1,7 @@
 import type { Status, StatusCause } from '../../api/types.gen.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
 import { goQuote } from '../text/go-quote.ts';
+import { RequestFailure } from '../../client/request-failure.ts';
 
 /** An error that kubectl finds itself. kubectl prints `error: ` before it. */
 export class CliError extends Error {
@@ -130,7 +131,7 @@ function connectionMessage(failure: RpcFailure): string {
   if (tls !== undefined) return `Unable to connect to the server: ${tls}`;
   switch (failure.reason) {
     case 'refused':
-      return `The connection to the server ${nameOf(address)} was refused - did you specify the right host or port?`;
+      return `The connection to the server ${nameOf(failure instanceof RequestFailure ? failure.server : address)} was refused - did you specify the right host or port?`;
     case 'unreachable':
       return `Unable to connect to the server: dial tcp ${address}: connect: no route to host`;
     case 'timeout':

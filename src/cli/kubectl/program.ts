@@ -183,5 +183,7 @@ function inClusterConfig({ vars, fs }: Task): KubeConfigFile | undefined {
 /** `https://10.0.0.10:6443`, `localhost:8001`: what can be dialled. */
 function addressOf(task: Task, server: string): string {
   const [, scheme = '', host = '', port] = /^(?:(\w+):\/\/)?([^/:]+)(?::(\d+))?/.exec(server) ?? [];
-  return `${resolveHost(task, host) ?? host}:${port ?? (scheme === 'https' ? 443 : 80)}`;
+  // Under TLS, the client resolves the name itself, because the certificate must match it.
+  const target = scheme === 'https' ? host : (resolveHost(task, host) ?? host);
+  return `${target}:${port ?? (scheme === 'https' ? 443 : 80)}`;
 }

@@ -12,16 +12,18 @@ import { ConfigurationError, withConfigurationFile } from './configuration-file.
 export interface KubeletConfig {
   readonly nodeName: string;
   readonly nodeIp: string;
-  /** `--kubeconfig`: the API server and the kubelet's credentials. */
+  /** `--kubeconfig`: the API server and the kubelet's credentials. Empty: the kubelet is standalone, and only runs static Pods. */
   readonly kubeconfig: string;
   /** `--bootstrap-kubeconfig`: with its token, a new machine gets a certificate. */
   readonly bootstrapKubeconfig: string;
+  readonly rotateCertificates: boolean;
   /** A machine that shuts down waits this long for its pods, and for critical ones at the end of this time. */
   readonly shutdownGracePeriod: Micros;
   readonly shutdownGracePeriodCriticalPods: Micros;
   /** Of the kubelet's own API. */
   readonly clientCaFile: string;
   readonly anonymousAuth: boolean;
+  readonly tokenWebhook: boolean;
   readonly authorization: 'AlwaysAllow' | 'Webhook';
   readonly manifestPath: string;
   readonly nodeLabels: Readonly<Record<string, string>>;
@@ -70,6 +72,9 @@ export interface KubeletConfig {
   };
 }
 
+/** Certificate and key of the kubelet, in one file. */
+export const CLIENT_PAIR = '/var/lib/kubelet/pki/kubelet-client-current.pem';
+
 /** Pods wait until the cloud controller manager knows the machine. */
 const UNINITIALIZED: Taint = { key: TAINT_UNINITIALIZED, value: 'true', effect: 'NoSchedule' };
 
@@ -87,10 +92,12 @@ export function parseConfig(env: ConfigSource): KubeletConfig {
     nodeIp: flags.get('node-ip') ?? env.ip,
     kubeconfig: flags.get('kubeconfig') ?? '/etc/kubernetes/kubelet.conf',
     bootstrapKubeconfig: flags.get('bootstrap-kubeconfig') ?? '',
+    rotateCertificates: flags.bool('rotate-certificates', true),
     shutdownGracePeriod: parseDuration(flags.get('shutdown-grace-period') ?? '0s'),
     shutdownGracePeriodCriticalPods: parseDuration(flags.get('shutdown-grace-period-critical-pods') ?? '0s'),
     clientCaFile: flags.get('client-ca-file') ?? '',
     anonymousAuth: flags.bool('anonymous-auth', true),
+    tokenWebhook: flags.bool('authentication-token-webhook', true),
     authorization: flags.get('authorization-mode') === 'Webhook' ? 'Webhook' : 'AlwaysAllow',
     manifestPath: flags.get('pod-manifest-path') ?? '/etc/kubernetes/manifests',
     nodeLabels: Object.fromEntries(flags.list('node-labels').map((pair) => splitOnce(pair, '='))),

@@ -8,6 +8,7 @@ import type { Disk } from '../../sim/env.ts';
 export const FLAGS_OF_FIELDS: readonly (readonly [field: string, flag: string])[] = [
   ['allowedUnsafeSysctls', 'allowed-unsafe-sysctls'],
   ['authentication.anonymous.enabled', 'anonymous-auth'],
+  ['authentication.webhook.enabled', 'authentication-token-webhook'],
   ['authentication.x509.clientCAFile', 'client-ca-file'],
   ['authorization.mode', 'authorization-mode'],
   ['clusterDNS', 'cluster-dns'],
@@ -30,6 +31,7 @@ export const FLAGS_OF_FIELDS: readonly (readonly [field: string, flag: string])[
   ['registerNode', 'register-node'],
   ['registryBurst', 'registry-burst'],
   ['registryPullQPS', 'registry-qps'],
+  ['rotateCertificates', 'rotate-certificates'],
   ['serializeImagePulls', 'serialize-image-pulls'],
   ['shutdownGracePeriod', 'shutdown-grace-period'],
   ['shutdownGracePeriodCriticalPods', 'shutdown-grace-period-critical-pods'],

@@ -167,13 +167,13 @@ function etcFiles(
   const aliases = (pod.spec.hostAliases ?? [])
     .map(({ ip, hostnames }) => `${ip}\t${(hostnames ?? []).join('\t')}\n`)
     .join('');
-  const header =
-    pod.spec.hostNetwork === true
-      ? '# Kubernetes-managed hosts file (host network).\n'
-      : '# Kubernetes-managed hosts file.\n';
   const { hostname, domain } = hostNamesOf(kubelet, pod);
   const names = domain === '' ? hostname : `${hostname}.${domain}\t${hostname}`;
-  const hosts = `${header}127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n${podIp}\t${names}\n${aliases === '' ? '' : `\n# Entries added by HostAliases.\n${aliases}`}`;
+  const entries =
+    pod.spec.hostNetwork === true
+      ? `# Kubernetes-managed hosts file (host network).\n${kubelet.env.disk.read('/etc/hosts') ?? ''}`
+      : `# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n${podIp}\t${names}\n`;
+  const hosts = `${entries}${aliases === '' ? '' : `\n# Entries added by HostAliases.\n${aliases}`}`;
   const dns = sandbox.dns;
   const resolv = `${(dns?.searches ?? []).length > 0 ? `search ${(dns?.searches ?? []).join(' ')}\n` : ''}${(dns?.servers ?? []).map((server) => `nameserver ${server}\n`).join('')}${(dns?.options ?? []).length > 0 ? `options ${(dns?.options ?? []).join(' ')}\n` : ''}`;
   const taken = new Set((container.volumeMounts ?? []).map(({ mountPath }) => mountPath));

@@ -67,6 +67,11 @@ function configOf(env: Env): KubeletConfig | undefined {
   try {
     const config = parseConfig(env);
     const { kubeconfig, bootstrapKubeconfig } = config;
+    if (kubeconfig === '') {
+      if (!config.tokenWebhook && config.authorization !== 'Webhook') return config;
+      const check = config.tokenWebhook ? 'authentication' : 'authorization';
+      throw new ConfigurationError(`failed to run Kubelet: no client provided, cannot use webhook ${check}`);
+    }
     if (env.disk.read(kubeconfig) !== undefined || env.disk.read(bootstrapKubeconfig) !== undefined) return config;
     const problem =
       bootstrapKubeconfig === ''
@@ -103,7 +108,10 @@ function run(env: Env, config: KubeletConfig): void {
   const createClient = (limits?: Limits): Client => recordedClient(env, connection.withLimits(limits), 'kubelet');
   const client = createClient(LIMITS);
   const cri = createCriClient(env);
-  const recorder = createEventRecorder(env, createClient(LIMITS), { component: 'kubelet', host: config.nodeName });
+  const isStandalone = config.kubeconfig === '';
+  const recorder = isStandalone
+    ? { event: () => undefined }
+    : createEventRecorder(env, createClient(LIMITS), { component: 'kubelet', host: config.nodeName });
   const pods = new PodStore();
   const pleg = new Pleg(env, cri, (uid) => {
     workers.wake(uid);
@@ -155,9 +163,10 @@ function run(env: Env, config: KubeletConfig): void {
     if (signal === 'SIGPWR') parts.shutdown.begin(parts, workers, () => nodeSync.report());
     else env.exit(0);
   });
-  logInfo(env, 'kubelet.go:482', 'Attempting to sync node with API server');
+  if (isStandalone) logInfo(env, 'kubelet.go:488', 'Kubelet is running in standalone mode, will skip API server sync');
+  else logInfo(env, 'kubelet.go:482', 'Attempting to sync node with API server');
   logInfo(env, 'kubelet.go:383', 'Adding static pod path', { path: config.manifestPath });
-  logInfo(env, 'kubelet.go:394', 'Adding apiserver pod source');
+  if (!isStandalone) logInfo(env, 'kubelet.go:394', 'Adding apiserver pod source');
   serveKubelet(parts, workers);
   logInfo(env, 'server.go:182', 'Starting to listen', { address: '0.0.0.0', port: Ports.kubelet });
   logInfo(env, 'kubelet.go:2503', 'Starting kubelet main sync loop');
@@ -173,11 +182,9 @@ function run(env: Env, config: KubeletConfig): void {
   };
   // The environment of pods contains services, so no pod starts before the kubelet knows them.
   apiPods.onChange((pod, old) => services.whenSynced(() => passOn(pod, old)));
-  node.start();
-  services.start();
-  apiPods.start();
+  if (!isStandalone) for (const informer of [node, services, apiPods]) informer.start();
   startLogRotation(parts);
-  startHousekeeping(parts, workers, () => apiPods.synced && services.synced);
+  startHousekeeping(parts, workers, () => isStandalone || (apiPods.synced && services.synced));
   parts.imageCollector.start();
   parts.eviction.start(parts, workers);
   // Models pkg/kubelet/oom.
@@ -185,7 +192,7 @@ function run(env: Env, config: KubeletConfig): void {
     const message = `System OOM encountered, victim process: ${command}, pid: ${pid}`;
     parts.recorder.event(nodeRefOf(parts), 'Warning', 'SystemOOM', message);
   });
-  keepCertificate(env, config, connection);
+  if (!isStandalone) keepCertificate(env, config, connection);
 }
 
 /** Passes pods from the API and from files to their workers. */

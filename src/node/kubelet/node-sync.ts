@@ -72,8 +72,8 @@ export class NodeSync {
   }
 
   /** Reports a sudden change at once. */
-  report(): Promise<void> {
-    return this.#update();
+  async report(): Promise<void> {
+    if (this.#kubelet.config.kubeconfig !== '') await this.#update();
   }
 
   start(): void {
@@ -81,6 +81,7 @@ export class NodeSync {
     const ref = nodeRefOf(this.#kubelet);
     recorder.event(ref, 'Normal', 'Starting', 'Starting kubelet.');
     env.spawn(() => this.#watchRuntime());
+    if (this.#kubelet.config.kubeconfig === '') return;
     env.spawn(() => this.#keepStatus());
     env.spawn(() => this.#keepLease());
   }

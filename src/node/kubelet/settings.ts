@@ -11,11 +11,11 @@ const FLAGS = `
   max-container-restart-period:period max-parallel-image-pulls:count max-pods:int minimum-image-ttl-duration:duration
   node-ip:ip node-labels node-name pod-manifest-path pods-per-core:int register-node:bool register-with-taints
   registry-burst:int registry-qps:int serialize-image-pulls:bool shutdown-grace-period:duration
-  shutdown-grace-period-critical-pods:duration system-reserved
+  shutdown-grace-period-critical-pods:duration system-reserved authentication-token-webhook:bool rotate-certificates:bool
 
-  authentication-token-webhook:bool=true authorization-mode=Webhook|AlwaysAllow cgroup-driver=systemd
+  authorization-mode=Webhook|AlwaysAllow cgroup-driver=systemd
   cloud-provider=external| container-runtime-endpoint=unix:///var/run/containerd/containerd.sock|unix:///run/containerd/containerd.sock
-  read-only-port=0 rotate-certificates:bool=true v=0`;
+  read-only-port=0 v=0`;
 
 /** A field with a flag has the flag's type. */
 function fieldsWithFlags(): string {
@@ -31,7 +31,7 @@ export const SETTINGS: Settings = {
   component: 'kubelet',
   flags: FLAGS,
   fields: `${fieldsWithFlags()} evictionHard evictionSoft featureGates=
-    authentication.webhook.enabled=true authorization.mode=Webhook|AlwaysAllow cgroupDriver=systemd
+    authorization.mode=Webhook|AlwaysAllow cgroupDriver=systemd
     containerRuntimeEndpoint=unix:///var/run/containerd/containerd.sock|unix:///run/containerd/containerd.sock
-    healthzBindAddress=127.0.0.1 healthzPort=10248 port=10250 resolvConf=/etc/resolv.conf rotateCertificates=true`,
+    healthzBindAddress=127.0.0.1 healthzPort=10248 port=10250 resolvConf=/etc/resolv.conf`,
 };

@@ -25,6 +25,7 @@ export function belongsInJournal(event: TraceEvent): boolean {
     case 'host':
     case 'machine':
     case 'process':
+    case 'file':
     case 'fault':
     case 'tables':
     case 'connection':
@@ -81,6 +82,8 @@ function changed(world: World, event: TraceEvent): Slice | undefined {
     case 'process':
       putProcess(world, processAfter(world.processes.get(event.process), event));
       return 'machines';
+    case 'file':
+      return foldFile(world, event);
     case 'fault':
       if (event.state === 'healed') world.faults.delete(event.id);
       else if (event.lasts === true) world.faults.set(event.id, faultOf(event));
@@ -110,6 +113,12 @@ type Of<K extends TraceEvent['kind']> = Extract<TraceEvent, { readonly kind: K }
 
 function faultOf({ id, command, text, targets, at, outage }: Of<'fault'>): FaultState {
   return { id, command, text, targets, at, ...(outage === undefined ? {} : { outage }) };
+}
+
+function foldFile({ files }: World, { host, path, exists, at, cause }: Of<'file'>): Slice | undefined {
+  if (!exists && files.get(host)?.get(path)?.exists !== true) return undefined;
+  files.set(host, new Map(files.get(host)).set(path, { exists, since: at, cause }));
+  return 'machines';
 }
 
 function foldHost(world: World, event: Of<'host'>): Slice {

@@ -15,6 +15,8 @@ export interface World extends Store {
   now: Micros;
   machines: Map<string, MachineState>;
   processes: Map<ProcessId, ProcessState>;
+  /** The files that set machines up, by machine and path. Removed ones stay listed. */
+  files: Map<string, ReadonlyMap<string, FileState>>;
   members: Map<string, MemberState>;
   /** The newest note of an entry's own leader, by log index. */
   entries: Map<number, RaftEntryNote>;
@@ -99,6 +101,13 @@ export interface MachineState {
   readonly since: Micros;
   /** Undefined: the machine is in no zone of the cloud. */
   readonly zone: string | undefined;
+}
+
+export interface FileState {
+  readonly exists: boolean;
+  /** The time and cause of the last write, or of the removal. */
+  readonly since: Micros;
+  readonly cause: string | undefined;
 }
 
 export interface ProcessState {
@@ -222,6 +231,7 @@ export function createWorld(): World {
     now: 0,
     machines: new Map(),
     processes: new Map(),
+    files: new Map(),
     members: new Map(),
     entries: new Map(),
     pods: new Map(),
@@ -252,6 +262,7 @@ export function copyWorld(world: World): World {
     ...world,
     machines: new Map(world.machines),
     processes: new Map(world.processes),
+    files: new Map(world.files),
     members: new Map([...world.members].map(([host, member]) => [host, { ...member, terms: [...member.terms] }])),
     entries: new Map(world.entries),
     objects: new Map(world.objects),

@@ -1,6 +1,7 @@
 import { SECOND, type Folder, type Micros } from '../env.ts';
 import { deliver, tellProcesses, type Host, type HostDisk, type Process, type World } from './world.ts';
 import { hash32 } from '../random.ts';
+import { SETUP_FILE } from '../trace.ts';
 import type { DiskOp } from '../wire.ts';
 
 const DEFAULT_FSYNC: Micros = 2_000;
@@ -49,6 +50,13 @@ export function applyDiskOp(world: World, process: Process, op: DiskOp, at: Micr
       return;
     }
   }
+}
+
+/** Records whether each set-up file among these paths exists now. */
+export function recordFiles(world: World, { name, disk }: Host, paths: Iterable<string>, cause?: string): void {
+  for (const path of paths)
+    if (SETUP_FILE.test(path))
+      world.trace.record(name, { kind: 'file', host: name, path, exists: disk.current.has(path) }, cause);
 }
 
 function tellWatchers(world: World, disk: HostDisk, path: string): void {

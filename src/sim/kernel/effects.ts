@@ -4,7 +4,7 @@ import { changeGroup } from './capacity/groups.ts';
 import { findMemory, killAtLimit } from './capacity/oom-killer.ts';
 import { bind, connect, splice, unbind } from './connect.ts';
 import { closeSocket, forgetFlows, openSocket, sendDatagram } from './datagrams.ts';
-import { applyDiskOp, filesOfOthers, fsync, moveFiles } from './disk.ts';
+import { applyDiskOp, recordFiles, filesOfOthers, fsync, moveFiles } from './disk.ts';
 import { writeJournal } from './journal.ts';
 import { carryOut } from './machines.ts';
 import { end, exec, signal, tellParent } from './processes.ts';
@@ -57,9 +57,12 @@ export function applyEffect(world: World, process: Process, effect: Effect, at: 
     }
     case 'print':
       return print(world, process, effect);
-    case 'disk':
-      if (process.host.on) applyDiskOp(world, process, effect.op, at);
-      return;
+    case 'disk': {
+      if (!process.host.on) return;
+      const { op, cause } = effect;
+      applyDiskOp(world, process, op, at);
+      return recordFiles(world, process.host, op.op === 'rename' ? [op.path, op.to] : [op.path], cause);
+    }
     case 'exit': {
       const { code, error } = effect;
       const status = {

@@ -6,7 +6,7 @@ import { createCapacity } from './capacity/state.ts';
 import { abandon } from './connect.ts';
 import { createConntrack } from './conntrack.ts';
 import { forgetFlows } from './datagrams.ts';
-import { createDisk, filesFor, loseUnsynced, syncAll } from './disk.ts';
+import { createDisk, filesFor, loseUnsynced, recordFiles, syncAll } from './disk.ts';
 import { createServices, noteEnd, noteMissing, noteStart } from './journal.ts';
 import { initialRoutes } from './routes.ts';
 import { closeEnd, drop, forgetIfDone, reviewConnections } from './transport.ts';
@@ -81,6 +81,7 @@ export function powerOn(world: World, host: Host): void {
   host.nextPid = 2;
   const zone = host.zone === undefined ? {} : { zone: host.zone };
   world.trace.record(host.name, { kind: 'host', host: host.name, state: 'on', ...zone }, world.cause);
+  if (host.boots === 1) recordFiles(world, host, host.disk.current.keys());
   for (const service of host.services.values()) {
     service.stopped = !service.enabled;
     service.unit = readUnit(host.disk.current, service.init.name);
@@ -131,7 +132,11 @@ export function powerOff(world: World, host: Host): void {
   host.interfaces.clear();
   // The cloud's network works without the machine that manages it.
   if (host !== world.router) host.routes = initialRoutes(host.spec.routes);
+  const { current: before } = host.disk;
   loseUnsynced(world, host.disk);
+  const { current: after } = host.disk;
+  const reverted = [...before.keys(), ...after.keys()].filter((path) => before.has(path) !== after.has(path));
+  recordFiles(world, host, reverted, world.cause);
   world.trace.record(host.name, { kind: 'host', host: host.name, state: 'off' }, world.cause);
   reviewConnections(world);
 }

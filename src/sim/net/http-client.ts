@@ -50,7 +50,7 @@ export function createHttpClient(env: Env, address: Address, options: HttpClient
         message: (payload) => receive(env, made, decodeFrame(payload), address),
         close: (reason, tls) => {
           if (session === made) session = undefined;
-          breakAll(env, made, reason, address, tls);
+          breakAll(env, made, reason, connection.remote, tls);
         },
       },
       options,

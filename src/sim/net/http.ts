@@ -23,7 +23,7 @@ export class RpcFailure extends Error {
   readonly reason: 'refused' | 'timeout' | 'reset' | 'unreachable' | 'cancelled';
   readonly definite: boolean;
   readonly address: Address;
-  /** Why one side rejected the other's certificate, as Go's crypto/tls says it. */
+  /** Why one side rejected the other's certificate, or why the server's name didn't resolve, in Go's words. */
   readonly tls: string | undefined;
   constructor(reason: RpcFailure['reason'], definite: boolean, address: Address, tls?: string) {
     super(goReason({ reason, definite, address, tls }));

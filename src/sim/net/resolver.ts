@@ -33,6 +33,15 @@ export function parseResolvConf(text: string): ResolverConfig {
   };
 }
 
+/** The address that the text of /etc/hosts gives a name. */
+export function addressInHosts(hosts: string, name: string): string | undefined {
+  for (const line of hosts.split('\n')) {
+    const [ip, ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
+    if (names.includes(name)) return ip;
+  }
+  return undefined;
+}
+
 export type Lookup =
   | { readonly kind: 'found'; readonly name: string; readonly server: string; readonly records: readonly DnsRecord[] }
   /** Servers answered, but nothing has this name. */

@@ -1,4 +1,4 @@
-import { lookUpName } from '../../sim/net/resolver.ts';
+import { addressInHosts, lookUpName } from '../../sim/net/resolver.ts';
 import type { Task } from '../task.ts';
 import { resolverOf } from './name-lookup.ts';
 
@@ -16,9 +16,5 @@ export function resolveHost(task: Task, host: string): string | undefined {
   if (host === 'localhost' || host === '[::1]') return '127.0.0.1';
   if (host === task.context.hostname) return task.env.ip;
   const hosts = task.fs.kind('/etc/hosts') === 'file' ? task.fs.read('/etc/hosts') : '';
-  for (const line of hosts.split('\n')) {
-    const [ip, ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
-    if (ip !== undefined && names.includes(host)) return ip;
-  }
-  return undefined;
+  return addressInHosts(hosts, host);
 }

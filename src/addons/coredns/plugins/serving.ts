@@ -42,7 +42,11 @@ export const ready: Plugin = {
   setUp(setup) {
     const { informers, directive } = setup;
     const isReady = (): boolean => informers.for(Services).synced && informers.for(EndpointSlices).synced;
-    serve(setup, directive.args[0] ?? ':8181', '/ready', () => (isReady() ? [200, 'OK'] : [503, 'kubernetes']));
+    serve(setup, directive.args[0] ?? ':8181', '/ready', () => {
+      if (isReady()) return [200, 'OK'];
+      setup.log('[INFO] plugin/ready: Still waiting on: "kubernetes"');
+      return [503, 'kubernetes'];
+    });
     return undefined;
   },
 };

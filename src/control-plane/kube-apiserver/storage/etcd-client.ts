@@ -99,7 +99,7 @@ export function createEtcdClient(
       warnedAt = env.uptime();
       const { address } = failed;
       const text = `grpc: addrConn.createTransport failed to connect to {Addr: "${address}", ServerName: "${address}", }`;
-      logText(env, 'W', 'logging.go:55', `[core] ${text}. Err: ${why}`);
+      logText(env, 'W', 'logging.go:55', `[core] ${text}. Err: ${why.replace(/^rpc error: .*? desc = /, '')}`);
     }
     current = (current + 1) % clients.length;
     leftAt = env.uptime();

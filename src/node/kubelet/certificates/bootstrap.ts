@@ -5,8 +5,8 @@ import { clientWithConfig } from '../../../client/component-client.ts';
 import { connectionIn, kubeConfigText } from '../../../client/kube-config.ts';
 import { formatTime } from '../../../lib/time.ts';
 import type { Env } from '../../../sim/env.ts';
-import type { KubeletConfig } from '../config.ts';
-import { CLIENT_PAIR, isRefusal, requestCertificate } from './request.ts';
+import { CLIENT_PAIR, type KubeletConfig } from '../config.ts';
+import { isRefusal, requestCertificate } from './request.ts';
 
 /** Models isClientConfigStillValid. A machine that was off for a long time may have an expired certificate. */
 function isStillValid(env: Env, kubeconfig: string): boolean {

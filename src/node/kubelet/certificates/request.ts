@@ -12,9 +12,6 @@ import { utf8Bytes } from '../../../lib/fnv.ts';
 import type { Env } from '../../../sim/env.ts';
 import { RpcFailure } from '../../../sim/net/http.ts';
 
-/** Certificate and key of the kubelet, in one file. */
-export const CLIENT_PAIR = '/var/lib/kubelet/pki/kubelet-client-current.pem';
-
 class Denied extends Error {}
 
 /** The request was not successful, but another one may be. */

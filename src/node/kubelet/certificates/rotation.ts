@@ -3,8 +3,8 @@ import { parseCertificate } from '../../../lib/x509/issued-certificate.ts';
 import type { RestClient } from '../../../client/contract.ts';
 import { logError, logInfo } from '../../../client/klog.ts';
 import { MINUTE, type Env, type Micros } from '../../../sim/env.ts';
-import type { KubeletConfig } from '../config.ts';
-import { CLIENT_PAIR, isRefusal, requestCertificate } from './request.ts';
+import { CLIENT_PAIR, type KubeletConfig } from '../config.ts';
+import { isRefusal, requestCertificate } from './request.ts';
 
 const RETRY: Micros = MINUTE;
 

@@ -62,7 +62,8 @@ export class Access {
 
   /** A certificate first, then a token. Undefined: nothing valid was shown. */
   async #userOf({ certificate, request }: Exchange): Promise<UserInfo | undefined> {
-    const token = /^Bearer (.+)$/i.exec(request.headers['authorization'] ?? '')?.[1];
+    const header = this.#kubelet.config.tokenWebhook ? request.headers['authorization'] : undefined;
+    const token = /^Bearer (.+)$/i.exec(header ?? '')?.[1];
     const certified = certificate === undefined ? undefined : await this.#certifiedUser(certificate);
     if (certified !== undefined) return certified;
     if (token !== undefined) return this.#tokens.get(token, () => this.#reviewToken(token));

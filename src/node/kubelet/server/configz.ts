@@ -82,7 +82,7 @@ export function configz(config: KubeletConfig): JsonObject {
       staticPodPath: config.manifestPath,
       authentication: {
         x509: config.clientCaFile === '' ? {} : { clientCAFile: config.clientCaFile },
-        webhook: { enabled: true, cacheTTL: '2m0s' },
+        webhook: { enabled: config.tokenWebhook, cacheTTL: '2m0s' },
         anonymous: { enabled: config.anonymousAuth },
       },
       authorization: {
