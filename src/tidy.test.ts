@@ -126,7 +126,7 @@ function importErrors(path: string, text: string): string[] {
     const allowed = mayImport[from] ?? mayImport[rule(from)] ?? [];
     if (to === from || allowed.includes(to) || allowed.includes(rule(to))) continue;
     // Helpers of tests may boot a cluster and build the page's model, as tests may.
-    if (path.endsWith('.testing.ts') && READERS.includes(from)) continue;
+    if (path.endsWith('.testing.ts') && [...READERS, 'builder'].includes(from)) continue;
     errors.push(`${relative(src, path)}: ${from} must not import ${to} (${match[1] ?? ''})`);
   }
   return errors;

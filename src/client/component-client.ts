@@ -20,14 +20,14 @@ export const hasServiceAccount = ({ disk }: Env): boolean => disk.read(`${ACCOUN
  * before kube-proxy need another address than the Service's.
  */
 export function inClusterClient(env: Env, options: Options, endpoint?: string): RestClient {
+  return connect(env, inClusterConnection(env, endpoint), options);
+}
+
+export function inClusterConnection(env: Env, endpoint?: string): Connection {
   const variables = env.args['env'] as Readonly<Record<string, string>> | undefined;
   const [host = '', port = ''] = [variables?.['KUBERNETES_SERVICE_HOST'], variables?.['KUBERNETES_SERVICE_PORT']];
   const authorities = env.disk.read(`${ACCOUNT}/ca.crt`);
-  return connect(
-    env,
-    { server: endpoint ?? `${host}:${port}`, tls: { authorities }, tokenFile: `${ACCOUNT}/token` },
-    options,
-  );
+  return { server: endpoint ?? `${host}:${port}`, tls: { authorities }, tokenFile: `${ACCOUNT}/token` };
 }
 
 function connect(env: Env, { server, tls, token, tokenFile }: Connection, options: Options): RestClient {

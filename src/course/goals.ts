@@ -5,7 +5,7 @@ import { SECOND } from '../sim/env.ts';
 import { isSurvival } from './drill-goal.ts';
 import { answerText, asCode, asProse, clausesOf, stuckPodOf, subjectOf } from './findings.ts';
 import type { Judge } from './judge.ts';
-import type { Caption, Survival } from './lesson.ts';
+import type { Caption, Goal, Survival } from './lesson.ts';
 import type { GoalStatus, StepResult } from './step-watch.ts';
 
 export interface ShownGoal {
@@ -17,6 +17,8 @@ export interface ShownGoal {
   readonly note: string;
   /** Only time is missing, and the note counts it down. */
   readonly isLasting?: boolean;
+  /** In a ladder, the Markdown answer to the question in the note. */
+  readonly hint?: string;
 }
 
 /** The goals of the open step. A line without words appears only when the step is stuck there. */
@@ -24,6 +26,8 @@ export function goalsOf(judge: Judge): ShownGoal[] {
   const { goalStatuses, results, lesson, facts } = judge;
   const result = results.at(-1);
   if (result === undefined) return [];
+  const goal = lesson.steps[results.length - 1]?.goal;
+  if (goal?.isLadder) return ladderOf(judge, goal, result);
   const isListed = ({ caption }: GoalStatus): boolean => caption.words !== '';
   const open = goalStatuses.filter(({ state, caption }) => state !== 'met' && !isSurvival(caption.of));
   const next = open.find(({ state }) => state !== 'later');
@@ -61,6 +65,22 @@ export function goalsOf(judge: Judge): ShownGoal[] {
         note: words + note === '' ? conditionText(judge, caption, result) : note,
       },
     ];
+  });
+}
+
+/** Only the first unmet goal shows a symptom, since the later ones usually follow from it. A finished ladder stays live. */
+function ladderOf(judge: Judge, { captions, requires }: Goal, { origin, doneAt }: StepResult): ShownGoal[] {
+  const { goalStatuses, fill } = judge;
+  const isMet = requires.map(({ text }) => judge.holds(text, origin));
+  return captions.map((caption, index): ShownGoal => {
+    const { met = '', symptoms = [] } = caption.rung ?? {};
+    const shown = { line: caption.of.line, words: fill(caption.words) };
+    if (isMet[index]) return { ...shown, mark: 'met', note: fill(met) };
+    const wasMet = doneAt !== undefined || goalStatuses[index]?.state === 'broken';
+    if (index > isMet.indexOf(false)) return { ...shown, mark: wasMet ? 'missed' : 'later', note: '' };
+    const symptom = symptoms.find(({ condition }) => condition === undefined || judge.holds(condition.text, origin));
+    const note = judge.say({ ...caption, ...symptom }, origin);
+    return { ...shown, mark: wasMet ? 'missed' : 'next', note, ...(symptom?.hint && { hint: fill(symptom.hint) }) };
   });
 }
 

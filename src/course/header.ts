@@ -18,10 +18,21 @@ const KEYS = [
   'seed',
   'machines',
   'view',
+  'tray',
   'lang',
   'replaces',
 ];
-const MACHINE_KEYS = ['controlPlanes', 'workers', 'etcd', 'etcdMembers', 'cloud', 'zones', 'controlPlaneNodes'];
+const MACHINE_KEYS = [
+  'controlPlanes',
+  'workers',
+  'etcd',
+  'etcdMembers',
+  'cloud',
+  'zones',
+  'controlPlaneNodes',
+  'bare',
+  'wiring',
+];
 
 export interface FrontMatter {
   readonly header: Header;
@@ -81,7 +92,10 @@ export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): 
     seed: field('seed', 1, wholeNumber(0, MAX_SEED)),
     machines: field('machines', {}, machinesOf),
     view: field('view', 'machines', oneOf(['machines', 'apps'])),
+    tray: field('tray', 'false', oneOf(['true', 'false'])) === 'true',
   };
+  if (header.tray && header.machines['bare'] !== true)
+    mistakes.push({ line: fields.get('tray')?.line ?? 1, message: 'the tray needs "machines: bare=true"' });
   if (end >= 0 && header.title === '') mistakes.push({ line: start + 1, message: 'the title is missing' });
   return { header, length: end + 1, lines: new Map([...fields].map(([key, { line }]) => [key, line])) };
 }

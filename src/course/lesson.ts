@@ -34,6 +34,8 @@ export interface Header {
   /** The parts of the topology that differ from the default. */
   readonly machines: JsonObject;
   readonly view: 'machines' | 'apps';
+  /** The page shows the builder's tray of parts. */
+  readonly tray: boolean;
 }
 
 export interface Lesson extends Header {
@@ -190,6 +192,8 @@ export type Script = readonly Command[];
 
 export interface Goal {
   readonly line: number;
+  /** A ladder has only requirements, and each of its captions has a `rung`. */
+  readonly isLadder?: true;
   /** Becomes true with the learner's action. Times and counts start there. */
   readonly acted: Expression | undefined;
   /** They come true one after another. */
@@ -209,6 +213,20 @@ export interface Caption {
   readonly say: string;
   /** The query for `{{found}}` in `say`. Default: the left side of the condition. */
   readonly found: Expression | undefined;
+  readonly rung?: Rung;
+}
+
+/** The Markdown texts of one goal of a ladder. */
+export interface Rung {
+  /** Shown while the goal is met. */
+  readonly met: string;
+  /** The first one whose condition holds is shown. The last has no condition. */
+  readonly symptoms: readonly Symptom[];
+}
+
+export interface Symptom extends Pick<Caption, 'say' | 'found'> {
+  readonly condition: Expression | undefined;
+  readonly hint: string | undefined;
 }
 
 export interface Prediction {

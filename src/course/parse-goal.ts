@@ -63,7 +63,7 @@ function readSurvival(reader: Reader, { line, text }: Row, hasWords: boolean): S
   return { line, text: `survive ${text}`, failures };
 }
 
-function readSay(reader: Reader, row: Row): string {
+export function readSay(reader: Reader, row: Row): string {
   reader.markdown({ ...row, text: row.text.replaceAll(`{{${FOUND}}}`, FOUND) });
   return row.text;
 }

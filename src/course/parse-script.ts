@@ -60,13 +60,13 @@ function readLine(reader: Reader, row: Row, isSetUp: boolean): Line {
   return { kind: 'line', line: row.line, text, result, isSuspect: false };
 }
 
-export function limited(reader: Reader, block: Block): Row[] {
+export function limited(reader: Reader, block: Block, max = MAX_COMMANDS): Row[] {
   const rows = statementsOf(block);
   const long = rows.find(({ text }) => text.length > MAX_LINE);
   if (rows.length === 0) reader.fail(block.line, `this "${block.kind}" block is empty`);
-  if (rows.length > MAX_COMMANDS) reader.fail(block.line, `a block can have at most ${MAX_COMMANDS} commands`);
+  if (rows.length > max) reader.fail(block.line, `a block can have at most ${max} commands`);
   if (long !== undefined) reader.fail(long.line, `a command can have at most ${MAX_LINE} characters`);
-  return long === undefined ? rows.slice(0, MAX_COMMANDS) : [];
+  return long === undefined ? rows.slice(0, max) : [];
 }
 
 export function readScript(reader: Reader, block: Block): Script {

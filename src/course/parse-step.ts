@@ -4,6 +4,7 @@ import { fieldOf, statementsOf, textOfRows, type Block } from './blocks.ts';
 import { oneOf } from './header.ts';
 import type { Expression, Goal, Let, Otherwise, Part, Prediction, Script, Show, Step, Text, Why } from './lesson.ts';
 import { readGoal } from './parse-goal.ts';
+import { readLadder } from './parse-ladder.ts';
 import { readPrediction, type OpenPrediction } from './parse-prediction.ts';
 import { readConditions, readLets, readScript } from './parse-script.ts';
 import type { Reader } from './reader.ts';
@@ -85,7 +86,8 @@ function checkOrder(reader: Reader, blocks: readonly Block[]): void {
       reader.fail(line, `a step with "${kind}" needs a "do"`);
     else if (kind === 'write' && ![...SCRIPTS, 'write'].includes(blocks[i + 1]?.kind ?? ''))
       reader.fail(line, '"write" must come directly before "do", "cheat" or "otherwise"');
-    if (words !== '' && !WITH_WORDS.includes(kind)) reader.fail(line, `unexpected text after "${kind}"`);
+    const isLadder = kind === 'until' && words === 'ladder';
+    if (words !== '' && !isLadder && !WITH_WORDS.includes(kind)) reader.fail(line, `unexpected text after "${kind}"`);
     seen.add(kind);
   }
   for (const [name, most] of Object.entries(counts)) {
@@ -166,7 +168,7 @@ export function readStep(reader: Reader, blocks: readonly Block[], index: number
   const { open, ...opening } = readOpening(reader, blocks.slice(0, goalAt), index);
   const title = heading === undefined ? '' : reader.filled({ line: heading.line, text: heading.words });
   const until = blocks[goalAt];
-  const goal = until && readGoal(reader, until);
+  const goal = until?.words === 'ladder' ? readLadder(reader, until) : until && readGoal(reader, until);
   for (const { name } of open) reader.define(name);
   const predictions = open.map((one) => one.finish());
   if (goal !== undefined) checkMeasure(reader, predictions, goal, opening.solution);

@@ -140,9 +140,9 @@ export async function prepare(
 ): Promise<Start> {
   const interpreter = new Interpreter(judge, driver, SETUP_SESSION);
   if (lesson.recording === undefined) {
-    const { workers, controlPlanes, controlPlaneNodes } = parseTopology(lesson.machines);
+    const { workers, controlPlanes, controlPlaneNodes, bare } = parseTopology(lesson.machines);
     const text = `ready-nodes ${workers + (controlPlaneNodes ? controlPlanes : 0)}`;
-    await interpreter.wait({ line: 1, text, lasts: 0, within: MAX_BOOT, every: 2 * SECOND });
+    if (!bare) await interpreter.wait({ line: 1, text, lasts: 0, within: MAX_BOOT, every: 2 * SECOND });
     await driver.runTo(driver.now() + SETTLE);
   }
   for (const file of lesson.files) await interpreter.write(file);

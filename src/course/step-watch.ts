@@ -16,6 +16,8 @@ export interface StepResult {
   /** Times and counts start here. */
   readonly origin: Micros;
   readonly doneAt?: Micros;
+  /** In a ladder, the largest number of goals that have held at once. */
+  readonly mostGoalsMet?: number;
   /** The goal takes longer than with the model solution. */
   readonly isLate: boolean;
   /** Markdown: the reason why the present state does not count. */
@@ -153,6 +155,8 @@ export class StepWatch {
     if (goal === undefined) return this.#finish(now);
     if (goal.acted !== undefined && !this.#detectAction(goal.acted, now)) return;
     const broken = goal.requires.filter((one) => !this.#holds(one));
+    const goalsMet = goal.requires.length - broken.length;
+    if (goal.isLadder && goalsMet > (this.result.mostGoalsMet ?? 0)) this.#change({ mostGoalsMet: goalsMet });
     // A forbidden fix keeps working briefly after it is undone, so restart the timer of the current `wait`.
     if (this.#hasRegressed && broken.every(isSurvival)) this.#heldSince = undefined;
     this.#hasRegressed = broken.some((one) => this.#everMet.has(one) && !isSurvival(one));
@@ -165,6 +169,7 @@ export class StepWatch {
       if (kind === 'when' && !Object.hasOwn(this.result.times, name) && this.#holds(answer))
         this.#change({ times: { ...this.result.times, [name]: now - this.result.origin } });
     if (this.#stagesPassed && broken.length === 0) return this.#finish(now);
+    if (goal.isLadder) return;
     // A goal without stages names its first open requirement, as the list of goals does.
     const blocking =
       broken.find((one) => this.#isBroken(one)) ??

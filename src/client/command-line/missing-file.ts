@@ -33,7 +33,7 @@ const CLIENTS = ['cloud-controller-manager', 'kube-controller-manager', 'kube-sc
 /** Upstream's error if a setting names a file that does not exist. */
 export function missingFile(env: Env, component: string, given: readonly Setting[]): string | undefined {
   const { disk } = env;
-  const isInCluster = component === 'kube-scheduler' && hasServiceAccount(env);
+  const isInCluster = hasServiceAccount(env);
   const connection = CLIENTS.includes(component) ? connectionProblem(disk, given, isInCluster) : undefined;
   if (connection !== undefined) return connection;
   const starts = component === 'kube-apiserver' ? API_SERVER : OTHERS;

@@ -2,15 +2,16 @@ import { ClusterDefaults } from '../../api/ports.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import type { Flags } from '../../lib/flags.ts';
 import { uuidText } from '../../lib/uuid.ts';
-import type { Env } from '../../sim/env.ts';
+import type { Env, Micros } from '../../sim/env.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
 import { electionOf, healthAddressOf, limitsOf } from '../command-line/leader-flags.ts';
 import { reportIgnored } from '../command-line/settings.ts';
-import type { EventRecorder, RestClient } from '../contract.ts';
+import { hasServiceAccount, inClusterConnection } from '../component-client.ts';
+import type { EventRecorder, Limits, RestClient } from '../contract.ts';
 import { createEventRecorder } from '../events.ts';
 import { createInformers } from '../informers.ts';
 import { logError, logInfo, logText } from '../klog.ts';
-import { serversOf, tlsIn } from '../kube-config.ts';
+import { connectionIn, serversOf } from '../kube-config.ts';
 import { runLeaderElection } from '../leader-election.ts';
 import { recordedClient } from '../recorded-client.ts';
 import { createRestClient } from '../rest-client.ts';
@@ -35,19 +36,17 @@ export function runControllerManager(env: Env, manager: ControllerManager): void
   const { name, controllers } = manager;
   const flags = parseFlags(argvOf(env.args));
   logInfo(env, 'controllermanager.go:189', 'Starting', { version: ClusterDefaults.kubernetesVersion });
-  const servers = serversOf(env.disk, flags);
-  env.trace({ type: 'servers', addresses: servers });
   const limits = limitsOf(flags, { qps: 20, burst: 30 });
   const election = electionOf(flags, name);
   const { enabled, unknown } = chooseControllers(controllers, flags.list('controllers'));
   for (const item of unknown)
     reportIgnored(env, { component: name }, `"${item}" in --controllers`, 'Kubarium has no such controller.');
-  const { authorities, credentials } = tlsIn(env.disk, flags.get('kubeconfig'));
-  const anyone = { servers, userAgent: name, limits, authorities };
-  const options = { ...anyone, credentials };
-  const client = createRestClient(env, options);
-  const elector = createRestClient(env, { ...options, timeout: election.renewDeadline / 2 });
-  const anonymous = createRestClient(env, anyone);
+  const { client, elector, anonymous } = createClients(
+    env,
+    flags,
+    { userAgent: name, limits },
+    election.renewDeadline / 2,
+  );
   const informers = createInformers(env, client);
   const cache = createCache(informers);
   serveHealth(env, flags, manager.port);
@@ -91,6 +90,32 @@ export function runControllerManager(env: Env, manager: ControllerManager): void
       env.exit(1);
     },
   });
+}
+
+/** Without a kubeconfig file, as in a DaemonSet, the manager acts as its Pod's ServiceAccount. */
+function createClients(
+  env: Env,
+  flags: Flags,
+  options: { userAgent: string; limits: Limits },
+  electionTimeout: Micros,
+) {
+  const isInCluster =
+    flags.get('kubeconfig') === undefined && flags.get('master') === undefined && hasServiceAccount(env);
+  const { server, tls, tokenFile } = isInCluster
+    ? inClusterConnection(env)
+    : connectionIn(env.disk, flags.get('kubeconfig'));
+  const servers = isInCluster ? [server] : serversOf(env.disk, flags);
+  env.trace({ type: 'servers', addresses: servers });
+  const anyone = { ...options, servers, authorities: tls.authorities };
+  const authenticated = (extra?: { timeout: Micros }): RestClient => {
+    const client = createRestClient(env, { ...anyone, credentials: tls.credentials, ...extra });
+    return tokenFile === undefined ? client : client.withToken(() => env.disk.read(tokenFile) ?? '');
+  };
+  return {
+    client: authenticated(),
+    elector: authenticated({ timeout: electionTimeout }),
+    anonymous: createRestClient(env, anyone),
+  };
 }
 
 function serveHealth(env: Env, flags: Flags, port: number): void {

@@ -1,6 +1,6 @@
 import type { LoadBalancer } from '../../api/protocols/cloud.ts';
 import { Ports } from '../../api/ports.ts';
-import { TAINT_TO_BE_DELETED } from '../../api/taints.ts';
+import { TAINT_TO_BE_DELETED, TAINT_UNINITIALIZED } from '../../api/taints.ts';
 import type { Node, Service } from '../../api/types.gen.ts';
 
 const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers';
@@ -19,8 +19,8 @@ export function balancerName({ metadata }: Service): string {
 /** Models stableNodeSetPredicates. The load balancer itself finds out whether a machine can take traffic. */
 export function isBackend(node: Node | undefined): boolean {
   if (node === undefined || node.metadata.deletionTimestamp !== undefined) return false;
-  if (node.metadata.labels?.[EXCLUDED] !== undefined || (node.spec.providerID ?? '') === '') return false;
-  return node.spec.taints?.some(({ key }) => key === TAINT_TO_BE_DELETED) !== true;
+  if (node.metadata.labels?.[EXCLUDED] !== undefined) return false;
+  return node.spec.taints?.some(({ key }) => key === TAINT_TO_BE_DELETED || key === TAINT_UNINITIALIZED) !== true;
 }
 
 /** The load balancer that a Service needs. The cloud chooses its address if the Service does not ask for one. */

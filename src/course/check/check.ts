@@ -195,7 +195,7 @@ class Check {
     const isDone = await run.finishStep(index, run.now() + Math.max(MIN_CHEAT, allowanceOf(goal)));
     this.#checkErrors(run);
     if (isDone) return this.#fail(line, 'this cheat reaches the goal. Add a "require" to "until"');
-    const goalNote = () => goalsOf(run.judge).find(({ note }) => note)?.note;
+    const goalNote = () => goalsOf(run.judge).find(({ mark, note }) => mark !== 'met' && note)?.note;
     const reason = drillFailureReason(run) ?? run.judge.results[index]?.blocked ?? goalNote() ?? 'no message';
     this.measured.push(`the cheat on line ${line} fails: ${reason}`);
   }

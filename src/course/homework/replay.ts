@@ -18,6 +18,7 @@ import type { TraceEvent } from '../../sim/trace.ts';
 import { awaitsDrill, drillNow } from '../check/drill-now.ts';
 import { Judge } from '../judge.ts';
 import { parseLesson } from '../parse.ts';
+import { progressOf } from '../progress.ts';
 import { isRightGuess } from '../verdict.ts';
 import { hashOf, seedOf } from './assignment.ts';
 import { HomeworkError, plainLine } from './fields.ts';
@@ -48,11 +49,9 @@ export async function gradeWork(task: Task, maxRun: Micros = MAX_RUN): Promise<G
     while (!isSolved(judge) && replay.cluster.now < end) await replay.runTo(Math.min(end, replay.cluster.now + SECOND));
     if (awaitsDrill(judge)) await drillNow(judge);
     const grade = gradeOf(judge, task, start.at);
+    const { done, total } = progressOf(judge);
     // Another version leaves no doubt if the student's own page got exactly as far.
-    const mismatch =
-      work.place?.stepsDone === stepsDone(judge) && work.place.steps === lesson.steps.length
-        ? undefined
-        : versionMismatchOf(task);
+    const mismatch = work.place?.stepsDone === done && work.place.steps === total ? undefined : versionMismatchOf(task);
     const doubt = mismatch ?? failure ?? (judge.errors.size > 0 ? 'A query of the lesson has failed.' : undefined);
     if (grade.kind !== 'unsolved' || doubt === undefined) return grade;
     return { ...grade, kind: 'uncheckable', detail: `${doubt} The replay does not solve the lesson.` };
@@ -107,7 +106,8 @@ function gradeOf(judge: Judge, { text, work }: Task, start: Micros): Grade {
   // Another text may have other questions, or another order of options.
   const answers = isVersionOf(text, work.lessonHash) ? answersOf(judge, work) : [];
   const found = { answers, marks: marksOf(judge, work, start) };
-  if (!isSolved(judge)) return { ...found, kind: 'unsolved', detail: `${stepsDone(judge)} of ${count(steps, 'step')}` };
+  const { done, total, unit } = progressOf(judge);
+  if (!isSolved(judge)) return { ...found, kind: 'unsolved', detail: `${done} of ${count(total, unit)}` };
   if (shown > 0) return { ...found, kind: 'shown', detail: `${shown} of ${count(steps, 'step')}` };
   return hints > 0
     ? { ...found, kind: 'hints', detail: count(hints, 'hint') }

@@ -1,10 +1,10 @@
 // Queries about containers, visits, requests and commands.
 import { isAnswered } from '../../api/visitors.ts';
 import { parseUrl } from '../../lib/url.ts';
-import type { Micros } from '../../sim/env.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import type { SchedulerVerdict } from '../../sim/trace.ts';
 import { percentile } from '../selectors/visit-figures.ts';
-import { nameIn } from '../store/stored.ts';
+import { nameIn, PREFIX } from '../store/stored.ts';
 import { from, type Facts } from './facts.ts';
 import { sortedSet, type NamedQuery } from './query.ts';
 import type { Span } from './value.ts';
@@ -49,6 +49,16 @@ function logLines({ logs }: Facts, start: string | undefined, since: Micros): st
   return from(logs, since).flatMap(({ pod, text }) => (isPod(pod, start) ? text.split('\n').filter(Boolean) : []));
 }
 
+/** `recent-logs` looks this far back. */
+const RECENT = 15 * SECOND;
+
+/** The running Pods that were created since this machine lost power. */
+function deployedWithout({ offSince, containers, objects }: Facts, host: string, start: string | undefined): string[] {
+  const lostAt = offSince.get(host) ?? Infinity;
+  const running = [...containers.values()].map(({ pod }) => pod).filter((pod) => isPod(pod, start));
+  return sortedSet(running.filter((pod) => (objects.get(PREFIX.pods + pod)?.createdAt ?? 0) > lostAt).map(nameIn));
+}
+
 export const ACTIVITY_QUERIES: readonly NamedQuery[] = [
   { usage: 'answering', ask: (facts, _, since) => addressesWhere(facts, since, true) },
   {
@@ -58,6 +68,7 @@ export const ACTIVITY_QUERIES: readonly NamedQuery[] = [
         .filter(({ pod, node }) => isPod(pod, start) && node === (host ?? node))
         .map(({ pod }) => nameIn(pod)),
   },
+  { usage: 'deployed-without MACHINE [POD]', ask: (facts, [host = '', pod]) => deployedWithout(facts, host, pod) },
   { usage: 'elapsed', isSpan: true, ask: ({ now }, _, since) => ({ micros: Math.max(0, now - since) }) },
   {
     usage: 'failed [WORDS]',
@@ -88,6 +99,10 @@ export const ACTIVITY_QUERIES: readonly NamedQuery[] = [
   {
     usage: 'page [URL]',
     ask: (facts, [url], since) => visitsOf(facts, url, since).findLast(({ body }) => body !== undefined)?.body ?? '',
+  },
+  {
+    usage: 'recent-logs POD [TEXT]',
+    ask: (facts, [pod, text = '']) => logLines(facts, pod, facts.now - RECENT).filter((line) => line.includes(text)),
   },
   {
     usage: 'refusing POD [REASON]',

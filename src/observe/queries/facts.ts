@@ -7,7 +7,7 @@ import { foldLoad } from '../model/fold-traffic.ts';
 import { NoticeFinder } from '../notices/finder.ts';
 import { NOTICE_RULES } from '../notices/index.ts';
 import type { Notice } from '../notices/notice.ts';
-import { STORE_NOTES, type Change } from '../store/store.ts';
+import { STORE_NOTES, type Change, type StoredObject } from '../store/store.ts';
 import type { Objects, Stored } from '../store/stored.ts';
 import { Chains } from './chains.ts';
 import { VisitTally } from './visit-tally.ts';
@@ -48,8 +48,12 @@ export class Facts implements Objects {
   version = 0;
   /** Grows with each change of `objects`. */
   objectsVersion = 0;
-  readonly objects: ReadonlyMap<string, Stored>;
+  readonly objects: ReadonlyMap<string, StoredObject>;
   readonly machines = new Map<string, string>();
+  /** When each machine that is off lost power. */
+  readonly offSince = new Map<string, Micros>();
+  /** The API servers that pass the load balancer's health check, as `IP:PORT`. */
+  readonly backends = new Set<string>();
   readonly addresses = new Map<string, string>();
   /** The programs of the processes that have not ended. */
   readonly processes = new Map<ProcessId, string>();
@@ -120,6 +124,8 @@ export class Facts implements Objects {
 
   #machine(host: string, state: string): void {
     this.machines.set(host, state === 'resumed' ? 'on' : state);
+    if (state === 'off') this.offSince.set(host, this.now);
+    else this.offSince.delete(host);
     this.version++;
     if (state !== 'off' && state !== 'deleted') return;
     for (const [id, { node }] of this.containers) if (node === host) this.containers.delete(id);
@@ -163,6 +169,11 @@ export class Facts implements Objects {
       case 'container':
         if (note.state === 'running') this.containers.set(note.id, note);
         if (note.state === 'exited') this.containers.delete(note.id);
+        this.version++;
+        return;
+      case 'balancer.backend':
+        if (note.healthy) this.backends.add(note.backend);
+        else this.backends.delete(note.backend);
         this.version++;
         return;
       case 'belief':
@@ -228,6 +239,7 @@ export const READ: ReadonlySet<string> = new Set([
     'join',
     'load',
     'visitors',
+    'balancer.backend',
     ...STORE_NOTES,
     'raft.role',
   ],

@@ -1,4 +1,5 @@
 // Queries about machines, processes, faults and etcd.
+import { Ports } from '../../api/ports.ts';
 import { parseSelection, selectFrom } from './objects.ts';
 import { from, hostOf, type Facts, type Member } from './facts.ts';
 import { sortedSet, type NamedQuery } from './query.ts';
@@ -26,8 +27,14 @@ function cutFrom({ faults }: Facts, host: string): string[] {
   return sortedSet(sides.flat()).filter((other) => other !== host);
 }
 
+function apiServers({ addresses, backends, processes }: Facts): string[] {
+  if (!processes.has('balancer/load-balancer')) return [];
+  return sortedSet([...addresses].filter(([, ip]) => backends.has(`${ip}:${Ports.apiserver}`)).map(([host]) => host));
+}
+
 export const MACHINE_QUERIES: readonly NamedQuery[] = [
   { usage: 'address MACHINE', ask: ({ addresses }, [host = '']) => addresses.get(host) ?? '' },
+  { usage: 'api-servers', ask: apiServers },
   { usage: 'cut-from MACHINE', ask: (facts, [host = '']) => cutFrom(facts, host) },
   {
     usage: 'ended PROGRAM',

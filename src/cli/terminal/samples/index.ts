@@ -1,6 +1,7 @@
 import { ClusterDefaults, Ports } from '../../../api/ports.ts';
 import { emitYaml } from '../../../lib/yaml/index.ts';
 import { brokenYaml } from './broken.ts';
+import { cloudControllerManagerYaml } from './cloud-controller-manager.ts';
 import { clusterAutoscalerYaml } from './cluster-autoscaler.ts';
 import { controllerFiles } from './controllers.ts';
 import { crashYaml } from './crash.ts';
@@ -24,6 +25,7 @@ ${kindnetObjects(ClusterDefaults.podCidr, `k8s-api:${Ports.apiserver}`)
 /** Manifests and an image's description that the laptop has in its home directory, by file name. */
 export const samples: Readonly<Record<string, string>> = {
   'broken.yaml': brokenYaml,
+  'cloud-controller-manager.yaml': cloudControllerManagerYaml,
   'cluster-autoscaler.yaml': clusterAutoscalerYaml,
   ...controllerFiles,
   'crash.yaml': crashYaml,
