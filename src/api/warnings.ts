@@ -2,6 +2,7 @@
 import type { Kind } from './kind.ts';
 import type { KubeObject } from './meta.ts';
 import { dns1123Label, labelValue } from './names.ts';
+import { unsupportedPluginOf, unsupportedPluginText } from './network-plugins.ts';
 import { podTemplateOf } from './pod-templates.ts';
 import { parseQuantity } from './quantity.ts';
 import { quote } from './status.ts';
@@ -84,7 +85,8 @@ function templateWarnings(kind: Kind, object: KubeObject): string[] {
 }
 
 function specWarnings(spec: PodSpec, meta: Partial<ObjectMeta>, prefix: string): string[] {
-  const warnings: string[] = [];
+  const plugins = new Set(spec.containers.flatMap(({ image = '' }) => unsupportedPluginOf(image) ?? []));
+  const warnings = [...plugins].map(unsupportedPluginText);
   for (const key of Object.keys(spec.nodeSelector ?? {})) {
     const advice = OLD_LABELS[key];
     if (advice !== undefined) warnings.push(`${prefix}spec.nodeSelector[${key}]: ${advice}`);

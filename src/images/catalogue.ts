@@ -9,6 +9,7 @@ import { dataServices } from './data/data-services/image.ts';
 import { databases } from './data/databases.ts';
 import { draExampleDriver } from './kubernetes/dra-example-driver.ts';
 import { endToEnd } from './test-tools/end-to-end.ts';
+import { flannelImages } from './kubernetes/flannel/image.ts';
 import { gatewayController } from './web/gateway/image.ts';
 import { httpd } from './web/httpd/image.ts';
 import { envoyImages } from './web/envoy/image.ts';
@@ -52,6 +53,7 @@ export const CATALOGUE: readonly ImageFamily[] = sortBy(
     ...endToEnd,
     ...envoyImages,
     fedora,
+    ...flannelImages,
     gatewayController,
     ...haproxy,
     ...haproxyIngress,
@@ -156,6 +158,7 @@ const MOVED: readonly (readonly [RegExp, string])[] = [
   [/^mcr\.microsoft\.com\/oss\/kubernetes\//, 'registry.k8s.io/'],
   [/^quay\.io\/prometheus\//, 'docker.io/prom/'],
   [/^registry\.k8s\.io\/(?:e2e-test-images\/echoserver|echoserver-amd64)$/, 'registry.k8s.io/echoserver'],
+  [/^docker\.io\/(?:flannelcni\/|rancher\/mirrored-flannelcni-)/, 'docker.io/flannel/'],
   [/^docker\.io\/metallb\//, 'quay.io/metallb/'],
   [/^docker\.io\/coredns\/coredns$/, 'registry.k8s.io/coredns/coredns'],
   [/^ghcr\.io\/argoproj\//, 'docker.io/argoproj/'],

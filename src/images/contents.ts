@@ -81,6 +81,7 @@ const LATE: Readonly<Record<string, () => Promise<{ readonly content: ImageConte
   envoy: () => import('./web/envoy/envoy.ts'),
   exporters: () => import('./monitoring/prometheus/exporters.ts'),
   filebeat: () => import('./monitoring/log-agents/filebeat.ts'),
+  flannel: () => import('./kubernetes/flannel/flanneld.ts'),
   'fluent-bit': () => import('./monitoring/log-agents/fluent-bit.ts'),
   fluentd: () => import('./monitoring/log-agents/fluentd.ts'),
   'gateway-controller': () => import('./web/gateway/program.ts'),

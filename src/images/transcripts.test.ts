@@ -129,7 +129,7 @@ class Machine {
       {
         name: 'node',
         ip: '10.0.0.1',
-        files: CNI_TEMPLATE,
+        files: { ...CNI_TEMPLATE, '/opt/cni/bin/ptp': '' },
         run: { containerd: { argv: ['--registry=10.0.0.9:5000'] }, docker: {} },
       },
       { name: 'hub', ip: '10.0.0.9', run: { registry: {} } },

@@ -21,11 +21,15 @@ export const ipRoute: Command = async (task) => {
   if (/^[^alnr]/.test(object)) return fail(task, `Object "${object}" is unknown, try "ip help".`);
   if (!/^r(o|$)/.test(object)) return ip(task);
   if (shows) {
-    await task.print(routes.map((route) => `${lineOf(route, env.ip)}\n`).join(''));
+    await task.print(
+      mainTable(routes)
+        .map((route) => `${lineOf(route, env.ip)}\n`)
+        .join(''),
+    );
     return 0;
   }
   const [destination = ''] = words;
-  if (action === 'get') return get(task, routes, destination);
+  if (action === 'get') return get(task, mainTable(routes), destination);
   const to = destination === 'default' ? '0.0.0.0/0' : destination;
   const exists = routes.some((route) => isSame(route.to, to));
   if (/^d/.test(action)) {
@@ -54,9 +58,19 @@ async function fail(task: Task, text: string): Promise<number> {
   return 2;
 }
 
+/** Pods on a bridge have no routes of their own, and neither does a tunnel's address. */
+function mainTable(routes: readonly IpRoute[]): readonly IpRoute[] {
+  const devices = routes.filter(({ address }) => address !== undefined);
+  return routes.filter(
+    ({ to, device }) => device === undefined || to.includes('/') || !devices.some((route) => inCidr(route.to, to)),
+  );
+}
+
 /** `10.244.1.0/24 via 10.0.0.22 dev eth0 `: iproute2 leaves a blank at the end. */
-function lineOf({ to, via, device }: IpRoute, own: string): string {
+function lineOf({ to, via, device, address }: IpRoute, own: string): string {
   const destination = to === '0.0.0.0/0' ? 'default' : to;
+  if (address !== undefined) return `${destination} dev ${device} proto kernel scope link src ${address} `;
+  if (device !== undefined && via !== undefined) return `${destination} via ${addressOf(to).ip} dev ${device} onlink `;
   if (device !== undefined) return `${destination} dev ${device} scope host `;
   if (via !== undefined) return `${destination} via ${via} dev eth0 `;
   return `${destination} dev eth0 proto kernel scope link src ${own} `;
@@ -68,7 +82,7 @@ async function get(task: Task, routes: readonly IpRoute[], to: string): Promise<
     .filter((route) => inCidr(route.to, to))
     .sort((one, other) => addressOf(other.to).bits - addressOf(one.to).bits);
   if (best === undefined) return fail(task, 'RTNETLINK answers: Network is unreachable');
-  const via = best.via === undefined ? '' : `via ${best.via} `;
+  const via = best.via === undefined ? '' : `via ${best.device === undefined ? best.via : addressOf(best.to).ip} `;
   await task.print(`${to} ${via}dev ${best.device ?? 'eth0'} src ${own} uid 0 \n    cache \n`);
   return 0;
 }

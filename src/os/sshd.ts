@@ -1,3 +1,4 @@
+import { UNSUPPORTED_PLUGIN_COMMANDS } from '../cli/text/unsupported-plugins.ts';
 import { sudo } from '../unix/commands/sudo.ts';
 import { ETCD_PKI_DIRECTORY } from '../api/etcd-pki.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
@@ -213,6 +214,7 @@ function contextOf(env: Env, refreshes: boolean, editors: CommandTable): Contain
 const tools: CommandTable = {
   ...MACHINE_PROCESS_COMMANDS,
   ...SHUTDOWN_COMMANDS,
+  ...UNSUPPORTED_PLUGIN_COMMANDS,
   dmesg: lateCommand(async () => (await import('./journalctl.ts')).dmesg),
   journalctl: lateCommand(async () => (await import('./journalctl.ts')).journalctl),
   systemctl: lateCommand(async () => (await import('./systemctl.ts')).systemctl),

@@ -84,6 +84,8 @@ export interface IpRoute {
   readonly to: string;
   /** The next machine on the way. Undefined: the destination is on this machine's link. */
   readonly via?: string;
-  /** Default: eth0. */
+  /** Default: eth0. Together with `via`, it is a tunnel to that machine. */
   readonly device?: string;
+  /** The own address of a bridge or tunnel device. It is only displayed. */
+  readonly address?: string;
 }

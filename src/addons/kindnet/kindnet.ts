@@ -84,7 +84,7 @@ function internalIp(node: Node): string | undefined {
 /** Adds missing routes and corrects wrong ones. */
 function syncRoutes(env: Env, nodes: readonly Node[], hostIp: string): void {
   env.net.routes((present) => {
-    const gateways = new Map(present.map(({ to, via }) => [to, via]));
+    const gateways = new Map(present.filter(({ device }) => device === undefined).map(({ to, via }) => [to, via]));
     for (const node of nodes) {
       const [to = '', via = hostIp] = [node.spec.podCIDR, internalIp(node)];
       const before = gateways.get(to);

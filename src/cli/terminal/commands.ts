@@ -5,6 +5,7 @@ import { warnOfMissing } from '../../unix/commands/refuse.ts';
 import type { Command, CommandTable, Task } from '../../unix/task.ts';
 import { etcdctlCommand } from '../etcdctl/command.ts';
 import type { Installation } from '../kubectl/program.ts';
+import { UNSUPPORTED_PLUGIN_COMMANDS } from '../text/unsupported-plugins.ts';
 import { cloud } from './cloud.ts';
 import { DATABASE_CLIENTS } from './database-clients.ts';
 import { curl, download, wget } from './download.ts';
@@ -31,6 +32,7 @@ export function sessionCommands(session: Session): CommandTable {
   const runKubectl = lateCommand(async () => (await import('../kubectl/program.ts')).kubectlCommand(installation));
   return {
     ...DATABASE_CLIENTS,
+    ...UNSUPPORTED_PLUGIN_COMMANDS,
     ab: lateCommand(async () => (await import('../../unix/commands/http-load.ts')).ab),
     clear: async (task) => {
       await task.print('\u001b[H\u001b[2J\u001b[3J');

@@ -1,3 +1,4 @@
+import { unsupportedPluginOf, unsupportedPluginText } from '../../api/network-plugins.ts';
 import { curl as ownCurl } from '../openssl/curl.ts';
 import { wget as ownWget } from '../../unix/commands/wget.ts';
 import { parseOptions, withLetters, type Options } from '../../unix/commands/options.ts';
@@ -10,11 +11,24 @@ import type { Session } from './laptop.ts';
 const FILES =
   /^https?:\/\/(?:raw\.githubusercontent\.com|gist\.githubusercontent\.com|github\.com\/[^/]+\/[^/]+\/(?:raw|blob)|k8s\.io\/examples|kubernetes\.io\/examples)\//;
 
-export const isDownloadable = (url: string): boolean => FILES.test(url);
+/** Browsers can't read the files of a GitHub release, but flannel keeps its manifest in the repository too. */
+const FLANNEL_RELEASE =
+  /^https:\/\/github\.com\/flannel-io\/flannel\/releases\/(?:latest\/download|download\/(v[\d.]+))\/kube-flannel\.yml$/;
+
+function sourceUrl(url: string): string {
+  const release = FLANNEL_RELEASE.exec(url);
+  if (release === null) return url;
+  return `https://raw.githubusercontent.com/flannel-io/flannel/${release[1] ?? 'master'}/Documentation/kube-flannel.yml`;
+}
+
+export const isDownloadable = (url: string): boolean => FILES.test(sourceUrl(url));
 
 export async function download(session: Session, url: string): Promise<Download | DownloadFailure | undefined> {
-  if (!isDownloadable(url)) return undefined;
-  const answer = await session.ask({ kind: 'download', url });
+  if (!isDownloadable(url)) {
+    const plugin = unsupportedPluginOf(url);
+    return plugin === undefined ? undefined : { failure: 'refused', text: unsupportedPluginText(plugin) };
+  }
+  const answer = await session.ask({ kind: 'download', url: sourceUrl(url) });
   return answer === undefined ? undefined : parseDownload(answer);
 }
 

@@ -3,6 +3,7 @@ import { formatSelector, labelSelector } from '../../api/selector.ts';
 import type { LabelSelector, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../api/types.gen.ts';
 import { readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
+import { enforcesPolicies } from '../../observe/selectors/policy-enforcement.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { namesOf, podsIn } from './users.ts';
@@ -24,7 +25,7 @@ export function answerOfPolicy(world: World, stored: StoredObject): Answer {
       says: `It has no effect: it selects ${which}, and there are none.`,
       details: [`It would allow ${allows}.`],
     };
-  if (!hasAgent(world))
+  if (!enforcesPolicies(world))
     return { bad: true, says: 'It has no effect: no network plugin in this cluster enforces policies.' };
   return {
     bad: false,
@@ -34,13 +35,6 @@ export function answerOfPolicy(world: World, stored: StoredObject): Answer {
       "Policies are additive: a connection is allowed if any of the Pod's policies allows it.",
     ],
   };
-}
-
-/** The agent's rules outlive the agent. */
-function hasAgent({ processes, tables }: World): boolean {
-  if ([...processes.values()].some(({ program, state }) => program.includes('kindnet') && state !== 'exited'))
-    return true;
-  return [...tables.values()].some((rules) => JSON.stringify(rules).includes('KUBE-NETWORK-POLICIES'));
 }
 
 /** `incoming connections only from Pods with app=web on port 80` */

@@ -1,13 +1,16 @@
-import { isObject } from '../../lib/json.ts';
+import { formatIpv4, parseCidr } from '../../lib/ipv4.ts';
+import { isObject, readJson } from '../../lib/json.ts';
 import { remembered } from '../../lib/remembered.ts';
-import type { Disk, Env } from '../../sim/env.ts';
+import type { Disk, Env, IpRoute } from '../../sim/env.ts';
 
 /** The network of the node's pods, as the CNI configuration describes it. */
 export interface PodNetwork {
   readonly name: string;
   /** The plugin that creates interfaces. */
   readonly type: string;
+  /** The address range, if the configuration itself has one. */
   readonly subnet: string;
+  readonly bridge: string | undefined;
   /** The configuration has the plugin portmap. */
   readonly mapsPorts: boolean;
   /** Where the plugin host-local remembers its addresses. */
@@ -15,6 +18,8 @@ export interface PodNetwork {
 }
 
 const DIRECTORY = '/etc/cni/net.d/';
+const PLUGIN_DIRECTORY = '/opt/cni/bin';
+const FLANNEL_SUBNET_FILE = '/run/flannel/subnet.env';
 
 /** Like containerd, uses the first configuration in the directory. */
 export function podNetwork(disk: Disk): PodNetwork | undefined {
@@ -23,25 +28,44 @@ export function podNetwork(disk: Disk): PodNetwork | undefined {
 }
 
 const networkIn = remembered((text: string): PodNetwork | undefined => {
-  const config = parsed(text);
-  if (!isObject(config) || !Array.isArray(config['plugins'])) return undefined;
-  const plugin: unknown = config['plugins'][0];
-  const ipam = isObject(plugin) ? plugin['ipam'] : undefined;
-  if (!isObject(plugin) || !isObject(ipam)) return undefined;
-  const subnet = /"subnet":\s*"([^"]+)"/.exec(JSON.stringify(ipam))?.[1];
-  if (subnet === undefined) return undefined;
+  const config = readJson(text);
+  if (!isObject(config)) return undefined;
+  const plugins: readonly unknown[] = Array.isArray(config['plugins']) ? config['plugins'] : [config];
+  const [plugin] = plugins;
+  if (!isObject(plugin) || typeof plugin['type'] !== 'string') return undefined;
+  const type = plugin['type'];
+  const ipam = isObject(plugin['ipam']) ? plugin['ipam'] : {};
+  const subnet = /"subnet":\s*"([^"]+)"/.exec(JSON.stringify(ipam))?.[1] ?? '';
   const directory = typeof ipam['dataDir'] === 'string' ? ipam['dataDir'] : '/var/lib/cni/networks';
   const name = String(config['name']);
-  const mapsPorts = config['plugins'].some((each: unknown) => isObject(each) && each['type'] === 'portmap');
-  return { name, type: String(plugin['type']), subnet, mapsPorts, state: `${directory}/${name}` };
+  const mapsPorts = plugins.some((each) => isObject(each) && each['type'] === 'portmap');
+  const bridge = type === 'bridge' || type === 'flannel' ? String(plugin['bridge'] ?? 'cni0') : undefined;
+  return { name, type, subnet, bridge, mapsPorts, state: `${directory}/${name}` };
 });
 
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
+/** The range for a new Pod's address and the route to its bridge, or the plugin's error. */
+export function pluginResult(
+  disk: Disk,
+  { type, subnet: configured, bridge }: PodNetwork,
+): { readonly subnet: string; readonly route?: IpRoute } | { readonly error: string } {
+  if (disk.read(`${PLUGIN_DIRECTORY}/${type}`) === undefined)
+    return { error: `failed to find plugin "${type}" in path [${PLUGIN_DIRECTORY}]` };
+  if (!['bridge', 'flannel', 'ptp'].includes(type))
+    return { error: 'Kubarium simulates only the bridge, flannel and ptp plugins' };
+  let range = configured;
+  if (type === 'flannel') {
+    const variables = disk.read(FLANNEL_SUBNET_FILE);
+    if (variables === undefined)
+      return {
+        error: `failed to load flannel 'subnet.env' file: open ${FLANNEL_SUBNET_FILE}: no such file or directory. Check the flannel pod log for this node.`,
+      };
+    range = /^FLANNEL_SUBNET=(.*)/m.exec(variables)?.[1] ?? '';
   }
+  const cidr = parseCidr(range);
+  if (cidr === undefined) return { error: range === '' ? 'no IP ranges specified' : `invalid CIDR address: ${range}` };
+  const subnet = range.replace(/^[^/]+/, formatIpv4(cidr.base));
+  if (bridge === undefined) return { subnet };
+  return { subnet, route: { to: subnet, device: bridge, address: formatIpv4(cidr.base + 1) } };
 }
 
 export const CONFIG = '/etc/containerd/config.toml';

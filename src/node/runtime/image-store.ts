@@ -1,3 +1,4 @@
+import { unsupportedPluginOf, unsupportedPluginText } from '../../api/network-plugins.ts';
 import { textToBase64 } from '../../lib/base64.ts';
 import { SECOND, type Env } from '../../sim/env.ts';
 import { sparseFile } from '../../sim/disk-space.ts';
@@ -281,6 +282,8 @@ interface Refused {
 
 /** Registries hide whether a private image exists. */
 function refusal(status: number, prefix: string, { name, url, reference: { host, path }, login }: Refused): CriFailure {
+  const plugin = unsupportedPluginOf(name);
+  if (plugin !== undefined) return new CriFailure('Unknown', unsupportedPluginText(plugin));
   const denied = `${prefix}: pull access denied, repository does not exist or may require authorization`;
   switch (status) {
     case 401:

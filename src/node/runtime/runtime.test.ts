@@ -45,7 +45,12 @@ function machine(stories: Readonly<Record<string, Story>>): Sim {
   const argv: JsonObject = { argv: ['--registry=10.0.0.9:5000'] };
   return createSim({
     hosts: [
-      { name: 'node', ip: '10.0.0.1', files: CNI_TEMPLATE, run: { containerd: argv, storyteller: {} } },
+      {
+        name: 'node',
+        ip: '10.0.0.1',
+        files: { ...CNI_TEMPLATE, '/opt/cni/bin/ptp': '' },
+        run: { containerd: argv, storyteller: {} },
+      },
       { name: 'hub', ip: '10.0.0.9', run: { registry: {} } },
     ],
     programs: programs(stories),

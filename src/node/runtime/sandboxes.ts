@@ -3,7 +3,7 @@ import type { NriPod } from '../../api/protocols/nri.ts';
 import { remembered } from '../../lib/remembered.ts';
 import { MILLISECOND, type Env } from '../../sim/env.ts';
 import type { Exchange, HttpStream } from '../../sim/net/http.ts';
-import { podNetwork } from './cni.ts';
+import { pluginResult, podNetwork } from './cni.ts';
 import { CriFailure, notFound } from './cri-error.ts';
 import { nextAddress } from './ipam.ts';
 import { mapPorts, unmapPorts, type Mapped } from './port-mappings.ts';
@@ -61,14 +61,7 @@ export class Sandboxes {
     const id = this.#ids.next(`${config.metadata.uid} ${config.metadata.attempt}`);
     const problem = initMemoryProblem(config.memoryLimit);
     if (problem !== undefined) throw new CriFailure('Unknown', problem);
-    const ip = config.hostNetwork ? this.#env.ip : this.#allocate(id, config);
-    if (!config.hostNetwork) {
-      this.#reserved.set(ip, { id, ip, config });
-      this.#tellPlugins();
-      this.#env.net.addAddress(ip);
-      const network = podNetwork(this.#env.disk);
-      if (network !== undefined) mapPorts(this.#env, network, { id, ip, config });
-    }
+    const ip = config.hostNetwork ? this.#env.ip : this.#connect(id, config);
     await this.#env.sleep(SETUP_TIME);
     this.#reserved.delete(ip);
     const times = { createdAt: this.#env.now(), createdUptime: this.#env.uptime() };
@@ -93,11 +86,16 @@ export class Sandboxes {
     return id;
   }
 
-  #allocate(id: string, { metadata }: PodSandboxConfig): string {
+  /** Does the CNI plugins' work, and returns the Pod's address. */
+  #connect(id: string, config: PodSandboxConfig): string {
+    const { metadata } = config;
     const failure = (text: string): CriFailure =>
       new CriFailure('Unknown', `failed to setup network for sandbox "${id}": ${text}`);
     const network = podNetwork(this.#env.disk);
     if (network === undefined) throw failure('cni plugin not initialized');
+    const result = pluginResult(this.#env.disk, network);
+    if ('error' in result) throw failure(`plugin type="${network.type}" failed (add): ${result.error}`);
+    const { subnet, route } = result;
     const used = new Set([
       ...this.#reserved.keys(),
       ...this.#records
@@ -106,12 +104,17 @@ export class Sandboxes {
         .map((record) => record.ip),
     ]);
     const last = `${network.state}/last_reserved_ip.0`;
-    const ip = nextAddress(network.subnet, this.#env.disk.read(last), used);
+    const ip = nextAddress(subnet, this.#env.disk.read(last), used);
     if (ip === undefined)
       throw failure(
-        `plugin type="${network.type}" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${network.subnet} for ${metadata.namespace}/${metadata.name}`,
+        `plugin type="${network.type}" failed (add): failed to allocate for range 0: no IP addresses available in range set: ${subnet} for ${metadata.namespace}/${metadata.name}`,
       );
     this.#env.disk.write(last, ip);
+    this.#reserved.set(ip, { id, ip, config });
+    this.#tellPlugins();
+    this.#env.net.addAddress(ip);
+    if (route !== undefined) this.#env.net.replaceRoute(route);
+    mapPorts(this.#env, { ...network, subnet }, { id, ip, config });
     return ip;
   }
 

@@ -18,6 +18,7 @@ import { podLost } from './pod-lost.ts';
 import { podReplaced } from './pod-replaced.ts';
 import { podUnschedulable } from './pod-unschedulable.ts';
 import { podsReady } from './pods-ready.ts';
+import { policyNotEnforced } from './policy-not-enforced.ts';
 import { pullFailed } from './pull-failed.ts';
 import { rolloutDone } from './rollout-done.ts';
 import { rolloutStuck } from './rollout-stuck.ts';
@@ -48,6 +49,7 @@ export const NOTICE_RULES: readonly NoticeRule[] = [
   podReplaced,
   podUnschedulable,
   podsReady,
+  policyNotEnforced,
   pullFailed,
   rolloutDone,
   rolloutStuck,

@@ -58,7 +58,7 @@ export function appsOf(world: World, history: History, machines: readonly Machin
     .filter(({ namespace, key }) => isShown(namespace) || key === DNS_DEPLOYMENT)
     .map((row) => ({
       ...row,
-      notes: [...releaseNotes(world, row), ...leaseNotes(podsOfRow(row), leases), ...notesOf(row, objects)],
+      notes: [...releaseNotes(world, row), ...leaseNotes(podsOfRow(row), leases), ...notesOf(world, row, objects)],
     }));
   const rows = withCustomResources(world, objects, workloads, isShown);
   const services = serviceCards(objects, rows, mayShow).filter(

@@ -12,10 +12,11 @@ import type { World } from '../../observe/model/world.ts';
 import { releaseOf, releaseText } from '../../observe/selectors/helm-releases.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { podsOfRow, type Note, type Row } from './model.ts';
+import { enforcesPolicies } from '../../observe/selectors/policy-enforcement.ts';
 import type { Entry, Kind, Objects } from './objects.ts';
 
 /** The autoscaler, budgets, ConfigMaps, Secrets and policies of a row. */
-export function notesOf(row: Row, objects: Objects): Note[] {
+export function notesOf(world: World, row: Row, objects: Objects): Note[] {
   const near = <K extends Kind>(kind: K): Entry<K>[] => objects(kind).filter((one) => one.namespace === row.namespace);
   const selects = (selector: LabelSelector | undefined): boolean =>
     labelsOf(row).some((labels) => matchesLabels(labelSelector(selector), labels));
@@ -33,7 +34,7 @@ export function notesOf(row: Row, objects: Objects): Note[] {
       const plain = `${kind === 'secrets' ? 'Secret' : 'ConfigMap'} ${name}`;
       return isMissing ? { key, text: `${plain} is missing`, bad: true, plain } : { key, text: plain, bad: false };
     }),
-    ...policies.map(policyNote),
+    ...policies.map((policy) => policyNote(world, policy)),
   ];
 }
 
@@ -83,7 +84,9 @@ function budgetNote({ key, object: { spec, status } }: Entry<'poddisruptionbudge
   return { key, text: `PodDisruptionBudget: ${rule} · ${allowed} evictable`, bad: false, plain: 'PodDisruptionBudget' };
 }
 
-function policyNote({ key, name, object: { spec } }: Entry<'networkpolicies'>): Note {
+function policyNote(world: World, { key, name, object: { spec } }: Entry<'networkpolicies'>): Note {
+  const plain = `NetworkPolicy ${name}`;
+  if (!enforcesPolicies(world)) return { key, text: `${plain} is not enforced`, bad: true, plain };
   const sides = (spec?.policyTypes ?? []).map((type) =>
     type === 'Ingress'
       ? sideText(
@@ -99,7 +102,7 @@ function policyNote({ key, name, object: { spec } }: Entry<'networkpolicies'>): 
     key,
     text: `NetworkPolicy ${name}: ${sides.join('; ')}`,
     bad: false,
-    plain: `NetworkPolicy ${name}`,
+    plain,
     isWall: true,
   };
 }

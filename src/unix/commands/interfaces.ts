@@ -1,5 +1,6 @@
 // The network interfaces of machines and pods, as iproute2 and busybox print them.
 import { IDLE, type Counter, type Env, type InterfaceTraffic, type IpRoute } from '../../sim/env.ts';
+import { addressOf } from '../../sim/net/netfilter.ts';
 import type { Command, Task } from '../task.ts';
 
 export interface Interface {
@@ -50,20 +51,20 @@ export function machineInterfaces({ env }: Task, routes: readonly IpRoute[], tot
   const subnet = routes.find(({ to, via, device }) => via === undefined && device === undefined && to !== '0.0.0.0/0');
   const bits = subnet?.to.split('/')[1] ?? '16';
   const broadcast = [...env.ip.split('.').slice(0, Number(bits) / 8), '255', '255', '255'].slice(0, 4).join('.');
-  const pods = routes.flatMap(({ to, device }) =>
-    device === undefined ? [] : [{ ip: to.split('/')[0] ?? '', device }],
+  const devices = routes.flatMap(({ to, via, device, address }) =>
+    device === undefined || via !== undefined ? [] : [{ ...addressOf(to), device, address }],
   );
   return [
     loopback(env, totals),
     ethernet(env, totals, 'eth0', bits, broadcast),
-    ...pods.map(({ ip, device }) => {
-      const gateway = ip.replace(/\d+$/, '1');
+    ...devices.map(({ ip, bits: prefix, device, address }) => {
+      const gateway = address ?? ip.replace(/\d+$/, '1');
       const { received, sent } = totals[ip] ?? IDLE;
       return {
         ...UP,
-        name: `${device}@if2`,
+        name: address === undefined ? `${device}@if2` : device,
         link: `link/ether ${macOf(gateway)} brd ff:ff:ff:ff:ff:ff`,
-        inet: `${gateway}/32 scope global ${device}`,
+        inet: `${gateway}/${prefix} scope global ${device}`,
         traffic: { received: sent, sent: received },
       };
     }),
@@ -146,8 +147,12 @@ export function macOf(address: string): string {
 /** `ip neigh`: the machine knows the hardware address of each next hop and of its pods. */
 export function neighboursText(routes: readonly IpRoute[]): string {
   const known = new Map(
-    routes.flatMap(({ to, via, device }): [string, string][] =>
-      via !== undefined ? [[via, 'eth0']] : device === undefined ? [] : [[to.split('/')[0] ?? '', device]],
+    routes.flatMap(({ to, via, device, address }): [string, string][] =>
+      via !== undefined
+        ? [[via, 'eth0']]
+        : device === undefined || address !== undefined
+          ? []
+          : [[to.split('/')[0] ?? '', device]],
     ),
   );
   return [...known].map(([ip, device]) => `${ip} dev ${device} lladdr ${macOf(ip)} REACHABLE \n`).join('');

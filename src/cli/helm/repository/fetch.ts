@@ -1,3 +1,4 @@
+import { unsupportedPluginOf, unsupportedPluginText } from '../../../api/network-plugins.ts';
 import { followUrl, parseUrl, type Url } from '../../../lib/url.ts';
 import { SECOND, SYSTEM_AUTHORITIES } from '../../../sim/env.ts';
 import { RpcFailure, type HttpResponse } from '../../../sim/net/http.ts';
@@ -59,6 +60,8 @@ export function bodyOf(result: DownloadResult, address: string): string | undefi
 
 /** Explains the way around an address on the real internet. Addresses of the simulated network keep their plain error. */
 export function unreachable(address: string, message: string): HelmError {
+  const plugin = unsupportedPluginOf(address);
+  if (plugin !== undefined) return new HelmError(unsupportedPluginText(plugin));
   if (address.startsWith(OWN_REPOSITORY) || /^https?:\/\/(?:localhost|[\d.]+)(?:[:/]|$)/.test(address))
     return new HelmError(message);
   return new HelmError(`${message}
