@@ -1,13 +1,17 @@
 import { Cloud, INSTANCES, ZONES, type Instance } from '../api/protocols/cloud.ts';
 import { Dashboard, GatewayHost } from '../api/protocols/gateway.ts';
-import { ClusterDefaults, Ports } from '../api/ports.ts';
+import { Ports } from '../api/ports.ts';
 import { MILLISECOND, SECOND, type JsonObject } from '../sim/env.ts';
 import type { Machines } from '../sim/session.ts';
 import { CNI_TEMPLATE } from '../node/runtime/cni.ts';
 import { Internet } from '../api/visitors.ts';
 import { LAPTOP_CONFIG } from '../cli/terminal/home.ts';
 import type { HostSpec, InitProcess } from '../sim/host-spec.ts';
-import { componentsOf, etcdFlags, manifestsOf, type Component } from './static-pods.ts';
+import { CONTROL_PLANE_LABELS, CONTROL_PLANE_ROLE } from '../kubeadm/configuration.ts';
+import { KUBELET_CONFIG, KUBELET_FLAGS, kubeletFlagsText } from '../kubeadm/kubelet.ts';
+import { manifestPath, manifestText, type StaticPod } from '../kubeadm/static-pods.ts';
+import { componentsOf, etcdFlags, kubeletConfigOf } from './configuration.ts';
+import { machineList, type ListedMachine } from './machine-list.ts';
 import {
   balancerIp,
   controlPlaneMachines,
@@ -30,83 +34,9 @@ const ROUTES = [{ to: '0.0.0.0/0', via: GATEWAY }, { to: '10.0.0.0/16' }];
 
 /** The cluster's machines with the files and services that kubeadm and an operator install. Everything else happens after power-on. */
 export function machinesOf(topology: Topology): Machines {
-  const controlPlanes = controlPlaneMachines(topology);
-  const hosts: HostSpec[] = [
-    {
-      name: 'laptop',
-      ip: '10.0.0.2',
-      role: 'laptop',
-      init: [
-        {
-          program: 'terminal',
-          name: 'terminal',
-          args: { argv: [`--server=${Endpoint}`], machines: machineTable(topology) },
-          restartAfter: SECOND,
-        },
-        {
-          program: Dashboard.program,
-          name: 'dashboard',
-          args: { argv: [`--kubeconfig=${LAPTOP_CONFIG}`] },
-          restartAfter: SECOND,
-        },
-      ],
-    },
-    ...(topology.etcd === 'external' ? etcdMachines(topology).map((machine) => etcdHost(machine, topology)) : []),
-    ...controlPlanes.map((machine, index) => {
-      const host = controlPlaneHost(machine, topology);
-      return index === 0 && !topology.bare ? withAddons(host) : host;
-    }),
-    {
-      name: 'balancer',
-      ip: balancerIp,
-      role: 'balancer',
-      init: [
-        sshd,
-        ownWorker('load-balancer', {
-          argv: [
-            `--listen=${Endpoint}`,
-            ...controlPlanes.map((backend) => `--backend=${backend.ip}:${Ports.apiserver}`),
-          ],
-        }),
-      ],
-    },
-    ...workerMachines(topology).map((machine) => workerHost(machine, topology)),
-    {
-      name: Cloud.host,
-      ip: Cloud.ip,
-      role: 'cloud',
-      files: { ...instanceFiles(topology), [ZONES]: `${zonesOf(topology).join('\n')}\n` },
-      gateway: GATEWAY,
-      // The cloud controller manager creates better ones.
-      routes: hasNetworkAgent(topology) || topology.cloud ? [] : [{ to: podCidrOf(topology) }],
-      init: [
-        { program: 'cloud', name: 'cloud', args: {}, restartAfter: SECOND },
-        {
-          program: 'csi-controller',
-          name: 'csi-controller',
-          args: { argv: ['--kubeconfig=/etc/kubernetes/csi-controller.conf'] },
-          restartAfter: SECOND,
-        },
-      ],
-    },
-    {
-      name: Internet.host,
-      ip: Internet.ip,
-      extraIps: PUBLIC_RESOLVERS,
-      role: 'internet',
-      init: [{ program: 'internet', name: 'internet', args: {}, restartAfter: SECOND }],
-    },
-    {
-      name: 'registry',
-      ip: '203.0.113.20',
-      role: 'registry',
-      init: [{ program: 'registry', name: 'registry', args: {}, restartAfter: SECOND }],
-    },
-    ...(topology.door ? [gatewayHost] : []),
-  ];
   const outside = 5 * MILLISECOND;
   return {
-    hosts: hosts.map((host) => connected(topology.bare ? unconfigured(host) : host, topology)),
+    hosts: machineList(topology).map((machine) => connected(hostOf(machine, topology), topology)),
     defaultLatency: MILLISECOND / 2,
     latencies: [
       { between: ['internet', '*'], latency: outside },
@@ -115,12 +45,53 @@ export function machinesOf(topology: Topology): Machines {
   };
 }
 
-/** A machine without the files that kubeadm writes. */
-function unconfigured(host: HostSpec): HostSpec {
-  const files = Object.entries(host.files ?? {}).filter(
-    ([path]) => !/^\/(etc\/kubernetes|var\/lib\/kubelet)\//.test(path),
-  );
-  return { ...host, files: Object.fromEntries(files) };
+function hostOf(machine: ListedMachine, topology: Topology): HostSpec {
+  switch (machine.role) {
+    case 'laptop': {
+      const terminal = service('terminal', { argv: [`--server=${Endpoint}`], machines: machineTable(topology) });
+      return { ...machine, init: [terminal, service(Dashboard.program, { argv: [`--kubeconfig=${LAPTOP_CONFIG}`] })] };
+    }
+    case 'etcd':
+      return etcdHost(machine, topology);
+    case 'control-plane': {
+      if (topology.bare) return bareHost(machine, topology);
+      const host = controlPlaneHost(machine, topology);
+      return isFirstControlPlane(machine, topology) ? withAddons(host) : host;
+    }
+    case 'balancer': {
+      const backends = controlPlaneMachines(topology).map(({ ip }) => `--backend=${ip}:${Ports.apiserver}`);
+      return { ...machine, init: [sshd, ownWorker('load-balancer', { argv: [`--listen=${Endpoint}`, ...backends] })] };
+    }
+    case 'worker':
+      return topology.bare ? bareHost(machine, topology) : workerHost(machine, topology);
+    case 'cloud':
+      return cloudHost(machine, topology);
+    case 'internet':
+      return { ...machine, extraIps: PUBLIC_RESOLVERS, init: [service('internet')] };
+    case 'registry':
+      return { ...machine, init: [service('registry')] };
+    case 'door':
+      return { ...machine, init: [service(GatewayHost.program, { argv: [`--server=${Endpoint}`] })] };
+  }
+}
+
+export const isFirstControlPlane = ({ name }: Machine, topology: Topology): boolean => name === controlPlaneMachines(topology)[0]?.name;
+
+function service(program: string, args: JsonObject = {}): InitProcess {
+  return { program, name: program, args, restartAfter: SECOND };
+}
+
+function cloudHost(machine: ListedMachine, topology: Topology): HostSpec {
+  const csi = service('csi-controller', { argv: ['--kubeconfig=/etc/kubernetes/csi-controller.conf'] });
+  return {
+    ...machine,
+    files: { ...instanceFiles(topology), [ZONES]: `${zonesOf(topology).join('\n')}\n` },
+    gateway: GATEWAY,
+    // The cloud controller manager creates better ones.
+    routes: hasNetworkAgent(topology) || topology.cloud ? [] : [{ to: podCidrOf(topology) }],
+    // kubeadm installs no storage driver.
+    init: [service('cloud'), ...(topology.bare ? [] : [csi])],
+  };
 }
 
 /** The cloud's records of the machines that exist from the start. */
@@ -141,7 +112,7 @@ function connected(host: HostSpec, topology: Topology): HostSpec {
     '/etc/hosts': `127.0.0.1\tlocalhost\n${host.ip}\t${host.name}\n${neighbours(host, topology)}${topology.bare ? `${balancerIp}\tk8s-api\n` : ''}`,
     '/etc/resolv.conf': `nameserver ${Internet.ip}\n`,
   };
-  const files = hasNetworkAgent(topology) ? resolver : { ...resolver, ...CNI_TEMPLATE };
+  const files = topology.bare || hasNetworkAgent(topology) ? resolver : { ...resolver, ...CNI_TEMPLATE };
   return { routes: ROUTES, ...host, files: { ...files, ...host.files } };
 }
 
@@ -156,48 +127,13 @@ function neighbours(host: HostSpec, topology: Topology): string {
   return others.length > MOST_NAMES ? '' : others.map(({ name, ip }) => `${ip}\t${name}\n`).join('');
 }
 
-const gatewayHost: HostSpec = {
-  name: GatewayHost.host,
-  ip: GatewayHost.ip,
-  role: 'door',
-  init: [
-    { program: GatewayHost.program, name: 'door', args: { argv: [`--server=${Endpoint}`] }, restartAfter: SECOND },
-  ],
-};
-
-const sshd: InitProcess = { program: 'sshd', name: 'sshd', args: {}, restartAfter: SECOND };
+const sshd = service('sshd');
 const containerd: InitProcess = { program: 'containerd', name: 'containerd', args: {}, restartAfter: 5 * SECOND };
-
-const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
-
-/** The kubelet's configuration from kubeadm. It has only fields that this kubelet reads. Preemptible machines of a cloud give pods 25 s to end. */
-export function kubeletConfiguration({ cloud }: Topology): string {
-  return `apiVersion: kubelet.config.k8s.io/v1beta1
-authentication:
-  anonymous:
-    enabled: false
-  webhook:
-    enabled: true
-  x509:
-    clientCAFile: /etc/kubernetes/pki/ca.crt
-authorization:
-  mode: Webhook
-clusterDNS:
-- ${ClusterDefaults.dnsServiceIp}
-clusterDomain: ${ClusterDefaults.dnsDomain}
-kind: KubeletConfiguration
-shutdownGracePeriod: ${cloud ? '25s' : '0s'}
-shutdownGracePeriodCriticalPods: ${cloud ? '5s' : '0s'}
-staticPodPath: /etc/kubernetes/manifests
-`;
-}
 
 const UNITS = '/usr/lib/systemd/system';
 
-/** kubeadm's packages contain these files. `kubeadm join` writes the last one. */
-function kubeletUnit(machine: Machine, flags: readonly string[]): Readonly<Record<string, string>> {
-  const own = [`--hostname-override=${machine.name}`, `--node-ip=${machine.ip}`, ...flags];
-  return {
+/** kubeadm's packages contain these files. */
+const KUBELET_UNIT = {
     [`${UNITS}/kubelet.service`]: `[Unit]
 Description=kubelet: The Kubernetes Node Agent
 Documentation=https://kubernetes.io/docs/
@@ -221,7 +157,13 @@ EnvironmentFile=-/etc/default/kubelet
 ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 `,
-    '/var/lib/kubelet/kubeadm-flags.env': `KUBELET_KUBEADM_ARGS="${own.join(' ')}"\n`,
+};
+
+function kubeletFiles({ name, ip }: Machine, topology: Topology, flags: readonly string[]): Record<string, string> {
+  return {
+    [KUBELET_CONFIG]: kubeletConfigOf(topology),
+    ...KUBELET_UNIT,
+    [KUBELET_FLAGS]: kubeletFlagsText([`--hostname-override=${name}`, `--node-ip=${ip}`, ...flags]),
   };
 }
 
@@ -240,13 +182,19 @@ function placeFlags({ zone = '' }: Machine, { cloud, zones }: Topology): readonl
   return cloud ? ['--cloud-provider=external'] : [];
 }
 
+function capacityFlags({ workerSize: size }: Topology): readonly string[] {
+  return size ? [`--capacity-cpu=${size.cpus}`, `--capacity-memory=${size.memoryGi}Gi`] : [];
+}
+
+/** A machine on which kubeadm has not run yet. Its kubelet knows of no cloud, unless the user tells it. */
+function bareHost(machine: ListedMachine, topology: Topology): HostSpec {
+  const flags = [...placeFlags(machine, { ...topology, cloud: false }), ...(machine.role === 'worker' ? capacityFlags(topology) : [])];
+  const files = { ...KUBELET_UNIT, '/etc/default/kubelet': `KUBELET_EXTRA_ARGS="${flags.join(' ')}"\n` };
+  return { ...machine, init: [service('sshd', { bare: true }), containerd, kubelet], files };
+}
+
 export function workerHost(machine: Machine, topology: Topology): HostSpec {
-  const size = topology.workerSize;
-  const capacity = size ? [`--capacity-cpu=${size.cpus}`, `--capacity-memory=${size.memoryGi}Gi`] : [];
-  const files = {
-    [KUBELET_CONFIG]: kubeletConfiguration(topology),
-    ...kubeletUnit(machine, [...placeFlags(machine, topology), ...capacity]),
-  };
+  const files = kubeletFiles(machine, topology, [...placeFlags(machine, topology), ...capacityFlags(topology)]);
   return connected({ ...machine, role: 'worker', init: [sshd, containerd, kubelet], files }, topology);
 }
 
@@ -267,16 +215,16 @@ function machineTable(topology: Topology): JsonObject {
 
 /** A machine of external etcd: systemd runs etcd and restarts it. */
 export function etcdHost(machine: Machine, topology: Topology, flags = etcdFlags(machine, topology)): HostSpec {
-  const service = { ...ownWorker('etcd', { argv: [...flags] }), restartAfter: 5 * SECOND };
-  return { ...machine, role: 'etcd', init: [sshd, service] };
+  const member = { ...ownWorker('etcd', { argv: [...flags] }), restartAfter: 5 * SECOND };
+  return { ...machine, role: 'etcd', init: [sshd, member] };
 }
 
 function controlPlaneHost(machine: Machine, topology: Topology): HostSpec {
   const components = componentsOf(machine, topology);
   if (topology.controlPlaneNodes) {
     const flags = [
-      '--node-labels=node-role.kubernetes.io/control-plane=,node.kubernetes.io/exclude-from-external-load-balancers=',
-      '--register-with-taints=node-role.kubernetes.io/control-plane=:NoSchedule',
+`--node-labels=${CONTROL_PLANE_LABELS.map((label) => `${label}=`).join(',')}`,
+`--register-with-taints=${CONTROL_PLANE_ROLE}=:NoSchedule`,
       ...placeFlags(machine, topology),
     ];
     return {
@@ -284,9 +232,8 @@ function controlPlaneHost(machine: Machine, topology: Topology): HostSpec {
       role: 'control-plane',
       init: [sshd, containerd, kubelet],
       files: {
-        ...manifestsOf(components),
-        [KUBELET_CONFIG]: kubeletConfiguration(topology),
-        ...kubeletUnit(machine, flags),
+...Object.fromEntries(components.map((pod) => [manifestPath(pod.component), manifestText(pod)])),
+...kubeletFiles(machine, topology, flags),
       },
     };
   }
@@ -294,7 +241,7 @@ function controlPlaneHost(machine: Machine, topology: Topology): HostSpec {
 }
 
 /** A service instead of a static pod, for control planes without a kubelet. */
-function bareProcess({ component, flags }: Component): InitProcess {
+function bareProcess({ component, flags }: StaticPod): InitProcess {
   return { ...ownWorker(component, { argv: [...flags] }), restartAfter: 2 * SECOND };
 }
 

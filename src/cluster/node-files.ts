@@ -17,10 +17,9 @@ const DIRECTORIES = [
 const CNI_PLUGINS = ['bridge', 'host-local', 'loopback', 'portmap', 'ptp'];
 const CNI_PLUGIN = '#!/bin/sh\necho "Kubarium does not simulate running a CNI plugin by hand." >&2\nexit 1\n';
 
-export const NODE_FILES: Readonly<Record<string, string>> = {
+export const BARE_NODE_FILES: Readonly<Record<string, string>> = {
   [CONFIG]:
     "version = 3\n\n[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]\n  SystemdCgroup = true\n",
-  '/etc/apt/sources.list.d/kubernetes.list': `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/${SERIES}/deb/ /\n`,
   '/etc/cni/net.d/.kubernetes-cni-keep': '',
   '/etc/default/kubelet': 'KUBELET_EXTRA_ARGS=\n',
   '/etc/kubernetes/manifests/.kubelet-keep': '',
@@ -42,4 +41,10 @@ WantedBy=multi-user.target
   '/var/lib/kubelet/.kubelet-keep': '',
   ...Object.fromEntries(CNI_PLUGINS.map((name) => [`/opt/cni/bin/${name}`, CNI_PLUGIN])),
   ...Object.fromEntries(DIRECTORIES.map((path) => [`${path}/${DIRECTORY_MARK}`, ''])),
+};
+
+/** On a bare machine, the user adds the package repository. */
+export const NODE_FILES = {
+...BARE_NODE_FILES,
+  '/etc/apt/sources.list.d/kubernetes.list': `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/${SERIES}/deb/ /\n`,
 };

@@ -1,99 +1,58 @@
-// The cluster's authorities and certificates, as kubeadm makes them. Models cmd/kubeadm/app/phases/{certs,kubeconfig}.
+// The certificates of a ready-made cluster, which all come from its secret.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { GatewayPki, KeyPair } from '../api/protocols/page-gateway.ts';
-import { signCertificate, type Signer } from '../lib/x509/issue.ts';
-import { deriveKey, keyText, publicKeyInfo, type Key } from '../lib/x509/key.ts';
-import { hostNames, nameOf } from '../lib/x509/name.ts';
-import { writePem } from '../lib/x509/pem.ts';
-import { HOUR, MINUTE } from '../lib/time.ts';
+import { ADMIN, CERTIFICATES, type CertificateSpec } from '../kubeadm/certificates.ts';
+import type { Configuration } from '../kubeadm/configuration.ts';
+import { AUTHORITY_VALIDITY, certify, createAuthority, tokenOf, type Authority, type Holder, type Names } from '../kubeadm/pki.ts';
 import type { Micros } from '../sim/env.ts';
 
-export interface Authority extends KeyPair {
-  readonly signer: Signer;
-  readonly epoch: Micros;
-  readonly secret: string;
+export type Files = Readonly<Record<string, string>>;
+
+/** Signs each certificate once and gives it to every machine that needs it, because signing is a large part of the boot. */
+export class ClusterPki {
+  readonly #secret: string;
+  readonly #epoch: Micros;
+  readonly #authorities = new Map<string, Authority>();
+  readonly #pairs = new Map<string, KeyPair>();
+
+  constructor(secret: string, epoch: Micros) {
+    this.#secret = secret;
+    this.#epoch = epoch;
+  }
+
+  authority(name = 'kubernetes'): Authority {
+    const authority = this.#authorities.get(name) ?? createAuthority(this.#secret, name, this.#epoch);
+    this.#authorities.set(name, authority);
+    return authority;
+  }
+
+  pair(holder: Holder, authority?: string): KeyPair {
+    const id = JSON.stringify([authority, holder]);
+    const pair = this.#pairs.get(id) ?? certify(this.authority(authority), holder);
+    this.#pairs.set(id, pair);
+    return pair;
+  }
+
+  /** The files that `kubeadm init phase certs` writes for the selected certificates. */
+  files(config: Configuration, isSelected: (spec: CertificateSpec) => boolean): Files {
+    const files = CERTIFICATES.filter(isSelected).flatMap((spec) => {
+      const holder = spec.holder(config);
+      const pair = spec.authority ? this.pair(holder, spec.authority.holder(config).name) : this.authority(holder.name);
+      return Object.entries(pairFiles(`${config.cluster.certificatesDir}/${spec.file}`, pair));
+    });
+    return Object.fromEntries(files);
+  }
 }
 
-export interface Names {
-  readonly dns: readonly string[];
-  readonly ip: readonly string[];
+export function pairFiles(path: string, { certificate, key }: KeyPair): Files {
+  return { [`${path}.crt`]: certificate, [`${path}.key`]: key };
 }
 
-/** For whom a certificate is, and for what. */
-export interface Holder {
-  readonly name: string;
-  readonly groups?: readonly string[];
-  readonly auth: readonly ('client' | 'server')[];
-  readonly hosts?: Names;
-  /** Distinguishes certificates of the same holder. */
-  readonly use?: string;
-  readonly validFor?: Micros;
-}
-
-/** Clocks may differ, so certificates are valid from a little before the cluster starts. */
-const BACKDATE = 5 * MINUTE;
-const YEAR = 8760 * HOUR;
-const AUTHORITY_VALIDITY = 10 * YEAR;
-const SERIAL_DIGITS = 16;
-
-export const ADMIN: Holder = { name: 'kubernetes-admin', groups: ['kubeadm:cluster-admins'], auth: ['client'] };
-
-/**
- * An authority of a cluster. All keys come from the secret (32 bytes, hexadecimal), so that a replay has the same
- * certificates. Only those who know the secret can forge one.
- */
-export function createAuthority(secret: string, name: string, epoch: Micros): Authority {
-  const key = deriveKey(secret, `authority ${name}`);
-  const signer: Signer = { name: nameOf(name), publicKey: publicKeyInfo(key), secret: key.secret };
-  const certificate = signCertificate(
-    {
-      subject: signer.name,
-      publicKey: signer.publicKey,
-      alternativeNames: hostNames([name], []),
-      usages: ['digital signature', 'key encipherment', 'cert sign'],
-      isAuthority: true,
-      notBefore: epoch - BACKDATE,
-      notAfter: epoch + AUTHORITY_VALIDITY,
-      serial: serialOf(key),
-    },
-    signer,
-  );
-  return { certificate, key: keyText(key), signer, epoch, secret };
-}
-
-export function certify(authority: Authority, holder: Holder): KeyPair {
-  const { name, groups = [], auth, hosts, use = '', validFor = YEAR } = holder;
-  const purpose = `${use}${auth.join()} ${[name, ...groups].join()} ${hosts?.ip.join() ?? ''}`;
-  const key = deriveKey(authority.secret, purpose);
-  const certificate = signCertificate(
-    {
-      subject: nameOf(name, groups),
-      publicKey: publicKeyInfo(key),
-      alternativeNames: hosts === undefined ? undefined : hostNames(hosts.dns, hosts.ip),
-      usages: ['digital signature', 'key encipherment', ...auth.map((purpose) => `${purpose} auth`)],
-      notBefore: authority.epoch - BACKDATE,
-      notAfter: authority.epoch + validFor,
-      serial: serialOf(key),
-    },
-    authority.signer,
-  );
-  return { certificate, key: keyText(key) };
-}
-
-function serialOf({ point }: Key): string {
-  return bytesToHex(sha256(point)).slice(0, SERIAL_DIGITS);
-}
-
-/** The key with which the API servers sign the tokens of service accounts. */
-export function serviceAccountKey(secret: string): { readonly private: string; readonly public: string } {
-  const key = deriveKey(secret, 'service accounts');
-  return { private: keyText(key), public: writePem('PUBLIC KEY', publicKeyInfo(key)) };
-}
-
-/** A password that comes from the cluster's secret. */
-export function tokenOf(secret: string, purpose: string): string {
-  return bytesToHex(sha256(utf8ToBytes(`${secret} ${purpose}`)));
+/** The token with which new machines join. */
+export function bootstrapToken(secret: string): string {
+  const digits = tokenOf(secret, 'bootstrap token');
+  return `${digits.slice(0, 6)}.${digits.slice(6, 22)}`;
 }
 
 /** The secret of a run that brings none: anyone who knows the seed can compute it. */

@@ -1,6 +1,13 @@
 import { CLOUD_CONFIG, cloudConfigText, MACHINE_TEMPLATE } from '../api/protocols/cloud.ts';
 import type { GatewayPki } from '../api/protocols/page-gateway.ts';
-import { ClusterDefaults, Ports } from '../api/ports.ts';
+import { ETCD_PKI_DIRECTORY } from '../api/etcd-pki.ts';
+import { READY_MADE_MARK } from '../api/ports.ts';
+import { ADMIN, client, CLUSTER_ADMINS, kubeconfigsOf } from '../kubeadm/certificates.ts';
+import { DEFAULT_CLUSTER, KUBERNETES } from '../kubeadm/configuration.ts';
+import { KUBELET_PAIR } from '../kubeadm/kubelet.ts';
+import * as objects from '../kubeadm/objects.ts';
+import { RANDOM_SEED, serviceAccountKey, tokenOf, type Authority, type Holder } from '../kubeadm/pki.ts';
+import { DAY } from '../lib/time.ts';
 import { publicCertificate } from '../lib/x509/public-authority.ts';
 import { kubeConfigText } from '../client/kube-config.ts';
 import { SITES_PAIR, siteNames } from '../infrastructure/internet/websites.ts';
@@ -10,140 +17,115 @@ import type { HostSpec } from '../sim/host-spec.ts';
 import type { Machines } from '../sim/session.ts';
 import { addonManifests } from './addons/index.ts';
 import { MACHINE_FILES } from '../unix/distribution.ts';
-import { apiserverFiles, createEtcdPki, memberFiles, operatorFiles, pairFiles } from './etcd-pki.ts';
-import { bootstrapToken, kubeadmObjects } from './kubeadm-objects.ts';
-import { machinesOf, workerHost } from './machines.ts';
-import { NODE_FILES } from './node-files.ts';
-import {
-  ADMIN,
-  certify,
-  clusterAuthority,
-  createAuthority,
-  gatewayPki,
-  secretOfSeed,
-  serviceAccountKey,
-  tokenOf,
-} from './pki.ts';
-import type { Authority, Holder } from './pki.ts';
+import { basicConfiguration, clusterConfiguration, configurationOf, kubeletConfigOf } from './configuration.ts';
+import { memberFiles, operatorFiles } from './etcd-pki.ts';
+import { isFirstControlPlane, machinesOf, workerHost } from './machines.ts';
+import { BARE_NODE_FILES, NODE_FILES } from './node-files.ts';
+import { bootstrapToken, ClusterPki, gatewayPki, pairFiles, secretOfSeed, type Files } from './pki.ts';
 import { tls } from './tls.ts';
-import { balancerIp, Endpoint, type Machine, type Topology } from './topology.ts';
-
-type Files = Readonly<Record<string, string>>;
+import { Endpoint, type Topology } from './topology.ts';
 
 const SERVER = `https://${Endpoint}`;
-const KUBERNETES = '/etc/kubernetes';
-const PKI = `${KUBERNETES}/pki`;
-/** Certificate and key of a kubelet, in one file. */
-const KUBELET_PAIR = '/var/lib/kubelet/pki/kubelet-client-current.pem';
+const PKI = DEFAULT_CLUSTER.certificatesDir;
 
-/** The page uses `machinesOf` before a run starts, so its first load shouldn't contain these files. */
 const withDebian = (host: HostSpec): HostSpec => ({ ...host, files: { ...MACHINE_FILES, ...host.files } });
 
 /** The machines of a run with the certificates that kubeadm puts on them. `more`: machines of clients. */
 export function provision(topology: Topology, seed: number, epoch: Micros, more: readonly HostSpec[] = []): Machines {
-  const bare = machinesOf(topology);
-  const machines = { ...bare, hosts: bare.hosts.map(withDebian) };
+  const machines = machinesOf(topology);
   const secret = secretOf(topology, seed);
-  const ca = clusterAuthority(secret, epoch);
-  const admin = configOf(ca, ADMIN);
-  const etcd = createEtcdPki(secret, epoch);
-  const cloudConfig = cloudConfigText(tokenOf(secret, 'cloud'));
-  const token = bootstrapToken(secret);
-  const uploads: Files =
-    topology.controlPlaneNodes || topology.cloud
-      ? { '/etc/kubernetes/addons/upload-config.yaml': kubeadmObjects(topology, ca.certificate, token, epoch) }
-      : {};
-  const controlPlane = {
-    ...controlPlaneFiles(ca, secret, epoch),
-    ...apiserverFiles(etcd),
-    [`${KUBERNETES}/admin.conf`]: admin,
-    [CLOUD_CONFIG]: cloudConfig,
-  };
-  const controllerManager = configOf(ca, client('system:kube-controller-manager'));
-  const scheduler = configOf(ca, client('system:kube-scheduler'));
-  const filesOf = (host: HostSpec): Files => {
-    if (topology.bare && host.role !== 'internet')
-      return ['cloud', 'laptop', 'control-plane'].includes(host.role) ? { [CLOUD_CONFIG]: cloudConfig } : {};
-    const server = topology.wiring === 'local' ? `https://${host.ip}:${Ports.apiserver}` : SERVER;
-    switch (host.role) {
-      case 'control-plane':
-        return {
-          ...controlPlane,
-          ...uploads,
-          [`${KUBERNETES}/controller-manager.conf`]: controllerManager.replace(SERVER, server),
-          [`${KUBERNETES}/scheduler.conf`]: scheduler.replace(SERVER, server),
-          ...kubeletFiles(ca, host.name, server),
-          ...pairFiles(`${PKI}/apiserver`, certify(ca, apiserver(host))),
-          ...(topology.etcd === 'stacked' ? memberFiles(etcd, host) : {}),
-        };
-      case 'etcd':
-        return memberFiles(etcd, host);
-      case 'worker':
-        return { [`${PKI}/ca.crt`]: ca.certificate, ...kubeletFiles(ca, host.name) };
-      case 'cloud':
-        return {
-          [CLOUD_CONFIG]: cloudConfig,
-          ...(topology.cloud
-            ? { [MACHINE_TEMPLATE]: JSON.stringify(withDebian(newMachine(topology, ca, token))) }
-            : {}),
-          [`${KUBERNETES}/csi-controller.conf`]: configOf(ca, client('csi-controller', 'system:masters')),
-        };
-      case 'internet':
-        return pairFiles(SITES_PAIR, publicCertificate(siteNames(), epoch));
-      case 'laptop':
-        return { [LAPTOP_CONFIG]: admin, [CLOUD_CONFIG]: cloudConfig, ...operatorFiles(etcd) };
-      default:
-        return {};
-    }
-  };
-  const hosts = [...machines.hosts, ...more].map((host) => ({
+  const pki = new ClusterPki(secret, epoch);
+  const cloudConfig = { [CLOUD_CONFIG]: cloudConfigText(tokenOf(secret, 'cloud')) };
+  const hosts = [...machines.hosts.map(withDebian), ...more].map((host) => ({
     ...host,
-    files: { ...packagesOf(host), ...host.files, ...addonsOf(host, topology), ...filesOf(host) },
+    files: {
+      ...(runs(host, 'kubelet') && (topology.bare ? BARE_NODE_FILES : NODE_FILES)),
+      ...host.files,
+      ...(runs(host, 'kubeadm') && addonManifests(topology)),
+      ...(['cloud', 'laptop', 'control-plane'].includes(host.role) && cloudConfig),
+      ...(host.role === 'internet' && pairFiles(SITES_PAIR, publicCertificate(siteNames(), epoch))),
+      ...(topology.bare ? bareFiles(host, topology, secret) : readyMadeFiles(host, topology, pki)),
+    },
   }));
   return { ...machines, hosts, tls };
 }
 
-/** The page imports machines.ts in its first load, so these large manifests are added here. */
-const addonsOf = ({ init }: HostSpec, topology: Topology): Files =>
-  init.some(({ program }) => program === 'kubeadm') ? addonManifests(topology) : {};
+const runs = ({ init }: HostSpec, name: string): boolean => init.some(({ program }) => program === name);
 
-const packagesOf = ({ init }: HostSpec): Files => (init.some(({ program }) => program === 'kubelet') ? NODE_FILES : {});
-
-function client(name: string, ...groups: readonly string[]): Holder {
-  return { name, groups, auth: ['client'] };
+/** The first CA that kubeadm makes on the first machine has the key that signed the gateway's certificates, so real clients can connect. */
+function bareFiles(host: HostSpec, topology: Topology, secret: string): Files {
+  if (!runs(host, 'kubelet')) return {};
+  return { [RANDOM_SEED]: isFirstControlPlane(host, topology) ? secret : tokenOf(secret, host.name) };
 }
 
-/** Clients reach an API server by its machine, through the balancer, or through the Service `kubernetes`. */
-function apiserver({ name, ip }: Machine): Holder {
-  const service = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc'];
-  const dns = [name, ...service, `kubernetes.default.svc.${ClusterDefaults.dnsDomain}`];
-  const hosts = { dns, ip: [ClusterDefaults.kubernetesServiceIp, ip, balancerIp] };
-  return { name: 'kube-apiserver', auth: ['server'], hosts };
+function readyMadeFiles(host: HostSpec, topology: Topology, pki: ClusterPki): Files {
+  const ca = pki.authority();
+  switch (host.role) {
+    case 'control-plane':
+      return controlPlaneFiles(host, topology, pki);
+    case 'etcd':
+      return memberFiles(pki, host);
+    case 'worker': {
+      const { holder } = kubeconfigsOf(configurationOf(host, topology)).kubelet;
+      return { [`${PKI}/ca.crt`]: ca.certificate, ...kubeletFiles(pki, holder, Endpoint) };
+    }
+    case 'cloud':
+      return {
+        ...(topology.cloud && { [MACHINE_TEMPLATE]: JSON.stringify(withDebian(newMachine(topology, ca, bootstrapToken(ca.secret)))) }),
+        [`${KUBERNETES}/csi-controller.conf`]: configOf(pki, client('csi-controller', 'system:masters')),
+      };
+    case 'laptop':
+      return { [LAPTOP_CONFIG]: configOf(pki, ADMIN), ...operatorFiles(pki) };
+    default:
+      return {};
+  }
 }
 
-/** The same on every machine of the control plane: kubeadm copies the authorities, and so certificates can be the same, too. */
-function controlPlaneFiles(ca: Authority, secret: string, epoch: Micros): Files {
-  const accounts = serviceAccountKey(secret);
-  const frontProxy = createAuthority(secret, 'front-proxy-ca', epoch);
+function controlPlaneFiles(host: HostSpec, topology: Topology, pki: ClusterPki): Files {
+  const config = configurationOf(host, topology);
+  const ca = pki.authority();
+  const accounts = serviceAccountKey(ca.secret);
+  const wired = (endpoint: string): string => (topology.wiring === 'shared' ? Endpoint : endpoint);
+  const { kubelet, ...others } = kubeconfigsOf(config);
+  const kubeconfigs = Object.entries(others).map(
+    ([name, { holder, endpoint }]) => [`${KUBERNETES}/${name}.conf`, configOf(pki, holder, wired(endpoint))] as const,
+  );
   return {
-    ...pairFiles(`${PKI}/ca`, ca),
-    ...pairFiles(`${PKI}/apiserver-kubelet-client`, certify(ca, KUBELET_CLIENT)),
-    ...pairFiles(`${PKI}/front-proxy-ca`, frontProxy),
-    ...pairFiles(`${PKI}/front-proxy-client`, certify(frontProxy, client('front-proxy-client'))),
+    ...pki.files(config, ({ file }) => topology.etcd === 'stacked' || !file.startsWith('etcd/')),
+    ...operatorFiles(pki, ETCD_PKI_DIRECTORY),
     [`${PKI}/sa.key`]: accounts.private,
     [`${PKI}/sa.pub`]: accounts.public,
-    [`${KUBERNETES}/super-admin.conf`]: configOf(ca, client('kubernetes-super-admin', 'system:masters')),
-    [`${KUBERNETES}/cloud-controller-manager.conf`]: configOf(ca, CLOUD_MANAGER),
+    [READY_MADE_MARK]: '',
+    ...Object.fromEntries(kubeconfigs),
+    ...kubeletFiles(pki, kubelet.holder, wired(kubelet.endpoint)),
+    [`${KUBERNETES}/cloud-controller-manager.conf`]: configOf(pki, CLOUD_MANAGER),
+    ...((topology.controlPlaneNodes || topology.cloud) && { [`${KUBERNETES}/addons/upload-config.yaml`]: uploads(topology, ca) }),
   };
 }
 
-/** The cloud's documentation binds it to the role cluster-admin. Its controllers have service accounts of their own. */
-const CLOUD_MANAGER = client('system:cloud-controller-manager', 'kubeadm:cluster-admins');
-const KUBELET_CLIENT = client('kube-apiserver-kubelet-client', 'kubeadm:cluster-admins');
+/** The objects that `kubeadm join` needs, as a List in JSON. A cloud adds machines at any time, so its token does not expire. */
+function uploads(topology: Topology, ca: Authority): string {
+  const purpose = topology.cloud
+    ? { description: 'The token for machines that the cloud adds.' }
+    : { description: objects.INIT_TOKEN_DESCRIPTION, expires: ca.epoch + DAY };
+  const cluster = topology.wiring === 'shared' ? basicConfiguration(topology) : clusterConfiguration(topology);
+  const items = [
+    objects.tokenSecret({ ...objects.TOKEN_DEFAULTS, ...purpose, token: bootstrapToken(ca.secret) }),
+    ...Object.values(objects.bootstrapRules()).flat(),
+    ...objects.clusterInfoObjects(Endpoint, ca.certificate),
+    ...objects.kubeadmConfigObjects(cluster),
+    ...objects.kubeletConfigObjects(kubeletConfigOf(topology)),
+  ];
+  return JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, null, 2);
+}
 
-function configOf(ca: Authority, holder: Holder): string {
-  const { name: user } = holder;
-  return kubeConfigText({ server: SERVER, authority: ca.certificate, user, credentials: certify(ca, holder) });
+/** The cloud's documentation binds it to the role cluster-admin. Its controllers have service accounts of their own. */
+const CLOUD_MANAGER = client('system:cloud-controller-manager', CLUSTER_ADMINS);
+
+/** `pairFile`: where the certificate and key are, if they are not embedded. */
+function configOf(pki: ClusterPki, holder: Holder, endpoint = Endpoint, pairFile?: string): string {
+  const [authority, credentials] = [pki.authority().certificate, pairFile ?? pki.pair(holder)];
+  return kubeConfigText({ server: `https://${endpoint}`, authority, user: holder.name, credentials });
 }
 
 /** `kubeadm join` leaves these files on a new machine. Its kubelet gets a certificate with the token. */
@@ -155,12 +137,10 @@ function newMachine(topology: Topology, ca: Authority, token: string): HostSpec 
   return { ...host, files: { ...NODE_FILES, ...host.files, [`${PKI}/ca.crt`]: authority, [config]: text } };
 }
 
-function kubeletFiles(ca: Authority, node: string, server = SERVER): Files {
-  const user = `system:node:${node}`;
-  const { certificate, key } = certify(ca, client(user, 'system:nodes'));
-  const authority = ca.certificate;
+function kubeletFiles(pki: ClusterPki, holder: Holder, endpoint: string): Files {
+  const { certificate, key } = pki.pair(holder);
   return {
-    [`${KUBERNETES}/kubelet.conf`]: kubeConfigText({ server, authority, user, credentials: KUBELET_PAIR }),
+    [`${KUBERNETES}/kubelet.conf`]: configOf(pki, holder, endpoint, KUBELET_PAIR),
     [KUBELET_PAIR]: certificate + key,
   };
 }

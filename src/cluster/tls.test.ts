@@ -6,7 +6,8 @@ import { serveHttp } from '../sim/net/http-server.ts';
 import { RpcFailure, type Exchange } from '../sim/net/http.ts';
 import { createSim, type SimHost } from '../sim/testing.ts';
 import { DEFAULT_EPOCH } from './cluster.ts';
-import { certify, createAuthority, secretOfSeed } from './pki.ts';
+import { certify, createAuthority } from '../kubeadm/pki.ts';
+import { secretOfSeed } from './pki.ts';
 import { tls } from './tls.ts';
 
 const [own, other] = ['etcd-ca', 'kubernetes'].map((name) => createAuthority(secretOfSeed(1), name, DEFAULT_EPOCH));

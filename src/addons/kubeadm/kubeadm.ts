@@ -4,7 +4,8 @@ import { ApiError, type Client } from '../../client/client.ts';
 import { clientWithConfig } from '../../client/component-client.ts';
 import { isTaken } from '../../client/controller/refusals.ts';
 import { recordedClient } from '../../client/recorded-client.ts';
-import { Nodes, type Resource } from '../../client/resources.ts';
+import { Nodes } from '../../client/resources.ts';
+import { resourceOf } from '../../kubeadm/resource-of.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import { MILLISECOND, SECOND, type Env, type Program } from '../../sim/env.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
@@ -102,14 +103,6 @@ async function createEach(client: Client, objects: readonly KubeObject[]): Promi
     if (error instanceof RpcFailure || error instanceof ApiError) return objects;
     throw error;
   }
-}
-
-/** kubeadm knows its kinds, so it needs no discovery. The plurals follow apimachinery/pkg/api/meta's UnsafeGuessKindToResource. */
-function resourceOf({ apiVersion = '', kind = '', metadata }: KubeObject): Resource {
-  const [version = '', group = ''] = apiVersion.split('/').reverse();
-  const name = kind.toLowerCase();
-  const plural = name.endsWith('s') ? `${name}es` : `${name}s`;
-  return { group, version, kind, plural, namespaced: metadata.namespace !== undefined };
 }
 
 async function isCreated(creation: Promise<KubeObject>): Promise<boolean> {

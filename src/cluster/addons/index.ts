@@ -1,10 +1,13 @@
-import type { Topology } from '../topology.ts';
+import { kubeProxyObjects } from '../../kubeadm/kube-proxy.ts';
+import { clusterConfiguration } from '../configuration.ts';
+import { Endpoint, type Topology } from '../topology.ts';
 import type { Addon } from './addon.ts';
 import { coreDns } from './coredns.ts';
 import { kindnet } from './kindnet.ts';
-import { kubeProxy } from './kube-proxy.ts';
 import { metricsServer } from './metrics-server.ts';
 import { storage } from './storage.ts';
+
+const kubeProxy: Addon = { name: 'kube-proxy', objects: (topology) => kubeProxyObjects(clusterConfiguration(topology), Endpoint) };
 
 const ADDONS: readonly Addon[] = [coreDns, kindnet, kubeProxy, metricsServer, storage];
 

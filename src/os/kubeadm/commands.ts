@@ -1,6 +1,7 @@
 import type { KubeadmCommand } from './call.ts';
 import { CERTIFICATE_COMMANDS } from './certificates.ts';
 import { CONFIG_COMMANDS } from './config.ts';
+import { INIT_COMMANDS } from './init.ts';
 import { join } from './join.ts';
 import { kubeconfigUser } from './kubeconfig.ts';
 import { reset } from './reset.ts';
@@ -13,6 +14,7 @@ import { version } from './version.ts';
 export const COMMANDS: readonly KubeadmCommand[] = [
   ...CERTIFICATE_COMMANDS,
   ...CONFIG_COMMANDS,
+  ...INIT_COMMANDS,
   join,
   kubeconfigUser,
   reset,

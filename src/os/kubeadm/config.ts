@@ -1,22 +1,32 @@
 // Models cmd/kubeadm/app/cmd/config.go.
-import { ClusterDefaults } from '../../api/ports.ts';
-import { runLine } from '../run-line.ts';
-import { KubeadmError, type Call, type KubeadmCommand } from './call.ts';
+import { DEFAULT_CLUSTER, imagesOf } from '../../kubeadm/configuration.ts';
+import { kubeProxyConfiguration } from '../../kubeadm/kube-proxy.ts';
+import { clusterConfigurationText } from '../../kubeadm/objects.ts';
+import { KubeadmError, wrap, type Call, type KubeadmCommand } from './call.ts';
+import { nodeOf, readConfigFile } from './config-file.ts';
+import { initRunOf, type InitRun } from './init-run.ts';
+import { pullImage } from './preflight.ts';
+
+const IMAGE_FLAGS = 'config= !feature-gates= image-repository= kubeconfig= kubernetes-version=';
+
+const load = async (call: Call): Promise<InitRun> => initRunOf(call, await readConfigFile(call));
 
 export const CONFIG_COMMANDS: readonly KubeadmCommand[] = [
   {
     name: 'config images list',
     about:
       'Print a list of images kubeadm will use. The configuration file is used in case any images or image repositories are customized',
-    run: (call) => call.task.print(`${imagesOf(call).join('\n')}\n`),
+    flags: `${IMAGE_FLAGS} !o,output=`,
+    run: async (call) => call.task.print(`${Object.values(imagesOf((await load(call)).cluster)).join('\n')}\n`),
   },
   {
     name: 'config images pull',
     about: 'Pull images used by kubeadm',
+flags: `${IMAGE_FLAGS} cri-socket=`,
     async run(call) {
-      for (const image of imagesOf(call)) {
-        const { code } = await runLine(call.task, `crictl pull ${image}`);
-        if (code !== 0) throw new KubeadmError(`failed to pull image "${image}"`);
+const run = await load(call);
+for (const image of Object.values(imagesOf(run.cluster))) {
+await wrap(`failed to pull image "${image}"`, () => pullImage(run, image));
         await call.task.print(`[config/images] Pulled ${image}\n`);
       }
     },
@@ -24,28 +34,35 @@ export const CONFIG_COMMANDS: readonly KubeadmCommand[] = [
   {
     name: 'config print init-defaults',
     about: "Print default init configuration, that can be used for 'kubeadm init'",
-    run: ({ task }) => task.print(initDefaults()),
+    flags: 'component-configs= kubeconfig=',
+    async run(call) {
+      const { cluster, kubeletConfig } = await load(call);
+      const components = call.flags.list('component-configs').map((kind) => {
+        if (kind === 'KubeletConfiguration') return kubeletConfig;
+        if (kind === 'KubeProxyConfiguration') return kubeProxyConfiguration(cluster, {});
+        throw new KubeadmError(`--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration], not ${kind}`);
+      });
+      await call.task.print([initDefaults(), ...components].join('---\n'));
+    },
   },
   {
     name: 'config print join-defaults',
     about: "Print default join configuration, that can be used for 'kubeadm join'",
     run: ({ task }) => task.print(joinDefaults(task.env.host)),
   },
+  {
+    name: 'config validate',
+    about: 'Read a file containing the kubeadm configuration API and report any validation problems',
+    flags: 'config= kubeconfig=',
+    async run(call) {
+      if (call.flags.get('config') === undefined) throw new KubeadmError('the --config flag is mandatory');
+      const file = await readConfigFile(call, true);
+      if (file.JoinConfiguration !== undefined) nodeOf(call, file.JoinConfiguration);
+      if (!file.JoinConfiguration || file.InitConfiguration || file.ClusterConfiguration) await initRunOf(call, file);
+      await call.task.print('ok\n');
+    },
+  },
 ];
-
-/** The versions of this kubeadm. */
-function imagesOf({ flags }: Call): readonly string[] {
-  const version = flags.get('kubernetes-version') ?? ClusterDefaults.kubernetesVersion;
-  const repository = flags.get('image-repository') ?? 'registry.k8s.io';
-  return [
-    ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'].map(
-      (name) => `${name}:${version}`,
-    ),
-    `coredns/coredns:v${ClusterDefaults.coreDnsVersion}`,
-    'pause:3.10.1',
-    `etcd:${ClusterDefaults.etcdVersion}-0`,
-  ].map((image) => `${repository}/${image}`);
-}
 
 const registration = (name: string): string => `nodeRegistration:
   criSocket: unix:///var/run/containerd/containerd.sock
@@ -77,27 +94,7 @@ localAPIEndpoint:
   advertiseAddress: 1.2.3.4
   bindPort: 6443
 ${registration('node')}---
-apiServer: {}
-apiVersion: kubeadm.k8s.io/v1beta4
-caCertificateValidityPeriod: 87600h0m0s
-certificateValidityPeriod: 8760h0m0s
-certificatesDir: /etc/kubernetes/pki
-clusterName: kubernetes
-controllerManager: {}
-dns: {}
-encryptionAlgorithm: RSA-2048
-etcd:
-  local:
-    dataDir: /var/lib/etcd
-imageRepository: registry.k8s.io
-kind: ClusterConfiguration
-kubernetesVersion: ${ClusterDefaults.kubernetesVersion.slice(1)}
-networking:
-  dnsDomain: cluster.local
-  serviceSubnet: 10.96.0.0/12
-proxy: {}
-scheduler: {}
-`;
+${clusterConfigurationText({ ...DEFAULT_CLUSTER, kubernetesVersion: DEFAULT_CLUSTER.kubernetesVersion.slice(1) })}`;
 
 const joinDefaults = (host: string): string => `apiVersion: kubeadm.k8s.io/v1beta4
 caCertPath: /etc/kubernetes/pki/ca.crt

@@ -12,9 +12,10 @@ import { MINUTE, SECOND } from '../../lib/time.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
 import type { Task } from '../../unix/task.ts';
-import { KUBERNETES, KubeadmError, readConfiguration, type Call, type KubeadmCommand } from './call.ts';
+import { KUBERNETES, KubeadmError, readConfiguration, wrap, type Call, type KubeadmCommand } from './call.ts';
 import { discover, type ClusterInfo } from './discovery.ts';
-import { checkMachine, inPhase } from './preflight.ts';
+import { nodeOf } from './config-file.ts';
+import { existingFiles, nodeProblems, report } from './preflight.ts';
 
 const BOOTSTRAP = `${KUBERNETES}/bootstrap-kubelet.conf`;
 const KUBELET = '/var/lib/kubelet';
@@ -28,13 +29,15 @@ export const join: KubeadmCommand = {
     const { task } = call;
     const options = optionsOf(call);
     await task.print('[preflight] Running pre-flight checks\n');
-    await checkMachine(call, Ports.kubelet, [`${KUBERNETES}/kubelet.conf`, `${KUBERNETES}/pki/ca.crt`]);
-    const info = await inPhase('preflight', () => discover(task, options));
+const run = { task, node: nodeOf(call) };
+const files = existingFiles(run, [`${KUBERNETES}/kubelet.conf`, `${KUBERNETES}/pki/ca.crt`]);
+await wrap('error execution phase preflight', async () => report(run, [...files, ...(await nodeProblems(run))]));
+    const info = await wrap('error execution phase preflight', () => discover(task, options));
     writeBootstrapConfig(task, info, options.token);
     const client = clientWithConfig(task.env, BOOTSTRAP, { userAgent: 'kubeadm' });
     try {
-      await inPhase('preflight', () => readConfiguration(call, client, 'preflight'));
-      await inPhase('kubelet-start', () => startKubelet(task, client));
+      await wrap('error execution phase preflight', () => readConfiguration(call, client, 'preflight'));
+      await wrap('error execution phase kubelet-start', () => startKubelet(task, client));
     } finally {
       client.close();
       task.env.disk.remove(BOOTSTRAP);

@@ -8,8 +8,10 @@ import { parseDuration } from '../../lib/duration.ts';
 import { SECOND, type Program } from '../../sim/env.ts';
 import { createSim, type Sim } from '../../sim/testing.ts';
 import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
-import { createEtcdPki, memberFiles, operatorFiles, pairFiles } from '../../cluster/etcd-pki.ts';
-import { ADMIN, certify, clusterAuthority, secretOfSeed } from '../../cluster/pki.ts';
+import { memberFiles, operatorFiles } from '../../cluster/etcd-pki.ts';
+import { clusterAuthority, ClusterPki, pairFiles, secretOfSeed } from '../../cluster/pki.ts';
+import { ADMIN } from '../../kubeadm/certificates.ts';
+import { certify } from '../../kubeadm/pki.ts';
 import { tls } from '../../cluster/tls.ts';
 
 const MACHINES = ['cp-1', 'cp-2', 'cp-3', 'cp-4', 'cp-5'];
@@ -18,7 +20,7 @@ const ipOf = (machine: string): string => `10.0.0.${10 + Number(machine.slice(3)
 const peerUrl = (machine: string): string => `https://${ipOf(machine)}:2380`;
 
 const secret = secretOfSeed(1);
-const pki = createEtcdPki(secret, DEFAULT_EPOCH);
+const pki = new ClusterPki(secret, DEFAULT_EPOCH);
 const kubernetes = clusterAuthority(secret, DEFAULT_EPOCH);
 
 /** Replaces systemd on a machine: starts etcd, deletes its data and writes its certificates. */
@@ -141,7 +143,7 @@ export class EtcdLab {
   }
 
   private async certify(name: string, issuer: string, ip: string): Promise<string> {
-    const authority = issuer === 'kubernetes' ? kubernetes : pki.authority;
+    const authority = issuer === 'kubernetes' ? kubernetes : pki.authority('etcd-ca');
     const pair = certify(authority, { name, auth: ['server', 'client'], hosts: { dns: [name], ip: [ip] } });
     this.order(name, { write: pairFiles(`${ETCD_PKI_DIRECTORY}/peer`, pair) });
     await this.sim.runFor(SECOND / 10);

@@ -7,12 +7,12 @@ import { drainTrace } from '../../sim/kernel/trace.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
 import type { Input } from '../../sim/session.ts';
 import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
-import { createEtcdPki, memberFiles, operatorFiles } from '../../cluster/etcd-pki.ts';
+import { memberFiles, operatorFiles } from '../../cluster/etcd-pki.ts';
 import { GodView } from '../../observe/god-view.ts';
 import { InvariantChecks, type Violation } from '../../observe/invariants/index.ts';
-import { etcdFlags } from '../../cluster/static-pods.ts';
+import { etcdFlags } from '../../cluster/configuration.ts';
 import { etcdHost } from '../../cluster/machines.ts';
-import { secretOfSeed } from '../../cluster/pki.ts';
+import { ClusterPki, secretOfSeed } from '../../cluster/pki.ts';
 import { tls } from '../../cluster/tls.ts';
 import { defaultTopology, etcdMachines, type Topology } from '../../cluster/topology.ts';
 import type { HostSpec } from '../../sim/host-spec.ts';
@@ -111,7 +111,7 @@ function aimed(input: Input, view: GodView): Input {
 function kernelOf(plan: EtcdPlan): Kernel {
   const topology: Topology = { ...defaultTopology, etcd: 'external', etcdMembers: plan.members };
   const machines = etcdMachines(topology);
-  const pki = createEtcdPki(secretOfSeed(plan.seed), DEFAULT_EPOCH);
+  const pki = new ClusterPki(secretOfSeed(plan.seed), DEFAULT_EPOCH);
   const servers = machines.map(({ ip }) => `${ip}:${Ports.etcdClient}`);
   const client = (name: string, number: number, program: string, args: JsonObject): HostSpec => ({
     name,

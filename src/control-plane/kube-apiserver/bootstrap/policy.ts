@@ -119,7 +119,7 @@ export function controllerAccounts(): Content[] {
 }
 
 /** Objects in the order of creation: bindings follow their roles. */
-export function policyObjects(): Content[] {
+export function policyObjects(isReadyMade: boolean): Content[] {
   const controllers = Object.entries(CONTROLLER_ROLES).map(
     ([name, rules]) => [`system:controller:${name}`, rules] as const,
   );
@@ -130,7 +130,7 @@ export function policyObjects(): Content[] {
     ...controllers.map(([name]) =>
       clusterBinding(name, [`ServiceAccount:kube-system/${name.slice('system:controller:'.length)}`]),
     ),
-    ...KUBEADM_BINDINGS.map(({ name, role, subject }) => ({
+    ...(isReadyMade ? KUBEADM_BINDINGS : []).map(({ name, role, subject }) => ({
       kind: CLUSTER_ROLE_BINDING,
       metadata: { name },
       roleRef: roleRef('ClusterRole', role),

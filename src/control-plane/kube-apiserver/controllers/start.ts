@@ -1,3 +1,4 @@
+import { READY_MADE_MARK } from '../../../api/ports.ts';
 import type { Server } from '../server.ts';
 import { ApiError } from '../../../api/status.ts';
 import { logText } from '../../../client/klog.ts';
@@ -40,7 +41,8 @@ export function startControllers(server: Server): void {
   ] as const)
     startHooks.done(part);
   env.spawn(async () => {
-    const policy = options.authorizationModes.includes('RBAC') ? [...policyObjects(), ...controllerAccounts()] : [];
+    const isReadyMade = env.disk.read(READY_MADE_MARK) !== undefined;
+    const policy = options.authorizationModes.includes('RBAC') ? [...policyObjects(isReadyMade), ...controllerAccounts()] : [];
     const isServed = (group: string, version: string): boolean => servesGroupVersion(server, group, version);
     await env.sleep(env.choices.random(`head start ${env.host}`).below(HEAD_START));
     await untilDone(server, () =>

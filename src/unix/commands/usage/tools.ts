@@ -113,7 +113,7 @@ export const TOOLS: Usages = {
     code: 2,
   },
   kubeadm: {
-    subcommands: 'certs config help join kubeconfig reset token upgrade version',
+    subcommands: 'certs config help init join kubeconfig reset token upgrade version',
     reads: `client-name description discovery-token discovery-token-ca-cert-hash
       discovery-token-unsafe-skip-ca-verification force groups help ignore-preflight-errors image-repository kubeconfig
       kubernetes-version org output print-join-command token ttl usages validity-period yes`,
@@ -124,7 +124,7 @@ export const TOOLS: Usages = {
     mistake: (option) => `error: ${cobra(option)}\nTo see the stack trace of this error execute with --v=5 or higher`,
   },
   'kubeadm certs': { subcommands: 'certificate-key check-expiration renew' },
-  'kubeadm config': { subcommands: 'images print' },
+  'kubeadm config': { subcommands: 'images print validate' },
   'kubeadm config images': { subcommands: 'list pull' },
   'kubeadm config print': { subcommands: 'init-defaults join-defaults' },
   'kubeadm kubeconfig': { subcommands: 'user' },

@@ -34,7 +34,7 @@ it.each([
   'git status',
   'ip netns',
   'ip route flush',
-  'kubeadm init',
+  'kubeadm config migrate',
   'kubeadm reset phase',
   'kubeadm upgrade diff',
   'minikube image rm',

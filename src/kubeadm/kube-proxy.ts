@@ -1,7 +1,7 @@
-import { ClusterDefaults } from '../../api/ports.ts';
-import type { ConfigMap, DaemonSet, ServiceAccount } from '../../api/types.gen.ts';
-import { Endpoint, podCidrOf, type Topology } from '../topology.ts';
-import type { Addon } from './addon.ts';
+import { applyMergePatch } from '../api/patch/merge-patch.ts';
+import type { ConfigMap, DaemonSet, KubeObject, ServiceAccount } from '../api/types.gen.ts';
+import { writeBlockYaml } from '../lib/yaml/block.ts';
+import { imagesOf, type ClusterConfiguration } from './configuration.ts';
 
 const NAME = 'kube-proxy';
 const LABELS = { 'k8s-app': NAME };
@@ -9,38 +9,44 @@ const DIRECTORY = '/var/lib/kube-proxy';
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 /** Writes the rules for Services on every node. Models cmd/kubeadm/app/phases/addons/proxy. */
-export const kubeProxy: Addon = {
-  name: NAME,
-  objects: (topology) => [account, configMap(topology), daemonSet],
-};
+export function kubeProxyObjects(
+  cluster: ClusterConfiguration,
+  endpoint: string,
+  overrides: object = {},
+): readonly KubeObject[] {
+  return [account, configMap(kubeProxyConfiguration(cluster, overrides), endpoint), daemonSet(imagesOf(cluster).proxy)];
+}
+
+export function kubeProxyConfiguration({ networking }: ClusterConfiguration, overrides: object): string {
+  const defaults = {
+    apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
+    kind: 'KubeProxyConfiguration',
+    bindAddress: '0.0.0.0',
+    clientConnection: { kubeconfig: `${DIRECTORY}/kubeconfig.conf` },
+    clusterCIDR: networking.podSubnet ?? '',
+    iptables: { minSyncPeriod: '1s', syncPeriod: '30s' },
+    mode: 'iptables',
+  };
+  return writeBlockYaml(applyMergePatch(defaults, overrides));
+}
 
 const metadata = { name: NAME, namespace: 'kube-system' };
 
 const account: ServiceAccount = { apiVersion: 'v1', kind: 'ServiceAccount', metadata };
 
-function configMap(topology: Topology): ConfigMap {
+function configMap(config: string, endpoint: string): ConfigMap {
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { ...metadata, labels: { app: NAME } },
     data: {
-      'config.conf': `apiVersion: kubeproxy.config.k8s.io/v1alpha1
-bindAddress: 0.0.0.0
-clientConnection:
-  kubeconfig: ${DIRECTORY}/kubeconfig.conf
-clusterCIDR: ${podCidrOf(topology)}
-iptables:
-  minSyncPeriod: 1s
-  syncPeriod: 30s
-kind: KubeProxyConfiguration
-mode: iptables
-`,
+      'config.conf': config,
       'kubeconfig.conf': `apiVersion: v1
 kind: Config
 clusters:
 - cluster:
     certificate-authority: ${ACCOUNT}/ca.crt
-    server: https://${Endpoint}
+    server: https://${endpoint}
   name: default
 contexts:
 - context:
@@ -58,7 +64,7 @@ users:
   };
 }
 
-const daemonSet: DaemonSet = {
+const daemonSet = (image: string): DaemonSet => ({
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',
   metadata: { ...metadata, labels: LABELS },
@@ -72,7 +78,7 @@ const daemonSet: DaemonSet = {
         containers: [
           {
             name: NAME,
-            image: `registry.k8s.io/kube-proxy:${ClusterDefaults.kubernetesVersion}`,
+            image,
             imagePullPolicy: 'IfNotPresent',
             command: [
               '/usr/local/bin/kube-proxy',
@@ -100,4 +106,4 @@ const daemonSet: DaemonSet = {
       },
     },
   },
-};
+});

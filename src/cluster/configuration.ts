@@ -1,0 +1,98 @@
+// The kubeadm configuration of a ready-made cluster, and the few places where it departs from what kubeadm generates.
+import { ClusterDefaults, Ports } from '../api/ports.ts';
+import { Cloud, CLOUD_CONFIG } from '../api/protocols/cloud.ts';
+import { DEFAULT_CLUSTER, defaultNode, withExtraArgs } from '../kubeadm/configuration.ts';
+import type { Arg, ClusterConfiguration, Configuration } from '../kubeadm/configuration.ts';
+import { kubeletConfiguration } from '../kubeadm/kubelet.ts';
+import { apiserverPod, controllerManagerPod, etcdPod, localEtcdClient, mount, schedulerPod } from '../kubeadm/static-pods.ts';
+import type { StaticPod } from '../kubeadm/static-pods.ts';
+import { Endpoint, etcdMachines, hasNetworkAgent, isLarge, podCidrOf, type Machine, type Topology } from './topology.ts';
+
+const arg = (name: string, value: string): Arg => ({ name, value });
+const rateLimit = (qps: string): readonly Arg[] => [arg('kube-api-qps', qps), arg('kube-api-burst', qps)];
+
+/** What the flags of `kubeadm init` alone would give. */
+export const basicConfiguration = (topology: Topology): ClusterConfiguration => ({
+  ...DEFAULT_CLUSTER,
+  controlPlaneEndpoint: Endpoint,
+  networking: { ...DEFAULT_CLUSTER.networking, podSubnet: podCidrOf(topology) },
+});
+
+export function clusterConfiguration(topology: Topology): ClusterConfiguration {
+  const large = isLarge(topology);
+  return {
+    ...basicConfiguration(topology),
+    ...(topology.etcd === 'external' && { etcd: allMembers(topology) }),
+    apiServer: topology.controlPlaneNodes ? {} : { extraArgs: [arg('enable-aggregator-routing', 'true')] },
+    controllerManager: { extraArgs: [arg('enable-hostpath-provisioner', 'true'), ...(large ? rateLimit('100') : [])] },
+    scheduler: large ? { extraArgs: rateLimit('1000') } : {},
+  };
+}
+
+export function configurationOf({ name, ip }: Machine, topology: Topology): Configuration {
+  return { cluster: clusterConfiguration(topology), node: defaultNode(name, ip) };
+}
+
+/** Makes an API server use every member, starting with the one on the named machine. */
+function allMembers(topology: Topology, first?: string): ClusterConfiguration['etcd'] {
+  const members = etcdMachines(topology);
+  const ordered = [...members.filter(({ name }) => name === first), ...members.filter(({ name }) => name !== first)];
+  const endpoints = ordered.map(({ ip }) => `https://${ip}:${Ports.etcdClient}`);
+  return { external: { ...localEtcdClient(DEFAULT_CLUSTER.certificatesDir), endpoints } };
+}
+
+/** A cloud's preemptible machines give Pods 25 s to terminate. */
+const GRACEFUL_SHUTDOWN = { shutdownGracePeriod: '25s', shutdownGracePeriodCriticalPods: '5s' };
+
+export const kubeletConfigOf = ({ cloud }: Topology): string => kubeletConfiguration(DEFAULT_CLUSTER, cloud ? GRACEFUL_SHUTDOWN : {});
+
+export function componentsOf(machine: Machine, topology: Topology): readonly StaticPod[] {
+  const config = configurationOf(machine, topology);
+  const isShared = topology.wiring === 'shared';
+  const etcd = isShared ? allMembers(topology, machine.name) : config.cluster.etcd;
+  const wired = (pod: StaticPod): StaticPod => (isShared ? asInSharedWiring(pod) : pod);
+  return [
+    ...(topology.etcd === 'stacked' ? [wired({ ...etcdPod(config), flags: etcdFlags(machine, topology) })] : []),
+    apiserverPod({ ...config, cluster: { ...config.cluster, etcd } }),
+    wired(controllerManagerPod(config)),
+    wired(schedulerPod(config)),
+    ...(topology.cloud ? [cloudControllerManager(topology)] : []),
+  ];
+}
+
+/** Stored runs read and edit these manifests, so they must stay as they were. */
+function asInSharedWiring(pod: StaticPod): StaticPod {
+  const { readiness: _readiness, startup: _startup, ...probes } = pod.probes;
+  return { ...pod, probes, mounts: pod.mounts.filter(({ name }) => name !== 'flexvolume-dir') };
+}
+
+/** All members start together instead of joining one by one. They send no frequent progress notifications, which cost CPU in an idle cluster. */
+export function etcdFlags(machine: Machine, topology: Topology): readonly string[] {
+  const members = etcdMachines(topology).map(({ name, ip }) => ({ name, peerUrl: `https://${ip}:${Ports.etcdPeer}` }));
+  const { flags } = etcdPod(configurationOf(machine, topology), members);
+  const quiet = flags.filter((flag) => !flag.startsWith('--watch-progress-notify-interval'));
+  return withExtraArgs(quiet, [arg('initial-cluster-state', 'new')]);
+}
+
+/** Not part of kubeadm. The cloud's documentation says how to add it. */
+export function cloudControllerManager(topology: Topology): StaticPod {
+  const kubeconfig = '/etc/kubernetes/cloud-controller-manager.conf';
+  return {
+    component: 'cloud-controller-manager',
+    image: `registry.k8s.io/cloud-controller-manager:${ClusterDefaults.kubernetesVersion}`,
+    flags: [
+      '--bind-address=127.0.0.1',
+      `--cloud-config=${CLOUD_CONFIG}`,
+      `--cloud-provider=${Cloud.provider}`,
+      `--cluster-name=${ClusterDefaults.clusterName}`,
+      `--configure-cloud-routes=${!hasNetworkAgent(topology)}`,
+      `--kubeconfig=${kubeconfig}`,
+      '--leader-elect=true',
+      '--use-service-account-credentials=true',
+    ],
+    cpu: '100m',
+    mounts: [mount('kubeconfig', kubeconfig), mount('cloud-config', CLOUD_CONFIG)],
+    probes: { port: Ports.cloudControllerManager, liveness: '/healthz' },
+  };
+}
+

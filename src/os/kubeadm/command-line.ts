@@ -1,0 +1,67 @@
+// Reads the flags of a command that declares them, as pflag does.
+import { boolText } from '../../client/command-line/settings.ts';
+import { parseFlags } from '../../lib/flags.ts';
+import { sortBy } from '../../lib/order.ts';
+import { KubeadmError, notSimulated, type Call } from './call.ts';
+
+function declaredFlags(table: string) {
+  const words = [...new Set(`${table} h,help v,v= !rootfs=`.trim().split(/\s+/))];
+  return words.map((word) => {
+    const [name = '', short] = word.replace(/[!=]/g, '').split(',').reverse();
+    return { name, short, takesValue: word.endsWith('='), isSimulated: !word.startsWith('!') };
+  });
+}
+
+/** The flags that don't compete with a field of the configuration file. */
+const ALLOWED_WITH_CONFIG = /^(?:config|dry-run|force|help|ignore-preflight-errors|kubeconfig|node-name|print-.*|skip-.*|upload-certs|v)$/;
+
+export function readCommandLine(argv: readonly string[], table: string): Pick<Call, 'flags'> & { readonly words: readonly string[] } {
+  const declared = declaredFlags(table);
+  const words: string[] = [];
+  const given: (readonly [name: string, value: string])[] = [];
+  for (let at = 0; at < argv.length; at++) {
+    const word = argv[at] ?? '';
+    const [, long, short, attached] = /^(?:--([^=]+)|-([^-]))(?:=?(.*))?$/s.exec(word) ?? [];
+    if (long === undefined && short === undefined) {
+      words.push(word);
+      continue;
+    }
+    const flag = declared.find((flag) => (long === undefined ? flag.short === short : flag.name === long.replaceAll('_', '-')));
+    if (flag === undefined)
+      throw new KubeadmError(long === undefined ? `unknown shorthand flag: '${short}' in ${word}` : `unknown flag: --${long}`);
+    if (!flag.isSimulated) throw notSimulated(`the option --${flag.name}`);
+    const value = flag.takesValue ? (attached ?? argv[++at]) : boolText(attached ?? 'true');
+    if (value === undefined) throw new KubeadmError(`flag needs an argument: ${word}`);
+    if (!flag.takesValue && value !== 'true' && value !== 'false')
+      throw new KubeadmError(`invalid argument "${value}" for "--${flag.name}" flag: strconv.ParseBool: parsing "${value}": invalid syntax`);
+    given.push([flag.name, value]);
+  }
+  const names = [...new Set(given.map(([name]) => name))].sort();
+  const mixed = names.includes('config') ? names.filter((name) => !ALLOWED_WITH_CONFIG.test(name)) : [];
+  if (mixed.length > 0) throw new KubeadmError(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
+  return { words, flags: parseFlags(given.map(([name, value]) => `--${name}=${value}`)) };
+}
+
+export function flagsHelp(table: string): string {
+  const lines = sortBy(declaredFlags(table), ({ name }) => name).map(({ name, short, takesValue, isSimulated }) => {
+    const usage = `  ${short === undefined ? '   ' : `-${short},`} --${name}${takesValue ? ' string' : ''}`;
+    return `${usage.padEnd(44)} ${isSimulated ? (HELP[name] ?? '') : 'Not simulated.'}`.trimEnd();
+  });
+  return `\nFlags:\n${lines.join('\n')}\n`;
+}
+
+const HELP: Readonly<Record<string, string>> = {
+  'apiserver-advertise-address': "The address at which others reach this API server. Default: the machine's.",
+  'apiserver-cert-extra-sans': "More names and addresses for the API server's certificate.",
+  'certificate-key': 'The key that encrypts the Secret kubeadm-certs.',
+  config: 'A kubeadm configuration file.',
+  'control-plane-endpoint': 'A stable name or address for all API servers, such as k8s-api:6443.',
+  'dry-run': 'Show what would be done, without doing it.',
+  'ignore-preflight-errors': "Checks whose errors become warnings, or 'all'.",
+  'pod-network-cidr': 'The range of Pod addresses. With it, every Node gets a podCIDR.',
+  'service-cidr': 'The range of Service addresses. Default: 10.96.0.0/12.',
+  'skip-phases': 'Phases to leave out, such as addon/kube-proxy.',
+  token: 'The bootstrap token, such as abcdef.0123456789abcdef.',
+  'token-ttl': 'How long the token is valid, or 0 for ever. Default: 24h.',
+  'upload-certs': 'Store the CAs in the Secret kubeadm-certs, for further control plane machines.',
+};
