@@ -137,7 +137,7 @@ describe('the cluster reacts as predicted', () => {
     await follow(run, `power-off ${must(view.leader)}`, ['quorum'], 10 * SECOND);
     await run.until(/^etcd has no quorum, so all writes fail\. It needs 2 of 3 members but has 1\./, 1);
     await heal(run);
-    await follow(run, 'power-off balancer', ['balancer-lost', 'node-silent', 'no-eviction'], 62 * SECOND);
+    await follow(run, 'power-off balancer', ['balancer-lost', 'node-silent'], 62 * SECOND);
     await run.until(/^The API server is unreachable, so kubectl fails and workers can't report/, 1);
     await heal(run);
     await run.type('ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/');

@@ -28,10 +28,12 @@ export function belongsInJournal(event: TraceEvent): boolean {
     case 'file':
     case 'fault':
     case 'tables':
-    case 'connection':
     case 'drop':
     case 'load':
       return true;
+    case 'connection':
+      // Probes open several connections a second, which would shorten the timeline.
+      return event.state !== 'open' || event.protocol !== 'kubelet';
     case 'note':
       return NOTES[event.note.type] === true;
     default:
@@ -92,8 +94,6 @@ function changed(world: World, event: TraceEvent): Slice | undefined {
       world.tables.set(event.host, event.tables);
       return 'tables';
     case 'connection':
-      world.connections += event.state === 'open' ? 1 : -1;
-      return foldDial(world, event) ? 'traffic' : undefined;
     case 'drop':
       return foldDial(world, event) ? 'traffic' : undefined;
     case 'load':

@@ -47,7 +47,6 @@ export interface World extends Store {
   encryptedStatuses: Map<string, string>;
   /** The last operation of the terminal's helm on each revision, by the key of its Secret. */
   helmOperations: Map<string, { readonly running: boolean; readonly since: Micros }>;
-  connections: number;
   /** Everybody who visits the cluster regularly. */
   visitors: readonly RegularVisit[];
   /** The results of all visits so far, by URL. */
@@ -249,7 +248,6 @@ export function createWorld(): World {
     changing: new Map(),
     encryptedStatuses: new Map(),
     helmOperations: new Map(),
-    connections: 0,
     visitors: [],
     visits: new Map(),
     dials: [],

@@ -33,6 +33,7 @@ export class Reads {
   /** Reads that arrived during a round. Its index may be too old for them. */
   private waiting: Read[] = [];
   private round: Round | undefined;
+  private succeededAt: Micros = -Infinity;
 
   constructor(env: Env, timeout: Micros, ask: (context: string) => void, appliedIndex: () => number) {
     this.env = env;
@@ -45,6 +46,10 @@ export class Reads {
   add(read: Read): void {
     this.waiting.push(read);
     this.begin();
+  }
+
+  hasSucceededWithin(time: Micros): boolean {
+    return this.env.uptime() - this.succeededAt <= time;
   }
 
   private begin(): void {
@@ -67,6 +72,7 @@ export class Reads {
     const { round } = this;
     if (round?.index === undefined || round.index > this.appliedIndex()) return;
     this.round = undefined;
+    this.succeededAt = this.env.uptime();
     for (const read of round.reads) this.env.because(read.cause, () => read.ready());
     this.begin();
   }
