@@ -3,7 +3,7 @@ import type { RestClient, RestClientOptions } from './contract.ts';
 import { connectionIn, type Connection } from './kube-config.ts';
 import { createRestClient } from './rest-client.ts';
 
-type Options = Pick<RestClientOptions, 'userAgent' | 'limits'>;
+type Options = Pick<RestClientOptions, 'userAgent' | 'limits' | 'timeout'>;
 
 /** Where the kubelet mounts a pod's service account. */
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -30,7 +30,7 @@ export function inClusterConnection(env: Env, endpoint?: string): Connection {
   return { server: endpoint ?? `${host}:${port}`, tls: { authorities }, tokenFile: `${ACCOUNT}/token` };
 }
 
-function connect(env: Env, { server, tls, token, tokenFile }: Connection, options: Options): RestClient {
+export function connect(env: Env, { server, tls, token, tokenFile }: Connection, options: Options): RestClient {
   const client = createRestClient(env, { ...options, ...tls, servers: [server] });
   if (token !== undefined) return client.withToken(() => token);
   // The kubelet replaces the token before it expires.

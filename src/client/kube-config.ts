@@ -74,7 +74,10 @@ export interface Connection {
 
 /** Reads the file that the flag `--kubeconfig` names. Without the file, a component has no certificate and trusts every server. */
 export function connectionIn(disk: Disk, path: string | undefined): Connection {
-  const text = (path === undefined ? undefined : disk.read(path)) ?? '';
+  return parseConnection(disk, (path === undefined ? undefined : disk.read(path)) ?? '');
+}
+
+export function parseConnection(disk: Disk, text: string): Connection {
   const valueOf = (name: string): string | undefined => new RegExp(`^ *(?:- )?${name}: *(\\S+)$`, 'm').exec(text)?.[1];
   const part = (name: string): string | undefined => {
     const data = valueOf(`${name}-data`);

@@ -153,10 +153,6 @@ export class RunningCluster implements Cluster {
   }
 
   async #openGateway(port: number): Promise<Kubeconfig> {
-    if (this.#simulation.topology.bare)
-      throw new Error(
-        "serve needs a ready-made cluster, because the CA that kubeadm creates doesn't trust the gateway's clients",
-      );
     const gateway = new GatewayServer({
       send: (input) =>
         void this.#simulation.input({ kind: 'text', process: GatewayHost.process, text: gatewayInputText(input) }),

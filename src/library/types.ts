@@ -49,7 +49,7 @@ export interface Cluster {
    * Resolves to the virtual milliseconds that have passed.
    */
   runUntil(condition: string | (() => boolean | Promise<boolean>), options?: TimeoutOptions): Promise<number>;
-  /** Opens the API on 127.0.0.1 for real clients. From now on, virtual time passes between calls, as fast as real time. Rejects with `bare`. */
+  /** Opens the API on 127.0.0.1 for real clients. From now on, virtual time passes between calls, as fast as real time. */
   serve(options?: { readonly port?: number }): Promise<Kubeconfig>;
   /** Resolves to the run so far as the text of a `.kubarium.json` file, for `replay`, the command and the page. */
   save(): Promise<string>;

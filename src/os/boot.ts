@@ -14,6 +14,8 @@ export function configureAtBoot(env: Env): void {
   const { disk } = env;
   if (disk.read(BOOTED) !== undefined) return;
   disk.write(BOOTED, '', 'memory');
+  // /run is a tmpfs on a real machine, which flannel's best-known failure depends on.
+  for (const path of disk.list('/run/flannel/')) disk.remove(path);
   const fs = new FileSystem(disk, '', new Map(), []);
   const settings = (folder: string) => settingFiles(fs, folder).flatMap((path) => settingsIn(fs.read(path)));
   for (const module of settings('modules-load.d')) if (LOADABLE_MODULES.has(module)) loadModule(disk, module);

@@ -16,7 +16,7 @@ export const dashboard: Program = (env) => {
     env,
     () => {
       const { server, tls } = connectionIn(env.disk, path);
-      return createServerClient(env, server, { ...tls, protocol: 'api' });
+      return createServerClient(env, server || 'localhost:8080', { ...tls, protocol: 'api' });
     },
     TIMEOUT,
   );

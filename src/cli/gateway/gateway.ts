@@ -46,7 +46,7 @@ export function forwardInputs(env: Env, connect: Connect, timeout?: Micros): voi
     switch (input.t) {
       case 'request':
         return env.because(env.step(actionOf(input)), () => {
-          const isAnswered = begin(env, connect, clients, exchanges, input);
+          const isAnswered = begin(env, connect, clients, exchanges, input, timeout !== undefined);
           if (timeout === undefined) return;
           env.after(timeout, () => {
             if (isAnswered() || !exchanges.delete(input.id)) return;
@@ -92,6 +92,7 @@ function begin(
   clients: Map<number, HttpClient>,
   exchanges: Map<number, OpenExchange>,
   { id, conn, certificate, method, path, headers, body }: Extract<GatewayInput, { t: 'request' }>,
+  rereadsConfig: boolean,
 ): () => boolean {
   const client = clients.get(conn) ?? connect(certificate);
   clients.set(conn, client);
@@ -115,6 +116,8 @@ function begin(
         if (exchanges.delete(id)) say(env, { t: 'end', id });
       },
       fail(failure) {
+        // The dashboard's kubeconfig may have changed before the next request.
+        if (rereadsConfig && failure.definite && clients.get(conn) === client) clients.delete(conn);
         if (exchanges.delete(id)) say(env, { t: 'fail', id, definite: failure.definite, text: failure.message });
       },
     },

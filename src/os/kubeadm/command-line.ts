@@ -13,9 +13,13 @@ function declaredFlags(table: string) {
 }
 
 /** The flags that don't compete with a field of the configuration file. */
-const ALLOWED_WITH_CONFIG = /^(?:config|dry-run|force|help|ignore-preflight-errors|kubeconfig|node-name|print-.*|skip-.*|upload-certs|v)$/;
+const ALLOWED_WITH_CONFIG =
+  /^(?:config|dry-run|force|help|ignore-preflight-errors|kubeconfig|node-name|print-.*|skip-.*|upload-certs|v)$/;
 
-export function readCommandLine(argv: readonly string[], table: string): Pick<Call, 'flags'> & { readonly words: readonly string[] } {
+export function readCommandLine(
+  argv: readonly string[],
+  table: string,
+): Pick<Call, 'flags'> & { readonly words: readonly string[] } {
   const declared = declaredFlags(table);
   const words: string[] = [];
   const given: (readonly [name: string, value: string])[] = [];
@@ -26,14 +30,20 @@ export function readCommandLine(argv: readonly string[], table: string): Pick<Ca
       words.push(word);
       continue;
     }
-    const flag = declared.find((flag) => (long === undefined ? flag.short === short : flag.name === long.replaceAll('_', '-')));
+    const flag = declared.find((flag) =>
+      long === undefined ? flag.short === short : flag.name === long.replaceAll('_', '-'),
+    );
     if (flag === undefined)
-      throw new KubeadmError(long === undefined ? `unknown shorthand flag: '${short}' in ${word}` : `unknown flag: --${long}`);
+      throw new KubeadmError(
+        long === undefined ? `unknown shorthand flag: '${short}' in ${word}` : `unknown flag: --${long}`,
+      );
     if (!flag.isSimulated) throw notSimulated(`the option --${flag.name}`);
     const value = flag.takesValue ? (attached ?? argv[++at]) : boolText(attached ?? 'true');
     if (value === undefined) throw new KubeadmError(`flag needs an argument: ${word}`);
     if (!flag.takesValue && value !== 'true' && value !== 'false')
-      throw new KubeadmError(`invalid argument "${value}" for "--${flag.name}" flag: strconv.ParseBool: parsing "${value}": invalid syntax`);
+      throw new KubeadmError(
+        `invalid argument "${value}" for "--${flag.name}" flag: strconv.ParseBool: parsing "${value}": invalid syntax`,
+      );
     given.push([flag.name, value]);
   }
   const names = [...new Set(given.map(([name]) => name))].sort();
@@ -55,8 +65,11 @@ const HELP: Readonly<Record<string, string>> = {
   'apiserver-cert-extra-sans': "More names and addresses for the API server's certificate.",
   'certificate-key': 'The key that encrypts the Secret kubeadm-certs.',
   config: 'A kubeadm configuration file.',
+  'control-plane': 'Run the control plane on this machine too.',
   'control-plane-endpoint': 'A stable name or address for all API servers, such as k8s-api:6443.',
+  'discovery-token-ca-cert-hash': "The hash of the cluster CA's public key, as sha256:HEX.",
   'dry-run': 'Show what would be done, without doing it.',
+  force: "Don't ask for confirmation.",
   'ignore-preflight-errors': "Checks whose errors become warnings, or 'all'.",
   'pod-network-cidr': 'The range of Pod addresses. With it, every Node gets a podCIDR.',
   'service-cidr': 'The range of Service addresses. Default: 10.96.0.0/12.',

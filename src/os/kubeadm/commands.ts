@@ -2,9 +2,9 @@ import type { KubeadmCommand } from './call.ts';
 import { CERTIFICATE_COMMANDS } from './certificates.ts';
 import { CONFIG_COMMANDS } from './config.ts';
 import { INIT_COMMANDS } from './init.ts';
-import { join } from './join.ts';
+import { JOIN_COMMANDS } from './join.ts';
 import { kubeconfigUser } from './kubeconfig.ts';
-import { reset } from './reset.ts';
+import { RESET_COMMANDS } from './reset.ts';
 import { TOKEN_COMMANDS } from './token.ts';
 import { upgradeApply } from './upgrade-apply.ts';
 import { UPGRADE_NODE_COMMANDS } from './upgrade-node.ts';
@@ -15,9 +15,9 @@ export const COMMANDS: readonly KubeadmCommand[] = [
   ...CERTIFICATE_COMMANDS,
   ...CONFIG_COMMANDS,
   ...INIT_COMMANDS,
-  join,
+  ...JOIN_COMMANDS,
   kubeconfigUser,
-  reset,
+  ...RESET_COMMANDS,
   ...TOKEN_COMMANDS,
   upgradeApply,
   ...UPGRADE_NODE_COMMANDS,

@@ -2,7 +2,7 @@
 import { kubeadmConfigObjects, kubeletConfigObjects } from '../../kubeadm/objects.ts';
 import { MANIFESTS } from '../../kubeadm/static-pods.ts';
 import { createOrUpdate, withAdminClient } from './api.ts';
-import { KubeadmError, notSimulated } from './call.ts';
+import { KubeadmError, notSimulated, wrap } from './call.ts';
 import { readConfigFile } from './config-file.ts';
 import { initRunOf, type InitRun } from './init-run.ts';
 import { workflow, type Phase } from './phases.ts';
@@ -13,7 +13,16 @@ import { kubeconfig } from './phases/kubeconfig.ts';
 import { kubeletFinalize, kubeletStart } from './phases/kubelet.ts';
 import { controlPlane, etcd } from './phases/manifests.ts';
 import { markControlPlane } from './phases/mark-control-plane.ts';
-import { checkRoot, controlPlaneProblems, etcdProblems, nodeProblems, pullImages, report } from './preflight.ts';
+import {
+  checkRoot,
+  controlPlaneProblems,
+  etcdProblems,
+  forwardingProblems,
+  nodeProblems,
+  pullImages,
+  report,
+} from './preflight.ts';
+import { uploadCerts } from './upload-certs.ts';
 import { waitForControlPlane, waitForKubelet } from './wait.ts';
 
 const preflight: Phase<InitRun> = {
@@ -23,7 +32,12 @@ const preflight: Phase<InitRun> = {
   async run(run) {
     await run.task.print('[preflight] Running pre-flight checks\n');
     await checkRoot(run);
-    await report(run, [...(await controlPlaneProblems(run)), ...(await nodeProblems(run)), ...(await etcdProblems(run))]);
+    await report(run, [
+      ...(await controlPlaneProblems(run)),
+      ...(await nodeProblems(run)),
+      ...forwardingProblems(run),
+      ...(await etcdProblems(run)),
+    ]);
     await pullImages(run);
   },
 };
@@ -32,7 +46,9 @@ const waitControlPlane: Phase<InitRun> = {
   name: 'wait-control-plane',
   about: 'Wait for the control plane to start',
   async run(run) {
-    await run.task.print(`[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${run.dryRun ?? MANIFESTS}"\n`);
+    await run.task.print(
+      `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${run.dryRun ?? MANIFESTS}"\n`,
+    );
     if (run.dryRun !== undefined) return;
     await waitForKubelet(run);
     await waitForControlPlane(run);
@@ -48,7 +64,9 @@ const uploadConfig: Phase<InitRun> = {
       name: 'kubeadm',
       about: 'Upload the kubeadm ClusterConfiguration to a ConfigMap',
       run: withAdminClient(async (run, client) => {
-        await run.task.print('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace\n');
+        await run.task.print(
+          '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace\n',
+        );
         await createOrUpdate(run, client, kubeadmConfigObjects(run.cluster));
       }),
     },
@@ -56,7 +74,9 @@ const uploadConfig: Phase<InitRun> = {
       name: 'kubelet',
       about: 'Upload the kubelet component config to a ConfigMap',
       run: withAdminClient(async (run, client) => {
-        await run.task.print('[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster\n');
+        await run.task.print(
+          '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster\n',
+        );
         await createOrUpdate(run, client, kubeletConfigObjects(run.kubeletConfig));
       }),
     },
@@ -64,9 +84,12 @@ const uploadConfig: Phase<InitRun> = {
 };
 
 const storeCertificates = withAdminClient<InitRun>(async (run, client) => {
-  await run.task.print('[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n');
-  await createOrUpdate(run, client, []); // MARKED: uploadCerts(run, client, run.certificateKey)
-  if (!run.flags.bool('skip-certificate-key-print', false)) await run.task.print(`[upload-certs] Using certificate key:\n${run.certificateKey}\n`);
+  await run.task.print(
+    '[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n',
+  );
+  await wrap('error uploading certs', () => uploadCerts(run, client, run.certificateKey));
+  if (!run.flags.bool('skip-certificate-key-print', false))
+    await run.task.print(`[upload-certs] Using certificate key:\n${run.certificateKey}\n`);
 });
 
 const PHASES: readonly Phase<InitRun>[] = [
@@ -82,9 +105,17 @@ const PHASES: readonly Phase<InitRun>[] = [
     name: 'upload-certs',
     about: 'Upload certificates to kubeadm-certs',
     flags: 'certificate-key= config= dry-run kubeconfig= skip-certificate-key-print upload-certs',
-    run: (run) => (run.flags.bool('upload-certs', false) ? storeCertificates(run) : run.task.print('[upload-certs] Skipping phase. Please see --upload-certs\n')),
+    run: (run) =>
+      run.flags.bool('upload-certs', false)
+        ? storeCertificates(run)
+        : run.task.print('[upload-certs] Skipping phase. Please see --upload-certs\n'),
   },
-  { name: 'mark-control-plane', about: 'Mark a node as a control-plane', flags: 'config= dry-run node-name=', run: withAdminClient(markControlPlane) },
+  {
+    name: 'mark-control-plane',
+    about: 'Mark a node as a control-plane',
+    flags: 'config= dry-run node-name=',
+    run: withAdminClient(markControlPlane),
+  },
   bootstrapToken,
   kubeletFinalize,
   addon,
@@ -104,7 +135,9 @@ export const INIT_COMMANDS = workflow<InitRun>({
     const run = await initRunOf(call, await readConfigFile(call));
     if (!isWhole) return run;
     if (run.cluster.etcd.external !== undefined)
-      throw notSimulated('kubeadm init with external etcd. Remove etcd.external, or open a ready-made cluster with external etcd.');
+      throw notSimulated(
+        'kubeadm init with external etcd. Remove etcd.external, or open a ready-made cluster with external etcd.',
+      );
     await call.task.print(`[init] Using Kubernetes version: ${run.cluster.kubernetesVersion}\n`);
     return run;
   },

@@ -1,52 +1,175 @@
-// Makes the machine a node. Models cmd/kubeadm/app/cmd/join.go.
-import { Ports } from '../../api/ports.ts';
-import type { Node } from '../../api/types.gen.ts';
-import { conditionOf } from '../../api/conditions.ts';
-import { ApiError } from '../../client/client.ts';
-import { clientWithConfig } from '../../client/component-client.ts';
-import type { RestClient } from '../../client/contract.ts';
+// Makes the machine a node. Models cmd/kubeadm/app/cmd/join.go and cmd/phases/join.
+import { isConditionTrue } from '../../api/conditions.ts';
 import { kubeConfigText } from '../../client/kube-config.ts';
-import { ConfigMaps, Nodes } from '../../client/resources.ts';
-import { formatDuration } from '../../lib/duration.ts';
-import { MINUTE, SECOND } from '../../lib/time.ts';
-import { createHttpClient } from '../../sim/net/http-client.ts';
-import { RpcFailure } from '../../sim/net/http.ts';
-import type { Task } from '../../unix/task.ts';
-import { KUBERNETES, KubeadmError, readConfiguration, wrap, type Call, type KubeadmCommand } from './call.ts';
-import { discover, type ClusterInfo } from './discovery.ts';
-import { nodeOf } from './config-file.ts';
-import { existingFiles, nodeProblems, report } from './preflight.ts';
+import { Nodes } from '../../client/resources.ts';
+import { localEndpoint } from '../../kubeadm/configuration.ts';
+import { unless } from './api.ts';
+import { asAdmin, failureOf, KUBERNETES, KubeadmError, wrap, writeFile } from './call.ts';
+import { withClient } from './discovery.ts';
+import { checkEtcd, joinEtcd } from './etcd-membership.ts';
+import { checkControlPlane, createCertificates, createKubeconfigs, createManifests } from './join-control-plane.ts';
+import { prepareJoin, type Join, type JoinRun } from './join-run.ts';
+import { workflow, type Phase } from './phases.ts';
+import { restartKubelet, writeKubeletConfig, writeKubeletFlags } from './phases/kubelet.ts';
+import { markControlPlane } from './phases/mark-control-plane.ts';
+import { checkRoot, existingFiles, forwardingProblems, nodeProblems, report } from './preflight.ts';
+import { downloadCerts } from './upload-certs.ts';
+import { KUBELET_HELP, waitFor, waitForControlPlane, waitForKubelet } from './wait.ts';
 
-const BOOTSTRAP = `${KUBERNETES}/bootstrap-kubelet.conf`;
-const KUBELET = '/var/lib/kubelet';
-const HEALTH_TIMEOUT = 4 * MINUTE;
-const TLS_TIMEOUT = 5 * MINUTE;
+const BOOTSTRAP_CONFIG = `${KUBERNETES}/bootstrap-kubelet.conf`;
+const KUBELET_CONFIG = `${KUBERNETES}/kubelet.conf`;
 
-export const join: KubeadmCommand = {
+const NODE = 'config= cri-socket= !dry-run node-name= !patches=';
+const CONTROL_PLANE = `${NODE} apiserver-advertise-address= apiserver-bind-port= control-plane`;
+const DISCOVERY = `certificate-key= discovery-file= discovery-token= discovery-token-ca-cert-hash=
+  discovery-token-unsafe-skip-ca-verification tls-bootstrap-token= token=`;
+const ALL_FLAGS = `${CONTROL_PLANE} ${DISCOVERY} ignore-preflight-errors=`;
+
+function controlPlanePhase(
+  name: string,
+  about: string,
+  action: (run: JoinRun) => Promise<void>,
+  flags = '',
+): Phase<Join> {
+  const run = async (join: Join) => (join.isControlPlane ? action(await join.fetchCluster()) : undefined);
+  return { name, about, flags: `${CONTROL_PLANE} ${flags}`, run };
+}
+
+const PHASES: readonly Phase<Join>[] = [
+  { name: 'preflight', about: 'Run join pre-flight checks', flags: ALL_FLAGS, run: preflight },
+  {
+    name: 'control-plane-prepare',
+    about: 'Prepare the machine for serving a control plane',
+    phases: [
+      controlPlanePhase(
+        'download-certs',
+        'Download certificates shared among control-plane nodes from the kubeadm-certs Secret',
+        downloadCerts,
+        DISCOVERY,
+      ),
+      controlPlanePhase(
+        'certs',
+        'Generate the certificates for the new control plane components',
+        createCertificates,
+        DISCOVERY,
+      ),
+      controlPlanePhase(
+        'kubeconfig',
+        'Generate the kubeconfig for the new control plane components',
+        createKubeconfigs,
+        DISCOVERY,
+      ),
+      controlPlanePhase(
+        'control-plane',
+        'Generate the manifests for the new control plane components',
+        createManifests,
+      ),
+    ],
+  },
+  controlPlanePhase('check-etcd', 'Check that the etcd cluster is healthy', checkEtcd),
+  {
+    name: 'kubelet-start',
+    about: 'Write kubelet settings, certificates and (re)start the kubelet',
+    flags: `${NODE} ${DISCOVERY}`,
+    run: startKubelet,
+  },
+  controlPlanePhase('etcd-join', 'Join etcd for control plane nodes', joinEtcd),
+  {
+    name: 'kubelet-wait-bootstrap',
+    about: 'Wait for the kubelet to bootstrap itself',
+    flags: NODE,
+    run: waitForBootstrap,
+  },
+  {
+    name: 'control-plane-join',
+    about: 'Join a machine as a control plane instance',
+    phases: [
+      controlPlanePhase('mark-control-plane', 'Mark a node as a control-plane', (run) =>
+        wrap('error applying control-plane label and taints', () =>
+          asAdmin(run, (client) => markControlPlane(run, client)),
+        ),
+      ),
+    ],
+  },
+  controlPlanePhase('wait-control-plane', 'Wait for the control plane to start', waitForControlPlane),
+];
+
+export const JOIN_COMMANDS = workflow<Join>({
   name: 'join',
   about: 'Run this on any machine you wish to join an existing cluster',
-  async run(call) {
-    const { task } = call;
-    const options = optionsOf(call);
-    await task.print('[preflight] Running pre-flight checks\n');
-const run = { task, node: nodeOf(call) };
-const files = existingFiles(run, [`${KUBERNETES}/kubelet.conf`, `${KUBERNETES}/pki/ca.crt`]);
-await wrap('error execution phase preflight', async () => report(run, [...files, ...(await nodeProblems(run))]));
-    const info = await wrap('error execution phase preflight', () => discover(task, options));
-    writeBootstrapConfig(task, info, options.token);
-    const client = clientWithConfig(task.env, BOOTSTRAP, { userAgent: 'kubeadm' });
-    try {
-      await wrap('error execution phase preflight', () => readConfiguration(call, client, 'preflight'));
-      await wrap('error execution phase kubelet-start', () => startKubelet(task, client));
-    } finally {
-      client.close();
-      task.env.disk.remove(BOOTSTRAP);
-    }
-    await task.print(DONE);
-  },
-};
+  flags: ALL_FLAGS,
+  phases: PHASES,
+  prepare: (call) => prepareJoin(call, hasDiscoveryFlags(call.command)),
+  finish: async (join) =>
+    join.task.print(join.isControlPlane ? controlPlaneDone(await join.fetchCluster()) : WORKER_DONE),
+});
 
-const DONE = `
+function hasDiscoveryFlags(command: string): boolean {
+  return JOIN_COMMANDS.some(({ name, flags = '' }) => name === command && flags.includes(DISCOVERY));
+}
+
+async function preflight(join: Join): Promise<void> {
+  await join.task.print('[preflight] Running pre-flight checks\n');
+  await checkRoot(join);
+  // kubeadm learns the IP family from the endpoint, so with a host name it doesn't check forwarding.
+  const isIpv4 = /^[\d.]+:/.test(join.discovery.bootstrapToken?.apiServerEndpoint ?? '');
+  await report(join, [
+    ...existingFiles(join, [KUBELET_CONFIG, BOOTSTRAP_CONFIG]),
+    ...(await nodeProblems(join)),
+    ...existingFiles(join, join.isControlPlane ? [] : [join.caCertPath]),
+    ...(isIpv4 ? forwardingProblems(join) : []),
+  ]);
+  const run = await join.fetchCluster();
+  if (run.isControlPlane) await checkControlPlane(run);
+}
+
+const kubeletServer = (run: JoinRun): string => (run.isControlPlane ? localEndpoint(run) : run.bootstrap.server);
+
+async function startKubelet(join: Join): Promise<void> {
+  const run = await join.fetchCluster();
+  const { name } = run.node;
+  const { tls, token = '' } = run.bootstrap;
+  const { authorities: authority = '', credentials = { token } } = tls;
+  const server = `https://${kubeletServer(run)}`;
+  writeFile(
+    run,
+    BOOTSTRAP_CONFIG,
+    kubeConfigText({ server, authority, user: 'tls-bootstrap-token-user', credentials }),
+  );
+  if (!run.task.fs.isFile(run.caCertPath)) writeFile(run, run.caCertPath, authority, 0o644);
+  const node = await wrap(`cannot get Node "${name}"`, () =>
+    withClient(run, run.bootstrap, (client) => unless('NotFound', client.get(Nodes, name))),
+  );
+  if (isConditionTrue(node?.status?.conditions, 'Ready'))
+    throw new KubeadmError(
+      `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
+    );
+  await writeKubeletConfig(run, run.kubeletConfig);
+  await writeKubeletFlags(run, !run.isControlPlane);
+  await restartKubelet(run);
+}
+
+async function waitForBootstrap(join: Join): Promise<void> {
+  const { task, node } = join;
+  const address = kubeletServer(await join.fetchCluster());
+  const isBootstrapped = async (): Promise<void> => {
+    if (!task.fs.isFile(KUBELET_CONFIG)) throw new KubeadmError('context deadline exceeded');
+  };
+  try {
+    await waitForKubelet(join);
+    await task.print('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap\n');
+    const error = await failureOf(() =>
+      waitFor(task, { target: 'tls-bootstrap', address, timeout: node.timeouts.tlsBootstrap }, isBootstrapped),
+    );
+    if (error === undefined) return;
+    await task.print(KUBELET_HELP);
+    throw new KubeadmError(`failed while waiting for TLS bootstrap: ${error}`);
+  } finally {
+    if (task.fs.isFile(BOOTSTRAP_CONFIG)) task.fs.remove(BOOTSTRAP_CONFIG);
+  }
+}
+
+const WORKER_DONE = `
 This node has joined the cluster:
 * Certificate signing request was sent to apiserver and a response was received.
 * The Kubelet was informed of the new secure connection details.
@@ -55,87 +178,21 @@ Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
 
 `;
 
-function optionsOf({ flags, args }: Call): Parameters<typeof discover>[1] {
-  const [server] = args;
-  if (server === undefined) throw new KubeadmError('discovery: Invalid value: "": bootstrapToken or file must be set');
-  const token = flags.get('token') ?? flags.get('discovery-token') ?? '';
-  const pins = flags.list('discovery-token-ca-cert-hash');
-  const invalid: string[] = [];
-  if (pins.length === 0 && !flags.bool('discovery-token-unsafe-skip-ca-verification', false))
-    invalid.push(
-      'discovery.bootstrapToken.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
-    );
-  if (!/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token))
-    for (const field of ['bootstrapToken.token', 'tlsBootstrapToken'])
-      invalid.push(`discovery.${field}: Invalid value: "": the bootstrap token is invalid`);
-  if (invalid.length > 0) throw new KubeadmError(invalid.length === 1 ? (invalid[0] ?? '') : `[${invalid.join(', ')}]`);
-  return { server, token, pins };
-}
+const controlPlaneDone = ({ cluster }: JoinRun): string => `
+This node has joined the cluster and a new control plane instance was created:
 
-function writeBootstrapConfig({ env: { disk } }: Task, { server, authority }: ClusterInfo, token: string): void {
-  const user = 'tls-bootstrap-token-user';
-  disk.write(BOOTSTRAP, kubeConfigText({ server, authority, user, credentials: { token } }));
-  disk.write(`${KUBERNETES}/pki/ca.crt`, authority);
-}
+* Certificate signing request was sent to apiserver and approval was received.
+* The Kubelet was informed of the new secure connection details.
+* Control plane label and taint were applied to the new node.
+* The Kubernetes control plane instances scaled up.
+${cluster.etcd.external === undefined ? '* A new etcd member was added to the local/stacked etcd cluster.' : ''}
 
-async function startKubelet(task: Task, client: RestClient): Promise<void> {
-  const { env } = task;
-  const node = await existingNode(task, client);
-  if (conditionOf(node?.status?.conditions, 'Ready')?.status === 'True')
-    throw new KubeadmError(
-      `a Node with name "${env.host}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
-    );
-  const { data = {} } = await task.wait(client.get(ConfigMaps, 'kubelet-config', 'kube-system'));
-  const files = {
-    [`${KUBELET}/config.yaml`]: data['kubelet'] ?? '',
-    [`${KUBELET}/kubeadm-flags.env`]: `KUBELET_KUBEADM_ARGS="--hostname-override=${env.host} --node-ip=${env.ip}"\n`,
-  };
-  for (const [path, text] of Object.entries(files)) env.disk.write(path, text);
-  const [config, flags] = Object.keys(files);
-  await task.print(
-    `[kubelet-start] Writing kubelet configuration to file "${config}"\n` +
-      `[kubelet-start] Writing kubelet environment file with flags to file "${flags}"\n` +
-      '[kubelet-start] Starting the kubelet\n',
-  );
-  env.services.control('kubelet', 'restart');
-  await untilHealthy(task);
-  await task.print('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap\n');
-  await until(task, TLS_TIMEOUT, async () => env.disk.read(`${KUBERNETES}/kubelet.conf`) !== undefined);
-}
+To start administering your cluster from this node, you need to run the following as a regular user:
 
-async function existingNode(task: Task, client: RestClient): Promise<Node | undefined> {
-  try {
-    return await task.wait(client.get(Nodes, task.env.host));
-  } catch (error) {
-    if (error instanceof ApiError && error.reason === 'NotFound') return undefined;
-    throw error;
-  }
-}
+\tmkdir -p $HOME/.kube
+\tsudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config
+\tsudo chown $(id -u):$(id -g) $HOME/.kube/config
 
-async function untilHealthy(task: Task): Promise<void> {
-  const { env } = task;
-  const address = `127.0.0.1:${Ports.kubeletHealthz}`;
-  await task.print(
-    `[kubelet-check] Waiting for a healthy kubelet at http://${address}/healthz. This can take up to ${formatDuration(HEALTH_TIMEOUT)}\n`,
-  );
-  const started = env.uptime();
-  const client = createHttpClient(env, address, { protocol: 'kubelet' });
-  await until(task, HEALTH_TIMEOUT, async () => {
-    try {
-      return (await task.wait(client.request({ method: 'GET', path: '/healthz' }))).status === 200;
-    } catch (error) {
-      if (error instanceof RpcFailure) return false;
-      throw error;
-    }
-  });
-  client.close();
-  await task.print(`[kubelet-check] The kubelet is healthy after ${formatDuration(env.uptime() - started)}\n`);
-}
+Run 'kubectl get nodes' to see this node join the cluster.
 
-async function until(task: Task, timeout: number, isDone: () => Promise<boolean>): Promise<void> {
-  const end = task.env.uptime() + timeout;
-  while (!(await isDone())) {
-    if (task.env.uptime() > end) throw new KubeadmError('context deadline exceeded');
-    await task.sleep(SECOND);
-  }
-}
+`;

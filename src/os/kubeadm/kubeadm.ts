@@ -22,8 +22,10 @@ const execute: Command = async (task) => {
     const wantsHelp = flags.bool('help', false);
     if (command?.run === undefined) return await usage(task, words, wantsHelp);
     const { name, about, details } = command;
-    if (command.flags !== undefined && flags.int('v', 0) > 0) await warnOfMissing(task, 'the option --v');
-    if (!wantsHelp) return (await command.run({ task, flags, command: name, args: words.slice(name.split(' ').length) })) ?? 0;
+    if (command.flags !== undefined && name !== 'join' && flags.int('v', 0) > 0)
+      await warnOfMissing(task, 'the option --v');
+    if (!wantsHelp)
+      return (await command.run({ task, flags, command: name, args: words.slice(name.split(' ').length) })) ?? 0;
     await task.print(`${about}\n\n${details === undefined ? '' : `${details}\n\n`}Usage:\n  kubeadm ${name} [flags]\n`);
     if (command.flags !== undefined) await task.print(flagsHelp(command.flags));
     return 0;

@@ -23,13 +23,15 @@ const FORWARDING = '/proc/sys/net/ipv4/ip_forward';
 const OWN_VERSION = ClusterDefaults.kubernetesVersion;
 const dashed = (path: string): string => path.replaceAll('/', '-');
 const errorIf = (fails: boolean, name: string, text: string): Problems => (fails ? [{ name, text }] : []);
-const warningIf = (fails: boolean, name: string, text: string): Problems => (fails ? [{ name, text, isWarning: true }] : []);
+const warningIf = (fails: boolean, name: string, text: string): Problems =>
+  fails ? [{ name, text, isWarning: true }] : [];
 
 export async function report({ task, node }: NodeRun, problems: Problems): Promise<void> {
   const ignored = node.ignorePreflightErrors.map((name) => name.toLowerCase());
   let errors = '';
   for (const { name, text, isWarning } of problems) {
-    if (isWarning === true || ignored.includes('all') || ignored.includes(name.toLowerCase())) await task.printError(`\t[WARNING ${name}]: ${text}\n`);
+    if (isWarning === true || ignored.includes('all') || ignored.includes(name.toLowerCase()))
+      await task.printError(`\t[WARNING ${name}]: ${text}\n`);
     else errors += `\t[ERROR ${name}]: ${text}\n`;
   }
   if (errors === '') return;
@@ -43,7 +45,9 @@ export const checkRoot = (run: NodeRun): Promise<void> =>
   report(run, errorIf(run.task.fs.user.uid !== 0, 'IsPrivilegedUser', 'user is not running as root'));
 
 export function existingFiles({ task }: Pick<Call, 'task'>, paths: readonly string[]): Problems {
-  return paths.flatMap((path) => errorIf(task.fs.kind(path) !== undefined, `FileAvailable-${dashed(path)}`, `${path} already exists`));
+  return paths.flatMap((path) =>
+    errorIf(task.fs.kind(path) !== undefined, `FileAvailable-${dashed(path)}`, `${path} already exists`),
+  );
 }
 
 async function usedPorts({ task }: NodeRun, ports: readonly number[]): Promise<Problems> {
@@ -58,25 +62,53 @@ export async function nodeProblems(run: NodeRun): Promise<Problems> {
   const isEnabled = serviceOf(await inspect(task), 'kubelet')?.enabled === true;
   const isUnknown = (await findHost(task, node.name)) === undefined;
   return [
-    ...['CRI', 'ContainerRuntimeVersion'].flatMap((name) => errorIf(runtimeError !== undefined, name, `could not connect to the container runtime: ${runtimeError}`)),
+    ...['CRI', 'ContainerRuntimeVersion'].flatMap((name) =>
+      errorIf(runtimeError !== undefined, name, `could not connect to the container runtime: ${runtimeError}`),
+    ),
     ...warningIf(isUnknown, 'Hostname', `hostname "${node.name}" could not be reached`),
     ...warningIf(isUnknown, 'Hostname', `hostname "${node.name}": lookup ${node.name}: no such host`),
-    ...errorIf(!hasKubelet, 'KubeletVersion', `couldn't get kubelet version: cannot execute 'kubelet --version': executable file not found in $PATH`),
-    ...warningIf(!isEnabled, 'Service-kubelet', "kubelet service is not enabled, please run 'systemctl enable kubelet.service'"),
+    ...errorIf(
+      !hasKubelet,
+      'KubeletVersion',
+      `couldn't get kubelet version: cannot execute 'kubelet --version': executable file not found in $PATH`,
+    ),
+    ...warningIf(
+      !isEnabled,
+      'Service-kubelet',
+      "kubelet service is not enabled, please run 'systemctl enable kubelet.service'",
+    ),
     ...(await usedPorts(run, [Ports.kubelet])),
-    ...errorIf(virtualFile(task, FORWARDING)?.trim() !== '1', `FileContent-${dashed(FORWARDING)}`, `${FORWARDING} contents are not set to 1`),
   ];
 }
+
+export const forwardingProblems = ({ task }: NodeRun): Problems =>
+  errorIf(
+    virtualFile(task, FORWARDING)?.trim() !== '1',
+    `FileContent-${dashed(FORWARDING)}`,
+    `${FORWARDING} contents are not set to 1`,
+  );
 
 export async function controlPlaneProblems(run: Run): Promise<Problems> {
   const version = run.cluster.kubernetesVersion;
   const skew = minorOf(version) - minorOf(OWN_VERSION);
   return [
-    ...warningIf(version !== OWN_VERSION, 'Kubarium', `Kubarium simulates only ${OWN_VERSION}, so its registry has no images of ${version}`),
-    ...warningIf(skew > 0, 'KubernetesVersion', `Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. Kubernetes version: ${version.slice(1)}. Kubeadm version: 1.${minorOf(OWN_VERSION)}.x`),
+    ...warningIf(
+      version !== OWN_VERSION,
+      'Kubarium',
+      `Kubarium simulates only ${OWN_VERSION}, so its registry has no images of ${version}`,
+    ),
+    ...warningIf(
+      skew > 0,
+      'KubernetesVersion',
+      `Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. Kubernetes version: ${version.slice(1)}. Kubeadm version: 1.${minorOf(OWN_VERSION)}.x`,
+    ),
     ...(await usedPorts(run, [run.node.bindPort, Ports.scheduler, Ports.controllerManager])),
     ...existingFiles(run, ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map(manifestPath)),
-    ...errorIf(skew < 0, 'KubeletVersion', `the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster. Kubelet version: "${OWN_VERSION.slice(1)}" Control plane version: "${version.slice(1)}"`),
+    ...errorIf(
+      skew < 0,
+      'KubeletVersion',
+      `the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster. Kubelet version: "${OWN_VERSION.slice(1)}" Control plane version: "${version.slice(1)}"`,
+    ),
   ];
 }
 
@@ -86,13 +118,18 @@ export async function etcdProblems(run: Run): Promise<Problems> {
   if (data === undefined) return [];
   return [
     ...(await usedPorts(run, [Ports.etcdClient, Ports.etcdPeer])),
-    ...errorIf(fs.kind(data) === 'directory' && fs.list(data).length > 0, `DirAvailable-${dashed(data)}`, `${data} is not empty`),
+    ...errorIf(
+      fs.kind(data) === 'directory' && fs.list(data).length > 0,
+      `DirAvailable-${dashed(data)}`,
+      `${data} is not empty`,
+    ),
   ];
 }
 
 export async function pullImages(run: Run): Promise<void> {
   const { task, node } = run;
-  if (run.dryRun !== undefined) return task.print("[preflight] Would pull the required images (like 'kubeadm config images pull')\n");
+  if (run.dryRun !== undefined)
+    return task.print("[preflight] Would pull the required images (like 'kubeadm config images pull')\n");
   await task.print(`[preflight] Pulling images required for setting up a Kubernetes cluster
 [preflight] This might take a minute or two, depending on the speed of your internet connection
 [preflight] You can also perform this action beforehand using 'kubeadm config images pull'

@@ -1,72 +1,63 @@
-// Reverts what `kubeadm init` and `kubeadm join` did to the machine. Models cmd/kubeadm/app/cmd/reset.go.
-import { EtcdPaths, type MemberListResponse } from '../../api/protocols/etcd.ts';
-import { ETCD_PKI_DIRECTORY } from '../../api/etcd-pki.ts';
-import { Ports } from '../../api/ports.ts';
-import { klogLine } from '../../lib/klog.ts';
-import { createHttpClient } from '../../sim/net/http-client.ts';
-import { RpcFailure } from '../../sim/net/http.ts';
+// Reverts what `kubeadm init` and `kubeadm join` did to the machine. Models cmd/kubeadm/app/cmd/reset.go and cmd/phases/reset.
+import { connectionIn } from '../../client/kube-config.ts';
+import { Nodes } from '../../client/resources.ts';
+import { DEFAULT_CLUSTER, ETCD_DATA, type ClusterConfiguration } from '../../kubeadm/configuration.ts';
+import { KUBELET, KUBELET_FLAGS } from '../../kubeadm/kubelet.ts';
+import { manifestPath, MANIFESTS } from '../../kubeadm/static-pods.ts';
 import { makeHostDirectory } from '../../unix/file-system.ts';
-import type { Task } from '../../unix/task.ts';
 import { runLine } from '../run-line.ts';
-import { KUBERNETES, KubeadmError, type KubeadmCommand } from './call.ts';
+import { failureOf, KUBERNETES, KubeadmError, logWarning, readConfiguration, wrap } from './call.ts';
+import type { Call, Run } from './call.ts';
+import { nodeOf, parseClusterConfiguration } from './config-file.ts';
+import { withClient } from './discovery.ts';
+import { leaveEtcd } from './etcd-membership.ts';
+import { ADMIN_CONFIG } from './join-run.ts';
+import { workflow } from './phases.ts';
+import { checkRoot } from './preflight.ts';
+import { callRuntime } from './runtime.ts';
 
-const MANIFESTS = `${KUBERNETES}/manifests`;
-const ETCD_DATA = '/var/lib/etcd';
-const KUBELET = '/var/lib/kubelet';
+interface Reset extends Omit<Run, 'cluster'> {
+  /** Absent on a worker, and when the API is unavailable or the Node has been deleted. */
+  cluster?: ClusterConfiguration;
+  /** The data directory that remove-etcd-member has emptied. */
+  etcdData?: string;
+}
+
 /** Disks of the cloud are mounted below it. */
 const MOUNTED = `${KUBELET}/plugins/kubernetes.io/csi/`;
 const FILES = ['admin', 'super-admin', 'kubelet', 'bootstrap-kubelet', 'controller-manager', 'scheduler'].map(
   (name) => `${KUBERNETES}/${name}.conf`,
 );
 
-export const reset: KubeadmCommand = {
+const PHASES = [
+  {
+    name: 'preflight',
+    about: 'Run reset pre-flight checks',
+    flags: '!dry-run f,force ignore-preflight-errors=',
+    run: confirm,
+  },
+  {
+    name: 'remove-etcd-member',
+    about: 'Remove a local etcd member.',
+    flags: '!dry-run kubeconfig=',
+    run: removeEtcdMember,
+  },
+  {
+    name: 'cleanup-node',
+    about: 'Run cleanup node.',
+    flags: 'cert-dir= cleanup-tmp-dir cri-socket= !dry-run',
+    run: cleanUp,
+  },
+];
+
+export const RESET_COMMANDS = workflow<Reset>({
   name: 'reset',
   about: "Performs a best effort revert of changes made to this host by 'kubeadm init' or 'kubeadm join'",
-  async run({ task, flags }) {
-    const { env } = task;
-    const warn = (source: string, text: string): Promise<void> =>
-      task.printError(klogLine('W', env.now(), task.pid, source, text));
-    if (!flags.bool('force', false)) {
-      await warn(
-        'preflight.go:56',
-        "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.",
-      );
-      await task.print('[reset] Are you sure you want to proceed? [y/N]: ');
-      if (!/^y/i.test((await task.wait(task.stdin.readLine())) ?? ''))
-        throw new KubeadmError(
-          "error execution phase preflight: won't proceed; the user didn't answer (Y|y) in order to continue",
-        );
-    }
-    await task.print('[preflight] Running pre-flight checks\n');
-    const directories = [MANIFESTS, KUBELET, `${KUBERNETES}/pki`];
-    if (env.disk.read(`${MANIFESTS}/etcd.yaml`) === undefined) {
-      await warn('removeetcdmember.go:106', '[reset] No kubeadm config, using etcd pod spec to get data directory');
-      await task.print(
-        '[reset] No etcd config found. Assuming external etcd\n[reset] Please, manually reset etcd to prevent further issues\n',
-      );
-    } else {
-      const problem = await removeMember(task);
-      if (problem !== undefined)
-        await warn(
-          'removeetcdmember.go:84',
-          `[reset] Failed to remove etcd member: ${problem}, please manually remove this etcd member using etcdctl`,
-        );
-      directories.push(ETCD_DATA);
-    }
-    await task.print('[reset] Stopping the kubelet service\n');
-    await runLine(task, 'systemctl stop kubelet');
-    await task.print(`[reset] Unmounting mounted directories in "${KUBELET}"\n`);
-    await runLine(task, 'for pod in $(crictl pods -q); do crictl stopp $pod; crictl rmp $pod; done');
-    await task.print(
-      `[reset] Deleting contents of directories: [${directories.join(' ')}]\n[reset] Deleting files: [${FILES.join(' ')}]\n`,
-    );
-    const old = [...directories.flatMap((directory) => env.disk.list(`${directory}/`)), ...FILES];
-    for (const path of old) if (!path.startsWith(MOUNTED)) env.disk.remove(path);
-    for (const directory of directories) makeHostDirectory(env.disk, directory);
-    env.disk.fsync(() => undefined);
-    await task.print(REST);
-  },
-};
+  flags: `!config= ${PHASES.map(({ flags }) => flags).join(' ')}`,
+  phases: PHASES,
+  prepare,
+  finish: ({ task }) => task.print(REST),
+});
 
 const REST = `
 The reset process does not perform cleanup of CNI plugin configuration,
@@ -77,34 +68,94 @@ For information on how to perform this cleanup manually, please see:
 
 `;
 
-/** The machine's member leaves the cluster of etcd, so that the others still have a majority. Returns why it could not. */
-async function removeMember(task: Task): Promise<string | undefined> {
-  const { env } = task;
-  const read = (name: string): string => env.disk.read(`${ETCD_PKI_DIRECTORY}/${name}`) ?? '';
-  const credentials = { certificate: read('healthcheck-client.crt'), key: read('healthcheck-client.key') };
-  const client = createHttpClient(env, `127.0.0.1:${Ports.etcdClient}`, {
-    protocol: 'etcd',
-    authorities: read('ca.crt'),
-    credentials,
-  });
-  const call = async (path: string, request: object): Promise<string> => {
-    const { status, body } = await task.wait(client.request({ method: 'POST', path, body: JSON.stringify(request) }));
-    if (status >= 300) throw new KubeadmError(body);
-    return body;
-  };
-  try {
-    const { members } = JSON.parse(await call(EtcdPaths.memberList, {})) as MemberListResponse;
-    if (members.length === 1) {
-      await task.print('[etcd] This is the only remaining etcd member in the etcd cluster, skip removing it\n');
-      return undefined;
-    }
-    const own = members.find(({ peerUrls }) => peerUrls.includes(`https://${env.ip}:${Ports.etcdPeer}`));
-    if (own !== undefined) await call(EtcdPaths.memberRemove, { id: own.id });
-    return undefined;
-  } catch (error) {
-    if (error instanceof KubeadmError || error instanceof RpcFailure) return error.message;
-    throw error;
-  } finally {
-    client.close();
+async function prepare(call: Call): Promise<Reset> {
+  const { disk, host } = call.task.env;
+  const reset: Reset = { ...call, node: nodeOf(call) };
+  const admin = connectionIn(disk, call.task.path(call.flags.get('kubeconfig') ?? ADMIN_CONFIG));
+  if (admin.server === '') return reset;
+  const [, name = host] = /--hostname-override=([\w.-]+)/.exec(disk.read(KUBELET_FLAGS) ?? '') ?? [];
+  const error = await failureOf(() =>
+    withClient(call, admin, async (client) => {
+      const text = await wrap('failed to get config map', () => readConfiguration(call, client, 'reset'));
+      await wrap('failed to get node registration: failed to get corresponding node', () => client.get(Nodes, name));
+      reset.cluster = parseClusterConfiguration(text);
+    }),
+  );
+  if (error !== undefined)
+    await logWarning(
+      call,
+      'reset.go:141',
+      `[reset] Unable to fetch the kubeadm-config ConfigMap from cluster: ${error}`,
+    );
+  return reset;
+}
+
+async function confirm(reset: Reset): Promise<void> {
+  const { task, flags } = reset;
+  if (!flags.bool('force', false)) {
+    await logWarning(
+      reset,
+      'preflight.go:55',
+      "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.",
+    );
+    await task.print('[reset] Are you sure you want to proceed? [y/N]: ');
+    if (!/^y/i.test((await task.wait(task.stdin.readLine())) ?? ''))
+      throw new KubeadmError("won't proceed; the user didn't answer (Y|y) in order to continue");
   }
+  await task.print('[preflight] Running pre-flight checks\n');
+  await checkRoot(reset);
+}
+
+/** Without the cluster's configuration, kubeadm deletes the data but leaves the member in etcd's list. */
+async function removeEtcdMember(reset: Reset): Promise<void> {
+  const { task, cluster } = reset;
+  if (cluster?.etcd.local === undefined) {
+    await logWarning(
+      reset,
+      'removeetcdmember.go:105',
+      '[reset] No kubeadm config, using etcd pod spec to get data directory',
+    );
+    const manifest = task.env.disk.read(manifestPath('etcd')) ?? '';
+    reset.etcdData = /path: (\/\S+)\s+(?:type: \w+\s+)?name: etcd-data/.exec(manifest)?.[1] ?? ETCD_DATA;
+  } else {
+    const error = await failureOf(() => leaveEtcd({ ...reset, cluster }));
+    if (error !== undefined)
+      await logWarning(
+        reset,
+        'removeetcdmember.go:67',
+        `[reset] Failed to remove etcd member: ${error}, please manually remove this etcd member using etcdctl`,
+      );
+    reset.etcdData = cluster.etcd.local.dataDir;
+  }
+  await emptyDirectory(reset, reset.etcdData);
+  await task.print(`[reset] Deleted contents of the etcd data directory: ${reset.etcdData}\n`);
+}
+
+async function cleanUp(reset: Reset): Promise<void> {
+  const { task, flags } = reset;
+  await task.print('[reset] Stopping the kubelet service\n');
+  await runLine(task, 'systemctl stop kubelet');
+  await task.print(`[reset] Unmounting mounted directories in "${KUBELET}"\n`);
+  const error = await failureOf(() => callRuntime(reset, 'version', {}));
+  if (error === undefined)
+    await runLine(task, 'for pod in $(crictl pods -q); do crictl stopp $pod; crictl rmp $pod; done');
+  else await logWarning(reset, 'cleanupnode.go:104', `[reset] Failed to remove containers: ${error}`);
+  // A real etcd keeps writing to its deleted files, but on the simulated disk those writes create them again.
+  if (reset.etcdData !== undefined) await emptyDirectory(reset, reset.etcdData);
+  const pki = task.path(flags.get('cert-dir') || DEFAULT_CLUSTER.certificatesDir);
+  const directories = [MANIFESTS, KUBELET, pki, ...(flags.bool('cleanup-tmp-dir', false) ? [`${KUBERNETES}/tmp`] : [])];
+  await task.print(`[reset] Deleting contents of directories: [${directories.join(' ')}]\n`);
+  for (const directory of directories) await emptyDirectory(reset, directory);
+  await task.print(`[reset] Deleting files: [${FILES.join(' ')}]\n`);
+  for (const path of FILES) if (task.fs.isFile(path)) task.fs.remove(path);
+}
+
+async function emptyDirectory({ task }: Call, directory: string): Promise<void> {
+  const { disk } = task.env;
+  const refreshed = task.env.deferred<void>();
+  disk.refresh(() => refreshed.resolve());
+  await task.wait(refreshed.promise);
+  const paths = disk.list(`${directory}/`);
+  for (const path of paths) if (!path.startsWith(MOUNTED)) disk.remove(path);
+  if (paths.length > 0) makeHostDirectory(disk, directory);
 }

@@ -1,22 +1,20 @@
 // Models cmd/kubeadm/app/cmd/token.go.
 import { BOOTSTRAP_TOKEN, bootstrapTokenIn } from '../../api/bootstrap-token.ts';
-import { encodeBase64 } from '../../lib/base64.ts';
-import type { Secret } from '../../api/types.gen.ts';
 import { connectionIn } from '../../client/kube-config.ts';
 import { Secrets } from '../../client/resources.ts';
-import { utf8Bytes } from '../../lib/fnv.ts';
+import { generateToken, TOKEN_DEFAULTS, tokenSecret } from '../../kubeadm/objects.ts';
 import { formatTime } from '../../lib/time.ts';
-import type { Random } from '../../sim/env.ts';
 import { Tabwriter } from '../../cli/text/tabwriter.ts';
-import { adminConfig, asAdmin, durationOf, KubeadmError, type Call, type KubeadmCommand } from './call.ts';
+import { unless } from './api.ts';
+import { adminConfig, asAdmin, durationOf, KubeadmError, wrap, type Call, type KubeadmCommand } from './call.ts';
 import { publicKeyPin } from './discovery.ts';
 import { shortDuration } from './short-duration.ts';
 
 const ID = '[a-z0-9]{6}';
 const TOKEN = new RegExp(`^(${ID})\\.([a-z0-9]{16})$`);
 const PATTERNS = ['\\A([a-z0-9]{6})\\.([a-z0-9]{16})\\z', '\\A([a-z0-9]{6})\\z'].map((text) => JSON.stringify(text));
-const GROUP = 'system:bootstrappers:kubeadm:default-node-token';
-const USAGES = ['signing', 'authentication'];
+const GROUP = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
+const USAGES = TOKEN_DEFAULTS.usages;
 
 export const TOKEN_COMMANDS: readonly KubeadmCommand[] = [
   { name: 'token create', about: 'Create bootstrap tokens on the server', run: create },
@@ -24,21 +22,14 @@ export const TOKEN_COMMANDS: readonly KubeadmCommand[] = [
   {
     name: 'token generate',
     about: 'Generate and print a bootstrap token, but do not create it on the server',
-    run: ({ task }) => task.print(`${generate(task.env.choices.stream('token'))}\n`),
+    run: ({ task }) => task.print(`${generateToken(task.env.choices.stream('token'))}\n`),
   },
   { name: 'token list', about: 'List bootstrap tokens on the server', run: list },
 ];
 
-function generate(random: Random): string {
-  const letters = 'abcdefghijklmnopqrstuvwxyz0123456789';
-  const word = (length: number): string =>
-    Array.from({ length }, () => letters.charAt(random.below(letters.length))).join('');
-  return `${word(6)}.${word(16)}`;
-}
-
 async function create(call: Call): Promise<void> {
   const { task, flags, args } = call;
-  const [token = generate(task.env.choices.stream('token'))] = args;
+  const [token = generateToken(task.env.choices.stream('token'))] = args;
   const [, id, secret] = TOKEN.exec(token) ?? [];
   if (id === undefined || secret === undefined)
     throw new KubeadmError(`the bootstrap token ${JSON.stringify(token)} was not of the form ${PATTERNS[0] ?? ''}`);
@@ -47,31 +38,30 @@ async function create(call: Call): Promise<void> {
   const wrong = usages.find((usage) => !USAGES.includes(usage));
   if (wrong !== undefined)
     throw new KubeadmError(`invalid bootstrap token usage string: ${wrong}, valid usage options: ${USAGES.join(',')}`);
-  const description = flags.get('description') ?? '';
-  const data = {
-    'token-id': id,
-    'token-secret': secret,
-    ...(description === '' ? {} : { description }),
-    ...(ttl === 0 ? {} : { expiration: formatTime(task.env.now() + ttl) }),
-    ...Object.fromEntries(usages.map((usage) => [`usage-bootstrap-${usage}`, 'true'])),
-    'auth-extra-groups': flags.get('groups') ?? GROUP,
-  };
-  const object: Secret = {
-    apiVersion: 'v1',
-    kind: 'Secret',
-    metadata: { name: `bootstrap-token-${id}`, namespace: 'kube-system' },
-    type: BOOTSTRAP_TOKEN,
-    data: Object.fromEntries(Object.entries(data).map(([name, text]) => [name, encodeBase64(utf8Bytes(text))])),
-  };
-  await asAdmin(call, (client) => task.wait(client.create(Secrets, object)));
-  await task.print(flags.bool('print-join-command', false) ? joinCommand(call, token) : `${token}\n`);
+  const groups = flags.get('groups') === undefined ? TOKEN_DEFAULTS.groups : flags.list('groups');
+  const foreign = groups.find((group) => !GROUP.test(group));
+  if (foreign !== undefined)
+    throw new KubeadmError(`bootstrap group "${foreign}" is invalid (must match ${GROUP.source})`);
+  const expires = ttl > 0 ? task.env.now() + ttl : undefined;
+  const object = tokenSecret({ token, description: flags.get('description'), expires, usages, groups });
+  const created = await asAdmin(call, (client) =>
+    wrap(`failed to create or update bootstrap token with name bootstrap-token-${id}: unable to create Secret`, () =>
+      task.wait(unless('AlreadyExists', client.create(Secrets, object))),
+    ),
+  );
+  if (created === undefined) throw new KubeadmError(`a token with id "${id}" already exists`);
+  if (flags.bool('print-join-command', false)) return task.print(joinCommand(call, token));
+  if (flags.get('certificate-key')) throw new KubeadmError('cannot use --certificate-key without --print-join-command');
+  await task.print(`${token}\n`);
 }
 
 /** As upstream's template, it leaves a blank after each pin. */
 function joinCommand(call: Call, token: string): string {
   const { server, tls } = connectionIn(call.task.env.disk, adminConfig(call));
   const pin = publicKeyPin(tls.authorities ?? '');
-  return `kubeadm join ${server} --token ${token} --discovery-token-ca-cert-hash ${pin} \n`;
+  const key = call.flags.get('certificate-key');
+  const controlPlane = key ? `--control-plane --certificate-key ${key}` : '';
+  return `kubeadm join ${server} --token ${token} --discovery-token-ca-cert-hash ${pin} ${controlPlane}\n`;
 }
 
 async function remove(call: Call): Promise<void> {
@@ -82,7 +72,9 @@ async function remove(call: Call): Promise<void> {
     for (const word of args) {
       const [id] = new RegExp(`^${ID}$`).exec(word) ?? TOKEN.exec(word)?.slice(1) ?? [];
       if (id === undefined) throw new KubeadmError(`given token didn't match pattern ${PATTERNS.join(' or ')}`);
-      await task.wait(client.delete(Secrets, `bootstrap-token-${id}`, 'kube-system'));
+      await wrap(`failed to delete bootstrap token "${id}"`, () =>
+        task.wait(client.delete(Secrets, `bootstrap-token-${id}`, 'kube-system')),
+      );
       await task.print(`bootstrap token "${id}" deleted\n`);
     }
   });

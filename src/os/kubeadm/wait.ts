@@ -16,7 +16,11 @@ const RETRY_INTERVAL = 500 * MILLISECOND;
 const REQUEST_TIMEOUT = 10 * SECOND;
 
 /** Repeats an attempt until it succeeds, and throws its last error at the timeout. An attempt that succeeds at once leaves no note. */
-export async function waitFor<T>(task: Task, { interval = RETRY_INTERVAL, ...wait }: Wait, attempt: () => Promise<T>): Promise<T> {
+export async function waitFor<T>(
+  task: Task,
+  { interval = RETRY_INTERVAL, ...wait }: Wait,
+  attempt: () => Promise<T>,
+): Promise<T> {
   const { env } = task;
   const deadline = env.uptime() + wait.timeout;
   let isNoted = false;
@@ -42,7 +46,8 @@ export async function waitFor<T>(task: Task, { interval = RETRY_INTERVAL, ...wai
 /** Prints the outcome after `subject`, and returns the last error if the server never became healthy. */
 async function checkHealth(task: Task, subject: string, wait: Wait, url: string): Promise<string | undefined> {
   const started = task.env.uptime();
-  const say = (outcome: string) => task.print(`${subject} is ${outcome} after ${formatDuration(task.env.uptime() - started)}\n`);
+  const say = (outcome: string) =>
+    task.print(`${subject} is ${outcome} after ${formatDuration(task.env.uptime() - started)}\n`);
   const client = createHttpClient(task.env, wait.address, { protocol: 'kubelet', timeout: REQUEST_TIMEOUT });
   const path = url.slice(url.lastIndexOf('/'));
   try {
@@ -61,13 +66,7 @@ async function checkHealth(task: Task, subject: string, wait: Wait, url: string)
   }
 }
 
-export async function waitForKubelet({ task, node }: Pick<Run, 'task' | 'node'>): Promise<void> {
-  const [address, timeout] = [`127.0.0.1:${Ports.kubeletHealthz}`, node.timeouts.kubeletHealthCheck];
-  const url = `http://${address}/healthz`;
-  await task.print(`[kubelet-check] Waiting for a healthy kubelet at ${url}. This can take up to ${formatDuration(timeout)}\n`);
-  const error = await checkHealth(task, '[kubelet-check] The kubelet', { target: 'kubelet', address, timeout }, url);
-  if (error === undefined) return;
-  await task.print(`
+export const KUBELET_HELP = `
 Unfortunately, an error has occurred, likely caused by:
 \t- The kubelet is not running
 \t- The kubelet is unhealthy due to a misconfiguration of the node in some way (required cgroups disabled)
@@ -76,8 +75,20 @@ If you are on a systemd-powered system, you can try to troubleshoot the error wi
 \t- 'systemctl status kubelet'
 \t- 'journalctl -xeu kubelet'
 
-`);
-  throw new KubeadmError(`failed while waiting for the kubelet to start: The HTTP call equal to 'curl -sSL ${url}' returned error: ${error}\n`);
+`;
+
+export async function waitForKubelet({ task, node }: Pick<Run, 'task' | 'node'>): Promise<void> {
+  const [address, timeout] = [`127.0.0.1:${Ports.kubeletHealthz}`, node.timeouts.kubeletHealthCheck];
+  const url = `http://${address}/healthz`;
+  await task.print(
+    `[kubelet-check] Waiting for a healthy kubelet at ${url}. This can take up to ${formatDuration(timeout)}\n`,
+  );
+  const error = await checkHealth(task, '[kubelet-check] The kubelet', { target: 'kubelet', address, timeout }, url);
+  if (error === undefined) return;
+  await task.print(KUBELET_HELP);
+  throw new KubeadmError(
+    `failed while waiting for the kubelet to start: The HTTP call equal to 'curl -sSL ${url}' returned error: ${error}\n`,
+  );
 }
 
 export async function waitForControlPlane(run: Run): Promise<void> {
@@ -91,7 +102,9 @@ export async function waitForControlPlane(run: Run): Promise<void> {
   const failed = 'failed while waiting for the control plane to start';
   for (const path of components.map(({ target }) => manifestPath(target)))
     await wrap(`${failed}: failed to read manifest for "${path}"`, () => readFile(run, path));
-  await task.print(`[control-plane-check] Waiting for healthy control plane components. This can take up to ${formatDuration(timeout)}\n`);
+  await task.print(
+    `[control-plane-check] Waiting for healthy control plane components. This can take up to ${formatDuration(timeout)}\n`,
+  );
   const checks = components.map(async ({ target, address, path }) => {
     const url = `https://${address}/${path}`;
     await task.print(`[control-plane-check] Checking ${target} at ${url}\n`);

@@ -114,12 +114,10 @@ export const TOOLS: Usages = {
   },
   kubeadm: {
     subcommands: 'certs config help init join kubeconfig reset token upgrade version',
-    reads: `client-name description discovery-token discovery-token-ca-cert-hash
-      discovery-token-unsafe-skip-ca-verification force groups help ignore-preflight-errors image-repository kubeconfig
+    reads: `certificate-key client-name description force groups help ignore-preflight-errors image-repository kubeconfig
       kubernetes-version org output print-join-command token ttl usages validity-period yes`,
-    skips: 'cleanup-tmp-dir cri-socket v',
+    skips: 'cri-socket v',
     warns: '*',
-    refuses: 'control-plane',
     syntax: 'go',
     mistake: (option) => `error: ${cobra(option)}\nTo see the stack trace of this error execute with --v=5 or higher`,
   },
