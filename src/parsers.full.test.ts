@@ -49,6 +49,7 @@ import { parseScript } from './unix/shell/parser.ts';
 import { SqlError } from './images/data/sql/cursor.ts';
 import { execute } from './images/data/sql/engine.ts';
 import type { Store } from './images/data/sql/store.ts';
+import { parseNetConfig } from './images/kubernetes/flannel/net-config.ts';
 import { renderPhp } from './images/languages/php/php.ts';
 import { Unsupported } from './images/languages/python/lexer.ts';
 import { runPython } from './images/languages/python/python.ts';
@@ -131,6 +132,12 @@ const LANGUAGES: readonly Language[] = [
     parseScript,
     [ShellSyntaxError],
     'a· ·;·\n·|·&&·(·)·{ ·}·$(·${a:-·$((·`·"·\'·\\·<<E·>·if ·then ·fi·for ·do ·done·case ·in ·[[ ·]]·! ·f() ·a=·&',
+  ],
+  [
+    'net-conf.json',
+    (text) => parseNetConfig(`{${text}}`),
+    [],
+    '"Network":·"Backend":·{"Type":·}·,·"10.0.0.0/8"·1·null·[]',
   ],
   [
     'arithmetic',

@@ -72,6 +72,17 @@ describe('typing into a terminal', () => {
     expect(screen()).toContain('kind: Pod\n');
   });
 
+  it.each([
+    ['latest/download', 'master'],
+    ['download/v0.27.3', 'v0.27.3'],
+  ])("reads flannel's release %s from its repository", async (release, ref) => {
+    await type(`wget https://github.com/flannel-io/flannel/releases/${release}/kube-flannel.yml`);
+    const url = `https://raw.githubusercontent.com/flannel-io/flannel/${ref}/Documentation/kube-flannel.yml`;
+    expect(shown.at(-1)).toEqual({ session: 1, kind: 'download', url });
+    tell({ kind: 'answer', text: JSON.stringify({ status: 200, statusText: '200 OK', body: '' }) });
+    await type();
+  });
+
   it.each(['wget -qO- URL | tr a-z A-Z', 'curl -fsSL URL | tr a-z A-Z', 'curl -sSLo x URL; tr a-z A-Z < x'])(
     'passes the text on: %s',
     async (line) => {

@@ -17,6 +17,7 @@ export const hostPath: VolumePlugin = {
 /** Sockets and devices of every machine. The simulated disk contains only files and directories. */
 const SOCKETS =
   /^(?:\/var)?\/run\/(?:containerd\/containerd\.sock|dbus\/system_bus_socket|systemd\/private|udev\/control)$/;
+const KERNEL_DIRECTORIES = /^\/(?:sys\/fs\/(?:bpf|cgroup)|proc\/sys\/(?:kernel|net))$/;
 const CHARACTER_DEVICES = /^\/dev\/(?:null|zero|full|random|urandom|tty|kmsg|fuse|net\/tun)$/;
 
 /** Returns the reason why the path cannot be mounted. */
@@ -29,7 +30,8 @@ export function checkHostPath(disk: Disk, type: string, path: string): string | 
 function check(disk: Disk, type: string, path: string): string | undefined {
   if (type === '') return undefined;
   const isFile = disk.read(path) !== undefined;
-  const isDirectory = path === '/' || isMachineDirectory(path) || disk.list(`${path}/`).length > 0;
+  const isDirectory =
+    path === '/' || isMachineDirectory(path) || KERNEL_DIRECTORIES.test(path) || disk.list(`${path}/`).length > 0;
   switch (type) {
     case 'Directory':
       return isDirectory ? undefined : 'is not a directory';
