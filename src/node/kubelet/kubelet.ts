@@ -2,12 +2,12 @@ import type { KubeObject, Node, Pod, Service } from '../../api/types.gen.ts';
 import { qosClass } from '../../api/pods.ts';
 import { ClusterDefaults, Ports } from '../../api/ports.ts';
 import { createInformer } from '../../client/create-informer.ts';
-import type { Limits } from '../../client/contract.ts';
+import type { Limits, RestClient } from '../../client/contract.ts';
 import { createEventRecorder } from '../../client/events.ts';
 import { logError, logInfo } from '../../client/klog.ts';
 import { LOCALNET_FIREWALL } from '../../client/localnet-firewall.ts';
 import { recordedClient } from '../../client/recorded-client.ts';
-import { connectionIn, tlsIn } from '../../client/kube-config.ts';
+import { connectionIn, tlsIn, type Connection } from '../../client/kube-config.ts';
 import { createRestClient } from '../../client/rest-client.ts';
 import { ConfigMaps, Nodes, Pods, Secrets, Services, type Resource } from '../../client/resources.ts';
 import type { Client } from '../../client/client.ts';
@@ -55,10 +55,14 @@ function start(env: Env): void {
   const config = configOf(env);
   if (config === undefined) return env.exit(1);
   logInfo(env, 'server.go:525', 'Kubelet version', { kubeletVersion: ClusterDefaults.kubernetesVersion });
-  if (env.disk.read(config.bootstrapKubeconfig) === undefined) return run(env, config);
+  if (env.disk.read(config.bootstrapKubeconfig) === undefined) {
+    const connection = run(env, config, connectionIn(env.disk, config.kubeconfig));
+    if (config.kubeconfig !== '') keepCertificate(env, config, connection);
+    return;
+  }
   env.spawn(async () => {
     const { bootstrap } = await env.load(() => import('./certificates/bootstrap.ts'));
-    if (await bootstrap(env, config)) run(env, config);
+    keepCertificate(env, config, await bootstrap(env, config, (api) => run(env, config, api)));
   });
 }
 
@@ -92,13 +96,13 @@ const CHAINS: TableChanges = {
   nat: { 'KUBE-KUBELET-CANARY': { rules: [] } },
 };
 
-function run(env: Env, config: KubeletConfig): void {
+function run(env: Env, config: KubeletConfig, api: Connection): RestClient {
   env.net.restore(CHAINS);
-  const servers = [connectionIn(env.disk, config.kubeconfig).server];
+  const servers = [api.server];
   env.trace({ type: 'servers', addresses: servers });
   const connection = createRestClient(env, {
     servers,
-    authorities: tlsIn(env.disk, config.kubeconfig).authorities,
+    authorities: api.tls.authorities,
     // The certificate changes (certificates/rotation).
     get credentials() {
       return tlsIn(env.disk, config.kubeconfig).credentials;
@@ -192,7 +196,7 @@ function run(env: Env, config: KubeletConfig): void {
     const message = `System OOM encountered, victim process: ${command}, pid: ${pid}`;
     parts.recorder.event(nodeRefOf(parts), 'Warning', 'SystemOOM', message);
   });
-  if (!isStandalone) keepCertificate(env, config, connection);
+  return connection;
 }
 
 /** Passes pods from the API and from files to their workers. */
