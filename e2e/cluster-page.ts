@@ -141,9 +141,8 @@ export function smallTargets(page: Page, pixels: number): Promise<string[]> {
     const controls = [
       ...document.querySelectorAll('button, select, input, summary, tr[aria-selected], tr[aria-current]'),
     ];
-    const zoomed = '[data-target], [aria-label="unscheduled Pods"]';
     return controls
-      .filter((one) => one.checkVisibility() && one.closest(`${zoomed}, .xterm, .monaco-editor`) === null)
+      .filter((one) => one.checkVisibility() && one.closest('[data-target], .xterm, .monaco-editor') === null)
       .filter((one) => {
         const { width, height } = (one.closest('label') ?? one).getBoundingClientRect();
         return Math.min(width, height) < least - 0.5;

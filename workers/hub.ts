@@ -163,7 +163,8 @@ const hub: HubWorker = {
     };
     // A new run starts at once, because the page is busy with its first picture now.
     if (options.unobserved !== true) await observe();
-    await session.setSpeed(Infinity);
+    // Bare machines have no boot to hurry through.
+    await session.setSpeed(topology.bare && recording === undefined ? 1 : Infinity);
     if (recording === undefined) await session.resume();
     return proxy<HubRun>({
       session,

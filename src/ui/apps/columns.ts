@@ -6,6 +6,7 @@ import type { PodSpec } from '../../api/types.gen.ts';
 import { compareStrings } from '../../lib/order.ts';
 import type { Micros } from '../../sim/env.ts';
 import { NO_COLOUR } from '../../observe/model/colours.ts';
+import { isUnconfigured } from '../../observe/model/setup-files.ts';
 import type { World } from '../../observe/model/world.ts';
 import { cutOffNodes } from '../../observe/selectors/links.ts';
 import { nodeNames, type MachineInfo } from '../stores/map-layout.ts';
@@ -94,6 +95,8 @@ function stateOf(
   ];
   const mark = remarks.length === 0 ? 'ok' : unschedulable === true ? 'cord.' : 'taint';
   const machine = world.machines.get(host);
+  if (node === undefined && machine?.state === 'on' && !isCut && isUnconfigured(world, host))
+    return { look: 'plain', state: 'Not in the cluster', short: 'bare', remarks };
   if (belief || machine === undefined || (machine.state === 'on' && !isCut))
     return {
       look: ready === 'Ready' ? 'plain' : 'trouble',

@@ -4,6 +4,7 @@ import { podsOf } from '../../observe/model/pods.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
 import { reachOf } from '../../observe/diagnosis/reach.ts';
+import { partState, type PartName } from '../../observe/selectors/installed-parts.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { DNS_DEPLOYMENT } from './failed-lookups.ts';
 
@@ -17,18 +18,23 @@ export interface Part {
   readonly target: Target | undefined;
 }
 
+const NOT_INSTALLED = { text: 'not installed', bad: false, target: undefined };
+
 /** The control plane in one line. `silent`: machines that are off, paused or cut off. */
 export function controlPlaneOf(world: World, machines: readonly MachineInfo[], silent: ReadonlySet<string>): Part[] {
   const withRole = (wanted: string): string[] => machines.flatMap(({ name, role }) => (role === wanted ? name : []));
   const hosts = withRole('control-plane');
   const members = withRole('etcd').length > 0 ? withRole('etcd') : hosts;
-  const count = (name: string, program: string, all: readonly string[]): Part => {
+  const count = (name: string, program: PartName, places: readonly string[]): Part => {
+    const all = places.filter((host) => partState(world, program, host) !== 'absent');
+    if (all.length === 0) return { name, ...NOT_INSTALLED };
     const down = all.filter((host) => silent.has(host) || processOf(world, host, program)?.state !== 'running');
     const host = down[0] ?? all[0];
     const target = host === undefined ? undefined : ({ kind: 'component', host, program } as const);
     return { name, text: `${all.length - down.length} of ${all.length}`, bad: down.length > 0, target };
   };
-  const leader = (name: string, program: string): Part => {
+  const leader = (name: string, program: PartName): Part => {
+    if (count(name, program, hosts).target === undefined) return { name, ...NOT_INSTALLED };
     const host = activeHost(world, program);
     if (host === undefined) return { ...count(name, program, hosts), text: 'has no leader', bad: true };
     return { name, text: `on ${host}`, bad: false, target: { kind: 'component', host, program } };
@@ -46,6 +52,7 @@ export function controlPlaneOf(world: World, machines: readonly MachineInfo[], s
       ...etcd,
       text: `${etcd.text}${needs}, ${leads === undefined ? 'no leader' : `leader ${leads}`}`,
       bad: etcd.bad || !leads,
+      ...(etcd.target === undefined && NOT_INSTALLED),
     },
     leader('scheduler', 'kube-scheduler'),
     leader('controllers', 'kube-controller-manager'),
@@ -55,6 +62,7 @@ export function controlPlaneOf(world: World, machines: readonly MachineInfo[], s
       text: wanted === 0 ? 'has no Pods' : `${answering} of ${wanted}`,
       bad: answering === 0 || answering < wanted,
       target: { kind: 'object', key: DNS_DEPLOYMENT },
+      ...(deployment === undefined && dns.length === 0 && NOT_INSTALLED),
     },
   ];
 }

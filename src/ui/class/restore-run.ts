@@ -13,7 +13,7 @@ export async function restoreRun(page: Page, { recording: held, clock }: HeldSta
   const isSameBranch = own?.inputs.every(({ at }, index) => at >= held.until || at === held.inputs[index]?.at) === true;
   const { branch, otherBranches } = isSameBranch ? own : {};
   const recording = { ...held, ...(branch && { branch }), ...(otherBranches && { otherBranches }) };
-  if (/^#lesson(-text)?=/.test(location.hash)) {
+  if (/^#(lesson|lesson-text|build)=/.test(location.hash)) {
     const { resumeLesson } = await import('../lessons/open-lesson.ts');
     if ((await resumeLesson(page, location.hash, recording)) !== undefined) return;
   }

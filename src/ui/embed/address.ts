@@ -49,7 +49,7 @@ async function readSource(words: URLSearchParams): Promise<Pick<Embedded, 'sourc
     const summary = `This run is ${duration(recording.until)} long.`;
     return { source: { kind: 'recording', recording }, title: recording.title || 'A shared run', summary };
   }
-  if (words.has('lesson') || words.has('lesson-text')) {
+  if (words.has('lesson') || words.has('lesson-text') || words.has('build')) {
     const { title, summary } = (await import('./lesson-header.ts')).lessonHeader(words);
     return { source: { kind: 'lesson' }, title, summary };
   }

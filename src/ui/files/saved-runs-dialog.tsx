@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useAutosave } from '../session/autosave.ts';
-import { optionsOf, optionsOfRecording } from '../session/options.ts';
+import { openRecording } from '../session/open-recording.ts';
+import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import type { SavedRun } from '../session/saved-run.ts';
 import { MAX_SAVED_RUNS, retireRun, unsaved } from '../session/saved-runs.ts';
@@ -16,7 +17,7 @@ import { writeFiles } from './user-files.ts';
 /** Replays a saved run. The editor has its files at once. */
 export function continueRun(page: Page, { id, savedAt, isOwn, recording, files, drafts }: SavedRun): void {
   const earlier = { files, drafts, isOwn, saved: { id, savedAt } };
-  if (typeof recording !== 'string') return void page.open(optionsOfRecording(recording, page.hasGateway), earlier);
+  if (typeof recording !== 'string') return void openRecording(page, recording, earlier);
   const note = `The run can't be replayed, but its files were copied to this new cluster. ${recording}`;
   void page.open(optionsOf(1, {}, page.hasGateway), { ...earlier, note });
 }

@@ -21,6 +21,7 @@ export function ResetDialog(): ReactNode {
   const [workers, setWorkers] = useState(String(count('worker')));
   const [zones, setZones] = useState(String(before.zones));
   const [cloud, setCloud] = useState(before.cloud);
+  const [bare, setBare] = useState(before.bare);
   const start = (): void => {
     try {
       const apart: Record<string, string> = etcd === 'stacked' ? {} : { etcd, etcdMembers: String(before.etcdMembers) };
@@ -31,6 +32,7 @@ export function ResetDialog(): ReactNode {
           workers: Number(workers),
           zones: Number(zones),
           cloud,
+          bare,
           ...(etcd === 'stacked' ? {} : { etcd, etcdMembers: before.etcdMembers }),
         },
         page.hasGateway,
@@ -38,7 +40,7 @@ export function ResetDialog(): ReactNode {
       history.replaceState(
         null,
         '',
-        `#${new URLSearchParams({ seed, controlPlanes, workers, zones, cloud: String(cloud), ...apart }).toString()}`,
+        `#${new URLSearchParams({ seed, controlPlanes, workers, zones, cloud: String(cloud), ...apart, ...(bare && { bare: 'true' }) }).toString()}`,
       );
       closeDialog(run);
       void page.open(next);
@@ -98,6 +100,10 @@ export function ResetDialog(): ReactNode {
         <label title="Without a cloud provider, LoadBalancer Services stay pending and you can't add machines.">
           Cloud provider
           <input type="checkbox" checked={cloud} onChange={(event) => setCloud(event.target.checked)} />
+        </label>
+        <label title="The machines have containerd, a kubelet and kubeadm, and you create the cluster yourself.">
+          Bare machines, for kubeadm
+          <input type="checkbox" checked={bare} onChange={(event) => setBare(event.target.checked)} />
         </label>
         <label title="The same seed, machines and actions always produce the same run.">
           Seed

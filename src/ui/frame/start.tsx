@@ -94,7 +94,7 @@ async function openAddress(page: Page): Promise<void> {
       await (await import('../share/open-shared.ts')).openLink(page, words);
       return showInside();
     }
-    if (words.has('lesson') || words.has('lesson-text'))
+    if (words.has('lesson') || words.has('lesson-text') || words.has('build'))
       return await (await import('../lessons/open-lesson.ts')).openLessonAddress(page, location.hash);
     if (words.has('assignment') || words.has('homework'))
       return await (await import('../homework/open-assignment.ts')).openHomeworkAddress(page, words);

@@ -1,11 +1,15 @@
 import type { ReactNode } from 'react';
 import { FaultTools } from '../palette/fault-tools.tsx';
-import { Boundary } from '../widgets/boundary.tsx';
+import { useGuide } from '../stores/guide.ts';
+import { Boundary, late } from '../widgets/boundary.tsx';
 import { BeliefSwitch, ModeSwitch } from './bar/switches.tsx';
 import css from './stage.module.css';
 
-/** The picture's own toolbar: its views, and the faults. */
+const Tray = late(async () => (await import('../builder/tray.tsx')).Tray);
+
+/** The picture's own toolbar: its views, the faults, and the builder's parts. */
 export function Toolbar(): ReactNode {
+  const hasTray = useGuide((guide) => guide.tray !== undefined);
   return (
     <nav className={css.toolbar} aria-label="toolbar">
       <Boundary part="The toolbar">
@@ -15,6 +19,7 @@ export function Toolbar(): ReactNode {
           <FaultTools />
         </div>
       </Boundary>
+      <Boundary part="The tray of parts">{hasTray && <Tray />}</Boundary>
     </nav>
   );
 }

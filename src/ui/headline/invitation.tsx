@@ -5,6 +5,7 @@ import { nodeReady } from '../../observe/model/pods.ts';
 import { Icon } from '../base/icons.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { useInvites, useIsFirstScreen } from '../examples/opening.ts';
+import { BUILD } from '../examples/build-command.ts';
 import { TOUR } from '../examples/tour-command.ts';
 import { nodeMachines } from '../session/node-machines.ts';
 import { useRun, useRunState, useView } from '../session/use-run.ts';
@@ -51,6 +52,7 @@ export function Invitation(): ReactNode {
         )}
       </p>
       <CommandButton command={{ ...TOUR, label: 'Take the tour' }} />
+      <CommandButton command={BUILD} />
       {!isFirstScreen && (
         <button type="button" aria-label="Close the invitation" onClick={() => set({ example: undefined })}>
           <Icon name="close" />
@@ -66,7 +68,7 @@ export function BootProgress(): ReactNode {
   const machines = useRunState((state) => state.machines);
   const nodes = nodeMachines(machines, topology);
   const joined = nodes.filter(({ name }) => nodeReady(world, name) !== '').length;
-  if (joined === nodes.length) return null;
+  if (joined === nodes.length || topology['bare'] === true) return null;
   return (
     <span className={css.progress}>
       {joined} of {nodes.length} nodes have joined.

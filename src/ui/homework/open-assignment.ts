@@ -13,6 +13,7 @@ import { messageOf } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
 import { addWork, dated, keyOf, readHomework, useHomework, type HandIn, type Work } from './student-work.ts';
+import { progressOf } from '../../course/progress.ts';
 
 export const linkOf = (assignment: Assignment): string =>
   new URL(`#assignment=${seal(JSON.stringify(assignmentJson(assignment)))}`, location.href).href;
@@ -64,7 +65,7 @@ export async function openItem(page: Page, handIn: HandIn, index: number): Promi
   const homework: Homework = {
     student: name,
     help: work ? { hints: work.hints, shown: work.shown } : NO_HELP,
-    keep: keeper(handIn, index, hash, loaded.lesson.steps.length),
+    keep: keeper(handIn, index, hash, progressOf({ lesson: loaded.lesson, results: [] }).total),
   };
   const opening = { ...loaded, isDraft: false, seed, homework };
   // The tab's own place is newer than the stored one by up to two seconds.

@@ -11,6 +11,7 @@ import { releaseOf, releaseText } from '../../observe/selectors/helm-releases.ts
 import { faultsOnLink } from '../../observe/selectors/links.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { loadBalancersOf } from '../selectors/load-balancers.ts';
+import { isMissing } from '../selectors/missing-parts.ts';
 import { disksOn } from '../machines/map-view.ts';
 import { isSelected, membersOf } from '../../observe/selectors/members.ts';
 import { API_MARKS, REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
@@ -111,7 +112,7 @@ function componentFacts(place: Place, target: Extract<Target, { kind: 'component
   const process = processOf(world, host, program);
   if (process === undefined)
     return [
-      { name: 'process', text: 'not started yet' },
+      { name: 'process', text: isMissing(world, host, program) ? 'not installed' : 'not started yet' },
       { name: 'machine', peers: [machinePeer(host)] },
     ];
   const since = duration(world.now - process.since);

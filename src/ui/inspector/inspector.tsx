@@ -4,6 +4,7 @@ import { CloseInspector } from '../widgets/panes/close-inspector.tsx';
 import { Crown, Icon } from '../base/icons.tsx';
 import { TabList } from '../widgets/tab-list.tsx';
 import { FaultActions } from './fault-actions.tsx';
+import { PartActions } from './part-actions.tsx';
 import { purposeOf } from './purpose.ts';
 import { subjectOf, type Subject } from '../../explain/subject.ts';
 import { colourOf, NO_COLOUR, revisionOf } from '../../observe/model/colours.ts';
@@ -94,6 +95,7 @@ export function Inspector(): ReactNode {
       {purpose !== undefined && !isAsked && <p className={css.purpose}>{purpose}</p>}
       <Boundary part="The action bar" shows={selected}>
         <Actions target={subject.target} />
+        <PartActions target={subject.target} />
       </Boundary>
       {subject.target.kind === 'pod' && <Load uid={subject.target.uid} />}
       <Simulation subject={subject} />

@@ -20,9 +20,7 @@ export function GoalList({ goals }: { readonly goals: readonly ShownGoal[] }): R
       <ul>
         {goals.map(({ line, mark, words, note, isLasting }) => (
           <li key={line} data-mark={mark}>
-            <span role="img" aria-label={MARKS[mark]}>
-              {(mark === 'met' || mark === 'missed') && <Icon name={mark === 'met' ? 'check' : 'close'} />}
-            </span>
+            <GoalMark mark={mark} />
             {words !== '' && <LessonText text={words} />}
             {/* A countdown would keep a screen reader talking. */}
             <div className={css.instead} aria-live={isLasting ? 'off' : 'polite'}>
@@ -32,5 +30,13 @@ export function GoalList({ goals }: { readonly goals: readonly ShownGoal[] }): R
         ))}
       </ul>
     </section>
+  );
+}
+
+export function GoalMark({ mark }: Pick<ShownGoal, 'mark'>): ReactNode {
+  return (
+    <span role="img" aria-label={MARKS[mark]}>
+      {(mark === 'met' || mark === 'missed') && <Icon name={mark === 'met' ? 'check' : 'close'} />}
+    </span>
   );
 }

@@ -52,7 +52,7 @@ function Lesson({ player }: Props): ReactNode {
         <h2 title={title} lang={lesson.lang}>
           {title}
         </h2>
-        {step !== undefined && (
+        {step !== undefined && !(lesson.tray && lesson.steps.length === 1) && (
           <small>
             <span className="visually-hidden">Step </span>
             {step.index + 1} of {lesson.steps.length}

@@ -34,6 +34,8 @@ export interface Opening {
   readonly seed: number;
   /** The page does not name it before its end. */
   readonly isSurprise?: boolean;
+  /** The run comes from somebody else, so it is neither trusted nor counted as the learner's progress. */
+  readonly isShared?: boolean;
   readonly homework?: Homework;
   /** The address has asked for a placement. */
   readonly placement: OpenOptions['placement'] | undefined;
@@ -42,10 +44,10 @@ export interface Opening {
 /** Replays a recording, or boots the lesson's machines. The page shows the new run before the promise resolves. */
 export function openRun(
   page: Page,
-  { lesson, name, seed, placement }: Opening,
+  { lesson, name, seed, placement, isShared = false }: Opening,
   replay?: Pick<Place, 'recording' | 'drafts'> & { readonly note: string },
 ): Promise<Run | undefined> {
-  const isOwn = name !== undefined;
+  const isOwn = name !== undefined && !isShared;
   const gateway = isOwn && page.hasGateway;
   // Lessons of the first format have always had a cloud in the page, although the checker gives them none.
   const cloud = lesson.format === FIRST_FORMAT;
@@ -78,6 +80,8 @@ export function recordingUntil({ work }: Run, until: Micros, inputsEnd = until):
 export function workOf({ run, judge }: JudgedRun, start: Start): Recording | undefined {
   // At full speed, the picture's clock is seconds behind the judge. The recording's end never is.
   const { inputs = [], until = 0 } = run.work.recording() ?? {};
+  // A ladder's goals are met long after the input that they follow from.
+  if (judge.lesson.steps[judge.results.length - 1]?.goal?.isLadder) return recordingUntil(run, until);
   const times = [start.at, inputs.at(-1)?.at ?? 0, ...judge.results.map(({ doneAt = 0 }) => doneAt)];
   return recordingUntil(run, Math.min(Math.max(...times) + AFTER_LAST, until));
 }

@@ -6,11 +6,11 @@ import { messageOf } from '../session/messages.ts';
 import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
-import { fragmentOf, sourceOf, type Source } from './address.ts';
+import { BUILDER, fragmentOf, sourceOf, type Source } from './address.ts';
 import { entryNamed, presentName, SURPRISE, surpriseOf, surpriseSeed } from './catalogue.ts';
 import { readDraft } from './draft.ts';
 import type { Opening } from './lesson-run.ts';
-import { keptPlace } from './place.ts';
+import { keptPlace, NO_HELP } from './place.ts';
 import { Player } from './player.ts';
 
 const MAX_SHOWN_MISTAKES = 3;
@@ -30,6 +30,19 @@ export async function openLesson(page: Page, source: Source, seed?: number): Pro
   } catch (error) {
     showList(page, messageOf(error));
   }
+}
+
+export const openBuilder = (page: Page): Promise<void> => openLesson(page, { name: BUILDER });
+
+/** Adds the builder's tray and goals to a saved or shared run that is about to be replayed. */
+export async function resumeBuilder(page: Page, run: Run, replayed: Promise<Run | undefined>): Promise<void> {
+  const { recording, seed } = run.options;
+  const { builderStart, isOwn } = run.work;
+  const opening = await load({ name: BUILDER }, { seed });
+  if (page.state.getState().run !== run || recording === undefined || builderStart === undefined) return;
+  const start = { at: builderStart, values: {} };
+  const place = { start, recording, cursor: 0, guesses: new Map(), help: NO_HELP, drafts: [] };
+  new Player(page, { ...opening, isShared: !isOwn }, { ...place, note: CONTINUED, replayed });
 }
 
 /** Starts an exercise that the learner has not finished. */

@@ -1,4 +1,6 @@
 // A lesson pauses its run while a question is open, and skips long waits.
+import { goalsOf } from '../../course/goals.ts';
+import { MINUTE } from '../../sim/env.ts';
 import type { Session } from '../../sim/session.ts';
 import { reportUnexpected } from '../session/problems.ts';
 import type { Run } from '../session/run.ts';
@@ -106,12 +108,20 @@ function stateIs({ state }: Run, holds: (state: RunState) => boolean): Promise<v
 }
 
 /** The page's skip stops at each notice. This one goes on while `isWanted`, unless the user stops it. */
-export async function skipWait(run: Run, isWanted: () => boolean): Promise<void> {
+export async function skipWait(run: Run, isWanted: () => boolean, limit = MAX_SKIP): Promise<void> {
   const now = (): number => run.trace.getState().live.status.now;
-  const end = now() + MAX_SKIP;
+  const end = now() + limit;
   run.playhead.backToNow();
   for (let from = now(); isWanted() && from < end; from = now()) {
     if (!(await run.playhead.skip(end))) return;
     if (now() === from || nextNotice(run.trace, from, end) === undefined) return;
   }
+}
+
+/** A ladder usually waits for the learner rather than for time, so this stops when a goal changes, or else after a minute. */
+export async function skipToNextGoal({ run, judge }: JudgedRun): Promise<void> {
+  const marks = (): string => String(goalsOf(judge).map(({ mark }) => mark));
+  const before = marks();
+  const stop = run.trace.subscribe(() => marks() !== before && void run.playhead.stopSkip());
+  await skipWait(run, () => marks() === before, MINUTE).finally(stop);
 }

@@ -31,10 +31,18 @@ export interface Place {
   readonly verdicts?: readonly DrillVerdict[];
 }
 
+export interface Resume extends Place {
+  /** The message after the replay. */
+  readonly note: string;
+  /** Set if the page has opened the run already. The lesson then leaves its pace alone. */
+  readonly replayed?: Promise<unknown>;
+}
+
 /** A place belongs to one text and one seed. */
 export interface Owner {
   readonly text: string;
   readonly seed: number;
+  readonly isShared?: boolean;
 }
 
 export function placeText({ text, seed }: Owner, place: Place): string {
@@ -94,6 +102,7 @@ const isText = (value: unknown): boolean => typeof value === 'string';
 
 /** Undefined: forgets the place. Without storage, a reload starts the lesson again. */
 export function keepPlace(owner: Owner, place: Place | undefined): void {
+  if (owner.isShared === true) return;
   try {
     sessionStorage.removeItem(KEY);
     if (place !== undefined) sessionStorage.setItem(KEY, placeText(owner, place));

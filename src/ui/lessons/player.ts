@@ -1,5 +1,6 @@
 import { create, createStore } from 'zustand';
 import type { Prediction, Script } from '../../course/lesson.ts';
+import { progressOf } from '../../course/progress.ts';
 import { ScriptError } from '../../course/script.ts';
 import { needsProof } from '../../course/verdict.ts';
 import { openPanel, showLayout, useScreen } from '../widgets/panes/frame-store.ts';
@@ -8,11 +9,12 @@ import { messageOf } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
 import { useGuide } from '../stores/guide.ts';
 import { replayPool } from '../session/replay-pool.ts';
+import { BUILDER } from './address.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { Judges } from './judges.ts';
 import { disownSetUp, openRun, recordingUntil, setUp, workOf, type Opening } from './lesson-run.ts';
-import { Pace, skipWait } from './pace.ts';
-import { keepPlace, NO_HELP, type Guesses, type Help, type Place } from './place.ts';
+import { Pace, skipToNextGoal, skipWait } from './pace.ts';
+import { keepPlace, NO_HELP, type Guesses, type Help, type Resume } from './place.ts';
 import { mustHold, partsUpTo, positionOf, veilOf, type Position } from './position.ts';
 import { valueOf } from './predictions.ts';
 import { usePresentQuestion } from './present-question.ts';
@@ -82,8 +84,8 @@ export class Player {
   /** The run stands as the set-up, a script or a trial has left it, so it needs its pace in any case. */
   #needsPace = true;
 
-  /** Replaces the page's run, and the open lesson. `resume`: the place, and the message after its replay. */
-  constructor(page: Page, opening: Opening, resume?: Place & { readonly note: string }) {
+  /** Replaces the page's run, and the open lesson. */
+  constructor(page: Page, opening: Opening, resume?: Resume) {
     this.opening = opening;
     this.#page = page;
     this.#scripts = new Scripts(page, this.#pace, () => this.shown);
@@ -94,7 +96,13 @@ export class Player {
     this.state.setState({ cursor, guesses, help });
     usePlayer.setState({ player: this });
     const veil = opening.lesson.kind === 'exercise' ? 'exercise' : 'future';
-    useGuide.setState({ isOpen: true, inspects: false, veil, hasAsked: false });
+    useGuide.setState({
+      isOpen: true,
+      inspects: false,
+      veil,
+      hasAsked: false,
+      tray: opening.lesson.tray ? 'waiting' : undefined,
+    });
     showLayout('work');
     for (const panel of ['dock', 'editor', 'records', 'lesson'] as const) openPanel(panel, true);
     this.ready = this.#begin(resume).catch((error: unknown) =>
@@ -130,6 +138,9 @@ export class Player {
   }
 
   hint(): void {
+    const { index = 0, step } = this.position ?? {};
+    // Each goal of a ladder has its own hint, so the count continues after an Undo or a reload.
+    if (step?.goal?.isLadder) return this.#countHints((this.state.getState().help.hints[index] ?? 0) + 1);
     const hints = this.state.getState().hints + 1;
     this.state.setState({ hints });
     this.#countHints(hints);
@@ -144,6 +155,7 @@ export class Player {
   async skip(): Promise<void> {
     const { shown, position } = this;
     if (shown === undefined || position === undefined) return;
+    if (position.step.goal?.isLadder) return skipToNextGoal(shown);
     const speed = this.#speed;
     await skipWait(
       shown.run,
@@ -231,7 +243,7 @@ export class Player {
   restart(): void {
     const { homework } = this.opening;
     const { help } = this.state.getState();
-    new Player(this.#page, { ...this.opening, ...(homework && { homework: { ...homework, help } }) });
+    new Player(this.#page, { ...this.opening, isShared: false, ...(homework && { homework: { ...homework, help } }) });
   }
 
   /** Ends the lesson. Its cluster stays. */
@@ -240,16 +252,18 @@ export class Player {
     const isFree = !this.#arranged.isHolding && !this.#needsPace && this.state.getState().solution !== 'running';
     this.#stop();
     if (shown !== undefined && !isFree) this.#pace.set(shown, false, 1);
+    if (shown !== undefined) shown.run.work.builderStart = undefined;
     keepPlace(this.opening, undefined);
     usePlayer.setState({ player: undefined });
-    useGuide.setState({ isOpen: false, veil: undefined });
-    if (/^#(lesson|lesson-text|homework)=/.test(location.hash))
+    useGuide.setState({ isOpen: false, tray: undefined, veil: undefined });
+    if (/^#(lesson|lesson-text|homework|build)=/.test(location.hash))
       history.replaceState(null, '', `#seed=${this.opening.seed}`);
   }
 
-  async #begin(resume: (Place & { readonly note: string }) | undefined): Promise<void> {
+  async #begin(resume: Resume | undefined): Promise<void> {
     const { lesson } = this.opening;
-    const opened = openRun(this.#page, this.opening, resume);
+    const opened = resume?.replayed ?? openRun(this.#page, this.opening, resume);
+    this.#needsPace = resume?.replayed === undefined;
     const { run } = this.#page.state.getState();
     if (run === undefined) return;
     run.view
@@ -273,6 +287,8 @@ export class Player {
     this.state.setState({ phase: 'setup' });
     judges.start ??= await setUp(judged, (share) => this.state.setState({ share }));
     disownSetUp(run, judges.start.at);
+    if (this.opening.name === BUILDER) run.work.builderStart = judges.start.at;
+    if (lesson.tray && !this.#ending.signal.aborted) useGuide.setState({ tray: 'ready' });
     this.#findNeeded(judges);
     this.goTo(this.state.getState().cursor);
   }
@@ -328,8 +344,7 @@ export class Player {
     const verdicts = this.#judges?.verdicts ?? [];
     const place = recording && { start, recording, cursor, guesses, help, drafts, verdicts };
     keepPlace(this.opening, place);
-    if (place)
-      this.opening.homework?.keep(place, home.judge.results.filter(({ doneAt }) => doneAt !== undefined).length);
+    if (place) this.opening.homework?.keep(place, progressOf(home.judge).done);
   }
 
   /** `starts`: see `Scripts.play`. */
@@ -380,7 +395,7 @@ export class Player {
     this.#arranged = { ...before, key, isHolding, parts: parts.length };
     // The status reports the speed of a skip only after a moment.
     const isFast = shown.run.state.getState().skipping || shown.run.trace.getState().live.status.speed > 1;
-    const slows = before.key === '' || (isFast && isDone);
+    const slows = (before.key === '' && needsPace) || (isFast && isDone);
     if (needsPace || slows) this.#pace.set(shown, isHolding, slows ? 1 : undefined);
     this.#needsPace = false;
     for (const part of parts.slice(before.parts)) {

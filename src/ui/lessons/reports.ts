@@ -31,7 +31,7 @@ export function reportProgress(
   { index, step }: Position,
   { guesses, help }: Pick<Place, 'guesses' | 'help'>,
 ): void {
-  if (opening.isDraft) return;
+  if (opening.isDraft || opening.isShared === true) return;
   const answers = step.predictions.flatMap((prediction): SavedGuess[] => {
     const { name, question } = prediction;
     const [guess, fact] = [guesses.get(name) ?? undefined, judge.results[index]?.facts[name]];

@@ -8,6 +8,7 @@ import { useSlowNow } from '../session/use-world.ts';
 import { askForDiagnosis, useGuide } from '../stores/guide.ts';
 import { DrillNote } from './drill-note.tsx';
 import { GoalList } from './goal-list.tsx';
+import { Ladder } from './ladder.tsx';
 import css from './lesson.module.css';
 import { LessonText, Parts } from './lesson-text.tsx';
 import { Button, CommandText, Sheet } from './parts.tsx';
@@ -96,6 +97,7 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
   const isMissed = goals.some(({ mark }) => mark === 'missed');
   const isWaiting = actedAt !== undefined || step.solution.length === 0;
   const hasAsked = step.predictions.length > 0;
+  const isLadder = step.goal?.isLadder === true;
   const [isConfirming, setConfirming] = useState(false);
   const showMe = (): void => {
     const asks = !isConfirming && player.opening.homework !== undefined && help.shown.length === 0;
@@ -109,14 +111,17 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
       <>
         {hints < step.hints.length && <Button onClick={() => player.hint()}>{hints ? 'Next hint' : 'Hint'}</Button>}
         {step.solution.length > 0 && <Button onClick={() => isConfirming || showMe()}>Show me</Button>}
-        <SkipButton player={player} isMain={!isMissed && (isWaiting || goals.some(({ isLasting }) => isLasting))} />
+        <SkipButton
+          player={player}
+          isMain={!isMissed && !isLadder && (isWaiting || goals.some(({ isLasting }) => isLasting))}
+        />
       </>
     );
   return (
     <Sheet
       title={judge.fill(step.title)}
       buttons={buttons}
-      news={[hints, solution, isMissed, isWaiting, isConfirming].join()}
+      news={(isLadder ? [isConfirming] : [hints, solution, isMissed, isWaiting, isConfirming]).join()}
     >
       <Earlier judge={judge} parts={textsOf(judge.lesson.steps[index - 1])} label="Previous step" />
       {hasAsked && <Earlier judge={judge} parts={step.intro} />}
@@ -135,7 +140,7 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
         </div>
       ))}
       {solution !== 'hidden' && <Solution judge={judge} script={step.solution} />}
-      <GoalList goals={goals} />
+      {isLadder ? <Ladder goals={goals} onHint={() => player.hint()} /> : <GoalList goals={goals} />}
       <DrillNote judge={judge} />
       <Unsaved />
       {solution !== 'running' && <Status hasGoals={goals.length > 0} isWaiting={isWaiting} />}
@@ -289,6 +294,7 @@ function RevealView({ player, judge, position: { index, step } }: Props): ReactN
       ))}
       {solution === 'shown' && <Solution judge={judge} script={step.solution} />}
       <Parts judge={judge} parts={step.reveal} />
+      {step.goal?.isLadder && <FinishedLadder judge={judge} index={index} />}
       {step.otherwise !== undefined && (
         <p className={css.row}>
           <Button onClick={() => void player.tryDifferently(true)}>What if: {judge.fill(step.otherwise.label)}</Button>
@@ -297,6 +303,11 @@ function RevealView({ player, judge, position: { index, step } }: Props): ReactN
       {isHolding && <p className={css.note}>The cluster is waiting for your next prediction. Commands still work.</p>}
     </Sheet>
   );
+}
+
+/** Its goals stay live, so that the learner can see what removing a part breaks. Hints are free by now. */
+function FinishedLadder({ judge, index }: { readonly judge: Judge; readonly index: number }): ReactNode {
+  return <Ladder goals={useGoals(judge, index)} />;
 }
 
 function TrialView({ player, judge, position: { index, step } }: Props): ReactNode {

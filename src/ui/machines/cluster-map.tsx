@@ -70,7 +70,9 @@ function FittedMap({ size, isUpright, tools }: { size: Size; isUpright: boolean;
 function useLayout({ view, waiting }: Shown, width: number, height: number, isUpright: boolean): Layout {
   const machines = useRunState((state) => state.machines);
   const controls = machines.flatMap(({ name, role }) => (role === 'control-plane' && view.get(name)) || []);
-  const runsCloudController = controls.some(({ parts }) => parts['cloud-controller-manager']?.state !== 'absent');
+  const runsCloudController = controls.some(
+    ({ parts }) => !['absent', 'missing'].includes(parts['cloud-controller-manager']?.state ?? 'absent'),
+  );
   const hasCloudController = useRunState((state) => state.hasCloud) || runsCloudController;
   const hasLoadBalancer = useTrace(({ model }) => loadBalancersOf(model.world).length > 0);
   const hasPendingPods = isUpright && waiting.length > 0;

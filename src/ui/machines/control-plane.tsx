@@ -53,7 +53,7 @@ interface JobProps extends Pick<Row, 'program'>, Pick<Marks, 'selected'> {
 function Job({ program, machines, selected, quorum: { together, members, needed } }: JobProps): ReactNode {
   const lease = machines.map(({ parts }) => parts[program]?.lease).find(Boolean);
   if (lease) return <small data-lease>Lease expires in {lease.seconds} s</small>;
-  if (program === 'etcd' && together < members)
+  if (program === 'etcd' && together < members && machines.some(({ isBare }) => !isBare))
     return (
       <small data-quorum={together < needed ? 'lost' : 'weak'}>
         {together} of {members}, needs {needed}
@@ -76,9 +76,9 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
   const { name: host, zone } = view.machine;
   const { rows, rowHeight, radius } = layout.table;
   const runsEtcd = etcdHosts(layout.machines).includes(host);
-  const { trouble, node, parts } = view;
+  const { trouble, node, parts, isBare } = view;
   const hasStopped = [parts['containerd'], parts['kube-proxy']].some((part) => part?.state === 'exited');
-  const news = trouble ?? (node?.isReady === false ? 'NotReady' : hasStopped ? 'degraded' : undefined);
+  const news = trouble ?? (node?.isReady === false && !isBare ? 'NotReady' : hasStopped ? 'degraded' : undefined);
   // The table has its own rows for the other programs.
   const opensNode = /^(machine:|pod:|component:.*\/(kubelet|containerd|kube-proxy)$)/.test(marks.selected);
   return (
@@ -110,6 +110,7 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
       <span className={css.news}>
         <FaultIcons view={view} />
         {view.state === 'on' ? news : news && view.state}
+        {isBare && news === undefined && <small>Not in the cluster</small>}
       </span>
       {opensNode && parts['kubelet'] && !layout.cards.has(host) && (
         <div className={css.node} style={{ left: layout.table.x + layout.table.width - place.x }} data-node>
@@ -151,7 +152,7 @@ function Disc({ part: { state, role, lease }, radius }: { readonly part: PartVie
           role.endsWith('candidate') && '?'
         )
       ) : (
-        state !== 'absent' && <Icon name={state === 'paused' ? 'pause' : 'close'} />
+        (state === 'paused' || state === 'exited') && <Icon name={state === 'paused' ? 'pause' : 'close'} />
       )}
     </span>
   );

@@ -4,11 +4,13 @@ import { etcdLeader, leaseOf, processOf, skipsElection } from '../../observe/mod
 import { podsOn } from '../../observe/model/pods.ts';
 import { residentsOf } from '../../observe/model/residents.ts';
 import { hostOf, type World } from '../../observe/model/world.ts';
+import { addonOf } from '../../observe/selectors/installed-parts.ts';
 import { cutOffNodes } from '../../observe/selectors/links.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import type { IconName } from '../base/icons.tsx';
 import { faultKind } from '../selectors/fault-kinds.ts';
+import { isMissing } from '../selectors/missing-parts.ts';
 import { hasStatus, sameShownPods, withStatus, type ShownPod } from '../selectors/pod-status.ts';
 import { nodeNames, type MachineInfo } from '../stores/map-layout.ts';
 import { nodeViewOf, type NodeView } from './node-status.ts';
@@ -19,6 +21,10 @@ export interface MachineView {
   /** What is wrong with the machine itself, such as `Powered off for 0:12`. The API may not know it. */
   readonly trouble: string | undefined;
   readonly node: NodeView | undefined;
+  /** kubeadm hasn't set it up, or has reset it. */
+  readonly isBare?: boolean;
+  /** kube-proxy has written iptables rules, which outlast it. */
+  readonly hasRules?: boolean;
   /** By program. */
   readonly parts: Readonly<Record<string, PartView>>;
   readonly pods: readonly ShownPod[];
@@ -36,7 +42,8 @@ export interface FaultMark {
 }
 
 export interface PartView {
-  readonly state: 'running' | 'paused' | 'exited' | 'absent';
+  /** `absent`: it hasn't started yet. `missing`: it isn't installed. */
+  readonly state: 'running' | 'paused' | 'exited' | 'absent' | 'missing';
   readonly role:
     'active' | 'leader' | 'outdated leader' | 'standby' | 'follower' | 'learner' | 'pre-candidate' | 'candidate';
   /** Of an etcd member. */
@@ -67,6 +74,7 @@ export function createMapViewer(
   return (world, machines, now = world.now) => {
     const faults = marksFaults ? marksOf(world) : undefined;
     const cutOff = marksFaults && world.faults.size > 0 ? cutOffNodes(world, nodeNames(machines)) : undefined;
+    const proxy = addonOf(world, 'kube-proxy')?.state;
     const view = new Map<string, MachineView>();
     for (const machine of machines) {
       const { name } = machine;
@@ -77,7 +85,19 @@ export function createMapViewer(
       const stored = world.objects.get(PREFIX.nodes + name);
       const disks = disksOn(world, name);
       const trouble = troubleOf(world, name, cutOff?.has(name) === true, now);
-      const source = [machine, power, residentsOf(world, name).processes, pods, stored, marks, trouble, disks.join()];
+      const isBare = isMissing(world, name, 'kubelet');
+      const source = [
+        isBare,
+        proxy,
+        machine,
+        power,
+        residentsOf(world, name).processes,
+        pods,
+        stored,
+        marks,
+        trouble,
+        disks.join(),
+      ];
       const isSettled = machine.role === 'worker' && source.every((part, i) => part === sources.get(name)?.[i]);
       sources.set(name, source);
       if (old !== undefined && isSettled && !pods.some(hasStatus)) {
@@ -88,6 +108,8 @@ export function createMapViewer(
         machine,
         state: power?.state ?? 'waiting',
         trouble,
+        isBare,
+        hasRules: !isBare && processOf(world, name, 'kube-proxy') !== undefined,
         node: nodeViewOf(world, stored, pods),
         parts: partsOf(world, machine, now),
         pods: pods.filter((pod) => !pod.hasChip).map((pod) => withStatus(pod, world.pods.get(pod.key), !marksFaults)),
@@ -129,7 +151,7 @@ function partsOf(world: World, { name: host, role }: MachineInfo, now: Micros): 
   }[role as string];
   return Object.fromEntries(
     (programs ?? []).map((program): [string, PartView] => {
-      const state = processOf(world, host, program)?.state ?? 'absent';
+      const state = isMissing(world, host, program) ? 'missing' : (processOf(world, host, program)?.state ?? 'absent');
       if (program === 'etcd') return [program, { state, ...memberOf(world, host) }];
       if (!ELECTED.includes(program) || skipsElection(world, host, program))
         return [program, { state, role: 'active' }];
@@ -149,7 +171,7 @@ function memberOf(world: World, host: string): Pick<PartView, 'role' | 'term'> {
   return { role: role === 'leader' && etcdLeader(world)?.host !== host ? 'outdated leader' : role, term };
 }
 
-const STATE_WORDS = { paused: 'paused', exited: 'stopped', absent: 'not started' };
+const STATE_WORDS = { paused: 'paused', exited: 'stopped', absent: 'not started', missing: 'not installed' };
 
 /** A part's mark as text: `leader, term 2`. */
 export function partText({ state, role, term, lease }: PartView): string {

@@ -21,12 +21,12 @@ export const targetProps = (id: string, { selected, aimed }: Marks) => ({
 
 const STATES = { on: 'on', off: 'powered off', paused: 'paused', waiting: 'not yet powered on' };
 
-export function machineProps({ machine: { name, role }, state, node, pods }: MachineView, marks: Marks) {
+export function machineProps({ machine: { name, role }, state, node, pods, isBare }: MachineView, marks: Marks) {
   const words = [
     name,
     role !== name && role,
     STATES[state],
-    node?.status,
+    isBare ? 'not in the cluster' : node?.status,
     pods.length > 0 && counted(pods.length, 'Pod'),
   ];
   return {

@@ -112,7 +112,7 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
       {traffic && <CardLanes card={card} outer={cardLayoutOf(box)} {...{ size, magnified, grid, traffic }} />}
       <PodSquares grid={grid} host={host} look={look} held={traffic?.held} {...marks} />
       {part('kube-proxy', card.proxy)}
-      {card.rules && view.parts['kube-proxy']?.state !== 'absent' && (
+      {card.rules && view.hasRules && (
         <Rules box={card.rules} writer={card.proxy} deadEnds={traffic?.deadEnds.length ?? 0} />
       )}
     </div>
@@ -124,18 +124,20 @@ interface Note {
   readonly isBad?: boolean;
 }
 
-function statusOf({ trouble, node, state }: MachineView, isBelief: boolean): Note {
+function statusOf({ trouble, node, state, isBare }: MachineView, isBelief: boolean): Note {
   if (trouble !== undefined) return { text: trouble, isBad: true };
-  if (node !== undefined) return { text: isBelief ? `Node ${node.status}` : node.status, isBad: !node.isReady };
+  if (node !== undefined && (isBelief || !isBare))
+    return { text: isBelief ? `Node ${node.status}` : node.status, isBad: !node.isReady };
   return { text: isBelief ? 'no Node' : state === 'waiting' ? 'Not started' : 'Not in the cluster' };
 }
 
-function notesOf({ trouble, node, disks, outdated }: MachineView, showsCapacity: boolean): Note[] {
+function notesOf({ trouble, node, disks, outdated, isBare }: MachineView, showsCapacity: boolean): Note[] {
   const capacity = node && trouble === undefined && capacityText(node, showsCapacity);
   const told = node?.isReady ? 'The API still says Ready' : node?.status;
   return [
     ...(outdated ? [{ text: outdated, isBad: true }] : []),
     ...(trouble && told ? [{ text: told, isBad: true }] : []),
+    ...(isBare && node ? [{ text: 'Its Node is still in the API' }] : []),
     ...(node?.taints ?? []).map((taint) => ({ text: `taint ${taint}` })),
     ...(capacity ? [{ text: capacity }] : []),
     ...(disks.length > 0 ? [{ text: counted(disks.length, 'disk') }] : []),

@@ -67,6 +67,7 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
   const stopped = etcdHosts(layout.machines)
     .filter((host) => view.get(host)?.parts['etcd']?.state !== 'running')
     .join();
+  const unused = [...view].flatMap(([host, { isBare }]) => (isBare ? host : [])).join();
   const cloud = view.get('cloud');
   return (
     <div className={css.scene} style={{ width, height, scale }} data-belief={isBelief || undefined} {...useTargets()}>
@@ -106,6 +107,7 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
         cuts={cuts}
         pulled={pulled}
         stopped={stopped}
+        unused={unused}
         selected={idOf(selected)}
         aimed={idOf(aimed)}
       />
@@ -119,7 +121,7 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
         );
       })}
       {cloud && options.hasLoadBalancer && <Site view={cloud} box={entrance} role="entrance" {...marksOf('cloud')} />}
-      <WaitingPods pods={waiting} box={layout.pending} look={look} {...marksOf('')} />
+      <WaitingPods scale={scale} pods={waiting} box={layout.pending} look={look} {...marksOf('')} />
       <FollowOverlay layout={layout} />
     </div>
   );

@@ -13,20 +13,24 @@ interface Props extends Marks {
   readonly pods: readonly ShownPod[];
   readonly box: Box;
   readonly look: PodLook;
+  /** Pixels per map unit. The label stays large enough for a finger on a map that has shrunk. */
+  readonly scale: number;
 }
 
 const HEAD = 26;
 
 /** Pods without a node stand between the control plane and the workers. */
-export const WaitingPods = memo(function WaitingPods({ pods, box, look, ...marks }: Props): ReactNode {
+export const WaitingPods = memo(function WaitingPods({ pods, box, look, scale, ...marks }: Props): ReactNode {
   const run = useRun();
   const isSelected = useView(({ selected }) => selected?.kind === 'object' && selected.key === WAITING_PODS);
   if (pods.length === 0) return null;
+  const size = `calc(var(--target) / ${Math.min(1, scale)})`;
   const area = { x: 0, y: HEAD, width: box.width, height: Math.min(box.height - HEAD, pods.length * 40) };
   return (
     <section className={`nopan ${css.waiting}`} style={boxStyle(box)} aria-label="unscheduled Pods">
       <button
         type="button"
+        style={{ height: size, minWidth: size }}
         aria-pressed={isSelected}
         title="Pods that have not been scheduled to a node yet"
         onClick={() => run.view.getState().select({ kind: 'object', key: WAITING_PODS })}

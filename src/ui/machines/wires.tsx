@@ -50,19 +50,23 @@ interface Props extends Marks {
   readonly pulled: string | undefined;
   /** The machines whose etcd member has stopped, joined by commas. */
   readonly stopped: string;
+  /** The machines that aren't in the cluster, in the same form. Their links have no line until they are cut. */
+  readonly unused: string;
 }
 
 const BOTH_WAYS = 'M-4.5 6.5-1-6.5M1 6.5 4.5-6.5';
 /** An arrow that ends at a bar. */
 const ONE_WAY = 'M-8 0H-1M-4.5-3.5-1 0-4.5 3.5M3-6.5V6.5';
 
-export const Wires = memo(function Wires({ layout, cuts, pulled, stopped, ...marks }: Props): ReactNode {
+export const Wires = memo(function Wires({ layout, cuts, pulled, stopped, unused, ...marks }: Props): ReactNode {
   const { selected } = marks;
   const { wires, cutOf } = useMemo(() => {
     const links = linksOf(layout.machines);
     const byEnds = new Map(cuts.flatMap((cut) => [`${cut.a}|${cut.b}`, `${cut.b}|${cut.a}`].map((id) => [id, cut])));
     const cutOf = ({ a, b }: Link): CutLink | undefined => byEnds.get(`${a}|${b}`);
-    const usual = new Set(links.filter((link) => isUsual(layout, link)));
+    const bare = new Set(unused.split(','));
+    const isUsed = (link: Link): boolean => !(bare.has(link.a) || bare.has(link.b)) || cutOf(link) !== undefined;
+    const usual = new Set(links.filter((link) => isUsual(layout, link) && isUsed(link)));
     const marked = new Set([...usual].filter(cutOf).map(({ a }) => a));
     const isShown = (link: Link): boolean =>
       usual.has(link) ||
@@ -74,7 +78,7 @@ export const Wires = memo(function Wires({ layout, cuts, pulled, stopped, ...mar
         !marked.has(link.b) &&
         cuts.length <= layout.table.columns.length);
     return { cutOf, wires: links.filter(isShown).flatMap((link) => wireOf(layout, link) ?? []) };
-  }, [layout, cuts, selected]);
+  }, [layout, cuts, selected, unused]);
   const cutsAt = (host: string): number => cuts.filter(({ a, b }) => a === host || b === host).length;
   const isThreatened = ({ a, b }: Link): boolean => a === pulled || b === pulled;
   return (

@@ -71,7 +71,7 @@ export function startAutosave(page: Page): void {
 /** A tab offers its own last run. A new tab offers the newest one, unless it opens a link. */
 async function findOffer(): Promise<void> {
   // A lesson continues by itself.
-  if (/[#&]lesson(?:-text)?=[^&]/.test(location.hash)) return;
+  if (/[#&](?:lesson(?:-text)?=[^&]|build\b)/.test(location.hash)) return;
   const own = ownRun();
   const isLink = /[#&](?:r|run|example)=/.test(location.hash);
   const runs = await listSavedRuns();

@@ -19,6 +19,9 @@ export interface PageState {
   readonly guest?: Page | undefined;
 }
 
+/** The run starts only after this, so a listener that loads on demand still sees the whole trace. */
+type Prepare = (run: Run) => Promise<void>;
+
 /** The page: its hub, and the run that it shows. */
 export interface Page {
   readonly state: StoreApi<PageState>;
@@ -29,7 +32,7 @@ export interface Page {
   /** Its runs are not the user's, so they are not saved. */
   readonly isGuest?: boolean;
   /** Ends the shown run and opens another one. Resolves to that run when users can act on it, or to undefined if it fails. */
-  open(options: OpenOptions, earlier?: EarlierWork, launch?: Launch): Promise<Run | undefined>;
+  open(options: OpenOptions, earlier?: EarlierWork, launch?: Launch, prepare?: Prepare): Promise<Run | undefined>;
   /** Shows the reason why there is no run. */
   fail(failure: Failure): void;
   /** Takes the connection of real clients from another page. */
@@ -51,10 +54,10 @@ export function createPage(hub: Hub | undefined, offer: GatewayOffer | undefined
     hub,
     offer,
     hasGateway,
-    async open(options, earlier, launch) {
+    async open(options, earlier, launch, prepare) {
       stopping = state.getState().started?.stop() ?? stopping;
       const run = show(options, earlier);
-      await stopping;
+      await Promise.all([stopping, prepare?.(run)]);
       if (hub === undefined || state.getState().run !== run) return undefined;
       const started = startRun(run, hub, offer, launch);
       state.setState({ started });

@@ -104,6 +104,12 @@ export class Terminals {
     this.#typist?.lines(all);
   }
 
+  /** A session's latest prompt, or the echo of the line that it is running. Undefined: it hasn't been used. */
+  lastTurn(session: number): TerminalOutput | undefined {
+    const heard = this.#logs.get(session)?.heard ?? [];
+    return (heard.findLast(({ message: { kind } }) => kind === 'prompt' || kind === 'echo') ?? heard[0])?.message;
+  }
+
   /** Reads an `output` record of the terminal program: lines of JSON. */
   hear(text: string, at: Micros): void {
     for (const line of text.split('\n')) {

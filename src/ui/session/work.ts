@@ -51,6 +51,8 @@ export class Work {
   readonly marks: Mark[] = [];
   /** The inputs up to this time have set the scene, so Undo leaves them alone. */
   setUpUntil: Micros = -1;
+  /** When the builder's set-up ended. Recordings carry it, so that links and saved runs reopen with the tray and the goals. */
+  builderStart: Micros | undefined;
   readonly #story: (() => Story) | undefined;
   #replayed: Recording | undefined;
   /** The earlier files stay in view until the laptop has them. */
@@ -65,6 +67,7 @@ export class Work {
   constructor(replayed: Recording | undefined, earlier?: EarlierWork, story?: () => Story) {
     this.#story = story;
     this.#replayed = replayed;
+    this.builderStart = builderStartOf(replayed);
     this.earlier = earlier;
     this.isOwn = earlier?.isOwn ?? replayed === undefined;
     this.#isRestoring = earlier !== undefined;
@@ -139,6 +142,7 @@ export class Work {
       inputs: [...this.#inputs],
       choices: this.#allChoices(),
       ...this.#end,
+      ...(this.builderStart !== undefined && { view: { builderStart: this.builderStart } }),
       ...(this.#story && { story: this.#story() }),
     };
   }
@@ -160,6 +164,11 @@ export class Work {
   #count(): void {
     this.state.setState(({ actions }) => ({ actions: actions + 1 }));
   }
+}
+
+function builderStartOf(recording: Recording | undefined): Micros | undefined {
+  const at = recording?.view?.['builderStart'];
+  return typeof at === 'number' && at >= 0 && at <= (recording?.until ?? 0) ? at : undefined;
 }
 
 /** The dashboard reads by itself, and the browser ends workers by itself. */

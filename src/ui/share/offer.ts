@@ -19,7 +19,7 @@ export function sharedRecording({ work, trace, view, state }: Run, title: string
   // The page does not yet show the moment and the view of a recording that it replays.
   if (state.getState().replaying) return titled;
   const moment = isPast(trace.getState()) ? { moment: trace.getState().status.now } : {};
-  return { ...titled, ...moment, view: viewJson(view.getState()) };
+  return { ...titled, ...moment, view: { ...recording.view, ...viewJson(view.getState()) } };
 }
 
 export function isTooLarge({ inputs }: Recording): boolean {

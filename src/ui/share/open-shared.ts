@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import { LinkError } from '../../lib/sealed-text.ts';
 import type { Recording } from '../../sim/session.ts';
 import { messageOf, tell } from '../session/messages.ts';
-import { optionsOfRecording } from '../session/options.ts';
+import { openRecording } from '../session/open-recording.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import { playThrough, showMoment } from './moments.ts';
@@ -43,7 +43,7 @@ export async function openLink(page: Page, words: URLSearchParams): Promise<void
 
 /** A file gets the card only if it has a title or a moment. */
 export async function openShared(page: Page, recording: Recording, isLink = false): Promise<void> {
-  const opening = page.open(optionsOfRecording(recording, page.hasGateway));
+  const opening = openRecording(page, recording);
   const { run } = page.state.getState();
   if (run === undefined) return;
   const { mode } = parseView(recording.view);

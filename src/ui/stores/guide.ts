@@ -3,6 +3,8 @@ import { create } from 'zustand';
 /** The state of a lesson, as far as the rest of the page needs it. It outlasts a change of the run. */
 export interface Guide {
   readonly isOpen: boolean;
+  /** The lesson offers the builder's tray of parts, which waits for the set-up. */
+  readonly tray?: 'waiting' | 'ready' | undefined;
   /** The learner has made the selection, or has asked for its inspector. */
   readonly inspects: boolean;
   /** The lesson went on after the learner last saw it. A phone marks its tab. */

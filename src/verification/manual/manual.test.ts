@@ -133,6 +133,7 @@ function parameters(): string {
     ['`etcdMembers`', `${limits.etcdMembers.join(', ')}, for external etcd`, `${etcdMembers}`],
     ['`zones`', limits.zones.join(', '), `${zones}`],
     ['`cloud`', '`false`: Services get no load balancers', '`true`'],
+    ['`bare`', '`true`: [machines without a cluster](builder.md#start-from-nothing)', '`false`'],
     [
       '`placement`',
       '`workers`, `pool` (machines share Web Workers) or `in-thread`',
@@ -142,6 +143,7 @@ function parameters(): string {
     ['`tour`', '`architecture`: the [guided tour](cutaways.md#use-it-in-class)', ''],
     ['`inside`', 'the name of a [cutaway](cutaways.md)', ''],
     ['`lesson`', 'the name of a [lesson](course.md#the-course); combines only with `seed` and `placement`', ''],
+    ['`build`', 'empty: opens [the builder](builder.md)', ''],
     ['`lesson-text`', 'the text of a [shared lesson](write-a-lesson.md)', ''],
     ['`assignment`, `homework`', "an [assignment](homework.md), or a student's work saved in this browser", ''],
     ['`drill`', 'opens a [drill](drills.md#in-the-page): empty, `shop`, or shared manifests', ''],

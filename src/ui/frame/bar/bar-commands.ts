@@ -1,5 +1,6 @@
 import { chooseTheme, useTheme } from '../../base/theme.ts';
 import { opens, type Command } from '../../commands/registry.ts';
+import { BUILD } from '../../examples/build-command.ts';
 import { TOUR } from '../../examples/tour-command.ts';
 import { JOURNEYS, startFollowing } from '../../follow/open.ts';
 import { useGuide } from '../../stores/guide.ts';
@@ -33,6 +34,7 @@ export const MENU_COMMANDS: readonly (readonly Command[])[] = [
   [
     opens('Search the commands', 'commands', 'Control+K'),
     TOUR,
+    BUILD,
     {
       name: JOURNEYS.request,
       applies: () => useGuide.getState().veil === undefined,

@@ -122,10 +122,11 @@ export function useFrame(): Frame {
     isWork && view.edited ? 'editor' : !isWork || view.isSplit ? 'records' : undefined,
   );
   const needsHeight = useView((view) => view.left.kind === 'editor' || view.right === 'dashboard');
-  const hasCutaway = useView((view) => view.inside !== undefined);
+  const hasTray = useGuide((guide) => guide.tray !== undefined);
+  const hasTallPicture = useView((view) => view.inside !== undefined) || hasTray;
   const charts = useView((view) => view.charts);
   return useMemo(() => {
-    const scene = { isWork, hasLesson, hasInspector, side, needsHeight, hasCutaway, charts };
+    const scene = { isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, charts };
     return isPhone ? phoneFrameOf(size, choice, scene, tab) : frameOf(size, choice, scene);
-  }, [size, choice, isPhone, tab, isWork, hasLesson, hasInspector, side, needsHeight, hasCutaway, charts]);
+  }, [size, choice, isPhone, tab, isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, charts]);
 }

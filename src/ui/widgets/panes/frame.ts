@@ -38,8 +38,8 @@ export interface Scene {
   readonly side: 'records' | 'editor' | undefined;
   /** The editor or the dashboard is in front. */
   readonly needsHeight: boolean;
-  /** In Work, a cutaway takes height from the terminal, but not from an open file. */
-  readonly hasCutaway?: boolean;
+  /** In Work, a cutaway or the builder takes height from the terminal, but not from an open file. */
+  readonly hasTallPicture?: boolean;
   /** The choice of the open charts. */
   readonly charts?: string | undefined;
 }
@@ -91,7 +91,9 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
   const dockWidth = isWork ? rest - inspector.taken : rest;
   // The picture keeps the larger part of any further height.
   const workHeight =
-    scene.hasCutaway && side !== 'editor' ? height * 0.28 : Math.max(Math.min(WORK_DOCK, height / 2), height * 0.44);
+    scene.hasTallPicture && side !== 'editor'
+      ? height * 0.28
+      : Math.max(Math.min(WORK_DOCK, height / 2), height * 0.44);
   const dockHeight = isWork ? workHeight : Math.max(height / (needsHeight ? 3 : 5), 9 + (height - 45) * 0.4);
   const charts = Math.min(heightOfCharts(scene, isWork ? 'work' : 'explore'), height * 0.36);
   // Open charts show in every layout. In Work, the terminal gives most of their room.

@@ -1,0 +1,95 @@
+import { useState, type ComponentProps, type PointerEvent, type ReactNode } from 'react';
+import { createPortal } from 'react-dom';
+import { PARTS, type Part } from '../../builder/parts.ts';
+import { Icon } from '../base/icons.tsx';
+import { trackDrag } from '../palette/pointer-drag.ts';
+import { tell } from '../session/messages.ts';
+import { useRun, useTrace } from '../session/use-run.ts';
+import { useGuide } from '../stores/guide.ts';
+import { dropPart, dropsOf, noPlaceText, placesText, targetsOf, useDrops } from './drop.ts';
+import { hostAt, useSlots, type Held } from './slots.ts';
+import css from './tray.module.css';
+
+/** The builder's parts. Users drag one onto the map, or press it and then its place. */
+export function Tray(): ReactNode {
+  const run = useRun();
+  const [held, setHeld] = useState<Held>();
+  const pickUp = (next: Held): void => {
+    run.view.getState().set({ mode: 'machines', belief: false, armed: undefined, drag: undefined });
+    setHeld(next);
+  };
+  const putDown = (): void => {
+    // The keyboard continues in the tray.
+    if (document.activeElement?.closest('main'))
+      document.querySelector<HTMLElement>(`[data-part="${held?.part.name}"]`)?.focus();
+    setHeld(undefined);
+  };
+  useSlots(run, held, (host) => held && dropPart(run, held.part, host) && putDown(), putDown);
+  const press = (part: Part): void => {
+    const targets = targetsOf(run, part);
+    setHeld(undefined);
+    if (held?.part === part) return;
+    if (targets.length === 0) return tell(run, noPlaceText(run, part));
+    pickUp({ part });
+    tell(run, `${part.label}: choose ${placesText(targets)}.`);
+  };
+  const drag = (part: Part, start: PointerEvent): void => {
+    let pointer = { x: 0, y: 0 };
+    if (start.button !== 0) return;
+    trackDrag(start, {
+      move({ clientX: x, clientY: y }) {
+        pointer = { x, y };
+        pickUp({ part, pointer });
+      },
+      end(isDropped) {
+        setHeld(undefined);
+        const below = document.elementsFromPoint(pointer.x, pointer.y);
+        if (isDropped && below[0]?.closest('main')) dropPart(run, part, below.map(hostAt).find(Boolean));
+        else if (isDropped) tell(run, 'Nothing was added. Drop the part on the map.');
+      },
+    });
+  };
+  return (
+    <div className={css.tray} role="group" aria-label="parts to add">
+      <small>Drag a part</small>
+      {PARTS.map((part) => (
+        <PartButton
+          key={part.name}
+          of={part}
+          aria-pressed={held?.part === part}
+          onClick={() => press(part)}
+          onPointerDown={(event) => drag(part, event)}
+        />
+      ))}
+      {held?.pointer &&
+        createPortal(
+          <div className={css.lifted} style={{ left: held.pointer.x, top: held.pointer.y }}>
+            {held.part.label}
+          </div>,
+          document.body,
+        )}
+    </div>
+  );
+}
+
+function PartButton({ of: part, ...props }: { readonly of: Part } & ComponentProps<'button'>): ReactNode {
+  const run = useRun();
+  const isReady = useGuide((guide) => guide.tray === 'ready');
+  const isRunning = useDrops(() => dropsOf(run, part).length > 0);
+  const isOpen = useTrace(() => targetsOf(run, part).length > 0);
+  const state = isRunning ? 'installing' : isOpen ? 'available' : 'installed';
+  return (
+    <button
+      type="button"
+      className={css.part}
+      aria-label={`${part.label}, ${state}`}
+      data-part={part.name}
+      data-state={state}
+      disabled={!isReady}
+      {...props}
+    >
+      {state !== 'available' && <Icon name={isRunning ? 'more' : 'check'} />}
+      <span>{part.label}</span>
+    </button>
+  );
+}
