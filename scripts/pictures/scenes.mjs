@@ -219,11 +219,29 @@ async function helm(studio) {
   await studio.picture('helm');
 }
 
+async function builder(studio) {
+  const { page } = studio;
+  const slot = (part) => page.locator(`[data-target="component:cp-1/${part}"]`);
+  await studio.open('build=');
+  for (const part of ['etcd', 'kube-apiserver', 'kube-controller-manager']) {
+    await page.locator(`[data-part="${part}"]`).dragTo(slot(part));
+    await page.locator(`[data-part="${part}"][data-state="installed"]`).waitFor();
+  }
+  await studio.pass(30);
+  await studio.type('kubectl apply -f shop.yaml');
+  await studio.pass(20);
+  await page.locator('[data-part="kube-scheduler"]').hover();
+  await page.mouse.down();
+  await slot('kube-scheduler').hover();
+  await studio.picture('builder');
+}
+
 export const SCENES = {
   ...Object.fromEntries(
     Object.entries({ outage, causes, rush, quorum, tools, lesson, phone, operator, canary, drill, inside, helm }).map(
       ([name, play]) => [name, { play }],
     ),
   ),
+  builder: { play: builder },
   poll: { play: poll, flags: '--class --class-address 127.0.0.1 --class-port 0' },
 };

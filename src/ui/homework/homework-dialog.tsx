@@ -124,7 +124,8 @@ function Offer({ assignment }: { readonly assignment: Assignment }): ReactNode {
 
 function stateOf(work: Work | null | undefined): string {
   if (!work) return '';
-  if (!isSolved(work)) return `${work.place?.stepsDone ?? 0} of ${counted(work.place?.steps ?? 0, 'step')}`;
+  if (!isSolved(work))
+    return `${work.place?.stepsDone ?? 0} of ${counted(work.place?.steps ?? 0, work.place?.unit === 'goal' ? 'goal' : 'step')}`;
   if (work.shown.length > 0) return 'Shown';
   return Object.keys(work.hints).length > 0 ? 'Solved with hints' : 'Solved alone';
 }

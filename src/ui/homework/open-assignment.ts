@@ -13,7 +13,7 @@ import { messageOf } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
 import { addWork, dated, keyOf, readHomework, useHomework, type HandIn, type Work } from './student-work.ts';
-import { progressOf } from '../../course/progress.ts';
+import { progressOf, type Progress } from '../../course/progress.ts';
 
 export const linkOf = (assignment: Assignment): string =>
   new URL(`#assignment=${seal(JSON.stringify(assignmentJson(assignment)))}`, location.href).href;
@@ -65,7 +65,7 @@ export async function openItem(page: Page, handIn: HandIn, index: number): Promi
   const homework: Homework = {
     student: name,
     help: work ? { hints: work.hints, shown: work.shown } : NO_HELP,
-    keep: keeper(handIn, index, hash, progressOf({ lesson: loaded.lesson, results: [] }).total),
+    keep: keeper(handIn, index, hash, progressOf({ lesson: loaded.lesson, results: [] })),
   };
   const opening = { ...loaded, isDraft: false, seed, homework };
   // The tab's own place is newer than the stored one by up to two seconds.
@@ -82,10 +82,10 @@ const placeIn = ({ place, recording, guesses, hints, shown }: Work): Place | und
   place && readPlace({ ...place, recording, guesses, help: { hints, shown } });
 
 /** It writes only after a change. */
-function keeper(handIn: HandIn, index: number, hash: string, steps: number): Homework['keep'] {
+function keeper(handIn: HandIn, index: number, hash: string, { total: steps, unit }: Progress): Homework['keep'] {
   let last = '';
   return ({ recording, guesses, help, ...place }, stepsDone) => {
-    const work = { lessonHash: hash, guesses: [...guesses], ...help, place: { ...place, steps, stepsDone } };
+    const work = { lessonHash: hash, guesses: [...guesses], ...help, place: { ...place, steps, stepsDone, unit } };
     const state = JSON.stringify([work, recording.epoch, recording.until, recording.inputs.length]);
     if (state === last) return;
     last = state;

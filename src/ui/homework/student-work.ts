@@ -11,7 +11,7 @@ const STORE = 'hand-ins';
 
 export interface Work extends file.Work {
   /** For `readPlace`, and for the student's list. The grader reads only these two counts. */
-  readonly place?: { readonly steps: number; readonly stepsDone: number };
+  readonly place?: { readonly steps: number; readonly stepsDone: number; readonly unit?: unknown };
 }
 
 export interface HandIn extends file.HandIn {

@@ -2,7 +2,7 @@
 import type { Start } from '../../course/judge.ts';
 import { FIRST_FORMAT, type Lesson } from '../../course/lesson.ts';
 import { prepare } from '../../course/script.ts';
-import { MILLISECOND, SECOND, type Micros } from '../../sim/env.ts';
+import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import type { Recording } from '../../sim/session.ts';
 import { planOf } from '../session/branches/plan.ts';
 import type { OpenOptions } from '../session/hub.ts';
@@ -13,6 +13,8 @@ import type { JudgedRun } from './judged-run.ts';
 import type { Help, Place } from './place.ts';
 
 const AFTER_LAST = 5 * SECOND;
+/** After a back-off or an eviction, a ladder's goal is met minutes after the input that it follows from. */
+const AFTER_LAST_ON_LADDER = 7 * MINUTE;
 
 /** The homework to which a lesson belongs. */
 export interface Homework {
@@ -80,10 +82,9 @@ export function recordingUntil({ work }: Run, until: Micros, inputsEnd = until):
 export function workOf({ run, judge }: JudgedRun, start: Start): Recording | undefined {
   // At full speed, the picture's clock is seconds behind the judge. The recording's end never is.
   const { inputs = [], until = 0 } = run.work.recording() ?? {};
-  // A ladder's goals are met long after the input that they follow from.
-  if (judge.lesson.steps[judge.results.length - 1]?.goal?.isLadder) return recordingUntil(run, until);
+  const isOnLadder = judge.lesson.steps.some(({ goal }, i) => goal?.isLadder && judge.results[i]?.doneAt === undefined);
   const times = [start.at, inputs.at(-1)?.at ?? 0, ...judge.results.map(({ doneAt = 0 }) => doneAt)];
-  return recordingUntil(run, Math.min(Math.max(...times) + AFTER_LAST, until));
+  return recordingUntil(run, Math.min(Math.max(...times) + (isOnLadder ? AFTER_LAST_ON_LADDER : AFTER_LAST), until));
 }
 
 /** Runs the lesson's set-up at full speed. `onProgress` gets the finished share. */
