@@ -1,4 +1,4 @@
-import { machinesOf } from '../../cluster/machines.ts';
+import { machineList } from '../../cluster/machine-list.ts';
 import type { Topology } from '../../cluster/topology.ts';
 import type { PlacementName } from '../../sim/session.ts';
 
@@ -14,5 +14,5 @@ export function placementFor(topology: Topology, usesWorkers: boolean): Placemen
 export function isLarge(topology: Topology): boolean {
   const { controlPlanes, etcd, etcdMembers } = topology;
   const programs = controlPlanes * 3 + (etcd === 'external' ? etcdMembers : controlPlanes);
-  return machinesOf(topology).hosts.length + programs > MOST_WORKERS;
+  return machineList(topology).length + programs > MOST_WORKERS;
 }

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand';
-import { machinesOf } from '../../cluster/machines.ts';
+import { machineList } from '../../cluster/machine-list.ts';
 import type { ReplayMatch } from '../../observe/story/compare.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { Micros } from '../../sim/env.ts';
@@ -54,7 +54,7 @@ export interface RunStores {
 
 export function createRunState({ topology, recording }: OpenOptions): StoreApi<RunState> {
   const parsed = parseTopology(recording?.topology ?? topology);
-  const { hosts } = machinesOf(parsed);
+  const hosts = machineList(parsed);
   const machines = hosts.map(({ name, ip, role, zone }) => ({ name, ip, role, zone }));
   return createStore<RunState>()(() => ({
     machines,
