@@ -133,6 +133,7 @@ const MOVED: readonly (readonly [RegExp, string])[] = [
   [/^registry\.k8s\.io\/pause-amd64$/, 'registry.k8s.io/pause'],
   [/^mirror\.gcr\.io\//, 'docker.io/'],
   [/^(?:public\.ecr\.aws|mcr\.microsoft\.com\/mirror)\/docker\/library\//, 'docker.io/library/'],
+  [/^registry\.(?:cn-[a-z]+\.)?aliyuncs\.com\/google_containers\/coredns$/, 'registry.k8s.io/coredns/coredns'],
   [/^registry\.(?:cn-[a-z]+\.)?aliyuncs\.com\/google_containers\//, 'registry.k8s.io/'],
   [/^(?:public\.ecr\.aws\/bitnami|quay\.io\/bitnami|docker\.io\/bitnamilegacy)\//, 'docker.io/bitnami/'],
   [/^docker\.io\/bitnami\/(?:minideb|os-shell|bitnami-shell)$/, 'docker.io/library/debian'],

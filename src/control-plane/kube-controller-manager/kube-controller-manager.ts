@@ -44,10 +44,9 @@ export const SETTINGS: Settings = {
     node-eviction-rate:float node-monitor-grace-period:duration node-monitor-period:period
     node-startup-grace-period:duration root-ca-file:file secondary-node-eviction-rate:float
     service-account-private-key-file:file terminated-pod-gc-threshold:int unhealthy-zone-threshold:float
-    use-service-account-credentials:bool
+    service-cluster-ip-range:cidr use-service-account-credentials:bool
 
-    cloud-provider=external| cluster-name=${ClusterDefaults.clusterName} enable-garbage-collector:bool=true
-    service-cluster-ip-range=${ClusterDefaults.serviceCidr}`,
+    cloud-provider=external| cluster-name=${ClusterDefaults.clusterName} enable-garbage-collector:bool=true`,
 };
 
 /** Arguments: `{ "argv": ["--flag=value", …] }` with upstream's flags and defaults. `--master` can list several servers. */

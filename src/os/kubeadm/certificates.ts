@@ -3,6 +3,8 @@ import { parseCertificate } from '../../lib/x509/issued-certificate.ts';
 import { signerOf } from '../../lib/x509/issue.ts';
 import { hostNames } from '../../lib/x509/name.ts';
 import { connectionIn, kubeConfigText } from '../../client/kube-config.ts';
+import { CA, CERTIFICATES as PKI_CERTIFICATES, type CertificateSpec } from '../../kubeadm/certificates.ts';
+import { sortBy } from '../../lib/order.ts';
 import { formatTime } from '../../lib/time.ts';
 import type { Credentials, Micros } from '../../sim/env.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
@@ -16,46 +18,33 @@ interface Certificate {
   readonly name: string;
   /** A kubeconfig file, or a certificate with its key beside it. */
   readonly file: string;
-  readonly authority: Authority;
+  readonly authority: CertificateSpec;
   /** In the messages of `renew`. */
   readonly title: string;
 }
 
-type Authority = 'ca' | 'etcd-ca' | 'front-proxy-ca';
-
-const AUTHORITIES: Readonly<Record<Authority, string>> = {
-  ca: 'pki/ca',
-  'etcd-ca': 'pki/etcd/ca',
-  'front-proxy-ca': 'pki/front-proxy-ca',
-};
-
 const embedded = (name: string, holder: string): Certificate => ({
   name,
   file: name,
-  authority: 'ca',
+  authority: CA,
   title: `certificate embedded in the kubeconfig file for the ${holder}`,
 });
-const own = (name: string, file: string, authority: Authority, title: string): Certificate => ({
-  name,
-  file: `pki/${file}.crt`,
-  authority,
-  title: `certificate ${title}`,
-});
+
+const SPECS = sortBy(PKI_CERTIFICATES, ({ name }) => name);
 
 /** In the order of kubeadm's table. */
-const CERTIFICATES: readonly Certificate[] = [
-  embedded('admin.conf', 'admin to use and for kubeadm itself'),
-  own('apiserver', 'apiserver', 'ca', 'for serving the Kubernetes API'),
-  own('apiserver-etcd-client', 'apiserver-etcd-client', 'etcd-ca', 'the apiserver uses to access etcd'),
-  own('apiserver-kubelet-client', 'apiserver-kubelet-client', 'ca', 'for the API server to connect to kubelet'),
-  embedded('controller-manager.conf', 'controller manager to use'),
-  own('etcd-healthcheck-client', 'etcd/healthcheck-client', 'etcd-ca', 'for liveness probes to healthcheck etcd'),
-  own('etcd-peer', 'etcd/peer', 'etcd-ca', 'for etcd nodes to communicate with each other'),
-  own('etcd-server', 'etcd/server', 'etcd-ca', 'for serving etcd'),
-  own('front-proxy-client', 'front-proxy-client', 'front-proxy-ca', 'for the front proxy client'),
-  embedded('scheduler.conf', 'scheduler manager to use'),
-  embedded('super-admin.conf', 'super-admin'),
-];
+const CERTIFICATES: readonly Certificate[] = sortBy(
+  [
+    ...SPECS.flatMap(({ name, file, authority, title }) =>
+      authority ? [{ name, file: `pki/${file}.crt`, authority, title }] : [],
+    ),
+    embedded('admin.conf', 'admin to use and for kubeadm itself'),
+    embedded('controller-manager.conf', 'controller manager to use'),
+    embedded('scheduler.conf', 'scheduler manager to use'),
+    embedded('super-admin.conf', 'super-admin'),
+  ],
+  ({ name }) => name,
+);
 
 export const CERTIFICATE_COMMANDS: readonly KubeadmCommand[] = [
   {
@@ -120,9 +109,9 @@ async function renew(task: Task, { file, authority, title }: Certificate): Promi
   const { env } = task;
   const old = read(task, file);
   if (old === undefined) return task.print(`MISSING! ${title}\n`);
-  const path = `${KUBERNETES}/${AUTHORITIES[authority]}`;
+  const path = `${KUBERNETES}/pki/${authority.file}`;
   const signer = signerOf(env.disk.read(`${path}.crt`), env.disk.read(`${path}.key`));
-  if (signer === undefined) return task.print(`Detected external ${authority}, ${title} can't be renewed\n`);
+  if (signer === undefined) return task.print(`Detected external ${authority.name}, ${title} can't be renewed\n`);
   const { rawSubject, purposes, alternativeNames } = parseCertificate(old.certificate);
   const { dnsNames, ipAddresses } = alternativeNames;
   const credentials = issue(task, signer, {
@@ -161,8 +150,10 @@ function expirations(task: Task): string {
     return [name, dateText(notAfter), shortDuration(notAfter - task.env.now()), ...more, 'no'];
   };
   const ends = ['EXPIRES', 'RESIDUAL TIME'];
-  const certificates = CERTIFICATES.map(({ name, file, authority }) => row(name, file, [authority]));
-  const authorities = Object.entries(AUTHORITIES).map(([name, file]) => row(name, `${file}.crt`, []));
+  const certificates = CERTIFICATES.map(({ name, file, authority }) => row(name, file, [authority.name]));
+  const authorities = SPECS.filter(({ authority }) => !authority).map(({ name, file }) =>
+    row(name, `pki/${file}.crt`, []),
+  );
   return [
     table([['CERTIFICATE', ...ends, 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED'], ...certificates]),
     table([['CERTIFICATE AUTHORITY', ...ends, 'EXTERNALLY MANAGED'], ...authorities]),

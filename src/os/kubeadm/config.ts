@@ -2,6 +2,7 @@
 import { DEFAULT_CLUSTER, imagesOf } from '../../kubeadm/configuration.ts';
 import { kubeProxyConfiguration } from '../../kubeadm/kube-proxy.ts';
 import { clusterConfigurationText } from '../../kubeadm/objects.ts';
+import { warnOfMissing } from '../../unix/commands/refuse.ts';
 import { KubeadmError, wrap, type Call, type KubeadmCommand } from './call.ts';
 import { nodeOf, readConfigFile } from './config-file.ts';
 import { initRunOf, type InitRun } from './init-run.ts';
@@ -16,17 +17,21 @@ export const CONFIG_COMMANDS: readonly KubeadmCommand[] = [
     name: 'config images list',
     about:
       'Print a list of images kubeadm will use. The configuration file is used in case any images or image repositories are customized',
-    flags: `${IMAGE_FLAGS} !o,output=`,
-    run: async (call) => call.task.print(`${Object.values(imagesOf((await load(call)).cluster)).join('\n')}\n`),
+    flags: `${IMAGE_FLAGS} o,output=`,
+    async run(call) {
+      const format = call.flags.get('output') ?? 'text';
+      if (format !== 'text') await warnOfMissing(call.task, `the output format ${format}`);
+      await call.task.print(`${Object.values(imagesOf((await load(call)).cluster)).join('\n')}\n`);
+    },
   },
   {
     name: 'config images pull',
     about: 'Pull images used by kubeadm',
-flags: `${IMAGE_FLAGS} cri-socket=`,
+    flags: `${IMAGE_FLAGS} cri-socket=`,
     async run(call) {
-const run = await load(call);
-for (const image of Object.values(imagesOf(run.cluster))) {
-await wrap(`failed to pull image "${image}"`, () => pullImage(run, image));
+      const run = await load(call);
+      for (const image of Object.values(imagesOf(run.cluster))) {
+        await wrap(`failed to pull image "${image}"`, () => pullImage(run, image));
         await call.task.print(`[config/images] Pulled ${image}\n`);
       }
     },
@@ -40,7 +45,9 @@ await wrap(`failed to pull image "${image}"`, () => pullImage(run, image));
       const components = call.flags.list('component-configs').map((kind) => {
         if (kind === 'KubeletConfiguration') return kubeletConfig;
         if (kind === 'KubeProxyConfiguration') return kubeProxyConfiguration(cluster, {});
-        throw new KubeadmError(`--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration], not ${kind}`);
+        throw new KubeadmError(
+          `--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration], not ${kind}`,
+        );
       });
       await call.task.print([initDefaults(), ...components].join('---\n'));
     },

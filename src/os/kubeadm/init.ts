@@ -5,7 +5,7 @@ import { createOrUpdate, withAdminClient } from './api.ts';
 import { KubeadmError, notSimulated, wrap } from './call.ts';
 import { readConfigFile } from './config-file.ts';
 import { initRunOf, type InitRun } from './init-run.ts';
-import { workflow, type Phase } from './phases.ts';
+import { isSkipped, workflow, type Phase } from './phases.ts';
 import { addon } from './phases/addon.ts';
 import { bootstrapToken, showJoinCommand } from './phases/bootstrap-token.ts';
 import { certs } from './phases/certs.ts';
@@ -67,7 +67,10 @@ const uploadConfig: Phase<InitRun> = {
         await run.task.print(
           '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace\n',
         );
-        await createOrUpdate(run, client, kubeadmConfigObjects(run.cluster));
+        // An upgrade must not install the add-ons that the user has skipped.
+        const dns = { ...run.cluster.dns, ...(isSkipped(run, 'addon/coredns') && { disabled: true }) };
+        const proxy = isSkipped(run, 'addon/kube-proxy') ? { disabled: true } : run.cluster.proxy;
+        await createOrUpdate(run, client, kubeadmConfigObjects({ ...run.cluster, dns, proxy }));
       }),
     },
     {

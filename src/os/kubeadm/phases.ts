@@ -30,7 +30,12 @@ type Step<R> = readonly [path: string, phase: Phase<R>];
 /** The command itself, and one for each of its phases. */
 export function workflow<R extends PhaseRun>(flow: Workflow<R>): readonly KubeadmCommand[] {
   const all = flow.phases.flatMap(stepsOf);
-  const part = (name: string, about: string, sources: readonly Phase<R>[], steps: readonly Step<R>[]): KubeadmCommand => ({
+  const part = (
+    name: string,
+    about: string,
+    sources: readonly Phase<R>[],
+    steps: readonly Step<R>[],
+  ): KubeadmCommand => ({
     name: `${flow.name} phase ${name}`,
     about,
     flags: sources.map(({ flags = '' }) => flags).join(' '),
@@ -48,14 +53,20 @@ export function workflow<R extends PhaseRun>(flow: Workflow<R>): readonly Kubead
         await flow.finish?.(run);
       },
     },
-    { name: `${flow.name} phase`, about: `Use this command to invoke single phase of the "${flow.name}" workflow`, flags: '' },
+    {
+      name: `${flow.name} phase`,
+      about: `Use this command to invoke single phase of the "${flow.name}" workflow`,
+      flags: '',
+    },
     ...flow.phases.flatMap((phase) => {
       const { name, about, phases, withoutAll } = phase;
       if (phases === undefined) return [part(name, about, [phase], stepsOf(phase))];
       return [
         { name: `${flow.name} phase ${name}`, about, flags: '' },
         ...(withoutAll ? [] : [part(`${name} all`, about, [phase, ...phases], stepsOf(phase))]),
-        ...phases.map((child) => part(`${name} ${child.name}`, child.about, [phase, child], [[`${name}/${child.name}`, child]])),
+        ...phases.map((child) =>
+          part(`${name} ${child.name}`, child.about, [phase, child], [[`${name}/${child.name}`, child]]),
+        ),
       ];
     }),
   ];
@@ -68,14 +79,21 @@ function stepsOf<R>(phase: Phase<R>): readonly Step<R>[] {
 function phaseTable<R>(steps: readonly Step<R>[]): string {
   const label = (path: string): string => path.replace(/^.*\//, '/');
   const width = Math.max(...steps.map(([path]) => label(path).length)) + 2;
-  return steps.map(([path, { about }]) => `${path.includes('/') ? '  ' : ''}${label(path).padEnd(width)}${about}\n`).join('');
+  return steps
+    .map(([path, { about }]) => `${path.includes('/') ? '  ' : ''}${label(path).padEnd(width)}${about}\n`)
+    .join('');
 }
 
-function withoutSkipped<R>({ flags, skipPhases = [] }: PhaseRun, steps: readonly Step<R>[]): readonly Step<R>[] {
-  const skipped = flags.get('skip-phases') === undefined ? skipPhases : flags.list('skip-phases');
-  const unknown = skipped.find((name) => !steps.some(([path]) => path === name));
+const skippedNames = ({ flags, skipPhases = [] }: PhaseRun): readonly string[] =>
+  flags.get('skip-phases') === undefined ? skipPhases : flags.list('skip-phases');
+
+export const isSkipped = (run: PhaseRun, path: string): boolean =>
+  skippedNames(run).some((name) => `${path}/`.startsWith(`${name}/`));
+
+function withoutSkipped<R>(run: PhaseRun, steps: readonly Step<R>[]): readonly Step<R>[] {
+  const unknown = skippedNames(run).find((name) => !steps.some(([path]) => path === name));
   if (unknown !== undefined) throw new KubeadmError(`invalid phase name: ${unknown}`);
-  return steps.filter(([path]) => !skipped.some((name) => `${path}/`.startsWith(`${name}/`)));
+  return steps.filter(([path]) => !isSkipped(run, path));
 }
 
 async function runSteps<R extends Call>(run: R, steps: readonly Step<R>[]): Promise<void> {

@@ -14,6 +14,8 @@ type Wait = Pick<KubeadmWaitNote, 'target' | 'address' | 'timeout'> & { readonly
 
 const RETRY_INTERVAL = 500 * MILLISECOND;
 const REQUEST_TIMEOUT = 10 * SECOND;
+/** The time that a request at the deadline gets. */
+const LAST_ATTEMPT = 5 * MILLISECOND;
 
 /** Repeats an attempt until it succeeds, and throws its last error at the timeout. An attempt that succeeds at once leaves no note. */
 export async function waitFor<T>(
@@ -48,11 +50,12 @@ async function checkHealth(task: Task, subject: string, wait: Wait, url: string)
   const started = task.env.uptime();
   const say = (outcome: string) =>
     task.print(`${subject} is ${outcome} after ${formatDuration(task.env.uptime() - started)}\n`);
-  const client = createHttpClient(task.env, wait.address, { protocol: 'kubelet', timeout: REQUEST_TIMEOUT });
+  const client = createHttpClient(task.env, wait.address, { protocol: 'kubelet' });
   const path = url.slice(url.lastIndexOf('/'));
   try {
     await waitFor(task, wait, async () => {
-      const { status } = await wrap(`Get "${url}"`, () => client.request({ method: 'GET', path }));
+      const timeout = Math.min(REQUEST_TIMEOUT, started + wait.timeout + LAST_ATTEMPT - task.env.uptime());
+      const { status } = await wrap(`Get "${url}"`, () => client.request({ method: 'GET', path }, { timeout }));
       if (status !== 200) throw new KubeadmError(`status code: ${status}`);
     });
     await say('healthy');

@@ -35,6 +35,7 @@ const INIT: readonly Difference[] = [
 ];
 
 const FILES: readonly Difference[] = [
+  { reason: "The kubelet's Debian package brings a marker file.", ours: /\.kubelet-keep$/ },
   { reason: 'find has no -printf.', command: '-printf', replace: [/-printf '.*'/, "| xargs stat -c '%A %n'"] },
   {
     reason: "etcd's files have other names and modes.",
@@ -70,7 +71,7 @@ const PHASES: readonly Difference[] = [
   {
     reason: 'The machines come with the images of a ready-made cluster.',
     command: '$ ctr',
-    ours: /kindnetd|cloud-controller|metrics-server/,
+    ours: /kindnetd|cloud-controller|metrics-server|pause:3\.(?:9|10)$/,
   },
   { reason: NO_CSR, command: 'get csr', real: /SIGNERNAME|csr-/, ours: /^No resources found$/ },
   { reason: KUBELET_FILES, real: /^kubelet(?:-client-<time>\.pem|\.crt|\.key)$/ },
@@ -107,4 +108,100 @@ it('each phase works alone', async () => {
 
 it("beginners' mistakes get the real errors", async () => {
   expect(await new BareMachines({ controlPlanes: 3 }).replay('10-mistakes-init.txt', MISTAKES)).toBe('');
+}, 120_000);
+
+const document = (kind: string, body: string, version = 'v1beta4'): string =>
+  `apiVersion: kubeadm.k8s.io/${version}\\nkind: ${kind}\\n${body}\\n---\\n`;
+const cluster = (body: string, version?: string): string => document('ClusterConfiguration', body, version);
+const withFile = (text: string, command = 'init'): string =>
+  `printf '${text}' > k.yaml; kubeadm ${command} --config k.yaml`;
+
+it('rejects bad flags and files before it changes the machine', async () => {
+  const machines = new BareMachines();
+  const cases = {
+    'kubeadm init --pod-cidr x': 'unknown flag: --pod-cidr',
+    'kubeadm init 10.244.0.0/16': 'unknown command "10.244.0.0/16" for "kubeadm init"',
+    'kubeadm init --token abc': 'the bootstrap token "abc" was not of the form',
+    'kubeadm init --skip-phases kube-proxy': 'invalid phase name: kube-proxy',
+    'kubeadm init --apiserver-advertise-address cp-1': 'must be ipv4 or ipv6 address',
+    'kubeadm init --control-plane-endpoint https://k8s-api:6443': "host 'https://k8s-api:6443' must be a valid IP",
+    'kubeadm init --service-cidr 10.0.0.0/8': 'specified service subnet is too large',
+    'kubeadm init --pod-network-cidr fd00::/56': 'Kubarium does not simulate IPv6',
+    'kubeadm init --node-name cp_1': 'nodeRegistration.name: Invalid value: "cp_1"',
+    'kubeadm init --certificate-key abcd': 'invalid certificate key size 2',
+    'kubeadm init --kubernetes-version 1.30.0': 'control plane version >= 1.34.0',
+    'kubeadm init --kubernetes-version 1.35.9': '[ERROR ImagePull]',
+    'kubeadm init --cri-socket /run/crio/crio.sock': '[ERROR CRI]',
+    'kubeadm init --patches .': 'Kubarium does not simulate the option --patches',
+    'kubeadm init --config no.yaml': 'open no.yaml: no such file or directory',
+    'kubeadm init --config no.yaml --token x': "can not mix '--config' with arguments [token]",
+    [withFile('a: [')]: 'error: yaml: ',
+    [withFile('kind: ClusterConfiguration')]: 'kind and apiVersion is mandatory',
+    [withFile(cluster('', 'v1beta2'))]: 'uses an old API spec',
+    [withFile(cluster('apiServer: {extraArgs: {v: "2"}}'))]: 'of type []v1beta4.Arg',
+    [withFile(cluster('kubernetesVersion: 1.35'))]: 'cannot unmarshal number',
+    [withFile(cluster('networking: {podCIDR: x}'), 'config validate')]: 'unknown field "networking.podCIDR"',
+    [withFile(cluster('etcd: {external: {endpoints: [x]}}'))]: 'does not simulate kubeadm init with external etcd',
+  };
+  for (const [command, error] of Object.entries(cases)) {
+    const output = await machines.run('cp-1', command);
+    expect.soft(output, command).toContain(error);
+    expect.soft(output, command).not.toContain('[exit 0]');
+  }
+  const dryRun = await machines.run('cp-1', 'kubeadm init --dry-run --upload-certs');
+  expect(dryRun).toMatch(/Would write file[^]*name: kubeadm-config[^]*\[exit 0\]/);
+  const files = 'ls /etc/kubernetes /etc/kubernetes/manifests /var/lib/kubelet';
+  expect(await machines.run('cp-1', files)).not.toMatch(/pki|admin|yaml/);
+}, 120_000);
+
+it('gives up on an address that the machine lacks, and then builds a customized cluster', async () => {
+  const machines = new BareMachines();
+  const run = (command: string) => machines.run('cp-1', `export KUBECONFIG=/etc/kubernetes/admin.conf; ${command}`);
+  const foreign = 'localAPIEndpoint: {advertiseAddress: 1.2.3.4}\\ntimeouts: {controlPlaneComponentHealthCheck: 15s}';
+  expect(await run(withFile(document('InitConfiguration', foreign)))).toContain(
+    'kube-apiserver is not healthy after 15.0',
+  );
+  const file = [
+    document(
+      'InitConfiguration',
+      'nodeRegistration: {name: main, taints: [], kubeletExtraArgs: {node-labels: a=b}}',
+      'v1beta3',
+    ),
+    cluster(
+      [
+        'imageRepository: registry.aliyuncs.com/google_containers',
+        'networking: {podSubnet: 172.20.0.0/16, serviceSubnet: 172.20.0.0/20, dnsDomain: corp.test}',
+        'apiServer: {certSANs: [API.test], extraArgs: [{name: service-node-port-range, value: 80-80}]}',
+      ].join('\\n'),
+    ),
+    'apiVersion: kubelet.config.k8s.io/v1beta1\\nkind: KubeletConfiguration\\nmaxPods: 42',
+  ];
+  const init = await run(`kubeadm reset -f; ${withFile(file.join(''), 'init --skip-phases addon/kube-proxy')}`);
+  expect(init).toMatch(/deprecated API spec[^]*DNS names \[api\.test [^]*\[exit 0\]/);
+  expect(await run('kubectl -n kube-system get cm kubeadm-config -o yaml')).toMatch(/proxy:\s+disabled: true/);
+  await run(
+    `kubeadm init phase addon all --config k.yaml; cni-by-hand 172.20.16.0/24; await 30 'kubectl run web --image nginx'`,
+  );
+  await run(
+    'kubectl expose pod web --port 80 --type NodePort; kubectl wait --for condition=Ready pods --all -A --timeout 90s',
+  );
+  const node = 'kubectl get node main -o jsonpath="{.metadata.labels.a} {.status.capacity.pods} {.spec.podCIDR}"';
+  expect(await run(node)).toContain('b 42 172.20.16.0/24');
+  expect(await run('kubectl get service web')).toMatch(/172\.20\..* 80:80\/TCP/);
+  expect(await run("await 30 'kubectl exec web -- curl -f web.default.svc.corp.test'")).toBe('[exit 0]\n');
+}, 120_000);
+
+it("regenerates a ready-made cluster's files from its uploaded configuration", async () => {
+  const machines = new BareMachines({ bare: false });
+  await machines.cluster.boot();
+  const run = (command: string) => machines.run('cp-1', `cd /etc/kubernetes; ${command}`);
+  const manifests = await run('cat manifests/kube-*');
+  await run(
+    "await 30 'kubectl -n kube-system get cm kubeadm-config -o jsonpath={.data.ClusterConfiguration} > k.yaml'",
+  );
+  await run('rm manifests/kube-* pki/apiserver.* admin.conf');
+  const phases = 'certs kubeconfig control-plane upload-config addon';
+  const output = await run(`for phase in ${phases}; do kubeadm init phase $phase all --config k.yaml || exit; done`);
+  expect(output).toMatch(/Generating "apiserver"[^]*Writing "admin.conf"[^]*addon: kube-proxy\n\[exit 0\]/);
+  expect(await run('cat manifests/kube-*')).toBe(manifests);
 }, 120_000);

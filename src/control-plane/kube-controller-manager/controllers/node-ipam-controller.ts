@@ -34,6 +34,9 @@ export function reconcileNodeIpam({ cache, flags, memory }: Request<never, Memor
   const parts = powerOfTwo(bits - network.bits);
   const nodes = cache.list(Nodes);
   const used = new Set(nodes.flatMap((node) => (node.spec.podCIDR === undefined ? [] : [node.spec.podCIDR])));
+  const services = parseCidr(flags.get('service-cluster-ip-range') ?? '0.0.0.0/32');
+  const overlapsServices = (start: number): boolean =>
+    start + size > services.start && start < services.start + powerOfTwo(32 - services.bits);
   let next = memory?.next ?? 0;
   const writes: Write[] = [];
   for (const node of nodes) {
@@ -41,7 +44,7 @@ export function reconcileNodeIpam({ cache, flags, memory }: Request<never, Memor
     let tried = 0;
     let part = next;
     let cidr = cidrAt(network.start + part * size, bits);
-    while (used.has(cidr) && tried < parts) {
+    while ((used.has(cidr) || overlapsServices(network.start + part * size)) && tried < parts) {
       tried++;
       part = (part + 1) % parts;
       cidr = cidrAt(network.start + part * size, bits);
