@@ -53,6 +53,8 @@ import { parseNetConfig } from './images/kubernetes/flannel/net-config.ts';
 import { renderPhp } from './images/languages/php/php.ts';
 import { Unsupported } from './images/languages/python/lexer.ts';
 import { runPython } from './images/languages/python/python.ts';
+import { KubeadmError } from './os/kubeadm/call.ts';
+import { parseClusterConfiguration } from './os/kubeadm/config-file.ts';
 import { SECOND, type Program } from './sim/env.ts';
 import { createSim } from './sim/testing.ts';
 import { unsealDrill } from './ui/drill/stored-manifests.ts';
@@ -170,6 +172,12 @@ const LANGUAGES: readonly Language[] = [
   ['YAML of kubectl', parseYaml, [YamlError], YAML],
   ['YAML of the API server', parseYamlBody, [], YAML],
   ['YAML of components', readYaml, [YamlError], YAML],
+  [
+    "kubeadm's configuration",
+    (text) => parseClusterConfiguration(`apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n${text}`),
+    [KubeadmError, YamlError, DurationError],
+    'apiServer: ·\n  extraArgs: ·\n  certSANs: ·networking: ·\n  podSubnet: ·kubernetesVersion: ·kind: ·\n·---\n·[·]·{}·1·a·/·~',
+  ],
   ['JSON', parseGoJson, [GoJsonError], '[·]·{·}·"a"·"·:·,·1·-·e·\\·u·null· '],
   [
     'JSONPath',

@@ -13,7 +13,8 @@ import { waitFor } from './wait.ts';
 
 const ADMIN = `${KUBERNETES}/admin.conf`;
 
-export const kubeconfigPath = (run: Run): string => run.task.path(run.flags.get('kubeconfig') ?? outputPath(run, ADMIN));
+export const kubeconfigPath = (run: Run): string =>
+  run.task.path(run.flags.get('kubeconfig') ?? outputPath(run, ADMIN));
 
 export function retried<T>(run: Run, request: () => Promise<T>, target: 'api' | 'node' = 'api'): Promise<T> {
   const address = connectionIn(run.task.env.disk, kubeconfigPath(run)).server || controlPlaneEndpoint(run);
@@ -33,7 +34,10 @@ export async function unless<T>(reason: string, request: Promise<T>): Promise<T 
 export async function createOrUpdate(run: Run, client: RestClient, objects: readonly KubeObject[]): Promise<void> {
   for (const object of objects) {
     const resource = resourceOf(object);
-    const write = async () => (await unless('AlreadyExists', client.create(resource, object))) ?? client.update(resource, object);
+    const write = async (): Promise<KubeObject> => {
+      const old = await unless('NotFound', client.get(resource, object.metadata.name, object.metadata.namespace));
+      return old === undefined ? client.create(resource, object) : client.update(resource, object);
+    };
     if (run.dryRun === undefined) await wrap(`unable to create ${resource.kind}`, () => retried(run, write));
     else
       await run.task.print(
@@ -55,13 +59,16 @@ async function withKubeconfig<T>(run: Run, path: string, action: (client: RestCl
 /** admin.conf has no permissions until super-admin.conf has bound its group to cluster-admin. Models EnsureAdminClusterRoleBinding. */
 async function authorizeAdmin(run: Run): Promise<void> {
   const binding = adminBinding();
-  const ensure = async (client: RestClient) => (await unless('AlreadyExists', client.create(resourceOf(binding), binding))) ?? binding;
+  const ensure = async (client: RestClient) =>
+    (await unless('AlreadyExists', client.create(resourceOf(binding), binding))) ?? binding;
   const bound = await withKubeconfig(run, ADMIN, (client) =>
     wrap('unable to create ClusterRoleBinding', () => retried(run, () => unless('Forbidden', ensure(client)))),
   );
   if (bound !== undefined) return;
   await withKubeconfig(run, `${KUBERNETES}/super-admin.conf`, (client) =>
-    wrap(`unable to create the ${binding.metadata.name} ClusterRoleBinding by using super-admin.conf`, () => retried(run, () => ensure(client))),
+    wrap(`unable to create the ${binding.metadata.name} ClusterRoleBinding by using super-admin.conf`, () =>
+      retried(run, () => ensure(client)),
+    ),
   );
 }
 
