@@ -9,6 +9,7 @@ import { nameOfProcess } from '../observe/model/leaders.ts';
 import { PREFIX, nameIn } from '../observe/store/stored.ts';
 import { addressOf, partsOfAddress, routerOf, type Trip } from '../observe/model/trips.ts';
 import type { World } from '../observe/model/world.ts';
+import { partState } from '../observe/selectors/installed-parts.ts';
 import { span } from '../observe/selectors/time-text.ts';
 import { counted, listed } from '../observe/selectors/words.ts';
 import { allowedBy } from './answers/policy.ts';
@@ -166,13 +167,12 @@ export function connectionTexts(world: World, trip: Trip, reason: ConnectionReas
   }
 }
 
-function staleText(
-  { pods }: World,
-  { host, pod, service }: Extract<ConnectionReason, { kind: 'stale-rules' }>,
-): string {
+function staleText(world: World, { host, pod, service }: Extract<ConnectionReason, { kind: 'stale-rules' }>): string {
+  if (pod === undefined && partState(world, 'kube-proxy') !== 'installed')
+    return `${host} has no rules for Service ${service.name}, because the cluster has no kube-proxy.`;
   if (pod === undefined) return `kube-proxy on ${host} has no rules yet for the Pods behind Service ${service.name}.`;
   const name = nameIn(pod.pod);
-  const isDeleted = pod.state === 'gone' || !pods.has(PREFIX.pods + pod.pod);
+  const isDeleted = pod.state === 'gone' || !world.pods.has(PREFIX.pods + pod.pod);
   return `kube-proxy on ${host} still has a rule for ${isDeleted ? `the deleted Pod ${name}` : `${name}, which is no longer an endpoint`}.`;
 }
 

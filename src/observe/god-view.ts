@@ -98,6 +98,7 @@ export class GodView {
   #note(note: TraceNote, at: number): void {
     switch (note.type) {
       case 'etcd.apply':
+      case 'etcd.start':
       case 'etcd.restored':
         for (const { key, after } of foldStore(this.#store, at, note))
           if (after === undefined) this.#kind(key).delete(key);

@@ -198,6 +198,8 @@ export type TraceNote =
       readonly forced?: boolean;
       /** The member starts from a backup. */
       readonly restored?: boolean;
+      /** The member starts an empty cluster alone, as under `kubeadm init`. An earlier one may have had the same ids. */
+      readonly founded?: boolean;
     }
   | {
       readonly type: 'raft.role';
@@ -237,6 +239,7 @@ export type TraceNote =
   | {
       readonly type: 'etcd.apply';
       readonly member: string;
+      readonly id?: string;
       readonly index: number;
       readonly revision: number;
       readonly changes: readonly EtcdChange[];

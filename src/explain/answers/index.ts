@@ -17,6 +17,7 @@ import { withDeadEndpoint } from './endpoint.ts';
 import { answerOfGatewayApi } from './gateway.ts';
 import { answerOfIngress } from './ingress.ts';
 import { answerOfCronJob, answerOfJob } from './job.ts';
+import { answerOfMissingPart, forLackOf } from './missing-part.ts';
 import { answerOfMachine } from './node.ts';
 import { answerOfPod } from './pod.ts';
 import { answerOfPolicy } from './policy.ts';
@@ -28,6 +29,8 @@ import { answerOfWorkload } from './workload.ts';
 /** The answer to "Why is it in this state?", from the present state alone. `epoch`: the wall clock at the start of the run. */
 export function answerOf(world: World, history: History, subject: Subject, epoch: Micros): Answer | undefined {
   const { target, stored } = subject;
+  const missingPart = answerOfMissingPart({ world, history }, subject);
+  if (missingPart !== undefined) return missingPart;
   const answer = answerByRule(world, history, subject, epoch);
   return stored === undefined || target.kind === 'component' ? answer : withConcern(world, stored, epoch, answer);
 }
@@ -50,7 +53,11 @@ function answerByRule(world: World, history: History, subject: Subject, epoch: M
     case 'run':
       return undefined;
     case 'object': {
-      if (target.key === WAITING_PODS) return answerOfWaitingPods(world, history);
+      if (target.key === WAITING_PODS)
+        return (
+          forLackOf({ world, history }, 'kube-scheduler', 'New Pods stay Pending') ??
+          answerOfWaitingPods(world, history)
+        );
       if (stored === undefined) return answerOfAbsent(world, history, subject);
       return answerOfObject(world, history, stored, epoch);
     }

@@ -1,10 +1,11 @@
 import { conditionOf } from '../../api/conditions.ts';
 import { formatTaint } from '../../api/taints.ts';
 import { SECOND } from '../../sim/env.ts';
-import { outlivesCertificates, skewOf } from '../../observe/diagnosis/evidence.ts';
+import { logged, outlivesCertificates, skewOf } from '../../observe/diagnosis/evidence.ts';
 import { diagnoseMachine, diagnoseProgram, wrongClocks } from '../../observe/diagnosis/machine.ts';
 import { renewedAt } from '../../observe/diagnosis/reach.ts';
 import type { Hindrance } from '../../observe/diagnosis/obstacle.ts';
+import { processOf } from '../../observe/model/leaders.ts';
 import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { listed, sentence } from '../../observe/selectors/words.ts';
 import { sinceText } from '../../observe/selectors/time-text.ts';
@@ -55,7 +56,12 @@ const MAX_NAMES = 8;
 function answerOfNode(facts: Facts, name: string, found: Hindrance | undefined): Answer | undefined {
   const { world } = facts;
   const stored = world.objects.get(`${PREFIX.nodes}${name}`);
-  if (stored === undefined) return undefined;
+  if (stored === undefined) {
+    if (found !== undefined || processOf(world, name, 'kubelet') === undefined) return undefined;
+    const [error] = logged(facts, name, ['kubelet'], /^E.*/, world.now - 30 * SECOND, world.now) ?? [];
+    const details = error === undefined ? [] : [`kubelet logged:\n${error}`];
+    return { bad: error !== undefined, says: 'The cluster has no Node for this machine.', details };
+  }
   const { status, spec } = readAs('nodes', stored);
   const ready = conditionOf(status?.conditions, 'Ready');
   const blocker = blockerOf(diagnoseProgram(facts, name, 'kubelet'));

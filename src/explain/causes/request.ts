@@ -28,6 +28,7 @@ import { strongestFault } from './links.ts';
 import { causesOfMachineKill, causesOfOverload, causesOfQueuedProbe } from './overload.ts';
 import { causesOfPod, stoppedBy } from './pod.ts';
 import { causesOfService, targetsOf, versionsOfService } from './service.ts';
+import { missingPart } from '../../observe/diagnosis/missing-part.ts';
 
 export function causesOfRequest(facts: Facts, diagnosis: RequestDiagnosis): Step[] {
   const { reason, server = '', at, visit } = diagnosis;
@@ -246,7 +247,8 @@ function newInputs(facts: Facts, pod: Partial<Pod> | undefined, end: Micros): St
 }
 
 function proxyFault(facts: Facts, host: string, at: Micros): Step[] {
-  return stepsFor(facts.history, blamedForWrite(facts, host, 'kube-proxy', at, at));
+  const { removedAt = Infinity, cause } = missingPart(facts, 'kube-proxy') ?? {};
+  return stepsFor(facts.history, removedAt <= at ? cause : blamedForWrite(facts, host, 'kube-proxy', at, at));
 }
 
 /** The write that took an address out of a Service. */

@@ -1,4 +1,5 @@
 // Why a Pod's DNS lookup failed.
+import { ClusterDefaults } from '../../api/ports.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { isolates } from '../../observe/diagnosis/connection.ts';
 import { outageOf } from '../../observe/diagnosis/name-servers.ts';
@@ -8,6 +9,7 @@ import type { Lookup } from '../../observe/model/history.ts';
 import { objectsAt } from '../../observe/model/writes.ts';
 import { listed } from '../../observe/selectors/words.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
+import { forLackOf } from '../answers/missing-part.ts';
 import { allowedBy } from '../answers/policy.ts';
 import { keyOfPod, sourceOf } from '../causes/changes.ts';
 import { changedWord } from '../causes/inputs.ts';
@@ -29,6 +31,12 @@ const NODE_LOCAL_DNS = '169.254.20.10';
 /** Undefined: nothing in the cluster explains it. */
 export function whyLookupFailed(facts: Facts, pod: Partial<Pod>, lookup: Lookup): Clue | undefined {
   const { at, server, result } = lookup;
+  const symptom = 'The query reached no DNS server';
+  const missing =
+    result === 'silent' &&
+    server === ClusterDefaults.dnsServiceIp &&
+    (forLackOf(facts, 'dns', symptom, 0) ?? forLackOf(facts, 'kube-proxy', symptom, 0));
+  if (missing) return { says: missing.says };
   const dns = diagnoseService(facts, { namespace: 'kube-system', name: 'kube-dns' }, at);
   const target = targetOf(facts, pod, lookup);
   const asksCluster = server === dns.service.spec?.clusterIP || server === NODE_LOCAL_DNS;

@@ -11,6 +11,7 @@ import { obstacleText } from '../answers/blockers.ts';
 import { answerOfWrites } from '../answers/reported.ts';
 import { hostOf } from '../../observe/model/world.ts';
 import { quoted, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
+import { isUnfinished } from './unfinished.ts';
 import { visitsText } from './visits.ts';
 
 /** etcd, the API and the two components that act for all others. */
@@ -110,6 +111,7 @@ const OUTAGE_EFFECTS = [
 
 function ofLeaders(moment: Moment, reach: Reach): Headline | undefined {
   for (const [program, effect] of OUTAGE_EFFECTS) {
+    if (isUnfinished(moment, program)) continue;
     // The machine's own headline covers the few seconds of a takeover.
     if ([...moment.world.machines.keys()].some((host) => reach.serves(host, program))) continue;
     const says = `No ${COMPONENTS[program] ?? program} is available, so ${effect}.`;

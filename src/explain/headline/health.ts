@@ -44,7 +44,10 @@ function ofStartingAddOn({ now }: Moment, concerns: readonly Concern[]): Headlin
         more: '',
       };
   }
-  return undefined;
+  const pod = concerns.find(
+    ({ stored }) => stored.key.startsWith(`${PREFIX.pods}kube-system/`) && now - stored.createdAt < MINUTE,
+  );
+  return pod && { ...ofConcern(pod), says: `${nameIn(pod.stored.key)} is starting.`, more: '' };
 }
 
 function ofWrites(moment: Moment): Headline | undefined {

@@ -1,10 +1,12 @@
 import { SECOND } from '../../sim/env.ts';
 import type { Speed } from '../../sim/session.ts';
 import { includesLabels } from '../../api/selector.ts';
+import { isHandBuilt } from '../../observe/diagnosis/missing-part.ts';
 import type { ServiceReason } from '../../observe/diagnosis/service.ts';
-import { PREFIX, readAs } from '../../observe/store/stored.ts';
+import { readAs } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { answerOf } from '../answers/index.ts';
+import { answerOfMissingPart } from '../answers/missing-part.ts';
 import { explain, type Explanation, type Origin } from '../questions/index.ts';
 import { pathOf } from '../request-path.ts';
 import { subjectOf } from '../subject.ts';
@@ -16,18 +18,21 @@ import { incidentOf } from './failed-visits.ts';
 import { gateways } from './gateways.ts';
 import { verified } from './health.ts';
 import { jobs } from './jobs.ts';
+import { withKubeadmWait } from './kubeadm.ts';
 import { news } from './news.ts';
 import { nodes } from './nodes.ts';
-import { calm, lastFault } from './overview.ts';
+import { calm, lastFault, secondCluster } from './overview.ts';
 import { pods } from './pods.ts';
 import { preemptions } from './preemptions.ts';
 import { rollouts } from './rollouts.ts';
 import { services } from './services.ts';
 import { Rank, type Moment, type Headline, type HeadlineRule } from './headline.ts';
+import { beforeApi, isDnsUnfinished, isUnfinished, nextPart, removedParts } from './unfinished.ts';
 import { webhooks } from './webhooks.ts';
 
 /** Among headlines of one rank, the first wins. */
 const RULES: readonly HeadlineRule[] = [
+  secondCluster,
   controlPlane,
   webhooks,
   nodes,
@@ -42,6 +47,7 @@ const RULES: readonly HeadlineRule[] = [
   pods,
   autoscalers,
   lastFault,
+  removedParts,
 ];
 
 /** News stays for twelve seconds of the reader's time, up to ten times the speed. */
@@ -50,6 +56,25 @@ export function freshAt(speed: Speed): number {
 }
 
 export function headlineOf(moment: Moment): Headline {
+  return withKubeadmWait(moment, ofPartialCluster(moment) ?? ofWholeCluster(moment));
+}
+
+/** Only failures that no missing part explains come before the next step. */
+function ofPartialCluster(moment: Moment): Headline | undefined {
+  if (isUnfinished(moment, 'kube-apiserver')) return lastFault(moment)[0] ?? beforeApi(moment);
+  const next = nextPart(moment);
+  if (next === undefined || next.bad) return next && withOrigin(moment, next);
+  const isExpected = ({ subject, topic }: Headline): boolean => {
+    if (topic === 'no-dns') return isDnsUnfinished(moment);
+    if (next.topic === 'needs-start' && ['pending', 'not-ready', 'no-match'].includes(topic)) return true;
+    if (topic === 'fault' || subject === undefined) return false;
+    return answerOfMissingPart(moment, subjectOf(moment.world, subject))?.bad === false;
+  };
+  const failure = ranked(moment).find((headline) => headline.bad && !isExpected(headline));
+  return withOrigin(moment, failure ?? next);
+}
+
+function ofWholeCluster(moment: Moment): Headline {
   if (isBooting(moment)) return { topic: 'boot', rank: Rank.progress, bad: false, says: 'The cluster is starting.' };
   const headline = mostImportant(moment);
   const checked = verified(moment, headline);
@@ -133,10 +158,9 @@ export function isCalm({ topic }: Headline): boolean {
 const MAX_BOOT = 180 * SECOND;
 
 /** The boot ends when names resolve for the first time, or with the first fault. */
-function isBooting({ history, now }: Moment): boolean {
-  if (now > MAX_BOOT || history.faults.items.length > 0) return false;
-  const versions = history.byKey.get(`${PREFIX.deployments}kube-system/coredns`) ?? [];
-  return !versions.some(({ value }) => value?.includes('"readyReplicas":'));
+function isBooting({ world, history, now }: Moment): boolean {
+  if (now > MAX_BOOT || isHandBuilt(world) || history.faults.items.length > 0) return false;
+  return isDnsUnfinished({ world, history });
 }
 
 /** Explains the selection while the inspector is closed. */

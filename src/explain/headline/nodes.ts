@@ -3,6 +3,7 @@ import { controllerOf } from '../../observe/notices/pods.ts';
 import { SECOND } from '../../sim/env.ts';
 import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
 import { nodeReady, podsOf } from '../../observe/model/pods.ts';
+import { isUnconfigured } from '../../observe/model/setup-files.ts';
 import type { World } from '../../observe/model/world.ts';
 import { evictingTaints, evictsFrom, fateOf, nextEviction, notReadyAt, userPodsOn } from '../faults/node-loss.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
@@ -14,6 +15,7 @@ import { outlivesCertificates, skewOf } from '../../observe/diagnosis/evidence.t
 import { machineObstacle, processObstacle, type Obstacle } from '../../observe/diagnosis/obstacle.ts';
 import { clockText, obstacleText, PROGRAM, UNTIL_NEXT_CONNECTION } from '../answers/blockers.ts';
 import { noticesSince, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
+import { isAddonStarting } from './unfinished.ts';
 import { failedVisits, recentVisits, visitsText } from './visits.ts';
 
 const MAX_NODES = 5;
@@ -70,6 +72,7 @@ function reasonText(world: World, found: Obstacle): string {
       return `${sentence(obstacleText(found))}: ${length === 1 ? `${listed(found.hosts)} is` : `${length} machines are`} off`;
     }
     case 'program':
+      if (isUnconfigured(world, found.host)) return `${found.host} has been reset`;
       return `The ${found.program === 'kubelet' ? 'kubelet' : 'container runtime'} on ${found.host} ${PROGRAM[found.state]}`;
     default:
       return sentence(obstacleText(found));
@@ -137,7 +140,10 @@ function ofNotReady(moment: Moment, node: string): Headline {
   const found = diagnoseMachine(moment, node);
   const isNew = now - (world.objects.get(PREFIX.nodes + node)?.createdAt ?? 0) < 60 * SECOND;
   const isHealed = found?.kind === 'silent' && found.causes.length > 0;
-  if (isHealed || (found === undefined && (isNew || nodeReady(world, node) !== 'False')))
+  if (
+    isHealed ||
+    (found === undefined && (isNew || isAddonStarting(moment, 'pod-network') || nodeReady(world, node) !== 'False'))
+  )
     return { ...base, topic: 'node-starts', bad: false, says: `${node} is up but not Ready yet.`, waits: true };
   const says = notReadyText(world, node, found);
   if (evictingTaints(world, node).length === 0) {

@@ -1,8 +1,10 @@
 import { hostOf } from '../../observe/model/world.ts';
+import { isInOtherCluster } from '../../observe/store/store.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
+import { isUnconfigured } from '../../observe/model/setup-files.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
-import { counted } from '../../observe/selectors/words.ts';
+import { counted, listed } from '../../observe/selectors/words.ts';
 import { capital, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { visitsText } from './visits.ts';
 
@@ -30,12 +32,24 @@ export function calm(moment: Moment): Headline {
   const own = podsOf(world).filter(({ namespace }) => namespace !== 'kube-system');
   const running = own.filter(({ shape }) => shape === 'running').length;
   const stopping = own.filter(({ shape }) => shape === 'terminating').length;
+  const bare = [...world.machines.keys()].filter((host) => isUnconfigured(world, host));
   const more = sentences(
     running === 0
       ? `The cluster has ${nodes} and no running applications.`
       : `The cluster has ${nodes} and ${counted(running, 'Ready Pod')}.`,
+    bare.length > 0 && `${listed(bare)} ${bare.length === 1 ? "hasn't" : "haven't"} joined.`,
     stopping > 0 && `${counted(stopping, 'Pod')} ${stopping === 1 ? 'is' : 'are'} terminating.`,
     visitsText(moment, 'Requests are succeeding.'),
   );
   return { topic: 'calm', rank: Rank.calm, bad: false, says: 'All is well.', more };
 }
+
+/** `kubeadm init` has run on more than one machine. */
+export const secondCluster: HeadlineRule = ({ world }) => {
+  const member = [...world.members.values()].find((candidate) => isInOtherCluster(world, candidate));
+  if (member === undefined) return [];
+  const says = `${member.host} belongs to a separate cluster, whose objects aren't shown.`;
+  const more =
+    'Each kubeadm init creates a new cluster. To add that machine to this one, reset it and use kubeadm join.';
+  return [{ topic: 'second-cluster', rank: Rank.controlPlane, bad: true, says, more }];
+};

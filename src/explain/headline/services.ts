@@ -1,5 +1,8 @@
 import { diagnoseService, leadsNowhere } from '../../observe/diagnosis/service.ts';
 import { backendsOf } from '../answers/ingress.ts';
+import { forLackOf } from '../answers/missing-part.ts';
+import { partState } from '../../observe/selectors/installed-parts.ts';
+import { originAt } from '../questions/steps.ts';
 import { lackOf, selectorText } from '../answers/service.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import { SECOND } from '../../sim/env.ts';
@@ -51,7 +54,11 @@ function ofService(moment: Moment, stored: StoredObject): Headline | undefined {
       : { topic: 'calm', rank: Rank.calm, bad: false, says: 'All is well.', more, subject };
   }
   const says = `Service ${name} has no external IP yet.`;
-  return world.objects.has(`${PREFIX.leases}kube-system/cloud-controller-manager`)
+  const missing = forLackOf(moment, 'cloud-controller-manager', 'It stays pending');
+  const origin = missing?.causes?.[0] && originAt(moment.history, missing.causes[0]);
+  if (missing?.bad)
+    return { topic: 'no-address', rank: Rank.pods, bad: true, says, more: missing.says, subject, origin };
+  return partState(world, 'cloud-controller-manager') === 'installed'
     ? {
         topic: 'no-address',
         rank: Rank.progress,
@@ -66,7 +73,7 @@ function ofService(moment: Moment, stored: StoredObject): Headline | undefined {
         rank: Rank.calm,
         bad: false,
         says,
-        more: 'It will stay pending, because this cluster has no cloud provider.',
+        more: missing?.says ?? 'It will stay pending, because this cluster has no cloud provider.',
         subject,
       };
 }

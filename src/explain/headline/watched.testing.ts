@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import { Cluster, DEFAULT_EPOCH } from '../../cluster/cluster.ts';
 import type { Topology } from '../../cluster/topology.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import type { TraceEvent } from '../../sim/trace.ts';
 import { createModel, foldEvent } from '../../ui/stores/trace-store.ts';
 import { freshAt, headlineOf } from './index.ts';
 import { restOf, sentences, type Headline } from './headline.ts';
@@ -12,11 +13,15 @@ const MAX_LENGTH = 190;
 /** A cluster with the page's model of it. */
 export class Watched {
   readonly model = createModel();
+  /** Also gets every record. */
+  listener: ((events: readonly TraceEvent[]) => void) | undefined;
   readonly cluster: Cluster;
 
   constructor(topology: Partial<Topology>) {
-    const onTrace = (events: readonly Parameters<typeof foldEvent>[1][]): void =>
+    const onTrace = (events: readonly TraceEvent[]): void => {
       events.forEach((event) => foldEvent(this.model, event));
+      this.listener?.(events);
+    };
     this.cluster = new Cluster({ topology, onTrace });
   }
 

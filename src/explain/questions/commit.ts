@@ -7,6 +7,7 @@ import type { Target } from '../../observe/model/target.ts';
 import type { Revision, World } from '../../observe/model/world.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import { BOOKKEEPING } from '../../observe/model/exchanges.ts';
+import { answerOfCommandError } from '../answers/missing-part.ts';
 import { errorOf, requestSteps } from '../request-steps.ts';
 import type { Step } from '../why.ts';
 import { blamedForWrite } from '../../observe/diagnosis/blame.ts';
@@ -19,15 +20,20 @@ type Proposal = History['proposals']['items'][number];
 const isOwn = (key: string): boolean =>
   !BOOKKEEPING.includes(partsOfKey(key).resource) && !key.startsWith(PREFIX.events);
 
-/** The commands that have tried to change something, the newest first. */
-export function changingCommands({ history }: Facts): Command[] {
+/** The commands that have tried to change something or failed for lack of a part, the newest first. */
+export function changingCommands(facts: Facts): Command[] {
+  const { history } = facts;
+  const unserved = history.chains.list.filter((chain) => answerOfCommandError(facts, errorOf(chain) ?? '', chain.at));
   const proposed = new Set(history.proposals.items.map(({ cause }) => cause));
   const sends = (id: string): boolean =>
     history.chains.list
       .find((chain) => chain.id === id)
       ?.packets.some((packet) => packet.protocol === 'api' && isWriteRequest(packet)) === true;
   return history.commands.items
-    .filter(({ id, writes }) => writes.length > 0 || proposed.has(id) || sends(id))
+    .filter(
+      ({ id, writes }) =>
+        writes.length > 0 || proposed.has(id) || sends(id) || unserved.some((chain) => chain.id === id),
+    )
     .reverse();
 }
 
@@ -86,12 +92,13 @@ function outcomeOf(facts: Facts, command: Command): Finding {
   const isHindered =
     stuck !== undefined || isUnsure || /refused|timeout|timed out|EOF|connect|Unauthorized/i.test(error ?? '');
   const via = hops.find(({ part }) => part === 'API server')?.actors[0]?.host;
+  const missingPart = answerOfCommandError(facts, error ?? '', at);
   const fault = isHindered
     ? blamedForWrite(facts, 'laptop', 'terminal', at, Math.min(world.now, chain?.ended ?? stuck?.at ?? world.now), via)
     : undefined;
   const entry = stuck ?? proposals.find(({ index }) => index === write?.index);
   const steps = merged(
-    stepsFor(history, fault),
+    stepsFor(history, missingPart?.causes?.[0] ?? fault),
     [stepOfCause(history, command)],
     hops.map(({ key, at: when, says, actors, lines, bad: fails = false }) =>
       makeStep('program', when, '', says, {
@@ -115,6 +122,7 @@ function outcomeOf(facts: Facts, command: Command): Finding {
     bad,
     says,
     details: [
+      ...(missingPart === undefined ? [] : [missingPart.says]),
       ...details,
       ...(error !== undefined && write !== undefined ? ['The command still printed an error.'] : []),
     ],

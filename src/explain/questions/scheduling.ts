@@ -5,6 +5,7 @@ import type { Revision, Schedule } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';
 import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
+import { answerOfMissingPart } from '../answers/missing-part.ts';
 import { placementOf } from '../answers/placement.ts';
 import { answerOfWaitingPod, misfitsText } from '../answers/waiting.ts';
 import { causesWith, cluesAbout } from '../clues/index.ts';
@@ -12,7 +13,7 @@ import type { Subject } from '../subject.ts';
 import { stepsOf, type Step } from '../why.ts';
 import { isDeletedOrTerminating, pods } from './candidates.ts';
 import { Rank, type Facts, type Question } from './question.ts';
-import { blameOn, merged, makeStep } from './steps.ts';
+import { blameOn, merged, makeStep, stepsFor } from './steps.ts';
 import { podIn, stepsToWrite } from './chain.ts';
 
 /** The writes of the subject, if it is a pod. */
@@ -90,6 +91,12 @@ export const pending: Question = {
   answer(facts, subject) {
     const { world, history } = facts;
     const writes = podWrites(facts, subject);
+    const missingPart = answerOfMissingPart(facts, subject);
+    if (missingPart !== undefined) {
+      const removal = stepsFor(history, missingPart.causes?.[0]);
+      const steps = merged(removal, stepsToWrite(facts, writes[0]), scheduleSteps(facts, subject));
+      return { ...missingPart, steps, origin: undefined, ...(missingPart.bad && blameOn(history, removal)) };
+    }
     const { missing = [], misfits = [], ...answer } = answerOfWaitingPod(world, history, podIn(writes.at(-1)));
     const clues = cluesAbout(facts, subject);
     const causes = causesWith(facts, clues) ?? causesOfPending(facts, podIn(writes.at(-1)), world.now);

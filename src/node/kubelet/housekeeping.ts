@@ -19,9 +19,8 @@ export function startHousekeeping(kubelet: Kubelet, workers: PodWorkers, apiSync
   env.spawn(async () => {
     for (;;) {
       await env.sleep(HOUSEKEEPING_PERIOD);
-      // Until the kubelet has read all sources, a running pod may only seem unknown.
       await kubelet.dra.plugins.check();
-      if (apiSynced() && kubelet.pleg.everListed) await cleanUp(kubelet, workers);
+      if (kubelet.pleg.everListed) await cleanUp(kubelet, workers, apiSynced());
     }
   });
   env.spawn(async () => {
@@ -32,7 +31,8 @@ export function startHousekeeping(kubelet: Kubelet, workers: PodWorkers, apiSync
   });
 }
 
-async function cleanUp(kubelet: Kubelet, workers: PodWorkers): Promise<void> {
+/** Unlike upstream, it restarts a static Pod whose manifest came back even if the kubelet has never reached the API. */
+async function cleanUp(kubelet: Kubelet, workers: PodWorkers, isSynced: boolean): Promise<void> {
   const { pods, pleg, statuses } = kubelet;
   for (const worker of workers.all()) {
     if (worker.stage !== 'finished' || (pods.byUid(worker.uid) !== undefined && !worker.restartRequested)) continue;
@@ -47,7 +47,8 @@ async function cleanUp(kubelet: Kubelet, workers: PodWorkers): Promise<void> {
     for (const key of kubelet.tokens.keys()) if (key.startsWith(`${worker.uid}/`)) kubelet.tokens.delete(key);
     for (const key of kubelet.waitReasons.keys()) if (key.startsWith(`${worker.uid}_`)) kubelet.waitReasons.delete(key);
   }
-  for (const status of pleg.pods()) {
+  // Until the kubelet has read all sources, a running pod may only seem unknown.
+  for (const status of isSynced ? pleg.pods() : []) {
     const runs =
       status.sandboxes.some(({ state }) => state === 'SANDBOX_READY') ||
       status.containers.some(({ state }) => state === 'CONTAINER_RUNNING');
@@ -55,6 +56,7 @@ async function cleanUp(kubelet: Kubelet, workers: PodWorkers): Promise<void> {
       workers.killOrphan(status);
   }
   for (const pod of pods.list()) if (workers.get(uidOf(pod)) === undefined && isStatic(pod)) workers.update(pod);
+  if (!isSynced) return;
   if (kubelet.node.get(kubelet.config.nodeName) !== undefined) {
     for (const pod of pods.list()) if (isStatic(pod) && pods.mirrorOf(pod) === undefined) workers.wake(uidOf(pod));
   }

@@ -5,6 +5,7 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import { chainOf } from '../model/history.ts';
 import { processOf } from '../model/leaders.ts';
 import { residentsOf } from '../model/residents.ts';
+import { manifestPath, setupFile } from '../model/setup-files.ts';
 import type { FaultSpan } from '../model/spans.ts';
 import { hostOf, type Cause, type ProcessState } from '../model/world.ts';
 import { hinders, logged, wordsOf, type Needs } from './evidence.ts';
@@ -53,10 +54,13 @@ function endedBy(records: Observed, { hosts, programs }: Needs, from: Micros, to
     .find((cause) => cause !== undefined);
 }
 
+export const personBehind = ({ history }: Observed, cause: string | undefined): Cause | undefined =>
+  chainOf(history, cause).find(({ action }) => isPerson(action));
+
 /** The action of a person that ended a process. */
 export function enderOf(records: Observed, process: ProcessState | undefined): Cause | undefined {
   if (process?.state !== 'exited') return undefined;
-  const recorded = chainOf(records.history, process.cause).find(({ action }) => isPerson(action));
+  const recorded = personBehind(records, process.cause);
   // A kubelet's own work keeps the cause of its start.
   const { action } = recorded ?? {};
   const isStart =
@@ -79,7 +83,7 @@ const SHUTS_DOWN = /\b(?:poweroff|shutdown|halt|reboot|machine\s+(?:stop|delete|
 /** A kubelet reads its manifests every 20 s, and pods get 30 s to end. */
 const MAX_REACTION: Micros = 50 * SECOND;
 
-/** Files and shutdowns have no recorded cause, so the typed line must tell: it names the machine and the deed. */
+/** Most files and all shutdowns have no recorded cause, so the typed line must tell: it names the machine and the deed. */
 function lastTyped(
   { history }: Observed,
   host: string,
@@ -106,14 +110,18 @@ function shutdownBefore(records: Observed, host: string, since: Micros, to = sin
 
 /** The command that changed a static pod's manifest just before its process ended, or began to fail at its start. */
 function manifestEditOf(records: Observed, { id, host, program, since }: ProcessState): Cause | undefined {
-  const manifest = `/etc/kubernetes/manifests/${program}.yaml`;
+  const manifest = manifestPath(program);
+  const file = setupFile(records.world, host, manifest);
+  const removal = file?.exists === false ? personBehind(records, file.cause) : undefined;
+  if (removal !== undefined) return removal;
   const edit = lastTyped(records, host, since, (line) => line.includes(manifest) && CHANGES_FILE.test(line));
   const failsAtStart = since - (records.history.outputs.get(id)?.items[0]?.at ?? 0) < SECOND;
   return edit !== undefined && (since - edit.at < MAX_REACTION || failsAtStart) ? edit : undefined;
 }
 
-/** It exited with an error of its own, rather than because of a signal. */
-export const hasFailed = ({ state, code = 0 }: ProcessState): boolean => state === 'exited' && code > 0 && code < 128;
+/** It exited with an error of its own, rather than because of a signal. klog.Fatal exits with 255. */
+export const hasFailed = ({ state, code = 0 }: ProcessState): boolean =>
+  state === 'exited' && code > 0 && (code < 128 || code === 255);
 
 /** The command that changed a file which a process named in its last error. */
 function namedFileEditOf(records: Observed, process: ProcessState): Cause | undefined {

@@ -1,4 +1,5 @@
 import type { Micros } from '../../sim/env.ts';
+import { isInOtherCluster } from '../store/store.ts';
 import { PREFIX } from '../store/stored.ts';
 import type { Outage } from '../../sim/faults/index.ts';
 import { etcdLeader, processOf } from '../model/leaders.ts';
@@ -87,9 +88,13 @@ function directServerOf(world: World, host: string, program: string): string | u
 }
 
 /** Learners and removed members have no vote. */
-export function votersOf({ members }: World): string[] {
-  const [newest] = [...members.values()].sort((a, b) => b.commit - a.commit);
-  return newest?.configuration?.members.flatMap(({ name, vote }) => (vote ? [name] : [])) ?? [...members.keys()];
+export function votersOf(world: World): string[] {
+  const { members } = world;
+  const followed = [...members.values()].filter((member) => !isInOtherCluster(world, member));
+  const [newest] = followed.sort((a, b) => b.commit - a.commit);
+  return (
+    newest?.configuration?.members.flatMap(({ name, vote }) => (vote ? [name] : [])) ?? followed.map(({ host }) => host)
+  );
 }
 
 export function renewedAt({ objects, now }: World, node: string): Micros {

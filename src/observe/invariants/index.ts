@@ -94,13 +94,17 @@ export class InvariantChecks {
   #cluster = '';
   /** The members that have started from the last backup. */
   readonly #restored = new Set<string>();
+  /** The running etcd processes. */
+  readonly #members = new Set<string>();
+  /** Records don't say which cluster they belong to, so two clusters at once would look like violations. */
+  #hasSecondCluster = false;
   #logs = new RaftLogs();
   #history = new History();
   #deliveries = new Deliveries();
   readonly #exemptions = new Map<string, readonly Exemption[]>();
   #subscribers = createSubscribers(this.#exemptions);
-  /** They outlast a history. */
-  readonly #faults: TraceEvent[] = [];
+  /** Faults and the machines' addresses outlast a history. */
+  readonly #lasting: TraceEvent[] = [];
   readonly #guard: Guard;
 
   constructor(guard = UNGUARDED) {
@@ -116,9 +120,13 @@ export class InvariantChecks {
 
   seeOne(event: TraceEvent): void {
     if (event.kind === 'note' && event.note.type === 'etcd.start') this.#started(event.note);
-    if (event.kind === 'fault') this.#faults.push(event);
+    if (event.kind === 'fault' || (event.kind === 'process' && event.program === 'sshd')) this.#lasting.push(event);
+    if (event.kind === 'process' && event.program === 'etcd') {
+      if (event.state === 'exited') this.#members.delete(event.process);
+      else this.#members.add(event.process);
+    }
     const topic = topicOf(event);
-    if (topic === undefined) return;
+    if (topic === undefined || this.#hasSecondCluster) return;
     const commit = this.#history.next(event);
     const delivery = this.#deliveries.next(event);
     const subscribers = this.#subscribers.get(topic);
@@ -133,21 +141,30 @@ export class InvariantChecks {
 
   /** One sentence for each exemption of this invariant that is in force. */
   exemptionsOf(name: string, now: number): string[] {
+    if (this.#hasSecondCluster)
+      return ['Checking stopped when kubeadm init created a second cluster beside the first.'];
     return (this.#exemptions.get(name) ?? []).flatMap((exemption) => exemption.activeReason(now) ?? []);
   }
 
-  /** A cluster restored from a snapshot, or forced out of one member, has a new history. */
-  #started({ cluster, member, forced = false, restored = false }: Extract<TraceNote, { type: 'etcd.start' }>): void {
+  /** A cluster restored from a snapshot, forced out of one member or founded anew has a new history. */
+  #started({
+    cluster,
+    member,
+    forced = false,
+    restored = false,
+    founded = false,
+  }: Extract<TraceNote, { type: 'etcd.start' }>): void {
     // A restore keeps the cluster's id unless it names another token. Each member starts from one backup once.
     const isRestore = restored && (this.#restored.size === 0 || this.#restored.has(member));
     if (isRestore) this.#restored.clear();
     if (restored) this.#restored.add(member);
-    if (forced || isRestore || (this.#cluster !== '' && this.#cluster !== cluster)) {
+    if (founded) this.#hasSecondCluster = this.#members.size > 1;
+    if (founded || forced || isRestore || (this.#cluster !== '' && this.#cluster !== cluster)) {
       this.#logs = new RaftLogs();
       this.#history = new History(forced ? this.#history.revision : 0);
       this.#deliveries = new Deliveries();
       this.#subscribers = createSubscribers(this.#exemptions);
-      for (const fault of this.#faults.splice(0)) this.seeOne(fault);
+      for (const event of this.#lasting.splice(0)) this.seeOne(event);
     }
     this.#cluster = cluster;
   }

@@ -47,7 +47,7 @@ function memberAfter(member: MemberState, at: number, note: TraceNote): MemberSt
       };
     }
     case 'etcd.start':
-      return member.id === undefined || member.id === note.id
+      return member.id === undefined || (member.id === note.id && !note.founded)
         ? { ...member, id: note.id }
         : { ...NEW, host: member.host, id: note.id };
     case 'raft.configuration':

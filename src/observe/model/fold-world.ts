@@ -1,10 +1,11 @@
 import { PREFIX } from '../store/stored.ts';
-import { foldStore, type StoreNote } from '../store/store.ts';
+import { foldStore, revisionOf, type StoreNote } from '../store/store.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { assignColour } from './colours.ts';
 import { foldRaft } from './fold-raft.ts';
 import { foldDial, foldLoad, foldVisit } from './fold-traffic.ts';
 import { putProcess, putSandbox, residentsOf } from './residents.ts';
+import { hasManifest, isUnconfigured } from './setup-files.ts';
 import {
   hostOf,
   type ContainerState,
@@ -53,6 +54,7 @@ const NOTES: { readonly [type in TraceNote['type']]?: true } = {
   'etcd.start': true,
   'etcd.apply': true,
   'etcd.restored': true,
+  'kubeadm.wait': true,
   'election.skipped': true,
   servers: true,
   'api.encrypted': true,
@@ -115,9 +117,12 @@ function faultOf({ id, command, text, targets, at, outage }: Of<'fault'>): Fault
   return { id, command, text, targets, at, ...(outage === undefined ? {} : { outage }) };
 }
 
-function foldFile({ files }: World, { host, path, exists, at, cause }: Of<'file'>): Slice | undefined {
+function foldFile(world: World, { host, path, exists, at, cause }: Of<'file'>): Slice | undefined {
+  const { files } = world;
   if (!exists && files.get(host)?.get(path)?.exists !== true) return undefined;
   files.set(host, new Map(files.get(host)).set(path, { exists, since: at, cause }));
+  // `kubeadm reset` also deletes the machine's etcd data.
+  if (!exists && isUnconfigured(world, host) && !hasManifest(world, host, 'etcd')) world.members.delete(host);
   return 'machines';
 }
 
@@ -174,6 +179,16 @@ function foldNote(world: World, at: number, source: string, note: TraceNote): Sl
       if (process) putProcess(world, { ...process, ...setting });
       return 'machines';
     }
+    case 'etcd.start':
+      foldRaft(world.members, at, hostOf(source), note);
+      if (note.founded) foldObjects(world, at, hostOf(source), note);
+      return 'raft';
+    case 'kubeadm.wait': {
+      const host = hostOf(source);
+      const others = world.waits.filter((wait) => wait.host !== host || wait.target !== note.target);
+      world.waits = note.state === 'ended' ? others : [...others, { ...note, host, since: at }];
+      return 'machines';
+    }
     case 'api.encrypted':
       if (note.labels['owner'] === 'helm') world.encryptedStatuses.set(note.ending, note.labels['status'] ?? '');
       return undefined;
@@ -227,7 +242,7 @@ function forgetEntries(world: World): void {
 }
 
 function foldObjects(world: World, at: number, host: string, note: StoreNote): Slice | undefined {
-  world.applied.set(host, note.revision);
+  world.applied.set(host, revisionOf(note));
   const { revision } = world;
   const changes = foldStore(world, at, note);
   for (const { key, after } of changes) {

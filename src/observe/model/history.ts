@@ -1,7 +1,7 @@
 import { Dashboard } from '../../api/protocols/gateway.ts';
 import { outcomeOf } from '../../api/visitors.ts';
 import type { Notice } from '../notices/notice.ts';
-import { newWrites, type StoreNote } from '../store/store.ts';
+import { newWrites, revisionOf, type StoreNote } from '../store/store.ts';
 import { dropOldest } from '../../lib/recent-map.ts';
 import type { Micros, ProcessId } from '../../sim/env.ts';
 import type {
@@ -230,6 +230,7 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
   const cause = event.cause === undefined ? {} : { cause: event.cause };
   switch (note.type) {
     case 'etcd.apply':
+    case 'etcd.start':
     case 'etcd.restored':
       return foldApply(history, world, event, note);
     case 'schedule': {
@@ -309,7 +310,7 @@ function addToBucket<T>(buckets: Map<number, T>, at: Micros, count: T, add: (a: 
 }
 
 function foldApply(history: History, world: World, { at, source, cause: fallback }: TraceHead, note: StoreNote): void {
-  const changes = newWrites(world, note);
+  const changes = newWrites(world, at, note);
   if (changes === undefined) return;
   const index = note.type === 'etcd.apply' ? note.index : 0;
   const entry = world.entries.get(index);
@@ -320,7 +321,7 @@ function foldApply(history: History, world: World, { at, source, cause: fallback
     const before = world.objects.get(change.key)?.value;
     const revision: Revision = {
       at,
-      revision: note.revision,
+      revision: revisionOf(note),
       index,
       key: change.key,
       created: change.version === 1,
@@ -337,7 +338,7 @@ function foldApply(history: History, world: World, { at, source, cause: fallback
     if (ofKey === undefined) history.byKey.set(change.key, [revision]);
     else if (ofKey.push(revision) > KEPT_PER_KEY) forgetVersions(ofKey, KEPT_PER_KEY / 4);
   }
-  remember(history.byRevision, note.revision, together, history.revisions.limit);
+  remember(history.byRevision, revisionOf(note), together, history.revisions.limit);
 }
 
 /** Drops a key's oldest writes. The first write of its newest object stays, because it shows the object's origin. */

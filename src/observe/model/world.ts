@@ -3,7 +3,7 @@ import type { Action } from '../../sim/action.ts';
 import type { Json, Micros, ProcessId } from '../../sim/env.ts';
 import type { GroupLoad } from '../../sim/load-records.ts';
 import type { Outage } from '../../sim/faults/outage.ts';
-import type { EtcdMemberNote, NodeUsage, RaftEntryNote, TraceNote } from '../../sim/trace.ts';
+import type { EtcdMemberNote, KubeadmWaitNote, NodeUsage, RaftEntryNote, TraceNote } from '../../sim/trace.ts';
 
 export type { StoredObject };
 
@@ -47,6 +47,8 @@ export interface World extends Store {
   encryptedStatuses: Map<string, string>;
   /** The last operation of the terminal's helm on each revision, by the key of its Secret. */
   helmOperations: Map<string, { readonly running: boolean; readonly since: Micros }>;
+  /** Oldest first. Read them with `kubeadmWaitOf`. */
+  waits: readonly KubeadmWait[];
   /** Everybody who visits the cluster regularly. */
   visitors: readonly RegularVisit[];
   /** The results of all visits so far, by URL. */
@@ -100,6 +102,16 @@ export interface MachineState {
   readonly since: Micros;
   /** Undefined: the machine is in no zone of the cloud. */
   readonly zone: string | undefined;
+}
+
+export type KubeadmWait = KubeadmWaitNote & { readonly host: string; readonly since: Micros };
+
+/** The newest wait of a kubeadm that is still running. It ends without a note if its sshd does. */
+export function kubeadmWaitOf({ waits, processes }: World): KubeadmWait | undefined {
+  return waits.findLast(({ host, since }) => {
+    const { state, startedAt = 0 } = processes.get(`${host}/sshd`) ?? {};
+    return state === 'running' && startedAt <= since;
+  });
 }
 
 export interface FileState {
@@ -248,6 +260,7 @@ export function createWorld(): World {
     changing: new Map(),
     encryptedStatuses: new Map(),
     helmOperations: new Map(),
+    waits: [],
     visitors: [],
     visits: new Map(),
     dials: [],

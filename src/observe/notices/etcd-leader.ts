@@ -1,16 +1,17 @@
 import type { TraceEvent } from '../../sim/trace.ts';
+import { KUBELET_CONFIG } from '../model/setup-files.ts';
 
 export interface Leader {
   readonly host: string;
   readonly term: number;
 }
 
-export const LEADER_RECORDS = ['raft.role', 'host', 'process'] as const;
+export const LEADER_RECORDS = ['raft.role', 'host', 'process', 'file'] as const;
 
 /**
  * Tracks whether etcd has a working leader. The states are:
  *
- * - No leader yet: `last` is undefined.
+ * - No leader yet: `last` is undefined. Resetting the last leader's machine returns to this state.
  * - Leading: `last` won an election and is running. `works` is true only in this state.
  * - Paused: its process or machine is paused. When it resumes it is leading again, unless another member has won since.
  * - Lost: it stepped down, exited or lost power. `last` keeps naming it until the next election is won.
@@ -36,6 +37,9 @@ export class EtcdLeader {
         this.#leads = true;
         this.#paused = false;
       } else if (event.source === this.#process) this.#leads = role === 'leader';
+    } else if (event.kind === 'file') {
+      if (!this.works && event.host === this.last?.host && event.path === KUBELET_CONFIG && !event.exists)
+        this.last = undefined;
     } else if (
       (event.kind === 'host' && event.host === this.last?.host) ||
       (event.kind === 'process' && event.process === this.#process)

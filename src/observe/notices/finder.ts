@@ -11,7 +11,7 @@ const MAX_TOPICS = 2_000;
 
 interface Watch {
   readonly rule: NoticeRule;
-  readonly watcher: Watcher;
+  watcher: Watcher;
 }
 
 /** Finds the notices of one run. The same trace gives the same notices, however it is cut into batches. */
@@ -40,8 +40,13 @@ export class NoticeFinder {
   see(event: TraceEvent): readonly Change[] {
     const { at } = event;
     if (at >= this.#nextTick) this.tick(at);
+    const { revision } = this.store;
     const changes = event.kind === 'note' ? foldStore(this.store, at, event.note) : NO_CHANGES;
-    for (const change of changes)
+    // The objects of a cluster that has been reset disappear together, which is no news about any of them.
+    const isNewCluster = event.kind === 'note' && event.note.type !== 'etcd.restored' && this.store.revision < revision;
+    if (isNewCluster)
+      for (const watch of [...this.#readers.values()].flat()) watch.watcher = watch.rule.watch(this.store);
+    for (const change of isNewCluster ? NO_CHANGES : changes)
       for (const { rule, watcher } of this.#readers.get(kindPrefix(change.key)) ?? [])
         this.#report(rule, at, () => watcher.change?.(change));
     const readers = this.#readers.get(event.kind === 'note' ? event.note.type : event.kind);

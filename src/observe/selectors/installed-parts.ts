@@ -34,7 +34,7 @@ export interface Addon {
   readonly name: string;
 }
 
-const ADDONS: readonly Addon[] = [
+export const ADDONS: readonly Addon[] = [
   { part: 'pod-network', kind: 'daemonset', namespace: 'kube-system', name: 'kindnet' },
   { part: 'pod-network', kind: 'daemonset', namespace: 'kube-flannel', name: 'kube-flannel-ds' },
   { part: 'pod-network', kind: 'daemonset', namespace: 'kube-system', name: 'kube-flannel-ds' },

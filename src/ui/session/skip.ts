@@ -1,3 +1,4 @@
+import { kubeadmWaitOf } from '../../observe/model/world.ts';
 import type { Notice } from '../../observe/notices/notice.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import type { Session } from '../../sim/session.ts';
@@ -18,7 +19,7 @@ export function nextNotice(trace: TraceStore, after: Micros, until: Micros | und
     .find(({ at, severity }) => until === undefined || (severity !== 'chat' && at <= until));
 }
 
-/** Runs the present at full speed to the next notice, or until a time. Then the run goes on as before. */
+/** Runs the present at full speed to the next notice, the end of kubeadm's wait, or a given time. Then the run goes on as before. */
 export interface Skip {
   /** Resolves at the end. False: it could not start, or somebody has stopped it. */
   start(until: Micros | undefined): Promise<boolean>;
@@ -36,7 +37,12 @@ export function createSkip(run: RunStores): Skip {
   const skip = async (session: Session, until: Micros | undefined, own: Active): Promise<void> => {
     const { now: from, running, speed } = await session.status();
     const end = Math.min(until ?? Infinity, from + MAX_SKIP);
-    const isOver = (): boolean => own.wish !== undefined || nextNotice(run.trace, from, until) !== undefined;
+    const waitingHost = (): string | undefined => kubeadmWaitOf(run.trace.getState().live.model.world)?.host;
+    const awaited = waitingHost();
+    const isOver = (): boolean =>
+      own.wish !== undefined ||
+      (awaited !== undefined && waitingHost() !== awaited) ||
+      nextNotice(run.trace, from, until) !== undefined;
     await session.setSpeed(Infinity);
     // The next step is always ordered before the last one ends, so the run never looks paused.
     let last = Promise.resolve();

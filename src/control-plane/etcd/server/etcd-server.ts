@@ -246,6 +246,7 @@ export class EtcdServer implements StateMachine {
     this.env.trace({
       type: 'etcd.apply',
       member: this.options.name,
+      id: this.id,
       index,
       revision,
       changes: changes.map(changeNote),

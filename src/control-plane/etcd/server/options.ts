@@ -16,7 +16,8 @@ export interface EtcdOptions {
   readonly advertiseClientUrls: readonly string[];
   /** Peer URL by name of every member. */
   readonly initialCluster: ReadonlyMap<string, string>;
-  readonly initialClusterState: 'new' | 'existing';
+  /** Undefined means new. `kubeadm init` leaves the flag out. */
+  readonly initialClusterState: string | undefined;
   /** The member removes all others from the cluster at its start. */
   readonly forceNewCluster: boolean;
   readonly clusterToken: string;
@@ -82,7 +83,7 @@ export function parseOptions(args: JsonObject): EtcdOptions {
     advertiseClientUrls:
       flags.get('advertise-client-urls') === undefined ? clientUrls : flags.list('advertise-client-urls'),
     initialCluster: new Map(members),
-    initialClusterState: flags.get('initial-cluster-state') === 'existing' ? 'existing' : 'new',
+    initialClusterState: flags.get('initial-cluster-state'),
     forceNewCluster: flags.bool('force-new-cluster', false),
     clusterToken: flags.get('initial-cluster-token') ?? 'etcd-cluster',
     strictReconfigCheck: flags.bool('strict-reconfig-check', true),

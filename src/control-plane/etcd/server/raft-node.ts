@@ -85,7 +85,8 @@ export class RaftNode {
     const { restored } = from;
     // The first election leads to term 2, so only `etcdutl snapshot restore` leaves a snapshot in term 1.
     const isBackup = restored.snapshot !== undefined && restored.hardState.term === 1;
-    this.trace.start(from.clusterId, from.forced === true, isBackup);
+    const isFounder = from.initial.length === 1 && options.initialClusterState === undefined;
+    this.trace.start(from.clusterId, from.forced === true, isBackup, isFounder);
     this.snapshotIndex = restored.snapshot?.index ?? 0;
     if (restored.snapshot !== undefined) machine.restore(restored.snapshot);
     if (isBackup) machine.noteBackup(from.clusterId);

@@ -42,8 +42,8 @@ export class RaftTrace {
     return this.#options.name;
   }
 
-  start(cluster: string, forced: boolean, restored: boolean): void {
-    const origin = { ...(forced && { forced }), ...(restored && { restored }) };
+  start(cluster: string, forced: boolean, restored: boolean, founded: boolean): void {
+    const origin = { ...(forced && { forced }), ...(restored && { restored }), ...(founded && { founded }) };
     this.#env.trace({ type: 'etcd.start', member: this.#member, id: this.#id, cluster, ...origin });
   }
 
