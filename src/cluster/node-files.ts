@@ -8,6 +8,7 @@ const SERIES = ClusterDefaults.kubernetesVersion.replace(/\.\d+$/, '');
 const DIRECTORIES = [
   '/etc/apparmor.d',
   '/etc/apt/keyrings',
+  '/etc/apt/sources.list.d',
   '/etc/modules-load.d',
   '/usr/libexec/kubernetes/kubelet-plugins/volume/exec',
   '/var/lib/kubelet/plugins',
@@ -45,6 +46,6 @@ WantedBy=multi-user.target
 
 /** On a bare machine, the user adds the package repository. */
 export const NODE_FILES = {
-...BARE_NODE_FILES,
+  ...BARE_NODE_FILES,
   '/etc/apt/sources.list.d/kubernetes.list': `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/${SERIES}/deb/ /\n`,
 };

@@ -59,7 +59,10 @@ const REFERENCE = [
 /** The manual, grouped by reader as in the README. */
 export const SECTIONS: readonly HelpSection[] = [
   { heading: 'Getting started', pages: ['page', 'terminal', 'helm', 'faults'].map(manualPage) },
-  { heading: 'Learning', pages: ['lessons', 'builder', 'cutaways', 'why', 'branches', 'charts'].map(manualPage) },
+  {
+    heading: 'Learning',
+    pages: ['lessons', 'kubeadm', 'builder', 'cutaways', 'why', 'branches', 'charts'].map(manualPage),
+  },
   { heading: 'Teaching', pages: ['teaching', 'class', 'homework', 'write-a-lesson'].map(manualPage) },
   { heading: 'Testing your manifests', pages: ['drills', 'images', 'real-clients'].map(manualPage) },
   { heading: 'Reference', pages: [...REFERENCE.map(manualPage), CHANGELOG] },

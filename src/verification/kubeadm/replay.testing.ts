@@ -17,6 +17,8 @@ export interface Difference {
   readonly ours?: RegExp;
   /** Changes the command before it is typed. */
   readonly replace?: readonly [string | RegExp, string];
+  /** Lines that may come in any order. */
+  readonly unordered?: RegExp;
   readonly skip?: boolean;
 }
 
@@ -120,7 +122,13 @@ export class BareMachines {
       const ours = await this.run(host, command.replaceAll('1.34.3', '1.35.0'));
       await this.cluster.runFor(Math.min(Number(seconds) * SECOND, MAX_PAUSE));
       const shown = mode === '~' && ours.endsWith('[exit 0]\n') ? '[exit 0]' : ours;
-      const unexplained = changes(normalized(`${output}[exit ${code}]`), normalized(shown))
+      const isUnordered = (printed: string): boolean => explains(({ unordered }) => unordered?.test(printed));
+      const comparable = (printed: string): readonly string[] => {
+        const lines = normalized(printed);
+        const sorted = lines.filter(isUnordered).sort();
+        return lines.map((original) => (isUnordered(original) ? (sorted.shift() ?? '') : original));
+      };
+      const unexplained = changes(comparable(`${output}[exit ${code}]`), comparable(shown))
         .filter(([side, changed]) => !explains((difference) => difference[side]?.test(changed)))
         .map(([side, changed]) => `${side === 'real' ? '-' : '+'} ${changed}`);
       if (unexplained.length > 0) report.push(line, ...unexplained);

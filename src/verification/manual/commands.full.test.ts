@@ -7,7 +7,8 @@ it('every terminal command of the manual succeeds', async ({ onTestFinished }) =
   const cluster = await createCluster({ controlPlanes: 1, workers: 2, cloud: true });
   onTestFinished(() => cluster.stop());
   const outputs: string[] = [];
-  for (const file of PAGE_FILES) {
+  // kubeadm.md needs bare machines, so verification/kubeadm/guides.full.test.ts types its commands.
+  for (const file of PAGE_FILES.filter((name) => !name.endsWith('kubeadm.md'))) {
     const blocks = [...readPage(file).matchAll(/^```sh\n([\s\S]*?)\n```/gm)];
     for (const line of blocks.flatMap(([, block = '']) => block.split('\n'))) {
       const output = await cluster.type(line);
