@@ -182,9 +182,9 @@ it('gives up on an address that the machine lacks, and then builds a customized 
   await run(
     `kubeadm init phase addon all --config k.yaml; cni-by-hand 172.20.16.0/24; await 30 'kubectl run web --image nginx'`,
   );
-  await run(
-    'kubectl expose pod web --port 80 --type NodePort; kubectl wait --for condition=Ready pods --all -A --timeout 90s',
-  );
+  await run('kubectl expose pod web --port 80 --type NodePort');
+  const ready = await run('kubectl wait --for condition=Ready pods --all -A --timeout 90s');
+  expect(ready, await run('kubectl get pods -A')).toContain('[exit 0]');
   const node = 'kubectl get node main -o jsonpath="{.metadata.labels.a} {.status.capacity.pods} {.spec.podCIDR}"';
   expect(await run(node)).toContain('b 42 172.20.16.0/24');
   expect(await run('kubectl get service web')).toMatch(/172\.20\..* 80:80\/TCP/);

@@ -43,7 +43,7 @@ export class PortAllocator {
     const subject = `port ${owner.subject} ${field}`;
     let taken = 0;
     await this.#change((bits) => {
-      const reserved = Math.min(128, Math.max(16, Math.floor(this.#size / 32)));
+      const reserved = Math.min(128, this.#size, Math.max(16, Math.floor(this.#size / 32)));
       const random = choices.random(subject);
       const offset = freeFrom(bits, reserved, this.#size, random) ?? freeFrom(bits, 0, reserved, random);
       if (offset === undefined) throw new AllocationError('range is full');
