@@ -1,3 +1,4 @@
+import { unsupportedPluginOf, unsupportedPluginText } from '../../api/network-plugins.ts';
 import { diagnosePod, isRestarting } from '../../observe/diagnosis/pod.ts';
 import { lastEndOf, statusesOf } from '../../observe/diagnosis/pod-report.ts';
 import { conditionOf } from '../../api/conditions.ts';
@@ -94,12 +95,15 @@ function problemOf(moment: Moment, view: PodView, stored: StoredObject, verb: Ve
     waits: true,
   };
   switch (reason.kind) {
-    case 'no-image':
+    case 'no-image': {
+      const plugin = unsupportedPluginOf(reason.container.image);
+      if (plugin !== undefined) return { topic: 'no-image', says: `${cannot}.`, more: unsupportedPluginText(plugin) };
       return {
         topic: 'no-image',
         says: `${cannot}: the image ${reason.container.image} cannot be pulled.`,
         image: answer.image,
       };
+    }
     case 'failed':
       return { topic: 'failed', rank: Rank.lasting, says: `${verb('has', 'have')} failed.`, more: quoted(answer.says) };
     case 'probe-failed':
