@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest';
+import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
+import { gatewayPkiOf } from '../../cluster/provision.ts';
+import { publicKeyPin } from '../../os/kubeadm/discovery.ts';
 import { BareMachines, type Difference } from './replay.testing.ts';
 
 const NO_CSR = 'The first kubelet keeps the certificate from kubelet.conf instead of requesting one at once.';
@@ -205,3 +208,11 @@ it("regenerates a ready-made cluster's files from its uploaded configuration", a
   expect(output).toMatch(/Generating "apiserver"[^]*Writing "admin.conf"[^]*addon: kube-proxy\n\[exit 0\]/);
   expect(await run('cat manifests/kube-*')).toBe(manifests);
 }, 120_000);
+
+it("gives only the first CA the key that signed the gateway's certificates", async () => {
+  const machines = new BareMachines();
+  const newCa = 'rm -rf /etc/kubernetes/pki; kubeadm init phase certs ca > /dev/null; cat /etc/kubernetes/pki/ca.crt';
+  const pin = publicKeyPin(gatewayPkiOf(machines.cluster.topology, 1, DEFAULT_EPOCH).ca);
+  expect(publicKeyPin(await machines.run('cp-1', newCa))).toBe(pin);
+  expect(publicKeyPin(await machines.run('cp-1', newCa))).not.toBe(pin);
+});
