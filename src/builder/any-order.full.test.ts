@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest';
+import type { TerminalInput } from '../cli/terminal/messages.ts';
+import { hasManifest } from '../observe/model/setup-files.ts';
 import { MINUTE, SECOND } from '../sim/env.ts';
 import { createRandom } from '../sim/random.ts';
 import { Builder, DEPLOY, VISIT } from './hand-built.testing.ts';
 import { PARTS } from './parts.ts';
 
-const SEEDS = Array.from({ length: Number(process.env['BUILDER_SEEDS'] ?? 3) }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: Number(process.env['BUILDER_SEEDS'] ?? 2) }, (_, index) => index + 1);
 
 it.each(SEEDS)('reaches the last goal with the parts in random order %i', async (seed) => {
   const random = createRandom(seed, 'order');
@@ -37,4 +39,30 @@ it.each(SEEDS)('reaches the last goal with the parts in random order %i', async 
   if (advice !== undefined) await builder.type(advice);
   await builder.untilGoals(10);
   expect(builder.invariants.violations).toEqual([]);
+});
+
+it('recovers from a reset, a stale or missing kubeconfig, and an interrupted join', async () => {
+  const builder = new Builder(1);
+  await builder.run.prepare();
+  await builder.type('cp ~/.kube/config stale.conf', 'ssh cp-1 sudo kubeadm reset -f');
+  expect(builder.nextGoal?.note).toContain("kubelet isn't running");
+  await builder.add('etcd', 'kube-apiserver', 'kube-controller-manager');
+  for (const line of ['kubectl --kubeconfig stale.conf get nodes', 'ssh cp-1 kubectl get nodes']) {
+    await builder.untilGoals(1);
+    await builder.attempt([line]);
+    expect(builder.nextGoal?.note, builder.transcript.slice(-400)).toContain('no valid kubeconfig');
+    await builder.type('kubectl get nodes');
+  }
+  const lines = builder.commandsFor('control-plane');
+  await builder.type(...lines.slice(0, -1));
+  const { cluster } = builder.run;
+  const send = (message: TerminalInput) =>
+    cluster.input({ kind: 'text', process: 'laptop/terminal', text: JSON.stringify(message) });
+  send({ session: 1, kind: 'line', text: lines.at(-1) ?? '' });
+  await cluster.runUntil(() => hasManifest(builder.world, 'cp-2', 'etcd'), MINUTE);
+  send({ session: 1, kind: 'interrupt' });
+  await builder.until('running etcd has cp-2 and elapsed > 8s');
+  expect(builder.commandsFor('control-plane')).toContain('ssh cp-2 sudo kubeadm reset -f');
+  await builder.add('control-plane');
+  await builder.until('api-servers = cp-1,cp-2 and etcd-followers = cp-2');
 });

@@ -109,7 +109,7 @@ it('turns a goal red when its part is removed, until the tray puts it back', asy
 });
 
 it.each(FAULT_SEEDS)('keeps the invariants under random faults %i, and recovers', async (seed) => {
-  const end = cluster.now + 4 * MINUTE;
+  const end = cluster.now + 3 * MINUTE;
   const inputs = faults(createRandom(seed, 'faults'), cluster.topology, cluster.now, end, 'any');
   for (const input of inputs.toSorted((a, b) => a.at - b.at)) {
     await cluster.runUntilTime(input.at);

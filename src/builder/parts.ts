@@ -1,7 +1,7 @@
 // The builder's tray. Its commands continue from the setup of the lesson `build-a-cluster`, which gives cp-1 a
 // kubeadm.yaml, certificates and a running kubelet. They never check for other parts, so a missing one shows its real error.
 import { controlPlaneMachines, namesOf, workerMachines, type Topology } from '../cluster/topology.ts';
-import { hasFile } from '../observe/model/setup-files.ts';
+import { hasFile, isUnconfigured } from '../observe/model/setup-files.ts';
 import type { World } from '../observe/model/world.ts';
 import { partState, type PartName } from '../observe/selectors/installed-parts.ts';
 import { objectOf, PREFIX } from '../observe/store/stored.ts';
@@ -21,11 +21,17 @@ const FIRST = 'cp-1';
 
 const phase = (name: string): string => `ssh ${FIRST} sudo kubeadm init phase ${name} --config kubeadm.yaml`;
 
+/** Repeats the lesson's setup after a `kubeadm reset`. */
+const PREPARE_FIRST = [
+  ...['certs all', 'kubeconfig all', 'kubelet-start'].map(phase),
+  `ssh ${FIRST} sudo cat /etc/kubernetes/super-admin.conf > ~/.kube/config`,
+];
+
 const staticPod = (name: PartName, label: string, phaseName: string): Part => ({
   name,
   label,
   place: 'first-control-plane',
-  install: () => [phase(phaseName)],
+  install: (world) => [...(isUnconfigured(world, FIRST) ? PREPARE_FIRST : []), phase(phaseName)],
 });
 
 export const PARTS: readonly Part[] = [

@@ -1,4 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { parseLesson } from '../course/parse.ts';
+import { runScript } from '../course/script.ts';
+import { must } from '../lib/assert.ts';
 import { partOfObject, partState, type PartName } from '../observe/selectors/installed-parts.ts';
 import { list } from '../observe/store/stored.ts';
 import type { JsonObject } from '../sim/env.ts';
@@ -89,4 +93,13 @@ describe('a cluster with external etcd and systemd services', () => {
     expect(removeCommands(builder.world, 'etcd').join()).not.toContain('etcd-1');
     expect(removeCommands(builder.world, 'pod-network')).toEqual([]);
   });
+});
+
+it('removes flannel and puts it back', async () => {
+  const text = readFileSync(`${import.meta.dirname}/../lessons/90-no-pod-network.md`, 'utf8');
+  const lesson = must(parseLesson(text).lesson);
+  const builder = new Builder(1, lesson);
+  await builder.run.prepare();
+  await runScript(must(lesson.steps[0]).solution, builder.run.judge, builder.run);
+  await removeAndRestore(builder, 'pod-network', 'pods -n kube-flannel --ready');
 });

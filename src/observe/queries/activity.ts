@@ -40,9 +40,13 @@ function requestsOf({ requests }: Facts, text: string | undefined, since: Micros
 /** `k` is the laptop's short name of kubectl. */
 const normalLine = (line: string): string => line.trim().replace(/\s+/g, ' ').replace(/^k /, 'kubectl ');
 
+function hasWords(text = ''): (command: { readonly line: string }) => boolean {
+  const words = text.split(' ');
+  return ({ line }) => words.every((word) => normalLine(line).includes(word));
+}
+
 function commandsOf({ commands }: Facts, text: string | undefined, since: Micros): Facts['commands'] {
-  const words = (text ?? '').split(' ');
-  return from(commands, since).filter(({ line }) => words.every((word) => normalLine(line).includes(word)));
+  return from(commands, since).filter(hasWords(text));
 }
 
 function logLines({ logs }: Facts, start: string | undefined, since: Micros): string[] {
@@ -94,7 +98,7 @@ export const ACTIVITY_QUERIES: readonly NamedQuery[] = [
   },
   {
     usage: 'output [WORDS]',
-    ask: (facts, [text], since) => commandsOf(facts, text, since).at(-1)?.output.trim() ?? '',
+    ask: ({ commands }, [text], since) => from(commands, since).findLast(hasWords(text))?.output.trim() ?? '',
   },
   {
     usage: 'page [URL]',

@@ -62,7 +62,9 @@ export function partState(world: World, part: PartName, machine?: string): PartS
 
 function stateOn(world: World, part: PartName, host: string): PartState {
   if (part === 'control-plane') {
-    // The etcd member is the last thing that `kubeadm join --control-plane` adds.
+    // The etcd member is the last thing that `kubeadm join --control-plane` adds. An interrupted join never promotes it.
+    const member = world.members.get(host);
+    if (member?.configuration?.members.some(({ id, vote }) => id === member.id && !vote)) return 'absent';
     const last = world.machines.has('etcd-1') ? 'kube-apiserver' : 'etcd';
     return stateOn(world, last, host) === 'absent' ? 'absent' : 'installed';
   }
