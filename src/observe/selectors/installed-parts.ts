@@ -37,6 +37,7 @@ export interface Addon {
 export const ADDONS: readonly Addon[] = [
   { part: 'pod-network', kind: 'daemonset', namespace: 'kube-system', name: 'kindnet' },
   { part: 'pod-network', kind: 'daemonset', namespace: 'kube-flannel', name: 'kube-flannel-ds' },
+  { part: 'pod-network', kind: 'daemonset', namespace: 'kube-flannel', name: 'flannel' },
   { part: 'pod-network', kind: 'daemonset', namespace: 'kube-system', name: 'kube-flannel-ds' },
   { part: 'kube-proxy', kind: 'daemonset', namespace: 'kube-system', name: 'kube-proxy' },
   { part: 'dns', kind: 'deployment', namespace: 'kube-system', name: 'coredns' },
