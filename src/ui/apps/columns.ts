@@ -95,7 +95,7 @@ function stateOf(
   ];
   const mark = remarks.length === 0 ? 'ok' : unschedulable === true ? 'cord.' : 'taint';
   const machine = world.machines.get(host);
-  if (node === undefined && machine?.state === 'on' && !isCut && isUnconfigured(world, host))
+  if (!belief && machine?.state === 'on' && !isCut && isUnconfigured(world, host))
     return { look: 'plain', state: 'Not in the cluster', short: 'bare', remarks };
   if (belief || machine === undefined || (machine.state === 'on' && !isCut))
     return {

@@ -1,7 +1,7 @@
 import type { TerminalOutput } from '../../cli/terminal/messages.ts';
 import { inputs } from '../session/inputs.ts';
 import { tell } from '../session/messages.ts';
-import type { Run } from '../session/run.ts';
+import type { Run, TraceListener } from '../session/run.ts';
 import { openPanel } from '../widgets/panes/frame-store.ts';
 import { isPhoneNow } from '../widgets/panes/phone.ts';
 
@@ -32,20 +32,32 @@ export async function runOnLaptop(shown: Run, commands: readonly string[]): Prom
     openPanel('dock', true);
     if (session !== front) tell(run, `Terminal ${front} is in use, so this runs in Terminal ${session}.`);
   }
-  const before = terminals.lastTurn(session);
-  const hasEnded = (): boolean => {
-    const turn = terminals.lastTurn(session);
-    return turn !== before && turn?.kind === 'prompt';
-  };
-  if (await run.control.type(session, line)) while (!hasEnded()) await nextBatch(run);
+  const status = await exitStatusOf(run, session, line);
   taken.delete(session);
+  const isHidden = isPhoneNow() || view.getState().session !== session;
+  if (status !== 0 && isHidden) tell(run, `The command failed. See Terminal ${session} for the reason.`, true);
 }
 
-function nextBatch({ trace }: Run): Promise<void> {
+/** Types a line and waits for the next prompt. If the run rejects the input, it has told the user why, and the result is 0. */
+function exitStatusOf({ terminals, listeners, control }: Run, session: number, line: string): Promise<number> {
+  const before = terminals.lastTurn(session);
+  let status = 0;
   return new Promise((resolve) => {
-    const stop = trace.subscribe(() => {
-      stop();
-      resolve();
-    });
+    const end = (): void => {
+      listeners.delete(listener);
+      resolve(status);
+    };
+    const listener: TraceListener = {
+      see(event) {
+        if (event.kind === 'note' && event.note.type === 'command.end' && event.note.session === session)
+          status = event.note.status;
+      },
+      reached() {
+        const turn = terminals.lastTurn(session);
+        if (turn !== before && turn?.kind === 'prompt') end();
+      },
+    };
+    listeners.add(listener);
+    void control.type(session, line).then((isSent) => isSent || end());
   });
 }

@@ -9,6 +9,8 @@ import {
   type ReactNode,
   type RefCallback,
 } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { isUnconfigured } from '../../observe/model/setup-files.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { remNow } from '../widgets/panes/frame-store.ts';
 import { Crown } from '../base/icons.tsx';
@@ -28,8 +30,7 @@ const ROWS = 80;
 
 /** The changes to the user's objects, or the raw log: a column per member and a row per index, with the entry's term. */
 export function EtcdLog(): ReactNode {
-  const machines = useRunState((state) => state.machines);
-  const column = useMemo(() => etcdHosts(machines), [machines]);
+  const column = useColumns();
   const isRaw = useView((view) => view.isRawLog === true);
   const tick = useTick('objects', ...(isRaw ? (['raft', 'machines'] as const) : []));
   const { world, history } = useTrace((state) => state.model);
@@ -86,6 +87,17 @@ export function EtcdLog(): ReactNode {
   );
 }
 
+/** The machines that run etcd, without those that haven't joined the cluster. */
+function useColumns(): readonly string[] {
+  const machines = useRunState((state) => state.machines);
+  const hosts = useMemo(() => etcdHosts(machines), [machines]);
+  return useTrace(
+    useShallow(({ model: { world } }) =>
+      hosts.filter((host) => world.members.has(host) || !isUnconfigured(world, host)),
+    ),
+  );
+}
+
 interface RawHeadProps {
   readonly renewals: boolean;
   readonly setRenewals: (renewals: boolean) => void;
@@ -93,7 +105,7 @@ interface RawHeadProps {
 
 /** The members' names above their columns, and the tools of the raw log. */
 function RawHead({ renewals, setRenewals }: RawHeadProps): ReactNode {
-  const column = etcdHosts(useRunState((state) => state.machines));
+  const column = useColumns();
   const { world, history } = useTrace((state) => state.model);
   const entry = useView((view) => view.entry);
   const set = useView((view) => view.set);

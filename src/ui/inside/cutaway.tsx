@@ -1,7 +1,8 @@
 import { useEffect, useRef, type ComponentType, type ReactNode } from 'react';
 import { CUTAWAY_NAMES, type CutawayName } from '../../observe/model/cutaways.ts';
+import { partState, type PartName } from '../../observe/selectors/installed-parts.ts';
 import { Consequence } from '../machines/consequence.tsx';
-import { useRun, useView } from '../session/use-run.ts';
+import { useRun, useTrace, useView } from '../session/use-run.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { TabList } from '../widgets/tab-list.tsx';
 import { Unveiled } from '../widgets/unveiled.tsx';
@@ -33,6 +34,16 @@ const VIEWS: Readonly<Record<CutawayName, { tab: string; title: string; View: Co
   },
 };
 
+/** Without this part, a view has nothing to show. */
+const NEEDS: Readonly<Record<CutawayName, PartName>> = {
+  apiserver: 'kube-apiserver',
+  etcd: 'etcd',
+  controllers: 'kube-controller-manager',
+  node: 'kubelet',
+  network: 'kubelet',
+  scheduler: 'kube-scheduler',
+};
+
 const TABS = CUTAWAY_NAMES.map((value) => ({ value, children: VIEWS[value].tab }));
 
 /** One component from the inside, in place of the map. */
@@ -41,6 +52,8 @@ export function Cutaway({ name }: { readonly name: CutawayName }): ReactNode {
   const pane = useRef<HTMLElement>(null);
   const { title, View } = VIEWS[name];
   const isSlide = useView((view) => (view.isTouring ? view.inside?.isSlide : undefined));
+  const isBare = run.options.topology['bare'] === true;
+  const isAbsent = useTrace(({ model }) => isBare && partState(model.world, NEEDS[name]) === 'absent');
   // The control that opened the view is usually gone. An embed mustn't take the focus from its host page.
   useEffect(() => {
     if (document.hasFocus() && document.activeElement === document.body) pane.current?.focus();
@@ -64,7 +77,13 @@ export function Cutaway({ name }: { readonly name: CutawayName }): ReactNode {
         </nav>
         <Boundary key={name} part="This view" area="map">
           <Unveiled>
-            <View />
+            {isAbsent ? (
+              <p className={css.absent}>
+                There is nothing to see yet, because {NEEDS[name]} isn’t set up on any machine.
+              </p>
+            ) : (
+              <View />
+            )}
           </Unveiled>
         </Boundary>
         <Consequence pane={pane} />

@@ -93,8 +93,9 @@ export async function setUp(judged: JudgedRun, onProgress: (share: number) => vo
   // Otherwise, the standby for Undo would replay each line of the set-up.
   run.work.setUpUntil = Infinity;
   try {
-    await run.control.setSpeed(Infinity);
+    // The run pauses first, because idle bare machines would race ahead by minutes.
     const driver = await judged.drive();
+    await run.control.setSpeed(Infinity);
     const start = await prepare(judge.lesson, judge, driver, (done, total) => onProgress(done / total));
     // The learner's first input must come after the start of the first step.
     await driver.runTo(start.at + MILLISECOND);

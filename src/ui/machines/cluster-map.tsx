@@ -4,6 +4,7 @@ import { useMemo, useRef, type ComponentProps, type ReactNode } from 'react';
 import { conditionOf } from '../../api/conditions.ts';
 import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 import { readAs } from '../../observe/store/stored.ts';
+import { useIsFirstScreen } from '../examples/opening.ts';
 import { loadBalancersOf } from '../selectors/load-balancers.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { HEADING, layoutOf, scaleFor, type Layout, type Size } from '../stores/map-layout.ts';
@@ -140,6 +141,7 @@ const PAN_BUTTONS = [0, 1];
 function AllTraffic(): ReactNode {
   const isOn = useView((view) => view.allTraffic === true);
   const set = useView((view) => view.set);
+  if (useIsFirstScreen() && !isOn) return null;
   return (
     <label title="Also show heartbeats, Lease renewals and health checks">
       <input type="checkbox" checked={isOn} onChange={({ target }) => set({ allTraffic: target.checked })} />

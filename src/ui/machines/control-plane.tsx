@@ -78,7 +78,8 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
   const runsEtcd = etcdHosts(layout.machines).includes(host);
   const { trouble, node, parts, isBare } = view;
   const hasStopped = [parts['containerd'], parts['kube-proxy']].some((part) => part?.state === 'exited');
-  const news = trouble ?? (node?.isReady === false && !isBare ? 'NotReady' : hasStopped ? 'degraded' : undefined);
+  const news = trouble ?? (node?.isFailing && !isBare ? 'NotReady' : hasStopped ? 'degraded' : undefined);
+  const remark = isBare ? 'Not in the cluster' : node?.isReady === false && 'NotReady';
   // The table has its own rows for the other programs.
   const opensNode = /^(machine:|pod:|component:.*\/(kubelet|containerd|kube-proxy)$)/.test(marks.selected);
   return (
@@ -110,7 +111,7 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
       <span className={css.news}>
         <FaultIcons view={view} />
         {view.state === 'on' ? news : news && view.state}
-        {isBare && news === undefined && <small>Not in the cluster</small>}
+        {news === undefined && remark && <small>{remark}</small>}
       </span>
       {opensNode && parts['kubelet'] && !layout.cards.has(host) && (
         <div className={css.node} style={{ left: layout.table.x + layout.table.width - place.x }} data-node>

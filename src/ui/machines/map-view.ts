@@ -12,7 +12,7 @@ import type { IconName } from '../base/icons.tsx';
 import { faultKind } from '../selectors/fault-kinds.ts';
 import { isMissing } from '../selectors/missing-parts.ts';
 import { hasStatus, sameShownPods, withStatus, type ShownPod } from '../selectors/pod-status.ts';
-import { nodeNames, type MachineInfo } from '../stores/map-layout.ts';
+import { etcdHosts, nodeNames, type MachineInfo } from '../stores/map-layout.ts';
 import { nodeViewOf, type NodeView } from './node-status.ts';
 
 export interface MachineView {
@@ -74,7 +74,9 @@ export function createMapViewer(
   return (world, machines, now = world.now) => {
     const faults = marksFaults ? marksOf(world) : undefined;
     const cutOff = marksFaults && world.faults.size > 0 ? cutOffNodes(world, nodeNames(machines)) : undefined;
-    const proxy = addonOf(world, 'kube-proxy')?.state;
+    const addons = `${addonOf(world, 'kube-proxy')?.state} ${addonOf(world, 'pod-network')?.state}`;
+    // The model remembers the last objects of a cluster whose etcd machines have all been reset.
+    const isErased = etcdHosts(machines).every((host) => isMissing(world, host, 'kubelet'));
     const view = new Map<string, MachineView>();
     for (const machine of machines) {
       const { name } = machine;
@@ -82,13 +84,13 @@ export function createMapViewer(
       const pods = podsOn(world, name);
       const power = world.machines.get(name);
       const marks = faults?.get(name) ?? NO_MARKS;
-      const stored = world.objects.get(PREFIX.nodes + name);
+      const stored = isErased ? undefined : world.objects.get(PREFIX.nodes + name);
       const disks = disksOn(world, name);
       const trouble = troubleOf(world, name, cutOff?.has(name) === true, now);
       const isBare = isMissing(world, name, 'kubelet');
       const source = [
         isBare,
-        proxy,
+        addons,
         machine,
         power,
         residentsOf(world, name).processes,
@@ -118,7 +120,7 @@ export function createMapViewer(
       };
       view.set(name, old !== undefined && isSameView(old, fresh) ? old : fresh);
     }
-    const waiting = podsOn(world, '').filter((pod) => !pod.hasChip);
+    const waiting = podsOn(world, '').filter((pod) => !pod.hasChip && !isErased);
     const isSame = view.size === before.view.size && [...view].every(([name, one]) => one === before.view.get(name));
     if (!sameShownPods(waiting, before.waiting)) before = { view, waiting };
     else if (!isSame) before = { view, waiting: before.waiting };

@@ -127,12 +127,12 @@ interface Note {
 function statusOf({ trouble, node, state, isBare }: MachineView, isBelief: boolean): Note {
   if (trouble !== undefined) return { text: trouble, isBad: true };
   if (node !== undefined && (isBelief || !isBare))
-    return { text: isBelief ? `Node ${node.status}` : node.status, isBad: !node.isReady };
+    return { text: isBelief ? `Node ${node.status}` : node.status, isBad: node.isFailing };
   return { text: isBelief ? 'no Node' : state === 'waiting' ? 'Not started' : 'Not in the cluster' };
 }
 
 function notesOf({ trouble, node, disks, outdated, isBare }: MachineView, showsCapacity: boolean): Note[] {
-  const capacity = node && trouble === undefined && capacityText(node, showsCapacity);
+  const capacity = node && !isBare && trouble === undefined && capacityText(node, showsCapacity);
   const told = node?.isReady ? 'The API still says Ready' : node?.status;
   return [
     ...(outdated ? [{ text: outdated, isBad: true }] : []),

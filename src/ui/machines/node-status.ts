@@ -5,11 +5,14 @@ import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import { formatTaint, TAINT_NOT_READY, TAINT_UNREACHABLE, TAINT_UNSCHEDULABLE } from '../../api/taints.ts';
 import type { PodView } from '../../observe/model/pods.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
+import { addonOf } from '../../observe/selectors/installed-parts.ts';
 import { readAs } from '../../observe/store/stored.ts';
 
 /** The API's record of a machine. */
 export interface NodeView {
   readonly isReady: boolean;
+  /** NotReady, and not merely because the cluster has no Pod network yet. */
+  readonly isFailing: boolean;
   /** As in `kubectl get nodes`. */
   readonly status: string;
   readonly taints: readonly string[];
@@ -27,12 +30,15 @@ export function nodeViewOf(
 ): NodeView | undefined {
   if (stored === undefined) return undefined;
   const { spec, status } = readAs('nodes', stored);
-  const isReady = conditionOf(status?.conditions, 'Ready')?.status === 'True';
+  const ready = conditionOf(status?.conditions, 'Ready');
+  const isReady = ready?.status === 'True';
+  const lacksNetwork = ready?.message?.includes('NetworkPluginNotReady') && !addonOf(world, 'pod-network');
   const requests = pods.map(({ key }) => requestsOf(world.pods.get(key)));
   const sum = (resource: string): number => requests.reduce((total, own) => total + (own[resource] ?? 0), 0);
   const { cpu = '0', memory = '0' } = status?.allocatable ?? {};
   return {
     isReady,
+    isFailing: !isReady && !lacksNetwork,
     status: `${isReady ? 'Ready' : 'NotReady'}${spec?.unschedulable === true ? ', cordoned' : ''}`,
     taints: (spec?.taints ?? [])
       .filter(({ key, effect }) => effect === 'NoExecute' || !TOLD.includes(key))

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { Icon } from '../base/icons.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { CommandMenu } from '../commands/command-menu.tsx';
+import { useIsFirstScreen } from '../examples/opening.ts';
 import { FAULTS, type FaultKind } from '../selectors/fault-kinds.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
@@ -18,6 +19,8 @@ const RARE = FAULTS.filter(({ common }) => !common);
 export function FaultTools(): ReactNode {
   const showsAll = useShowsAllFaults();
   const isPhone = useIsPhone();
+  // The invitation already says what to drag.
+  const hasHint = !useIsFirstScreen() && !isPhone;
   const shown = isPhone ? [] : showsAll ? [...COMMON, ...RARE] : COMMON;
   // A narrow toolbar drops common faults too, so the menu has all.
   const all = [COMMON, RARE].map((faults) => faults.map(faultCommand));
@@ -30,7 +33,7 @@ export function FaultTools(): ReactNode {
         aria-label="faults"
         data-wraps={shown.length > COMMON.length || undefined}
       >
-        {!isPhone && <span className={css.hint}>Drag a fault</span>}
+        {hasHint && <span className={css.hint}>Drag a fault</span>}
         {shown.map((fault) => (
           <FaultButton key={fault.name} fault={fault} />
         ))}
