@@ -8,6 +8,7 @@ import type { StoredObject, World } from '../observe/model/world.ts';
 import { shownNames } from '../observe/model/shown-names.ts';
 import { writesOf } from '../observe/model/writes.ts';
 import { customOwner } from '../observe/selectors/custom-resources.ts';
+import { PART_NAMES, partState } from '../observe/selectors/installed-parts.ts';
 
 /** Stands for all pods without a machine, instead of an object's key. */
 export const WAITING_PODS = PREFIX.pods;
@@ -179,12 +180,7 @@ function componentSubject(world: World, target: Extract<Target, { kind: 'compone
   return {
     target,
     title: `${program} on ${host}`,
-    under:
-      process === undefined
-        ? 'not started yet'
-        : process.state === 'exited'
-          ? `exited${process.reason === undefined ? '' : `: ${process.reason}`}`
-          : `${process.state}, pid ${process.pid}`,
+    under: componentStateText(world, host, program),
     icon: 'worker',
     leads,
     ...(stored === undefined ? {} : { key, stored }),
@@ -192,6 +188,16 @@ function componentSubject(world: World, target: Extract<Target, { kind: 'compone
     processes: process === undefined ? [] : [process.id],
     involved: { name: `${program}-${host}`, kind: 'Pod' },
   };
+}
+
+function componentStateText(world: World, host: string, program: string): string {
+  const process = processOf(world, host, program);
+  if (process !== undefined && process.state !== 'exited') return `${process.state}, pid ${process.pid}`;
+  const part = PART_NAMES.find((name) => name === program);
+  if (part !== undefined && partState(world, part, host) === 'absent')
+    return part === 'kubelet' ? 'not configured' : 'not installed';
+  if (process === undefined) return 'not started yet';
+  return process.reason === undefined ? 'exited' : `exited: ${process.reason}`;
 }
 
 function objectSubject(world: World, target: Extract<Target, { kind: 'object' }>, history?: History): Subject {
