@@ -141,6 +141,7 @@ describe('the cluster reacts as predicted', () => {
     await run.until(/^The API server is unreachable, so kubectl fails and workers can't report/, 1);
     await heal(run);
     await run.type('ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/');
+    await run.until(/^The API server on cp-2 has no working etcd member/);
     await run.until(/^etcd is running with 2 of 3 members\. If one more fails, it loses quorum and writes stop\./, 90);
     await run.type('ssh cp-2 mv /root/etcd.yaml /etc/kubernetes/manifests/');
     await run.until(/^All is well/, 90);
@@ -210,14 +211,13 @@ describe('the cluster reacts as predicted', () => {
     await run.type('kubectl delete job --all --wait=false');
     await run.until(/^db-0 can't be replaced until worker-2 confirms .* Its StatefulSet won't risk a duplicate Pod\./);
     await run.type('kubectl delete pod db-0 --force');
-    await run.until(
-      /cluster evicted 2 Pods of shop and replaced them on other nodes\. No controller will replace bare\./,
-      1,
-    );
     await run.until(/^Pod db-0 is waiting for its disk on worker-1\./);
     await run.cluster.runFor(350 * SECOND);
     await run.until(/^Pod db-0 is waiting for its disk on worker-1\./, 1);
     await run.until(/^A disk was detached from worker-2 and attached to worker-1\. db-0 keeps/, 30);
+    await run.until(
+      /cluster evicted 2 Pods of shop and replaced them on other nodes\. No controller will replace bare\./,
+    );
   });
 
   it('without room, without a controller manager, and with too many silent nodes', async () => {

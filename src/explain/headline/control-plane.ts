@@ -127,16 +127,22 @@ function ofLeaders(moment: Moment, reach: Reach): Headline | undefined {
 }
 
 /** A member can be gone without a fault, for example with its manifest. Stories of trouble are more important. */
-function ofMembers(moment: Moment, { quorum: { together, members, needed } }: Reach): Headline | undefined {
+function ofMembers(moment: Moment, reach: Reach): Headline | undefined {
+  const { together, members, needed } = reach.quorum;
   if (together >= members) return undefined;
   const stopped = votersOf(moment.world).find((host) => host !== '' && processObstacle(moment.world, host, 'etcd'));
   const isAtLimit = together === needed;
+  const isServerAffected = stopped !== undefined && reach.lacksMember(stopped);
   return {
     topic: 'members-missing',
-    rank: Rank.routine,
+    // The member's Node stays NotReady, which must not hide the risk to the quorum.
+    rank: isServerAffected ? Rank.lasting : Rank.routine,
     bad: true,
     says: `etcd is running with ${together} of ${members} members.`,
-    more: isAtLimit ? 'If one more fails, it loses quorum and writes stop.' : undefined,
+    more: sentences(
+      isAtLimit && 'If one more fails, it loses quorum and writes stop.',
+      isServerAffected && `The API server on ${stopped} can't work without its member.`,
+    ),
     subject: stopped === undefined ? undefined : { kind: 'component', host: stopped, program: 'etcd' },
   };
 }

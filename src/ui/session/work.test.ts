@@ -20,7 +20,11 @@ test('an autosave of format 1 opens whole', () => {
     id: '5f0c2a9d41e7b386',
     isClosed: false,
     isOwn: false,
-    recording: { until: 2_000_000, inputs: [typed(1_000_000, 'echo hello > notes.txt').input] },
+    recording: {
+      topology: { wiring: 'shared' },
+      until: 2_000_000,
+      inputs: [typed(1_000_000, 'echo hello > notes.txt').input],
+    },
     files: new Map([['notes.txt', 'hello\n']]),
     drafts: new Map([['pod.yaml', 'kind: Pod\n']]),
   });

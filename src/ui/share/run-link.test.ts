@@ -17,7 +17,7 @@ const RUN: Recording = {
   format: 'kubarium/2',
   build: '0123abcd',
   seed: 7,
-  topology: { workers: 2 },
+  topology: { workers: 2, wiring: 'local' },
   epoch: 5,
   until: 9_000_000,
   hash: 'ab',
