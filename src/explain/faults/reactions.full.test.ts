@@ -140,11 +140,6 @@ describe('the cluster reacts as predicted', () => {
     await follow(run, 'power-off balancer', ['balancer-lost', 'node-silent'], 62 * SECOND);
     await run.until(/^The API server is unreachable, so kubectl fails and workers can't report/, 1);
     await heal(run);
-    await run.type('ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/');
-    await run.until(/^The API server on cp-2 has no working etcd member/);
-    await run.until(/^etcd is running with 2 of 3 members\. If one more fails, it loses quorum and writes stop\./, 90);
-    await run.type('ssh cp-2 mv /root/etcd.yaml /etc/kubernetes/manifests/');
-    await run.until(/^All is well/, 90);
     const host = must(holderOf(view, 'kube-controller-manager'));
     const others = ['cp-1', 'cp-2', 'cp-3'].filter((name) => name !== host).join(' ');
     const election = view.leader === host ? ['etcd-election'] : [];
@@ -156,9 +151,13 @@ describe('the cluster reacts as predicted', () => {
     });
   });
 
-  it('to a lost API server', async () => {
+  it('to a removed member and a lost API server', async () => {
     const run = await Watched.boot({ workers: 1 });
-    await run.until(/^All is well/);
+    await run.type('ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/');
+    await run.until(/^The API server on cp-2 has no working etcd member/);
+    await run.until(/^etcd is running with 2 of 3 members\. If one more fails, it loses quorum and writes stop\./, 90);
+    await run.type('ssh cp-2 mv /root/etcd.yaml /etc/kubernetes/manifests/');
+    await run.until(/^All is well/, 90);
     const host = must(holderOf(run.cluster.view, 'kube-controller-manager'));
     await follow(
       run,
