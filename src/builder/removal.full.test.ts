@@ -4,7 +4,7 @@ import { parseLesson } from '../course/parse.ts';
 import { runScript } from '../course/script.ts';
 import { must } from '../lib/assert.ts';
 import { partOfObject, partState, type PartName } from '../observe/selectors/installed-parts.ts';
-import { list } from '../observe/store/stored.ts';
+import { objectOf } from '../observe/store/stored.ts';
 import type { JsonObject } from '../sim/env.ts';
 import { Builder, LESSON } from './hand-built.testing.ts';
 import { removeCommands, removedParts, restoreCommands } from './removal.ts';
@@ -48,7 +48,7 @@ describe('a cluster with static Pods', () => {
 
   it('knows the Pods of its add-ons', async () => {
     await builder.until('count pods -A -l k8s-app=kube-dns --ready = 2');
-    expect(new Set(list(builder.world, 'pods').flatMap((pod) => partOfObject(pod) ?? []))).toEqual(
+    expect(new Set([...builder.world.pods.values()].flatMap((pod) => partOfObject(objectOf(pod)) ?? []))).toEqual(
       new Set(['dns', 'kube-proxy', 'metrics-server', 'pod-network']),
     );
   });
