@@ -98,7 +98,7 @@ test.describe.serial('a cluster built by hand', () => {
     await page.goto(link);
     await expect(met).toHaveCount(10);
     await expect(part('dns')).toHaveAttribute('data-state', 'installed');
-    expect(await statusOf(page)).toMatchObject({ ...end, running: false });
+    await expect.poll(() => statusOf(page)).toMatchObject({ ...end, running: false, speed: 1 });
   });
 
   test('has the same hash in Firefox', async () => {

@@ -3,6 +3,7 @@ import type { ShownGoal } from '../../course/goals.ts';
 import { useRun } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
 import { useScreen } from '../widgets/panes/frame-store.ts';
+import { useIsPhone } from '../widgets/panes/phone.ts';
 import { GoalMark } from './goal-list.tsx';
 import css from './lesson.module.css';
 import { LessonText } from './lesson-text.tsx';
@@ -12,6 +13,8 @@ import { Button } from './parts.tsx';
 export function Ladder({ goals, onHint }: { readonly goals: readonly ShownGoal[]; onHint?(): void }): ReactNode {
   const { view } = useRun();
   const [hints, setHints] = useState<readonly string[]>([]);
+  const hasTray = useGuide((guide) => guide.tray !== undefined);
+  const isTrayHidden = useIsPhone() && hasTray;
   const element = useRef<HTMLLIElement>(null);
   const current = goals.find(({ mark }) => mark !== 'met');
   const title = current?.words;
@@ -23,6 +26,10 @@ export function Ladder({ goals, onHint }: { readonly goals: readonly ShownGoal[]
     if (element.current !== null) observer.observe(element.current);
     return () => observer.disconnect();
   }, [view, title]);
+  const showTray = (): void => {
+    view.getState().select(undefined);
+    useScreen.setState({ tab: 'cluster' });
+  };
   const showHint = (hint: string): void => {
     setHints([...hints, hint]);
     element.current?.focus();
@@ -47,6 +54,7 @@ export function Ladder({ goals, onHint }: { readonly goals: readonly ShownGoal[]
                   <LessonText text={hint} />
                 </div>
               )}
+              {hint !== undefined && isTrayHidden && <Button onClick={showTray}>Add a part</Button>}
             </div>
           </li>
         ))}

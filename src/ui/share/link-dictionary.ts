@@ -26,3 +26,36 @@ export const LINK_DICTIONARY = [
   '"controlPlaneNodes":true,"etcd":"stacked","etcdMembers":3,"cloud":true,"zones":1,"door":false,"secret":""},',
   '"epoch":"until":"hash":"',
 ].join('');
+
+/**
+ * For bare machines, whose runs would otherwise be too long for a link. It must not change either, even when the builder does. DEFLATE
+ * counts back from the end of a dictionary, so this one also reads the links that were made with the shorter one.
+ */
+export const BARE_LINK_DICTIONARY = [
+  '{"session":99,"kind":"file","path":"kubeadm.yaml","text":"apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ',
+  'ClusterConfiguration\\nkubernetesVersion: v1.35.0\\ncontrolPlaneEndpoint: k8s-api:6443\\nnetworking:\\n  ',
+  'podSubnet: 10.244.0.0/16\\n---\\napiVersion: kubeadm.k8s.io/v1beta4\\nkind: InitConfiguration\\n',
+  'nodeRegistration:\\n  # Keeps the shop off cp-1, in whatever order the phases run.\\n  kubeletExtraArgs:\\n  - ',
+  'name: register-with-taints\\n    value: node-role.kubernetes.io/control-plane:NoSchedule\\n',
+  '"}{"session":99,"kind":"file","path":"shop.yaml","text":"apiVersion: apps/v1\\nkind: Deployment\\nmetadata:\\n  ',
+  'name: shop\\nspec:\\n  replicas: 3\\n  selector:\\n    matchLabels: {app: shop}\\n  template:\\n    metadata:\\n  ',
+  '    labels: {app: shop}\\n    spec:\\n      containers:\\n      - name: shop\\n        image: nginx:1.27\\n---\\n',
+  'apiVersion: v1\\nkind: Service\\nmetadata:\\n  name: shop\\nspec:\\n  type: LoadBalancer\\n  clusterIP: ',
+  '10.96.0.80\\n  selector: {app: shop}\\n  ports:\\n  - port: 80\\n---\\n# Keeps calling the shop by IP address and ',
+  'by name. The goals read its log.\\napiVersion: apps/v1\\nkind: Deployment\\nmetadata:\\n  name: tester\\nspec:\\n ',
+  ' selector:\\n    matchLabels: {app: tester}\\n  template:\\n    metadata:\\n      labels: {app: tester}\\n    ',
+  'spec:\\n      terminationGracePeriodSeconds: 1\\n      containers:\\n      - name: tester\\n        image: ',
+  'curlimages/curl:8.11.1\\n        command:\\n        - sh\\n        - -c\\n        - |\\n          while true; ',
+  'do\\n            for url in http://10.96.0.80 http://shop; do\\n              echo \\"$url $(curl -fsS -m 2 -o ',
+  '/dev/null $url 2>&1 && echo OK)\\"\\n            done\\n            sleep 2\\n          done\\n"}scp kubeadm.yaml ',
+  'cp-1: mkdir -p ~/.kube; ssh cp-1 sudo cat /etc/kubernetes/super-admin.conf > ~/.kube/config ',
+  '--control-plane-endpoint k8s-api:6443 --pod-network-cidr kubeadm reset -f kubeadm join --token ',
+  '--discovery-token-ca-cert-hash sha256: certs all kubeconfig all kubelet-start etcd local control-plane apiserver ',
+  'control-plane controller-manager control-plane scheduler upload-config all mark-control-plane bootstrap-token ',
+  'addon kube-proxy addon coredns kubectl apply -f kindnet.yaml kubectl apply -f cloud-controller-manager.yaml visit ',
+  'http://203.0.113.100 every 1s kubectl rollout restart deployment shop JOIN=$(ssh cp-1 sudo kubeadm token create ',
+  '--print-join-command) &&\\n  KEY=$(ssh cp-1 sudo kubeadm init phase upload-certs --upload-certs --config ',
+  'kubeadm.yaml | tail -1) &&\\n  ssh cp-2 sudo $JOIN --control-plane --certificate-key $KEY ',
+  '"bare":true,"wiring":"local","view":{"builderStart":',
+  LINK_DICTIONARY,
+].join('');

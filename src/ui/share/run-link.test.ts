@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
@@ -6,6 +7,7 @@ import { parseRecording } from '../../recording/recording.ts';
 import { seal, unseal } from '../../lib/sealed-text.ts';
 import type { Input, Recording } from '../../sim/session.ts';
 import { inputs } from '../session/inputs.ts';
+import { BARE_LINK_DICTIONARY } from './link-dictionary.ts';
 import { offerLink } from './offer.ts';
 import { MAX_LINK_BYTES, recordingInLink, runFragment } from './run-link.ts';
 import { parseView, viewJson } from './shared-view.ts';
@@ -40,6 +42,14 @@ describe('a link', () => {
   it('holds the run, its title, moment, view and story', () => {
     expect(LINK).toMatch(/^r=0123abcd\.[\w-]+\.[0-9a-f]{8}$/);
     expect(open(LINK)).toEqual(RUN);
+  });
+
+  it('compresses kubeadm commands on bare machines, with a dictionary that never changes', () => {
+    const join = { at: 1, ...inputs.line(1, 'JOIN=$(ssh cp-1 sudo kubeadm token create --print-join-command)') };
+    const bare = { ...RUN, topology: { bare: true }, inputs: [join] };
+    expect(open(runFragment(bare))).toEqual(bare);
+    expect(runFragment(bare).length).toBeLessThan(runFragment({ ...bare, topology: {} }).length - 30);
+    expect(createHash('sha256').update(BARE_LINK_DICTIONARY).digest('hex').slice(0, 16)).toBe('32d04a405332525b');
   });
 
   it('holds every input unchanged', () => {

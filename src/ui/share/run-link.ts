@@ -8,7 +8,7 @@ import { isObject } from '../../lib/json.ts';
 import { inflate, LinkError, seal, unseal } from '../../lib/sealed-text.ts';
 import type { Input, Recording, Story } from '../../sim/session.ts';
 import { inputs } from '../session/inputs.ts';
-import { LINK_DICTIONARY as dictionary } from './link-dictionary.ts';
+import { BARE_LINK_DICTIONARY, LINK_DICTIONARY } from './link-dictionary.ts';
 
 export const MAX_LINK_BYTES = 20_000_000;
 /** Stands in the place of the build, if the recording names none. */
@@ -33,6 +33,7 @@ export function runFragment(recording: Recording): string {
   const choices = Object.keys(needed).length > 0 ? needed : undefined;
   const head = JSON.stringify({ format, seed, topology, epoch, until, hash, choices, ...rest });
   const lines = [head, ...timedLines(all, 1, inputWords), ...(story === undefined ? [] : storyLines(story))];
+  const dictionary = topology['bare'] === true ? BARE_LINK_DICTIONARY : LINK_DICTIONARY;
   return `r=${seal(lines.join('\n'), { label: build, dictionary })}`;
 }
 
@@ -77,7 +78,7 @@ const escaped = (text: string): string => JSON.stringify(text).slice(1, -1);
 export function recordingInLink(words: URLSearchParams): Recording | undefined {
   const sealed = words.get('r');
   if (sealed !== null) {
-    const text = unseal(sealed, { maxBytes: MAX_LINK_BYTES, hasLabel: true, dictionary });
+    const text = unseal(sealed, { maxBytes: MAX_LINK_BYTES, hasLabel: true, dictionary: BARE_LINK_DICTIONARY });
     return parseLinkText(text, sealed.replace(/\s/g, '').split('.', 1).join(''));
   }
   const old = words.get('run');
