@@ -154,7 +154,7 @@ describe('the catalogue', () => {
 
   it('surprises with an exercise that is left, and with any when none is', () => {
     const all = COURSE.filter(({ kind }) => kind === 'exercise').map(({ name }) => name);
-    expect(all).toHaveLength(21);
+    expect(all).toHaveLength(23);
     for (const seed of [39, 2019]) expect(surpriseOf(seed)).toEqual({ name: 'now-and-then', seed: 2 });
     expect(surpriseOf(surpriseSeed(['wrong-selector', ...all.slice(1, -1)])).name).toBe(all.at(-1));
     expect(all).toContain(surpriseOf(surpriseSeed(all)).name);

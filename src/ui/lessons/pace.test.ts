@@ -4,7 +4,7 @@ import { createSkip } from '../session/skip.ts';
 import { skipWait } from './pace.ts';
 
 it('skips past notices, and obeys a stop that comes together with one', async () => {
-  const status = { now: 0, running: true, speed: 1 };
+  const status = { now: 0, running: true, speed: 1, waits: [] };
   const items = [];
   const nothing = async () => undefined;
   const session = {
