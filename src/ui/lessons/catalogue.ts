@@ -37,17 +37,21 @@ const VARIANTS = 3;
 const EXERCISES = COURSE.filter(({ kind }) => kind === 'exercise');
 /** Shared links must keep their exercise, so only seeds that nobody is likely to have typed choose among the later ones too. */
 const FIRST_EDITION = { lastSeed: 900_000_000, exercises: 20 };
+const SECOND_EDITION = { lastSeed: 900_001_000, lacks: ['no-pod-network', 'will-not-join'] };
 
 /** The exercise behind a surprise, and its own seed. */
 export function surpriseOf(seed: number): { readonly name: string; readonly seed: number } {
-  const count = seed <= FIRST_EDITION.lastSeed ? FIRST_EDITION.exercises : EXERCISES.length;
-  const { name, seed: first } = must(EXERCISES[seed % count]);
+  const exercises = EXERCISES.filter(
+    ({ name }) => seed > SECOND_EDITION.lastSeed || !SECOND_EDITION.lacks.includes(name),
+  );
+  const count = seed <= FIRST_EDITION.lastSeed ? FIRST_EDITION.exercises : exercises.length;
+  const { name, seed: first } = must(exercises[seed % count]);
   return { name, seed: first + (Math.floor(seed / count) % VARIANTS) };
 }
 
 /** The seed of a surprise. It avoids the exercises with these names, unless that leaves none. */
 export function surpriseSeed(known: readonly string[]): number {
-  const seeds = Array.from({ length: 1_000 }, (_, i) => FIRST_EDITION.lastSeed + i + 1);
+  const seeds = Array.from({ length: 1_000 }, (_, i) => SECOND_EDITION.lastSeed + i + 1);
   const fresh = seeds.filter((seed) => !known.map(presentName).includes(surpriseOf(seed).name));
   const left = fresh.length > 0 ? fresh : seeds;
   return must(left[Math.floor(Math.random() * left.length)]);
