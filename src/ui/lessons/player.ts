@@ -395,7 +395,7 @@ export class Player {
     this.#arranged = { ...before, key, isHolding, parts: parts.length };
     // The status reports the speed of a skip only after a moment.
     const isFast = shown.run.state.getState().skipping || shown.run.trace.getState().live.status.speed > 1;
-    const slows = (before.key === '' && needsPace) || (isFast && isDone);
+    const slows = before.key === '' ? needsPace : isFast && isDone;
     if (needsPace || slows) this.#pace.set(shown, isHolding, slows ? 1 : undefined);
     this.#needsPace = false;
     for (const part of parts.slice(before.parts)) {
