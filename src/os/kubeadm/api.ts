@@ -8,13 +8,11 @@ import { controlPlaneEndpoint, KUBERNETES } from '../../kubeadm/configuration.ts
 import { adminBinding } from '../../kubeadm/objects.ts';
 import { resourceOf } from '../../kubeadm/resource-of.ts';
 import { emitYaml } from '../../lib/yaml/index.ts';
-import { outputPath, readFile, wrap, type Run } from './call.ts';
+import { ADMIN_CONFIG, outputPath, readFile, wrap, type Run } from './call.ts';
 import { waitFor } from './wait.ts';
 
-const ADMIN = `${KUBERNETES}/admin.conf`;
-
 export const kubeconfigPath = (run: Run): string =>
-  run.task.path(run.flags.get('kubeconfig') ?? outputPath(run, ADMIN));
+  run.task.path(run.flags.get('kubeconfig') ?? outputPath(run, ADMIN_CONFIG));
 
 export function retried<T>(run: Run, request: () => Promise<T>, target: 'api' | 'node' = 'api'): Promise<T> {
   const address = connectionIn(run.task.env.disk, kubeconfigPath(run)).server || controlPlaneEndpoint(run);
@@ -61,7 +59,7 @@ async function authorizeAdmin(run: Run): Promise<void> {
   const binding = adminBinding();
   const ensure = async (client: RestClient) =>
     (await unless('AlreadyExists', client.create(resourceOf(binding), binding))) ?? binding;
-  const bound = await withKubeconfig(run, ADMIN, (client) =>
+  const bound = await withKubeconfig(run, ADMIN_CONFIG, (client) =>
     wrap('unable to create ClusterRoleBinding', () => retried(run, () => unless('Forbidden', ensure(client)))),
   );
   if (bound !== undefined) return;
@@ -78,7 +76,7 @@ const authorized = new WeakSet<Run>();
 export function withAdminClient<R extends Run>(action: (run: R, client: RestClient) => Promise<void>) {
   return async (run: R): Promise<void> => {
     const path = kubeconfigPath(run);
-    if (path === ADMIN && run.dryRun === undefined && !authorized.has(run))
+    if (path === ADMIN_CONFIG && run.dryRun === undefined && !authorized.has(run))
       await wrap('could not bootstrap the admin user in file admin.conf', () => authorizeAdmin(run));
     authorized.add(run);
     await withKubeconfig(run, path, (client) => action(run, client));

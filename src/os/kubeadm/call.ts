@@ -40,7 +40,10 @@ export interface KubeadmCommand {
   readonly about: string;
   /** More text for its help. */
   readonly details?: string;
-  /** Such as `config= f,force !patches=`, where `=` takes a value and `!` isn't simulated. Absent: unix/commands/usage checks the flags. */
+  /**
+   * Such as `config= f,force !patches=`, where `=` takes a value. A flag that isn't simulated is refused with `!`, or ignored after a warning
+   * with `?`. Absent: unix/commands/usage checks the flags.
+   */
   readonly flags?: string;
   /** May return an exit code. Absent for a group of commands. */
   run?(call: Call): Promise<number | void>;
@@ -48,7 +51,7 @@ export interface KubeadmCommand {
 
 export { KUBERNETES };
 export const ENDPOINT_FLAGS = 'apiserver-advertise-address= apiserver-bind-port= control-plane-endpoint=';
-const ADMIN = `${KUBERNETES}/admin.conf`;
+export const ADMIN_CONFIG = `${KUBERNETES}/admin.conf`;
 const OWN_CONFIG = '/root/.kube/config';
 
 /** Whether kubeadm reports this error to the user. Any other is a bug or a signal. */
@@ -74,7 +77,8 @@ export async function failureOf(action: () => Promise<unknown>): Promise<string 
   }
 }
 
-export const aggregate = (errors: readonly string[]): string => (errors.length === 1 ? errors.join() : `[${errors.join(', ')}]`);
+export const aggregate = (errors: readonly string[]): string =>
+  errors.length === 1 ? errors.join() : `[${errors.join(', ')}]`;
 
 export const logWarning = ({ task }: Call, source: string, text: string): Promise<void> =>
   task.printError(klogLine('W', task.env.now(), task.pid, source, text));
@@ -119,7 +123,7 @@ export function durationOf({ flags }: Call, flag: string, usual: string): Micros
 export function adminConfig({ task, flags }: Call): string {
   const given = flags.get('kubeconfig');
   if (given !== undefined) return task.path(given);
-  return task.env.disk.read(ADMIN) === undefined ? OWN_CONFIG : ADMIN;
+  return task.env.disk.read(ADMIN_CONFIG) === undefined ? OWN_CONFIG : ADMIN_CONFIG;
 }
 
 /** Calls the API with the administrator's permissions. Only machines of the control plane have them. */

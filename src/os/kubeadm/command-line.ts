@@ -5,23 +5,30 @@ import { sortBy } from '../../lib/order.ts';
 import { KubeadmError, notSimulated, type Call } from './call.ts';
 
 function declaredFlags(table: string) {
-  const words = [...new Set(`${table} h,help v,v= !rootfs=`.trim().split(/\s+/))];
+  const words = [...new Set(`${table} h,help v,v= ?rootfs= ?vmodule=`.trim().split(/\s+/))];
   return words.map((word) => {
-    const [name = '', short] = word.replace(/[!=]/g, '').split(',').reverse();
-    return { name, short, takesValue: word.endsWith('='), isSimulated: !word.startsWith('!') };
+    const [name = '', short] = word.replace(/[!?=]/g, '').split(',').reverse();
+    return {
+      name,
+      short,
+      takesValue: word.endsWith('='),
+      isSimulated: !/^[!?]/.test(word),
+      isRefused: word.startsWith('!'),
+    };
   });
 }
 
 /** The flags that don't compete with a field of the configuration file. */
 const ALLOWED_WITH_CONFIG =
-  /^(?:config|dry-run|force|help|ignore-preflight-errors|kubeconfig|node-name|print-.*|skip-.*|upload-certs|v)$/;
+  /^(?:config|dry-run|force|help|ignore-preflight-errors|kubeconfig|node-name|output|print-.*|skip-.*|upload-certs|v)$/;
 
 export function readCommandLine(
   argv: readonly string[],
   table: string,
-): Pick<Call, 'flags'> & { readonly words: readonly string[] } {
+): Pick<Call, 'flags'> & { readonly words: readonly string[]; readonly ignored: readonly string[] } {
   const declared = declaredFlags(table);
   const words: string[] = [];
+  const ignored: string[] = [];
   const given: (readonly [name: string, value: string])[] = [];
   for (let at = 0; at < argv.length; at++) {
     const word = argv[at] ?? '';
@@ -37,19 +44,20 @@ export function readCommandLine(
       throw new KubeadmError(
         long === undefined ? `unknown shorthand flag: '${short}' in ${word}` : `unknown flag: --${long}`,
       );
-    if (!flag.isSimulated) throw notSimulated(`the option --${flag.name}`);
+    if (flag.isRefused) throw notSimulated(`the option --${flag.name}`);
     const value = flag.takesValue ? (attached ?? argv[++at]) : boolText(attached ?? 'true');
     if (value === undefined) throw new KubeadmError(`flag needs an argument: ${word}`);
     if (!flag.takesValue && value !== 'true' && value !== 'false')
       throw new KubeadmError(
         `invalid argument "${value}" for "--${flag.name}" flag: strconv.ParseBool: parsing "${value}": invalid syntax`,
       );
-    given.push([flag.name, value]);
+    if (flag.isSimulated) given.push([flag.name, value]);
+    else ignored.push(flag.name);
   }
   const names = [...new Set(given.map(([name]) => name))].sort();
   const mixed = names.includes('config') ? names.filter((name) => !ALLOWED_WITH_CONFIG.test(name)) : [];
   if (mixed.length > 0) throw new KubeadmError(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
-  return { words, flags: parseFlags(given.map(([name, value]) => `--${name}=${value}`)) };
+  return { words, ignored, flags: parseFlags(given.map(([name, value]) => `--${name}=${value}`)) };
 }
 
 export function flagsHelp(table: string): string {

@@ -5,7 +5,8 @@ import { isObject } from '../../lib/json.ts';
 import { KubeadmError, notSimulated } from './call.ts';
 
 /** `args` is a list in v1beta4 and a map in v1beta3. `refused` marks a real field that isn't simulated. */
-type Schema = 'string' | 'int32' | 'bool' | 'duration' | 'args' | 'refused' | [Schema] | { readonly [field: string]: Schema };
+type Schema =
+  'string' | 'int32' | 'bool' | 'duration' | 'args' | 'refused' | [Schema] | { readonly [field: string]: Schema };
 
 const fields = (type: Schema, names: string) => Object.fromEntries(names.split(' ').map((name) => [name, type]));
 const strings = (names: string) => fields('string', names);
@@ -13,7 +14,10 @@ const strings = (names: string) => fields('string', names);
 const IMAGE = strings('imageRepository imageTag');
 const ENDPOINT = { advertiseAddress: 'string', bindPort: 'int32' } satisfies Schema;
 const PROCESS = { extraArgs: 'args', extraEnvs: 'refused' } satisfies Schema;
-const COMPONENT = { ...PROCESS, extraVolumes: [{ ...strings('name hostPath mountPath pathType'), readOnly: 'bool' }] } satisfies Schema;
+const COMPONENT = {
+  ...PROCESS,
+  extraVolumes: [{ ...strings('name hostPath mountPath pathType'), readOnly: 'bool' }],
+} satisfies Schema;
 const MACHINE = {
   dryRun: 'bool',
   nodeRegistration: {
@@ -30,7 +34,9 @@ const MACHINE = {
 
 export const SCHEMAS = {
   ClusterConfiguration: {
-    ...strings('certificatesDir clusterName controlPlaneEndpoint encryptionAlgorithm imageRepository kubernetesVersion'),
+    ...strings(
+      'certificatesDir clusterName controlPlaneEndpoint encryptionAlgorithm imageRepository kubernetesVersion',
+    ),
     ...fields('duration', 'caCertificateValidityPeriod certificateValidityPeriod'),
     ...fields(COMPONENT, 'controllerManager scheduler'),
     apiServer: { ...COMPONENT, certSANs: ['string'], timeoutForControlPlane: 'duration' },
@@ -45,7 +51,9 @@ export const SCHEMAS = {
   },
   InitConfiguration: {
     ...MACHINE,
-    bootstrapTokens: [{ ...strings('token description'), ...fields(['string'], 'usages groups'), ttl: 'duration', expires: 'refused' }],
+    bootstrapTokens: [
+      { ...strings('token description'), ...fields(['string'], 'usages groups'), ttl: 'duration', expires: 'refused' },
+    ],
     certificateKey: 'string',
     localAPIEndpoint: ENDPOINT,
   },
@@ -54,7 +62,11 @@ export const SCHEMAS = {
     caCertPath: 'string',
     controlPlane: { localAPIEndpoint: ENDPOINT, certificateKey: 'string' },
     discovery: {
-      bootstrapToken: { ...strings('token apiServerEndpoint'), caCertHashes: ['string'], unsafeSkipCAVerification: 'bool' },
+      bootstrapToken: {
+        ...strings('token apiServerEndpoint'),
+        caCertHashes: ['string'],
+        unsafeSkipCAVerification: 'bool',
+      },
       file: strings('kubeConfigPath'),
       timeout: 'duration',
       tlsBootstrapToken: 'string',
@@ -63,11 +75,18 @@ export const SCHEMAS = {
 } satisfies Schema;
 
 /** Returns the document in v1beta4's form, without its empty and unknown fields. Throws at a value of the wrong type. */
-export function decode(kind: keyof typeof SCHEMAS, version: string, document: object): { value: unknown; unknown: readonly string[] } {
+export function decode(
+  kind: keyof typeof SCHEMAS,
+  version: string,
+  document: object,
+): { value: unknown; unknown: readonly string[] } {
   const unknown: string[] = [];
   function read(value: unknown, schema: Schema, path: string): unknown {
-    const actual = Array.isArray(value) ? 'array' : (typeof value).replace('boolean', 'bool').replace('bigint', 'number');
-    const mismatch = (type: string) => new KubeadmError(`json: cannot unmarshal ${actual} into Go struct field ${kind}${path} of type ${type}`);
+    const actual = Array.isArray(value)
+      ? 'array'
+      : (typeof value).replace('boolean', 'bool').replace('bigint', 'number');
+    const mismatch = (type: string) =>
+      new KubeadmError(`json: cannot unmarshal ${actual} into Go struct field ${kind}${path} of type ${type}`);
     if (schema === 'refused') throw notSimulated(`the field ${path.slice(1)}`);
     if (schema === 'args' && version === 'v1beta3') {
       if (!isObject(value)) throw mismatch('map[string]string');
@@ -91,7 +110,9 @@ export function decode(kind: keyof typeof SCHEMAS, version: string, document: ob
     const entries = Object.entries(value).flatMap(([name, member]) => {
       const type = Object.hasOwn(schema, name) ? schema[name] : undefined;
       if (type === undefined) unknown.push(`${path}.${name}`.slice(1));
-      return type === undefined || member === null || member === '' ? [] : [[name, read(member, type, `${path}.${name}`)]];
+      return type === undefined || member === null || member === ''
+        ? []
+        : [[name, read(member, type, `${path}.${name}`)]];
     });
     return Object.fromEntries(entries);
   }

@@ -8,7 +8,7 @@ import { nodeOf, readConfigFile } from './config-file.ts';
 import { initRunOf, type InitRun } from './init-run.ts';
 import { pullImage } from './preflight.ts';
 
-const IMAGE_FLAGS = 'config= !feature-gates= image-repository= kubeconfig= kubernetes-version=';
+const IMAGE_FLAGS = 'config= ?feature-gates= image-repository= kubeconfig= kubernetes-version=';
 
 const load = async (call: Call): Promise<InitRun> => initRunOf(call, await readConfigFile(call));
 
@@ -17,7 +17,7 @@ export const CONFIG_COMMANDS: readonly KubeadmCommand[] = [
     name: 'config images list',
     about:
       'Print a list of images kubeadm will use. The configuration file is used in case any images or image repositories are customized',
-    flags: `${IMAGE_FLAGS} o,output=`,
+    flags: `${IMAGE_FLAGS} o,output= ?allow-missing-template-keys ?show-managed-fields`,
     async run(call) {
       const format = call.flags.get('output') ?? 'text';
       if (format !== 'text') await warnOfMissing(call.task, `the output format ${format}`);

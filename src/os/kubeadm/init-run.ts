@@ -17,20 +17,34 @@ export interface InitRun extends Run {
 }
 
 /** kubeadm states these, although the simulated kubelet behaves this way without them. */
-const STATED = { cgroupDriver: 'systemd', healthzBindAddress: '127.0.0.1', healthzPort: 10248, rotateCertificates: true };
+const STATED = {
+  cgroupDriver: 'systemd',
+  healthzBindAddress: '127.0.0.1',
+  healthzPort: 10248,
+  rotateCertificates: true,
+};
 
 export async function initRunOf(call: Call, file: ConfigFile): Promise<InitRun> {
   const { task, flags } = call;
   const { choices } = task.env;
-  if (flags.get('config') !== undefined && file.InitConfiguration === undefined && file.ClusterConfiguration === undefined)
+  if (
+    flags.get('config') !== undefined &&
+    file.InitConfiguration === undefined &&
+    file.ClusterConfiguration === undefined
+  )
     throw new KubeadmError('no InitConfiguration or ClusterConfiguration kind was found in the YAML file');
   const init = file.InitConfiguration ?? {};
   const tokens = tokensOf(call, init);
   const timeout = file.ClusterConfiguration?.apiServer?.timeoutForControlPlane;
-  const node = nodeOf(call, { ...(timeout !== undefined && { timeouts: { controlPlaneComponentHealthCheck: timeout } }), ...init });
+  const node = nodeOf(call, {
+    ...(timeout !== undefined && { timeouts: { controlPlaneComponentHealthCheck: timeout } }),
+    ...init,
+  });
   const cluster = clusterOf(file.ClusterConfiguration ?? clusterFlags(call));
-  if (cluster.encryptionAlgorithm !== DEFAULT_CLUSTER.encryptionAlgorithm) await warnOfMissing(task, `encryptionAlgorithm ${cluster.encryptionAlgorithm}`);
-  const certificateKey = flags.get('certificate-key') || (init.certificateKey ?? choices.stream('certificate key').hex(64));
+  if (cluster.encryptionAlgorithm !== DEFAULT_CLUSTER.encryptionAlgorithm)
+    await warnOfMissing(task, `encryptionAlgorithm ${cluster.encryptionAlgorithm}`);
+  const certificateKey =
+    flags.get('certificate-key') || (init.certificateKey ?? choices.stream('certificate key').hex(64));
   validateCertificateKey(certificateKey);
   const isDry = flags.bool('dry-run', init.dryRun ?? false);
   return {
@@ -46,14 +60,21 @@ export async function initRunOf(call: Call, file: ConfigFile): Promise<InitRun> 
   };
 }
 
-function tokensOf(call: Call, { bootstrapTokens = [] }: NonNullable<ConfigFile['InitConfiguration']>): readonly BootstrapToken[] {
+function tokensOf(
+  call: Call,
+  { bootstrapTokens = [] }: NonNullable<ConfigFile['InitConfiguration']>,
+): readonly BootstrapToken[] {
   const { env } = call.task;
   const usual = call.flags.get('config') === undefined ? { description: INIT_TOKEN_DESCRIPTION } : {};
   const wanted: typeof bootstrapTokens = bootstrapTokens.length > 0 ? bootstrapTokens : [usual];
-  return wanted.map(({ token = call.flags.get('token') || generateToken(env.choices.stream('token')), ttl, ...rest }) => {
-    if (!/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token))
-      throw new KubeadmError(String.raw`the bootstrap token "${token}" was not of the form "\\A([a-z0-9]{6})\\.([a-z0-9]{16})\\z"`);
-    const lifetime = ttl === undefined ? durationOf(call, 'token-ttl', '24h') : parseDuration(ttl);
-    return { ...TOKEN_DEFAULTS, ...rest, token, expires: lifetime > 0 ? env.now() + lifetime : undefined };
-  });
+  return wanted.map(
+    ({ token = call.flags.get('token') || generateToken(env.choices.stream('token')), ttl, ...rest }) => {
+      if (!/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token))
+        throw new KubeadmError(
+          String.raw`the bootstrap token "${token}" was not of the form "\\A([a-z0-9]{6})\\.([a-z0-9]{16})\\z"`,
+        );
+      const lifetime = ttl === undefined ? durationOf(call, 'token-ttl', '24h') : parseDuration(ttl);
+      return { ...TOKEN_DEFAULTS, ...rest, token, expires: lifetime > 0 ? env.now() + lifetime : undefined };
+    },
+  );
 }

@@ -8,7 +8,7 @@ import { initRunOf, type InitRun } from './init-run.ts';
 import { isSkipped, workflow, type Phase } from './phases.ts';
 import { addon } from './phases/addon.ts';
 import { bootstrapToken, showJoinCommand } from './phases/bootstrap-token.ts';
-import { certs } from './phases/certs.ts';
+import { certs, checkExternalAuthorities } from './phases/certs.ts';
 import { kubeconfig } from './phases/kubeconfig.ts';
 import { kubeletFinalize, kubeletStart } from './phases/kubelet.ts';
 import { controlPlane, etcd } from './phases/manifests.ts';
@@ -136,6 +136,7 @@ export const INIT_COMMANDS = workflow<InitRun>({
   async prepare(call, isWhole) {
     if (call.args.length > 0) throw new KubeadmError(`unknown command "${call.args[0]}" for "kubeadm ${call.command}"`);
     const run = await initRunOf(call, await readConfigFile(call));
+    await checkExternalAuthorities(run);
     if (!isWhole) return run;
     if (run.cluster.etcd.external !== undefined)
       throw notSimulated(

@@ -2,7 +2,16 @@
 import { Ports } from '../../api/ports.ts';
 import { connectionIn, type Connection } from '../../client/kube-config.ts';
 import { ConfigMaps } from '../../client/resources.ts';
-import { aggregate, KUBERNETES, KubeadmError, logWarning, notSimulated, readConfiguration, wrap } from './call.ts';
+import {
+  ADMIN_CONFIG,
+  aggregate,
+  KUBERNETES,
+  KubeadmError,
+  logWarning,
+  notSimulated,
+  readConfiguration,
+  wrap,
+} from './call.ts';
 import type { Call, Run } from './call.ts';
 import { nodeOf, parseClusterConfiguration, readConfigFile, type ConfigFile } from './config-file.ts';
 import { validateCertificateKey } from './config-validation.ts';
@@ -24,8 +33,6 @@ export interface JoinRun extends Join, Run {
   readonly bootstrap: Connection;
   readonly kubeletConfig: string;
 }
-
-export const ADMIN_CONFIG = `${KUBERNETES}/admin.conf`;
 
 /** Phases without discovery flags reach the cluster through admin.conf. */
 export async function prepareJoin(call: Call, hasDiscoveryFlags: boolean): Promise<Join> {

@@ -19,7 +19,7 @@ import { KUBELET_HELP, waitFor, waitForControlPlane, waitForKubelet } from './wa
 const BOOTSTRAP_CONFIG = `${KUBERNETES}/bootstrap-kubelet.conf`;
 const KUBELET_CONFIG = `${KUBERNETES}/kubelet.conf`;
 
-const NODE = 'config= cri-socket= !dry-run node-name= !patches=';
+const NODE = 'config= cri-socket= !dry-run node-name= ?patches=';
 const CONTROL_PLANE = `${NODE} apiserver-advertise-address= apiserver-bind-port= control-plane`;
 const DISCOVERY = `certificate-key= discovery-file= discovery-token= discovery-token-ca-cert-hash=
   discovery-token-unsafe-skip-ca-verification tls-bootstrap-token= token=`;

@@ -18,7 +18,9 @@ const execute: Command = async (task) => {
   const loose = commandLine(argv);
   const command = commandOf(loose.words);
   try {
-    const { words, flags } = command?.flags === undefined ? loose : readCommandLine(argv, command.flags);
+    const { words, flags, ignored } =
+      command?.flags === undefined ? { ...loose, ignored: [] } : readCommandLine(argv, command.flags);
+    for (const name of ignored) await warnOfMissing(task, `the option --${name}`);
     const wantsHelp = flags.bool('help', false);
     if (command?.run === undefined) return await usage(task, words, wantsHelp);
     const { name, about, details } = command;

@@ -6,12 +6,11 @@ import { KUBELET, KUBELET_FLAGS } from '../../kubeadm/kubelet.ts';
 import { manifestPath, MANIFESTS } from '../../kubeadm/static-pods.ts';
 import { makeHostDirectory } from '../../unix/file-system.ts';
 import { runLine } from '../run-line.ts';
-import { failureOf, KUBERNETES, KubeadmError, logWarning, readConfiguration, wrap } from './call.ts';
+import { ADMIN_CONFIG, failureOf, KUBERNETES, KubeadmError, logWarning, readConfiguration, wrap } from './call.ts';
 import type { Call, Run } from './call.ts';
 import { nodeOf, parseClusterConfiguration } from './config-file.ts';
 import { withClient } from './discovery.ts';
 import { leaveEtcd } from './etcd-membership.ts';
-import { ADMIN_CONFIG } from './join-run.ts';
 import { workflow } from './phases.ts';
 import { checkRoot } from './preflight.ts';
 import { callRuntime } from './runtime.ts';
@@ -53,7 +52,7 @@ const PHASES = [
 export const RESET_COMMANDS = workflow<Reset>({
   name: 'reset',
   about: "Performs a best effort revert of changes made to this host by 'kubeadm init' or 'kubeadm join'",
-  flags: `!config= ${PHASES.map(({ flags }) => flags).join(' ')}`,
+  flags: `?config= ${PHASES.map(({ flags }) => flags).join(' ')}`,
   phases: PHASES,
   prepare,
   finish: ({ task }) => task.print(REST),

@@ -12,9 +12,14 @@ export async function callRuntime<M extends 'version' | 'imageStatus' | 'pullIma
 ): Promise<CriMethods[M]['response']> {
   const socket = criSocket.replace('unix://', '');
   const address = `unix:${socket.replace(/^\/var\/run\//, '/run/')}`;
-  const client = createHttpClient(task.env, address, { protocol: 'cri', ...(method === 'pullImage' && { timeout: HOUR }) });
+  const client = createHttpClient(task.env, address, {
+    protocol: 'cri',
+    ...(method === 'pullImage' && { timeout: HOUR }),
+  });
   try {
-    const { status, body } = await task.wait(client.request({ method: 'POST', path: CriPaths[method], body: JSON.stringify(request) }));
+    const { status, body } = await task.wait(
+      client.request({ method: 'POST', path: CriPaths[method], body: JSON.stringify(request) }),
+    );
     if (status === 200) return JSON.parse(body) as CriMethods[M]['response'];
     const { code, message } = JSON.parse(body) as { code: string; message: string };
     throw new KubeadmError(`rpc error: code = ${code} desc = ${message}`);

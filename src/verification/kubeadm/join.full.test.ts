@@ -62,6 +62,24 @@ it("join reports beginners' mistakes with the real errors", async () => {
   expect(await new BareMachines({ controlPlanes: 3, workers: 2 }).replay('11-mistakes-join.txt')).toBe('');
 }, 240_000);
 
+it('init and join report further mistakes with the real errors', async () => {
+  expect(await new BareMachines({ controlPlanes: 3, workers: 1 }).replay('13-more-mistakes.txt')).toBe('');
+});
+
+it('flags that earlier releases ignored still only get a warning', async () => {
+  const machines = new BareMachines();
+  for (const [command, flag, result] of [
+    ['reset -f --config reset.yaml', 'config', '[exit 0]'],
+    ['config images list --feature-gates A=true', 'feature-gates', '[exit 0]'],
+    ['config images list --show-managed-fields --vmodule a=1', 'vmodule', '[exit 0]'],
+    ['join --patches .', 'patches', 'bootstrapToken or file must be set'],
+  ] as const) {
+    const output = await machines.run('cp-1', `kubeadm ${command}`);
+    expect(output).toContain(`the option --${flag}. It has no effect.`);
+    expect(output).toContain(result);
+  }
+});
+
 it('the first machine of a ready-made cluster leaves etcd and joins again', async () => {
   const checks = new InvariantChecks();
   const cluster = new Cluster({ topology: { workers: 0 }, onTrace: (events) => checks.see(events) });

@@ -25,7 +25,8 @@ function phaseOf(title: string, field: 'dns' | 'proxy', flags: string, objects: 
     about: `Install the ${title} addon to a Kubernetes cluster`,
     flags,
     async run(run) {
-      if (run.flags.bool('print-manifest', false)) for (const object of await objects(run)) await run.task.print(`---\n${emitYaml(object)}`);
+      if (run.flags.bool('print-manifest', false))
+        for (const object of await objects(run)) await run.task.print(`---\n${emitYaml(object)}`);
       else if (run.cluster[field].disabled !== true) await install(run);
     },
   };
@@ -36,10 +37,15 @@ const coreDns: Generator = async (run, client) => {
   if (client === undefined) return coreDnsObjects(run.cluster);
   const deployment = await retried(run, () => unless('NotFound', client.get(Deployments, 'coredns', 'kube-system')));
   const corefile = await retried(run, () => unless('NotFound', client.get(ConfigMaps, 'coredns', 'kube-system')));
-  return coreDnsObjects(run.cluster, deployment?.spec.replicas).filter(({ kind }) => kind !== 'ConfigMap' || corefile === undefined);
+  return coreDnsObjects(run.cluster, deployment?.spec.replicas).filter(
+    ({ kind }) => kind !== 'ConfigMap' || corefile === undefined,
+  );
 };
 
-const kubeProxy: Generator = async (run) => [...kubeProxyRules(), ...kubeProxyObjects(run.cluster, controlPlaneEndpoint(run), run.kubeProxyOverrides)];
+const kubeProxy: Generator = async (run) => [
+  ...kubeProxyRules(),
+  ...kubeProxyObjects(run.cluster, controlPlaneEndpoint(run), run.kubeProxyOverrides),
+];
 
 export const addon: Phase<InitRun> = {
   name: 'addon',

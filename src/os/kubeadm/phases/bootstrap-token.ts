@@ -21,7 +21,8 @@ export const bootstrapToken: Phase<InitRun> = {
   run: withAdminClient(async (run, client) => {
     const say = (text: string): Promise<void> => run.task.print(`[bootstrap-token] ${text}\n`);
     const tokens = run.tokens.map(({ token }) => token).join(' ');
-    if (!run.flags.bool('skip-token-print', false)) await say(run.tokens.length === 1 ? `Using token: ${tokens}` : `Using tokens: [${tokens}]`);
+    if (!run.flags.bool('skip-token-print', false))
+      await say(run.tokens.length === 1 ? `Using token: ${tokens}` : `Using tokens: [${tokens}]`);
     await say('Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles');
     await createOrUpdate(run, client, run.tokens.map(tokenSecret));
     for (const [rule, permission] of PERMISSIONS) {
@@ -67,7 +68,8 @@ ${join}
   },
 };
 
-const withheld = ({ flags }: InitRun, flag: string, secret: string): string => (flags.bool(flag, false) ? '<value withheld>' : secret);
+const withheld = ({ flags }: InitRun, flag: string, secret: string): string =>
+  flags.bool(flag, false) ? '<value withheld>' : secret;
 
 function controlPlaneAdvice(run: InitRun, join: string): string {
   if (run.cluster.controlPlaneEndpoint === undefined) return '';

@@ -1,12 +1,28 @@
 // Models cmd/kubeadm/app/cmd/phases/init/certs.go.
 import { CA, CERTIFICATES, ETCD_CA, type CertificateSpec } from '../../../kubeadm/certificates.ts';
-import { certify, createAuthority, RANDOM_SEED, serviceAccountKey, tokenOf, type Holder } from '../../../kubeadm/pki.ts';
+import {
+  certify,
+  createAuthority,
+  RANDOM_SEED,
+  serviceAccountKey,
+  tokenOf,
+  type Holder,
+} from '../../../kubeadm/pki.ts';
 import { parseDuration } from '../../../lib/duration.ts';
 import { signerOf } from '../../../lib/x509/issue.ts';
 import { parseCertificate } from '../../../lib/x509/issued-certificate.ts';
 import { checkIssuer } from '../../../lib/x509/verify.ts';
 import type { Credentials } from '../../../sim/env.ts';
-import { ENDPOINT_FLAGS, KubeadmError, notSimulated, outputPath, readFile, wrap, writeFile, type Run } from '../call.ts';
+import {
+  ENDPOINT_FLAGS,
+  KubeadmError,
+  notSimulated,
+  outputPath,
+  readFile,
+  wrap,
+  writeFile,
+  type Run,
+} from '../call.ts';
 import type { Phase } from '../phases.ts';
 
 export const certs: Phase<Run> = {
@@ -18,10 +34,17 @@ export const certs: Phase<Run> = {
     ...CERTIFICATES.map((spec) => ({
       name: spec.name,
       about: `Generate the ${spec.title}`,
-      flags: spec.name === 'apiserver' ? `${ENDPOINT_FLAGS} apiserver-cert-extra-sans= service-cidr= service-dns-domain=` : '',
+      flags:
+        spec.name === 'apiserver'
+          ? `${ENDPOINT_FLAGS} apiserver-cert-extra-sans= service-cidr= service-dns-domain=`
+          : '',
       run: (run: Run) => ensureCertificate(run, spec),
     })),
-    { name: 'sa', about: 'Generate a private key for signing service account tokens along with its public key', run: ensureServiceAccountKey },
+    {
+      name: 'sa',
+      about: 'Generate a private key for signing service account tokens along with its public key',
+      run: ensureServiceAccountKey,
+    },
   ],
 };
 
@@ -42,7 +65,8 @@ export function loadCertificate(run: Run, { file }: CertificateSpec): Promise<st
   });
 }
 
-const seedOf = ({ task: { env } }: Run): string => env.disk.read(RANDOM_SEED)?.match(/^[\da-f]{64}$/)?.[0] ?? env.choices.stream('keys').hex(64);
+const seedOf = ({ task: { env } }: Run): string =>
+  env.disk.read(RANDOM_SEED)?.match(/^[\da-f]{64}$/)?.[0] ?? env.choices.stream('keys').hex(64);
 const newSecret = (run: Run): string => tokenOf(seedOf(run), run.task.env.random.hex(16));
 
 /** Users type the hash of the cluster's CA, so its key depends only on how many of them the machine has made. */
@@ -59,7 +83,23 @@ export async function sign(run: Run, authority: CertificateSpec, holder: Holder)
   const signer = signerOf(certificate, key);
   if (signer === undefined) throw notSimulated(`signing with ${path}, which holds no ECDSA P-256 key`);
   const validFor = parseDuration(run.cluster.certificateValidityPeriod);
-  return certify({ certificate, key, signer, epoch: run.task.env.now(), secret: newSecret(run) }, { ...holder, validFor });
+  return certify(
+    { certificate, key, signer, epoch: run.task.env.now(), secret: newSecret(run) },
+    { ...holder, validFor },
+  );
+}
+
+/** Without a CA's key, kubeadm can't sign anything, so the user must provide it all. A worker that has joined looks like that too. */
+export async function checkExternalAuthorities(run: Run): Promise<void> {
+  for (const spec of CERTIFICATES) {
+    const { authority, file } = spec;
+    if (authority === undefined || authority === ETCD_CA) continue;
+    if (!hasPkiFile(run, `${authority.file}.crt`) || hasPkiFile(run, `${authority.file}.key`)) continue;
+    const failure = `invalid or incomplete external ${authority === CA ? 'CA' : 'front-proxy CA'}: failure loading`;
+    const key = pathOf(run, `${file}.key`);
+    await wrap(`${failure} key for ${file}: couldn't load the private key file ${key}`, () => readFile(run, key));
+    await wrap(`${failure} certificate for ${file}`, () => loadCertificate(run, spec));
+  }
 }
 
 export async function ensureCertificate(run: Run, spec: CertificateSpec): Promise<void> {
@@ -67,7 +107,9 @@ export async function ensureCertificate(run: Run, spec: CertificateSpec): Promis
   const { file, authority } = spec;
   const holder = spec.holder(run);
   if (cluster.etcd.external !== undefined && (authority ?? spec) === ETCD_CA)
-    return task.print(`[certs] External etcd mode: Skipping ${file} certificate ${authority ? '' : 'authority '}generation\n`);
+    return task.print(
+      `[certs] External etcd mode: Skipping ${file} certificate ${authority ? '' : 'authority '}generation\n`,
+    );
   if (hasPkiFile(run, `${file}.crt`) || hasPkiFile(run, `${file}.key`)) return keepCertificate(run, spec);
   let pair: Credentials;
   if (authority === undefined) {
@@ -83,17 +125,27 @@ export async function ensureCertificate(run: Run, spec: CertificateSpec): Promis
   writeFile(run, `${cluster.certificatesDir}/${file}.key`, pair.key);
   writeFile(run, `${cluster.certificatesDir}/${file}.crt`, pair.certificate, 0o644);
   if (holder.hosts !== undefined)
-    await task.print(`[certs] ${file} serving cert is signed for DNS names [${holder.hosts.dns.join(' ')}] and IPs [${holder.hosts.ip.join(' ')}]\n`);
+    await task.print(
+      `[certs] ${file} serving cert is signed for DNS names [${holder.hosts.dns.join(' ')}] and IPs [${holder.hosts.ip.join(' ')}]\n`,
+    );
 }
 
 /** Like kubeadm, this checks the issuer but not the names, so new names take effect only after the files are deleted. */
 async function keepCertificate(run: Run, spec: CertificateSpec): Promise<void> {
   const { file, authority } = spec;
-  const certificate = parseCertificate(await wrap(`failure loading ${file} certificate`, () => loadCertificate(run, spec)));
+  const certificate = parseCertificate(
+    await wrap(`failure loading ${file} certificate`, () => loadCertificate(run, spec)),
+  );
   if (authority === undefined)
-    return run.task.print(`[certs] Using existing ${file} ${hasPkiFile(run, `${file}.key`) ? '' : 'keyless '}certificate authority\n`);
-  const issuer = parseCertificate(await wrap(`couldn't load CA certificate ${authority.name}`, () => loadCertificate(run, authority)));
-  await wrap(`[certs] certificate ${file} not signed by CA certificate ${authority.file}`, () => checkIssuer(certificate, [issuer], certificate.purposes[0] ?? ''));
+    return run.task.print(
+      `[certs] Using existing ${file} ${hasPkiFile(run, `${file}.key`) ? '' : 'keyless '}certificate authority\n`,
+    );
+  const issuer = parseCertificate(
+    await wrap(`couldn't load CA certificate ${authority.name}`, () => loadCertificate(run, authority)),
+  );
+  await wrap(`[certs] certificate ${file} not signed by CA certificate ${authority.file}`, () =>
+    checkIssuer(certificate, [issuer], certificate.purposes[0] ?? ''),
+  );
   await run.task.print(`[certs] Using existing ${file} certificate and key on disk\n`);
 }
 

@@ -37,13 +37,22 @@ export async function ensureKubeconfig(run: Run, name: KubeconfigName): Promise<
   if (task.fs.isFile(outputPath(run, path))) {
     const { server, tls } = connectionIn(task.env.disk, path);
     const exists = `a kubeconfig file "${path}" exists`;
-    if (tls.authorities?.trim() !== authority.trim()) throw new KubeadmError(`${exists} already but has got the wrong CA cert`);
+    if (tls.authorities?.trim() !== authority.trim())
+      throw new KubeadmError(`${exists} already but has got the wrong CA cert`);
     if (server !== endpoint)
-      await logWarning(run, 'kubeconfig.go:273', `${exists} already but has an unexpected API Server URL: expected: https://${endpoint}, got: https://${server}`);
+      await logWarning(
+        run,
+        'kubeconfig.go:273',
+        `${exists} already but has an unexpected API Server URL: expected: https://${endpoint}, got: https://${server}`,
+      );
     return task.print(`[kubeconfig] Using existing kubeconfig file: "${path}"\n`);
   }
   const credentials = await wrap(NO_CA, () => sign(run, CA, holder));
   await task.print(`[kubeconfig] Writing "${name}.conf" kubeconfig file\n`);
   const cluster = run.cluster.clusterName;
-  writeFile(run, path, kubeConfigText({ cluster, server: `https://${endpoint}`, authority, user: holder.name, credentials }));
+  writeFile(
+    run,
+    path,
+    kubeConfigText({ cluster, server: `https://${endpoint}`, authority, user: holder.name, credentials }),
+  );
 }

@@ -23,7 +23,9 @@ export const kubeletFinalize: Phase<Run> = {
   name: 'kubelet-finalize',
   about: 'Updates settings relevant to the kubelet after TLS bootstrap',
   flags: 'cert-dir= config= dry-run',
-  phases: [{ name: 'enable-client-cert-rotation', about: 'Enable kubelet client certificate rotation', run: enableRotation }],
+  phases: [
+    { name: 'enable-client-cert-rotation', about: 'Enable kubelet client certificate rotation', run: enableRotation },
+  ],
 };
 
 async function write(run: Run, what: string, path: string, text: string): Promise<void> {
@@ -37,15 +39,32 @@ export function writeKubeletFlags(run: Run, registerTaints = false): Promise<voi
     ...(name === run.task.env.host ? [] : [`--hostname-override=${name}`]),
     ...(registerTaints && taints.length > 0 ? [`--register-with-taints=${taints.map(taintText).join(',')}`] : []),
   ];
-  return write(run, 'environment file with flags', KUBELET_FLAGS, kubeletFlagsText(withExtraArgs(flags, kubeletExtraArgs)));
+  return write(
+    run,
+    'environment file with flags',
+    KUBELET_FLAGS,
+    kubeletFlagsText(withExtraArgs(flags, kubeletExtraArgs)),
+  );
 }
 
 /** Adds this machine's runtime socket to the configuration that all nodes share. */
 export async function writeKubeletConfig(run: Run, shared: string): Promise<void> {
   const containerRuntimeEndpoint = run.node.criSocket;
-  await write(run, 'configuration', `${KUBELET}/instance-config.yaml`, `containerRuntimeEndpoint: "${containerRuntimeEndpoint}"\n`);
-  await run.task.print('[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"\n');
-  await write(run, 'configuration', KUBELET_CONFIG, emitYaml(applyMergePatch(parseYaml(shared), { containerRuntimeEndpoint })));
+  await write(
+    run,
+    'configuration',
+    `${KUBELET}/instance-config.yaml`,
+    `containerRuntimeEndpoint: "${containerRuntimeEndpoint}"\n`,
+  );
+  await run.task.print(
+    '[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"\n',
+  );
+  await write(
+    run,
+    'configuration',
+    KUBELET_CONFIG,
+    emitYaml(applyMergePatch(parseYaml(shared), { containerRuntimeEndpoint })),
+  );
 }
 
 export async function restartKubelet(run: Run): Promise<void> {
@@ -59,7 +78,9 @@ async function enableRotation(run: Run): Promise<void> {
   const { task } = run;
   const path = `${KUBERNETES}/kubelet.conf`;
   if (run.dryRun !== undefined || !task.fs.isFile(KUBELET_PAIR)) return;
-  await task.print(`[kubelet-finalize] Updating "${path}" to point to a rotatable kubelet client certificate and key\n`);
+  await task.print(
+    `[kubelet-finalize] Updating "${path}" to point to a rotatable kubelet client certificate and key\n`,
+  );
   const text = await wrap(`could not load "${path}"`, () => readFile(run, path));
   writeFile(run, path, text.replace(/(client-(?:certificate|key))-data: .*/g, `$1: ${KUBELET_PAIR}`));
   task.env.services.control('kubelet', 'restart');

@@ -37,7 +37,11 @@ export const controlPlane: Phase<Run> = {
   about: 'Generate all static Pod manifest files necessary to establish the control plane',
   flags: `${FLAGS} kubernetes-version=`,
   run: (run) => run.task.print(`[control-plane] Using manifest folder "${run.dryRun ?? MANIFESTS}"\n`),
-  phases: [phaseOf('apiserver', `${ENDPOINT_FLAGS} !feature-gates= service-cidr=`), phaseOf('controller-manager', 'pod-network-cidr='), phaseOf('scheduler')],
+  phases: [
+    phaseOf('apiserver', `${ENDPOINT_FLAGS} !feature-gates= service-cidr=`),
+    phaseOf('controller-manager', 'pod-network-cidr='),
+    phaseOf('scheduler'),
+  ],
 };
 
 export async function writeControlPlane(run: Run, name: keyof typeof PODS): Promise<void> {

@@ -19,8 +19,13 @@ export async function markControlPlane(run: Run, client: RestClient): Promise<vo
   const labels = Object.fromEntries(CONTROL_PLANE_LABELS.map((label) => [label, '']));
   const mark = async (): Promise<void> => {
     const { metadata, spec } = await client.get(Nodes, name);
-    const others = (spec.taints ?? []).filter((old) => !taints.some(({ key, effect }) => key === old.key && effect === old.effect));
-    const patch = { metadata: { labels, resourceVersion: metadata.resourceVersion }, spec: { taints: [...taints, ...others] } };
+    const others = (spec.taints ?? []).filter(
+      (old) => !taints.some(({ key, effect }) => key === old.key && effect === old.effect),
+    );
+    const patch = {
+      metadata: { labels, resourceVersion: metadata.resourceVersion },
+      spec: { taints: [...taints, ...others] },
+    };
     await client.patch(Nodes, name, undefined, 'application/merge-patch+json', patch);
   };
   await retried(run, mark, 'node');
