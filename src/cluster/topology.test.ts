@@ -12,6 +12,8 @@ describe('the topology in a recording or link', () => {
   });
   test.each([
     [{ etcd: 'elsewhere' }, 'etcd must be stacked or external: got "elsewhere"'],
+    [{ bare: true, etcd: 'external' }, "External etcd isn't simulated on bare machines"],
+    [{ bare: true, controlPlaneNodes: false }, 'Bare machines need controlPlaneNodes'],
     [{ etcdMembers: 2 }, 'etcdMembers must be one of 1, 3, 5: got 2'],
     [{ workerPrefix: 'etcd-' }, 'workerPrefix "etcd-" names other machines'],
     [{ controlPlanes: 4 }, 'controlPlanes must be one of 1, 3, 5, 7: got 4'],

@@ -81,6 +81,10 @@ export function parseTopology(value: JsonObject): Topology {
   const etcd = value['etcd'] ?? defaultTopology.etcd;
   if (etcd !== 'stacked' && etcd !== 'external')
     throw new Error(`etcd must be stacked or external: got ${JSON.stringify(etcd)}`);
+  const bare = booleanOr(value, 'bare');
+  if (bare && etcd === 'external') throw new Error("External etcd isn't simulated on bare machines. Use stacked etcd.");
+  if (bare && !booleanOr(value, 'controlPlaneNodes'))
+    throw new Error('Bare machines need controlPlaneNodes, because kubeadm runs the control plane on nodes.');
   const wiring = value['wiring'] ?? defaultTopology.wiring;
   if (wiring !== 'local' && wiring !== 'shared')
     throw new Error(`wiring must be local or shared: got ${JSON.stringify(wiring)}`);
@@ -96,7 +100,7 @@ export function parseTopology(value: JsonObject): Topology {
     etcd,
     etcdMembers: oneOfNumbers(value, 'etcdMembers'),
     cloud: booleanOr(value, 'cloud'),
-    bare: booleanOr(value, 'bare'),
+    bare,
     wiring,
     zones: oneOfNumbers(value, 'zones'),
     door: booleanOr(value, 'door'),
