@@ -4,9 +4,24 @@ import { Cloud, CLOUD_CONFIG } from '../api/protocols/cloud.ts';
 import { DEFAULT_CLUSTER, defaultNode, withExtraArgs } from '../kubeadm/configuration.ts';
 import type { Arg, ClusterConfiguration, Configuration } from '../kubeadm/configuration.ts';
 import { kubeletConfiguration } from '../kubeadm/kubelet.ts';
-import { apiserverPod, controllerManagerPod, etcdPod, localEtcdClient, mount, schedulerPod } from '../kubeadm/static-pods.ts';
+import {
+  apiserverPod,
+  controllerManagerPod,
+  etcdPod,
+  localEtcdClient,
+  mount,
+  schedulerPod,
+} from '../kubeadm/static-pods.ts';
 import type { StaticPod } from '../kubeadm/static-pods.ts';
-import { Endpoint, etcdMachines, hasNetworkAgent, isLarge, podCidrOf, type Machine, type Topology } from './topology.ts';
+import {
+  Endpoint,
+  etcdMachines,
+  hasNetworkAgent,
+  isLarge,
+  podCidrOf,
+  type Machine,
+  type Topology,
+} from './topology.ts';
 
 const arg = (name: string, value: string): Arg => ({ name, value });
 const rateLimit = (qps: string): readonly Arg[] => [arg('kube-api-qps', qps), arg('kube-api-burst', qps)];
@@ -44,7 +59,8 @@ function allMembers(topology: Topology, first?: string): ClusterConfiguration['e
 /** A cloud's preemptible machines give Pods 25 s to terminate. */
 const GRACEFUL_SHUTDOWN = { shutdownGracePeriod: '25s', shutdownGracePeriodCriticalPods: '5s' };
 
-export const kubeletConfigOf = ({ cloud }: Topology): string => kubeletConfiguration(DEFAULT_CLUSTER, cloud ? GRACEFUL_SHUTDOWN : {});
+export const kubeletConfigOf = ({ cloud }: Topology): string =>
+  kubeletConfiguration(DEFAULT_CLUSTER, cloud ? GRACEFUL_SHUTDOWN : {});
 
 export function componentsOf(machine: Machine, topology: Topology): readonly StaticPod[] {
   const config = configurationOf(machine, topology);
@@ -95,4 +111,3 @@ export function cloudControllerManager(topology: Topology): StaticPod {
     probes: { port: Ports.cloudControllerManager, liveness: '/healthz' },
   };
 }
-

@@ -2,13 +2,21 @@ import { Cloud } from '../api/protocols/cloud.ts';
 import { GatewayHost } from '../api/protocols/gateway.ts';
 import { Internet } from '../api/visitors.ts';
 import type { HostSpec } from '../sim/host-spec.ts';
-import { balancerIp, controlPlaneMachines, etcdMachines, workerMachines, type Machine, type Topology } from './topology.ts';
+import {
+  balancerIp,
+  controlPlaneMachines,
+  etcdMachines,
+  workerMachines,
+  type Machine,
+  type Topology,
+} from './topology.ts';
 
 export type ListedMachine = Machine & Pick<HostSpec, 'role'>;
 
 /** A run's machines without their software, which the page's first load should not contain. */
 export function machineList(topology: Topology): readonly ListedMachine[] {
-  const withRole = (role: HostSpec['role'], machines: readonly Machine[]) => machines.map((machine) => ({ ...machine, role }));
+  const withRole = (role: HostSpec['role'], machines: readonly Machine[]) =>
+    machines.map((machine) => ({ ...machine, role }));
   return [
     { name: 'laptop', ip: '10.0.0.2', role: 'laptop' },
     ...withRole('etcd', topology.etcd === 'external' ? etcdMachines(topology) : []),

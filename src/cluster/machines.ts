@@ -75,7 +75,8 @@ function hostOf(machine: ListedMachine, topology: Topology): HostSpec {
   }
 }
 
-export const isFirstControlPlane = ({ name }: Machine, topology: Topology): boolean => name === controlPlaneMachines(topology)[0]?.name;
+export const isFirstControlPlane = ({ name }: Machine, topology: Topology): boolean =>
+  name === controlPlaneMachines(topology)[0]?.name;
 
 function service(program: string, args: JsonObject = {}): InitProcess {
   return { program, name: program, args, restartAfter: SECOND };
@@ -134,7 +135,7 @@ const UNITS = '/usr/lib/systemd/system';
 
 /** kubeadm's packages contain these files. */
 const KUBELET_UNIT = {
-    [`${UNITS}/kubelet.service`]: `[Unit]
+  [`${UNITS}/kubelet.service`]: `[Unit]
 Description=kubelet: The Kubernetes Node Agent
 Documentation=https://kubernetes.io/docs/
 Wants=network-online.target
@@ -149,7 +150,7 @@ RestartSec=10
 [Install]
 WantedBy=multi-user.target
 `,
-    [`${UNITS}/kubelet.service.d/10-kubeadm.conf`]: `[Service]
+  [`${UNITS}/kubelet.service.d/10-kubeadm.conf`]: `[Service]
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
 Environment="KUBELET_CONFIG_ARGS=--config=${KUBELET_CONFIG}"
 EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
@@ -188,7 +189,10 @@ function capacityFlags({ workerSize: size }: Topology): readonly string[] {
 
 /** A machine on which kubeadm has not run yet. Its kubelet knows of no cloud, unless the user tells it. */
 function bareHost(machine: ListedMachine, topology: Topology): HostSpec {
-  const flags = [...placeFlags(machine, { ...topology, cloud: false }), ...(machine.role === 'worker' ? capacityFlags(topology) : [])];
+  const flags = [
+    ...placeFlags(machine, { ...topology, cloud: false }),
+    ...(machine.role === 'worker' ? capacityFlags(topology) : []),
+  ];
   const files = { ...KUBELET_UNIT, '/etc/default/kubelet': `KUBELET_EXTRA_ARGS="${flags.join(' ')}"\n` };
   return { ...machine, init: [service('sshd', { bare: true }), containerd, kubelet], files };
 }
@@ -223,8 +227,8 @@ function controlPlaneHost(machine: Machine, topology: Topology): HostSpec {
   const components = componentsOf(machine, topology);
   if (topology.controlPlaneNodes) {
     const flags = [
-`--node-labels=${CONTROL_PLANE_LABELS.map((label) => `${label}=`).join(',')}`,
-`--register-with-taints=${CONTROL_PLANE_ROLE}=:NoSchedule`,
+      `--node-labels=${CONTROL_PLANE_LABELS.map((label) => `${label}=`).join(',')}`,
+      `--register-with-taints=${CONTROL_PLANE_ROLE}=:NoSchedule`,
       ...placeFlags(machine, topology),
     ];
     return {
@@ -232,8 +236,8 @@ function controlPlaneHost(machine: Machine, topology: Topology): HostSpec {
       role: 'control-plane',
       init: [sshd, containerd, kubelet],
       files: {
-...Object.fromEntries(components.map((pod) => [manifestPath(pod.component), manifestText(pod)])),
-...kubeletFiles(machine, topology, flags),
+        ...Object.fromEntries(components.map((pod) => [manifestPath(pod.component), manifestText(pod)])),
+        ...kubeletFiles(machine, topology, flags),
       },
     };
   }

@@ -4,7 +4,15 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { GatewayPki, KeyPair } from '../api/protocols/page-gateway.ts';
 import { ADMIN, CERTIFICATES, type CertificateSpec } from '../kubeadm/certificates.ts';
 import type { Configuration } from '../kubeadm/configuration.ts';
-import { AUTHORITY_VALIDITY, certify, createAuthority, tokenOf, type Authority, type Holder, type Names } from '../kubeadm/pki.ts';
+import {
+  AUTHORITY_VALIDITY,
+  certify,
+  createAuthority,
+  tokenOf,
+  type Authority,
+  type Holder,
+  type Names,
+} from '../kubeadm/pki.ts';
 import type { Micros } from '../sim/env.ts';
 
 export type Files = Readonly<Record<string, string>>;

@@ -71,7 +71,9 @@ function readyMadeFiles(host: HostSpec, topology: Topology, pki: ClusterPki): Fi
     }
     case 'cloud':
       return {
-        ...(topology.cloud && { [MACHINE_TEMPLATE]: JSON.stringify(withDebian(newMachine(topology, ca, bootstrapToken(ca.secret)))) }),
+        ...(topology.cloud && {
+          [MACHINE_TEMPLATE]: JSON.stringify(withDebian(newMachine(topology, ca, bootstrapToken(ca.secret)))),
+        }),
         [`${KUBERNETES}/csi-controller.conf`]: configOf(pki, client('csi-controller', 'system:masters')),
       };
     case 'laptop':
@@ -99,7 +101,9 @@ function controlPlaneFiles(host: HostSpec, topology: Topology, pki: ClusterPki):
     ...Object.fromEntries(kubeconfigs),
     ...kubeletFiles(pki, kubelet.holder, wired(kubelet.endpoint)),
     [`${KUBERNETES}/cloud-controller-manager.conf`]: configOf(pki, CLOUD_MANAGER),
-    ...((topology.controlPlaneNodes || topology.cloud) && { [`${KUBERNETES}/addons/upload-config.yaml`]: uploads(topology, ca) }),
+    ...((topology.controlPlaneNodes || topology.cloud) && {
+      [`${KUBERNETES}/addons/upload-config.yaml`]: uploads(topology, ca),
+    }),
   };
 }
 

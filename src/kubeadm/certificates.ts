@@ -28,28 +28,38 @@ function signed(file: string, by: CertificateSpec, title: string, holder: Certif
   return { name: file.replace('/', '-'), file, title: `certificate ${title}`, authority: by, holder };
 }
 
-export const CA = authority('ca', 'kubernetes', 'Kubernetes CA to provision identities for other Kubernetes components');
+export const CA = authority(
+  'ca',
+  'kubernetes',
+  'Kubernetes CA to provision identities for other Kubernetes components',
+);
 export const ETCD_CA = authority('etcd/ca', 'etcd-ca', 'CA to provision identities for etcd');
 const PROXY_CA = authority('front-proxy-ca', 'front-proxy-ca', 'CA to provision identities for front proxy');
 
 export const CERTIFICATES: readonly CertificateSpec[] = [
   CA,
   signed('apiserver', CA, 'for serving the Kubernetes API', apiserver),
-  signed('apiserver-kubelet-client', CA, 'for the API server to connect to kubelet', () => client('kube-apiserver-kubelet-client', CLUSTER_ADMINS)),
+  signed('apiserver-kubelet-client', CA, 'for the API server to connect to kubelet', () =>
+    client('kube-apiserver-kubelet-client', CLUSTER_ADMINS),
+  ),
   PROXY_CA,
   signed('front-proxy-client', PROXY_CA, 'for the front proxy client', () => client('front-proxy-client')),
   ETCD_CA,
   signed('etcd/server', ETCD_CA, 'for serving etcd', (config) => member(config, 'server')),
   signed('etcd/peer', ETCD_CA, 'for etcd nodes to communicate with each other', (config) => member(config, 'peer')),
   signed('etcd/healthcheck-client', ETCD_CA, 'for liveness probes to healthcheck etcd', () => ETCD_HEALTHCHECK),
-  signed('apiserver-etcd-client', ETCD_CA, 'the apiserver uses to access etcd', () => client('kube-apiserver-etcd-client')),
+  signed('apiserver-etcd-client', ETCD_CA, 'the apiserver uses to access etcd', () =>
+    client('kube-apiserver-etcd-client'),
+  ),
 ];
 
 /** Clients reach an API server by its machine, through the control plane endpoint, or through the Service `kubernetes`. */
 function apiserver({ cluster, node }: Configuration): Holder {
   const hosts = namesOf([
     node.name,
-    ...['', '.default', '.default.svc', `.default.svc.${cluster.networking.dnsDomain}`].map((end) => `kubernetes${end}`),
+    ...['', '.default', '.default.svc', `.default.svc.${cluster.networking.dnsDomain}`].map(
+      (end) => `kubernetes${end}`,
+    ),
     serviceIp(cluster, 'kubernetes'),
     node.advertiseAddress,
     controlPlaneEndpoint({ cluster, node }).replace(/:.*/, ''),

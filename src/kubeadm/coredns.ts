@@ -17,9 +17,20 @@ export const DNS_REPLICAS = 2;
 const metadata = { name: NAME, namespace: 'kube-system' };
 
 /** Resolves the names of Services. Models cmd/kubeadm/app/phases/addons/dns. */
-export function coreDnsObjects(cluster: ClusterConfiguration, replicas = DNS_REPLICAS, nodeAffinity?: NodeAffinity): readonly KubeObject[] {
+export function coreDnsObjects(
+  cluster: ClusterConfiguration,
+  replicas = DNS_REPLICAS,
+  nodeAffinity?: NodeAffinity,
+): readonly KubeObject[] {
   const pods = deployment(imagesOf(cluster).dns, replicas, nodeAffinity);
-  return [account, role, binding, configMap(cluster.networking.dnsDomain), service(serviceIp(cluster, 'kube-dns')), pods];
+  return [
+    account,
+    role,
+    binding,
+    configMap(cluster.networking.dnsDomain),
+    service(serviceIp(cluster, 'kube-dns')),
+    pods,
+  ];
 }
 
 const account: ServiceAccount = { apiVersion: 'v1', kind: 'ServiceAccount', metadata };
@@ -99,7 +110,7 @@ const deployment = (image: string, replicas: number, nodeAffinity: NodeAffinity 
   kind: 'Deployment',
   metadata: { ...metadata, labels: LABELS },
   spec: {
-replicas,
+    replicas,
     strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
     selector: { matchLabels: LABELS },
     template: {

@@ -8,4 +8,3 @@ export function resourceOf({ apiVersion = '', kind = '', metadata }: KubeObject)
   const plural = name.endsWith('s') ? `${name}es` : `${name}s`;
   return { group, version, kind, plural, namespaced: metadata.namespace !== undefined };
 }
-

@@ -7,7 +7,10 @@ import { kindnet } from './kindnet.ts';
 import { metricsServer } from './metrics-server.ts';
 import { storage } from './storage.ts';
 
-const kubeProxy: Addon = { name: 'kube-proxy', objects: (topology) => kubeProxyObjects(clusterConfiguration(topology), Endpoint) };
+const kubeProxy: Addon = {
+  name: 'kube-proxy',
+  objects: (topology) => kubeProxyObjects(clusterConfiguration(topology), Endpoint),
+};
 
 const ADDONS: readonly Addon[] = [coreDns, kindnet, kubeProxy, metricsServer, storage];
 

@@ -10,7 +10,7 @@ export interface Store {
   changed: Map<string, number>;
   /** The last restored backup, and the members that have started from it. */
   restore?: { readonly cluster: string; readonly revision: number; readonly members: readonly string[] };
-  /** When each member last applied an entry, by id. */
+  /** When each member last applied an entry, to within a second, by id. */
   writers: Readonly<Record<string, Micros>>;
   /** `kubeadm init` on a second machine creates a second cluster. The store switches to it once the first has stopped writing. */
   otherClusters: readonly OtherCluster[];
@@ -121,7 +121,8 @@ function trackClusters(store: Store, at: Micros, note: MemberNote, isFollowed: b
   const { id = '' } = note;
   let other = otherClusterAfter(store, note);
   if (other === undefined) {
-    if (note.type === 'etcd.apply') store.writers = { ...store.writers, [id]: at };
+    const isStale = at - (store.writers[id] ?? -Infinity) >= SECOND;
+    if (note.type === 'etcd.apply' && isStale) store.writers = { ...store.writers, [id]: at };
     return;
   }
   const remaining = store.otherClusters.map((cluster) => ({

@@ -69,30 +69,30 @@ export const CKA: Curriculum = {
     ['CoreDNS', 'dns-and-policies no-calls zalando-outage render-outage'],
   ],
   'Troubleshooting (30%)': [
-    ['Clusters and nodes', 'silent-machine explain-outage node-not-ready thrown-out does-not-return'],
+    ['Clusters and nodes', 'silent-machine explain-outage node-not-ready thrown-out does-not-return will-not-join'],
     ['Cluster components', 'slow-disk dead-webhook always-pending render-outage openai-outage'],
     ['Monitoring resource usage', 'autoscaling too-few-pods noisy-neighbour cpu-limit', 'Node-level usage'],
     ['Container output', 'look-inside stuck-at-start'],
-    ['Services and the network', 'packet-rules no-answer no-connection refused no-calls now-and-then'],
+    ['Services and the network', 'packet-rules no-answer no-connection refused no-calls now-and-then no-pod-network'],
   ],
   'Cluster architecture, installation and configuration (25%)': [
     ['RBAC', 'permissions no-report'],
-    ['Preparing machines for a cluster', ''],
-    ['Clusters with kubeadm', ''],
+    ['Preparing machines for a cluster', 'kubeadm', 'Installing a container runtime'],
+    ['Clusters with kubeadm', 'build-a-cluster kubeadm will-not-join'],
     ['Cluster lifecycle', 'replace-member restore-backup drain-hangs', 'Upgrades'],
-    ['A highly available control plane', 'api-servers etcd-leader majority replace-member', 'Setting one up'],
+    ['A highly available control plane', 'api-servers etcd-leader majority replace-member high-availability'],
     ['Installing components with Helm and Kustomize', 'helm-releases debug-and-kustomize operator'],
-    ['Extension interfaces: CNI, CSI and CRI', ''],
+    ['Extension interfaces: CNI, CSI and CRI', 'cri-cni-csi no-pod-network'],
     ['Custom resources and operators', 'operator'],
   ],
 };
 
 export const KCNA: Curriculum = {
   'Kubernetes fundamentals (44%)': [
-    ['Core concepts', 'tour first-pod first-deployment first-service it-comes-back'],
+    ['Core concepts', 'tour first-pod first-deployment first-service build-a-cluster it-comes-back'],
     ['Administration', 'look-inside quotas no-control-plane restore-backup drain-hangs'],
     ['Scheduling', 'scheduling pending spreading scheduler grafana-outage'],
-    ['Containers', 'first-pod own-image'],
+    ['Containers', 'first-pod own-image cri-cni-csi'],
   ],
   'Container orchestration (28%)': [
     ['Networking', 'first-service packet-rules dns-and-policies load-balancers ingress'],

@@ -42,7 +42,9 @@ export function startControllers(server: Server): void {
     startHooks.done(part);
   env.spawn(async () => {
     const isReadyMade = env.disk.read(READY_MADE_MARK) !== undefined;
-    const policy = options.authorizationModes.includes('RBAC') ? [...policyObjects(isReadyMade), ...controllerAccounts()] : [];
+    const policy = options.authorizationModes.includes('RBAC')
+      ? [...policyObjects(isReadyMade), ...controllerAccounts()]
+      : [];
     const isServed = (group: string, version: string): boolean => servesGroupVersion(server, group, version);
     await env.sleep(env.choices.random(`head start ${env.host}`).below(HEAD_START));
     await untilDone(server, () =>
