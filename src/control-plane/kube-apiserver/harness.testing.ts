@@ -99,7 +99,7 @@ export async function createHarness(
     over.admission,
     over.audit,
   );
-  if (over.controllers !== false) startControllers(server);
+  if (over.controllers !== false) startControllers(server, true);
   const harness: Harness = {
     clock,
     etcd,

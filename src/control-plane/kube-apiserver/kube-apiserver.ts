@@ -1,4 +1,4 @@
-import { ClusterDefaults } from '../../api/ports.ts';
+import { ClusterDefaults, READY_MADE_MARK } from '../../api/ports.ts';
 import { checked } from '../../client/command-line/checked.ts';
 import { reportIgnored } from '../../client/command-line/settings.ts';
 import { logError, logText } from '../../client/klog.ts';
@@ -86,7 +86,7 @@ function serve(env: Env, options: Options, { admission, configuration, log, encr
       fail(env, `failed to create listener: failed to listen on ${address}: listen tcp ${address}: bind: ${reason}`),
   });
   logText(env, 'I', 'secure_serving.go:211', `Serving securely on ${address}`);
-  startControllers(server);
+  startControllers(server, env.disk.read(READY_MADE_MARK) !== undefined);
 }
 
 function fail(env: Env, error: string): void {

@@ -1,4 +1,3 @@
-import { READY_MADE_MARK } from '../../../api/ports.ts';
 import type { Server } from '../server.ts';
 import { ApiError } from '../../../api/status.ts';
 import { logText } from '../../../client/klog.ts';
@@ -22,7 +21,7 @@ const RETRY = 1 * SECOND;
 const HEAD_START = 150 * MILLISECOND;
 
 /** Starts the server's background tasks. */
-export function startControllers(server: Server): void {
+export function startControllers(server: Server, isReadyMade: boolean): void {
   const { env, options, startHooks } = server;
   // The server has these parts from its first moment.
   for (const part of [
@@ -41,7 +40,6 @@ export function startControllers(server: Server): void {
   ] as const)
     startHooks.done(part);
   env.spawn(async () => {
-    const isReadyMade = env.disk.read(READY_MADE_MARK) !== undefined;
     const policy = options.authorizationModes.includes('RBAC')
       ? [...policyObjects(isReadyMade), ...controllerAccounts()]
       : [];
