@@ -31,6 +31,3 @@ export const ClusterDefaults = {
 
 /** The machine that stands for all registries of the internet. */
 export const registryAddress = `203.0.113.20:${Ports.registry}`;
-
-/** With this file, an API server creates kubeadm's two ClusterRoleBindings itself, so that a ready-made cluster works from its first request. */
-export const READY_MADE_MARK = '/etc/kubernetes/pki/.ready-made';

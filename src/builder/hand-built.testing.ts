@@ -104,13 +104,3 @@ export class Builder {
     throw new Error(`${message} ${state}\n${this.transcript.slice(-2_500)}`);
   }
 }
-
-/** A short run that adds every kind of part once, and serves visitors. */
-export async function handBuiltRecording(): Promise<Recording> {
-  const builder = new Builder(1);
-  await builder.run.prepare();
-  await builder.add(...PARTS.map(({ name }) => name));
-  await builder.type(DEPLOY, VISIT);
-  await builder.untilGoals(9);
-  return builder.recording();
-}

@@ -1,5 +1,6 @@
 // The commands that take a part out of any cluster and put it back. Nothing is deleted, so the user's edits survive.
-import { manifestPath, setupFile } from '../observe/model/setup-files.ts';
+import { manifestPath } from '../api/node-paths.ts';
+import { setupFile } from '../observe/model/setup-files.ts';
 import type { World } from '../observe/model/world.ts';
 import {
   addonOf,

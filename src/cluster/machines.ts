@@ -1,3 +1,4 @@
+import { KUBELET_CONFIG, manifestPath } from '../api/node-paths.ts';
 import { Cloud, INSTANCES, ZONES, type Instance } from '../api/protocols/cloud.ts';
 import { Dashboard, GatewayHost } from '../api/protocols/gateway.ts';
 import { Ports } from '../api/ports.ts';
@@ -8,8 +9,8 @@ import { Internet } from '../api/visitors.ts';
 import { LAPTOP_CONFIG } from '../cli/terminal/home.ts';
 import type { HostSpec, InitProcess } from '../sim/host-spec.ts';
 import { CONTROL_PLANE_LABELS, CONTROL_PLANE_ROLE } from '../kubeadm/configuration.ts';
-import { KUBELET_CONFIG, KUBELET_FLAGS, kubeletFlagsText } from '../kubeadm/kubelet.ts';
-import { manifestPath, manifestText, type StaticPod } from '../kubeadm/static-pods.ts';
+import { KUBELET_FLAGS, kubeletFlagsText } from '../kubeadm/kubelet.ts';
+import { manifestText, type StaticPod } from '../kubeadm/static-pods.ts';
 import { componentsOf, etcdFlags, kubeletConfigOf } from './configuration.ts';
 import { machineList, type ListedMachine } from './machine-list.ts';
 import {

@@ -1,10 +1,9 @@
+import { CLIENT_PAIR, READY_MADE_MARK } from '../api/node-paths.ts';
 import { CLOUD_CONFIG, cloudConfigText, MACHINE_TEMPLATE } from '../api/protocols/cloud.ts';
 import type { GatewayPki } from '../api/protocols/page-gateway.ts';
 import { ETCD_PKI_DIRECTORY } from '../api/etcd-pki.ts';
-import { READY_MADE_MARK } from '../api/ports.ts';
 import { ADMIN, client, CLUSTER_ADMINS, kubeconfigsOf } from '../kubeadm/certificates.ts';
 import { DEFAULT_CLUSTER, KUBERNETES } from '../kubeadm/configuration.ts';
-import { KUBELET_PAIR } from '../kubeadm/kubelet.ts';
 import * as objects from '../kubeadm/objects.ts';
 import { RANDOM_SEED, serviceAccountKey, tokenOf, type Authority, type Holder } from '../kubeadm/pki.ts';
 import { DAY } from '../lib/time.ts';
@@ -144,8 +143,8 @@ function newMachine(topology: Topology, ca: Authority, token: string): HostSpec 
 function kubeletFiles(pki: ClusterPki, holder: Holder, endpoint: string): Files {
   const { certificate, key } = pki.pair(holder);
   return {
-    [`${KUBERNETES}/kubelet.conf`]: configOf(pki, holder, endpoint, KUBELET_PAIR),
-    [KUBELET_PAIR]: certificate + key,
+    [`${KUBERNETES}/kubelet.conf`]: configOf(pki, holder, endpoint, CLIENT_PAIR),
+    [CLIENT_PAIR]: certificate + key,
   };
 }
 

@@ -1,14 +1,11 @@
 // The kubelet's files. Models cmd/kubeadm/app/componentconfigs and phases/kubelet.
+import { MANIFESTS } from '../api/node-paths.ts';
 import { applyMergePatch } from '../api/patch/merge-patch.ts';
 import { writeBlockYaml } from '../lib/yaml/block.ts';
 import { serviceIp, type ClusterConfiguration } from './configuration.ts';
-import { MANIFESTS } from './static-pods.ts';
 
 export const KUBELET = '/var/lib/kubelet';
-export const KUBELET_CONFIG = `${KUBELET}/config.yaml`;
 export const KUBELET_FLAGS = `${KUBELET}/kubeadm-flags.env`;
-/** The kubelet's certificate and key, in one file. */
-export const KUBELET_PAIR = `${KUBELET}/pki/kubelet-client-current.pem`;
 
 export const kubeletFlagsText = (flags: readonly string[]): string => `KUBELET_KUBEADM_ARGS="${flags.join(' ')}"\n`;
 

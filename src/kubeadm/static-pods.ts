@@ -5,7 +5,6 @@ import { writeBlockYaml } from '../lib/yaml/block.ts';
 import { ETCD_DATA, imagesOf, KUBERNETES, localEndpoint, withExtraArgs } from './configuration.ts';
 import type { ComponentOptions, Configuration, HostPathMount } from './configuration.ts';
 
-export const MANIFESTS = `${KUBERNETES}/manifests`;
 const ETCD_METRICS = 2381;
 const CONTROLLER_MANAGER = `${KUBERNETES}/controller-manager.conf`;
 const SCHEDULER = `${KUBERNETES}/scheduler.conf`;
@@ -31,7 +30,6 @@ export interface StaticPod {
   readonly mounts: readonly HostPathMount[];
 }
 
-export const manifestPath = (component: string): string => `${MANIFESTS}/${component}.yaml`;
 export const manifestText = (pod: StaticPod): string => writeBlockYaml(manifest(pod));
 
 export function mount(name: string, path: string, readOnly = true): HostPathMount {

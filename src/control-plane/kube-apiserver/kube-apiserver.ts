@@ -1,4 +1,5 @@
-import { ClusterDefaults, READY_MADE_MARK } from '../../api/ports.ts';
+import { READY_MADE_MARK } from '../../api/node-paths.ts';
+import { ClusterDefaults } from '../../api/ports.ts';
 import { checked } from '../../client/command-line/checked.ts';
 import { reportIgnored } from '../../client/command-line/settings.ts';
 import { logError, logText } from '../../client/klog.ts';

@@ -1,10 +1,11 @@
 // Answers for a subject that is held up by a part which the cluster lacks. A part that was never installed is no failure.
+import { KUBELET_CONFIG } from '../../api/node-paths.ts';
 import { TAINT_CONTROL_PLANE } from '../../api/taints.ts';
 import { inOrder, personBehind } from '../../observe/diagnosis/blame.ts';
 import { isHandBuilt, lacksNetwork, missingPart } from '../../observe/diagnosis/missing-part.ts';
 import { diagnoseService } from '../../observe/diagnosis/service.ts';
 import { processOf } from '../../observe/model/leaders.ts';
-import { isUnconfigured, KUBELET_CONFIG, setupFile } from '../../observe/model/setup-files.ts';
+import { isUnconfigured, setupFile } from '../../observe/model/setup-files.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import type { Observed } from '../../observe/model/writes.ts';
 import { partOfObject, partState, type PartName } from '../../observe/selectors/installed-parts.ts';

@@ -1,4 +1,5 @@
 // Headlines for a cluster that is being built by hand. Each says how far the work gets, and which part it needs next.
+import { manifestPath } from '../../api/node-paths.ts';
 import { unsupportedPluginOf, unsupportedPluginText } from '../../api/network-plugins.ts';
 import { hasFailed } from '../../observe/diagnosis/blame.ts';
 import { logExcerptOf } from '../../observe/diagnosis/log-excerpt.ts';
@@ -6,7 +7,7 @@ import { isHandBuilt, lacksNetwork, missingPart, setUpAt } from '../../observe/d
 import { votersOf } from '../../observe/diagnosis/reach.ts';
 import { processOf } from '../../observe/model/leaders.ts';
 import { podsOf } from '../../observe/model/pods.ts';
-import { hasManifest, isUnconfigured, manifestPath, setupFile } from '../../observe/model/setup-files.ts';
+import { hasManifest, isUnconfigured, setupFile } from '../../observe/model/setup-files.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { ProcessState, World } from '../../observe/model/world.ts';
 import type { Observed } from '../../observe/model/writes.ts';

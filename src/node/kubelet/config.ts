@@ -72,9 +72,6 @@ export interface KubeletConfig {
   };
 }
 
-/** Certificate and key of the kubelet, in one file. */
-export const CLIENT_PAIR = '/var/lib/kubelet/pki/kubelet-client-current.pem';
-
 /** Pods wait until the cloud controller manager knows the machine. */
 const UNINITIALIZED: Taint = { key: TAINT_UNINITIALIZED, value: 'true', effect: 'NoSchedule' };
 

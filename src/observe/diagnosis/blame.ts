@@ -1,11 +1,12 @@
 // Work that is not done has no recorded cause. These rules find the action that prevented it.
+import { manifestPath } from '../../api/node-paths.ts';
 import type { Observed } from '../model/writes.ts';
 import { isPerson } from '../../sim/action.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { chainOf } from '../model/history.ts';
 import { processOf } from '../model/leaders.ts';
 import { residentsOf } from '../model/residents.ts';
-import { manifestPath, setupFile } from '../model/setup-files.ts';
+import { setupFile } from '../model/setup-files.ts';
 import type { FaultSpan } from '../model/spans.ts';
 import { hostOf, type Cause, type ProcessState } from '../model/world.ts';
 import { hinders, logged, wordsOf, type Needs } from './evidence.ts';

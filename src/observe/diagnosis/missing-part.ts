@@ -1,8 +1,9 @@
 // Tells a part that is missing from one that has failed.
+import { manifestPath } from '../../api/node-paths.ts';
 import { conditionOf } from '../../api/conditions.ts';
 import type { Micros } from '../../sim/env.ts';
 import { processOf } from '../model/leaders.ts';
-import { manifestPath, setupFile } from '../model/setup-files.ts';
+import { setupFile } from '../model/setup-files.ts';
 import type { Cause, World } from '../model/world.ts';
 import { versionsOf, type Observed } from '../model/writes.ts';
 import { ADDONS, partState, REMOVED_LABEL, type PartName } from '../selectors/installed-parts.ts';

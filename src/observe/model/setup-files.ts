@@ -1,10 +1,6 @@
 // What is installed on a machine, according to its disk. `SETUP_FILE` in sim/trace.ts says which files are known.
+import { KUBELET_CONFIG, KUBELET_KUBECONFIG, manifestPath } from '../../api/node-paths.ts';
 import type { FileState, World } from './world.ts';
-
-export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
-export const KUBELET_KUBECONFIG = '/etc/kubernetes/kubelet.conf';
-
-export const manifestPath = (component: string): string => `/etc/kubernetes/manifests/${component}.yaml`;
 
 /** Undefined: the machine has never had the file. */
 export function setupFile({ files }: World, host: string, path: string): FileState | undefined {

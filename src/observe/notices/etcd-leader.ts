@@ -1,5 +1,5 @@
+import { KUBELET_CONFIG } from '../../api/node-paths.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import { KUBELET_CONFIG } from '../model/setup-files.ts';
 
 export interface Leader {
   readonly host: string;

@@ -1,6 +1,7 @@
 // Which parts a cluster has, according to its machines' files, its processes and its objects.
+import { KUBELET_KUBECONFIG, manifestPath } from '../../api/node-paths.ts';
 import { processOf } from '../model/leaders.ts';
-import { hasFile, isUnconfigured, KUBELET_KUBECONFIG, manifestPath, setupFile } from '../model/setup-files.ts';
+import { hasFile, isUnconfigured, setupFile } from '../model/setup-files.ts';
 import type { World } from '../model/world.ts';
 import { PREFIX, readAs, type ApiObject, type Stored } from '../store/stored.ts';
 

@@ -1,6 +1,6 @@
 // Models cmd/kubeadm/app/cmd/init.go.
+import { MANIFESTS } from '../../api/node-paths.ts';
 import { kubeadmConfigObjects, kubeletConfigObjects } from '../../kubeadm/objects.ts';
-import { MANIFESTS } from '../../kubeadm/static-pods.ts';
 import { createOrUpdate, withAdminClient } from './api.ts';
 import { KubeadmError, notSimulated, wrap } from './call.ts';
 import { readConfigFile } from './config-file.ts';

@@ -1,6 +1,6 @@
 // Prepares a further control plane machine. Models cmd/kubeadm/app/cmd/phases/join/{preflight,controlplaneprepare}.go.
+import { MANIFESTS } from '../../api/node-paths.ts';
 import { CERTIFICATES, ETCD_CA, type CertificateSpec } from '../../kubeadm/certificates.ts';
-import { MANIFESTS } from '../../kubeadm/static-pods.ts';
 import { parseCertificate } from '../../lib/x509/issued-certificate.ts';
 import { checkIssuer } from '../../lib/x509/verify.ts';
 import { aggregate, failureOf, KUBERNETES, KubeadmError, readFile, wrap, type Run } from './call.ts';

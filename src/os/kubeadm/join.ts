@@ -1,4 +1,5 @@
 // Makes the machine a node. Models cmd/kubeadm/app/cmd/join.go and cmd/phases/join.
+import { KUBELET_KUBECONFIG } from '../../api/node-paths.ts';
 import { isConditionTrue } from '../../api/conditions.ts';
 import { kubeConfigText } from '../../client/kube-config.ts';
 import { Nodes } from '../../client/resources.ts';
@@ -17,7 +18,6 @@ import { downloadCerts } from './upload-certs.ts';
 import { KUBELET_HELP, waitFor, waitForControlPlane, waitForKubelet } from './wait.ts';
 
 const BOOTSTRAP_CONFIG = `${KUBERNETES}/bootstrap-kubelet.conf`;
-const KUBELET_CONFIG = `${KUBERNETES}/kubelet.conf`;
 
 const NODE = 'config= cri-socket= !dry-run node-name= ?patches=';
 const CONTROL_PLANE = `${NODE} apiserver-advertise-address= apiserver-bind-port= control-plane`;
@@ -114,7 +114,7 @@ async function preflight(join: Join): Promise<void> {
   // kubeadm learns the IP family from the endpoint, so with a host name it doesn't check forwarding.
   const isIpv4 = /^[\d.]+:/.test(join.discovery.bootstrapToken?.apiServerEndpoint ?? '');
   await report(join, [
-    ...existingFiles(join, [KUBELET_CONFIG, BOOTSTRAP_CONFIG]),
+    ...existingFiles(join, [KUBELET_KUBECONFIG, BOOTSTRAP_CONFIG]),
     ...(await nodeProblems(join)),
     ...existingFiles(join, join.isControlPlane ? [] : [join.caCertPath]),
     ...(isIpv4 ? forwardingProblems(join) : []),
@@ -153,7 +153,7 @@ async function waitForBootstrap(join: Join): Promise<void> {
   const { task, node } = join;
   const address = kubeletServer(await join.fetchCluster());
   const isBootstrapped = async (): Promise<void> => {
-    if (!task.fs.isFile(KUBELET_CONFIG)) throw new KubeadmError('context deadline exceeded');
+    if (!task.fs.isFile(KUBELET_KUBECONFIG)) throw new KubeadmError('context deadline exceeded');
   };
   try {
     await waitForKubelet(join);

@@ -1,7 +1,7 @@
 // Models cmd/kubeadm/app/preflight. The machines always pass its checks of CPUs, memory, swap and the kernel.
+import { manifestPath } from '../../api/node-paths.ts';
 import { ClusterDefaults, Ports } from '../../api/ports.ts';
 import { imagesOf } from '../../kubeadm/configuration.ts';
-import { manifestPath } from '../../kubeadm/static-pods.ts';
 import { findHost } from '../../unix/commands/find-host.ts';
 import { lookUp } from '../../unix/task.ts';
 import { virtualFile } from '../../unix/virtual-files.ts';

@@ -1,9 +1,9 @@
 // Reverts what `kubeadm init` and `kubeadm join` did to the machine. Models cmd/kubeadm/app/cmd/reset.go and cmd/phases/reset.
+import { manifestPath, MANIFESTS } from '../../api/node-paths.ts';
 import { connectionIn } from '../../client/kube-config.ts';
 import { Nodes } from '../../client/resources.ts';
 import { DEFAULT_CLUSTER, ETCD_DATA, type ClusterConfiguration } from '../../kubeadm/configuration.ts';
 import { KUBELET, KUBELET_FLAGS } from '../../kubeadm/kubelet.ts';
-import { manifestPath, MANIFESTS } from '../../kubeadm/static-pods.ts';
 import { makeHostDirectory } from '../../unix/file-system.ts';
 import { runLine } from '../run-line.ts';
 import { ADMIN_CONFIG, failureOf, KUBERNETES, KubeadmError, logWarning, readConfiguration, wrap } from './call.ts';

@@ -1,8 +1,8 @@
 // Models cmd/kubeadm/app/util/apiclient/wait.go.
+import { manifestPath } from '../../api/node-paths.ts';
 import { Ports } from '../../api/ports.ts';
 import { errorText } from '../../client/request-failure.ts';
 import { localEndpoint } from '../../kubeadm/configuration.ts';
-import { manifestPath } from '../../kubeadm/static-pods.ts';
 import { formatDuration } from '../../lib/duration.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';

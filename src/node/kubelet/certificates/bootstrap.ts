@@ -1,4 +1,5 @@
 // A new machine gets its kubelet's certificate. Models pkg/kubelet/certificate/bootstrap.
+import { CLIENT_PAIR } from '../../../api/node-paths.ts';
 import { parseCertificate } from '../../../lib/x509/issued-certificate.ts';
 import { logError, logInfo } from '../../../client/klog.ts';
 import { clientWithConfig } from '../../../client/component-client.ts';
@@ -6,7 +7,7 @@ import type { RestClient } from '../../../client/contract.ts';
 import { connectionIn, kubeConfigText, type Connection } from '../../../client/kube-config.ts';
 import { formatTime, SECOND } from '../../../lib/time.ts';
 import type { Env } from '../../../sim/env.ts';
-import { CLIENT_PAIR, type KubeletConfig } from '../config.ts';
+import { type KubeletConfig } from '../config.ts';
 import { isRefusal, requestCertificate } from './request.ts';
 
 /** A certificate that arrives within this time is there before the kubelet's first request. */

@@ -1,8 +1,9 @@
+import { CLIENT_PAIR } from '../../../api/node-paths.ts';
 import type { RestClient } from '../../../client/contract.ts';
 import { tlsIn } from '../../../client/kube-config.ts';
 import { DAY } from '../../../lib/time.ts';
 import type { Env } from '../../../sim/env.ts';
-import { CLIENT_PAIR, type KubeletConfig } from '../config.ts';
+import { type KubeletConfig } from '../config.ts';
 
 /** kubeadm's own certificates are valid for a year. Until this time, their kubelets need no code for new ones. */
 const FIRST_LOOK = 30 * DAY;

@@ -1,9 +1,10 @@
 // Models client-go/util/certificate's manager.
+import { CLIENT_PAIR } from '../../../api/node-paths.ts';
 import { parseCertificate } from '../../../lib/x509/issued-certificate.ts';
 import type { RestClient } from '../../../client/contract.ts';
 import { logError, logInfo } from '../../../client/klog.ts';
 import { MINUTE, type Env, type Micros } from '../../../sim/env.ts';
-import { CLIENT_PAIR, type KubeletConfig } from '../config.ts';
+import { type KubeletConfig } from '../config.ts';
 import { isRefusal, requestCertificate } from './request.ts';
 
 const RETRY: Micros = MINUTE;

@@ -1,7 +1,8 @@
 // Models cmd/kubeadm/app/phases/kubelet and cmd/phases/init/kubeletfinalize.go.
+import { CLIENT_PAIR, KUBELET_CONFIG } from '../../../api/node-paths.ts';
 import { applyMergePatch } from '../../../api/patch/merge-patch.ts';
 import { KUBERNETES, withExtraArgs } from '../../../kubeadm/configuration.ts';
-import { KUBELET, KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_PAIR, kubeletFlagsText } from '../../../kubeadm/kubelet.ts';
+import { KUBELET, KUBELET_FLAGS, kubeletFlagsText } from '../../../kubeadm/kubelet.ts';
 import { emitYaml, parseYaml } from '../../../lib/yaml/index.ts';
 import { outputPath, readFile, wrap, writeFile, type Run } from '../call.ts';
 import type { InitRun } from '../init-run.ts';
@@ -77,11 +78,11 @@ export async function restartKubelet(run: Run): Promise<void> {
 async function enableRotation(run: Run): Promise<void> {
   const { task } = run;
   const path = `${KUBERNETES}/kubelet.conf`;
-  if (run.dryRun !== undefined || !task.fs.isFile(KUBELET_PAIR)) return;
+  if (run.dryRun !== undefined || !task.fs.isFile(CLIENT_PAIR)) return;
   await task.print(
     `[kubelet-finalize] Updating "${path}" to point to a rotatable kubelet client certificate and key\n`,
   );
   const text = await wrap(`could not load "${path}"`, () => readFile(run, path));
-  writeFile(run, path, text.replace(/(client-(?:certificate|key))-data: .*/g, `$1: ${KUBELET_PAIR}`));
+  writeFile(run, path, text.replace(/(client-(?:certificate|key))-data: .*/g, `$1: ${CLIENT_PAIR}`));
   task.env.services.control('kubelet', 'restart');
 }

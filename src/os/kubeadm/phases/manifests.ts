@@ -1,6 +1,7 @@
 // Models cmd/kubeadm/app/cmd/phases/init/{etcd,controlplane}.go.
+import { manifestPath, MANIFESTS } from '../../../api/node-paths.ts';
 import { apiserverPod, controllerManagerPod, etcdPod, schedulerPod } from '../../../kubeadm/static-pods.ts';
-import { manifestPath, MANIFESTS, manifestText, type StaticPod } from '../../../kubeadm/static-pods.ts';
+import { manifestText, type StaticPod } from '../../../kubeadm/static-pods.ts';
 import { ENDPOINT_FLAGS, writeFile, type Run } from '../call.ts';
 import type { Phase } from '../phases.ts';
 
