@@ -1,5 +1,6 @@
 // Reads from JSON text what JSON.parse does not report: Go's text for a syntax error, and repeated members.
 import { stringifyJson } from '../lib/json-int64.ts';
+import { isTooDeep } from '../lib/json.ts';
 
 export interface JsonScan {
   /** Go's encoding/json error, if the text is not JSON. */
@@ -11,6 +12,7 @@ export interface JsonScan {
 class Syntax extends Error {}
 
 export function scanJson(text: string): JsonScan {
+  if (isTooDeep(text)) return { error: 'exceeded max depth', duplicates: [] };
   const scanner = new Scanner(text);
   try {
     scanner.document();

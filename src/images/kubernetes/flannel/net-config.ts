@@ -13,8 +13,10 @@ export interface NetConfig {
 }
 
 export function parseNetConfig(text: string): NetConfig | { readonly error: string } {
+  const { error } = scanJson(text);
+  if (error !== undefined) return { error };
   const config = readJson(text);
-  if (!isObject(config)) return { error: scanJson(text).error ?? 'the configuration is not a JSON object' };
+  if (!isObject(config)) return { error: 'the configuration is not a JSON object' };
   const { network = '0.0.0.0/32', backend = { type: 'udp' }, ...others } = lowerCaseKeys(config);
   if (typeof network !== 'string' || parseCidr(network) === undefined)
     return { error: `invalid CIDR address: ${JSON.stringify(network).replaceAll('"', '')}` };
