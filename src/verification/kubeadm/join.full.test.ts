@@ -23,6 +23,10 @@ const JOIN: readonly Difference[] = [
   { reason: 'ECDSA keys are shorter than RSA keys.', ...inBoth(/^\S+: \d{3,4} bytes$/) },
   { reason: 'v1.35 promotes the learner only once it has started.', real: /MemberPromote|more such lines/ },
   { reason: "A new member's ID depends on the time.", ...inBoth(/^\| \w+ \| started \| cp-2 .* false \|$/) },
+  {
+    reason: 'etcd lists members by that ID.',
+    ...inBoth(/--initial-cluster=cp-(\d)=https:\/\/10\.0\.0\.1\1:2380,cp-(?!\1)(\d)=https:\/\/10\.0\.0\.1\2:2380$/),
+  },
 ];
 
 const RESET: readonly Difference[] = [
