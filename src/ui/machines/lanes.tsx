@@ -49,15 +49,19 @@ export function CardLanes({ card, outer, size, magnified, grid, traffic }: CardP
   if (rules === undefined) return null;
   const rulesRight = rules.x + rules.width;
   const toEdge = (y: number, outerY: number): string => `M${rulesRight} ${y}L${size.width} ${outerY * magnified}`;
-  const laneOf = ({ isFromRules, isCrossing, pods }: InnerLane, height: 'lane' | 'failingLane', shift: number) => {
+  const laneOf = (
+    { isFromRules, isCrossing, pods, receivers }: InnerLane,
+    height: 'lane' | 'failingLane',
+    shift: number,
+  ) => {
     const y = card[height];
     const ends = grid.places.filter(({ pod }) => pods.includes(pod.uid));
     const source = rules.x + rules.width / 2 + shift;
-    const stubs = ends.map(({ x, y: top, width, height: own, isOnLane }) =>
+    const stubs = ends.map(({ pod, x, y: top, width, height: own, isOnLane }) =>
       isOnLane
         ? {
             x: x + width / 2 + (grid.hasNames ? shift : 0),
-            up: `V${top + own}${y - top - own > 6 && grid.hasNames ? ARROW_UP : ''}`,
+            up: `V${top + own}${y - top - own > 6 && grid.hasNames && receivers.includes(pod.uid) ? ARROW_UP : ''}`,
           }
         : { x: x + width + 2, up: grid.hasNames ? `V${top + own / 2}h-2` : '' },
     );

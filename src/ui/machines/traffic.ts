@@ -23,6 +23,8 @@ export interface InnerLane {
   isCrossing?: true;
   /** The uids of the Pods at its ends. */
   readonly pods: string[];
+  /** The subset that receives requests. The other Pods only send them. */
+  readonly receivers: string[];
 }
 
 export interface NodeTraffic {
@@ -44,12 +46,14 @@ export interface Traffic {
 /** Few steps, so that the chance of single requests doesn't make the lanes flicker. */
 const widthOf = (share: number): number => (share > 0.75 ? 6 : share > 0.15 ? 3.5 : 2);
 
+const emptyLane = (): InnerLane => ({ pods: [], receivers: [] });
+
 /** `world` adds the Pods that wait for CPU. */
 export function trafficOf(flows: readonly Flow[], world?: World): Traffic {
   const lanes = new Map<string, OuterLane>();
   const nodes: Record<string, NodeTraffic> = {};
   const on = (host: string): NodeTraffic =>
-    (nodes[host] ??= { served: { pods: [] }, failing: { pods: [] }, deadEnds: [], held: {} });
+    (nodes[host] ??= { served: emptyLane(), failing: emptyLane(), deadEnds: [], held: {} });
   const add = (list: string[], uid: string): unknown => list.includes(uid) || list.push(uid);
   const keyOf = ({ from, to, pod = '', caller = '' }: Flow): string => `${from} ${to} ${pod} ${caller}`;
   for (const flow of flows.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))) {
@@ -63,6 +67,7 @@ export function trafficOf(flows: readonly Flow[], world?: World): Traffic {
     if (start === undefined || end === undefined) continue;
     start.isFromRules = true;
     add(end.pods, pod);
+    add(end.receivers, pod);
     if (caller !== undefined) add(on(from).served.pods, caller);
     if (isFailing) add(on(from).deadEnds, pod);
     if (from === to) continue;
