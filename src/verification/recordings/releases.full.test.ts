@@ -176,3 +176,10 @@ describe('only 0.4.0', () => {
     });
   });
 });
+
+it('a link from the builder of 0.7.0 builds the same cluster from bare machines', async () => {
+  const recording = must(recordingInLink(filesOf('0.7.0').linkIn('builder-link.txt')));
+  expect(recording.topology).toMatchObject({ bare: true, wiring: 'local' });
+  expect(recording.story?.commands.at(-1)).toMatchObject({ line: expect.stringMatching(/^visit /), status: 0 });
+  await expectSameStory(recording);
+});
