@@ -61,6 +61,11 @@ export class JudgedRun implements TraceListener {
     this.#wake();
   }
 
+  /** The judge has seen the trace up to this time. The page may still show an earlier moment. */
+  get now(): Micros {
+    return this.#now;
+  }
+
   /** Undefined: the run has not kept them all. */
   eventsBefore(at: Micros): TraceEvent[] | undefined {
     const isWhole = this.#kept.length < MAX_KEPT || at <= (this.#kept.at(-1)?.at ?? 0);

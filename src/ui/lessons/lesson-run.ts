@@ -4,6 +4,7 @@ import { FIRST_FORMAT, type Lesson } from '../../course/lesson.ts';
 import { prepare } from '../../course/script.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import type { Recording } from '../../sim/session.ts';
+import { shown } from '../session/boot.ts';
 import { planOf } from '../session/branches/plan.ts';
 import type { OpenOptions } from '../session/hub.ts';
 import { newSecret, optionsOf, optionsOfRecording } from '../session/options.ts';
@@ -99,9 +100,10 @@ export async function setUp(judged: JudgedRun, onProgress: (share: number) => vo
     const start = await prepare(judge.lesson, judge, driver, (done, total) => onProgress(done / total));
     // The learner's first input must come after the start of the first step.
     await driver.runTo(start.at + MILLISECOND);
+    await shown(run.trace, driver.now());
     return start;
   } finally {
-    run.work.setUpUntil = run.trace.getState().live.status.now;
+    run.work.setUpUntil = judged.now;
   }
 }
 

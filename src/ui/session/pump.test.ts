@@ -103,6 +103,32 @@ describe('the pump', () => {
     }
   });
 
+  it('does not draw each step of a script at full speed, but draws its last one', () => {
+    const { pump, times, pass } = page();
+    for (let now = 1; now <= 10; now++) {
+      pump.take([], { ...status, running: false, speed: Infinity, now });
+      pass(10);
+    }
+    pass(10_000);
+    expect(times).toEqual([1, 10]);
+  });
+
+  it('does not draw each part of a large batch from a paused run, but draws its end at once', () => {
+    const { pump, told, times, tasks, pass } = page(1);
+    pump.take(many(20_000), { ...status, running: false, now: 5 });
+    pass(10_000);
+    expect(told.length).toBeLessThan(tasks.length / 5);
+    expect(times.at(-1)).toBe(5);
+    expect(Math.max(...tasks.slice(1).map((wall, i) => wall - (tasks[i] ?? 0)))).toBeLessThan(25 + BREAK);
+  });
+
+  it('moves no packets between two drawings while the hub is behind', () => {
+    const { pump, times, pass } = page();
+    for (const now of [1, 2, 3]) pump.take([], { ...status, behind: true, now });
+    pass(10_000);
+    expect(times).toEqual([1, 3]);
+  });
+
   it('processes everything at once while nobody sees the page', () => {
     const { pump, told, surroundings } = page(1);
     surroundings.hidden = true;

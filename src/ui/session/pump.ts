@@ -13,7 +13,7 @@ const CHUNK = 64;
 export const BREAK = 8;
 /** Milliseconds between two updates of the panels. Packets move more often. */
 export const REDRAW = 95;
-/** At full speed everything waits for the panels, and the cluster gets the saved time. */
+/** While the hub or the page works as fast as it can, everything waits for the panels, and the cluster gets the saved time. */
 const HURRIED_REDRAW = 145;
 const SLOWEST_REDRAW = 250;
 const SLOWEST_HURRIED_REDRAW = 500;
@@ -79,7 +79,7 @@ export function createPump(
     const unseen = hidden();
     const budget = unseen ? Infinity : waiting > BEHIND ? BUDGET * 2.5 : BUDGET;
     const { flights, world } = picture;
-    const { running = false, speed = 1 } = status ?? {};
+    const { running = false, speed = 1, behind = false } = status ?? {};
     flights.clock = {
       shown: passTime(flights, started, running),
       virtual: queue[0]?.[offset]?.at ?? world.now,
@@ -87,15 +87,17 @@ export function createPump(
     };
     if (!postponed) while (queue.length > 0 && wall() - started < budget) foldChunk();
     const ended = wall();
-    // The panels show exactly where a run stands still.
-    const due = ended >= nextDraw || !running;
+    // Scripts drive a run at full speed in many short steps, so a pause at that speed counts too.
+    const isHurried = speed === Infinity || (running ? behind && speed === 1 : queue.length > 0);
+    // The panels show at once where a run stands still.
+    const due = ended >= nextDraw || (!running && !isHurried);
     postponed = due && !unseen && ended - started > BUDGET / 2;
     const draws = due && !postponed;
-    if (draws || speed !== Infinity) report(draws ? touched : undefined);
+    if (draws || !isHurried) report(draws ? touched : undefined);
     if (draws) {
       touched = new Set();
-      nextDraw = ended + (unseen ? UNSEEN_REDRAW : speed === Infinity ? HURRIED_REDRAW : REDRAW);
-      const slowest = speed === Infinity ? SLOWEST_HURRIED_REDRAW : SLOWEST_REDRAW;
+      nextDraw = ended + (unseen ? UNSEEN_REDRAW : isHurried ? HURRIED_REDRAW : REDRAW);
+      const slowest = isHurried ? SLOWEST_HURRIED_REDRAW : SLOWEST_REDRAW;
       // React renders before the next task.
       after(0, () => {
         const rendered = wall() - ended;
@@ -104,7 +106,8 @@ export function createPump(
     }
     if (queue.length === 0) tellDrained();
     if (queue.length > 0) scheduled = after(BREAK, run);
-    else if (postponed || touched.size > 0) scheduled = after(Math.max(0, nextDraw - ended), run);
+    else if (postponed) scheduled = after(0, run);
+    else if (touched.size > 0 || (isHurried && !draws)) scheduled = after(Math.max(0, nextDraw - ended), run);
   };
 
   const report = (changes: ReadonlySet<Slice> | undefined): void => {

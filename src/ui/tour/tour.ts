@@ -1,6 +1,7 @@
 import { createStore } from 'zustand';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import type { InputAction, Session } from '../../sim/session.ts';
+import { shown } from '../session/boot.ts';
 import type { OpenOptions } from '../session/hub.ts';
 import { inputs } from '../session/inputs.ts';
 import { messageOf } from '../session/messages.ts';
@@ -50,8 +51,8 @@ export class Tour {
   }
 
   async move(by: number): Promise<void> {
-    const { isBusy, slides, index: shown } = this.state.getState();
-    const index = Math.min(shown + by, slides.length);
+    const { isBusy, slides, index: current } = this.state.getState();
+    const index = Math.min(current + by, slides.length);
     const scene = SCENES[this.#reached];
     const { session } = this.#run.state.getState();
     if (isBusy || session === undefined) return;
@@ -59,7 +60,7 @@ export class Tour {
     if (index === slides.length && scene)
       await this.#reach(scene, session).catch((error: unknown) => this.state.setState({ problem: messageOf(error) }));
     const slide = this.state.getState().slides[index];
-    this.state.setState({ isBusy: false, index: slide ? index : shown });
+    this.state.setState({ isBusy: false, index: slide ? index : current });
     if (slide === undefined || !this.#isOpen()) return;
     const { inside, drawing, lit, at, reachedAt } = slide;
     this.#run.view
@@ -113,11 +114,11 @@ export class Tour {
         found = scene.slides(facts)
       ) {
         now += SECOND - (now % SECOND);
-        await session.runUntil(now);
-        await this.#seen((await session.status()).now);
+        await this.#runUntil(session, now);
       }
       await session.setSpeed(1);
       await session.pause();
+      await shown(trace, (await session.status()).now);
     }
     if (!this.#isOpen()) return session.resume();
     if (found.length === 0) throw new Error(OFF_SCRIPT);
@@ -131,18 +132,23 @@ export class Tour {
     this.state.setState({ slides: [...this.state.getState().slides, ...added] });
   }
 
-  /** Resolves when the page has read the trace up to this time. */
-  #seen(at: Micros): Promise<void> {
-    const { trace } = this.#run;
-    return new Promise((resolve) => {
-      const check = (): void => {
-        if (trace.getState().live.status.now < at) return;
-        unsubscribe();
-        resolve();
-      };
-      const unsubscribe = trace.subscribe(check);
-      check();
-    });
+  /** Resolves when the page has read the trace up to this time. At full speed, it draws only now and then. */
+  async #runUntil(session: Session, at: Micros): Promise<void> {
+    const { listeners, trace } = this.#run;
+    let readUntil = trace.getState().live.status.now;
+    let wake: (() => void) | undefined;
+    const listener = {
+      see: () => undefined,
+      reached(now: Micros) {
+        readUntil = now;
+        wake?.();
+      },
+    };
+    listeners.add(listener);
+    await session.runUntil(at);
+    const { now } = await session.status();
+    while (readUntil < now) await new Promise<void>((resolve) => (wake = resolve));
+    listeners.delete(listener);
   }
 
   async #input(action: InputAction): Promise<void> {
