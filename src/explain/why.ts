@@ -1,5 +1,6 @@
 import { isAbout, isPerson, sentenceOf, textOf, type Action, type ObjectName, type Sentence } from '../sim/action.ts';
 import { deepEqual } from '../lib/json.ts';
+import { memoizeWeakly } from '../lib/memoize.ts';
 import { isCustomKey, parseObject, type ApiObject } from '../observe/store/stored.ts';
 import { chainOf, type History } from '../observe/model/history.ts';
 import { writesOf } from '../observe/model/writes.ts';
@@ -119,13 +120,13 @@ function addRevision(history: History, steps: Map<string, Step>, revision: Revis
 }
 
 /** Whether the write changed the desired state, rather than just the status. */
-export function isDecision({ key, created, before, value }: Revision): boolean {
+export const isDecision = memoizeWeakly(({ key, created, before, value }: Revision): boolean => {
   if (created || before === undefined || value === undefined) return true;
   const [old, now]: (ApiObject & { readonly spec?: unknown })[] = [parseObject(before, key), parseObject(value, key)];
   // A custom resource needs no field `spec`.
   if (isCustomKey(key) && old?.metadata?.generation !== now?.metadata?.generation) return true;
   return old?.metadata?.deletionTimestamp !== now?.metadata?.deletionTimestamp || !deepEqual(old?.spec, now?.spec);
-}
+});
 
 /** The kernel records an input, and the process that reads it records the same more precisely. */
 export function isDuplicateInput({ action }: Cause, next: Cause | undefined): boolean {

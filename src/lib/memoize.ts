@@ -11,6 +11,15 @@ export function memoize<T>(of: (text: string) => T, limit = 1000): (text: string
   };
 }
 
+/** Remembers the result of a pure function for as long as its immutable argument lives. */
+export function memoizeWeakly<K extends object, T>(of: (key: K) => T): (key: K) => T {
+  const known = new WeakMap<K, T>();
+  return (key) => {
+    if (!known.has(key)) known.set(key, of(key));
+    return known.get(key) as T;
+  };
+}
+
 /** Engines keep the whole text of a part. A part that is remembered must not do that. */
 function copyOf(part: string): string {
   return ` ${part}`.slice(1);

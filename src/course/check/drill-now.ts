@@ -3,8 +3,9 @@ import { isSurvival } from '../drill-goal.ts';
 import type { Judge } from '../judge.ts';
 
 /** Only a drill can still end the open step. */
-export const awaitsDrill = ({ drill, goalStatuses }: Judge): boolean =>
-  drill !== undefined && goalStatuses.every(({ caption, state }) => state === 'met' || isSurvival(caption.of));
+export const awaitsDrill = (judge: Judge): boolean =>
+  judge.drill !== undefined &&
+  judge.goalStatuses.every(({ caption, state }) => state === 'met' || isSurvival(caption.of));
 
 /** Drills the present objects in this thread, and tells the judge. It stops at the first failure that they do not survive. */
 export async function drillNow(judge: Judge): Promise<void> {

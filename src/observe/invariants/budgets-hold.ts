@@ -3,6 +3,7 @@ import { isPodReady } from '../../api/pods.ts';
 import type { Pod, PodDisruptionBudget } from '../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { PREFIX } from '../store/stored.ts';
+import { changesUnder } from './commit.ts';
 import { QuietPeriod } from './quiet-period.ts';
 import type { Invariant } from './invariant.ts';
 import { LaggingWatches } from './lagging-watches.ts';
@@ -34,7 +35,7 @@ export const budgetsHold: Invariant = {
       const { at } = event;
       quietPeriod.fold(event);
       watches.fold(event, commit);
-      for (const { key, object } of commit?.changes ?? []) {
+      for (const { key, object } of changesUnder(commit, PREFIX.poddisruptionbudgets, PREFIX.pods)) {
         if (key.startsWith(PREFIX.poddisruptionbudgets)) {
           const budget = object as PodDisruptionBudget | undefined;
           if (budget === undefined) budgets.delete(key);

@@ -28,9 +28,8 @@ export const collectedHaveNoOwner: Invariant = {
       const collected = event.cause !== undefined && deletions.has(event.cause);
       let wrong: string | undefined;
       for (const change of commit?.changes ?? []) {
-        const before = stored.get(change.key)?.object;
-        if (collected && before !== undefined && begins(before, change))
-          wrong ??= ownersLeft(change.key, before, stored);
+        const before = collected ? stored.get(change.key)?.object : undefined;
+        if (before !== undefined && begins(before, change)) wrong ??= ownersLeft(change.key, before, stored);
         if (change.deleted) stored.delete(change.key);
         else stored.set(change.key, change);
       }

@@ -32,6 +32,11 @@ export interface Commit {
   readonly changes: readonly CommittedChange[];
 }
 
+/** Reading a change's `object` parses it, so a check first picks the kinds that it needs. */
+export function changesUnder(commit: Commit | undefined, ...prefixes: readonly string[]): CommittedChange[] {
+  return commit?.changes.filter(({ key }) => prefixes.some((prefix) => key.startsWith(prefix))) ?? [];
+}
+
 /** Number of remembered changes per kind. Watches that are further behind are not checked. */
 const KEPT = 4_000;
 

@@ -1,6 +1,7 @@
 import type { Job, Pod } from '../../api/types.gen.ts';
 import { RecentMap } from '../../lib/recent-map.ts';
 import { PREFIX } from '../store/stored.ts';
+import { changesUnder } from './commit.ts';
 import { MAX_OBJECTS, type Invariant } from './invariant.ts';
 import { LaggingWatches } from './lagging-watches.ts';
 import { LateRequests } from './late-requests.ts';
@@ -26,7 +27,7 @@ export const completionsHold: Invariant = {
     return (event, { commit }) => {
       late.fold(event, commit);
       watches.fold(event, commit);
-      for (const { key, object, created } of commit?.changes ?? []) {
+      for (const { key, object, created } of changesUnder(commit, PREFIX.jobs, PREFIX.pods)) {
         if (key.startsWith(PREFIX.jobs) && object !== undefined) {
           const { metadata, spec } = object as Job;
           completions.set(metadata.uid ?? '', spec?.completions ?? Infinity);

@@ -1,5 +1,6 @@
 import type { Lease } from '../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import { changesUnder } from './commit.ts';
 import type { Invariant } from './invariant.ts';
 
 /** A candidate waits for a whole lease duration after the last renewal that it has seen. Models client-go/tools/leaderelection. */
@@ -11,8 +12,8 @@ export const leaseHandover: Invariant = {
     const renewed = new Map<string, { readonly holder: string; readonly at: Micros; readonly duration: Micros }>();
     return (event, { commit, history }) => {
       if (commit === undefined || commit.revision <= history.inherited) return undefined;
-      for (const { key, object } of commit.changes) {
-        if (!key.startsWith('/registry/leases/kube-system/kube-') || object === undefined) continue;
+      for (const { key, object } of changesUnder(commit, '/registry/leases/kube-system/kube-')) {
+        if (object === undefined) continue;
         const { spec } = object as Lease;
         const before = renewed.get(key);
         const holder = spec.holderIdentity ?? '';

@@ -1,5 +1,6 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { PREFIX } from '../store/stored.ts';
+import { changesUnder } from './commit.ts';
 import type { Invariant } from './invariant.ts';
 
 const KEPT = 20_000;
@@ -11,8 +12,8 @@ export const podStaysOnItsNode: Invariant = {
   create() {
     const nodes = new Map<string, string>();
     return (_event, { commit }) => {
-      for (const { key, object } of commit?.changes ?? []) {
-        if (object === undefined || !key.startsWith(PREFIX.pods)) continue;
+      for (const { key, object } of changesUnder(commit, PREFIX.pods)) {
+        if (object === undefined) continue;
         const pod = object as Pod;
         const node = pod.spec.nodeName ?? '';
         if (node === '') continue;

@@ -2,10 +2,12 @@ import { quantityMilliValue } from '../../api/quantity.ts';
 import type { ResourceQuota } from '../../api/types.gen.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { PREFIX } from '../store/stored.ts';
+import { changesUnder } from './commit.ts';
 import type { Invariant } from './invariant.ts';
 
 /** Every API server knows a new quota after this time, even if its watch of etcd is late. */
 const PROPAGATION_TIME: Micros = 60 * SECOND;
+const QUOTAS = '/registry/resourcequotas/';
 
 interface Quota {
   readonly namespace: string;
@@ -25,8 +27,8 @@ export const quotasHold: Invariant = {
   create() {
     const quotas = new Map<string, Quota>();
     return ({ at }, { commit }) => {
-      for (const { key, object, created } of commit?.changes ?? []) {
-        if (key.startsWith('/registry/resourcequotas/')) {
+      for (const { key, object, created } of changesUnder(commit, QUOTAS, PREFIX.pods)) {
+        if (key.startsWith(QUOTAS)) {
           const before = quotas.get(key);
           const next = object === undefined ? undefined : charged(object as ResourceQuota, before, at);
           if (next === undefined) quotas.delete(key);

@@ -2,6 +2,7 @@ import type { Deployment, ReplicaSet } from '../../api/types.gen.ts';
 import { RecentMap } from '../../lib/recent-map.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { PREFIX } from '../store/stored.ts';
+import { changesUnder } from './commit.ts';
 import { QuietPeriod } from './quiet-period.ts';
 import { MAX_OBJECTS, type Invariant } from './invariant.ts';
 import { LaggingWatches } from './lagging-watches.ts';
@@ -66,7 +67,7 @@ export const replicasWithinLimits: Invariant = {
       const isQuiet = quietPeriod.since(event.at) !== undefined;
       // The controller corrects the results of late requests and late watches.
       const exempt = (owner: string) => late.isExempt(owner, event.at) || watches.lagging(event.at);
-      for (const change of commit?.changes ?? []) {
+      for (const change of changesUnder(commit, PREFIX.deployments, PREFIX.replicasets, PREFIX.pods)) {
         const { key, object, created } = change;
         const before = workloads.replicaSets.get(key)?.spec?.replicas ?? 0;
         workloads.fold(change);

@@ -87,6 +87,8 @@ const namesIn = (value: Value): string[] => wordOf(value).split(',');
 
 /** Compares durations, or numbers with the units of Kubernetes. NaN: one side is neither. */
 function compare(left: Value, right: Value): number {
+  // A missing field is common, and an exception is slow.
+  if (wordOf(left) === '') return NaN;
   try {
     if (isSpan(left) || isSpan(right)) return parseDuration(wordOf(left)) - parseDuration(wordOf(right));
     return compareQuantities(wordOf(left), wordOf(right));

@@ -117,6 +117,12 @@ export class Facts implements Objects {
     }
   }
 
+  /** Whether a key under the prefix may have changed since `objectsVersion` had this value. */
+  hasWriteAfter(version: number, prefix: string): boolean {
+    const first = this.writes.length - (this.objectsVersion - version);
+    return first < 0 || this.writes.slice(first).some(({ stored }) => stored.key.startsWith(prefix));
+  }
+
   #keep<T>(list: T[], record: T, bumpsVersion = true): void {
     if (list.push(record) > 2 * KEPT) list.splice(0, KEPT);
     if (bumpsVersion) this.version++;

@@ -12,6 +12,8 @@ import { QueryError } from './value.ts';
 type Filter = (stored: Stored) => boolean;
 
 export interface Selection {
+  /** Every matching key starts with it. */
+  readonly prefix: string;
   readonly matches: Filter;
   /** The object's name, or the values at the path. */
   readonly valuesOf: (stored: Stored) => readonly string[];
@@ -96,7 +98,11 @@ export function parseSelection([first = '', ...words]: readonly string[]): Selec
     }
   }
   const prefix = prefixOf(kind, namespace);
-  return { matches: (stored) => stored.key.startsWith(prefix) && filters.every((one) => one(stored)), valuesOf };
+  return {
+    prefix,
+    matches: (stored) => stored.key.startsWith(prefix) && filters.every((one) => one(stored)),
+    valuesOf,
+  };
 }
 
 function valueAfter(flag: string, words: string[]): string {
@@ -113,12 +119,13 @@ export function selectFrom(objects: Iterable<Stored>, { matches }: Selection): S
 
 export function presentObjects(words: readonly string[]): Query {
   const selection = parseSelection(words);
-  // A judge asks after each record, and few records change an object.
-  let last: { readonly facts: Facts; readonly version: number; readonly values: readonly string[] } | undefined;
+  // A judge asks after each record, and few records change an object of this kind.
+  let last: { readonly facts: Facts; version: number; readonly values: readonly string[] } | undefined;
   return (facts) => {
     const { objects, objectsVersion: version } = facts;
-    if (last?.facts !== facts || last.version !== version)
+    if (last?.facts !== facts || facts.hasWriteAfter(last.version, selection.prefix))
       last = { facts, version, values: selectFrom(objects.values(), selection).flatMap(selection.valuesOf) };
+    last.version = version;
     return last.values;
   };
 }

@@ -47,6 +47,21 @@ const facts = factsOf(
 const SINCE = 10 * SECOND;
 
 describe('queries', () => {
+  it('keep their answer until an object of their kind changes, however many writes follow', () => {
+    const pods = parseQuery('pods');
+    const growing = factsOf(write(1, 'pods/default/a', {}));
+    const first = pods(growing, 0);
+    growing.see(write(2, 'configmaps/default/x', {}));
+    expect(pods(growing, 0)).toBe(first);
+    growing.see(write(3, 'pods/default/b', {}));
+    growing.see(write(4, 'configmaps/default/y', {}));
+    expect(pods(growing, 0)).toEqual(['a', 'b']);
+    growing.see(write(5, 'pods/default/c', {}));
+    // A long run forgets its oldest writes.
+    growing.writes.length = 0;
+    expect(pods(growing, 0)).toEqual(['a', 'b', 'c']);
+  });
+
   it.each([
     ['pods', 'web-a, web-b, web-c'],
     ['po -l app=web --ready', 'web-a'],

@@ -1,11 +1,12 @@
 import type { Deployment, Node, Pod } from '../../api/types.gen.ts';
 import { isObject } from '../../lib/json.ts';
+import { memoizeWeakly } from '../../lib/memoize.ts';
 import { isCustomKey, parseObject, partsOfKey, type ApiObject } from '../store/stored.ts';
 import type { Revision } from '../model/world.ts';
 import { conditionsIn, fieldOf, scalarText } from './custom-resources.ts';
 
 /** Describes a write's important changes. Bookkeeping has no text. */
-export function changeText(revision: Revision): string | undefined {
+export const changeText = memoizeWeakly((revision: Revision): string | undefined => {
   if (revision.value === undefined) return 'its object was deleted';
   const after = parseObject(revision.value, revision.key);
   if (revision.before === undefined) return 'its object was created';
@@ -14,7 +15,7 @@ export function changeText(revision: Revision): string | undefined {
   const own = isCustomKey(key) ? ofCustom(before, after) : ofKind(partsOfKey(key).resource, before, after);
   const texts = [...general(before, after), ...own];
   return texts.length === 0 ? undefined : texts.join(', ');
-}
+});
 
 function general(before: ApiObject, after: ApiObject): string[] {
   return before.metadata?.deletionTimestamp === undefined && after.metadata?.deletionTimestamp !== undefined

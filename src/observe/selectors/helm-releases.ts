@@ -35,6 +35,8 @@ const MAX_PENDING_MINUTES = 10;
 
 /** The problem of the release whose latest revision is stored in this object. */
 export function releaseProblemIn(world: World, stored: StoredObject): ReleaseProblem | undefined {
+  // The status line asks about every object, and the pattern is slow to reject a key.
+  if (!stored.key.includes('/sh.helm.')) return undefined;
   const [, namespace = '', name] = /([^/]+)\/sh\.helm\.release\.v1\.(.+)\.v\d+$/.exec(stored.key) ?? [];
   const latest = name === undefined ? undefined : latestRevision(world, namespace, name);
   if (latest?.key !== stored.key) return undefined;

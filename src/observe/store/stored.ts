@@ -25,6 +25,7 @@ import type {
 } from '../../api/types.gen.ts';
 import { parseJson } from '../../lib/json-int64.ts';
 import { isObject } from '../../lib/json.ts';
+import { TextCache } from '../../lib/text-cache.ts';
 
 /** A value in etcd. A new version is a new object. */
 export interface Stored {
@@ -127,18 +128,25 @@ export function isCustomKey(key: string): boolean {
 }
 
 let fit = (_key: string, object: Record<string, unknown>): object => object;
+/** Several readers parse each new value. */
+let recent = new TextCache<{ readonly key: string; readonly object: ApiObject }>();
 
 /** Only `checkShapes` calls it. */
 export function fitStoredWith(fitter: typeof fit): void {
   fit = fitter;
+  recent = new TextCache();
 }
 
 /** Every reader of the trace parses etcd's values here. The result has the types of the key's kind, or it is empty. */
 export function parseObject(value: string | undefined, key: string): ApiObject {
   if (value === undefined) return {};
+  const known = recent.get(value);
+  if (known?.key === key) return known.object;
   try {
     const parsed = parseJson(value);
-    return isObject(parsed) ? fit(key, parsed) : {};
+    const object = isObject(parsed) ? fit(key, parsed) : {};
+    recent.set(value, { key, object });
+    return object;
   } catch {
     // etcd also holds encrypted values, and any text of its users.
     return {};
