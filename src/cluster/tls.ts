@@ -1,5 +1,6 @@
 // How the simulated transport checks certificates. Models crypto/tls's verifyServerCertificate and processCertsFromClient.
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { memoize } from '../lib/memoize.ts';
 import { DerError } from '../lib/x509/der.ts';
 import { parseCertificate, type IssuedCertificate } from '../lib/x509/issued-certificate.ts';
 import { isKeyPair } from '../lib/x509/key-pair.ts';
@@ -15,8 +16,10 @@ import {
 import { SYSTEM_AUTHORITIES } from '../sim/env.ts';
 import type { Distrust, Tls, Trust } from '../sim/session.ts';
 
+const keyCheckOf = memoize((certificate) => memoize((key) => isKeyPair(certificate, key)));
+
 export const tls: Tls = {
-  isPair: ({ certificate, key }) => isKeyPair(certificate, key),
+  isPair: ({ certificate, key }) => keyCheckOf(certificate)(key),
   distrustOf(text, trust) {
     const { certificate, foreign } = issued(text, trust);
     if (certificate === undefined) return reject(foreign, 'bad certificate', trust);

@@ -4,6 +4,7 @@ import * as nist from '@noble/curves/nist.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import { memoize } from '../memoize.ts';
 import { der, derOid, partsOf, readDer, Tag } from './der.ts';
 import { readPem, writePem } from './pem.ts';
 
@@ -89,8 +90,14 @@ type Form = 'der' | 'compact';
 
 /** The signature of the same content by the same key is always the same (RFC 6979). */
 export function sign(secret: Uint8Array, content: Uint8Array, format: Form = 'der'): Uint8Array {
-  return p256.sign(content, secret, { lowS: false, format });
+  return signatureOf(`${format} ${bytesToHex(secret)} ${bytesToHex(sha256(content))}`);
 }
+
+/** Replays, branches and the runs of a drill sign the same certificates again. */
+const signatureOf = memoize((request) => {
+  const [format, secret = '', digest = ''] = request.split(' ');
+  return p256.sign(hexToBytes(digest), hexToBytes(secret), { lowS: false, prehash: false, format: format as Form });
+}, LIMIT);
 
 export function isSignedBy(point: Uint8Array, signature: Uint8Array, content: Uint8Array, format: Form): boolean {
   return p256.verify(signature, content, point, { lowS: false, format });

@@ -38,7 +38,8 @@ export function createTraceLog(now: () => Micros): TraceLog {
  */
 export function drainTrace(log: TraceLog, horizon: Micros, everything = false): TraceEvent[] {
   const complete = everything ? horizon : horizon - LOOKAHEAD;
-  log.events.sort(compareEvents);
+  // Most calls come after a single window, and find no complete record.
+  if (log.events.some(({ at }) => at < complete)) log.events.sort(compareEvents);
   let count = log.events.length;
   while (count > 0 && (log.events[count - 1]?.at ?? 0) >= complete) count--;
   const drained = log.events.splice(0, count);

@@ -1,3 +1,4 @@
+import { StacklessError } from '../../lib/stackless-error.ts';
 import type { Address, Connection, ConnectOptions, Env, ListenHandlers, Micros, Protocol } from '../env.ts';
 
 /** Requests and streams, multiplexed over one connection as in HTTP/2. REST, the RPCs of etcd and CRI, and pod traffic use it. */
@@ -19,7 +20,7 @@ export interface HttpResponse {
  * A network failure. definite: the request certainly had no effect (never sent, or refused). Otherwise the result is unknown. `reason` has
  * Go's text where users see it ("connection refused", "i/o timeout", "EOF", "context deadline exceeded").
  */
-export class RpcFailure extends Error {
+export class RpcFailure extends StacklessError {
   readonly reason: 'refused' | 'timeout' | 'reset' | 'unreachable' | 'cancelled';
   readonly definite: boolean;
   readonly address: Address;

@@ -2,7 +2,18 @@ import type { Hop } from '../process-runner.ts';
 
 /** Waits until all pending microtasks have run. Browsers slow timers down, so this takes the fastest task that they have. */
 export function createHop(): Hop {
-  return createTask('user-blocking', () => globalThis.SharedArrayBuffer);
+  const task = createTask('user-blocking', () => globalThis.SharedArrayBuffer);
+  if (globalThis.process?.release?.name !== 'node') return task;
+  let hops = 0;
+  return () => (++hops % HOPS_PER_TASK === 0 ? task() : afterMicrotasks());
+}
+
+/** Node handles timers and sockets only between tasks, so one hop in so many is a task there. */
+const HOPS_PER_TASK = 32;
+
+/** Node runs a tick that a microtask has queued once no microtask is left. Unlike a task, this needs no system call. */
+function afterMicrotasks(): Promise<void> {
+  return new Promise((resolve) => void Promise.resolve().then(() => process.nextTick(resolve)));
 }
 
 /** WebKit fires the timers of a worker only while no task waits. So one turn in so many is a timer there. */

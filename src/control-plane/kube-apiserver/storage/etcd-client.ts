@@ -17,12 +17,13 @@ import { EtcdPaths } from '../../../api/protocols/etcd.ts';
 import { decodeWatchResponse } from '../../../api/protocols/etcd-watch-text.ts';
 import { must } from '../../../lib/assert.ts';
 import { isObject } from '../../../lib/json.ts';
+import { StacklessError } from '../../../lib/stackless-error.ts';
 import { MILLISECOND, SECOND } from '../../../lib/time.ts';
 import { grpcHandshakeError } from '../../../sim/net/http-client.ts';
 import { RpcFailure } from '../../../sim/net/http.ts';
 
 /** etcd refused a request or was unreachable. `message` is that of upstream's client. */
-export class EtcdFailure extends Error {
+export class EtcdFailure extends StacklessError {
   override readonly name = 'EtcdFailure';
   /** The name of a gRPC code: Unavailable, DeadlineExceeded, OutOfRange … */
   readonly code: string;
