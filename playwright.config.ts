@@ -38,8 +38,8 @@ export default defineConfig({
         '--disable-component-update',
         '--disable-sync',
         // Every core is busy, so parallel garbage collection only adds overhead. A test's page lives too briefly to repay the top
-        // optimizing compiler, or the collections of a heap that starts small.
-        '--js-flags=--single-threaded-gc --no-flush-bytecode --max-opt=2 --min-semi-space-size=32 --initial-old-space-size=400',
+        // optimizing compiler, early use of the middle one, or the collections of a heap that starts small.
+        '--js-flags=--single-threaded-gc --no-flush-bytecode --max-opt=2 --invocation-count-for-maglev=2000 --min-semi-space-size=32 --initial-old-space-size=400',
       ],
     },
   },

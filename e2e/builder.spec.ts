@@ -87,7 +87,7 @@ test.describe.serial('a cluster built by hand', () => {
     await pauseRun(page);
     await button('Share').click();
     await button('Copy a link').click();
-    link = await page.getByLabel('link to this run').inputValue();
+    link = `${await page.getByLabel('link to this run').inputValue()}&placement=in-thread`;
     const { now, hash } = await statusOf(page);
     end = { now, hash };
     expect(lesson.problems).toEqual([]);

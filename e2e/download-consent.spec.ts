@@ -1,5 +1,6 @@
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
+import { BARE } from './cluster-page.ts';
 import { autosavesOf, resumeRun } from './session.ts';
 
 const FILES = 'https://raw.githubusercontent.com/a/b/main/';
@@ -17,7 +18,7 @@ test('a shared link downloads nothing without consent, also after a reload', asy
     topology: { controlPlanes: 1, workers: 1 },
     inputs: [{ at: 1_000_000, kind: 'text', process: 'laptop/terminal', text }],
   };
-  await page.goto(`./#run=${deflateRawSync(JSON.stringify(recording)).toString('base64url')}`);
+  await page.goto(`./#run=${deflateRawSync(JSON.stringify(recording)).toString('base64url')}&placement=in-thread`);
   const question = page.getByRole('alert', { name: 'Allow this download?' });
   const terminal = page.locator('.xterm-rows:visible');
   await expect(question).toContainText(`${FILES}first`);
@@ -33,7 +34,7 @@ test('a shared link downloads nothing without consent, also after a reload', asy
 
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('text of the mock')]);
   await page.goto('about:blank');
-  await page.goto('./#controlPlanes=1&workers=1&placement=in-thread');
+  await page.goto(`./${BARE}`);
   await page.getByRole('button', { name: 'Continue', exact: true }).click();
   await expect(page.getByText('Your run has resumed where you left off.').first()).toBeAttached();
   await page.locator('.xterm:visible').click();

@@ -1,7 +1,7 @@
 // Nothing fails in silence, and each part fails alone. With PICTURES=folder, the tests save screenshots.
 import { readFileSync } from 'node:fs';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { booted, choose, openCluster, pasteLine, run, showPanel } from './cluster-page.ts';
+import { BARE, booted, choose, openCluster, pasteLine, run, showPanel } from './cluster-page.ts';
 import { passTime, resumeRun, statusOf } from './session.ts';
 
 const TINY = '#controlPlanes=1&workers=1&placement=in-thread';
@@ -191,7 +191,7 @@ test('each panel fails alone and comes back, and the last boundary offers the ru
 test('a missing file fails one panel, which loads when the file is back', async ({ page }) => {
   let missing = /\/(inspector|help-dialog)-[^/]+\.js$/;
   await page.route('**/assets/*', (route) => (missing.test(route.request().url()) ? route.abort() : route.fallback()));
-  const cluster = await openCluster(page, TINY);
+  const cluster = await openCluster(page, BARE);
   await cluster.target('machine:worker-1').press('Enter');
   const failed = alert(page, 'The inspector could not be loaded');
   await button(failed, 'Try again').click();

@@ -1,6 +1,6 @@
 // Faults from the toolbar, from the keyboard and from the terminal, on one page that stays open from test to test.
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, choose, dropFault, openCluster, SMALL, type ClusterPage } from './cluster-page.ts';
+import { BARE, boxOf, choose, dropFault, openCluster, SMALL, type ClusterPage } from './cluster-page.ts';
 
 let cluster: ClusterPage;
 let page: Page;
@@ -19,7 +19,7 @@ const card = () => page.getByRole('main').getByRole('heading', { level: 3 });
 const toast = (text: string | RegExp) => page.getByText(text).first();
 
 test('three common faults come first; the page remembers that all were opened', async () => {
-  await page.goto(`./${SMALL}`);
+  await page.goto(`./${BARE}`);
   const items = page.locator('[data-fault]');
   await expect(items).toHaveText(['Power off', 'Cut network', 'Kill process']);
   await choose(page, 'Keep all faults in the toolbar', 'More faults');

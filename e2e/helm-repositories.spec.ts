@@ -21,7 +21,7 @@ test("helm reads Kubarium's repository offline, and GitHub only with consent", a
     topology: { controlPlanes: 1, workers: 1 },
     inputs: [{ at: 1_000_000, kind: 'text', process: 'laptop/terminal', text }],
   };
-  await page.goto(`./#run=${deflateRawSync(JSON.stringify(recording)).toString('base64url')}`);
+  await page.goto(`./#run=${deflateRawSync(JSON.stringify(recording)).toString('base64url')}&placement=in-thread`);
   const question = page.getByRole('alert', { name: 'Allow this download?' });
   const terminal = page.locator('.xterm-rows:visible');
   await expect(question).toContainText('https://github.com/bitnami/charts/tree/shop/1.9.0/bitnami/shop');

@@ -1,11 +1,11 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { openPaused, SMALL } from './cluster-page.ts';
+import { BARE, openPaused } from './cluster-page.ts';
 
 test('Help loads on demand, shows the manual and follows its links', async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => loaded.push(request.url()));
-  await openPaused(page, SMALL);
+  await openPaused(page, BARE);
   const isLoaded = (): boolean => loaded.some((url) => url.includes('help-dialog'));
   expect(isLoaded()).toBe(false);
 

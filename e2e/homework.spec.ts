@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { SMALL } from './cluster-page.ts';
+import { BARE } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
 const OWN = `---
@@ -62,7 +62,7 @@ async function handIn(lesson) {
 }
 
 test('three students do a homework, and an edited file does not pass', async ({ page, context }) => {
-  await page.goto(`./${SMALL}`);
+  await page.goto(`./${BARE}`);
   await press(page, 'Course');
   await press(page, 'Make an assignment');
   await page.getByLabel('Title').fill('Week 1');
@@ -115,7 +115,7 @@ test('three students do a homework, and an edited file does not pass', async ({ 
   writeFileSync(third, JSON.stringify(file));
 
   const files = [assignment, first, second, third];
-  await page.goto(`./${SMALL}`);
+  await page.goto(`./${BARE}`);
   await press(page, 'Course');
   await press(page, 'Grade homework');
   await page.getByLabel('Add submissions').setInputFiles(files);

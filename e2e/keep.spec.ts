@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
 import { expect, test, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { booted, choose, expectSpeed, openCluster, run, type ClusterPage } from './cluster-page.ts';
+import { BARE, booted, choose, expectSpeed, openCluster, run, type ClusterPage } from './cluster-page.ts';
 import { autosavesOf, recordingOf, statusOf } from './session.ts';
 
 const TINY = '#controlPlanes=1&workers=1&placement=in-thread';
@@ -48,7 +48,7 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
   await expect(page.locator('.view-lines')).toContainText('my-draft');
   await expect.poll(() => autosavesOf(page)).toHaveLength(1);
 
-  const second = await openCluster(await context.newPage(), TINY);
+  const second = await openCluster(await context.newPage(), BARE);
   await offerOf(second.page).getByRole('button', { name: 'New cluster' }).click();
   await run(second, 'echo second-tab > other.txt');
   await expect
@@ -65,7 +65,7 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
 
 test('the terminal takes pasted text and endless output, and files come and go', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const cluster = await openCluster(page, TINY);
+  const cluster = await openCluster(page, BARE);
   const { terminal } = cluster;
   const paste = async (text: string): Promise<void> => {
     await run(cluster, 'clear');
@@ -122,7 +122,7 @@ test('the terminal takes pasted text and endless output, and files come and go',
 });
 
 test('a pasted link opens, its replay can pause and end, and a hub that hangs is replaced', async ({ page }) => {
-  const cluster = await openCluster(page, TINY);
+  const cluster = await openCluster(page, BARE);
   const endless = recording(9e15, [line(1_000_000, 'echo early'), line(8e15, 'echo late')]);
   await page.evaluate((hash) => (location.hash = hash), `run=${deflateRawSync(endless).toString('base64url')}`);
   await expect(page.getByRole('region', { name: 'Replay' })).toContainText('of 2500000:00:00');
@@ -159,7 +159,7 @@ test('the page says that the storage is full, and warns before the user leaves',
       throw new DOMException('full', 'QuotaExceededError');
     };
   });
-  await run(await openCluster(page, TINY), 'echo work');
+  await run(await openCluster(page, BARE), 'echo work');
   await expect(page.getByRole('alert')).toContainText("The browser's storage is full.");
   const [dialog] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })]);
   expect(dialog.type()).toBe('beforeunload');

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { fragmentOf } from '../src/ui/lessons/address.ts';
-import { boxOf, choose, dropFault, SMALL } from './cluster-page.ts';
+import { BARE, boxOf, choose, dropFault, SMALL } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { recordingOf, statusOf } from './session.ts';
 
@@ -118,7 +118,7 @@ test('an exercise hides its diagnosis, refuses a dodge, and has variants', async
   page.on('request', (request) => loaded.push(request.url()));
   const lesson = new LessonPage(page);
   const { panel, story } = lesson;
-  await page.goto(`./#lesson=no-such-lesson&placement=in-thread`);
+  await page.goto(`./${BARE}&lesson=no-such-lesson`);
   const list = page.getByRole('dialog', { name: 'Lessons' });
   await expect(list.getByRole('alert')).toContainText('There is no lesson "no-such-lesson"');
   await expect(list.locator('[data-lesson="it-comes-back"]')).toContainText('Done');
@@ -211,7 +211,7 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   await expectAccessible(page, 'dialog');
   await expect(editor.getByRole('button', { name: 'Preview' })).toBeDisabled();
 
-  await page.goto(`./${SMALL}`);
+  await page.goto(`./${BARE}`);
   await page.reload();
   await edit('Edit your lesson');
   await expect(findings).toContainText('Line 15:');

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { devices, expect, test, type Page } from '@playwright/test';
 import type { Step } from '../src/ui/saved-work/offline.ts';
-import { booted, boxOf, choose, expectSpeed, openCluster, SMALL, expectBelowMap } from './cluster-page.ts';
+import { BARE, booted, boxOf, choose, expectSpeed, openCluster, expectBelowMap } from './cluster-page.ts';
 import { serveDist } from './serve-dist.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -84,7 +84,6 @@ async function passDelay(page: Page): Promise<void> {
   await page.clock.fastForward(150_000);
 }
 
-const TINY = '#controlPlanes=1&workers=0&placement=in-thread';
 const MB = 1_000_000;
 
 const isReady = (page: Page) => expectSpeed(page, '1×');
@@ -97,7 +96,7 @@ test('after the first visit the page boots a cluster without a server, and a new
   const served = await serveDist('/any/path/', dist);
   try {
     // A small cluster leaves time for the copy, even on a slow machine.
-    await page.goto(`${served.url}#controlPlanes=1&workers=3&placement=in-thread`);
+    await page.goto(`${served.url}#controlPlanes=1&workers=1&placement=in-thread`);
     await isReady(page);
     await isWhole(page);
     const first = await keptBuilds(page);
@@ -121,7 +120,7 @@ test('after the first visit the page boots a cluster without a server, and a new
     await test.step('an update obeys a refusal, and the whole build serves offline visits meanwhile', async () => {
       expect(await page.evaluate(() => caches.match('assets/added.js').then(Boolean))).toBe(false);
       served.pause(true);
-      await oldTab.goto(`${served.url}${TINY}`);
+      await oldTab.goto(`${served.url}${BARE}`);
       await expect(oldTab).toHaveTitle('Kubarium');
       await oldTab.goto(`${served.url}dashboard.html`);
       served.pause(false);
@@ -136,7 +135,7 @@ test('after the first visit the page boots a cluster without a server, and a new
     await page.reload();
     await expect(page).toHaveTitle('New Kubarium');
     await isReady(page);
-    await expect(page.locator('[data-target="machine:worker-3"]')).toHaveAttribute('data-state', 'on');
+    await expect(page.locator('[data-target="machine:worker-1"]')).toHaveAttribute('data-state', 'on');
     await page.getByRole('tab', { name: 'Editor' }).click();
     await expect(page.locator('.monaco-editor .view-line').first()).toBeVisible();
     await page.goto(`${served.url}dashboard.html`);
@@ -149,7 +148,7 @@ test('after the first visit the page boots a cluster without a server, and a new
 
 test('nothing that is kept for offline use holds the secret of the gateway', async ({ page }) => {
   const secret = page.waitForResponse((response) => response.request().isNavigationRequest());
-  await openCluster(page, SMALL);
+  await openCluster(page, BARE);
   expect(await (await secret).text()).toContain('kubarium-door');
   await isWhole(page);
   const kept = await page.evaluate(async () => {
@@ -168,7 +167,7 @@ test('nothing that is kept for offline use holds the secret of the gateway', asy
 
 test('the copy starts late, and goes on in small steps', async ({ page }) => {
   const steps = await watchSteps(page);
-  await openCluster(page, TINY);
+  await openCluster(page, BARE);
   await openChoice(page);
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 60_000));
   const loaded = await keptBytes(page);
@@ -199,7 +198,7 @@ test('the copy starts late, and goes on in small steps', async ({ page }) => {
 test('with Save-Data, the page asks first', async ({ page }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
   const steps = await watchSteps(page);
-  await openCluster(page, TINY);
+  await openCluster(page, BARE);
   await passDelay(page);
   await expect(questionOf(page)).toBeVisible();
   await expectBelowMap(questionOf(page));
@@ -214,7 +213,7 @@ test('a phone asks first, remembers a refusal, and still opens offline', async (
   const served = await serveDist('/');
   try {
     const steps = await watchSteps(page);
-    await page.goto(`${served.url}${TINY}`);
+    await page.goto(`${served.url}${BARE}`);
     await booted(page);
     // The question arrives while a finger is down. It neither moves the map then, nor covers it later.
     const before = await boxOf(page.getByRole('main'));

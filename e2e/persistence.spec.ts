@@ -1,9 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { openPaused, run } from './cluster-page.ts';
+import { BARE, openPaused, run } from './cluster-page.ts';
 
-const TINY = '#controlPlanes=1&workers=0&placement=in-thread';
 const PROGRESS = 'src/ui/lessons/fixtures/progress-1.json';
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const cardOf = (page: Page) => page.getByRole('region', { name: 'This browser may delete your work' });
@@ -34,7 +33,7 @@ const drop = (page: Page, text: string): Promise<void> =>
 
 test('the page asks for persistent storage with the first work, and tells a refusal once', async ({ page }) => {
   const requests = await answerWith(page, false);
-  const cluster = await openPaused(page, TINY);
+  const cluster = await openPaused(page, BARE);
   expect(await requests()).toBe(0);
   await run(cluster, 'echo my-work');
   await cardOf(page).getByRole('button', { name: 'Saved runs' }).click();
@@ -42,7 +41,7 @@ test('the page asks for persistent storage with the first work, and tells a refu
   expect(await downloaded(page, 'Download the run')).toContain('echo my-work');
 
   await page.goto('about:blank');
-  await page.goto('./#lesson=');
+  await page.goto(`./${BARE}&lesson=`);
   await page.getByLabel('Open a progress file').setInputFiles(PROGRESS);
   await expect(page.getByRole('dialog')).toContainText('This browser may delete your progress.');
   expect(await requests()).toBe(1);
@@ -53,7 +52,7 @@ test('a progress file opens by a button and by a drop, and joins the present pro
   const requests = await answerWith(page, true);
   const list = page.getByRole('dialog', { name: 'Lessons' });
   const text = await readFile(PROGRESS, 'utf8');
-  await page.goto('./#lesson=');
+  await page.goto(`./${BARE}&lesson=`);
   await page.getByLabel('Open a progress file').setInputFiles('package.json');
   await expect(list.getByRole('alert')).toContainText('This is not a progress file.');
   expect(await requests()).toBe(0);

@@ -40,7 +40,8 @@ export function passTime(page: Page, seconds: number): Promise<void> {
   return page.evaluate(async (duration) => {
     const session = window.kubarium.session();
     if (session === undefined) throw new Error('no run is open');
-    await session.pause();
+    // Each pause redraws the page.
+    if ((await session.status()).running) await session.pause();
     await session.runUntil((await session.status()).now + duration);
   }, seconds * 1_000_000);
 }

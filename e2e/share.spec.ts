@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { openPaused, run } from './cluster-page.ts';
+import { BARE, openPaused, run } from './cluster-page.ts';
 import { autosavesOf, passTime, pauseRun } from './session.ts';
 
 const TINY = '#controlPlanes=1&workers=1&placement=in-thread';
@@ -77,7 +77,7 @@ test.describe.serial('a shared run', () => {
         }),
       ofAnotherBuild(saved),
     );
-    await page.goto(`./${TINY}`);
+    await page.goto(`./${BARE}`);
     await button(page, 'Continue').click();
     await said(page, 'Your run has resumed where you left off.');
     await expect.poll(() => autosavesOf(page)).toEqual([expect.not.stringContaining('"ffffffff"')]);

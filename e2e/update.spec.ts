@@ -3,7 +3,7 @@ import { cp, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { booted, pasteLine, run, type ClusterPage } from './cluster-page.ts';
+import { BARE, booted, pasteLine, run, type ClusterPage } from './cluster-page.ts';
 import { serveDist, type Served } from './serve-dist.ts';
 import { autosavesOf, pauseRun, resumeRun } from './session.ts';
 
@@ -19,7 +19,7 @@ test.beforeEach(async ({ page }) => {
   await cp(process.env['DIST'] ?? 'dist', dist, { recursive: true });
   served = await serveDist('/any/path/', dist);
   await page.addInitScript(() => localStorage.setItem('kubarium.offline', 'false'));
-  await page.goto(`${served.url}#controlPlanes=1&workers=1&placement=in-thread`);
+  await page.goto(`${served.url}${BARE}`);
   await booted(page);
   await pauseRun(page);
   cluster = {

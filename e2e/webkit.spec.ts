@@ -1,6 +1,6 @@
 import { expect, test as base } from '@playwright/test';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
-import { booted } from './cluster-page.ts';
+import { BARE, booted } from './cluster-page.ts';
 import { RAN, runJavaScript } from './javascript-run.ts';
 import { openWebKit, type WebKit } from './webkit.ts';
 
@@ -58,7 +58,7 @@ for (const [placement, options] of [
     // A run also goes on without a worker that has failed.
     expect(recording?.inputs.map(({ kind }) => kind)).not.toContain('worker-lost');
 
-    await page.goto('./#controlPlanes=1&workers=1&placement=in-thread');
+    await page.goto(`./${BARE}`);
     await booted(page);
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     const buffer = Buffer.from(JSON.stringify(recording));
