@@ -213,7 +213,7 @@ test('a phone asks first, remembers a refusal, and still opens offline', async (
   const served = await serveDist('/');
   try {
     const steps = await watchSteps(page);
-    await page.goto(`${served.url}${BARE}`);
+    await page.goto(`${served.url}#controlPlanes=1&workers=0&placement=in-thread`);
     await booted(page);
     // The question arrives while a finger is down. It neither moves the map then, nor covers it later.
     const before = await boxOf(page.getByRole('main'));
