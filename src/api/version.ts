@@ -1,18 +1,20 @@
-import { ClusterDefaults } from './ports.ts';
+import { IMPLIED_VERSION, RELEASES, type KubernetesRelease } from './releases.ts';
 
-/** `GET /version`: the modelled release. kubectl has the same version. */
-export const VERSION = {
+/** The response to `GET /version`. */
+export const versionInfo = ({ minor, gitVersion, gitCommit, buildDate, goVersion }: KubernetesRelease) => ({
   major: '1',
-  minor: '35',
+  minor: String(minor),
   emulationMajor: '1',
-  emulationMinor: '35',
+  emulationMinor: String(minor),
   minCompatibilityMajor: '1',
-  minCompatibilityMinor: '34',
-  gitVersion: ClusterDefaults.kubernetesVersion,
-  gitCommit: '66452049f3d692768c39c797b21b793dce80314e',
+  minCompatibilityMinor: String(minor - 1),
+  gitVersion,
+  gitCommit,
   gitTreeState: 'clean',
-  buildDate: '2025-12-17T12:32:07Z',
-  goVersion: 'go1.25.5',
+  buildDate,
+  goVersion,
   compiler: 'gc',
   platform: 'linux/amd64',
-} as const;
+});
+
+export const VERSION = versionInfo(RELEASES[IMPLIED_VERSION]);

@@ -1,6 +1,7 @@
 // The kubeadm configuration of a ready-made cluster, and the few places where it departs from what kubeadm generates.
 import { ClusterDefaults, Ports } from '../api/ports.ts';
 import { Cloud, CLOUD_CONFIG } from '../api/protocols/cloud.ts';
+import { RELEASES } from '../api/releases.ts';
 import { DEFAULT_CLUSTER, defaultNode, withExtraArgs } from '../kubeadm/configuration.ts';
 import type { Arg, ClusterConfiguration, Configuration } from '../kubeadm/configuration.ts';
 import { kubeletConfiguration } from '../kubeadm/kubelet.ts';
@@ -29,6 +30,7 @@ const rateLimit = (qps: string): readonly Arg[] => [arg('kube-api-qps', qps), ar
 /** What the flags of `kubeadm init` alone would give. */
 export const basicConfiguration = (topology: Topology): ClusterConfiguration => ({
   ...DEFAULT_CLUSTER,
+  kubernetesVersion: RELEASES[topology.version].gitVersion,
   controlPlaneEndpoint: Endpoint,
   networking: { ...DEFAULT_CLUSTER.networking, podSubnet: podCidrOf(topology) },
 });
@@ -95,7 +97,7 @@ export function cloudControllerManager(topology: Topology): StaticPod {
   const kubeconfig = '/etc/kubernetes/cloud-controller-manager.conf';
   return {
     component: 'cloud-controller-manager',
-    image: `registry.k8s.io/cloud-controller-manager:${ClusterDefaults.kubernetesVersion}`,
+    image: `registry.k8s.io/cloud-controller-manager:${RELEASES[topology.version].gitVersion}`,
     flags: [
       '--bind-address=127.0.0.1',
       `--cloud-config=${CLOUD_CONFIG}`,

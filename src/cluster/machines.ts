@@ -2,6 +2,7 @@ import { KUBELET_CONFIG, manifestPath } from '../api/node-paths.ts';
 import { Cloud, INSTANCES, ZONES, type Instance } from '../api/protocols/cloud.ts';
 import { Dashboard, GatewayHost } from '../api/protocols/gateway.ts';
 import { Ports } from '../api/ports.ts';
+import { RELEASES } from '../api/releases.ts';
 import { MILLISECOND, SECOND, type JsonObject } from '../sim/env.ts';
 import type { Machines } from '../sim/session.ts';
 import { CNI_TEMPLATE } from '../node/runtime/cni.ts';
@@ -220,7 +221,10 @@ function machineTable(topology: Topology): JsonObject {
 
 /** A machine of external etcd: systemd runs etcd and restarts it. */
 export function etcdHost(machine: Machine, topology: Topology, flags = etcdFlags(machine, topology)): HostSpec {
-  const member = { ...ownWorker('etcd', { argv: [...flags] }), restartAfter: 5 * SECOND };
+  const member = {
+    ...ownWorker('etcd', { argv: [...flags], version: RELEASES[topology.version].etcd }),
+    restartAfter: 5 * SECOND,
+  };
   return { ...machine, role: 'etcd', init: [sshd, member] };
 }
 
@@ -246,8 +250,9 @@ function controlPlaneHost(machine: Machine, topology: Topology): HostSpec {
 }
 
 /** A service instead of a static pod, for control planes without a kubelet. */
-function bareProcess({ component, flags }: StaticPod): InitProcess {
-  return { ...ownWorker(component, { argv: [...flags] }), restartAfter: 2 * SECOND };
+function bareProcess({ component, flags, image }: StaticPod): InitProcess {
+  const version = image.replace(/^.*:|-\d+$/g, '');
+  return { ...ownWorker(component, { argv: [...flags], version }), restartAfter: 2 * SECOND };
 }
 
 /** The machine on which somebody ran `kubeadm init`. */

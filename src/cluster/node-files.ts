@@ -1,9 +1,9 @@
 // The files that a node has from its packages and from kubeadm's installation guide. The packages' lists are in kubernetes/release.
-import { ClusterDefaults } from '../api/ports.ts';
+import { KUBERNETES_PACKAGES, packageVersionPath, type MinorVersion } from '../api/releases.ts';
 import { CONFIG } from '../node/runtime/cni.ts';
 import { DIRECTORY_MARK } from '../unix/attributes.ts';
-
-const SERIES = ClusterDefaults.kubernetesVersion.replace(/\.\d+$/, '');
+import type { Files } from './pki.ts';
+import type { Topology } from './topology.ts';
 
 const DIRECTORIES = [
   '/etc/apparmor.d',
@@ -18,7 +18,7 @@ const DIRECTORIES = [
 const CNI_PLUGINS = ['bridge', 'host-local', 'loopback', 'portmap', 'ptp'];
 const CNI_PLUGIN = '#!/bin/sh\necho "Kubarium does not simulate running a CNI plugin by hand." >&2\nexit 1\n';
 
-export const BARE_NODE_FILES: Readonly<Record<string, string>> = {
+const PACKAGE_FILES: Files = {
   [CONFIG]:
     "version = 3\n\n[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]\n  SystemdCgroup = true\n",
   '/etc/cni/net.d/.kubernetes-cni-keep': '',
@@ -44,8 +44,14 @@ WantedBy=multi-user.target
   ...Object.fromEntries(DIRECTORIES.map((path) => [`${path}/${DIRECTORY_MARK}`, ''])),
 };
 
+export const installedPackages = (version: MinorVersion): Files =>
+  Object.fromEntries(KUBERNETES_PACKAGES.map((name) => [packageVersionPath(name), `${version}\n`]));
+
 /** On a bare machine, the user adds the package repository. */
-export const NODE_FILES = {
-  ...BARE_NODE_FILES,
-  '/etc/apt/sources.list.d/kubernetes.list': `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/${SERIES}/deb/ /\n`,
-};
+export const nodeFiles = ({ version, bare }: Topology): Files => ({
+  ...PACKAGE_FILES,
+  ...installedPackages(version),
+  ...(!bare && {
+    '/etc/apt/sources.list.d/kubernetes.list': `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v${version}/deb/ /\n`,
+  }),
+});

@@ -19,7 +19,7 @@ import { MACHINE_FILES } from '../unix/distribution.ts';
 import { basicConfiguration, clusterConfiguration, configurationOf, kubeletConfigOf } from './configuration.ts';
 import { memberFiles, operatorFiles } from './etcd-pki.ts';
 import { isFirstControlPlane, machinesOf, workerHost } from './machines.ts';
-import { BARE_NODE_FILES, NODE_FILES } from './node-files.ts';
+import { installedPackages, nodeFiles } from './node-files.ts';
 import { bootstrapToken, ClusterPki, gatewayPki, pairFiles, secretOfSeed, type Files } from './pki.ts';
 import { tls } from './tls.ts';
 import { Endpoint, type Topology } from './topology.ts';
@@ -38,7 +38,7 @@ export function provision(topology: Topology, seed: number, epoch: Micros, more:
   const hosts = [...machines.hosts.map(withDebian), ...more].map((host) => ({
     ...host,
     files: {
-      ...(runs(host, 'kubelet') && (topology.bare ? BARE_NODE_FILES : NODE_FILES)),
+      ...(runs(host, 'kubelet') ? nodeFiles(topology) : installedPackages(topology.version)),
       ...host.files,
       ...(runs(host, 'kubeadm') && addonManifests(topology)),
       ...(['cloud', 'laptop', 'control-plane'].includes(host.role) && cloudConfig),
@@ -137,7 +137,7 @@ function newMachine(topology: Topology, ca: Authority, token: string): HostSpec 
   const host = workerHost({ name: '$(NAME)', ip: '$(IP)', zone: '$(ZONE)' }, topology);
   const authority = ca.certificate;
   const text = kubeConfigText({ server: SERVER, authority, user: 'tls-bootstrap-token-user', credentials: { token } });
-  return { ...host, files: { ...NODE_FILES, ...host.files, [`${PKI}/ca.crt`]: authority, [config]: text } };
+  return { ...host, files: { ...nodeFiles(topology), ...host.files, [`${PKI}/ca.crt`]: authority, [config]: text } };
 }
 
 function kubeletFiles(pki: ClusterPki, holder: Holder, endpoint: string): Files {

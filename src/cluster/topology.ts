@@ -1,10 +1,13 @@
 import { Cloud } from '../api/protocols/cloud.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
+import { IMPLIED_VERSION, parseMinorVersion, type MinorVersion } from '../api/releases.ts';
 import { isObject } from '../lib/json.ts';
 import type { JsonObject } from '../sim/env.ts';
 
 /** The user's choices about a cluster. Recordings and share links contain them. */
 export interface Topology {
+  /** The Kubernetes version that the machines start with. */
+  readonly version: MinorVersion;
   readonly controlPlanes: number;
   readonly workers: number;
   /** Names of workers: prefix and first number. Default: `worker-`, 1. */
@@ -45,6 +48,7 @@ export interface Topology {
 }
 
 export const defaultTopology: Topology = {
+  version: IMPLIED_VERSION,
   controlPlanes: 3,
   workers: 3,
   workerPrefix: 'worker-',
@@ -92,6 +96,7 @@ export function parseTopology(value: JsonObject): Topology {
   if (typeof secret !== 'string' || !/^([0-9a-f]{64})?$/.test(secret))
     throw new Error('secret must be 64 hexadecimal digits');
   return {
+    version: parseMinorVersion(value['version'] ?? defaultTopology.version, 'version'),
     controlPlanes,
     workers,
     workerPrefix: prefix,

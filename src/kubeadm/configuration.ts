@@ -1,5 +1,6 @@
 // What kubeadm generates a cluster from. Models cmd/kubeadm/app/apis/kubeadm/v1beta4.
 import { ClusterDefaults, Ports } from '../api/ports.ts';
+import { findKubernetesRelease, IMPLIED_VERSION, RELEASES } from '../api/releases.ts';
 import type { Taint } from '../api/types.gen.ts';
 import { formatIpv4, parseCidr } from '../lib/ipv4.ts';
 import { sortBy } from '../lib/order.ts';
@@ -147,14 +148,15 @@ export function withExtraArgs(flags: readonly string[], extraArgs: readonly Arg[
 
 /** In the order in which kubeadm pulls them. */
 export function imagesOf({ imageRepository: repository, kubernetesVersion, dns, etcd }: ClusterConfiguration) {
+  const release = findKubernetesRelease(kubernetesVersion) ?? RELEASES[IMPLIED_VERSION];
   const dnsRepository = repository === DEFAULT_CLUSTER.imageRepository ? `${repository}/coredns` : repository;
   return {
     apiserver: `${repository}/kube-apiserver:${kubernetesVersion}`,
     controllerManager: `${repository}/kube-controller-manager:${kubernetesVersion}`,
     scheduler: `${repository}/kube-scheduler:${kubernetesVersion}`,
     proxy: `${repository}/kube-proxy:${kubernetesVersion}`,
-    dns: `${dns.imageRepository ?? dnsRepository}/coredns:${dns.imageTag ?? `v${ClusterDefaults.coreDnsVersion}`}`,
-    pause: `${repository}/pause:3.10.1`,
-    etcd: `${etcd.local?.imageRepository ?? repository}/etcd:${etcd.local?.imageTag ?? `${ClusterDefaults.etcdVersion}-0`}`,
+    dns: `${dns.imageRepository ?? dnsRepository}/coredns:${dns.imageTag ?? `v${release.coreDns}`}`,
+    pause: `${repository}/pause:${release.pause}`,
+    etcd: `${etcd.local?.imageRepository ?? repository}/etcd:${etcd.local?.imageTag ?? `${release.etcd}-0`}`,
   };
 }

@@ -1,3 +1,4 @@
+import type { MinorVersion } from '../api/releases.ts';
 import type { Env } from '../sim/env.ts';
 import type { CommandTable } from '../unix/task.ts';
 import type { ImageFamily } from './image.ts';
@@ -6,7 +7,7 @@ import type { CatalogueEntry } from './releases.ts';
 /** The images that a container runtime can run. `cluster/` gives it those of `images/`. */
 export interface ImageCatalogue {
   /** The images that every node has from the start, by their full names. */
-  preloaded(): ReadonlyMap<string, CatalogueEntry>;
+  preloaded(version?: MinorVersion): ReadonlyMap<string, CatalogueEntry>;
   familyOf(env: Pick<Env, 'load'>, host: string, path: string): Promise<ImageFamily | undefined>;
   contentOf(env: Pick<Env, 'load'>, program: string): Promise<ImageContent | undefined>;
 }

@@ -1,3 +1,4 @@
+import type { KubernetesRelease } from '../api/releases.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { RequestCost } from '../sim/request-cost.ts';
@@ -16,7 +17,7 @@ export interface ImageFamily {
   readonly tags: TagRule;
   readonly config: ImageConfig;
   /** Tags that every node has from the start, as after kubeadm's pull. */
-  readonly preloaded?: readonly string[];
+  readonly preloaded?: (release: KubernetesRelease) => readonly string[];
   /** The program is a component without a shell. true: it runs in its own Web Worker. */
   readonly ownWorker?: boolean;
   readonly usage?: ImageUsage;

@@ -1,22 +1,25 @@
-import { ClusterDefaults } from '../../api/ports.ts';
+import { RELEASES, type KubernetesRelease } from '../../api/releases.ts';
 import type { ImageFamily, ImageUsage } from '../../oci/image.ts';
 
-const VERSION = 'v1.35.0';
 const component = (
   name: string,
   size: number,
   usage: ImageUsage,
   more: Partial<ImageFamily> = {},
-  tag = VERSION,
+  tagOf = (release: KubernetesRelease) => release.gitVersion,
   older = '',
 ): ImageFamily => ({
   repository: `registry.k8s.io/${name}`,
   program: name,
   config: { entrypoint: [name] },
-  preloaded: [tag],
+  preloaded: (release) => [tagOf(release)],
   ownWorker: true,
   usage,
-  tags: { versions: `${older} ${tag}`.trim(), exact: true, variants: [{ layers: [size] }] },
+  tags: {
+    versions: [older, ...new Set(Object.values(RELEASES).map(tagOf))].join(' ').trim(),
+    exact: true,
+    variants: [{ layers: [size] }],
+  },
   ...more,
 });
 
@@ -30,8 +33,9 @@ export const controlPlane: readonly ImageFamily[] = [
       program: 'cluster-autoscaler',
       ownWorker: false,
       config: { entrypoint: ['./cluster-autoscaler'] },
-      preloaded: [],
+      preloaded: () => [],
     },
+    ({ version }) => `v${version}.0`,
   ),
   component('cloud-controller-manager', 21_484_000, { cpu: 3, memory: 24 }, { ownWorker: false }),
   component(
@@ -39,15 +43,15 @@ export const controlPlane: readonly ImageFamily[] = [
     23_553_139,
     { cpu: 2, memory: 14 },
     { program: 'coredns', ownWorker: false },
-    `v${ClusterDefaults.coreDnsVersion}`,
+    ({ coreDns }) => `v${coreDns}`,
     'v1.8.0 v1.8.3..6 v1.9.3..4 v1.10.0..1 v1.11.0..4 v1.12.0..4 v1.13.0',
   ),
   component(
     'dns/k8s-dns-node-cache',
     30_590_000,
     { cpu: 1, memory: 12 },
-    { program: 'node-cache', ownWorker: false, config: { entrypoint: ['/node-cache'] }, preloaded: [] },
-    '1.26.4',
+    { program: 'node-cache', ownWorker: false, config: { entrypoint: ['/node-cache'] }, preloaded: () => [] },
+    () => '1.26.4',
     '1.21.1 1.22.13 1.22.20 1.22.28 1.23.0 1.23.1 1.24.0 1.25.0 1.26.0',
   ),
   {
@@ -56,12 +60,12 @@ export const controlPlane: readonly ImageFamily[] = [
       43_214_000,
       { cpu: 1, memory: 14 },
       { program: 'kindnet', ownWorker: false },
-      'v20251212-v0.29.0-alpha-105-g20ccfc88',
+      () => 'v20251212-v0.29.0-alpha-105-g20ccfc88',
     ),
     repository: 'docker.io/kindest/kindnetd',
     config: { entrypoint: ['/bin/kindnetd'] },
   },
-  component('etcd', 62_502_000, { cpu: 21, memory: 58 }, {}, '3.6.6-0', '3.5.1-0'),
+  component('etcd', 62_502_000, { cpu: 21, memory: 58 }, {}, ({ etcd }) => `${etcd}-0`, '3.5.1-0'),
   component('kube-apiserver', 27_671_000, { cpu: 42, memory: 246 }),
   component('kube-controller-manager', 23_121_000, { cpu: 14, memory: 52 }),
   component('kube-proxy', 25_786_000, { memory: 17 }, { ownWorker: false }),
@@ -71,7 +75,7 @@ export const controlPlane: readonly ImageFamily[] = [
     22_472_000,
     { cpu: 3, memory: 19 },
     { program: 'metrics-server', ownWorker: false, config: { entrypoint: ['/metrics-server'] } },
-    'v0.8.0',
+    () => 'v0.8.0',
     'v0.5.0..2 v0.6.0..4 v0.7.0..2',
   ),
 ];

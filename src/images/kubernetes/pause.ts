@@ -6,9 +6,9 @@ export const pause: ImageFamily = {
   repository: 'registry.k8s.io/pause',
   program: 'pause',
   config: { entrypoint: ['/pause'] },
-  preloaded: ['3.9', '3.10', '3.10.1'],
+  preloaded: (release) => ['3.9', '3.10', release.pause],
   tags: {
-    versions: '0.8.0 1.0 2.0 3.0..3 3.4.1 3.5..9 3.10 3.10.1',
+    versions: '0.8.0 1.0 2.0 3.0..3 3.4.1 3.5..9 3.10 3.10.1..2',
     names: { latest: '3.9' },
     exact: true,
     variants: [{ layers: [319_824] }],

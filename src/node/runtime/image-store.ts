@@ -1,3 +1,4 @@
+import { packageRelease } from '../../api/releases.ts';
 import { unsupportedPluginOf, unsupportedPluginText } from '../../api/network-plugins.ts';
 import { textToBase64 } from '../../lib/base64.ts';
 import { SECOND, type Env } from '../../sim/env.ts';
@@ -211,7 +212,9 @@ export class ImageStore {
   }
 
   #preload(): void {
-    for (const [name, { manifest }] of this.catalogue.preloaded()) this.#record({ name, digest: manifest.digest });
+    const { version } = packageRelease(this.#env.disk, 'kubeadm');
+    for (const [name, { manifest }] of this.catalogue.preloaded(version))
+      this.#record({ name, digest: manifest.digest });
     this.#env.disk.write(PRELOADED_MARK, '');
     this.#env.disk.fsync(() => {});
   }
