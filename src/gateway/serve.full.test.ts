@@ -140,6 +140,7 @@ describe('the command line', () => {
     [['--port', '70000'], '--port must be a whole number up to 65535: got 70000'],
     [['--seed', '-1'], '--seed must be a whole number up to 4294967295: got -1'],
     [['--workers', 'many'], '--workers must be a whole number up to 5000: got many'],
+    [['--kubernetes-version', '1.34'], '--kubernetes-version must be 1.35 or 1.36: got "1.34"'],
     [['--control-planes', '2'], 'controlPlanes must be one of 1, 3, 5, 7: got 2'],
     [['--speed', '0'], '--speed must be a positive number or max: got 0'],
   ])('%j: %s', (words, message) => {

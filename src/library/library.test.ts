@@ -47,7 +47,9 @@ describe('createCluster', () => {
   });
 
   it('saves a run, whose replay compares the hash in this build and the story in another one', async () => {
-    const short = await createCluster({ controlPlanes: 1, workers: 0 });
+    const short = await createCluster({ version: '1.36', controlPlanes: 1, workers: 0 });
+    expect(await short.type('kubectl get nodes')).toContain('v1.36.3');
+    expect(await cluster.type('kubectl get nodes')).toContain('v1.35.0');
     await short.type('kubectl delete pod x');
     const saved = await short.save();
     await short.stop();

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { GatewayHost, gatewayInputText } from '../api/protocols/gateway.ts';
 import type { GatewayPki } from '../api/protocols/page-gateway.ts';
+import { IMPLIED_VERSION } from '../api/releases.ts';
 import { Cluster as Simulation, DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { parseCondition } from '../observe/conditions/index.ts';
 import { programs } from '../cluster/programs.ts';
@@ -59,6 +60,7 @@ export class RunningCluster implements Cluster {
   private constructor({
     seed = 1,
     startTime,
+    version = IMPLIED_VERSION,
     controlPlanes = 3,
     workers = 3,
     zones = 1,
@@ -73,7 +75,16 @@ export class RunningCluster implements Cluster {
     if (startTime !== undefined && !(startTime instanceof Date && startTime.getTime() >= 0))
       throw new Error('startTime must be a valid Date in 1970 or later');
     const epoch = startTime === undefined ? DEFAULT_EPOCH : startTime.getTime() * MILLISECOND;
-    const topology = parseTopology({ controlPlanes, workers, zones, cloud, bare, door: true, secret: newSecret() });
+    const topology = parseTopology({
+      version,
+      controlPlanes,
+      workers,
+      zones,
+      cloud,
+      bare,
+      door: true,
+      secret: newSecret(),
+    });
     const placement = tapOutput(createInThread(programs), GatewayHost.program, (text) => this.#gateway?.hear(text));
     const onTrace = (events: readonly TraceEvent[]): void => {
       this.#observer.see(events);

@@ -4,6 +4,8 @@
 export type Duration = string | number;
 
 export interface ClusterOptions {
+  /** The Kubernetes version that the machines start with. Default: `'1.35'`. */
+  readonly version?: '1.35' | '1.36';
   /** 1, 3, 5 or 7. Default: 3. The machines are `cp-1`, `cp-2`, … */
   readonly controlPlanes?: number;
   /** 0 to 5000. Default: 3. The machines are `worker-1`, `worker-2`, … */
