@@ -1,19 +1,24 @@
 // Metrics that every component has. Models component-base/metrics.
-import { VERSION } from '../api/version.ts';
+import { imageRelease } from '../api/releases.ts';
+import { versionInfo } from '../api/version.ts';
 import type { MetricFamily } from '../lib/metrics-text.ts';
 import { SECOND, type Env } from '../sim/env.ts';
 
-export function componentMetrics(env: Pick<Env, 'now' | 'uptime'>): readonly MetricFamily[] {
+export function componentMetrics(
+  env: Pick<Env, 'args' | 'now' | 'uptime'>,
+  release = imageRelease(env),
+): readonly MetricFamily[] {
+  const info = versionInfo(release);
   const build = {
-    build_date: VERSION.buildDate,
-    compiler: VERSION.compiler,
-    git_commit: VERSION.gitCommit,
-    git_tree_state: VERSION.gitTreeState,
-    git_version: VERSION.gitVersion,
-    go_version: VERSION.goVersion,
-    major: VERSION.major,
-    minor: VERSION.minor,
-    platform: VERSION.platform,
+    build_date: info.buildDate,
+    compiler: info.compiler,
+    git_commit: info.gitCommit,
+    git_tree_state: info.gitTreeState,
+    git_version: info.gitVersion,
+    go_version: info.goVersion,
+    major: info.major,
+    minor: info.minor,
+    platform: info.platform,
   };
   return [
     {

@@ -13,6 +13,7 @@ export const ownProgram =
         args: {
           argv: [...task.argv.slice(1)],
           cwd,
+          version: task.context.version ?? '',
           rootfs: fs.upper,
           mounts: fs.mounts.map((mount) => ({ ...mount })),
         },

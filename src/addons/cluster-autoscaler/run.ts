@@ -1,4 +1,5 @@
 // Models cluster-autoscaler/core/static_autoscaler.go.
+import { imageRelease } from '../../api/releases.ts';
 import { nextName, type Instance } from '../../api/protocols/cloud.ts';
 import { isConditionTrue } from '../../api/conditions.ts';
 import { isPodTerminal, podCondition } from '../../api/pods.ts';
@@ -35,7 +36,7 @@ function start(env: Env): void {
   const client = recordedClient(env, connection, 'cluster-autoscaler');
   const informers = createInformers(env, client);
   const autoscaler = new Autoscaler(env, client, informers.for(Nodes), informers.for(Pods));
-  logInfo(env, 'main.go:663', 'Cluster Autoscaler 1.35.0');
+  logInfo(env, 'main.go:663', `Cluster Autoscaler ${imageRelease(env).version}.0`);
   runLeaderElection(env, client, {
     lease: 'cluster-autoscaler',
     namespace: NAMESPACE,

@@ -1,6 +1,6 @@
 // The cluster's name server. Models CoreDNS 1.13.
+import { coreDnsBanner } from '../../client/builds.ts';
 import { lateRegexpOf, loadRegexps } from '../../lib/late-regexp.ts';
-import { ClusterDefaults } from '../../api/ports.ts';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { checked } from '../../client/command-line/checked.ts';
@@ -25,7 +25,6 @@ import { reportIgnoredParts, SETTINGS } from './settings.ts';
 const RELOAD = 30 * SECOND;
 const JITTER = 15 * SECOND;
 const QUERY_COST = { cpu: 110, memory: 5 * 1024 };
-const BANNER = `CoreDNS-${ClusterDefaults.coreDnsVersion}\nlinux/amd64, go1.25.2, 1db4568\n`;
 const REFUSED: Next = async () => ({ code: 'REFUSED', records: [] });
 
 /** Loads the library of regular expressions first, if the Corefile may need it. The usual Corefile does not. */
@@ -69,7 +68,7 @@ function serve(env: Env, path: string): void {
   running.servers.forEach(say);
   running.start();
   informers.start();
-  env.print(BANNER);
+  env.print(coreDnsBanner(env.args['version']));
   env.onSignal(() => {
     say('[INFO] SIGTERM: Shutting down servers then terminating');
     if (running.lameDuck === 0) return env.exit(0);

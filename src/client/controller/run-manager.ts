@@ -1,4 +1,4 @@
-import { ClusterDefaults } from '../../api/ports.ts';
+import { imageRelease } from '../../api/releases.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import type { Flags } from '../../lib/flags.ts';
 import { uuidText } from '../../lib/uuid.ts';
@@ -35,7 +35,7 @@ export interface ControllerManager {
 export function runControllerManager(env: Env, manager: ControllerManager): void {
   const { name, controllers } = manager;
   const flags = parseFlags(argvOf(env.args));
-  logInfo(env, 'controllermanager.go:189', 'Starting', { version: ClusterDefaults.kubernetesVersion });
+  logInfo(env, 'controllermanager.go:189', 'Starting', { version: imageRelease(env).gitVersion });
   const limits = limitsOf(flags, { qps: 20, burst: 30 });
   const election = electionOf(flags, name);
   const { enabled, unknown } = chooseControllers(controllers, flags.list('controllers'));

@@ -1,4 +1,5 @@
-import { ClusterDefaults, Ports } from '../../api/ports.ts';
+import { imageRelease } from '../../api/releases.ts';
+import { Ports } from '../../api/ports.ts';
 import { argvOf, parseFlags, type Flags } from '../../lib/flags.ts';
 import { uuidText } from '../../lib/uuid.ts';
 import { logError, logInfo, logText } from '../../client/klog.ts';
@@ -34,7 +35,7 @@ export const SETTINGS: Settings = {
 /** The scheduler. Several run, but only the holder of the Lease kube-system/kube-scheduler schedules. */
 export const kubeScheduler = checked(SETTINGS, (env) => {
   const flags = parseFlags(argvOf(env.args));
-  logInfo(env, 'server.go:175', 'Starting Kubernetes Scheduler', { version: ClusterDefaults.kubernetesVersion });
+  logInfo(env, 'server.go:175', 'Starting Kubernetes Scheduler', { version: imageRelease(env).gitVersion });
   const config = flags.get('config');
   if (config === undefined) return start(env, flags, [DEFAULT_PROFILE]);
   env.spawn(async () => {

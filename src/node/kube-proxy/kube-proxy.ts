@@ -1,4 +1,4 @@
-import { ClusterDefaults } from '../../api/ports.ts';
+import { imageRelease } from '../../api/releases.ts';
 import { TAINT_TO_BE_DELETED } from '../../api/taints.ts';
 import type { Node } from '../../api/types.gen.ts';
 import { checked } from '../../client/command-line/checked.ts';
@@ -123,7 +123,7 @@ function start(env: Env): void {
     logError(env, 'server.go:256', 'Kube-proxy configuration may be incomplete or incorrect', OPEN_NODE_PORTS);
     logInfo(env, 'server_linux.go:132', 'Using iptables Proxier');
     logInfo(env, 'proxier.go:242', LOCAL_NODE_PORTS, { ipFamily: 'IPv4' });
-    logInfo(env, 'server.go:527', 'Version info', { version: ClusterDefaults.kubernetesVersion });
+    logInfo(env, 'server.go:527', 'Version info', { version: imageRelease(env).gitVersion });
     for (const [line, kind] of [
       [200, 'service'],
       [106, 'endpoint slice'],

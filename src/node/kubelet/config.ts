@@ -1,3 +1,4 @@
+import { packageRelease, type KubernetesRelease } from '../../api/releases.ts';
 import { DISK_SIZE } from '../../sim/disk-space.ts';
 import { CORES, MEMORY_SIZE } from '../../sim/hardware.ts';
 import type { Taint } from '../../api/types.gen.ts';
@@ -10,6 +11,8 @@ import { ConfigurationError, withConfigurationFile } from './configuration-file.
 
 /** Flags in `args.argv` with upstream's names. */
 export interface KubeletConfig {
+  /** The version that was installed when this kubelet started. */
+  readonly release: KubernetesRelease;
   readonly nodeName: string;
   readonly nodeIp: string;
   /** `--kubeconfig`: the API server and the kubelet's credentials. Empty: the kubelet is standalone, and only runs static Pods. */
@@ -85,6 +88,7 @@ export function parseConfig(env: ConfigSource): KubeletConfig {
   const podsPerCore = flags.int('pods-per-core', 0);
   const maxPods = flags.int('max-pods', 110);
   return {
+    release: packageRelease(env.disk, 'kubelet'),
     nodeName: flags.get('hostname-override') ?? flags.get('node-name') ?? env.host,
     nodeIp: flags.get('node-ip') ?? env.ip,
     kubeconfig: flags.get('kubeconfig') ?? '/etc/kubernetes/kubelet.conf',

@@ -1,8 +1,9 @@
 import { secondsOf } from '../../lib/json-int64.ts';
-import type { Container, HTTPGetAction, LifecycleHandler, Pod } from '../../api/types.gen.ts';
+import type { Container, HTTPGetAction, LifecycleHandler } from '../../api/types.gen.ts';
 import { SECOND, type Env, type Micros } from '../../sim/env.ts';
 import { RpcFailure, SCHEME_HEADER, type HttpResponse } from '../../sim/net/http.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
+import type { KubeletConfig } from './config.ts';
 import type { CriClient } from './cri-client.ts';
 import { RuntimeFailure } from './cri-client.ts';
 
@@ -67,9 +68,7 @@ export function httpFailureText(url: string, error: RpcFailure): string {
 
 /** Runs a lifecycle hook. Returns undefined on success, otherwise the reason of the failure. */
 export async function runHook(
-  env: Env,
-  cri: CriClient,
-  pod: Pod,
+  { env, cri, config }: { readonly env: Env; readonly cri: CriClient; readonly config: KubeletConfig },
   container: Container,
   containerId: string,
   hook: LifecycleHandler,
@@ -87,7 +86,7 @@ export async function runHook(
   for (let action = hook.httpGet; ; action = { ...action, scheme: 'HTTP' }) {
     try {
       // Unlike a probe, a hook succeeds whatever the status code is.
-      await httpGet(env, action, port, podIp, 30 * SECOND, 'kube-lifecycle/1.35');
+      await httpGet(env, action, port, podIp, 30 * SECOND, `kube-lifecycle/${config.release.version}`);
       return undefined;
     } catch (error) {
       if (!(error instanceof RpcFailure)) throw error;

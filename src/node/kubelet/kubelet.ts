@@ -1,6 +1,6 @@
 import type { KubeObject, Node, Pod, Service } from '../../api/types.gen.ts';
 import { qosClass } from '../../api/pods.ts';
-import { ClusterDefaults, Ports } from '../../api/ports.ts';
+import { Ports } from '../../api/ports.ts';
 import { createInformer } from '../../client/create-informer.ts';
 import type { Limits, RestClient } from '../../client/contract.ts';
 import { createEventRecorder } from '../../client/events.ts';
@@ -54,7 +54,7 @@ export const kubelet = checked(SETTINGS, start, readYaml);
 function start(env: Env): void {
   const config = configOf(env);
   if (config === undefined) return env.exit(1);
-  logInfo(env, 'server.go:525', 'Kubelet version', { kubeletVersion: ClusterDefaults.kubernetesVersion });
+  logInfo(env, 'server.go:525', 'Kubelet version', { kubeletVersion: config.release.gitVersion });
   if (env.disk.read(config.bootstrapKubeconfig) === undefined) {
     const connection = run(env, config, connectionIn(env.disk, config.kubeconfig));
     if (config.kubeconfig !== '') keepCertificate(env, config, connection);
@@ -129,6 +129,7 @@ function run(env: Env, config: KubeletConfig, api: Connection): RestClient {
     pleg,
     recorder,
     nodeIp: config.nodeIp,
+    userAgent: `kube-probe/${config.release.version}`,
     podOf: (uid) => pods.byUid(uid) ?? workers.get(uid)?.pod,
     onResult: (uid) => workers.wake(uid),
   });

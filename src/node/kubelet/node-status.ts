@@ -1,6 +1,6 @@
 import { KERNEL_RELEASE } from '../../sim/hardware.ts';
 import type { ContainerImage, Node, NodeCondition, NodeStatus } from '../../api/types.gen.ts';
-import { ClusterDefaults, Ports } from '../../api/ports.ts';
+import { Ports } from '../../api/ports.ts';
 import { conditionOf } from '../../api/conditions.ts';
 import { isExtendedResource } from '../../api/resource-names.ts';
 import { quantityMilliValue } from '../../api/quantity.ts';
@@ -90,7 +90,7 @@ export function nodeStatus(facts: NodeFacts, old: NodeStatus | undefined): NodeS
       containerRuntimeVersion: 'containerd://2.1.5',
       kernelVersion: KERNEL_RELEASE,
       kubeProxyVersion: '',
-      kubeletVersion: ClusterDefaults.kubernetesVersion,
+      kubeletVersion: config.release.gitVersion,
       machineID: machineId,
       operatingSystem: 'linux',
       osImage: 'Debian GNU/Linux 13 (trixie)',

@@ -63,6 +63,7 @@ export class Probes {
   readonly #pleg: Pleg;
   readonly #recorder: EventRecorder;
   readonly #nodeIp: string;
+  readonly #userAgent: string;
   readonly #podOf: (uid: string) => Pod | undefined;
   readonly #onResult: OnResult;
   readonly #startedAt: Micros;
@@ -89,6 +90,7 @@ export class Probes {
       readonly pleg: Pleg;
       readonly recorder: EventRecorder;
       readonly nodeIp: string;
+      readonly userAgent: string;
       readonly podOf: (uid: string) => Pod | undefined;
       readonly onResult: OnResult;
     },
@@ -98,6 +100,7 @@ export class Probes {
     this.#pleg = parts.pleg;
     this.#recorder = parts.recorder;
     this.#nodeIp = parts.nodeIp;
+    this.#userAgent = parts.userAgent;
     this.#podOf = parts.podOf;
     this.#onResult = parts.onResult;
     this.#startedAt = env.uptime();
@@ -320,7 +323,7 @@ export class Probes {
   async #followed(action: HTTPGetAction, port: number, podIp: string, timeout: Micros): Promise<HttpResponse> {
     let [at, target] = [port, action];
     for (let hops = 0; ; hops++) {
-      const { url, answer } = await httpGet(this.#env, target, at, podIp, timeout, 'kube-probe/1.35');
+      const { url, answer } = await httpGet(this.#env, target, at, podIp, timeout, this.#userAgent);
       const location = answer.headers['location'];
       if (answer.status < 300 || answer.status >= 400 || location === undefined || hops === MOST_REDIRECTS)
         return answer;

@@ -208,7 +208,7 @@ async function startContainer(
   linkLog(kubelet, config.metadata, container.name, containerId, restartCount);
   const hook = container.lifecycle?.postStart;
   if (hook === undefined) return { ok: true };
-  const problem = await runHook(env, cri, pod, container, containerId, hook, sandbox.ip, 0);
+  const problem = await runHook(kubelet, container, containerId, hook, sandbox.ip, 0);
   if (problem === undefined) return { ok: true };
   recorder.event(ref, 'Warning', 'FailedPostStartHook', 'PostStartHook failed');
   await killContainer(kubelet, pod, status, containerId, {
@@ -258,7 +258,7 @@ export async function killContainer(
     const began = env.uptime();
     const problem = await raceWithTimeout(
       kubelet,
-      runHook(env, cri, pod, container, id, hook, podIpOf(status) ?? kubelet.config.nodeIp, grace),
+      runHook(kubelet, container, id, hook, podIpOf(status) ?? kubelet.config.nodeIp, grace),
       grace,
     );
     if (problem !== undefined)

@@ -1,5 +1,5 @@
 // Plugins that serve HTTP beside the name server.
-import { ClusterDefaults } from '../../../api/ports.ts';
+import { buildOf } from '../../../client/builds.ts';
 import { EndpointSlices, Services } from '../../../client/resources.ts';
 import { answerSize } from '../../../sim/net/dns-size.ts';
 import { SECOND } from '../../../sim/env.ts';
@@ -56,11 +56,8 @@ export const prometheus: Plugin = {
   setUp(setup) {
     const { env, metrics, server } = setup;
     const where = { server: `dns://:${server.port}`, zone: server.zones[0] ?? '.', view: '' };
-    metrics.set(
-      'build_info',
-      { goversion: 'go1.25.2', revision: '1db4568', version: ClusterDefaults.coreDnsVersion },
-      1,
-    );
+    const { version, goVersion, commit } = buildOf('coreDns', env.args['version']);
+    metrics.set('build_info', { goversion: goVersion, revision: commit, version }, 1);
     metrics.add('panics_total', {}, 0);
     metrics.add('reload_failed_total', {}, 0);
     for (const { name } of server.directives) metrics.set('plugin_enabled', { ...where, name }, 1);

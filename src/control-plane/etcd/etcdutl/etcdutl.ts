@@ -1,4 +1,5 @@
 // Works on files without a running member: status and restore of snapshots. Models etcdutl (snapshot_command.go)
+import { etcdVersion } from '../../../client/builds.ts';
 import { readSnapshotFile, type Snapshot } from '../../../api/protocols/etcd-snapshot.ts';
 import { asciiTable } from '../../../lib/ascii-table.ts';
 import { argvOf, parseFlags, type Flags } from '../../../lib/flags.ts';
@@ -35,7 +36,7 @@ function commandLine(argv: readonly string[]): { words: string[]; flags: Flags }
 
 function run(env: Env, [group, verb, file, ...more]: readonly string[], flags: Flags): void {
   if (group === 'version') {
-    env.print('etcdutl version: 3.6.6\nAPI version: 3.6\n');
+    env.print(`etcdutl version: ${etcdVersion(env)}\nAPI version: 3.6\n`);
     return env.exit(0);
   }
   if (group !== 'snapshot' || (verb !== 'status' && verb !== 'restore')) {

@@ -1,5 +1,5 @@
 // One member of etcd, which stores the cluster's state. options.ts has its flags.
-import { ClusterDefaults } from '../../../api/ports.ts';
+import { etcdVersion } from '../../../client/builds.ts';
 import { checked } from '../../../client/command-line/checked.ts';
 import { formatDuration } from '../../../lib/duration.ts';
 import type { Env } from '../../../sim/env.ts';
@@ -18,7 +18,7 @@ import { WatchStreams } from './watch-stream.ts';
 export const etcd = checked(SETTINGS, (env) => {
   reportVariables(env);
   const options = parseOptions(env.args);
-  log(env, 'info', 'embed/etcd.go:323', 'starting an etcd server', startFields(options));
+  log(env, 'info', 'embed/etcd.go:323', 'starting an etcd server', startFields(env, options));
   const identities = identitiesOf(env, options);
   if (identities === undefined) return;
   let server: EtcdServer | undefined;
@@ -37,9 +37,9 @@ export const etcd = checked(SETTINGS, (env) => {
   });
 });
 
-function startFields(options: EtcdOptions): Fields {
+function startFields(env: Env, options: EtcdOptions): Fields {
   return {
-    'etcd-version': ClusterDefaults.etcdVersion,
+    'etcd-version': etcdVersion(env),
     name: options.name,
     'data-dir': options.dataDir,
     'heartbeat-interval': formatDuration(options.heartbeat),

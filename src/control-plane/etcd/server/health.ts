@@ -1,5 +1,5 @@
 // Health checks for load balancers and kubelets. Models server/etcdserver/api/etcdhttp
-import { ClusterDefaults } from '../../../api/ports.ts';
+import { etcdVersion } from '../../../client/builds.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
 import { NONE } from '../raft/types.ts';
@@ -10,7 +10,7 @@ export function serveHealth(server: EtcdServer, path: string, exchange: Exchange
   const route = path.split('?')[0];
   switch (route) {
     case '/version':
-      exchange.respond(200, JSON.stringify({ etcdserver: ClusterDefaults.etcdVersion, etcdcluster: '3.6.0' }));
+      exchange.respond(200, JSON.stringify({ etcdserver: etcdVersion(server.env), etcdcluster: '3.6.0' }));
       return;
     case '/livez':
       exchange.respond(200, 'ok\n');

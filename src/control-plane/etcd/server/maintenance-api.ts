@@ -1,8 +1,8 @@
 // Maintenance requests to one member. Models server/etcdserver/api/v3rpc/maintenance.go
+import { etcdVersion } from '../../../client/builds.ts';
 import { EtcdPaths } from '../../../api/protocols/etcd.ts';
 import type { AlarmRequest, HashKvResponse, StatusResponse } from '../../../api/protocols/etcd.ts';
 import { snapshotFile } from '../../../api/protocols/etcd-snapshot.ts';
-import { ClusterDefaults } from '../../../api/ports.ts';
 import { etcdFailure } from '../errors.ts';
 import { NONE } from '../raft/types.ts';
 import { alarmText } from './alarms.ts';
@@ -27,7 +27,7 @@ export function maintenanceMethods(server: EtcdServer): [string, Method][] {
       EtcdPaths.snapshot,
       (_, call) => {
         const blob = snapshotFile(keyspace.image(), { ...keyspace.store.totals(), version: '3.6.0' });
-        call.respond({ header: server.header(), version: ClusterDefaults.etcdVersion, blob });
+        call.respond({ header: server.header(), version: etcdVersion(server.env), blob });
       },
     ],
     [
@@ -50,7 +50,7 @@ function status(server: EtcdServer): StatusResponse {
   const { lead, term, commit } = server.raft.status();
   return {
     header: server.header(),
-    version: ClusterDefaults.etcdVersion,
+    version: etcdVersion(server.env),
     ...server.sizes(),
     leader: lead === NONE ? '0' : lead,
     raftIndex: commit,

@@ -1,4 +1,5 @@
 // Programs that `kubectl exec` can run in the images of the cluster's components. Their first processes have workers of their own.
+import { buildOf, coreDnsBanner } from '../../../client/builds.ts';
 import { etcdctlCommand } from '../../../cli/etcdctl/command.ts';
 import { NETWORK_TOOLS } from '../../../os/network-tools.ts';
 import { Ports } from '../../../api/ports.ts';
@@ -38,12 +39,13 @@ const IPTABLES_IMAGE: CommandTable = {
   sh,
 };
 
-const etcdVersion = (version: string): string =>
-  `etcd Version: ${version}\nGit SHA: d2809cf\nGo Version: go1.24.10\nGo OS/Arch: linux/amd64\n`;
-const coreDnsVersion = (version: string): string => `CoreDNS-${version}\nlinux/amd64, go1.25.2, 1db4568\n`;
+function etcdVersion(tag: string): string {
+  const { version, goVersion, commit } = buildOf('etcd', tag);
+  return `etcd Version: ${version}\nGit SHA: ${commit}\nGo Version: ${goVersion}\nGo OS/Arch: linux/amd64\n`;
+}
 
 export const services: Readonly<Record<string, ImageContent>> = {
-  coredns: { commands: { '/coredns': component('coredns', coreDnsVersion) } },
+  coredns: { commands: { '/coredns': component('coredns', coreDnsBanner) } },
   /** cluster/images/etcd: a static bash and no other tools of Unix than `cp`. */
   etcd: {
     commands: {

@@ -21,7 +21,7 @@ export function kubeletMetrics(kubelet: Kubelet): string {
   });
   const containers = found.flatMap((pod) => pod.containers);
   return metricsText([
-    ...componentMetrics(env),
+    ...componentMetrics(env, config.release),
     gauge('node_name', "The node's name. The count is always 1.", [{ labels: { node: config.nodeName }, value: 1 }]),
     gauge('running_pods', 'Number of pods that have a running pod sandbox', [
       { value: found.filter((pod) => pod.containers.some(({ state }) => state === 'CONTAINER_RUNNING')).length },

@@ -88,7 +88,8 @@ function networkMetrics(
       type: 'counter',
       samples: pods.map((stats) => {
         const { received, sent } = traffic[podAddress(kubelet, stats.pod)] ?? IDLE;
-        const labels = { ...podLabels(stats), container: '', image: 'registry.k8s.io/pause:3.10.1', interface: 'eth0' };
+        const image = `registry.k8s.io/pause:${kubelet.config.release.pause}`;
+        const labels = { ...podLabels(stats), container: '', image, interface: 'eth0' };
         return { labels, value: (way === 'receive' ? received : sent)[unit], at };
       }),
     })),
