@@ -54,6 +54,7 @@ import { renderPhp } from './images/languages/php/php.ts';
 import { Unsupported } from './images/languages/python/lexer.ts';
 import { runPython } from './images/languages/python/python.ts';
 import { KubeadmError } from './os/kubeadm/call.ts';
+import { RELEASES } from './api/releases.ts';
 import { parseClusterConfiguration } from './os/kubeadm/config-file.ts';
 import { SECOND, type Program } from './sim/env.ts';
 import { createSim } from './sim/testing.ts';
@@ -174,7 +175,11 @@ const LANGUAGES: readonly Language[] = [
   ['YAML of components', readYaml, [YamlError], YAML],
   [
     "kubeadm's configuration",
-    (text) => parseClusterConfiguration(`apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n${text}`),
+    (text) =>
+      parseClusterConfiguration(
+        `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n${text}`,
+        RELEASES['1.36'],
+      ),
     [KubeadmError, YamlError, DurationError],
     'apiServer: ·\n  extraArgs: ·\n  certSANs: ·networking: ·\n  podSubnet: ·kubernetesVersion: ·kind: ·\n·---\n·[·]·{}·1·a·/·~',
   ],

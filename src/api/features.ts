@@ -15,6 +15,8 @@ const FEATURES = {
   // kubectl and Helm
 
   // kubeadm
+  // kube-controller-manager's manifest no longer mounts the FlexVolume folder.
+  KubeadmFlexVolumeRemoved: '1.36',
 } as const satisfies Record<string, MinorVersion>;
 
 export type Feature = keyof typeof FEATURES;

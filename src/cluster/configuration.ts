@@ -3,7 +3,7 @@ import { ClusterDefaults, Ports } from '../api/ports.ts';
 import { Cloud, CLOUD_CONFIG } from '../api/protocols/cloud.ts';
 import { RELEASES } from '../api/releases.ts';
 import { DEFAULT_CLUSTER, defaultNode, withExtraArgs } from '../kubeadm/configuration.ts';
-import type { Arg, ClusterConfiguration, Configuration } from '../kubeadm/configuration.ts';
+import type { Arg, ClusterConfiguration, ClusterRelease, Configuration } from '../kubeadm/configuration.ts';
 import { kubeletConfiguration } from '../kubeadm/kubelet.ts';
 import {
   apiserverPod,
@@ -46,8 +46,13 @@ export function clusterConfiguration(topology: Topology): ClusterConfiguration {
   };
 }
 
+export const clusterRelease = (topology: Topology): ClusterRelease => ({
+  release: RELEASES[topology.version],
+  cluster: clusterConfiguration(topology),
+});
+
 export function configurationOf({ name, ip }: Machine, topology: Topology): Configuration {
-  return { cluster: clusterConfiguration(topology), node: defaultNode(name, ip) };
+  return { ...clusterRelease(topology), node: defaultNode(name, ip) };
 }
 
 /** Makes an API server use every member, starting with the one on the named machine. */

@@ -1,4 +1,5 @@
 // The certificates of etcd's members and operators.
+import { IMPLIED_VERSION, RELEASES } from '../api/releases.ts';
 import { ETCD_PKI } from '../cli/terminal/home.ts';
 import { ETCD_CA, ETCD_HEALTHCHECK } from '../kubeadm/certificates.ts';
 import { DEFAULT_CLUSTER, defaultNode } from '../kubeadm/configuration.ts';
@@ -6,9 +7,10 @@ import type { ClientTls, Disk } from '../sim/env.ts';
 import { pairFiles, type ClusterPki, type Files } from './pki.ts';
 import type { Machine } from './topology.ts';
 
-/** Files of a machine with a member. */
+/** Files of a machine with a member, which are the same in every release. */
 export function memberFiles(pki: ClusterPki, { name, ip }: Machine): Files {
-  return pki.files({ cluster: DEFAULT_CLUSTER, node: defaultNode(name, ip) }, ({ file }) => file.startsWith('etcd/'));
+  const config = { release: RELEASES[IMPLIED_VERSION], cluster: DEFAULT_CLUSTER, node: defaultNode(name, ip) };
+  return pki.files(config, ({ file }) => file.startsWith('etcd/'));
 }
 
 /** The files of etcdctl. */

@@ -1,6 +1,6 @@
 // What kubeadm generates a cluster from. Models cmd/kubeadm/app/apis/kubeadm/v1beta4.
 import { ClusterDefaults, Ports } from '../api/ports.ts';
-import { findKubernetesRelease, IMPLIED_VERSION, RELEASES } from '../api/releases.ts';
+import type { KubernetesRelease } from '../api/releases.ts';
 import type { Taint } from '../api/types.gen.ts';
 import { formatIpv4, parseCidr } from '../lib/ipv4.ts';
 import { sortBy } from '../lib/order.ts';
@@ -79,8 +79,13 @@ export interface NodeConfiguration {
   readonly timeouts: Readonly<typeof DEFAULT_TIMEOUTS>;
 }
 
-export interface Configuration {
+export interface ClusterRelease {
+  /** kubeadm's own release, which decides the manifests' form and the versions of etcd and CoreDNS. */
+  readonly release: KubernetesRelease;
   readonly cluster: ClusterConfiguration;
+}
+
+export interface Configuration extends ClusterRelease {
   readonly node: NodeConfiguration;
 }
 
@@ -98,7 +103,7 @@ export const DEFAULT_CLUSTER: ClusterConfiguration = {
   encryptionAlgorithm: 'ECDSA-P256',
   etcd: { local: { dataDir: ETCD_DATA } },
   imageRepository: 'registry.k8s.io',
-  kubernetesVersion: ClusterDefaults.kubernetesVersion,
+  kubernetesVersion: 'stable-1',
   networking: { dnsDomain: ClusterDefaults.dnsDomain, serviceSubnet: ClusterDefaults.serviceCidr },
   proxy: {},
   scheduler: {},
@@ -126,10 +131,11 @@ export const defaultNode = (name: string, advertiseAddress: string): NodeConfigu
 });
 
 /** `host:port` of this machine's API server. */
-export const localEndpoint = ({ node }: Configuration): string => `${node.advertiseAddress}:${node.bindPort}`;
+export const localEndpoint = ({ node }: Pick<Configuration, 'node'>): string =>
+  `${node.advertiseAddress}:${node.bindPort}`;
 
 /** `host:port` at which the rest of the cluster reaches the API. */
-export function controlPlaneEndpoint({ cluster, node }: Configuration): string {
+export function controlPlaneEndpoint({ cluster, node }: Omit<Configuration, 'release'>): string {
   const endpoint = cluster.controlPlaneEndpoint ?? node.advertiseAddress;
   return endpoint.includes(':') ? endpoint : `${endpoint}:${node.bindPort}`;
 }
@@ -147,8 +153,8 @@ export function withExtraArgs(flags: readonly string[], extraArgs: readonly Arg[
 }
 
 /** In the order in which kubeadm pulls them. */
-export function imagesOf({ imageRepository: repository, kubernetesVersion, dns, etcd }: ClusterConfiguration) {
-  const release = findKubernetesRelease(kubernetesVersion) ?? RELEASES[IMPLIED_VERSION];
+export function imagesOf({ release, cluster }: ClusterRelease) {
+  const { imageRepository: repository, kubernetesVersion, dns, etcd } = cluster;
   const dnsRepository = repository === DEFAULT_CLUSTER.imageRepository ? `${repository}/coredns` : repository;
   return {
     apiserver: `${repository}/kube-apiserver:${kubernetesVersion}`,

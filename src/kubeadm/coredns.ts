@@ -8,7 +8,7 @@ import type {
   Service,
   ServiceAccount,
 } from '../api/types.gen.ts';
-import { CONTROL_PLANE_ROLE, imagesOf, serviceIp, type ClusterConfiguration } from './configuration.ts';
+import { CONTROL_PLANE_ROLE, imagesOf, serviceIp, type ClusterRelease } from './configuration.ts';
 
 const NAME = 'coredns';
 const LABELS = { 'k8s-app': 'kube-dns' };
@@ -18,11 +18,11 @@ const metadata = { name: NAME, namespace: 'kube-system' };
 
 /** Resolves the names of Services. Models cmd/kubeadm/app/phases/addons/dns. */
 export function coreDnsObjects(
-  cluster: ClusterConfiguration,
+  { release, cluster }: ClusterRelease,
   replicas = DNS_REPLICAS,
   nodeAffinity?: NodeAffinity,
 ): readonly KubeObject[] {
-  const pods = deployment(imagesOf(cluster).dns, replicas, nodeAffinity);
+  const pods = deployment(imagesOf({ release, cluster }).dns, replicas, nodeAffinity);
   return [
     account,
     role,

@@ -1,7 +1,7 @@
 import { applyMergePatch } from '../api/patch/merge-patch.ts';
 import type { ConfigMap, DaemonSet, KubeObject, ServiceAccount } from '../api/types.gen.ts';
 import { writeBlockYaml } from '../lib/yaml/block.ts';
-import { imagesOf, type ClusterConfiguration } from './configuration.ts';
+import { imagesOf, type ClusterConfiguration, type ClusterRelease } from './configuration.ts';
 
 const NAME = 'kube-proxy';
 const LABELS = { 'k8s-app': NAME };
@@ -10,11 +10,15 @@ const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 /** Writes the rules for Services on every node. Models cmd/kubeadm/app/phases/addons/proxy. */
 export function kubeProxyObjects(
-  cluster: ClusterConfiguration,
+  config: ClusterRelease,
   endpoint: string,
   overrides: object = {},
 ): readonly KubeObject[] {
-  return [account, configMap(kubeProxyConfiguration(cluster, overrides), endpoint), daemonSet(imagesOf(cluster).proxy)];
+  return [
+    account,
+    configMap(kubeProxyConfiguration(config.cluster, overrides), endpoint),
+    daemonSet(imagesOf(config).proxy),
+  ];
 }
 
 export function kubeProxyConfiguration({ networking }: ClusterConfiguration, overrides: object): string {

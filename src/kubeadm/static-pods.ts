@@ -1,4 +1,5 @@
 // The control plane's static Pods. Models cmd/kubeadm/app/phases/{controlplane,etcd}.
+import { hasFeature } from '../api/features.ts';
 import { Ports } from '../api/ports.ts';
 import { sortBy } from '../lib/order.ts';
 import { writeBlockYaml } from '../lib/yaml/block.ts';
@@ -56,7 +57,7 @@ function customized({ extraArgs, extraVolumes = [] }: ComponentOptions, pod: Sta
 
 /** `members`: those of the existing cluster that this one joins, including itself. */
 export function etcdPod(
-  { cluster, node }: Configuration,
+  { release, cluster, node }: Configuration,
   members?: readonly { readonly name: string; readonly peerUrl: string }[],
 ): StaticPod {
   const { dataDir = ETCD_DATA, extraArgs } = cluster.etcd.local ?? {};
@@ -88,7 +89,7 @@ export function etcdPod(
   ];
   return {
     component: 'etcd',
-    image: imagesOf(cluster).etcd,
+    image: imagesOf({ release, cluster }).etcd,
     flags: withExtraArgs(flags, extraArgs),
     cpu: '100m',
     memory: '100Mi',
@@ -106,12 +107,12 @@ export const localEtcdClient = (pki: string) => ({
   keyFile: `${pki}/apiserver-etcd-client.key`,
 });
 
-export function apiserverPod({ cluster, node }: Configuration): StaticPod {
+export function apiserverPod({ release, cluster, node }: Configuration): StaticPod {
   const { certificatesDir: pki, networking } = cluster;
   const etcd = { ...localEtcdClient(pki), ...cluster.etcd.external };
   return customized(cluster.apiServer, {
     component: 'kube-apiserver',
-    image: imagesOf(cluster).apiserver,
+    image: imagesOf({ release, cluster }).apiserver,
     flags: [
       `--advertise-address=${node.advertiseAddress}`,
       '--allow-privileged=true',
@@ -145,17 +146,17 @@ export function apiserverPod({ cluster, node }: Configuration): StaticPod {
     mounts: [...PUBLIC_CAS, mount('k8s-certs', pki)],
     probes: { port: node.bindPort, liveness: '/livez', readiness: '/readyz', host: node.advertiseAddress },
     annotations: {
-      'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': localEndpoint({ cluster, node }),
+      'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': localEndpoint({ node }),
     },
   });
 }
 
-export function controllerManagerPod({ cluster }: Configuration): StaticPod {
+export function controllerManagerPod({ release, cluster }: Configuration): StaticPod {
   const pki = cluster.certificatesDir;
   const { podSubnet, serviceSubnet } = cluster.networking;
   return customized(cluster.controllerManager, {
     component: 'kube-controller-manager',
-    image: imagesOf(cluster).controllerManager,
+    image: imagesOf({ release, cluster }).controllerManager,
     flags: [
       ...(podSubnet === undefined
         ? []
@@ -178,7 +179,9 @@ export function controllerManagerPod({ cluster }: Configuration): StaticPod {
     cpu: '200m',
     mounts: [
       ...PUBLIC_CAS,
-      mount('flexvolume-dir', '/usr/libexec/kubernetes/kubelet-plugins/volume/exec', false),
+      ...(hasFeature(release, 'KubeadmFlexVolumeRemoved')
+        ? []
+        : [mount('flexvolume-dir', '/usr/libexec/kubernetes/kubelet-plugins/volume/exec', false)]),
       mount('k8s-certs', pki),
       mount('kubeconfig', CONTROLLER_MANAGER),
     ],
@@ -186,10 +189,10 @@ export function controllerManagerPod({ cluster }: Configuration): StaticPod {
   });
 }
 
-export function schedulerPod({ cluster }: Configuration): StaticPod {
+export function schedulerPod({ release, cluster }: Configuration): StaticPod {
   return customized(cluster.scheduler, {
     component: 'kube-scheduler',
-    image: imagesOf(cluster).scheduler,
+    image: imagesOf({ release, cluster }).scheduler,
     flags: [
       `--authentication-kubeconfig=${SCHEDULER}`,
       `--authorization-kubeconfig=${SCHEDULER}`,

@@ -1,7 +1,7 @@
 import type { NodeAffinity } from '../../api/types.gen.ts';
 import { CONTROL_PLANE_ROLE } from '../../kubeadm/configuration.ts';
 import { coreDnsObjects, DNS_REPLICAS as REPLICAS } from '../../kubeadm/coredns.ts';
-import { clusterConfiguration } from '../configuration.ts';
+import { clusterRelease } from '../configuration.ts';
 import { controlPlaneMachines, namesOf, workerMachines, type Machine, type Topology } from '../topology.ts';
 import type { Addon } from './addon.ts';
 
@@ -15,7 +15,7 @@ const metadata = { name: NAME, namespace: 'kube-system' };
 export const coreDns: Addon = {
   name: NAME,
   objects(topology) {
-    const cluster = clusterConfiguration(topology);
+    const cluster = clusterRelease(topology);
     // Any node suits the first pod, except a single control plane.
     return prefersControlPlanes(topology) ? coreDnsObjects(cluster, 1, onControlPlanes) : coreDnsObjects(cluster, 0);
   },

@@ -1,5 +1,5 @@
 import { kubeProxyObjects } from '../../kubeadm/kube-proxy.ts';
-import { clusterConfiguration } from '../configuration.ts';
+import { clusterRelease } from '../configuration.ts';
 import { Endpoint, type Topology } from '../topology.ts';
 import type { Addon } from './addon.ts';
 import { coreDns } from './coredns.ts';
@@ -9,7 +9,7 @@ import { storage } from './storage.ts';
 
 const kubeProxy: Addon = {
   name: 'kube-proxy',
-  objects: (topology) => kubeProxyObjects(clusterConfiguration(topology), Endpoint),
+  objects: (topology) => kubeProxyObjects(clusterRelease(topology), Endpoint),
 };
 
 const ADDONS: readonly Addon[] = [coreDns, kindnet, kubeProxy, metricsServer, storage];

@@ -1,3 +1,4 @@
+import type { KubernetesRelease } from '../../api/releases.ts';
 import { ApiError } from '../../client/client.ts';
 import type { RestClient } from '../../client/contract.ts';
 import { clientWithConfig } from '../../client/component-client.ts';
@@ -22,6 +23,8 @@ export const notSimulated = (feature: string): Error => new NotSimulated(feature
 
 export interface Call {
   readonly task: Task;
+  /** The release of the installed kubeadm. */
+  readonly release: KubernetesRelease;
   readonly flags: Flags;
   /** The command's name. */
   readonly command: string;

@@ -1,5 +1,6 @@
 // Builds a configuration from defaults, the file of --config and flags. Models cmd/kubeadm/app/util/config.
 import { applyMergePatch } from '../../api/patch/merge-patch.ts';
+import type { KubernetesRelease } from '../../api/releases.ts';
 import {
   DEFAULT_CLUSTER,
   defaultNode,
@@ -120,16 +121,19 @@ export async function readConfigFile(call: Call, isStrict = false): Promise<Conf
   return file;
 }
 
-export const parseClusterConfiguration = (text: string): ClusterConfiguration =>
-  clusterOf(parseConfigFile(text).file.ClusterConfiguration);
+export const parseClusterConfiguration = (text: string, release: KubernetesRelease): ClusterConfiguration =>
+  clusterOf(release, parseConfigFile(text).file.ClusterConfiguration);
 
-export function clusterOf(document: ConfigFile['ClusterConfiguration'] = {}): ClusterConfiguration {
+export function clusterOf(
+  release: KubernetesRelease,
+  document: ConfigFile['ClusterConfiguration'] = {},
+): ClusterConfiguration {
   const defaults = document.etcd?.external === undefined ? DEFAULT_CLUSTER : { ...DEFAULT_CLUSTER, etcd: {} };
   const certSANs = document.apiServer?.certSANs?.map((name) => name.toLowerCase()) ?? null;
   // v1beta4 has moved this timeout to the InitConfiguration.
   const patches = [document, { apiServer: { certSANs, timeoutForControlPlane: null } }];
   const cluster = patches.reduce<unknown>(applyMergePatch, defaults) as ClusterConfiguration;
-  const kubernetesVersion = normalizedVersion(cluster.kubernetesVersion);
+  const kubernetesVersion = normalizedVersion(cluster.kubernetesVersion, release);
   validateCluster(cluster);
   return { ...cluster, kubernetesVersion };
 }

@@ -1,6 +1,7 @@
 // Models cmd/kubeadm/app/apis/kubeadm/validation.
 import { dns1123Subdomain, wildcardSubdomain } from '../../api/names.ts';
 import { ClusterDefaults } from '../../api/ports.ts';
+import { findKubernetesRelease, type KubernetesRelease } from '../../api/releases.ts';
 import type { Arg, ClusterConfiguration, NodeConfiguration } from '../../kubeadm/configuration.ts';
 import { formatIpv4, parseCidr, parseIpv4 } from '../../lib/ipv4.ts';
 import { aggregate, KubeadmError, notSimulated } from './call.ts';
@@ -33,17 +34,19 @@ function reject(errors: Errors): void {
 }
 
 /** Resolves a release label, and rejects versions that are too old. Models NormalizeKubernetesVersion. */
-export function normalizedVersion(text: string): string {
-  const own = ClusterDefaults.kubernetesVersion;
+export function normalizedVersion(text: string, kubeadm: KubernetesRelease): string {
   const label = /^(?:stable|latest)(?:-1(?:\.(\d+))?)?$/.exec(text);
-  if (label !== null)
-    return label[1] === undefined || Number(label[1]) === minorOf(own) ? own : normalizedVersion(`1.${label[1]}.0`);
+  if (label !== null) {
+    // A label never resolves to a newer minor version than kubeadm's own.
+    const series = `1.${Math.min(Number(label[1] ?? kubeadm.minor), kubeadm.minor)}`;
+    return normalizedVersion(findKubernetesRelease(series)?.gitVersion ?? `${series}.0`, kubeadm);
+  }
   if (!/^v?\d+\.\d+\.\d+(?:[-+][-\w.+]+)?$/.test(text))
     throw new KubeadmError(
       `version ${JSON.stringify(text)} doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
     );
   const version = text.replace(/^v?/, 'v');
-  const oldest = minorOf(own) - 1;
+  const oldest = kubeadm.minor - 1;
   if (minorOf(version) < oldest)
     throw new KubeadmError(
       `this version of kubeadm only supports deploying clusters with the control plane version >= 1.${oldest}.0. Current version: ${version}`,

@@ -21,7 +21,7 @@ export const CONFIG_COMMANDS: readonly KubeadmCommand[] = [
     async run(call) {
       const format = call.flags.get('output') ?? 'text';
       if (format !== 'text') await warnOfMissing(call.task, `the output format ${format}`);
-      await call.task.print(`${Object.values(imagesOf((await load(call)).cluster)).join('\n')}\n`);
+      await call.task.print(`${Object.values(imagesOf(await load(call))).join('\n')}\n`);
     },
   },
   {
@@ -30,7 +30,7 @@ export const CONFIG_COMMANDS: readonly KubeadmCommand[] = [
     flags: `${IMAGE_FLAGS} cri-socket=`,
     async run(call) {
       const run = await load(call);
-      for (const image of Object.values(imagesOf(run.cluster))) {
+      for (const image of Object.values(imagesOf(run))) {
         await wrap(`failed to pull image "${image}"`, () => pullImage(run, image));
         await call.task.print(`[config/images] Pulled ${image}\n`);
       }
@@ -49,7 +49,7 @@ export const CONFIG_COMMANDS: readonly KubeadmCommand[] = [
           `--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration], not ${kind}`,
         );
       });
-      await call.task.print([initDefaults(), ...components].join('---\n'));
+      await call.task.print([initDefaults(call), ...components].join('---\n'));
     },
   },
   {
@@ -87,7 +87,7 @@ timeouts:
   upgradeManifests: 5m0s
 `;
 
-const initDefaults = (): string => `apiVersion: kubeadm.k8s.io/v1beta4
+const initDefaults = ({ release }: Call): string => `apiVersion: kubeadm.k8s.io/v1beta4
 bootstrapTokens:
 - groups:
   - system:bootstrappers:kubeadm:default-node-token
@@ -101,7 +101,7 @@ localAPIEndpoint:
   advertiseAddress: 1.2.3.4
   bindPort: 6443
 ${registration('node')}---
-${clusterConfigurationText({ ...DEFAULT_CLUSTER, kubernetesVersion: DEFAULT_CLUSTER.kubernetesVersion.slice(1) })}`;
+${clusterConfigurationText({ ...DEFAULT_CLUSTER, kubernetesVersion: `${release.version}.0` })}`;
 
 const joinDefaults = (host: string): string => `apiVersion: kubeadm.k8s.io/v1beta4
 caCertPath: /etc/kubernetes/pki/ca.crt

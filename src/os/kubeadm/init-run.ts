@@ -40,7 +40,7 @@ export async function initRunOf(call: Call, file: ConfigFile): Promise<InitRun> 
     ...(timeout !== undefined && { timeouts: { controlPlaneComponentHealthCheck: timeout } }),
     ...init,
   });
-  const cluster = clusterOf(file.ClusterConfiguration ?? clusterFlags(call));
+  const cluster = clusterOf(call.release, file.ClusterConfiguration ?? clusterFlags(call));
   if (cluster.encryptionAlgorithm !== DEFAULT_CLUSTER.encryptionAlgorithm)
     await warnOfMissing(task, `encryptionAlgorithm ${cluster.encryptionAlgorithm}`);
   const certificateKey =

@@ -18,6 +18,7 @@ import {
   controlPlaneProblems,
   etcdProblems,
   forwardingProblems,
+  kubeletSkewProblems,
   nodeProblems,
   pullImages,
   report,
@@ -34,6 +35,7 @@ const preflight: Phase<InitRun> = {
     await checkRoot(run);
     await report(run, [
       ...(await controlPlaneProblems(run)),
+      ...kubeletSkewProblems(run),
       ...(await nodeProblems(run)),
       ...forwardingProblems(run),
       ...(await etcdProblems(run)),

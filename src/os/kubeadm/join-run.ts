@@ -144,7 +144,9 @@ async function fetchCluster(join: Join, usesAdmin: boolean): Promise<JoinRun> {
   return wrap('unable to fetch the kubeadm-config ConfigMap', () =>
     withClient(join, bootstrap, async (client) => {
       const text = await wrap('failed to get config map', () => readConfiguration(join, client, 'preflight'));
-      const cluster = await wrap('failed to decode cluster configuration data', () => parseClusterConfiguration(text));
+      const cluster = await wrap('failed to decode cluster configuration data', () =>
+        parseClusterConfiguration(text, join.release),
+      );
       const { data = {} } = await wrap(
         'failed to get component configs: could not download the kubelet configuration from ConfigMap "kubelet-config"',
         () => client.get(ConfigMaps, 'kubelet-config', 'kube-system'),

@@ -1,3 +1,4 @@
+import { packageRelease } from '../../api/releases.ts';
 import { errorText } from '../../client/request-failure.ts';
 import { parseFlags } from '../../lib/flags.ts';
 import { refuse, warnOfMissing } from '../../unix/commands/refuse.ts';
@@ -15,6 +16,7 @@ export const kubeadm: Command = (task) => {
 
 const execute: Command = async (task) => {
   const argv = task.argv.slice(1).map((word, at) => (at === 0 && word === 'help' ? '--help' : word));
+  const release = packageRelease(task.env.disk, 'kubeadm');
   const loose = commandLine(argv);
   const command = commandOf(loose.words);
   try {
@@ -27,7 +29,9 @@ const execute: Command = async (task) => {
     if (command.flags !== undefined && name !== 'join' && flags.int('v', 0) > 0)
       await warnOfMissing(task, 'the option --v');
     if (!wantsHelp)
-      return (await command.run({ task, flags, command: name, args: words.slice(name.split(' ').length) })) ?? 0;
+      return (
+        (await command.run({ task, release, flags, command: name, args: words.slice(name.split(' ').length) })) ?? 0
+      );
     await task.print(`${about}\n\n${details === undefined ? '' : `${details}\n\n`}Usage:\n  kubeadm ${name} [flags]\n`);
     if (command.flags !== undefined) await task.print(flagsHelp(command.flags));
     return 0;

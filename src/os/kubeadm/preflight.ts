@@ -1,6 +1,7 @@
 // Models cmd/kubeadm/app/preflight. The machines always pass its checks of CPUs, memory, swap and the kernel.
 import { manifestPath } from '../../api/node-paths.ts';
-import { ClusterDefaults, Ports } from '../../api/ports.ts';
+import { Ports } from '../../api/ports.ts';
+import { packageRelease, RELEASES } from '../../api/releases.ts';
 import { imagesOf } from '../../kubeadm/configuration.ts';
 import { findHost } from '../../unix/commands/find-host.ts';
 import { lookUp } from '../../unix/task.ts';
@@ -20,7 +21,6 @@ type Problems = readonly Problem[];
 type NodeRun = Pick<Run, 'task' | 'node'>;
 
 const FORWARDING = '/proc/sys/net/ipv4/ip_forward';
-const OWN_VERSION = ClusterDefaults.kubernetesVersion;
 const dashed = (path: string): string => path.replaceAll('/', '-');
 const errorIf = (fails: boolean, name: string, text: string): Problems => (fails ? [{ name, text }] : []);
 const warningIf = (fails: boolean, name: string, text: string): Problems =>
@@ -88,28 +88,37 @@ export const forwardingProblems = ({ task }: NodeRun): Problems =>
     `${FORWARDING} contents are not set to 1`,
   );
 
+export function unsimulatedVersion({ cluster: { kubernetesVersion } }: Run): Problems {
+  const simulated = Object.values(RELEASES).map(({ gitVersion }) => gitVersion);
+  return warningIf(
+    !simulated.includes(kubernetesVersion),
+    'Kubarium',
+    `Kubarium simulates only ${simulated.join(' and ')}, so its registry has no images of ${kubernetesVersion}`,
+  );
+}
+
 export async function controlPlaneProblems(run: Run): Promise<Problems> {
   const version = run.cluster.kubernetesVersion;
-  const skew = minorOf(version) - minorOf(OWN_VERSION);
   return [
+    ...unsimulatedVersion(run),
     ...warningIf(
-      version !== OWN_VERSION,
-      'Kubarium',
-      `Kubarium simulates only ${OWN_VERSION}, so its registry has no images of ${version}`,
-    ),
-    ...warningIf(
-      skew > 0,
+      minorOf(version) > run.release.minor,
       'KubernetesVersion',
-      `Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. Kubernetes version: ${version.slice(1)}. Kubeadm version: 1.${minorOf(OWN_VERSION)}.x`,
+      `Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. Kubernetes version: ${version.slice(1)}. Kubeadm version: ${run.release.version}.x`,
     ),
     ...(await usedPorts(run, [run.node.bindPort, Ports.scheduler, Ports.controllerManager])),
     ...existingFiles(run, ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map(manifestPath)),
-    ...errorIf(
-      skew < 0,
-      'KubeletVersion',
-      `the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster. Kubelet version: "${OWN_VERSION.slice(1)}" Control plane version: "${version.slice(1)}"`,
-    ),
   ];
+}
+
+/** Only init checks this. `kubeadm join` accepts a kubelet that is newer than the control plane. */
+export function kubeletSkewProblems({ task, cluster: { kubernetesVersion: version } }: Run): Problems {
+  const kubelet = packageRelease(task.env.disk, 'kubelet');
+  return errorIf(
+    kubelet.minor > minorOf(version),
+    'KubeletVersion',
+    `the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster. Kubelet version: "${kubelet.gitVersion.slice(1)}" Control plane version: "${version.slice(1)}"`,
+  );
 }
 
 export async function etcdProblems(run: Run): Promise<Problems> {
@@ -135,7 +144,7 @@ export async function pullImages(run: Run): Promise<void> {
 [preflight] You can also perform this action beforehand using 'kubeadm config images pull'
 `);
   const problems: Problem[] = [];
-  for (const image of node.imagePullPolicy === 'Never' ? [] : Object.values(imagesOf(run.cluster))) {
+  for (const image of node.imagePullPolicy === 'Never' ? [] : Object.values(imagesOf(run))) {
     const error = await failureOf(async () => {
       const isPresent = (await callRuntime(run, 'imageStatus', { image })).image !== undefined;
       if (!isPresent || node.imagePullPolicy === 'Always') await pullImage(run, image);

@@ -77,7 +77,7 @@ async function prepare(call: Call): Promise<Reset> {
     withClient(call, admin, async (client) => {
       const text = await wrap('failed to get config map', () => readConfiguration(call, client, 'reset'));
       await wrap('failed to get node registration: failed to get corresponding node', () => client.get(Nodes, name));
-      reset.cluster = parseClusterConfiguration(text);
+      reset.cluster = parseClusterConfiguration(text, reset.release);
     }),
   );
   if (error !== undefined)

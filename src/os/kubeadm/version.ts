@@ -1,21 +1,22 @@
-import { VERSION } from '../../api/version.ts';
+import type { KubernetesRelease } from '../../api/releases.ts';
+import { versionInfo } from '../../api/version.ts';
 import { KubeadmError, type KubeadmCommand } from './call.ts';
-
-const { major, minor, gitVersion, gitCommit, gitTreeState, buildDate, goVersion, compiler, platform } = VERSION;
-const CLIENT = { buildDate, compiler, gitCommit, gitTreeState, gitVersion, goVersion, major, minor, platform };
 
 export const version: KubeadmCommand = {
   name: 'version',
   about: 'Print the version of kubeadm',
-  async run({ task, flags }) {
+  async run({ task, flags, release }) {
     const output = flags.get('output') ?? '';
-    const text = textOf(output);
+    const text = textOf(release, output);
     if (text === undefined) throw new KubeadmError(`invalid output format: ${output}`);
     await task.print(text);
   },
 };
 
-function textOf(output: string): string | undefined {
+function textOf(release: KubernetesRelease, output: string): string | undefined {
+  const { major, minor, gitVersion, gitCommit, gitTreeState, buildDate, goVersion, compiler, platform } =
+    versionInfo(release);
+  const client = { buildDate, compiler, gitCommit, gitTreeState, gitVersion, goVersion, major, minor, platform };
   const quoted = (value: string): string => JSON.stringify(value);
   switch (output) {
     case '':
@@ -23,9 +24,9 @@ function textOf(output: string): string | undefined {
     case 'short':
       return `${gitVersion}\n`;
     case 'json':
-      return `${JSON.stringify({ clientVersion: CLIENT }, null, 2)}\n`;
+      return `${JSON.stringify({ clientVersion: client }, null, 2)}\n`;
     case 'yaml':
-      return `clientVersion:\n${Object.entries(CLIENT)
+      return `clientVersion:\n${Object.entries(client)
         .map(([name, value]) => `  ${name}: ${/^\d/.test(value) ? quoted(value) : value}\n`)
         .join('')}\n`;
     default:

@@ -34,17 +34,17 @@ function phaseOf(title: string, field: 'dns' | 'proxy', flags: string, objects: 
 
 /** Keeps the replica count and the Corefile of an existing installation. */
 const coreDns: Generator = async (run, client) => {
-  if (client === undefined) return coreDnsObjects(run.cluster);
+  if (client === undefined) return coreDnsObjects(run);
   const deployment = await retried(run, () => unless('NotFound', client.get(Deployments, 'coredns', 'kube-system')));
   const corefile = await retried(run, () => unless('NotFound', client.get(ConfigMaps, 'coredns', 'kube-system')));
-  return coreDnsObjects(run.cluster, deployment?.spec.replicas).filter(
+  return coreDnsObjects(run, deployment?.spec.replicas).filter(
     ({ kind }) => kind !== 'ConfigMap' || corefile === undefined,
   );
 };
 
 const kubeProxy: Generator = async (run) => [
   ...kubeProxyRules(),
-  ...kubeProxyObjects(run.cluster, controlPlaneEndpoint(run), run.kubeProxyOverrides),
+  ...kubeProxyObjects(run, controlPlaneEndpoint(run), run.kubeProxyOverrides),
 ];
 
 export const addon: Phase<InitRun> = {
