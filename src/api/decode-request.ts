@@ -79,7 +79,7 @@ export function decodeValue(
 
 /** Decodes a value by its built-in type, or by the schema of its custom kind. Throws DecodeError. */
 export function decodeAs(kind: Expected, value: Readonly<Record<string, unknown>>, stored?: object): Decoded {
-  return customOf(kind)?.decode(value) ?? decode(kind.type, value, stored);
+  return customOf(kind)?.decode(value) ?? decode(kind.type, value, undefined, stored);
 }
 
 /** A body without a type gets the type of the URL. Another type is an error. */

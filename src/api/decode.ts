@@ -2,6 +2,8 @@
 import { isObject, setOwn } from '../lib/json.ts';
 import { parseTime, formatMicroTime, formatTime } from '../lib/time.ts';
 import { decodeBase64Error } from '../lib/base64.ts';
+import { disabledFields, knowsField } from './availability.ts';
+import { IMPLIED_VERSION, RELEASES, type KubernetesRelease } from './releases.ts';
 import { canonicalQuantity, QuantityError, roundedToMilli } from './quantity.ts';
 import type { Field, Shape } from './schema.ts';
 import { fieldsOf, goName, goTypeName } from './schema.ts';
@@ -23,8 +25,8 @@ export interface Decoded {
 }
 
 /** Decodes a value as the named type. Members that `stored` also has are already decoded. Throws DecodeError. */
-export function decode(type: string, value: unknown, stored?: object): Decoded {
-  const decoder = new Decoder();
+export function decode(type: string, value: unknown, release = RELEASES[IMPLIED_VERSION], stored?: object): Decoded {
+  const decoder = new Decoder(release);
   let result: unknown;
   try {
     result = decoder.struct(type, value, stored as Readonly<Record<string, unknown>> | undefined);
@@ -44,14 +46,6 @@ interface Member {
   readonly field: Field;
 }
 
-/** Fields of features that v1.35 has but does not enable. The server accepts them and does not keep them. */
-const DISABLED: Readonly<Record<string, readonly string[]>> = {
-  LeaseSpec: ['preferredHolder', 'strategy'],
-  Lifecycle: ['stopSignal'],
-  PodSpec: ['workloadRef'],
-  VolumeProjection: ['clusterTrustBundle', 'podCertificate'],
-};
-
 interface Struct {
   readonly members: ReadonlyMap<string, Member>;
   readonly disabled: readonly string[];
@@ -59,15 +53,16 @@ interface Struct {
   readonly always: readonly Field[];
 }
 
-const structs = new Map<string, Struct>();
+const structsByVersion: Record<string, Map<string, Struct>> = {};
 
-function structOf(type: string): Struct {
+function structOf(type: string, release: KubernetesRelease): Struct {
+  const structs = (structsByVersion[release.version] ??= new Map());
   let struct = structs.get(type);
   if (struct === undefined) {
-    const fields = [...fieldsOf(type).values()];
+    const fields = [...fieldsOf(type).values()].filter(({ name }) => knowsField(release, type, name));
     struct = {
       members: new Map(fields.map((field) => [field.name, { type, field }])),
-      disabled: DISABLED[type] ?? [],
+      disabled: disabledFields(type),
       always: fields.filter(({ always, required, shape }) => always || (required && isScalar(shape))),
     };
     structs.set(type, struct);
@@ -84,6 +79,11 @@ class Decoder {
   /** Go reports the first mismatch but continues to decode. An error of a type's own decoder ends decoding at once. */
   firstError: DecodeError | undefined;
   readonly #path: Step[] = [];
+  readonly #release: KubernetesRelease;
+
+  constructor(release: KubernetesRelease) {
+    this.#release = release;
+  }
 
   located(error: DecodeError): DecodeError {
     error.path = this.#path.map((step) => (isMember(step) ? step.field.name : step));
@@ -92,7 +92,7 @@ class Decoder {
 
   struct(type: string, value: unknown, stored?: Readonly<Record<string, unknown>>): unknown {
     if (!isObject(value)) return this.#mismatch(value, goTypeName(type));
-    const { members, disabled, always } = structOf(type);
+    const { members, disabled, always } = structOf(type, this.#release);
     const result: Record<string, unknown> = {};
     for (const name of Object.keys(value)) {
       const member = members.get(name);

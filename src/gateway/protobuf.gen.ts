@@ -2,18 +2,32 @@
 
 /** Message → its fields: number, JSON name (`^` inline; `*` pointer, `?` omitempty), form. */
 export const MESSAGES: Readonly<Record<string, string>> = {
+  'admissionregistration/v1.ApplyConfiguration':
+    '1 expression? string',
   'admissionregistration/v1.AuditAnnotation':
     '1 key string; 2 valueExpression string',
   'admissionregistration/v1.ExpressionWarning':
     '2 fieldRef string; 3 warning string',
+  'admissionregistration/v1.JSONPatch':
+    '1 expression? string',
   'admissionregistration/v1.MatchCondition':
     '1 name string; 2 expression string',
   'admissionregistration/v1.MatchResources':
     '1 namespaceSelector*? meta/v1.LabelSelector; 2 objectSelector*? meta/v1.LabelSelector; 3 resourceRules? [admissionregistration/v1.NamedRuleWithOperations; 4 excludeResourceRules? [admissionregistration/v1.NamedRuleWithOperations; 7 matchPolicy*? string',
+  'admissionregistration/v1.MutatingAdmissionPolicy':
+    '1 metadata? meta/v1.ObjectMeta; 2 spec? admissionregistration/v1.MutatingAdmissionPolicySpec',
+  'admissionregistration/v1.MutatingAdmissionPolicyBinding':
+    '1 metadata? meta/v1.ObjectMeta; 2 spec? admissionregistration/v1.MutatingAdmissionPolicyBindingSpec',
+  'admissionregistration/v1.MutatingAdmissionPolicyBindingSpec':
+    '1 policyName? string; 2 paramRef*? admissionregistration/v1.ParamRef; 3 matchResources*? admissionregistration/v1.MatchResources',
+  'admissionregistration/v1.MutatingAdmissionPolicySpec':
+    '1 paramKind*? admissionregistration/v1.ParamKind; 2 matchConstraints*? admissionregistration/v1.MatchResources; 3 variables? [admissionregistration/v1.Variable; 4 mutations? [admissionregistration/v1.Mutation; 5 failurePolicy*? string; 6 matchConditions? [admissionregistration/v1.MatchCondition; 7 reinvocationPolicy? string',
   'admissionregistration/v1.MutatingWebhook':
     '1 name string; 2 clientConfig admissionregistration/v1.WebhookClientConfig; 3 rules? [admissionregistration/v1.RuleWithOperations; 4 failurePolicy*? string; 9 matchPolicy*? string; 5 namespaceSelector*? meta/v1.LabelSelector; 11 objectSelector*? meta/v1.LabelSelector; 6 sideEffects* string; 7 timeoutSeconds*? int; 8 admissionReviewVersions [string; 10 reinvocationPolicy*? string; 12 matchConditions? [admissionregistration/v1.MatchCondition',
   'admissionregistration/v1.MutatingWebhookConfiguration':
     '1 metadata? meta/v1.ObjectMeta; 2 webhooks? [admissionregistration/v1.MutatingWebhook',
+  'admissionregistration/v1.Mutation':
+    '2 patchType string; 3 applyConfiguration*? admissionregistration/v1.ApplyConfiguration; 4 jsonPatch*? admissionregistration/v1.JSONPatch',
   'admissionregistration/v1.NamedRuleWithOperations':
     '1 resourceNames? [string; 2 ^ admissionregistration/v1.RuleWithOperations',
   'admissionregistration/v1.ParamKind':
@@ -450,6 +464,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '1 targetPortal string; 2 iqn string; 3 lun int; 4 iscsiInterface? string; 5 fsType? string; 6 readOnly? bool; 7 portals? [string; 8 chapAuthDiscovery? bool; 11 chapAuthSession? bool; 10 secretRef*? core/v1.LocalObjectReference; 12 initiatorName*? string',
   'core/v1.ImageVolumeSource':
     '1 reference? string; 2 pullPolicy? string',
+  'core/v1.ImageVolumeStatus':
+    '1 imageRef? string',
   'core/v1.KeyToPath':
     '1 key string; 2 path string; 3 mode*? int',
   'core/v1.Lifecycle':
@@ -490,6 +506,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '1 type string; 2 address string',
   'core/v1.NodeAffinity':
     '1 requiredDuringSchedulingIgnoredDuringExecution*? core/v1.NodeSelector; 2 preferredDuringSchedulingIgnoredDuringExecution? [core/v1.PreferredSchedulingTerm',
+  'core/v1.NodeAllocatableResourceClaimStatus':
+    '1 resourceClaimName string; 2 containers? [string; 3 resources {quantity',
   'core/v1.NodeCondition':
     '1 type string; 2 status string; 3 lastHeartbeatTime? time; 4 lastTransitionTime? time; 5 reason? string; 6 message? string',
   'core/v1.NodeConfigSource':
@@ -586,12 +604,14 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '1 name string; 2 resourceClaimName*? string',
   'core/v1.PodSchedulingGate':
     '1 name string',
+  'core/v1.PodSchedulingGroup':
+    '1 podGroupName*? string',
   'core/v1.PodSecurityContext':
     '1 seLinuxOptions*? core/v1.SELinuxOptions; 8 windowsOptions*? core/v1.WindowsSecurityContextOptions; 2 runAsUser*? int; 6 runAsGroup*? int; 3 runAsNonRoot*? bool; 4 supplementalGroups? [int; 12 supplementalGroupsPolicy*? string; 5 fsGroup*? int; 7 sysctls? [core/v1.Sysctl; 9 fsGroupChangePolicy*? string; 10 seccompProfile*? core/v1.SeccompProfile; 11 appArmorProfile*? core/v1.AppArmorProfile; 13 seLinuxChangePolicy*? string',
   'core/v1.PodSpec':
-    '1 volumes? [core/v1.Volume; 20 initContainers? [core/v1.Container; 2 containers [core/v1.Container; 34 ephemeralContainers? [core/v1.EphemeralContainer; 3 restartPolicy? string; 4 terminationGracePeriodSeconds*? int; 5 activeDeadlineSeconds*? int; 6 dnsPolicy? string; 7 nodeSelector? {string; 8 serviceAccountName? string; 9 serviceAccount? string; 21 automountServiceAccountToken*? bool; 10 nodeName? string; 11 hostNetwork? bool; 12 hostPID? bool; 13 hostIPC? bool; 27 shareProcessNamespace*? bool; 14 securityContext*? core/v1.PodSecurityContext; 15 imagePullSecrets? [core/v1.LocalObjectReference; 16 hostname? string; 17 subdomain? string; 18 affinity*? core/v1.Affinity; 19 schedulerName? string; 22 tolerations? [core/v1.Toleration; 23 hostAliases? [core/v1.HostAlias; 24 priorityClassName? string; 25 priority*? int; 26 dnsConfig*? core/v1.PodDNSConfig; 28 readinessGates? [core/v1.PodReadinessGate; 29 runtimeClassName*? string; 30 enableServiceLinks*? bool; 31 preemptionPolicy*? string; 32 overhead? {quantity; 33 topologySpreadConstraints? [core/v1.TopologySpreadConstraint; 35 setHostnameAsFQDN*? bool; 36 os*? core/v1.PodOS; 37 hostUsers*? bool; 38 schedulingGates? [core/v1.PodSchedulingGate; 39 resourceClaims? [core/v1.PodResourceClaim; 40 resources*? core/v1.ResourceRequirements; 41 hostnameOverride*? string; 42 workloadRef*? core/v1.WorkloadReference',
+    '1 volumes? [core/v1.Volume; 20 initContainers? [core/v1.Container; 2 containers [core/v1.Container; 34 ephemeralContainers? [core/v1.EphemeralContainer; 3 restartPolicy? string; 4 terminationGracePeriodSeconds*? int; 5 activeDeadlineSeconds*? int; 6 dnsPolicy? string; 7 nodeSelector? {string; 8 serviceAccountName? string; 9 serviceAccount? string; 21 automountServiceAccountToken*? bool; 10 nodeName? string; 11 hostNetwork? bool; 12 hostPID? bool; 13 hostIPC? bool; 27 shareProcessNamespace*? bool; 14 securityContext*? core/v1.PodSecurityContext; 15 imagePullSecrets? [core/v1.LocalObjectReference; 16 hostname? string; 17 subdomain? string; 18 affinity*? core/v1.Affinity; 19 schedulerName? string; 22 tolerations? [core/v1.Toleration; 23 hostAliases? [core/v1.HostAlias; 24 priorityClassName? string; 25 priority*? int; 26 dnsConfig*? core/v1.PodDNSConfig; 28 readinessGates? [core/v1.PodReadinessGate; 29 runtimeClassName*? string; 30 enableServiceLinks*? bool; 31 preemptionPolicy*? string; 32 overhead? {quantity; 33 topologySpreadConstraints? [core/v1.TopologySpreadConstraint; 35 setHostnameAsFQDN*? bool; 36 os*? core/v1.PodOS; 37 hostUsers*? bool; 38 schedulingGates? [core/v1.PodSchedulingGate; 39 resourceClaims? [core/v1.PodResourceClaim; 40 resources*? core/v1.ResourceRequirements; 41 hostnameOverride*? string; 43 schedulingGroup*? core/v1.PodSchedulingGroup',
   'core/v1.PodStatus':
-    '17 observedGeneration? int; 1 phase? string; 2 conditions? [core/v1.PodCondition; 3 message? string; 4 reason? string; 11 nominatedNodeName? string; 5 hostIP? string; 16 hostIPs? [core/v1.HostIP; 6 podIP? string; 12 podIPs? [core/v1.PodIP; 7 startTime*? time; 10 initContainerStatuses? [core/v1.ContainerStatus; 8 containerStatuses? [core/v1.ContainerStatus; 9 qosClass? string; 13 ephemeralContainerStatuses? [core/v1.ContainerStatus; 14 resize? string; 15 resourceClaimStatuses? [core/v1.PodResourceClaimStatus; 18 extendedResourceClaimStatus*? core/v1.PodExtendedResourceClaimStatus; 19 allocatedResources? {quantity; 20 resources*? core/v1.ResourceRequirements',
+    '17 observedGeneration? int; 1 phase? string; 2 conditions? [core/v1.PodCondition; 3 message? string; 4 reason? string; 11 nominatedNodeName? string; 5 hostIP? string; 16 hostIPs? [core/v1.HostIP; 6 podIP? string; 12 podIPs? [core/v1.PodIP; 7 startTime*? time; 10 initContainerStatuses? [core/v1.ContainerStatus; 8 containerStatuses? [core/v1.ContainerStatus; 9 qosClass? string; 13 ephemeralContainerStatuses? [core/v1.ContainerStatus; 14 resize? string; 15 resourceClaimStatuses? [core/v1.PodResourceClaimStatus; 18 extendedResourceClaimStatus*? core/v1.PodExtendedResourceClaimStatus; 19 allocatedResources? {quantity; 20 resources*? core/v1.ResourceRequirements; 21 nodeAllocatableResourceClaimStatuses? [core/v1.NodeAllocatableResourceClaimStatus',
   'core/v1.PodStatusResult':
     '1 metadata? meta/v1.ObjectMeta; 2 status? core/v1.PodStatus',
   'core/v1.PodTemplate':
@@ -631,7 +651,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'core/v1.ResourceFieldSelector':
     '1 containerName? string; 2 resource string; 3 divisor? quantity',
   'core/v1.ResourceHealth':
-    '1 resourceID string; 2 health? string',
+    '1 resourceID string; 2 health? string; 6 message*? string',
   'core/v1.ResourceQuota':
     '1 metadata? meta/v1.ObjectMeta; 2 spec? core/v1.ResourceQuotaSpec; 3 status? core/v1.ResourceQuotaStatus',
   'core/v1.ResourceQuotaSpec':
@@ -717,7 +737,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'core/v1.VolumeMount':
     '1 name string; 2 readOnly? bool; 7 recursiveReadOnly*? string; 3 mountPath string; 4 subPath? string; 5 mountPropagation*? string; 6 subPathExpr? string',
   'core/v1.VolumeMountStatus':
-    '1 name string; 2 mountPath string; 3 readOnly? bool; 4 recursiveReadOnly*? string',
+    '1 name string; 2 mountPath string; 3 readOnly? bool; 4 recursiveReadOnly*? string; 5 volumeStatus*? core/v1.VolumeStatus',
   'core/v1.VolumeNodeAffinity':
     '1 required*? core/v1.NodeSelector',
   'core/v1.VolumeProjection':
@@ -726,14 +746,14 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '1 limits? {quantity; 2 requests? {quantity',
   'core/v1.VolumeSource':
     '1 hostPath*? core/v1.HostPathVolumeSource; 2 emptyDir*? core/v1.EmptyDirVolumeSource; 3 gcePersistentDisk*? core/v1.GCEPersistentDiskVolumeSource; 4 awsElasticBlockStore*? core/v1.AWSElasticBlockStoreVolumeSource; 5 gitRepo*? core/v1.GitRepoVolumeSource; 6 secret*? core/v1.SecretVolumeSource; 7 nfs*? core/v1.NFSVolumeSource; 8 iscsi*? core/v1.ISCSIVolumeSource; 9 glusterfs*? core/v1.GlusterfsVolumeSource; 10 persistentVolumeClaim*? core/v1.PersistentVolumeClaimVolumeSource; 11 rbd*? core/v1.RBDVolumeSource; 12 flexVolume*? core/v1.FlexVolumeSource; 13 cinder*? core/v1.CinderVolumeSource; 14 cephfs*? core/v1.CephFSVolumeSource; 15 flocker*? core/v1.FlockerVolumeSource; 16 downwardAPI*? core/v1.DownwardAPIVolumeSource; 17 fc*? core/v1.FCVolumeSource; 18 azureFile*? core/v1.AzureFileVolumeSource; 19 configMap*? core/v1.ConfigMapVolumeSource; 20 vsphereVolume*? core/v1.VsphereVirtualDiskVolumeSource; 21 quobyte*? core/v1.QuobyteVolumeSource; 22 azureDisk*? core/v1.AzureDiskVolumeSource; 23 photonPersistentDisk*? core/v1.PhotonPersistentDiskVolumeSource; 26 projected*? core/v1.ProjectedVolumeSource; 24 portworxVolume*? core/v1.PortworxVolumeSource; 25 scaleIO*? core/v1.ScaleIOVolumeSource; 27 storageos*? core/v1.StorageOSVolumeSource; 28 csi*? core/v1.CSIVolumeSource; 29 ephemeral*? core/v1.EphemeralVolumeSource; 30 image*? core/v1.ImageVolumeSource',
+  'core/v1.VolumeStatus':
+    '1 image*? core/v1.ImageVolumeStatus',
   'core/v1.VsphereVirtualDiskVolumeSource':
     '1 volumePath string; 2 fsType? string; 3 storagePolicyName? string; 4 storagePolicyID? string',
   'core/v1.WeightedPodAffinityTerm':
     '1 weight int; 2 podAffinityTerm core/v1.PodAffinityTerm',
   'core/v1.WindowsSecurityContextOptions':
     '1 gmsaCredentialSpecName*? string; 2 gmsaCredentialSpec*? string; 3 runAsUserName*? string; 4 hostProcess*? bool',
-  'core/v1.WorkloadReference':
-    '1 name string; 2 podGroup string; 3 podGroupReplicaKey? string',
   'discovery/v1.Endpoint':
     '1 addresses [string; 2 conditions? discovery/v1.EndpointConditions; 3 hostname*? string; 4 targetRef*? core/v1.ObjectReference; 5 deprecatedTopology? {string; 6 nodeName*? string; 7 zone*? string; 8 hints*? discovery/v1.EndpointHints',
   'discovery/v1.EndpointConditions':
@@ -805,7 +825,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'meta/v1.LabelSelectorRequirement':
     '1 key string; 2 operator string; 3 values? [string',
   'meta/v1.ListMeta':
-    '1 selfLink? string; 2 resourceVersion? string; 3 continue? string; 4 remainingItemCount*? int',
+    '1 selfLink? string; 2 resourceVersion? string; 3 continue? string; 4 remainingItemCount*? int; 5 shardInfo*? meta/v1.ShardInfo',
   'meta/v1.ManagedFieldsEntry':
     '1 manager? string; 2 operation? string; 3 apiVersion? string; 4 time*? time; 6 fieldsType? string; 7 fieldsV1*? raw; 8 subresource? string',
   'meta/v1.ObjectMeta':
@@ -814,6 +834,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '5 apiVersion string; 1 kind string; 3 name string; 4 uid string; 6 controller*? bool; 7 blockOwnerDeletion*? bool',
   'meta/v1.Preconditions':
     '1 uid*? string; 2 resourceVersion*? string',
+  'meta/v1.ShardInfo':
+    '1 selector string',
   'meta/v1.Status':
     '1 metadata? meta/v1.ListMeta; 2 status? string; 3 message? string; 4 reason? string; 5 details*? meta/v1.StatusDetails; 6 code? int',
   'meta/v1.StatusCause':
@@ -927,13 +949,13 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'resource/v1.CounterSet':
     '1 name string; 2 counters? {resource/v1.Counter',
   'resource/v1.Device':
-    '1 name string; 2 attributes? {resource/v1.DeviceAttribute; 3 capacity? {resource/v1.DeviceCapacity; 4 consumesCounters? [resource/v1.DeviceCounterConsumption; 5 nodeName*? string; 6 nodeSelector*? core/v1.NodeSelector; 7 allNodes*? bool; 8 taints? [resource/v1.DeviceTaint; 9 bindsToNode*? bool; 10 bindingConditions? [string; 11 bindingFailureConditions? [string; 12 allowMultipleAllocations*? bool',
+    '1 name string; 2 attributes? {resource/v1.DeviceAttribute; 3 capacity? {resource/v1.DeviceCapacity; 4 consumesCounters? [resource/v1.DeviceCounterConsumption; 5 nodeName*? string; 6 nodeSelector*? core/v1.NodeSelector; 7 allNodes*? bool; 8 taints? [resource/v1.DeviceTaint; 9 bindsToNode*? bool; 10 bindingConditions? [string; 11 bindingFailureConditions? [string; 12 allowMultipleAllocations*? bool; 13 nodeAllocatableResourceMappings? {resource/v1.NodeAllocatableResourceMapping',
   'resource/v1.DeviceAllocationConfiguration':
     '1 source string; 2 requests? [string; 3 ^ resource/v1.DeviceConfiguration',
   'resource/v1.DeviceAllocationResult':
     '1 results? [resource/v1.DeviceRequestAllocationResult; 2 config? [resource/v1.DeviceAllocationConfiguration',
   'resource/v1.DeviceAttribute':
-    '2 int*? int; 3 bool*? bool; 4 string*? string; 5 version*? string',
+    '2 int*? int; 3 bool*? bool; 4 string*? string; 5 version*? string; 6 ints? [int; 7 bools? [bool; 8 strings? [string; 9 versions? [string',
   'resource/v1.DeviceCapacity':
     '1 value quantity; 2 requestPolicy*? resource/v1.CapacityRequestPolicy',
   'resource/v1.DeviceClaim':
@@ -968,6 +990,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '1 deviceClassName string; 2 selectors? [resource/v1.DeviceSelector; 3 allocationMode? string; 4 count? int; 5 adminAccess*? bool; 6 tolerations? [resource/v1.DeviceToleration; 7 capacity*? resource/v1.CapacityRequirements',
   'resource/v1.NetworkDeviceData':
     '1 interfaceName? string; 2 ips? [string; 3 hardwareAddress? string',
+  'resource/v1.NodeAllocatableResourceMapping':
+    '1 capacityKey*? string; 2 allocationMultiplier*? quantity',
   'resource/v1.OpaqueDeviceConfiguration':
     '1 driver string; 2 parameters raw',
   'resource/v1.ResourceClaim':
@@ -993,7 +1017,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'storage/v1.CSIDriver':
     '1 metadata? meta/v1.ObjectMeta; 2 spec storage/v1.CSIDriverSpec',
   'storage/v1.CSIDriverSpec':
-    '1 attachRequired*? bool; 2 podInfoOnMount*? bool; 3 volumeLifecycleModes? [string; 4 storageCapacity*? bool; 5 fsGroupPolicy*? string; 6 tokenRequests? [storage/v1.TokenRequest; 7 requiresRepublish*? bool; 8 seLinuxMount*? bool; 9 nodeAllocatableUpdatePeriodSeconds*? int; 10 serviceAccountTokenInSecrets*? bool',
+    '1 attachRequired*? bool; 2 podInfoOnMount*? bool; 3 volumeLifecycleModes? [string; 4 storageCapacity*? bool; 5 fsGroupPolicy*? string; 6 tokenRequests? [storage/v1.TokenRequest; 7 requiresRepublish*? bool; 8 seLinuxMount*? bool; 9 nodeAllocatableUpdatePeriodSeconds*? int; 10 serviceAccountTokenInSecrets*? bool; 11 preventPodSchedulingIfMissing*? bool',
   'storage/v1.CSINode':
     '1 metadata? meta/v1.ObjectMeta; 2 spec storage/v1.CSINodeSpec',
   'storage/v1.CSINodeDriver':

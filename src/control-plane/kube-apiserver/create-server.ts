@@ -5,7 +5,9 @@ import type { CreateHttpClient } from '../../sim/net/http.ts';
 import type { Options } from './options.ts';
 import type { ServedResource, Server } from './server.ts';
 import type { EtcdApi } from './storage/etcd-client.ts';
-import { KINDS, SERVICE_CIDR } from '../../api/kinds/index.ts';
+import { kindsIn } from '../../api/availability.ts';
+import { imageRelease } from '../../api/releases.ts';
+import { SERVICE_CIDR } from '../../api/kinds/index.ts';
 import { selectableFieldOf } from '../../api/scheme.ts';
 import { definitionOf, isDefined } from '../../api/strategy/index.ts';
 import { must } from '../../lib/assert.ts';
@@ -42,6 +44,7 @@ export function createServer(
   audit?: AuditLog,
   admission = ADMISSION_PLUGINS,
 ): Server {
+  const release = imageRelease(env);
   const hub = new WatchHub(env, etcd);
   const store = new Store(etcd);
   const caches = new Map<string, WatchCache>();
@@ -60,12 +63,13 @@ export function createServer(
     }
     return cache;
   };
-  const registry = new Registry(KINDS.map((kind) => served(kind, cacheOf(kind))));
+  const registry = new Registry(kindsIn(release).map((kind) => served(kind, cacheOf(kind))));
   const rbac = new Rbac(cacheOf);
   const flowControl = new FlowControl(cacheOf);
   const deadlines = new Deadlines(env);
   return {
     env,
+    release,
     options,
     etcd,
     store,

@@ -1,4 +1,5 @@
 import { servedBy, type ServedKinds } from '../../api/golden-kinds.testing.ts';
+import type { MinorVersion } from '../../api/releases.ts';
 import { testAuthority } from '../../lib/x509/authority.testing.ts';
 import { deriveKey, keyText } from '../../lib/x509/key.ts';
 import type { CreateHttpClient, Exchange, HttpStream } from '../../sim/net/http.ts';
@@ -75,6 +76,7 @@ export interface Harness {
 
 export async function createHarness(
   over: {
+    version?: MinorVersion;
     clock?: FakeClock;
     etcd?: FakeEtcd;
     controllers?: boolean;
@@ -92,7 +94,7 @@ export async function createHarness(
     throw new Error('no kubelets here');
   };
   const server = createServer(
-    clock.env,
+    Object.create(clock.env, { args: { value: { ...clock.env.args, version: over.version } } }) as FakeClock['env'],
     etcd,
     options,
     over.createHttpClient ?? noKubelets,

@@ -1,5 +1,5 @@
 import { READY_MADE_MARK } from '../../api/node-paths.ts';
-import { ClusterDefaults } from '../../api/ports.ts';
+import { imageRelease } from '../../api/releases.ts';
 import { checked } from '../../client/command-line/checked.ts';
 import { reportIgnored } from '../../client/command-line/settings.ts';
 import { logError, logText } from '../../client/klog.ts';
@@ -29,7 +29,7 @@ const ANONYMOUS_RESET =
 export const kubeApiserver = checked(SETTINGS, (env) => {
   const options = parseOptions(env);
   if (options.anonymous === 'reset') logText(env, 'W', 'authentication.go:841', ANONYMOUS_RESET);
-  logText(env, 'I', 'server.go:150', `Version: ${ClusterDefaults.kubernetesVersion}`);
+  logText(env, 'I', 'server.go:150', `Version: ${imageRelease(env).gitVersion}`);
   const { admissionConfigFile, audit, enabledPlugins, disabledPlugins, encryptionConfigFile } = options;
   const isAudited = audit.policyFile !== '' || audit.path !== '';
   const hasUsualPlugins = enabledPlugins.join() === 'NodeRestriction' && disabledPlugins.length === 0;

@@ -1,6 +1,7 @@
 // The shared state of the server, and the contracts of the parts that it holds and that receive it.
 import type { APIResource, KubeObject } from '../../api/types.gen.ts';
 import type { Kind } from '../../api/kind.ts';
+import type { KubernetesRelease } from '../../api/releases.ts';
 import type { Int64 } from '../../lib/json-int64.ts';
 import type { Env } from '../../sim/env.ts';
 import type { CreateHttpClient, Exchange, HttpClient } from '../../sim/net/http.ts';
@@ -52,6 +53,7 @@ export interface Converter {
 /** Shared state of all handlers. etcd holds everything, so a restart loses nothing. */
 export interface Server {
   readonly env: Env;
+  readonly release: KubernetesRelease;
   readonly options: Options;
   readonly etcd: EtcdApi;
   readonly store: Store;
