@@ -439,6 +439,8 @@ export type TraceNote =
   | { readonly type: 'election.skipped' }
   /** The `host:port` of a component's API servers, or of an API server's etcd members. */
   | { readonly type: 'servers'; readonly addresses: readonly string[] }
+  /** A component has started in this version: `v1.36.3`, or `3.6.8` for etcd. */
+  | { readonly type: 'version'; readonly program: string; readonly version: string }
   | { readonly type: 'balancer.backend'; readonly backend: string; readonly healthy: boolean }
   /** A load balancer of the cloud has checked a machine. */
   | { readonly type: 'cloud.backend'; readonly balancer: string; readonly backend: string; readonly healthy: boolean };
@@ -467,6 +469,9 @@ export type KubeadmWaitTarget =
   | 'cluster-info'
   | 'token-signature'
   | 'tls-bootstrap'
+  /** A static Pod is being replaced, and `address` names its component. */
+  | 'upgrade'
+  | 'rollback'
   | 'etcd';
 
 /** kubeadm is waiting silently. A wait ends with success, its timeout or an interrupt. */

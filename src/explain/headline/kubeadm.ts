@@ -18,6 +18,8 @@ const WAITS: Readonly<Record<KubeadmWaitTarget, readonly [what: string, needs: r
   'cluster-info': ['the cluster-info ConfigMap', API],
   'token-signature': ['the cluster to recognize its token', CONTROLLERS],
   'tls-bootstrap': ["the kubelet's client certificate", CONTROLLERS],
+  upgrade: ['an upgraded static Pod', []],
+  rollback: ['a restored static Pod', []],
   etcd: ['the etcd cluster', ['etcd']],
 };
 

@@ -57,6 +57,7 @@ const NOTES: { readonly [type in TraceNote['type']]?: true } = {
   'kubeadm.wait': true,
   'election.skipped': true,
   servers: true,
+  version: true,
   'api.encrypted': true,
   'helm.operation': true,
   belief: true,
@@ -164,7 +165,22 @@ function processAfter(before: ProcessState | undefined, event: Of<'process'>): P
   const kept = before?.skipsElection && before.state !== 'exited' && { skipsElection: before.skipsElection };
   const startedAt = event.state === 'started' ? event.at : before?.startedAt;
   const servers = before?.servers && { servers: before.servers };
-  return { ...kept, ...servers, id, host, program, pid, ip, ownWorker, state, startedAt, since: event.at, ...parent };
+  const version = event.state !== 'started' && before?.version !== undefined && { version: before.version };
+  return {
+    ...kept,
+    ...servers,
+    ...version,
+    id,
+    host,
+    program,
+    pid,
+    ip,
+    ownWorker,
+    state,
+    startedAt,
+    since: event.at,
+    ...parent,
+  };
 }
 
 function foldNote(world: World, at: number, source: string, note: TraceNote): Slice | undefined {
@@ -173,12 +189,11 @@ function foldNote(world: World, at: number, source: string, note: TraceNote): Sl
     case 'etcd.restored':
       return foldObjects(world, at, hostOf(source), note);
     case 'election.skipped':
-    case 'servers': {
-      const process = world.processes.get(source);
-      const setting = note.type === 'servers' ? { servers: note.addresses } : { skipsElection: true as const };
-      if (process) putProcess(world, { ...process, ...setting });
-      return 'machines';
-    }
+      return updateProcess(world, source, { skipsElection: true });
+    case 'servers':
+      return updateProcess(world, source, { servers: note.addresses });
+    case 'version':
+      return updateProcess(world, source, { version: note.version });
     case 'etcd.start':
       foldRaft(world.members, at, hostOf(source), note);
       if (note.founded) foldObjects(world, at, hostOf(source), note);
@@ -231,6 +246,12 @@ function foldNote(world: World, at: number, source: string, note: TraceNote): Sl
     default:
       return foldRaft(world.members, at, hostOf(source), note) ? 'raft' : undefined;
   }
+}
+
+function updateProcess(world: World, id: string, reported: Partial<ProcessState>): Slice {
+  const process = world.processes.get(id);
+  if (process) putProcess(world, { ...process, ...reported });
+  return 'machines';
 }
 
 function forgetEntries(world: World): void {

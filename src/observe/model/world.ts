@@ -129,6 +129,8 @@ export interface ProcessState {
   readonly ip: string;
   readonly parent?: ProcessId;
   readonly ownWorker: boolean;
+  /** Only components report one. */
+  readonly version?: string;
   readonly skipsElection?: true;
   /** The addresses of its API servers or, for an API server, its etcd members. */
   readonly servers?: readonly string[];

@@ -24,6 +24,7 @@ import { rolloutDone } from './rollout-done.ts';
 import { rolloutStuck } from './rollout-stuck.ts';
 import { settingIgnored } from './setting-ignored.ts';
 import { staleBelief } from './stale-belief.ts';
+import { versionChanged } from './version-changed.ts';
 import { visitsFail } from './visits-fail.ts';
 import { visitsServed } from './visits-served.ts';
 import { visitsSlow } from './visits-slow.ts';
@@ -55,6 +56,7 @@ export const NOTICE_RULES: readonly NoticeRule[] = [
   rolloutStuck,
   settingIgnored,
   staleBelief,
+  versionChanged,
   visitsFail,
   visitsServed,
   visitsSlow,

@@ -1,4 +1,5 @@
 import { useState, type ReactNode } from 'react';
+import { LATEST_VERSION, MINOR_VERSIONS } from '../../api/releases.ts';
 import { limits, parseTopology } from '../../cluster/topology.ts';
 import { optionsOf } from '../session/options.ts';
 import { usePage, useRun, useRunState } from '../session/use-run.ts';
@@ -15,6 +16,8 @@ export function ResetDialog(): ReactNode {
   const machines = useRunState((state) => state.machines);
   const count = (role: string): number => machines.filter((machine) => machine.role === role).length;
   const before = parseTopology(options.topology);
+  // Opening an old recording isn't a choice of its version.
+  const [version, setVersion] = useState<string>(options.recording ? LATEST_VERSION : before.version);
   const [etcd, setEtcd] = useState<string>(before.etcd);
   const [seed, setSeed] = useState(String(options.seed));
   const [controlPlanes, setControlPlanes] = useState(String(before.controlPlanes));
@@ -28,6 +31,7 @@ export function ResetDialog(): ReactNode {
       const next = optionsOf(
         Number(seed),
         {
+          version,
           controlPlanes: Number(controlPlanes),
           workers: Number(workers),
           zones: Number(zones),
@@ -40,7 +44,7 @@ export function ResetDialog(): ReactNode {
       history.replaceState(
         null,
         '',
-        `#${new URLSearchParams({ seed, controlPlanes, workers, zones, cloud: String(cloud), ...apart, ...(bare && { bare: 'true' }) }).toString()}`,
+        `#${new URLSearchParams({ seed, version, controlPlanes, workers, zones, cloud: String(cloud), ...apart, ...(bare && { bare: 'true' }) }).toString()}`,
       );
       closeDialog(run);
       void page.open(next);
@@ -57,6 +61,16 @@ export function ResetDialog(): ReactNode {
         }}
       >
         <p>This replaces the current cluster. If you worked on it, you'll find it under “Saved runs”.</p>
+        <label title="To practise an upgrade, start with an older version.">
+          Kubernetes version
+          <select value={version} onChange={(event) => setVersion(event.target.value)}>
+            {MINOR_VERSIONS.toReversed().map((minor) => (
+              <option key={minor} value={minor}>
+                {minor}
+              </option>
+            ))}
+          </select>
+        </label>
         <label>
           Control-plane machines
           <select value={controlPlanes} onChange={(event) => setControlPlanes(event.target.value)}>

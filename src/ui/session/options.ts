@@ -1,4 +1,5 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { IMPLIED_VERSION, LATEST_VERSION } from '../../api/releases.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { JsonObject } from '../../sim/env.ts';
 import type { Recording } from '../../sim/session.ts';
@@ -8,7 +9,13 @@ import { usesWorkers } from './threads.ts';
 
 /** The options of a new run. `gateway`: the page's server can connect real clients. */
 export function optionsOf(seed: number, topology: JsonObject, gateway: boolean): OpenOptions {
-  const parsed = parseTopology({ cloud: true, door: gateway, ...topology, secret: gateway ? newSecret() : '' });
+  const parsed = parseTopology({
+    version: LATEST_VERSION,
+    cloud: true,
+    door: gateway,
+    ...topology,
+    secret: gateway ? newSecret() : '',
+  });
   return {
     seed,
     topology: { ...parsed },
@@ -18,8 +25,8 @@ export function optionsOf(seed: number, topology: JsonObject, gateway: boolean):
 }
 
 export function optionsOfRecording(recording: Recording, gateway: boolean): OpenOptions {
-  // Older recordings have no cloud.
-  const topology = { cloud: false, ...recording.topology };
+  // Older recordings have no cloud, and name no version.
+  const topology = { version: IMPLIED_VERSION, cloud: false, ...recording.topology };
   const failedAt = recording.view?.['failedAt'];
   return {
     ...optionsOf(recording.seed, topology, gateway),

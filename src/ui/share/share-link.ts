@@ -2,12 +2,14 @@ import type { PlacementName } from '../../sim/session.ts';
 import type { OpenOptions } from '../session/hub.ts';
 import { optionsOf } from '../session/options.ts';
 
-/** `#seed=7&workers=5&zones=3&cloud=false&etcd=external&placement=pool` starts a run. */
+/** `#seed=7&version=1.35&workers=5&zones=3&cloud=false&etcd=external&placement=pool` starts a run. */
 export function optionsFromUrl(hash: string, gateway: boolean): OpenOptions {
   const words = new URLSearchParams(hash.replace(/^#/, ''));
   const topology: Record<string, number | string | boolean> = {};
-  const etcd = words.get('etcd');
-  if (etcd !== null) topology['etcd'] = etcd;
+  for (const name of ['version', 'etcd']) {
+    const value = words.get(name);
+    if (value !== null) topology[name] = value;
+  }
   const cloud = words.get('cloud');
   if (cloud !== null) topology['cloud'] = cloud !== 'false';
   const bare = words.get('bare');

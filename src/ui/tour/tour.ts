@@ -1,3 +1,4 @@
+import { parseTopology } from '../../cluster/topology.ts';
 import { createStore } from 'zustand';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import type { InputAction, Session } from '../../sim/session.ts';
@@ -160,8 +161,9 @@ export class Tour {
 export const tours = new WeakMap<Run, Tour>();
 
 /** The tour starts a cluster of its own, because its text describes the default one. */
-export async function openTour(page: Page, { placement, fixed }: OpenOptions): Promise<void> {
-  const opening = page.open({ ...optionsOf(1, {}, page.hasGateway), ...(fixed && { placement, fixed }) });
+export async function openTour(page: Page, { placement, fixed, topology }: OpenOptions): Promise<void> {
+  const { version } = parseTopology(topology);
+  const opening = page.open({ ...optionsOf(1, { version }, page.hasGateway), ...(fixed && { placement, fixed }) });
   const { run } = page.state.getState();
   if (run === undefined) return;
   const tour = new Tour(run);

@@ -1,0 +1,45 @@
+// The versions that components are running, which may differ from what their manifests, packages or Nodes say.
+import { RELEASES, type KubernetesRelease } from '../../api/releases.ts';
+import type { ProcessState, World } from '../model/world.ts';
+
+/** The components that an upgrade replaces, in kubeadm's order. The cloud controller manager is released by its provider. */
+export const UPGRADED_COMPONENTS: ReadonlyMap<string, string> = new Map([
+  ['etcd', 'etcd member'],
+  ['kube-apiserver', 'API server'],
+  ['kube-controller-manager', 'controller manager'],
+  ['kube-scheduler', 'scheduler'],
+  ['kube-proxy', 'kube-proxy Pod'],
+  ['kubelet', 'kubelet'],
+]);
+
+export function versionedProcesses({ processes }: World): ProcessState[] {
+  return [...processes.values()].filter(hasVersion);
+}
+
+export const hasVersion = ({ version, state, program }: ProcessState): boolean =>
+  version !== undefined && state !== 'exited' && UPGRADED_COMPONENTS.has(program);
+
+export const runsRelease = ({ program, version }: ProcessState, release: KubernetesRelease): boolean =>
+  version === (program === 'etcd' ? release.etcd : release.gitVersion);
+
+/** Oldest first. */
+function releasesOf(processes: readonly ProcessState[]): KubernetesRelease[] {
+  return Object.values(RELEASES).filter((release) => processes.some((process) => runsRelease(process, release)));
+}
+
+/**
+ * The newest release in a cluster whose components differ, or undefined if they agree. etcd members are compared only with each other,
+ * because a finished upgrade may have left them alone.
+ */
+export function newestOfMixedReleases(world: World): KubernetesRelease | undefined {
+  const processes = versionedProcesses(world);
+  const kubernetes = processes.filter(({ program }) => program !== 'etcd');
+  const etcd = processes.filter(({ program }) => program === 'etcd');
+  const mixed = [kubernetes, etcd].find((group) => group.some(({ version }) => version !== group[0]?.version));
+  return mixed && releasesOf(mixed).at(-1);
+}
+
+/** The release of the oldest running API server, since a client can rely only on what all of them serve. */
+export function servedRelease(world: World): KubernetesRelease | undefined {
+  return releasesOf(versionedProcesses(world).filter(({ program }) => program === 'kube-apiserver'))[0];
+}
