@@ -10,7 +10,26 @@ const FEATURES = {
   StrictIPCIDRValidation: '1.36',
 
   // Nodes and controllers
-  GitRepoVolumeRemoved: '1.36',
+  /** The scheduler scores how a Pod changes a node's balance, rather than the resulting balance. */
+  BalancedAllocationScoresChange: '1.36',
+  /** /configz includes apiVersion and kind. */
+  ConfigzTypeMeta: '1.36',
+  /** PodReadyToStartContainers becomes True before the images are pulled. */
+  EarlySandboxReady: '1.36',
+  /** ImageLocality counts image volumes. */
+  ImageVolumeLocality: '1.36',
+  /** spec.resources can be resized, and a Pod's status has its total resources. */
+  InPlacePodLevelResourcesVerticalScaling: '1.36',
+  /** Init containers can be resized while they run. */
+  InPlacePodVerticalScalingInitContainers: '1.36',
+  /** Suspending a Job clears its startTime, and its scheduling directives can change again. */
+  MutableSchedulingDirectivesForSuspendedJobs: '1.36',
+  /** Nodes list their features, and the scheduler filters by them. */
+  NodeDeclaredFeatures: '1.36',
+  /** The kubelet rejects a negative imageMinimumGCAge. */
+  NonNegativeImageGCAge: '1.36',
+  /** A restart rule can restart the whole Pod in place. */
+  RestartAllContainersOnContainerExits: '1.36',
 
   // kubectl and Helm
 
