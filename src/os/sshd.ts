@@ -1,7 +1,8 @@
 import { UNSUPPORTED_PLUGIN_COMMANDS } from '../cli/text/unsupported-plugins.ts';
 import { sudo } from '../unix/commands/sudo.ts';
 import { ETCD_PKI_DIRECTORY } from '../api/etcd-pki.ts';
-import { ClusterDefaults, Ports } from '../api/ports.ts';
+import { Ports } from '../api/ports.ts';
+import { packageRelease } from '../api/releases.ts';
 import { isObject } from '../lib/json.ts';
 import type { Deferred, Env, Program } from '../sim/env.ts';
 import { serveHttp } from '../sim/net/http-server.ts';
@@ -226,7 +227,7 @@ const tools: CommandTable = {
   kubectl: lateCommand(async () => (await import('./kubectl.ts')).kubectl),
   async kubelet(task) {
     if (task.argv[1] === '--version') {
-      await task.print(`Kubernetes ${ClusterDefaults.kubernetesVersion}\n`);
+      await task.print(`Kubernetes ${packageRelease(task.env.disk, 'kubelet').gitVersion}\n`);
       return 0;
     }
     await task.printError('systemd runs the kubelet: see systemctl status kubelet\n');

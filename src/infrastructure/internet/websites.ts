@@ -1,5 +1,5 @@
 // A few well-known sites, so that pods and people can see whether they reach the internet.
-import { ClusterDefaults } from '../../api/ports.ts';
+import { findKubernetesRelease, LATEST_VERSION } from '../../api/releases.ts';
 import type { Env } from '../../sim/env.ts';
 import type { Exchange, HttpRequest } from '../../sim/net/http.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
@@ -104,8 +104,11 @@ function answer(env: Env, { request, respond, peer }: Exchange, secure: boolean)
   const site: Website = SITES[domain] ?? { title: domain };
   const [, repository] = /^\/[^/]+\/([^/]+)\.git\/git-upload-pack$/.exec(request.path) ?? [];
   if (repository !== undefined && secure) return send(200, JSON.stringify(filesOf(repository)));
-  // There is no newer Kubernetes in this world.
-  if (secure && host === 'dl.k8s.io' && NEWEST.test(request.path)) return send(200, ClusterDefaults.kubernetesVersion);
+  const stable = secure && host === 'dl.k8s.io' ? STABLE_PATH.exec(request.path) : null;
+  const release = stable && findKubernetesRelease(stable[1] ?? LATEST_VERSION);
+  if (release) return send(200, release.gitVersion);
+  if (secure && host === 'pkgs.k8s.io' && PACKAGE_PATH.test(request.path))
+    return send(200, 'Kubarium does not simulate the contents of packages.\n');
   if (secure && host === 'pkgs.k8s.io')
     return RELEASE_KEY_PATH.test(request.path) ? send(200, RELEASE_KEY) : send(403, page('403 Forbidden'));
   const { title, home = domain, plain = false } = site;
@@ -115,12 +118,13 @@ function answer(env: Env, { request, respond, peer }: Exchange, secure: boolean)
   send(301, page('301 Moved', `The document has moved <a href="${location}">here</a>.`), { location });
 }
 
-const RELEASE_KEY_PATH = /^\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/;
+const RELEASE_KEY_PATH = /^\/core:\/stable:\/v1\.\d+\/deb\/(Release\.key|InRelease)$/;
 /** Not a real OpenPGP key. The machines' apt only compares it with their keyring. */
 const RELEASE_KEY =
   '-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nU2ltdWxhdGVkIGtleSBvZiBwa2dzLms4cy5pbwo=\n-----END PGP PUBLIC KEY BLOCK-----\n';
 
-const NEWEST = /^\/release\/stable(-1(\.35)?)?\.txt$/;
+const PACKAGE_PATH = /^\/core:\/stable:\/v1\.\d+\/deb\/amd64\/kube\S+\.deb$/;
+const STABLE_PATH = /^\/release\/stable(?:-1|-(1\.\d+))?\.txt$/;
 
 /** This internet has no copies of real repositories. Each repository contains a page with its own name. */
 const filesOf = (repository: string): Readonly<Record<string, string>> => ({

@@ -279,6 +279,7 @@ export const FILE_COMMANDS: CommandTable = withCheckedOptions({
   cat,
   cp,
   less: cat,
+  pager: cat,
   more: cat,
   find: lateCommand(async () => (await import('./find.ts')).find),
   install,

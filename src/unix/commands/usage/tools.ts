@@ -14,8 +14,8 @@ export const TOOLS: Usages = {
   apt: {
     ...OPEN,
     subcommands: 'install update upgrade',
-    skips:
-      'y q f m s allow-change-held-packages allow-downgrades allow-unauthenticated no-install-recommends only-upgrade',
+    reads: 'q s y allow-change-held-packages allow-downgrades assume-yes dry-run simulate yes',
+    skips: 'f m allow-unauthenticated no-install-recommends only-upgrade',
     warns: '*',
   },
   'apt-cache': { ...OPEN, subcommands: 'madison policy show' },
