@@ -5,6 +5,7 @@ import 'monaco-editor/languages/definitions/yaml/register';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
 import { TEXTS } from 'virtual:kubernetes-texts';
+import type { KubernetesRelease } from '../../api/releases.ts';
 import type { CustomResourceDefinition } from '../../api/types.gen.ts';
 import { manifestSchema } from './yaml-schema.ts';
 import YamlWorker from './yaml-worker.ts?worker';
@@ -37,6 +38,7 @@ const TEMPLATE_TOKENS: monaco.languages.IMonarchLanguage['tokenizer'] = {
 let yaml: MonacoYaml | undefined;
 /** The definitions that the schema has. */
 let known: readonly CustomResourceDefinition[] = [];
+let schemaRelease: KubernetesRelease | undefined;
 
 /** Configures Monaco for manifests when an editor first opens. */
 function setUpMonaco(): void {
@@ -82,13 +84,26 @@ function indentOnEnter(code: Code): void {
 }
 
 function schemas(): NonNullable<MonacoYamlOptions['schemas']> {
-  return [{ uri: 'inmemory://kubarium/manifest.json', fileMatch: ['**/*.yaml'], schema: manifestSchema(known, TEXTS) }];
+  return [
+    {
+      uri: 'inmemory://kubarium/manifest.json',
+      fileMatch: ['**/*.yaml'],
+      schema: manifestSchema(known, TEXTS, schemaRelease),
+    },
+  ];
 }
 
 /** Gives all editors the custom kinds of the displayed moment. */
 export function setCustomKinds(definitions: readonly CustomResourceDefinition[]): void {
   if (definitions.length === known.length && definitions.every((one, i) => one === known[i])) return;
   known = definitions;
+  void yaml?.update({ schemas: schemas() });
+}
+
+/** Gives all editors the built-in kinds and fields of a release. */
+export function setSchemaRelease(release: KubernetesRelease): void {
+  if (release === schemaRelease) return;
+  schemaRelease = release;
   void yaml?.update({ schemas: schemas() });
 }
 

@@ -2,8 +2,9 @@ import { useEffect, useRef, type RefObject } from 'react';
 import { isJavaScript, KUSTOMIZATIONS } from './apply-command.ts';
 import { chartFileOf, fromHome, isValuesFile } from './chart-file.ts';
 import type { Files } from '../session/laptop-files.ts';
+import { useRelease } from '../session/use-release.ts';
 import { useRun } from '../session/use-run.ts';
-import { createCode, monaco, TEMPLATE_LANGUAGE, type Code } from './monaco.ts';
+import { createCode, monaco, setSchemaRelease, TEMPLATE_LANGUAGE, type Code } from './monaco.ts';
 
 /** A language of the editor, or `manifest` for YAML that is checked against the API's schema. */
 type Syntax = 'manifest' | 'yaml' | 'javascript' | 'plaintext' | typeof TEMPLATE_LANGUAGE;
@@ -17,6 +18,8 @@ export function useCode(
 ): RefObject<Code | undefined> {
   const { work } = useRun();
   const code = useRef<Code>(undefined);
+  const release = useRelease();
+  useEffect(() => setSchemaRelease(release), [release]);
   useEffect(() => {
     if (place.current === null) return undefined;
     const made = createCode(place.current);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { RELEASES } from '../../api/releases.ts';
 import { manifestSchema } from './yaml-schema.ts';
 
 describe("the editor's schema", () => {
@@ -11,5 +12,10 @@ describe("the editor's schema", () => {
     expect(Object.keys(schema.definitions['DeploymentSpec']?.properties ?? {})).toContain('replicas');
     expect(schema.definitions['DeploymentSpec']?.required).toEqual(['selector', 'template']);
     expect(schema.definitions['PodSpec']?.additionalProperties).toBe(false);
+  });
+
+  it.each(['"title":"MutatingAdmissionPolicy"', '"schedulingGroup"'])('has %s only from 1.36 on', (text) => {
+    const has = (version: '1.35' | '1.36') => JSON.stringify(manifestSchema([], {}, RELEASES[version])).includes(text);
+    expect([has('1.35'), has('1.36')]).toEqual([false, true]);
   });
 });

@@ -1,5 +1,7 @@
+import { kindsIn, knowsField } from '../../api/availability.ts';
 import { DOCUMENT_NAMES } from '../../api/document-names.gen.ts';
 import type { Texts } from '../../api/openapi.ts';
+import { LATEST_VERSION, RELEASES, type KubernetesRelease } from '../../api/releases.ts';
 import { KINDS } from '../../api/scheme.ts';
 import { apiVersionOf } from '../../api/scheme.ts';
 import { fieldsOf, type Shape } from '../../api/schema.ts';
@@ -11,6 +13,7 @@ interface Parts {
   /** Schemas by name. */
   readonly definitions: Record<string, Json>;
   readonly texts: Texts;
+  readonly release: KubernetesRelease;
 }
 
 /** Only components create objects of these kinds. */
@@ -35,11 +38,15 @@ const DOTTED_GROUP = '^[^/.]*\\.[^/]*/';
  * The editor's JSON schema for completion, hints and checks, made from the API server's table and from the cluster's definitions. An object
  * of an unknown group gets no check, because its definition may stand in the same file.
  */
-export function manifestSchema(custom: readonly CustomResourceDefinition[] = [], texts: Texts = {}): JsonObject {
-  const parts: Parts = { definitions: {}, texts };
-  const builtIn = KINDS.filter((kind) => !NEVER_WRITTEN.has(kind.kind)).map((kind) =>
-    rootSchema(structSchema(kind.type, parts), apiVersionOf(kind), kind.kind),
-  );
+export function manifestSchema(
+  custom: readonly CustomResourceDefinition[] = [],
+  texts: Texts = {},
+  release = RELEASES[LATEST_VERSION],
+): JsonObject {
+  const parts: Parts = { definitions: {}, texts, release };
+  const builtIn = kindsIn(release)
+    .filter((kind) => !NEVER_WRITTEN.has(kind.kind))
+    .map((kind) => rootSchema(structSchema(kind.type, parts), apiVersionOf(kind), kind.kind));
   const resource = {
     apiVersion: { type: 'string' },
     kind: { type: 'string' },
@@ -88,6 +95,7 @@ function structSchema(type: string, parts: Parts): JsonObject {
   const required: string[] = [];
   const texts = parts.texts[DOCUMENT_NAMES[type] ?? '']?.[1];
   for (const field of fieldsOf(type).values()) {
+    if (!knowsField(parts.release, type, field.name)) continue;
     if (field.name === 'managedFields' || (field.name === 'status' && type !== 'CustomResourceSubresources')) {
       // People do not write these fields, but the drafts of kubectl have them.
       properties[field.name] = { doNotSuggest: true };

@@ -1,9 +1,12 @@
+import { LATEST_VERSION } from '../../api/releases.ts';
 import type { Command } from '../commands/registry.ts';
 
 export const TOUR: Command = {
   name: 'Tour: the architecture in ten minutes',
   act({ page, run }) {
     history.replaceState(null, '', '#tour=architecture');
-    void import('../tour/tour.ts').then(({ openTour }) => openTour(page, run.options));
+    void import('../tour/tour.ts').then(({ openTour }) =>
+      openTour(page, { ...run.options, topology: { version: LATEST_VERSION } }),
+    );
   },
 };

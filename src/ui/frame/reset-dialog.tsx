@@ -2,6 +2,7 @@ import { useState, type ReactNode } from 'react';
 import { LATEST_VERSION, MINOR_VERSIONS } from '../../api/releases.ts';
 import { limits, parseTopology } from '../../cluster/topology.ts';
 import { optionsOf } from '../session/options.ts';
+import { useRelease } from '../session/use-release.ts';
 import { usePage, useRun, useRunState } from '../session/use-run.ts';
 import css from '../widgets/app.module.css';
 import { closeDialog, complain, Modal } from '../widgets/modal.tsx';
@@ -12,6 +13,7 @@ const OFFERED = { controlPlanes: [1, 3, 5], workers: 20 } as const;
 export function ResetDialog(): ReactNode {
   const page = usePage();
   const run = useRun();
+  const { gitVersion } = useRelease();
   const options = run.options;
   const machines = useRunState((state) => state.machines);
   const count = (role: string): number => machines.filter((machine) => machine.role === role).length;
@@ -60,7 +62,7 @@ export function ResetDialog(): ReactNode {
           start();
         }}
       >
-        <p>This replaces the current cluster. If you worked on it, you'll find it under “Saved runs”.</p>
+        <p>{`This replaces the current ${gitVersion} cluster. If you worked on it, you'll find it under “Saved runs”.`}</p>
         <label title="To practise an upgrade, start with an older version.">
           Kubernetes version
           <select value={version} onChange={(event) => setVersion(event.target.value)}>

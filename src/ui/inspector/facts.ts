@@ -123,6 +123,7 @@ function componentFacts(place: Place, target: Extract<Target, { kind: 'component
       text: process.state === 'exited' ? `exited ${since} ago${code}` : `${process.state} for ${since}`,
     },
   ];
+  if (process.version !== undefined) facts.push({ name: 'version', text: process.version });
   if (program === 'etcd') facts.push(...memberFacts(world, host));
   else if (leads) facts.push({ name: 'role', text: 'leader: the others are on standby until it loses its Lease' });
   facts.push({ name: 'machine', peers: [machinePeer(host)] });

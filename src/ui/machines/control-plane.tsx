@@ -11,6 +11,7 @@ import { boxStyle, machineProps, partProps, type Marks } from './marks.ts';
 import { FaultIcons, PART_NAMES } from './node-card.tsx';
 import type { PodLook } from './pod-squares.tsx';
 import { stable, useDerived } from './shown-map.ts';
+import { VersionTag } from './version-tag.tsx';
 
 const ROWS: Readonly<Record<string, readonly [name: string, job: string]>> = {
   'kube-apiserver': ['API server', 'the only way in'],
@@ -121,6 +122,7 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
               parts[program] && (
                 <button key={program} className={css.part} {...partProps(host, program, parts[program], marks)}>
                   <span translate="no">{PART_NAMES[program]}</span>
+                  <VersionTag part={parts[program]} />
                 </button>
               ),
           )}
@@ -132,7 +134,8 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
 });
 
 /** Filled: it works. A crown: it leads. A ring: it stands by or follows. Dashed: it is absent, and with a cross it has stopped. */
-function Disc({ part: { state, role, lease }, radius }: { readonly part: PartView; readonly radius: number }) {
+function Disc({ part, radius }: { readonly part: PartView; readonly radius: number }) {
+  const { state, role, lease } = part;
   return (
     <span
       className={css.disc}
@@ -155,6 +158,7 @@ function Disc({ part: { state, role, lease }, radius }: { readonly part: PartVie
       ) : (
         (state === 'paused' || state === 'exited') && <Icon name={state === 'paused' ? 'pause' : 'close'} />
       )}
+      <VersionTag part={part} />
     </span>
   );
 }

@@ -1,9 +1,11 @@
 // What the map shows of each machine. A view stays the same object while nothing in it changes, so React skips its card.
+import { findKubernetesRelease, type KubernetesRelease } from '../../api/releases.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { etcdLeader, leaseOf, processOf, skipsElection } from '../../observe/model/leaders.ts';
 import { podsOn } from '../../observe/model/pods.ts';
 import { residentsOf } from '../../observe/model/residents.ts';
 import { hostOf, type World } from '../../observe/model/world.ts';
+import { hasVersion, newestOfMixedReleases, runsRelease } from '../../observe/selectors/component-versions.ts';
 import { addonOf } from '../../observe/selectors/installed-parts.ts';
 import { cutOffNodes } from '../../observe/selectors/links.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
@@ -46,6 +48,8 @@ export interface PartView {
   readonly state: 'running' | 'paused' | 'exited' | 'absent' | 'missing';
   readonly role:
     'active' | 'leader' | 'outdated leader' | 'standby' | 'follower' | 'learner' | 'pre-candidate' | 'candidate';
+  /** Set only while the cluster's components differ. `short` fits on the map: `1.36` for `v1.36.3`. */
+  readonly version?: { readonly full: string; readonly short: string; readonly isNewest: boolean };
   /** Of an etcd member. */
   readonly term?: number;
   /** The seconds that are left of a Lease which this replica has stopped renewing, and their share of the whole. */
@@ -77,6 +81,7 @@ export function createMapViewer(
     const addons = `${addonOf(world, 'kube-proxy')?.state} ${addonOf(world, 'pod-network')?.state}`;
     // The model remembers the last objects of a cluster whose etcd machines have all been reset.
     const isErased = etcdHosts(machines).every((host) => isMissing(world, host, 'kubelet'));
+    const newest = newestOfMixedReleases(world);
     const view = new Map<string, MachineView>();
     for (const machine of machines) {
       const { name } = machine;
@@ -91,6 +96,7 @@ export function createMapViewer(
       const source = [
         isBare,
         addons,
+        newest,
         machine,
         power,
         residentsOf(world, name).processes,
@@ -113,7 +119,7 @@ export function createMapViewer(
         isBare,
         hasRules: !isBare && processOf(world, name, 'kube-proxy') !== undefined,
         node: nodeViewOf(world, stored, pods),
-        parts: partsOf(world, machine, now),
+        parts: withVersions(partsOf(world, machine, now), world, name, newest),
         pods: pods.filter((pod) => !pod.hasChip).map((pod) => withStatus(pod, world.pods.get(pod.key), !marksFaults)),
         faults: marks,
         disks,
@@ -165,6 +171,23 @@ function partsOf(world: World, { name: host, role }: MachineInfo, now: Micros): 
       return [program, { state, role: state === 'running' && !lease.isOrphaned ? 'leader' : 'standby', ...late }];
     }),
   );
+}
+
+function withVersions(
+  parts: MachineView['parts'],
+  world: World,
+  host: string,
+  newest: KubernetesRelease | undefined,
+): MachineView['parts'] {
+  if (newest === undefined) return parts;
+  const tagged = { ...parts };
+  for (const process of residentsOf(world, host).processes.filter(hasVersion)) {
+    const { program, version: full = '' } = process;
+    const short = findKubernetesRelease(full)?.version ?? full;
+    const part = parts[program];
+    if (part) tagged[program] = { ...part, version: { full, short, isNewest: runsRelease(process, newest) } };
+  }
+  return tagged;
 }
 
 /** A member that still thinks it leads, although a later term has begun, gets no crown. */

@@ -21,12 +21,13 @@ export const targetProps = (id: string, { selected, aimed }: Marks) => ({
 
 const STATES = { on: 'on', off: 'powered off', paused: 'paused', waiting: 'not yet powered on' };
 
-export function machineProps({ machine: { name, role }, state, node, pods, isBare }: MachineView, marks: Marks) {
+export function machineProps({ machine: { name, role }, state, node, pods, isBare, parts }: MachineView, marks: Marks) {
   const words = [
     name,
     role !== name && role,
     STATES[state],
     isBare ? 'not in the cluster' : node?.status,
+    parts['kubelet']?.version?.full,
     pods.length > 0 && counted(pods.length, 'Pod'),
   ];
   return {
@@ -40,7 +41,7 @@ export function machineProps({ machine: { name, role }, state, node, pods, isBar
 
 export function partProps(host: string, program: string, part: PartView, marks: Marks) {
   const id = `component:${host}/${program}`;
-  const label = `${program} on ${host}, ${partText(part)}`;
+  const label = `${program} on ${host}, ${partText(part)}${part.version ? `, ${part.version.full}` : ''}`;
   return {
     ...targetProps(id, marks),
     type: 'button' as const,

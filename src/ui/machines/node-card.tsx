@@ -14,6 +14,7 @@ import { capacityText } from './node-status.ts';
 import { podGridOf } from './pod-grid.ts';
 import { PodSquares, type PodLook } from './pod-squares.tsx';
 import type { NodeTraffic } from './traffic.ts';
+import { VersionTag } from './version-tag.tsx';
 
 interface Props extends Marks {
   readonly view: MachineView;
@@ -32,6 +33,8 @@ interface Props extends Marks {
 }
 
 export const PART_NAMES = { kubelet: 'kubelet', containerd: 'runtime', 'kube-proxy': 'kube-proxy' };
+
+const MIN_TITLE_FOR_VERSION = 84;
 
 export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
   const { view, box, magnified, look, traffic, isOpen, isBeliever, isTabStop, selected, aimed } = props;
@@ -54,9 +57,11 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
       <button className={css[program]} style={boxStyle(place)} {...partProps(host, program, own, marks)}>
         <span translate="no">{PART_NAMES[program]}</span>
         {more}
+        {card.size === 'full' && <VersionTag part={own} />}
       </button>
     );
   };
+  const fitsVersion = (card.title?.width ?? 0) >= MIN_TITLE_FOR_VERSION;
   const inlineNotes = card.notes === undefined ? notes : [];
   const used = [host, status.text, ...inlineNotes.map(({ text }) => text)].join().length * 6.6;
   return (
@@ -77,6 +82,7 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
             <FaultIcons view={view} />
             {host}
           </b>
+          {card.size !== 'full' && fitsVersion && <VersionTag part={view.parts['kubelet']} />}
           {card.size === 'row' && <Notes notes={[foldedNews(view, card, status, notes)]} />}
           {card.size === 'full' && (
             <>
@@ -111,6 +117,7 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
         )}
       {traffic && <CardLanes card={card} outer={cardLayoutOf(box)} {...{ size, magnified, grid, traffic }} />}
       <PodSquares grid={grid} host={host} look={look} held={traffic?.held} {...marks} />
+      {!fitsVersion && view.parts['kubelet']?.version?.isNewest && <i className={css.upgraded} />}
       {part('kube-proxy', card.proxy)}
       {card.rules && view.hasRules && (
         <Rules box={card.rules} writer={card.proxy} deadEnds={traffic?.deadEnds.length ?? 0} />

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { LATEST_VERSION, MINOR_VERSIONS } from '../../api/releases.ts';
 import { SETTINGS as AUTOSCALER } from '../../addons/cluster-autoscaler/options.ts';
 import { SETTINGS as COREDNS } from '../../addons/coredns/settings.ts';
 import { SETTINGS as METRICS_SERVER } from '../../addons/metrics-server/metrics-server.ts';
@@ -127,6 +128,7 @@ function parameters(): string {
   return table([
     ['Parameter', 'Values', 'Default'],
     ['`seed`', 'a whole number with up to nine digits', '1'],
+    ['`version`', `${MINOR_VERSIONS.join(', ')}: the [Kubernetes version](versions.md)`, LATEST_VERSION],
     ['`controlPlanes`', limits.controlPlanes.join(', '), `${controlPlanes}`],
     ['`workers`', `${limits.workers.least} to ${limits.workers.most}`, `${workers}`],
     ['`etcd`', '`stacked`, or `external` for dedicated machines', code(etcd)],

@@ -4,6 +4,7 @@ import { useTheme } from '../../base/theme.ts';
 import { CommandButton } from '../../commands/command-button.tsx';
 import { CommandMenu } from '../../commands/command-menu.tsx';
 import { useCommandContext } from '../../commands/registry.ts';
+import { useRelease } from '../../session/use-release.ts';
 import { useRunState, useTrace } from '../../session/use-run.ts';
 import { useIsPhone } from '../../widgets/panes/phone.ts';
 import { FILES, SHOW_RECORDS } from '../dock/dock-commands.ts';
@@ -29,6 +30,7 @@ export function Bar(): ReactNode {
       <Transport />
       <div className={`${css.side} ${css.words}`}>
         <FailedChecks />
+        <Version />
         <Threads />
         <Clients />
         {/* The controls of branches load late, and draw themselves into this element. */}
@@ -61,6 +63,11 @@ function Clients(): ReactNode {
       {clients}
     </CommandButton>
   );
+}
+
+function Version(): ReactNode {
+  const { version, gitVersion } = useRelease();
+  return <span className={css.threads} title={`Kubernetes ${gitVersion}`} translate="no">{`v${version}`}</span>;
 }
 
 function Threads(): ReactNode {
