@@ -236,6 +236,26 @@ async function builder(studio) {
   await studio.picture('builder');
 }
 
+async function upgrade(studio) {
+  await studio.open('example=opening&version=1.35');
+  for (const command of [
+    'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list',
+    'apt-get update',
+    'apt-get install -y --allow-change-held-packages kubeadm kubelet',
+  ])
+    await studio.type(`for n in cp-1 cp-2; do ssh $n sudo ${command}; done`);
+  await studio.choose('100×', /^Speed/);
+  await studio.type('ssh cp-1 sudo kubeadm upgrade apply v1.36.3 --yes');
+  await studio.pass(1);
+  await studio.choose('1×', /^Speed/);
+  await studio.type('ssh cp-1 sudo systemctl restart kubelet');
+  await studio.page.keyboard.insertText('ssh cp-2 sudo kubeadm upgrade node');
+  await studio.page.keyboard.press('Enter');
+  await studio.page.getByText('upgrading the controller manager on cp-2').first().waitFor({ timeout: 600_000 });
+  await studio.pass(0.1);
+  await studio.picture('upgrade');
+}
+
 export const SCENES = {
   ...Object.fromEntries(
     Object.entries({ outage, causes, rush, quorum, tools, lesson, phone, operator, canary, drill, inside, helm }).map(
@@ -243,5 +263,6 @@ export const SCENES = {
     ),
   ),
   builder: { play: builder },
+  upgrade: { play: upgrade },
   poll: { play: poll, flags: '--class --class-address 127.0.0.1 --class-port 0' },
 };

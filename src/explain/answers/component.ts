@@ -14,9 +14,21 @@ import type { Answer } from './answer.ts';
 import { obstacleText } from './blockers.ts';
 import { missingWork } from './duties.ts';
 import { answerOfWrites } from './reported.ts';
+import { replacementOf } from './upgrade.ts';
 
 /** Why a component works, waits or does nothing. */
 export function answerOfComponent(world: World, history: History, host: string, program: string): Answer {
+  const answer = answerOfProcess(world, history, host, program);
+  const replacement = replacementOf(world);
+  if (replacement?.host !== host) return answer;
+  const { says, progress } = replacement;
+  const details = answer.details ?? [];
+  if (replacement.program === program)
+    return { ...answer, says: `${says} ${progress}`, details: [answer.says, ...details] };
+  return answer.bad ? { ...answer, details: [says, ...details] } : answer;
+}
+
+function answerOfProcess(world: World, history: History, host: string, program: string): Answer {
   const found = diagnoseProgram({ world, history }, host, program);
   const isElected = world.objects.has(`${PREFIX.leases}kube-system/${program}`);
   if (found === undefined) {

@@ -28,6 +28,7 @@ import { rollouts } from './rollouts.ts';
 import { services } from './services.ts';
 import { Rank, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { beforeApi, isDnsUnfinished, isUnfinished, nextPart, removedParts } from './unfinished.ts';
+import { ofReplacement } from './upgrade.ts';
 import { webhooks } from './webhooks.ts';
 
 /** Among headlines of one rank, the first wins. */
@@ -56,7 +57,8 @@ export function freshAt(speed: Speed): number {
 }
 
 export function headlineOf(moment: Moment): Headline {
-  return withKubeadmWait(moment, ofPartialCluster(moment) ?? ofWholeCluster(moment));
+  const cluster = ofPartialCluster(moment) ?? ofWholeCluster(moment);
+  return ofReplacement(moment, cluster) ?? withKubeadmWait(moment, cluster);
 }
 
 /** Only failures that no missing part explains come before the next step. */

@@ -106,6 +106,7 @@ const ENRICHERS: Readonly<Record<string, Enricher>> = {
     };
   },
   'setting-ignored': unchanged,
+  'version-changed': (moment) => ({ rank: Rank.lasting, more: visitsText(moment) }),
 };
 
 function replacement(moment: Moment, { at }: Notice, stored: StoredObject | undefined): Partial<Headline> | undefined {

@@ -107,7 +107,7 @@ export interface MachineState {
 export type KubeadmWait = KubeadmWaitNote & { readonly host: string; readonly since: Micros };
 
 /** The newest wait of a kubeadm that is still running. It ends without a note if its sshd does. */
-export function kubeadmWaitOf({ waits, processes }: World): KubeadmWait | undefined {
+export function kubeadmWaitOf({ waits, processes }: Pick<World, 'waits' | 'processes'>): KubeadmWait | undefined {
   return waits.findLast(({ host, since }) => {
     const { state, startedAt = 0 } = processes.get(`${host}/sshd`) ?? {};
     return state === 'running' && startedAt <= since;
