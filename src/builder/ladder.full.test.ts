@@ -4,6 +4,7 @@ import { seedOf } from '../course/homework/assignment.ts';
 import { gradeText } from '../course/homework/csv.ts';
 import { lessonHash } from '../course/homework/hand-in.ts';
 import { gradeWork } from '../course/homework/replay.ts';
+import { startingVersion } from '../course/kubernetes-version.ts';
 import { progressOf } from '../course/progress.ts';
 import { BUILD } from '../sim/build.ts';
 import { MINUTE } from '../sim/env.ts';
@@ -12,7 +13,7 @@ import { faults } from '../verification/fuzz/faults.ts';
 import { Builder, DEPLOY, LESSON, LESSON_TEXT, VISIT } from './hand-built.testing.ts';
 import { removeCommands } from './removal.ts';
 
-const assignment = { title: 'Week 1', items: [{ name: 'build-a-cluster' }] };
+const assignment = { title: 'Week 1', items: [{ name: 'build-a-cluster', version: startingVersion(LESSON) }] };
 const builder = new Builder(seedOf(assignment, 0, 'student', LESSON));
 const { cluster, judge } = builder.run;
 const FAULT_SEEDS = Array.from({ length: Number(process.env['BUILDER_SEEDS'] ?? 1) }, (_, index) => index + 1);

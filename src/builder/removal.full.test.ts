@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { startingVersion } from '../course/kubernetes-version.ts';
 import { parseLesson } from '../course/parse.ts';
 import { runScript } from '../course/script.ts';
 import { must } from '../lib/assert.ts';
@@ -23,7 +24,7 @@ function readyMade(machines: JsonObject): Builder {
     ...LESSON,
     setup: [],
     steps: [],
-    machines: { controlPlanes: 1, workers: 1, cloud: true, ...machines },
+    machines: { controlPlanes: 1, workers: 1, cloud: true, version: startingVersion(LESSON), ...machines },
   };
   const builder = new Builder(1, lesson);
   beforeAll(() => builder.run.prepare());

@@ -32,6 +32,7 @@ const MACHINE_KEYS = [
   'controlPlaneNodes',
   'bare',
   'wiring',
+  'version',
 ];
 
 export interface FrontMatter {

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { isVersionOf } from './homework/hand-in.ts';
+import { lessonTextFor } from './kubernetes-version.ts';
 import { outlineOf } from './outline.testing.ts';
 import { parseLesson } from './parse.ts';
 
@@ -8,7 +9,7 @@ const read = (path: string): string => readFileSync(`${import.meta.dirname}/${pa
 const released: Record<string, { hash: string; outline: string }> = JSON.parse(read('fixtures/released-lessons.json'));
 
 it.each(Object.entries(released))('work on the released %s still counts', (name, { hash, outline }) => {
-  const text = read(`../lessons/${name}`);
+  const text = lessonTextFor(read(`../lessons/${name}`), '1.35');
   expect(isVersionOf(text, hash), `add "replaces: ${hash}" to the front matter`).toBe(true);
   expect(isVersionOf(text, outline)).toBe(false);
   expect(outlineOf(parseLesson(text).lesson ?? expect.fail()), 'only its prose may change').toBe(outline);

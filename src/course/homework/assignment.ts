@@ -1,11 +1,14 @@
-// The lessons that a teacher sets as homework. fixtures/assignment-1.json is an example.
+// The lessons that a teacher sets as homework. fixtures/assignment-1.json and assignment-2.json are examples.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { IMPLIED_VERSION, MINOR_VERSIONS, type MinorVersion } from '../../api/releases.ts';
 import { isObject } from '../../lib/json.ts';
 import type { Lesson } from '../lesson.ts';
-import { fieldsOf, HomeworkError, lineOf, parseJson, plainLine } from './fields.ts';
+import { fieldsOf, HomeworkError, lineOf, parseJson, plainLine, type Fields } from './fields.ts';
 
-export const ASSIGNMENT_FORMAT = 'kubarium-assignment/1';
+const FIRST_FORMAT = 'kubarium-assignment/1';
+/** Adds `version` to items. It is a new format because older releases would ignore that field and derive other seeds. */
+const VERSIONED_FORMAT = 'kubarium-assignment/2';
 /** Characters of a student's name, of a title, and of the whole file. */
 export const MAX_NAME = 80;
 export const MAX_TITLE = 120;
@@ -13,8 +16,12 @@ export const MAX_ASSIGNMENT = 2_000_000;
 export const MAX_ITEMS = 20;
 const SEEDS = 1_000;
 
-/** A lesson of the course, or the text of the teacher's own lesson. */
-export type Item = { readonly name: string } | { readonly text: string };
+/** A lesson of the course with the Kubernetes version that it had when it was assigned, or the text of the teacher's own lesson. */
+export type Item = { readonly name: string; readonly version?: MinorVersion } | { readonly text: string };
+
+/** Undefined for a teacher's own lesson, whose text sets the version. */
+export const assignedVersion = (item: Item | undefined): MinorVersion | undefined =>
+  item !== undefined && 'name' in item ? (item.version ?? IMPLIED_VERSION) : undefined;
 
 export interface Assignment {
   readonly title: string;
@@ -28,23 +35,36 @@ export function parseAssignment(text: string): Assignment {
 
 /** As `parseAssignment`, for parsed JSON. */
 export function readAssignment(value: unknown): Assignment {
-  const { title, items } = fieldsOf(value, 'assignment', ASSIGNMENT_FORMAT);
+  const { title, items } = fieldsOf(value, 'assignment', FIRST_FORMAT, VERSIONED_FORMAT);
   if (!Array.isArray(items) || items.length === 0) throw new HomeworkError('The assignment has no lessons.');
   if (items.length > MAX_ITEMS) throw new HomeworkError(`The assignment has more than ${MAX_ITEMS} lessons.`);
   return { title: lineOf(title, 'The title of the assignment', MAX_TITLE), items: items.map(readItem) };
 }
 
 function readItem(value: unknown, index: number): Item {
-  const { name, text } = isObject(value) ? value : { name: undefined, text: undefined };
-  if (typeof name === 'string' && /^[a-z0-9-]{1,60}$/.test(name) && text === undefined) return { name };
+  const { name, text, version }: Fields = isObject(value) ? value : {};
+  if (typeof name === 'string' && /^[a-z0-9-]{1,60}$/.test(name) && text === undefined)
+    return version === undefined ? { name } : { name, version: readVersion(version, index) };
+  if (typeof text === 'string' && version !== undefined)
+    throw new HomeworkError(`Lesson ${index + 1} of the assignment has a "text", so set its version in "machines".`);
   if (typeof text === 'string' && name === undefined) return { text };
   throw new HomeworkError(`Lesson ${index + 1} of the assignment needs either a "name" of the course or a "text".`);
 }
 
-/** The assignment as JSON data, with its format. */
+function readVersion(value: unknown, index: number): MinorVersion {
+  const version = MINOR_VERSIONS.find((known) => known === value);
+  if (version !== undefined) return version;
+  const choices = MINOR_VERSIONS.map((known) => `"${known}"`).join(' or ');
+  throw new HomeworkError(`The "version" of lesson ${index + 1} must be ${choices}. For a later one, update Kubarium.`);
+}
+
+/** The assignment as JSON data, in the oldest format that can hold it, because its id and seeds depend on every byte. */
 export function assignmentJson({ title, items }: Assignment): object {
-  const plain = items.map((item) => ('name' in item ? { name: item.name } : { text: item.text }));
-  return { format: ASSIGNMENT_FORMAT, title: plainLine(title), items: plain };
+  const plain = items.map((item) =>
+    'name' in item ? { name: item.name, ...(item.version && { version: item.version }) } : { text: item.text },
+  );
+  const format = plain.some((item) => 'version' in item) ? VERSIONED_FORMAT : FIRST_FORMAT;
+  return { format, title: plainLine(title), items: plain };
 }
 
 export const assignmentText = (assignment: Assignment): string =>

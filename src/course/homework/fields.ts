@@ -15,8 +15,8 @@ export function parseJson(text: string, what: string, maxLength: number): unknow
   }
 }
 
-export function fieldsOf(value: unknown, what: string, format: string): Fields {
-  if (isObject(value) && value['format'] === format) return value;
+export function fieldsOf(value: unknown, what: string, format: string, ...laterFormats: readonly string[]): Fields {
+  if (isObject(value) && [format, ...laterFormats].some((known) => known === value['format'])) return value;
   const given = isObject(value) ? value['format'] : undefined;
   if (typeof given === 'string' && given.replace(/\d{1,6}$/, '1') === format)
     throw new HomeworkError(`The ${what} has the format "${given}". Update Kubarium to open it.`);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { assignmentId, assignmentText, parseAssignment, seedOf } from './assignment.ts';
+import { assignedVersion, assignmentId, assignmentText, parseAssignment, seedOf } from './assignment.ts';
 import { handInText, lessonHash, parseHandIn } from './hand-in.ts';
 
 const fixture = (name: string): string => readFileSync(join(import.meta.dirname, 'fixtures', name), 'utf8');
@@ -17,8 +17,18 @@ describe('an assignment', () => {
     expect(seedOf(assignment, 0, 'Élève 342', { seed: 7, recording: handIn.works[0]?.recording })).toBe(7);
   });
 
+  it('keeps the Kubernetes version of each bundled lesson, which was 1.35 in the first format', () => {
+    const versioned = parseAssignment(fixture('assignment-2.json'));
+    expect(JSON.parse(assignmentText(versioned))).toEqual(JSON.parse(fixture('assignment-2.json')));
+    expect(assignmentId(versioned)).toBe('55e837b036a01c6d');
+    expect(versioned.items.map(assignedVersion)).toEqual(['1.36', '1.35']);
+    expect(assignment.items.map(assignedVersion)).toEqual([undefined, '1.35']);
+  });
+
   it.each([
-    [{ format: 'kubarium-assignment/2' }, 'Update Kubarium'],
+    [{ format: 'kubarium-assignment/3' }, 'Update Kubarium'],
+    [{ items: [{ name: 'tour', version: '1.99' }] }, 'The "version" of lesson 1 must be "1.35" or'],
+    [{ items: [{ text: 'a', version: '1.36' }] }, 'set its version in "machines"'],
     [{ format: 'kubarium/2' }, 'does not have the format'],
     [{ title: '\n' }, 'The title of the assignment is missing.'],
     [{ items: [] }, 'has no lessons'],

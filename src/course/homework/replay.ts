@@ -17,10 +17,11 @@ import type { Recording } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { awaitsDrill, drillNow } from '../check/drill-now.ts';
 import { Judge } from '../judge.ts';
+import { lessonTextFor } from '../kubernetes-version.ts';
 import { parseLesson } from '../parse.ts';
 import { progressOf } from '../progress.ts';
 import { isRightGuess } from '../verdict.ts';
-import { hashOf, seedOf } from './assignment.ts';
+import { assignedVersion, hashOf, seedOf } from './assignment.ts';
 import { HomeworkError, plainLine } from './fields.ts';
 import { MAX_RUN, uncheckable, type GradedGuess, type Grade, type Task } from './grade.ts';
 import { isVersionOf, type Work } from './hand-in.ts';
@@ -30,7 +31,9 @@ import { checkStart, followSetUp, type Replay } from './set-up.ts';
 const GRACE = 2 * SECOND;
 
 /** Gives a grade for every work. Throws only if the simulation fails. */
-export async function gradeWork(task: Task, maxRun: Micros = MAX_RUN): Promise<Grade> {
+export async function gradeWork(given: Task, maxRun: Micros = MAX_RUN): Promise<Grade> {
+  const version = assignedVersion(given.assignment.items[given.index]);
+  const task = version === undefined ? given : { ...given, text: lessonTextFor(given.text, version) };
   const { assignment, index, student, text, work } = task;
   const { lesson, mistakes } = parseLesson(text);
   if (lesson === undefined) return uncheckable(`Line ${mistakes[0]?.line} of the lesson has a mistake.`);

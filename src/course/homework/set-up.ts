@@ -34,6 +34,10 @@ export function checkStart(lesson: Lesson, seed: number, run: Recording): void {
   // which the student began.
   const { door, secret, cloud, wiring } = given;
   const wanted = parseTopology({ ...(own?.topology ?? { cloud, wiring, ...lesson.machines }), door, secret });
+  if (given.version !== wanted.version)
+    throw new HomeworkError(
+      `The run started on Kubernetes ${given.version}, but the assignment uses ${wanted.version}.`,
+    );
   if (stableStringify(given) !== stableStringify(wanted))
     throw new HomeworkError('The run has other machines than the lesson.');
   if (own === undefined) return;

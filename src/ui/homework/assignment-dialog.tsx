@@ -1,8 +1,9 @@
 import { useState, type ReactNode } from 'react';
 import { assignmentText, MAX_ITEMS, MAX_TITLE, parseAssignment } from '../../course/homework/assignment.ts';
 import type { Assignment, Item } from '../../course/homework/assignment.ts';
+import { startingVersion } from '../../course/kubernetes-version.ts';
 import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
-import { COURSE } from '../lessons/catalogue.ts';
+import { COURSE, type Entry } from '../lessons/catalogue.ts';
 import { readDraft } from '../lessons/draft.ts';
 import { FileButton } from '../lessons/file-button.tsx';
 import { load } from '../lessons/open-lesson.ts';
@@ -16,8 +17,9 @@ import { linkOf } from './open-assignment.ts';
 import { headerOf, minutesOf, slugOf } from './titles.ts';
 
 const idOf = (item: Item): string => ('name' in item ? item.name : item.text);
+const itemOf = (entry: Entry): Item => ({ name: entry.name, version: startingVersion(entry) });
 const PARTS = [...new Set(COURSE.map(({ part }) => part))].map(
-  (part) => [part, COURSE.filter((one) => one.part === part).map(({ name }): Item => ({ name }))] as const,
+  (part) => [part, COURSE.filter((one) => one.part === part).map(itemOf)] as const,
 );
 
 /** A teacher picks the lessons of a homework. */

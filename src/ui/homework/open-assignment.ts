@@ -1,5 +1,11 @@
 // Opens an assignment, and the lessons of a student's homework.
-import { assignmentJson, MAX_ASSIGNMENT, parseAssignment, seedOf } from '../../course/homework/assignment.ts';
+import {
+  assignedVersion,
+  assignmentJson,
+  MAX_ASSIGNMENT,
+  parseAssignment,
+  seedOf,
+} from '../../course/homework/assignment.ts';
 import type { Assignment } from '../../course/homework/assignment.ts';
 import { isVersionOf, lessonHash } from '../../course/homework/hand-in.ts';
 import { seal, unseal } from '../../lib/sealed-text.ts';
@@ -58,7 +64,7 @@ export async function openItem(page: Page, handIn: HandIn, index: number): Promi
   if (item === undefined) throw new Error('The homework has no lesson with this number.');
   const { placement: asked, fixed } = page.state.getState().run?.options ?? smallCluster(page);
   const placement = fixed === true ? asked : undefined;
-  const loaded = await load(item, { placement });
+  const loaded = await load(item, { placement, version: assignedVersion(item) });
   const seed = seedOf(assignment, index, name, loaded.lesson);
   // Work that began on an earlier wording keeps that hash, so that it still merges with its stored copies.
   const hash = work && isVersionOf(loaded.text, work.lessonHash) ? work.lessonHash : lessonHash(loaded.text);

@@ -1,5 +1,6 @@
 // Opens the run of a lesson.
 import type { Start } from '../../course/judge.ts';
+import { startingVersion } from '../../course/kubernetes-version.ts';
 import { FIRST_FORMAT, type Lesson } from '../../course/lesson.ts';
 import { prepare } from '../../course/script.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../sim/env.ts';
@@ -57,7 +58,7 @@ export function openRun(
   const recording = replay?.recording ?? (lesson.recording && withNewSecret(lesson.recording));
   const options =
     recording === undefined
-      ? optionsOf(seed, { cloud, ...lesson.machines, door: gateway }, gateway)
+      ? optionsOf(seed, { cloud, ...lesson.machines, version: startingVersion(lesson), door: gateway }, gateway)
       : optionsOfRecording(recording, gateway);
   const note = recording && (replay?.note ?? 'The lesson starts from this run.');
   const earlier = { files: new Map(), drafts: new Map(replay?.drafts), isOwn, ...(note === undefined ? {} : { note }) };

@@ -1,4 +1,8 @@
+import { MINOR_VERSIONS, type MinorVersion } from '../../api/releases.ts';
+import { parseTopology } from '../../cluster/topology.ts';
+import { lessonTextFor } from '../../course/kubernetes-version.ts';
 import { parseLesson } from '../../course/parse.ts';
+import { must } from '../../lib/assert.ts';
 import type { Recording } from '../../sim/session.ts';
 import { useProgress } from '../saved-work/progress.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
@@ -10,13 +14,16 @@ import { BUILDER, fragmentOf, sourceOf, type Source } from './address.ts';
 import { entryNamed, presentName, SURPRISE, surpriseOf, surpriseSeed } from './catalogue.ts';
 import { readDraft } from './draft.ts';
 import type { Opening } from './lesson-run.ts';
-import { keptPlace, NO_HELP } from './place.ts';
+import { keptPlace, NO_HELP, type Place } from './place.ts';
 import { Player } from './player.ts';
 
 const MAX_SHOWN_MISTAKES = 3;
 export const CONTINUED = 'The lesson has resumed where you left off.';
 
-type Choices = Partial<Pick<Opening, 'seed' | 'placement'>>;
+interface Choices extends Partial<Pick<Opening, 'seed' | 'placement'>> {
+  /** Replaces the Kubernetes version of a bundled lesson. */
+  readonly version?: MinorVersion | undefined;
+}
 
 /** Starts a lesson in place of the page's run. A lesson that cannot start leaves the run alone, and the list of lessons says why. */
 export async function openLesson(page: Page, source: Source, seed?: number): Promise<void> {
@@ -56,8 +63,8 @@ export async function openLessonAddress(page: Page, hash: string): Promise<void>
   if (new URLSearchParams(hash.slice(1)).get('lesson') === '') return showList(page);
   try {
     const opening = await loadAddress(hash);
-    const place = page.state.getState().opened === 0 ? keptPlace(opening) : undefined;
-    new Player(page, opening, place && { ...place, note: CONTINUED });
+    const kept = page.state.getState().opened === 0 ? keptLesson(opening) : undefined;
+    new Player(page, kept?.opening ?? opening, kept && { ...kept.place, note: CONTINUED });
   } catch (error) {
     showList(page, messageOf(error));
   }
@@ -67,10 +74,21 @@ export async function openLessonAddress(page: Page, hash: string): Promise<void>
 export async function resumeLesson(page: Page, hash: string, recording: Recording): Promise<Run | undefined> {
   // The caller then opens the run without a lesson.
   const opening = await loadAddress(hash).catch(() => undefined);
-  const place = opening && keptPlace(opening);
-  if (opening === undefined || place?.recording.epoch !== recording.epoch) return undefined;
-  await new Player(page, opening, { ...place, recording, note: CONTINUED }).ready;
+  const kept = opening && keptLesson(opening);
+  if (kept?.place.recording.epoch !== recording.epoch) return undefined;
+  await new Player(page, kept.opening, { ...kept.place, recording, note: CONTINUED }).ready;
   return page.state.getState().run;
+}
+
+/** This tab's place in a lesson, with the lesson on the Kubernetes version that the student began it on. */
+export function keptLesson(opening: Opening): { readonly opening: Opening; readonly place: Place } | undefined {
+  for (const version of MINOR_VERSIONS) {
+    const text = opening.name === undefined ? opening.text : lessonTextFor(opening.text, version);
+    const place = keptPlace({ ...opening, text });
+    if (place !== undefined && parseTopology(place.recording.topology).version === version)
+      return { opening: { ...opening, text, lesson: must(parseLesson(text).lesson) }, place };
+  }
+  return undefined;
 }
 
 export async function loadAddress(hash: string): Promise<Opening> {
@@ -81,13 +99,13 @@ export async function loadAddress(hash: string): Promise<Opening> {
 }
 
 /** Throws an error with a message for the learner. */
-export async function load(source: Source, { seed, placement }: Choices): Promise<Opening> {
+export async function load(source: Source, { seed, placement, version }: Choices): Promise<Opening> {
   const name = 'name' in source ? presentName(source.name) : undefined;
   if (name === SURPRISE) {
     const exercise = surpriseOf(seed ?? 0);
-    return { ...(await load(exercise, { seed: exercise.seed, placement })), isSurprise: true };
+    return { ...(await load(exercise, { seed: exercise.seed, placement, version })), isSurprise: true };
   }
-  const text = 'text' in source ? source.text : await textOf(source.name);
+  const text = 'text' in source ? source.text : await textOf(source.name, version);
   const { lesson, mistakes } = parseLesson(text);
   if (lesson === undefined) {
     const lines = new Set(mistakes.map(({ line, message }) => `Line ${line}: ${message}`));
@@ -99,12 +117,13 @@ export async function load(source: Source, { seed, placement }: Choices): Promis
   return { lesson, text, name, isDraft, seed: seed ?? lesson.seed, placement };
 }
 
-async function textOf(name: string): Promise<string> {
+async function textOf(name: string, version: MinorVersion | undefined): Promise<string> {
   const entry = entryNamed(name);
   if (entry === undefined) throw new Error(`There is no lesson "${name.slice(0, 80)}". Choose one from the list.`);
-  return entry.load().catch(() => {
+  const text = await entry.load().catch(() => {
     throw new Error('The lesson could not be loaded. Reload the page when you are online.');
   });
+  return version === undefined ? text : lessonTextFor(text, version);
 }
 
 function showList(page: Page, problem?: string): void {
