@@ -36,6 +36,12 @@ const FEATURES = {
   // kubeadm
   // kube-controller-manager's manifest no longer mounts the FlexVolume folder.
   KubeadmFlexVolumeRemoved: '1.36',
+  // The API server's kubelet client is bound to system:kubelet-api-admin instead of being a cluster admin.
+  KubeadmKubeletAPIAdmin: '1.36',
+  // An upgrade's health check Job gets 60 s instead of 15 s.
+  KubeadmLongerHealthCheck: '1.36',
+  // join and upgrade keep trying to read kubeadm-config for a minute.
+  KubeadmConfigRetry: '1.36',
 } as const satisfies Record<string, MinorVersion>;
 
 export type Feature = keyof typeof FEATURES;

@@ -17,6 +17,7 @@ export interface CertificateSpec {
 export const client = (name: string, ...groups: readonly string[]): Holder => ({ name, groups, auth: ['client'] });
 
 export const CLUSTER_ADMINS = 'kubeadm:cluster-admins';
+export const KUBELET_CLIENT = 'kube-apiserver-kubelet-client';
 export const ADMIN = client('kubernetes-admin', CLUSTER_ADMINS);
 export const ETCD_HEALTHCHECK = client('kube-etcd-healthcheck-client');
 
@@ -40,7 +41,7 @@ export const CERTIFICATES: readonly CertificateSpec[] = [
   CA,
   signed('apiserver', CA, 'for serving the Kubernetes API', apiserver),
   signed('apiserver-kubelet-client', CA, 'for the API server to connect to kubelet', () =>
-    client('kube-apiserver-kubelet-client', CLUSTER_ADMINS),
+    client(KUBELET_CLIENT, CLUSTER_ADMINS),
   ),
   PROXY_CA,
   signed('front-proxy-client', PROXY_CA, 'for the front proxy client', () => client('front-proxy-client')),

@@ -1,12 +1,14 @@
 // The objects with which `kubeadm init` prepares a cluster for `kubeadm join`. Models cmd/kubeadm/app/phases/{uploadconfig,bootstraptoken}.
 import { encodeBase64 } from '../lib/base64.ts';
+import { hasFeature } from '../api/features.ts';
+import type { KubernetesRelease } from '../api/releases.ts';
 import type { ConfigMap, KubeObject, PolicyRule, Secret, Subject } from '../api/types.gen.ts';
 import { clusterInfoText } from '../client/kube-config.ts';
 import { utf8Bytes } from '../lib/fnv.ts';
 import { formatTime } from '../lib/time.ts';
 import { writeBlockYaml } from '../lib/yaml/block.ts';
 import type { Micros, Random } from '../sim/env.ts';
-import { CLUSTER_ADMINS } from './certificates.ts';
+import { CLUSTER_ADMINS, KUBELET_CLIENT } from './certificates.ts';
 import { API_VERSION, type ClusterConfiguration } from './configuration.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';
@@ -35,14 +37,23 @@ export const bootstrapRules = () => ({
   getNodes: readerRole('kubeadm:get-nodes', undefined, { resources: ['nodes'] }, group(NEW_NODES)),
 });
 
+export function kubeletApiRules(release: KubernetesRelease): readonly KubeObject[] {
+  if (!hasFeature(release, 'KubeadmKubeletAPIAdmin')) return [];
+  const user = { apiGroup: RBAC, kind: 'User', name: KUBELET_CLIENT };
+  return [binding('kubeadm:apiserver-kubelet-client', undefined, 'system:kubelet-api-admin', [user])];
+}
+
 export const clusterInfoObjects = (endpoint: string, authority: string): readonly KubeObject[] => [
   configMap('kube-public', 'cluster-info', { kubeconfig: clusterInfoText(`https://${endpoint}`, authority) }),
-  ...configGetter('kube-public', 'kubeadm:bootstrap-signer-clusterinfo', 'cluster-info', {
+  ...clusterInfoRules(),
+];
+
+export const clusterInfoRules = (): readonly KubeObject[] =>
+  configGetter('kube-public', 'kubeadm:bootstrap-signer-clusterinfo', 'cluster-info', {
     apiGroup: RBAC,
     kind: 'User',
     name: 'system:anonymous',
-  }),
-];
+  });
 
 export const clusterConfigurationText = (cluster: ClusterConfiguration): string =>
   writeBlockYaml({ ...cluster, apiVersion: API_VERSION, kind: 'ClusterConfiguration' });

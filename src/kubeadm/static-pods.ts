@@ -206,6 +206,9 @@ export function schedulerPod({ release, cluster }: Configuration): StaticPod {
   });
 }
 
+export const controlPlanePods = (config: Configuration): readonly StaticPod[] =>
+  [apiserverPod, controllerManagerPod, schedulerPod].map((podOf) => podOf(config));
+
 function manifest({ component, image, flags, cpu, memory, probes, mounts, annotations }: StaticPod): object {
   const probe = (path: string, failureThreshold: number, initialDelaySeconds?: number) => ({
     failureThreshold,

@@ -3,10 +3,10 @@ import { checkItems, LimitError, MAX_ITEMS } from './limits.ts';
 import { withStoppedClock } from './stopped-clock.ts';
 
 /** The difference of two texts as `diff -u` prints it, or '' for equal texts. */
-export function unifiedDiff(fromName: string, toName: string, from: string, to: string): string {
+export function unifiedDiff(fromName: string, toName: string, from: string, to: string, context = CONTEXT): string {
   const [a, b] = [linesOf(from), linesOf(to)];
   const edits = editsOf(a, b);
-  const hunks = hunksOf(edits);
+  const hunks = hunksOf(edits, context);
   if (hunks.length === 0) return '';
   return `--- ${fromName}\n+++ ${toName}\n${hunks.map(hunkText).join('')}`;
 }
@@ -73,15 +73,15 @@ function editsOf(a: string[], b: string[]): Edit[] {
   return edits;
 }
 
-function hunksOf(edits: readonly Edit[]): Edit[][] {
+function hunksOf(edits: readonly Edit[], context: number): Edit[][] {
   const hunks: Edit[][] = [];
   let end = -1;
   edits.forEach((edit, index) => {
     if (edit.sign === ' ') return;
-    const start = Math.max(index - CONTEXT, 0);
+    const start = Math.max(index - context, 0);
     if (hunks.length === 0 || start > end) hunks.push(edits.slice(start, index + 1));
     else hunks.at(-1)?.push(...edits.slice(end, index + 1));
-    const stop = Math.min(index + CONTEXT + 1, edits.length);
+    const stop = Math.min(index + context + 1, edits.length);
     let next = index + 1;
     while (next < stop && edits[next]?.sign === ' ') next++;
     hunks.at(-1)?.push(...edits.slice(index + 1, next));

@@ -469,6 +469,8 @@ export type KubeadmWaitTarget =
   | 'cluster-info'
   | 'token-signature'
   | 'tls-bootstrap'
+  | 'health-check'
+  | 'static-pod'
   /** A static Pod is being replaced, and `address` names its component. */
   | 'upgrade'
   | 'rollback'

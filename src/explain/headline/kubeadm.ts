@@ -20,6 +20,8 @@ const WAITS: Readonly<Record<KubeadmWaitTarget, readonly [what: string, needs: r
   'tls-bootstrap': ["the kubelet's client certificate", CONTROLLERS],
   upgrade: ['an upgraded static Pod', []],
   rollback: ['a restored static Pod', []],
+  'health-check': ['its health check Job to complete', [...CONTROLLERS, 'kube-scheduler']],
+  'static-pod': ['the kubelet to replace a static Pod', []],
   etcd: ['the etcd cluster', ['etcd']],
 };
 

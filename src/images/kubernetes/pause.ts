@@ -15,4 +15,10 @@ export const pause: ImageFamily = {
   },
 };
 
-export const PAUSE_COMMANDS: CommandTable = { '/pause': untilSignalled };
+export const PAUSE_COMMANDS: CommandTable = {
+  async '/pause'(task) {
+    if (!task.argv.includes('-v')) return untilSignalled(task);
+    await task.print(`pause.c v${task.context.version ?? ''}\n`);
+    return 0;
+  },
+};

@@ -1,4 +1,5 @@
 import type { KubernetesRelease } from '../../api/releases.ts';
+import type { ConfigMap } from '../../api/types.gen.ts';
 import { ApiError } from '../../client/client.ts';
 import type { RestClient } from '../../client/contract.ts';
 import { clientWithConfig } from '../../client/component-client.ts';
@@ -111,6 +112,19 @@ export function writeFile(run: Pick<Run, 'task' | 'dryRun'>, path: string, text:
   });
 }
 
+/** `refresh` reads what programs in other workers have written, and `fsync` makes kubeadm's own writes durable. */
+export function syncDisk({ task }: Call, action: 'refresh' | 'fsync'): Promise<void> {
+  const done = task.env.deferred<void>();
+  task.env.disk[action](() => done.resolve());
+  return task.wait(done.promise);
+}
+
+export async function askToProceed({ task }: Call, prefix: string): Promise<void> {
+  await task.print(`[${prefix}] Are you sure you want to proceed? [y/N]: `);
+  if (!/^y/i.test((await task.wait(task.stdin.readLine())) ?? ''))
+    throw new KubeadmError("won't proceed; the user didn't answer (Y|y) in order to continue");
+}
+
 /** The value of a flag with a duration. */
 export function durationOf({ flags }: Call, flag: string, usual: string): Micros {
   const text = flags.get(flag) ?? usual;
@@ -144,11 +158,16 @@ export async function asAdmin<T>(call: Call, action: (client: RestClient) => Pro
 }
 
 /** Reads the configuration that `kubeadm init` has left in the cluster, and says so. Models FetchInitConfigurationFromCluster. */
-export async function readConfiguration({ task }: Call, client: RestClient, prefix: string): Promise<string> {
+export async function readConfiguration(
+  { task }: Call,
+  client: RestClient,
+  prefix: string,
+  retry = (get: () => Promise<ConfigMap>) => get(),
+): Promise<string> {
   await task.print(
     `[${prefix}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n` +
       `[${prefix}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.\n`,
   );
-  const { data = {} } = await task.wait(client.get(ConfigMaps, 'kubeadm-config', 'kube-system'));
+  const { data = {} } = await task.wait(retry(() => client.get(ConfigMaps, 'kubeadm-config', 'kube-system')));
   return data['ClusterConfiguration'] ?? '';
 }

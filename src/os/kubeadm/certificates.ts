@@ -4,15 +4,17 @@ import { signerOf } from '../../lib/x509/issue.ts';
 import { hostNames } from '../../lib/x509/name.ts';
 import { connectionIn, kubeConfigText } from '../../client/kube-config.ts';
 import { CA, CERTIFICATES as PKI_CERTIFICATES, type CertificateSpec } from '../../kubeadm/certificates.ts';
+import { DEFAULT_CLUSTER } from '../../kubeadm/configuration.ts';
+import { parseDuration } from '../../lib/duration.ts';
 import { sortBy } from '../../lib/order.ts';
 import { formatTime } from '../../lib/time.ts';
 import type { Credentials, Micros } from '../../sim/env.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
 import type { Task } from '../../unix/task.ts';
-import { Tabwriter } from '../../cli/text/tabwriter.ts';
 import { asAdmin, KUBERNETES, KubeadmError, readConfiguration, type Call, type KubeadmCommand } from './call.ts';
 import { issue } from './issue.ts';
 import { shortDuration } from './short-duration.ts';
+import { table } from './table.ts';
 
 interface Certificate {
   readonly name: string;
@@ -36,7 +38,7 @@ const SPECS = sortBy(PKI_CERTIFICATES, ({ name }) => name);
 const CERTIFICATES: readonly Certificate[] = sortBy(
   [
     ...SPECS.flatMap(({ name, file, authority, title }) =>
-      authority ? [{ name, file: `pki/${file}.crt`, authority, title }] : [],
+      authority ? [{ name, file: `${file}.crt`, authority, title }] : [],
     ),
     embedded('admin.conf', 'admin to use and for kubeadm itself'),
     embedded('controller-manager.conf', 'controller manager to use'),
@@ -96,31 +98,48 @@ async function announce(call: Call, prefix: string): Promise<void> {
   }
 }
 
+const pathOf = (file: string, { certificatesDir } = DEFAULT_CLUSTER): string =>
+  `${file.endsWith('.conf') ? KUBERNETES : certificatesDir}/${file}`;
+
 /** The certificate with its key. Undefined: the file is missing. */
-function read({ env: { disk } }: Task, file: string): Credentials | undefined {
-  const path = `${KUBERNETES}/${file}`;
-  if (file.endsWith('.conf')) return connectionIn(disk, path).tls.credentials;
+function read({ env: { disk } }: Task, path: string): Credentials | undefined {
+  if (path.endsWith('.conf')) return connectionIn(disk, path).tls.credentials;
   const certificate = disk.read(path);
   return certificate === undefined ? undefined : { certificate, key: disk.read(path.replace(/crt$/, 'key')) ?? '' };
 }
 
+async function renew(task: Task, { name, authority, title }: Certificate): Promise<void> {
+  const messages = {
+    renewed: `${title} renewed`,
+    missing: `MISSING! ${title}`,
+    external: `Detected external ${authority.name}, ${title} can't be renewed`,
+  };
+  await task.print(`${messages[renewCertificate(task, name)]}\n`);
+}
+
 /** The new certificate has the names and purposes of the old one, and a new key. */
-async function renew(task: Task, { file, authority, title }: Certificate): Promise<void> {
-  const { env } = task;
-  const old = read(task, file);
-  if (old === undefined) return task.print(`MISSING! ${title}\n`);
-  const path = `${KUBERNETES}/pki/${authority.file}`;
-  const signer = signerOf(env.disk.read(`${path}.crt`), env.disk.read(`${path}.key`));
-  if (signer === undefined) return task.print(`Detected external ${authority.name}, ${title} can't be renewed\n`);
+export function renewCertificate(
+  task: Task,
+  name: string,
+  cluster = DEFAULT_CLUSTER,
+): 'renewed' | 'missing' | 'external' {
+  const { disk } = task.env;
+  const spec = CERTIFICATES.find((certificate) => certificate.name === name);
+  const old = spec && read(task, pathOf(spec.file, cluster));
+  if (spec === undefined || old === undefined) return 'missing';
+  const authority = pathOf(spec.authority.file, cluster);
+  const signer = signerOf(disk.read(`${authority}.crt`), disk.read(`${authority}.key`));
+  if (signer === undefined) return 'external';
   const { rawSubject, purposes, alternativeNames } = parseCertificate(old.certificate);
   const { dnsNames, ipAddresses } = alternativeNames;
-  const credentials = issue(task, signer, {
+  const content = {
     subject: rawSubject,
     alternativeNames: dnsNames.length + ipAddresses.length === 0 ? undefined : hostNames(dnsNames, ipAddresses),
     usages: purposes.flatMap((purpose) => PURPOSES[purpose] ?? []),
-  });
-  write(task, file, credentials);
-  await task.print(`${title} renewed\n`);
+  };
+  const credentials = issue(task, signer, content, parseDuration(cluster.certificateValidityPeriod));
+  write(task, pathOf(spec.file, cluster), credentials);
+  return 'renewed';
 }
 
 const PURPOSES: Readonly<Record<string, string>> = {
@@ -128,9 +147,8 @@ const PURPOSES: Readonly<Record<string, string>> = {
   '1.3.6.1.5.5.7.3.2': 'client auth',
 };
 
-function write({ env: { disk } }: Task, file: string, credentials: Credentials): void {
-  const path = `${KUBERNETES}/${file}`;
-  if (file.endsWith('.conf')) {
+function write({ env: { disk } }: Task, path: string, credentials: Credentials): void {
+  if (path.endsWith('.conf')) {
     const { server, tls } = connectionIn(disk, path);
     const [, user = ''] = /^- name: (.*)$/m.exec((disk.read(path) ?? '').split(/^users:$/m)[1] ?? '') ?? [];
     const authority = tls.authorities ?? '';
@@ -144,31 +162,18 @@ function write({ env: { disk } }: Task, file: string, credentials: Credentials):
 
 function expirations(task: Task): string {
   const row = (name: string, file: string, more: readonly string[]): readonly string[] => {
-    const text = read(task, file)?.certificate;
-    if (text === undefined) return [`!MISSING! ${name}`, '', '', ...more.map(() => ''), ''];
+    const text = read(task, pathOf(file))?.certificate;
+    if (text === undefined) return [`!MISSING! ${name}`, '', '', ...more.map(() => ''), ''.padEnd(8)];
     const { notAfter } = parseCertificate(text);
-    return [name, dateText(notAfter), shortDuration(notAfter - task.env.now()), ...more, 'no'];
+    return [name, dateText(notAfter), shortDuration(notAfter - task.env.now()), ...more, 'no'.padEnd(8)];
   };
   const ends = ['EXPIRES', 'RESIDUAL TIME'];
   const certificates = CERTIFICATES.map(({ name, file, authority }) => row(name, file, [authority.name]));
-  const authorities = SPECS.filter(({ authority }) => !authority).map(({ name, file }) =>
-    row(name, `pki/${file}.crt`, []),
-  );
+  const authorities = SPECS.filter(({ authority }) => !authority).map(({ name, file }) => row(name, `${file}.crt`, []));
   return [
     table([['CERTIFICATE', ...ends, 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED'], ...certificates]),
     table([['CERTIFICATE AUTHORITY', ...ends, 'EXTERNALLY MANAGED'], ...authorities]),
   ].join('\n');
-}
-
-function table([head = [], ...rows]: readonly (readonly string[])[]): string {
-  let text = '';
-  const writer = new Tabwriter((part) => void (text += part), { minWidth: 10, padding: 3 });
-  // kubeadm fills the last column up to eight characters.
-  writer.write(`${head.join('\t')}\n`);
-  for (const row of rows.map((cells) => [...cells.slice(0, -1), cells.at(-1)?.padEnd(8) ?? '']))
-    writer.write(`${row.join('\t')}\n`);
-  writer.flush();
-  return text;
 }
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];

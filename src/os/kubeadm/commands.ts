@@ -6,9 +6,7 @@ import { JOIN_COMMANDS } from './join.ts';
 import { kubeconfigUser } from './kubeconfig.ts';
 import { RESET_COMMANDS } from './reset.ts';
 import { TOKEN_COMMANDS } from './token.ts';
-import { upgradeApply } from './upgrade-apply.ts';
-import { UPGRADE_NODE_COMMANDS } from './upgrade-node.ts';
-import { upgradePlan } from './upgrade.ts';
+import { UPGRADE_COMMANDS } from './upgrade/commands.ts';
 import { version } from './version.ts';
 
 export const COMMANDS: readonly KubeadmCommand[] = [
@@ -19,9 +17,7 @@ export const COMMANDS: readonly KubeadmCommand[] = [
   kubeconfigUser,
   ...RESET_COMMANDS,
   ...TOKEN_COMMANDS,
-  upgradeApply,
-  ...UPGRADE_NODE_COMMANDS,
-  upgradePlan,
+  ...UPGRADE_COMMANDS,
   version,
 ];
 

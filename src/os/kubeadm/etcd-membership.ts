@@ -75,7 +75,7 @@ export async function leaveEtcd(run: Run): Promise<void> {
 }
 
 /** The etcd Pods' annotations lead to some members, which know the rest. */
-async function findEndpoints(run: Run): Promise<Endpoints> {
+export async function findEndpoints(run: Run): Promise<Endpoints> {
   const annotated = async (client: RestClient): Promise<Endpoints> => {
     const { items } = await client.list(Pods, {
       namespace: 'kube-system',
@@ -96,7 +96,7 @@ const votersOf = (run: Run, endpoints: Endpoints): Promise<Endpoints> =>
     members.flatMap(({ isLearner, clientUrls }) => (isLearner ? [] : clientUrls)),
   );
 
-async function checkMajority(run: Run, endpoints: Endpoints): Promise<void> {
+export async function checkMajority(run: Run, endpoints: Endpoints): Promise<void> {
   const errors: string[] = [];
   for (const url of endpoints) {
     const error = await failureOf(() => retriedAt(run, url, () => callEtcd(run, [url], 'status')));

@@ -1,7 +1,6 @@
 // Models cmd/kubeadm/app/cmd/init.go.
 import { MANIFESTS } from '../../api/node-paths.ts';
-import { kubeadmConfigObjects, kubeletConfigObjects } from '../../kubeadm/objects.ts';
-import { createOrUpdate, withAdminClient } from './api.ts';
+import { withAdminClient } from './api.ts';
 import { KubeadmError, notSimulated, wrap } from './call.ts';
 import { readConfigFile } from './config-file.ts';
 import { initRunOf, type InitRun } from './init-run.ts';
@@ -13,6 +12,7 @@ import { kubeconfig } from './phases/kubeconfig.ts';
 import { kubeletFinalize, kubeletStart } from './phases/kubelet.ts';
 import { controlPlane, etcd } from './phases/manifests.ts';
 import { markControlPlane } from './phases/mark-control-plane.ts';
+import { uploadClusterConfig, uploadKubeletConfig } from './phases/upload-config.ts';
 import {
   checkRoot,
   controlPlaneProblems,
@@ -66,24 +66,16 @@ const uploadConfig: Phase<InitRun> = {
       name: 'kubeadm',
       about: 'Upload the kubeadm ClusterConfiguration to a ConfigMap',
       run: withAdminClient(async (run, client) => {
-        await run.task.print(
-          '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace\n',
-        );
         // An upgrade must not install the add-ons that the user has skipped.
         const dns = { ...run.cluster.dns, ...(isSkipped(run, 'addon/coredns') && { disabled: true }) };
         const proxy = isSkipped(run, 'addon/kube-proxy') ? { disabled: true } : run.cluster.proxy;
-        await createOrUpdate(run, client, kubeadmConfigObjects({ ...run.cluster, dns, proxy }));
+        await uploadClusterConfig({ ...run, cluster: { ...run.cluster, dns, proxy } }, client);
       }),
     },
     {
       name: 'kubelet',
       about: 'Upload the kubelet component config to a ConfigMap',
-      run: withAdminClient(async (run, client) => {
-        await run.task.print(
-          '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster\n',
-        );
-        await createOrUpdate(run, client, kubeletConfigObjects(run.kubeletConfig));
-      }),
+      run: withAdminClient<InitRun>(uploadKubeletConfig),
     },
   ],
 };

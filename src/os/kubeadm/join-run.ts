@@ -1,19 +1,10 @@
 // What the phases of `kubeadm join` work from: its flags or file, and the configuration stored in the cluster.
 import { Ports } from '../../api/ports.ts';
 import { connectionIn, type Connection } from '../../client/kube-config.ts';
-import { ConfigMaps } from '../../client/resources.ts';
-import {
-  ADMIN_CONFIG,
-  aggregate,
-  KUBERNETES,
-  KubeadmError,
-  logWarning,
-  notSimulated,
-  readConfiguration,
-  wrap,
-} from './call.ts';
+import { ADMIN_CONFIG, aggregate, KUBERNETES, KubeadmError, logWarning, notSimulated, wrap } from './call.ts';
 import type { Call, Run } from './call.ts';
-import { nodeOf, parseClusterConfiguration, readConfigFile, type ConfigFile } from './config-file.ts';
+import { fetchClusterConfiguration, fetchKubeletConfig } from './cluster-config.ts';
+import { nodeOf, readConfigFile, type ConfigFile } from './config-file.ts';
 import { validateCertificateKey } from './config-validation.ts';
 import { discover, withClient, type Discovery } from './discovery.ts';
 
@@ -143,15 +134,8 @@ async function fetchCluster(join: Join, usesAdmin: boolean): Promise<JoinRun> {
   const bootstrap = usesAdmin ? connectionIn(join.task.env.disk, ADMIN_CONFIG) : await discover(join, join.discovery);
   return wrap('unable to fetch the kubeadm-config ConfigMap', () =>
     withClient(join, bootstrap, async (client) => {
-      const text = await wrap('failed to get config map', () => readConfiguration(join, client, 'preflight'));
-      const cluster = await wrap('failed to decode cluster configuration data', () =>
-        parseClusterConfiguration(text, join.release),
-      );
-      const { data = {} } = await wrap(
-        'failed to get component configs: could not download the kubelet configuration from ConfigMap "kubelet-config"',
-        () => client.get(ConfigMaps, 'kubelet-config', 'kube-system'),
-      );
-      return { ...join, bootstrap, cluster, kubeletConfig: data['kubelet'] ?? '' };
+      const cluster = await fetchClusterConfiguration(join, client, bootstrap.server, 'preflight');
+      return { ...join, bootstrap, cluster, kubeletConfig: await fetchKubeletConfig(client) };
     }),
   );
 }

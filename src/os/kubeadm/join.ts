@@ -11,7 +11,7 @@ import { checkEtcd, joinEtcd } from './etcd-membership.ts';
 import { checkControlPlane, createCertificates, createKubeconfigs, createManifests } from './join-control-plane.ts';
 import { prepareJoin, type Join, type JoinRun } from './join-run.ts';
 import { workflow, type Phase } from './phases.ts';
-import { restartKubelet, writeKubeletConfig, writeKubeletFlags } from './phases/kubelet.ts';
+import { restartKubelet, writeInstanceConfig, writeKubeletConfig, writeKubeletFlags } from './phases/kubelet.ts';
 import { markControlPlane } from './phases/mark-control-plane.ts';
 import { checkRoot, existingFiles, forwardingProblems, nodeProblems, report } from './preflight.ts';
 import { downloadCerts } from './upload-certs.ts';
@@ -144,6 +144,7 @@ async function startKubelet(join: Join): Promise<void> {
     throw new KubeadmError(
       `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     );
+  await writeInstanceConfig(run);
   await writeKubeletConfig(run, run.kubeletConfig);
   await writeKubeletFlags(run, !run.isControlPlane);
   await restartKubelet(run);

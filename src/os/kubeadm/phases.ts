@@ -1,5 +1,5 @@
 // Commands that consist of phases. Models cmd/kubeadm/app/cmd/phases/workflow.
-import { KubeadmError, wrap, type Call, type KubeadmCommand } from './call.ts';
+import { KubeadmError, syncDisk, wrap, type Call, type KubeadmCommand } from './call.ts';
 
 export interface Phase<R> {
   readonly name: string;
@@ -97,16 +97,10 @@ function withoutSkipped<R>(run: PhaseRun, steps: readonly Step<R>[]): readonly S
 }
 
 async function runSteps<R extends Call>(run: R, steps: readonly Step<R>[]): Promise<void> {
-  const { task } = run;
-  const onDisk = (action: 'refresh' | 'fsync'): Promise<void> => {
-    const done = task.env.deferred<void>();
-    task.env.disk[action](() => done.resolve());
-    return task.wait(done.promise);
-  };
   // etcd writes its files in a worker of its own.
-  await onDisk('refresh');
+  await syncDisk(run, 'refresh');
   for (const [path, phase] of steps) {
     await wrap(`error execution phase ${path}`, () => phase.run?.(run));
-    await onDisk('fsync');
+    await syncDisk(run, 'fsync');
   }
 }

@@ -55,16 +55,21 @@ async function usedPorts({ task }: NodeRun, ports: readonly number[]): Promise<P
   return ports.flatMap((port) => errorIf(used.includes(port), `Port-${port}`, `Port ${port} is in use`));
 }
 
+export async function runtimeProblems(run: NodeRun, checks: readonly string[]): Promise<Problems> {
+  const error = await failureOf(() => callRuntime(run, 'version', {}));
+  return checks.flatMap((name) =>
+    errorIf(error !== undefined, name, `could not connect to the container runtime: ${error}`),
+  );
+}
+
 export async function nodeProblems(run: NodeRun): Promise<Problems> {
   const { task, node } = run;
-  const runtimeError = await failureOf(() => callRuntime(run, 'version', {}));
+  const runtime = await runtimeProblems(run, ['CRI', 'ContainerRuntimeVersion']);
   const hasKubelet = 'command' in lookUp(task.context.commands, task.fs, 'kubelet', task.cwd);
   const isEnabled = serviceOf(await inspect(task), 'kubelet')?.enabled === true;
   const isUnknown = (await findHost(task, node.name)) === undefined;
   return [
-    ...['CRI', 'ContainerRuntimeVersion'].flatMap((name) =>
-      errorIf(runtimeError !== undefined, name, `could not connect to the container runtime: ${runtimeError}`),
-    ),
+    ...runtime,
     ...warningIf(isUnknown, 'Hostname', `hostname "${node.name}" could not be reached`),
     ...warningIf(isUnknown, 'Hostname', `hostname "${node.name}": lookup ${node.name}: no such host`),
     ...errorIf(
@@ -135,13 +140,13 @@ export async function etcdProblems(run: Run): Promise<Problems> {
   ];
 }
 
-export async function pullImages(run: Run): Promise<void> {
+export async function pullImages(run: Run, prefix = 'preflight'): Promise<void> {
   const { task, node } = run;
   if (run.dryRun !== undefined)
-    return task.print("[preflight] Would pull the required images (like 'kubeadm config images pull')\n");
-  await task.print(`[preflight] Pulling images required for setting up a Kubernetes cluster
-[preflight] This might take a minute or two, depending on the speed of your internet connection
-[preflight] You can also perform this action beforehand using 'kubeadm config images pull'
+    return task.print(`[${prefix}] Would pull the required images (like 'kubeadm config images pull')\n`);
+  await task.print(`[${prefix}] Pulling images required for setting up a Kubernetes cluster
+[${prefix}] This might take a minute or two, depending on the speed of your internet connection
+[${prefix}] You can also perform this action beforehand using 'kubeadm config images pull'
 `);
   const problems: Problem[] = [];
   for (const image of node.imagePullPolicy === 'Never' ? [] : Object.values(imagesOf(run))) {

@@ -3,11 +3,12 @@ import { manifestPath, MANIFESTS } from '../../api/node-paths.ts';
 import { connectionIn } from '../../client/kube-config.ts';
 import { Nodes } from '../../client/resources.ts';
 import { DEFAULT_CLUSTER, ETCD_DATA, type ClusterConfiguration } from '../../kubeadm/configuration.ts';
-import { KUBELET, KUBELET_FLAGS } from '../../kubeadm/kubelet.ts';
+import { KUBELET } from '../../kubeadm/kubelet.ts';
 import { makeHostDirectory } from '../../unix/file-system.ts';
 import { runLine } from '../run-line.ts';
-import { ADMIN_CONFIG, failureOf, KUBERNETES, KubeadmError, logWarning, readConfiguration, wrap } from './call.ts';
+import { ADMIN_CONFIG, askToProceed, failureOf, KUBERNETES, logWarning, readConfiguration, wrap } from './call.ts';
 import type { Call, Run } from './call.ts';
+import { nodeNameOf } from './cluster-config.ts';
 import { nodeOf, parseClusterConfiguration } from './config-file.ts';
 import { withClient } from './discovery.ts';
 import { leaveEtcd } from './etcd-membership.ts';
@@ -68,11 +69,11 @@ For information on how to perform this cleanup manually, please see:
 `;
 
 async function prepare(call: Call): Promise<Reset> {
-  const { disk, host } = call.task.env;
+  const { disk } = call.task.env;
   const reset: Reset = { ...call, node: nodeOf(call) };
   const admin = connectionIn(disk, call.task.path(call.flags.get('kubeconfig') ?? ADMIN_CONFIG));
   if (admin.server === '') return reset;
-  const [, name = host] = /--hostname-override=([\w.-]+)/.exec(disk.read(KUBELET_FLAGS) ?? '') ?? [];
+  const name = nodeNameOf(call);
   const error = await failureOf(() =>
     withClient(call, admin, async (client) => {
       const text = await wrap('failed to get config map', () => readConfiguration(call, client, 'reset'));
@@ -97,9 +98,7 @@ async function confirm(reset: Reset): Promise<void> {
       'preflight.go:55',
       "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.",
     );
-    await task.print('[reset] Are you sure you want to proceed? [y/N]: ');
-    if (!/^y/i.test((await task.wait(task.stdin.readLine())) ?? ''))
-      throw new KubeadmError("won't proceed; the user didn't answer (Y|y) in order to continue");
+    await askToProceed(reset, 'reset');
   }
   await task.print('[preflight] Running pre-flight checks\n');
   await checkRoot(reset);

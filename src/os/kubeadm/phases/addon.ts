@@ -8,18 +8,30 @@ import { kubeProxyObjects } from '../../../kubeadm/kube-proxy.ts';
 import { kubeProxyRules } from '../../../kubeadm/objects.ts';
 import { emitYaml } from '../../../lib/yaml/index.ts';
 import { createOrUpdate, retried, unless, withAdminClient } from '../api.ts';
-import { ENDPOINT_FLAGS } from '../call.ts';
+import { ENDPOINT_FLAGS, type Run } from '../call.ts';
 import type { InitRun } from '../init-run.ts';
 import type { Phase } from '../phases.ts';
 
+type AddonRun = Run & Pick<InitRun, 'kubeProxyOverrides'>;
 /** Gets no client if the objects are only printed. */
-type Generator = (run: InitRun, client?: RestClient) => Promise<readonly KubeObject[]>;
+type Generator = (run: AddonRun, client?: RestClient) => Promise<readonly KubeObject[]>;
 
-function phaseOf(title: string, field: 'dns' | 'proxy', flags: string, objects: Generator): Phase<InitRun> {
-  const install = withAdminClient<InitRun>(async (run, client) => {
-    await createOrUpdate(run, client, await objects(run, run.dryRun === undefined ? client : undefined));
-    await run.task.print(`[addons] Applied essential addon: ${title}\n`);
-  });
+interface Addon {
+  readonly title: string;
+  readonly field: 'dns' | 'proxy';
+  /** The flags of its phase in `kubeadm init`. */
+  readonly flags: string;
+  readonly objects: Generator;
+}
+
+export async function installAddon(run: AddonRun, client: RestClient, { title, objects }: Addon): Promise<void> {
+  await createOrUpdate(run, client, await objects(run, run.dryRun === undefined ? client : undefined));
+  await run.task.print(`[addons] Applied essential addon: ${title}\n`);
+}
+
+function phaseOf(addon: Addon): Phase<InitRun> {
+  const { title, field, flags, objects } = addon;
+  const install = withAdminClient<InitRun>((run, client) => installAddon(run, client, addon));
   return {
     name: title.toLowerCase(),
     about: `Install the ${title} addon to a Kubernetes cluster`,
@@ -47,12 +59,14 @@ const kubeProxy: Generator = async (run) => [
   ...kubeProxyObjects(run, controlPlaneEndpoint(run), run.kubeProxyOverrides),
 ];
 
+export const ADDONS: readonly Addon[] = [
+  { title: 'CoreDNS', field: 'dns', flags: '!feature-gates= service-cidr= service-dns-domain=', objects: coreDns },
+  { title: 'kube-proxy', field: 'proxy', flags: `${ENDPOINT_FLAGS} pod-network-cidr=`, objects: kubeProxy },
+];
+
 export const addon: Phase<InitRun> = {
   name: 'addon',
   about: 'Install required addons for passing conformance tests',
   flags: 'config= dry-run image-repository= kubeconfig= kubernetes-version= print-manifest',
-  phases: [
-    phaseOf('CoreDNS', 'dns', '!feature-gates= service-cidr= service-dns-domain=', coreDns),
-    phaseOf('kube-proxy', 'proxy', `${ENDPOINT_FLAGS} pod-network-cidr=`, kubeProxy),
-  ],
+  phases: ADDONS.map(phaseOf),
 };

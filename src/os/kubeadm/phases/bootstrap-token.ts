@@ -1,8 +1,9 @@
 // Lets other machines join, and tells the user how. Models cmd/kubeadm/app/cmd/phases/init/{bootstraptoken,showjoincommand}.go.
+import type { RestClient } from '../../../client/contract.ts';
 import { connectionIn } from '../../../client/kube-config.ts';
-import { bootstrapRules, clusterInfoObjects, tokenSecret } from '../../../kubeadm/objects.ts';
+import { bootstrapRules, clusterInfoObjects, kubeletApiRules, tokenSecret } from '../../../kubeadm/objects.ts';
 import { createOrUpdate, kubeconfigPath, withAdminClient } from '../api.ts';
-import { readFile, wrap } from '../call.ts';
+import { readFile, wrap, type Run } from '../call.ts';
 import { publicKeyPin } from '../discovery.ts';
 import type { InitRun } from '../init-run.ts';
 import type { Phase } from '../phases.ts';
@@ -12,7 +13,17 @@ const PERMISSIONS = [
   ['postCsrs', 'Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials'],
   ['approveCsrs', 'the csrapprover controller automatically approve CSRs from a Node Bootstrap Token'],
   ['rotate', 'certificate rotation for all node client certificates in the cluster'],
+  ['kubeletApi', 'the API server kubelet client certificate to access the kubelet API'],
 ] as const;
+
+export async function configureBootstrapRules(run: Run, client: RestClient): Promise<void> {
+  const rules = { ...bootstrapRules(), kubeletApi: kubeletApiRules(run.release) };
+  for (const [rule, permission] of PERMISSIONS) {
+    if (rules[rule].length === 0) continue;
+    await run.task.print(`[bootstrap-token] Configured RBAC rules to allow ${permission}\n`);
+    await createOrUpdate(run, client, rules[rule]);
+  }
+}
 
 export const bootstrapToken: Phase<InitRun> = {
   name: 'bootstrap-token',
@@ -25,10 +36,7 @@ export const bootstrapToken: Phase<InitRun> = {
       await say(run.tokens.length === 1 ? `Using token: ${tokens}` : `Using tokens: [${tokens}]`);
     await say('Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles');
     await createOrUpdate(run, client, run.tokens.map(tokenSecret));
-    for (const [rule, permission] of PERMISSIONS) {
-      await say(`Configured RBAC rules to allow ${permission}`);
-      await createOrUpdate(run, client, bootstrapRules()[rule]);
-    }
+    await configureBootstrapRules(run, client);
     await say('Creating the "cluster-info" ConfigMap in the "kube-public" namespace');
     const { server, tls } = connectionIn(run.task.env.disk, kubeconfigPath(run));
     await createOrUpdate(run, client, clusterInfoObjects(server, tls.authorities ?? ''));

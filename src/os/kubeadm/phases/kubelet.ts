@@ -9,12 +9,15 @@ import type { InitRun } from '../init-run.ts';
 import type { Phase } from '../phases.ts';
 import { taintText } from './mark-control-plane.ts';
 
+export const INSTANCE_CONFIG = `${KUBELET}/instance-config.yaml`;
+
 export const kubeletStart: Phase<InitRun> = {
   name: 'kubelet-start',
   about: 'Write kubelet settings and (re)start the kubelet',
   flags: 'config= cri-socket= dry-run image-repository= node-name= !patches=',
   async run(run) {
     await writeKubeletFlags(run);
+    await writeInstanceConfig(run);
     await writeKubeletConfig(run, run.kubeletConfig);
     await restartKubelet(run);
   },
@@ -48,24 +51,16 @@ export function writeKubeletFlags(run: Run, registerTaints = false): Promise<voi
   );
 }
 
-/** Adds this machine's runtime socket to the configuration that all nodes share. */
+export const writeInstanceConfig = (run: Run): Promise<void> =>
+  write(run, 'configuration', INSTANCE_CONFIG, `containerRuntimeEndpoint: "${run.node.criSocket}"\n`);
+
+/** Adds this machine's instance configuration to the one that all nodes share. */
 export async function writeKubeletConfig(run: Run, shared: string): Promise<void> {
-  const containerRuntimeEndpoint = run.node.criSocket;
-  await write(
-    run,
-    'configuration',
-    `${KUBELET}/instance-config.yaml`,
-    `containerRuntimeEndpoint: "${containerRuntimeEndpoint}"\n`,
-  );
+  const instance = parseYaml(readFile(run, outputPath(run, INSTANCE_CONFIG))) ?? {};
   await run.task.print(
     '[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"\n',
   );
-  await write(
-    run,
-    'configuration',
-    KUBELET_CONFIG,
-    emitYaml(applyMergePatch(parseYaml(shared), { containerRuntimeEndpoint })),
-  );
+  await write(run, 'configuration', KUBELET_CONFIG, emitYaml(applyMergePatch(parseYaml(shared), instance)));
 }
 
 export async function restartKubelet(run: Run): Promise<void> {

@@ -38,9 +38,6 @@ export const REAL_SUBCOMMANDS: Readonly<Record<string, string>> = {
   'kubeadm kubeconfig': 'user',
   'kubeadm token': 'create delete generate list',
   'kubeadm upgrade': 'apply diff node plan',
-  'kubeadm upgrade apply': 'phase',
-  'kubeadm upgrade node': 'phase',
-  'kubeadm upgrade node phase': 'addon control-plane kubelet-config post-upgrade preflight',
   minikube: `start status stop delete dashboard pause unpause docker-env podman-env cache image addons config profile
     update-context service tunnel mount ssh kubectl node cp ssh-key ssh-host ip logs update-check version
     options completion license`,

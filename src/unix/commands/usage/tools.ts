@@ -127,9 +127,7 @@ export const TOOLS: Usages = {
   'kubeadm config print': { subcommands: 'init-defaults join-defaults' },
   'kubeadm kubeconfig': { subcommands: 'user' },
   'kubeadm token': { subcommands: 'create delete generate list' },
-  'kubeadm upgrade': { subcommands: 'apply node plan' },
-  'kubeadm upgrade node': { subcommands: 'phase' },
-  'kubeadm upgrade node phase': { subcommands: 'kubelet-config' },
+  'kubeadm upgrade': { subcommands: 'apply diff node plan' },
   kubectx: { reads: 'c d', mistake: (option) => `error: unsupported option '${option}'` },
   kubens: { reads: 'c', warns: 'f', mistake: (option) => `error: unsupported option "${option}"` },
   minikube: {

@@ -35,7 +35,6 @@ it.each([
   'ip netns',
   'ip route flush',
   'kubeadm config migrate',
-  'kubeadm upgrade diff',
   'minikube image rm',
   'openssl pkcs12',
   'systemctl mask',
