@@ -54,3 +54,13 @@ it('keeps an installed package through a power cut, and downgrades only on reque
   await run('apt-get install -y --allow-downgrades kubelet=1.35.0-1.1');
   expect(await run('kubelet --version')).toBe('Kubernetes v1.35.0\n');
 });
+
+// The upgrade guide stops the API server this way.
+it.each(['killall -s SIGKILL containerd', 'pkill -9 containerd', 'kill -9 $(pidof containerd)'])(
+  "%s reaches the machine's processes",
+  async (line) => {
+    await cluster.runFor('10s');
+    expect(await run('pidof containerd')).toMatch(/^\d+\n$/);
+    expect(await run(`${line}; sleep 1; pidof containerd`)).toBe('');
+  },
+);

@@ -8,7 +8,7 @@ import type { Deferred, Env, Program } from '../sim/env.ts';
 import { serveHttp } from '../sim/net/http-server.ts';
 import type { Exchange, HttpStream } from '../sim/net/http.ts';
 import { findHost } from '../unix/commands/find-host.ts';
-import { FILE_COMMANDS } from '../unix/commands/files.ts';
+import { cat, FILE_COMMANDS } from '../unix/commands/files.ts';
 import { FILTER_COMMANDS } from '../unix/commands/filters.ts';
 import { LINUX_NETWORK_COMMANDS, NETWORK_COMMANDS } from '../unix/commands/network.ts';
 import { curl } from '../cli/openssl/curl.ts';
@@ -206,6 +206,7 @@ function contextOf(env: Env, refreshes: boolean, editors: CommandTable): Contain
     env,
     fs,
     hostname: env.host,
+    pidNamespace: 'host',
     commands: refreshes ? refreshing(env, commands) : commands,
     tasks: new Map(),
     nextPid: 2,
@@ -248,6 +249,7 @@ const tools: CommandTable = {
     return 0;
   },
   curl,
+  pager: cat,
   [SFTP_SERVER]: lateCommand(async () => (await import('../cli/ssh/transfer.ts')).sftpServer),
   sudo,
   openssl: lateCommand(async () => (await import('../cli/openssl/openssl.ts')).openssl),

@@ -50,7 +50,7 @@ export function readFile(task: Task, operand: string): string {
 
 const markingCat = lateCommand(async () => (await import('./marking-cat.ts')).markingCat);
 
-const cat: Command = async (task) => {
+export const cat: Command = async (task) => {
   const { flags, operands } = parseOptions(task.argv.slice(1), 'AETentv');
   if (task.name === 'cat' && flags.size > 0) return markingCat(task);
   return eachInput(task, operands, async (operand) => {
@@ -279,7 +279,6 @@ export const FILE_COMMANDS: CommandTable = withCheckedOptions({
   cat,
   cp,
   less: cat,
-  pager: cat,
   more: cat,
   find: lateCommand(async () => (await import('./find.ts')).find),
   install,

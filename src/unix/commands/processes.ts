@@ -90,9 +90,9 @@ const kill: Command = async (task) => {
   return 0;
 };
 
-/** Splits `-9 nginx` or `-TERM nginx` into the signal and the rest. */
+/** Splits `-9 nginx`, `-TERM nginx` or `-s TERM nginx` into the signal and the rest. */
 function signalAndNames(task: Task): { readonly signal: SignalName; readonly names: readonly string[] } {
-  const args = task.argv.slice(1);
+  const args = task.argv.slice(1).map((arg, i) => (/^(-s|--signal)$/.test(task.argv[i] ?? '') ? `-${arg}` : arg));
   const option = args.find((arg) => /^-\w/.test(arg) && signalOf(arg.slice(1)) !== undefined);
   return {
     signal: (option === undefined ? undefined : signalOf(option.slice(1))) ?? 'TERM',
@@ -100,12 +100,24 @@ function signalAndNames(task: Task): { readonly signal: SignalName; readonly nam
   };
 }
 
+type Target = Pick<Task, 'pid' | 'name' | 'argv'> & { signal(signal: SignalName): unknown };
+
+/** Every other process that the command can see. */
+async function targetsOf(task: Task): Promise<readonly Target[]> {
+  const outside = (await othersOf(task)).map(({ pid, command }): Target => {
+    const argv = command.split(' ');
+    const name = argv[0]?.replace(/.*\//, '') ?? '';
+    return { pid, name, argv, signal: (signal) => signalOther(task, String(pid), signal) };
+  });
+  return [...tasksOf(task).filter((other) => other !== task), ...outside];
+}
+
 const killall: Command = async (task) => {
   const { signal, names } = signalAndNames(task);
   let code = 0;
   for (const name of names) {
-    const others = tasksOf(task).filter((other) => other !== task && other.name === name);
-    for (const other of others) other.signal(signal);
+    const others = (await targetsOf(task)).filter((other) => other.name === name);
+    for (const other of others) await other.signal(signal);
     if (others.length === 0) {
       await task.printError(`killall: ${name}: no process killed\n`);
       code = 1;
@@ -116,7 +128,7 @@ const killall: Command = async (task) => {
 
 const pidof: Command = async (task) => {
   const names = task.argv.slice(1).filter((arg) => !arg.startsWith('-'));
-  const found = tasksOf(task).filter((other) => other !== task && names.includes(other.name));
+  const found = (await targetsOf(task)).filter((other) => names.includes(other.name));
   if (found.length === 0) return 1;
   await task.print(`${found.map(({ pid }) => pid).join(' ')}\n`);
   return 0;
@@ -124,7 +136,7 @@ const pidof: Command = async (task) => {
 
 /** pgrep prints the processes whose name matches, or whose command line does (`-f`). pkill signals them. */
 const byPattern =
-  (act: (task: Task, found: Task, signal: SignalName) => Promise<void> | void): Command =>
+  (act: (task: Task, found: Target, signal: SignalName) => unknown): Command =>
   async (task) => {
     const { signal, names } = signalAndNames(task);
     const whole = task.argv.some((arg) => /^-\w*f/.test(arg));
@@ -134,9 +146,7 @@ const byPattern =
       await task.printError(`${task.name}: bad regex '${names[0] ?? ''}': Invalid regexp\n`);
       return 2;
     }
-    const found = tasksOf(task).filter(
-      (other) => other !== task && pattern.test(whole ? other.argv.join(' ') : other.name),
-    );
+    const found = (await targetsOf(task)).filter((other) => pattern.test(whole ? other.argv.join(' ') : other.name));
     for (const other of found) await act(task, other, signal);
     return found.length === 0 ? 1 : 0;
   };
